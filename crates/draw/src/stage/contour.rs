@@ -10,7 +10,7 @@ const CLEARANCE: f64 = 20.0;
 
 /// Returns the lines that separate each side's cards from those of the other sides. A closed line ends with its
 /// first point.
-pub fn borders(sides: &[Vec<Rect>], size: (f64, f64)) -> Vec<Vec<Point>> {
+pub fn borders(sides: &[Vec<Rect>], field: Rect) -> Vec<Vec<Point>> {
     let (mut lines, cards) = (Vec::new(), sides.concat());
     for (i, one) in sides.iter().enumerate() {
         for (j, other) in sides.iter().enumerate().skip(i + 1) {
@@ -20,7 +20,7 @@ pub fn borders(sides: &[Vec<Rect>], size: (f64, f64)) -> Vec<Vec<Point>> {
                 thirds()
                     .all(|(_, third)| distance(third, *at) >= distance(one, *at).min(distance(other, *at)))
             };
-            for line in contour(size, |at| distance(one, at) - distance(other, at)) {
+            for line in contour(field, |at| distance(one, at) - distance(other, at)) {
                 lines.extend(runs(&line, nearest).iter().map(|run| pulled_taut(run, &cards)));
             }
         }
@@ -85,11 +85,13 @@ fn runs(line: &[Point], wanted: impl Fn(&Point) -> bool) -> Vec<Vec<Point>> {
     runs
 }
 
-/// Traces the zero contour of `value` over the stage, using marching squares.
-fn contour(size: (f64, f64), value: impl Fn(Point) -> f64) -> Vec<Vec<Point>> {
-    let columns = (size.0 / GRID).ceil() as usize;
-    let rows = (size.1 / GRID).ceil() as usize;
-    let place = |x: usize, y: usize| Point::new((x as f64 * GRID).min(size.0), (y as f64 * GRID).min(size.1));
+/// Traces the zero contour of `value` over `field`, using marching squares.
+fn contour(field: Rect, value: impl Fn(Point) -> f64) -> Vec<Vec<Point>> {
+    let columns = (field.width / GRID).ceil() as usize;
+    let rows = (field.height / GRID).ceil() as usize;
+    let place = |x: usize, y: usize| {
+        field.at + Point::new((x as f64 * GRID).min(field.width), (y as f64 * GRID).min(field.height))
+    };
     let values: Vec<f64> = (0..=rows)
         .flat_map(|y| (0..=columns).map(move |x| (x, y)))
         .map(|(x, y)| value(place(x, y)))

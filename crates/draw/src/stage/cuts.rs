@@ -1,17 +1,21 @@
 //! Draws cuts: their lines, the tint of each side, what each side can still do, and the button that heals.
 
 use super::cut_line::CutLine;
-use super::geometry::{Point, Rect, length, nearest_place, path, point_at};
+use super::gaps;
+use super::geometry::{Point, Rect, cheapest, clipped, length, nearest_place, path, point_at};
+use super::lane_cuts::Bands;
 use super::layout::Layout;
 use super::shape::{Align, Shapes, side_class};
+use super::side_notes::{self, Surroundings};
 use super::text::Font;
-use super::{gaps, side_notes};
+use super::tidy_cut::field;
+use super::wires::Wire;
 use crate::numbers::{px, translate};
 use netsplit_engine::player::CutStroke;
-use netsplit_sim::{Cut, CutId, SideNote};
+use netsplit_sim::{Axis, CardId, Cut, CutId, NodeId, NodeSet, SideNote};
 use netsplit_text::t;
 
-const BUTTON_HEIGHT: f64 = 26.0;
+const BUTTON_HEIGHT: f64 = 24.0;
 
 /// Everything that the drawing of the cuts depends on, apart from the layout.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -20,8 +24,10 @@ pub struct CutsRequest {
     pub nodes: usize,
     pub strokes: Vec<CutStroke>,
     pub notes: Vec<SideNote>,
-    /// Whether the lanes show for themselves when each cut began. It is then drawn only between the cards.
-    pub has_history: bool,
+    /// The nodes that have crashed.
+    pub down: NodeSet,
+    /// The width of each group's label, in px.
+    pub label_widths: Vec<f64>,
 }
 
 /// The cuts as they are drawn.
@@ -36,19 +42,27 @@ pub struct Cuts {
     pub notes: Vec<Rect>,
     /// The lanes, if they show the cuts themselves.
     history: Option<Rect>,
+    /// For each card, the node whose side it is on.
+    hosts: Vec<NodeId>,
     selected: Option<CutId>,
 }
 
 impl Cuts {
     pub fn new(request: &CutsRequest, layout: &Layout, selected: Option<CutId>) -> Self {
         let line = |cut| CutLine::new(cut, layout, request.nodes, &request.strokes);
-        let history = layout.lanes().filter(|_| request.has_history);
-        let mut out =
-            Cuts { lines: request.cuts.iter().map(line).collect(), history, selected, ..Cuts::default() };
-        let labels = layout.groups.iter().flatten().map(|group| Rect {
-            height: 24.0,
-            width: group.width.min(310.0),
-            ..*group
+        let history = layout.lanes().filter(|_| Bands::of(layout, request.nodes).is_some());
+        let hosts = (0..layout.spots.len()).map(|card| host(card, layout, request.nodes)).collect();
+        let mut out = Cuts {
+            lines: request.cuts.iter().map(line).collect(),
+            history,
+            hosts,
+            selected,
+            ..Cuts::default()
+        };
+        let labels = layout.groups.iter().zip(&request.label_widths).filter_map(|(group, width)| {
+            // Where lines flow downwards, a label might have stepped aside.
+            let width = if layout.flow == Some(Axis::Column) { 310.0 } else { width + 16.0 };
+            group.map(|group| Rect { height: 24.0, width: group.width.min(width), ..group })
         });
         let figures = layout.figures.iter().flatten().copied().filter(|figure| *figure != layout.ellipse);
         let middle = Some(Rect::around(layout.ellipse.middle(), 150.0, 70.0))
@@ -56,7 +70,7 @@ impl Cuts {
         let mut taken: Vec<Rect> =
             layout.shown().map(|(_, spot)| spot.room).chain(labels).chain(figures).chain(middle).collect();
         // Only the latest partition is tinted, because overlapping tints would be unreadable.
-        let latest = out.lines.iter().rev().find(|line| !line.single && history.is_none());
+        let latest = out.lines.iter().rev().find(|line| !line.single);
         let mut tints = Shapes::default();
         match latest {
             Some(line) if request.notes.is_empty() => tint(&mut tints, line, layout),
@@ -64,39 +78,34 @@ impl Cuts {
             None => {}
         }
         out.shapes.group(Vec::new(), tints);
-        // Lanes fill the stage, so buttons and notes might have to lie on them.
-        taken.retain(|area| Some(*area) != layout.lanes());
+        let wires = Wire::all(layout, &request.down);
         for line in &out.lines {
-            let button = button(line, layout, &[&taken[..], history.as_slice()].concat());
+            let button = button(line, layout, &taken, &wires);
             taken.push(button);
             out.buttons.push(button);
         }
         match &out.lines[..] {
             [line] if line.single || line.cut.one_way => {}
-            [line] if request.notes.is_empty() => {
-                taken.extend(layout.lanes());
-                caption(&mut out.shapes, line, layout, &taken);
-            }
+            [line] if request.notes.is_empty() => caption(&mut out.shapes, line, layout, &taken),
             lines => {
-                for note in &request.notes {
-                    let mut write =
-                        |taken: &[Rect]| side_notes::write(&mut out.shapes, note, lines, layout, taken);
-                    let beside = history.and_then(|lanes| write(&[&taken[..], &[lanes]].concat()));
-                    let place = beside.or_else(|| write(&taken));
-                    taken.extend(place);
-                    out.notes.extend(place);
-                }
+                let mut around = Surroundings { layout, lines, wires: &wires, down: &request.down, taken };
+                out.notes.extend(request.notes.iter().filter_map(|note| around.write(&mut out.shapes, note)));
             }
         }
         out
+    }
+
+    /// Returns whether a cut blocks the way from one card to another.
+    pub fn blocks(&self, from: CardId, to: CardId) -> bool {
+        let ends = self.hosts.get(from.index()).zip(self.hosts.get(to.index()));
+        ends.is_some_and(|(from, to)| self.lines.iter().any(|line| line.cut.blocks(*from, *to)))
     }
 
     /// Draws the lines over the groups and figures in `backdrop`, sparing their words.
     pub fn draw_lines(&self, backdrop: &mut Shapes) {
         for line in &self.lines {
             let (mut gaps, history) = (gaps::for_text(backdrop), self.history.filter(|_| !line.single));
-            gaps.extend(history.map(|lanes| lanes.inflated(6.0)));
-            gaps.extend(self.notes.iter().map(|note| note.inflated(3.0)));
+            gaps.extend(history.map(|lanes| lanes.inflated(1.0)));
             // A single link's zigzag is so short that a gap could swallow it.
             gaps.retain(|_| !line.single);
             // Where the lanes show the past, a one-way sign belongs at their present end.
@@ -104,6 +113,15 @@ impl Cuts {
             seam(backdrop, line, &gaps, sign_at, self.selected == Some(line.cut.id));
         }
     }
+}
+
+/// A card that isn't a node, such as a znode, belongs to the only node of its group. Any other stands for itself.
+fn host(card: usize, layout: &Layout, nodes: usize) -> NodeId {
+    let holds =
+        |group: &Rect, card: usize| layout.spots[card].is_shown && group.overlaps(&layout.spots[card].body);
+    let group = layout.groups.iter().flatten().find(|group| card >= nodes && holds(group, card));
+    let mut members = (0..nodes).filter(|node| group.is_some_and(|group| holds(group, *node)));
+    members.next().filter(|_| members.next().is_none()).unwrap_or(card).into()
 }
 
 fn tint(out: &mut Shapes, line: &CutLine, layout: &Layout) {
@@ -117,7 +135,8 @@ fn tint(out: &mut Shapes, line: &CutLine, layout: &Layout) {
         }
         return;
     };
-    tint_sides(out, region, *side, layout.bounds());
+    let field = field(layout);
+    tint_sides(out, &clipped(region, &field), *side, field);
 }
 
 /// Tints a region in the colour of one side, and the rest of the stage in that of the other.
@@ -162,23 +181,32 @@ fn one_way_arrow(line: &CutLine, share: f64) -> Option<(Point, Point)> {
     Some((at, if (at - first).dot(across) >= 0.0 { across } else { across * -1.0 }))
 }
 
-/// Places a cut's button on its line, as near to the bottom right as it can be without covering anything.
-fn button(line: &CutLine, layout: &Layout, taken: &[Rect]) -> Rect {
+/// Places a cut's button on its line, clear of cards and messages, and near an end, preferably the bottom right one.
+fn button(line: &CutLine, layout: &Layout, taken: &[Rect], wires: &[Wire]) -> Rect {
     if line.single {
         let middle = line.lines.first().map(|tick| point_at(tick, length(tick) / 2.0));
         return Rect::around(middle.unwrap_or_default(), BUTTON_HEIGHT, BUTTON_HEIGHT);
     }
-    let width = Font::SmallBold.width(button_text()) + 26.0;
+    let width = Font::SmallBold.width(button_text()) + 18.0;
     let place = |at: Point| Rect::around(at, width, BUTTON_HEIGHT).pushed_inside(layout.size, 6.0);
     let steps = line.lines.iter().flat_map(|points| along(points, 8.0));
     // A line can go on outside the stage, where a button would seem to belong to nothing.
     let places: Vec<Rect> = steps.filter(|at| layout.bounds().distance_to(*at) < 1.0).map(place).collect();
-    let lowest = |a: &Rect, b: &Rect| (a.at.x * 0.3 + a.at.y).total_cmp(&(b.at.x * 0.3 + b.at.y));
-    let end = places.iter().copied().max_by(lowest).unwrap_or_default();
     // On a full stage, the button covers a label or a figure rather than a card.
     let cards: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
-    let on_line =
-        |taken: &[Rect]| places.iter().copied().filter(|place| !place.overlaps_any(taken)).max_by(lowest);
+    let cost = |place: &Rect| {
+        let ends = line.lines.iter().flat_map(|points| [points.first(), points.last()]).flatten();
+        let to_end = ends.map(|end| place.middle().distance(*end)).fold(150.0, f64::min);
+        let crossed = wires.iter().filter(|wire| wire.runs_through(place.inflated(10.0))).count() as f64;
+        to_end + 100.0 * crossed
+            - 10.0 * place.gap_to_any(&cards).min(24.0)
+            - 0.03 * place.at.x
+            - 0.1 * place.at.y
+    };
+    let on_line = |taken: &[Rect]| {
+        cheapest(&places, |place| (!place.overlaps_any(taken)).then(|| cost(place))).copied()
+    };
+    let end = on_line(&[]).unwrap_or_default();
     let off_line = |taken: &[Rect]| {
         nearest_place((width, BUTTON_HEIGHT), end.middle(), &layout.bounds(), |place| {
             !place.overlaps_any(taken)

@@ -14,12 +14,13 @@ use super::look::Highlights;
 use super::picture::shows_clocks;
 use super::route::Route;
 use super::shape::{Shapes, Text};
+use super::text::Font;
 use super::tokens::{self, Placer, Token, Wanted};
 use super::waiting::with_waiting_time;
 use super::{gaps, groups, links, side_notes};
 use netsplit_engine::player::Player;
 use netsplit_sim::{
-    CardId, Figure, Frame, Health, MessageRecord, NodeId, Part, Payload, PayloadContent, Picture, Tone,
+    CardId, Frame, Health, MessageRecord, NodeId, Part, Payload, PayloadContent, Picture, Tone,
 };
 
 /// How far messages keep to the right of their line, so that a request and its reply pass each other, and how
@@ -82,7 +83,13 @@ impl CutsRequest {
             nodes: frame.nodes.len(),
             strokes: player.cut_strokes().to_vec(),
             notes: side_notes::of(player, picture),
-            has_history: picture.figures.iter().any(|figure| matches!(figure, Figure::CausalOrder { .. })),
+            down: frame
+                .nodes
+                .iter()
+                .filter(|node| node.health == Health::Crashed)
+                .map(|node| node.id)
+                .collect(),
+            label_widths: picture.groups.iter().map(|group| Font::SmallBold.width(&group.label)).collect(),
         }
     }
 }
@@ -220,7 +227,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     let margin =
         if light.vector_clocks { ClockRows::new(player, picture, layout).lane_margin() } else { 0.0 };
     if let Some(steps) = sequence::Steps::new(player, picture, layout, chosen, margin) {
-        out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout, &stage.cuts.lines));
+        out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout, stage.cuts));
         // The bands would hide the rings' labels.
         groups::rings(&mut out.backdrop, &light.rings, layout);
         return Some(stage.flights(&|number, message| steps.route(number, message)));
@@ -304,7 +311,8 @@ impl Stage<'_> {
             }
             let words = gaps::for_text(&out.backdrop);
             let traffic = in_flight::link_traffic(player);
-            out.links = links::draw((picture, layout), &frame, (&flights, &traffic), light, &words);
+            out.links =
+                links::draw((picture, layout), (&frame, self.cuts), (&flights, &traffic), light, &words);
             flights
         });
         self.messages(&mut out, flights);
@@ -515,6 +523,7 @@ impl Stage<'_> {
             cuts: &self.cuts.lines,
             texts,
             labels: Vec::new(),
+            is_still: !self.player.is_playing(),
             is_terse: self.layout.lanes().is_some() || self.attention.steps,
         }
     }

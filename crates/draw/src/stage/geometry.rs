@@ -216,6 +216,10 @@ impl Rect {
         (0..4).filter_map(move |nth| crossing(a, b, corners[nth], corners[(nth + 1) % 4]))
     }
 
+    pub fn is_crossed_by(&self, line: &[Point]) -> bool {
+        line.windows(2).any(|piece| self.crossings(piece[0], piece[1]).next().is_some())
+    }
+
     /// Returns where a ray from a point inside the rectangle leaves it.
     pub fn exit(&self, from: Point, way: Point) -> Point {
         let reach = |at: f64, way: f64, low: f64, high: f64| {
@@ -338,6 +342,17 @@ pub fn nearest_place(
         }
     }
     best.map(|(_, place)| place)
+}
+
+/// Returns the first option with the least cost, give or take rounding errors. One without a cost is ruled out.
+pub fn cheapest<T>(options: impl IntoIterator<Item = T>, cost: impl Fn(&T) -> Option<f64>) -> Option<T> {
+    let (mut least, mut best) = (f64::MAX, None);
+    for option in options {
+        if let Some(cost) = cost(&option).filter(|cost| *cost < least - 1e-6) {
+            (least, best) = (cost, Some(option));
+        }
+    }
+    best
 }
 
 /// Formats a polyline as SVG path data.

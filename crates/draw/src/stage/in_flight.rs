@@ -2,7 +2,7 @@
 
 use super::cut_line::CutLine;
 use super::flight::{MessageDot, is_quick, is_shown, message_dot};
-use super::route::Route;
+use super::route::{APPROACH, Route};
 use netsplit_engine::player::Player;
 use netsplit_sim::{
     DeliveryStatus, LossReason, MessageId, MessageRecord, MessageStyle, Micros, NodeId, SortedMap,
@@ -59,6 +59,12 @@ impl Flight {
                 .filter_map(|nth| player.trace().message(nth))
                 .find(is_alike)
                 .is_some_and(|other| other.fate == self.fate)
+    }
+
+    /// Returns whether the message is on its line, and not on the way from or to a slot inside a card.
+    pub fn is_between_cards(&self) -> bool {
+        !matches!(self.route, Route::Corners(_))
+            || (APPROACH..=1.0 - APPROACH).contains(&self.message_dot.share)
     }
 
     /// Keeps the message's mark off its sender's card and off its arrowhead.

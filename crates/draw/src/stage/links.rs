@@ -1,5 +1,6 @@
 //! Draws the lines between cards: those that the picture asks for, and those that carry a message.
 
+use super::cuts::Cuts;
 use super::gaps::interrupted;
 use super::geometry::{Point, Rect};
 use super::in_flight::{Flight, LinkTraffic};
@@ -7,7 +8,6 @@ use super::layout::Layout;
 use super::look::Highlights;
 use super::route::Route;
 use super::shape::{Shapes, hue};
-use netsplit_engine::player::network_links::is_link_cut;
 use netsplit_sim::{CardId, Figure, Frame, Health, Link, NodeId, Picture};
 
 /// With more lines than this, they are all drawn faintly.
@@ -24,7 +24,10 @@ fn ends(picture: &Picture, flight: &Flight) -> (CardId, CardId) {
 /// Returns the lines to draw, each with the lower card first.
 fn all(picture: &Picture, flights: &[Flight], traffic: &LinkTraffic) -> Vec<Link> {
     let mut links = picture.links.clone();
-    let notable = flights.iter().filter(|flight| !flight.face.routine).map(|flight| ends(picture, flight));
+    let notable = flights
+        .iter()
+        .filter(|flight| !flight.face.routine && flight.is_between_cards())
+        .map(|flight| ends(picture, flight));
     // If the picture has lines of its own, those already show where the traffic goes.
     // Across a hash ring, most traffic is upkeep that the picture hides.
     let has_ring = picture.figures.iter().any(|figure| matches!(figure, Figure::HashRing(_)));
@@ -42,7 +45,7 @@ fn all(picture: &Picture, flights: &[Flight], traffic: &LinkTraffic) -> Vec<Link
 
 pub fn draw(
     (picture, layout): (&Picture, &Layout),
-    frame: &Frame,
+    (frame, cuts): (&Frame, &Cuts),
     (flights, traffic): (&[Flight], &LinkTraffic),
     light: &Highlights,
     words: &[Rect],
@@ -55,7 +58,8 @@ pub fn draw(
     let has_figure =
         picture.figures.iter().any(|figure| matches!(figure, Figure::BlockTree { .. } | Figure::HashRing(_)));
     let is_faint = links.len() > FAINT || has_figure;
-    let moving = flights.iter().filter(|flight| !is_faint && !flight.message_dot.gone);
+    let moving =
+        flights.iter().filter(|flight| !is_faint && !flight.message_dot.gone && flight.is_between_cards());
     let moving: Vec<_> = moving.map(|flight| (ends(picture, flight), flight.face.routine)).collect();
     let is_down =
         |card: NodeId| frame.nodes.get(card.index()).is_some_and(|node| node.health == Health::Crashed);
@@ -74,7 +78,7 @@ pub fn draw(
         let is_idle = is_spare || is_down(a) || is_down(b);
         let kind = match () {
             () if light.dims_link((a, b)) => "link dimmed",
-            () if is_link_cut(&frame.cuts, a, b) => "link is-cut",
+            () if cuts.blocks(a.into(), b.into()) || cuts.blocks(b.into(), a.into()) => "link is-cut",
             () if link.is_arrow && !is_down(a) && !is_down(b) => "link arrow",
             () if is_faint => "link faint",
             () if is_idle && link.hue.is_some() => "link hued idle",

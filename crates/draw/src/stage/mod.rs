@@ -32,5 +32,7 @@ pub mod shape;
 mod side_notes;
 pub mod swarm;
 pub mod text;
+mod tidy_cut;
 pub mod tokens;
 mod waiting;
+mod wires;

@@ -1,28 +1,26 @@
 //! Says what each side of a partition can still do, and tints the sides that can't work.
 
 use super::cut_line::CutLine;
-use super::geometry::{Point, Rect, nearest_place, path};
+use super::geometry::{Point, Rect, cheapest, clipped, path};
 use super::lane_cuts::Bands;
 use super::layout::Layout;
 use super::shape::Shapes;
 use super::text::Font;
+use super::tidy_cut::field;
+use super::wires::Wire;
 use netsplit_engine::player::Player;
 use netsplit_sim::{CardForm, Cut, Health, NodeId, NodeSet, Picture, SideNote};
 use netsplit_text::t;
 
-/// The ways to set a note, best first: its font, its greatest width and its distance from cards and edges, in px.
-const FORMS: [(Font, f64, f64); 5] = [
-    (Font::Bold, 320.0, 12.0),
-    (Font::Bold, 160.0, 12.0),
-    (Font::SmallBold, 320.0, 1.0),
-    (Font::SmallBold, 120.0, 1.0),
-    (Font::SmallBold, 76.0, 1.0),
+/// The ways to set a note: its font, its greatest width, and how far it would rather move than be set so, in px.
+const FORMS: [(Font, f64, f64); 4] = [
+    (Font::Bold, 320.0, 0.0),
+    (Font::SmallBold, 320.0, 15.0),
+    (Font::SmallBold, 120.0, 30.0),
+    (Font::SmallBold, 84.0, 50.0),
 ];
-
-/// How far a note can be from the nearest card of its side and still be seen to belong to it, in px.
-const NEAR: f64 = 44.0;
-const TOUCHING: f64 = 12.0;
-const ANYWHERE: f64 = 1e4;
+/// The distances from its card at which a note can stand, in px.
+const GAPS: [f64; 4] = [9.0, 4.0, 18.0, 31.0];
 
 /// Returns the notes of the status, or else says which sides have a majority of the picture's voters.
 pub fn of(player: &Player, picture: &Picture) -> Vec<SideNote> {
@@ -61,19 +59,22 @@ pub fn of(player: &Player, picture: &Picture) -> Vec<SideNote> {
 
 /// Tints the sides that can't work. Where no single line bounds such a side, each of its cards gets a patch.
 pub fn tint(out: &mut Shapes, notes: &[SideNote], lines: &[CutLine], layout: &Layout, nodes: usize) {
-    let stuck: NodeSet =
-        notes.iter().filter(|note| !note.is_working).flat_map(|note| note.nodes.iter()).collect();
+    // Tinting every side would tell none apart, so the largest is then left plain.
+    let are_all_stuck = notes.len() > 1 && notes.iter().all(|note| !note.is_working);
+    let plain = notes.iter().max_by_key(|note| note.nodes.len()).filter(|_| are_all_stuck);
+    let tinted = notes.iter().filter(|note| !note.is_working && Some(*note) != plain);
+    let (stuck, field): (NodeSet, _) = (tinted.flat_map(|note| note.nodes.iter()).collect(), field(layout));
     let mut areas = Shapes::default();
     if let Some(bands) = Bands::of(layout, nodes).filter(|_| !stuck.is_empty()) {
-        areas.path(path(&bands.region(&stuck), true), ("", ""));
+        areas.path(path(&clipped(&bands.region(&stuck), &field), true), ("", ""));
     } else {
         let mut left: Vec<NodeId> = stuck.iter().collect();
         for line in lines {
             let Some((region, inside)) = &line.region else { continue };
             for (nth, side) in line.cut.sides.iter().enumerate() {
                 if side.iter().all(|node| stuck.contains(node)) {
-                    let stage = (nth != *inside).then(|| path(&layout.bounds().corners(), true));
-                    areas.path(stage.unwrap_or_default() + &path(region, true), ("", ""));
+                    let stage = (nth != *inside).then(|| path(&field.corners(), true));
+                    areas.path(stage.unwrap_or_default() + &path(&clipped(region, &field), true), ("", ""));
                     left.retain(|node| !side.contains(*node));
                 }
             }
@@ -85,64 +86,97 @@ pub fn tint(out: &mut Shapes, notes: &[SideNote], lines: &[CutLine], layout: &La
     out.group(vec![("class", "stuck-side".to_owned()), ("fill-rule", "evenodd".to_owned())], areas);
 }
 
-/// Writes a note in a free place on its side. Returns that place, if there is one.
-pub fn write(
-    out: &mut Shapes,
-    note: &SideNote,
-    lines: &[CutLine],
-    layout: &Layout,
-    taken: &[Rect],
-) -> Option<Rect> {
-    let cards: Vec<Rect> =
-        note.nodes.iter().filter_map(|node| layout.spot(node)).map(|spot| spot.body).collect();
-    // A note is about the servers, whose cards are much wider than a person.
-    let widest_card = cards.iter().map(|card| card.width).fold(0.0, f64::max);
-    let servers: Vec<Rect> = cards.iter().copied().filter(|card| card.width > 0.6 * widest_card).collect();
-    let own = servers.iter().copied().reduce(Rect::union)?;
-    let all = layout.shown().map(|(_, spot)| spot.room).reduce(Rect::union)?;
-    // Messages travel through the middle of the stage, so prefer the outside. On lanes, prefer the oldest events.
-    let best = match layout.lanes() {
-        Some(_) => own.corners()[2] + Point::new(0.0, 10.0),
-        None if own.middle().y > all.middle().y + 20.0 => Point::new(own.middle().x, own.bottom() + 36.0),
-        None => Point::new(own.middle().x, own.at.y - 20.0),
-    };
-    let is_on_side =
-        |at: Point| cards.iter().any(|card| !lines.iter().any(|line| line.crosses(at, card.middle())));
-    // In a group's box or on a node's lane, a note would seem to be about that group or node alone.
-    let mut owned: Vec<Rect> = layout.groups.iter().flatten().copied().collect();
-    if let Some(lanes) = layout.lanes() {
-        let heads = layout.shown().filter(|(_, spot)| spot.body.right() <= lanes.at.x);
-        owned.extend(heads.map(|(_, spot)| Rect::new(lanes.at.x, spot.middle().y - 4.0, lanes.width, 8.0)));
-    }
-    // Between neighbouring cards, it would be in the way of their messages.
-    let between = servers.windows(2).map(|pair| pair[0].middle().towards(pair[1].middle(), 0.5));
-    owned.extend(between.map(|at| Rect::around(at, 90.0, 40.0)));
-    // A side can be too tight for its note, which then lies across the line, touching one of the side's cards.
-    let first_reach = if layout.lanes().is_none() { NEAR } else { ANYWHERE };
-    let demands = [
-        (first_reach, &owned[..], lines),
-        (NEAR, &[], lines),
-        (ANYWHERE, &[], lines),
-        (TOUCHING, &[], &[]),
-        (NEAR, &[], &[]),
-    ];
-    let mut attempts = demands.into_iter().flat_map(|demand| FORMS.map(|form| (demand, form)));
-    attempts.find_map(|((reach, avoided, lines), (font, widest, air))| {
-        let rows = font.wrapped(&note.text, widest);
-        let size =
-            (rows.iter().map(|row| font.width(row)).fold(0.0, f64::max), font.height() * rows.len() as f64);
-        let is_allowed = |place: &Rect| {
-            !place.inflated(air).overlaps_any(taken)
-                && place.inflated(reach).overlaps_any(&servers)
-                && !place.widened(4.0).overlaps_any(avoided)
-                && (lines.is_empty() || is_on_side(place.middle()))
-                && !lines.iter().any(|line| line.runs_through(place.inflated(4.0)))
-        };
-        let place = nearest_place(size, best, &layout.bounds().inflated(-6.0 - air), is_allowed)?;
+/// What notes have to keep clear of.
+pub struct Surroundings<'a> {
+    pub layout: &'a Layout,
+    pub lines: &'a [CutLine],
+    pub wires: &'a [Wire],
+    pub down: &'a NodeSet,
+    pub taken: Vec<Rect>,
+}
+
+impl Surroundings<'_> {
+    /// Writes a note next to a running node of its side, and returns its place. Without such a place, the note is
+    /// left out, because it would seem to be about something else.
+    pub fn write(&mut self, out: &mut Shapes, note: &SideNote) -> Option<Rect> {
+        let subjects = self.subjects(note);
+        let rows = FORMS.map(|(font, widest, _)| font.wrapped(&note.text, widest));
+        let mut options = Vec::new();
+        for ((font, _, cost), rows) in FORMS.into_iter().zip(&rows) {
+            let width = rows.iter().map(|row| font.width(row)).fold(0.0, f64::max);
+            let size = Point::new(width + 10.0, font.height() * rows.len() as f64 + 4.0);
+            for card in subjects.iter().filter_map(|node| self.layout.spot(node)) {
+                for (place, remoteness) in places_around(card.room, size) {
+                    let place = place.pushed_inside(self.layout.size, 4.0);
+                    let faults = self.cost(place, card.body, &subjects);
+                    options.extend(faults.map(|faults| (cost + remoteness + faults, place, font, rows)));
+                }
+            }
+        }
+        let (_, place, font, rows) = cheapest(options, |option| Some(option.0))?;
         let (mut shapes, tone) = (Shapes::default(), if note.is_working { "tone-good" } else { "tone-bad" });
-        shapes.rect(place.inflated(2.0).widened(3.0), 6.0, ("soft", tone));
-        shapes.lines(&rows, place.middle(), font, ("toned", tone));
+        shapes.rect(place, 6.0, ("soft", tone));
+        shapes.lines(rows, place.middle(), font, ("toned", tone));
         out.group(vec![("data-side-works", note.is_working.to_string())], shapes);
+        self.taken.push(place);
         Some(place)
-    })
+    }
+
+    /// Returns the nodes that a note is about: the running servers, whose cards are much wider than a person.
+    fn subjects(&self, note: &SideNote) -> NodeSet {
+        let running = || note.nodes.iter().filter(|node| !self.down.contains(*node));
+        let width = |node| self.layout.spot(node).map_or(0.0, |spot| spot.body.width);
+        let least = (0.6 * running().map(width).fold(0.0, f64::max)).min(80.0);
+        running().filter(|node| width(*node) > least).collect()
+    }
+
+    /// Returns how bad a place beside `card` is, in px, or `None` if a note can't stand there.
+    fn cost(&self, place: Rect, card: Rect, subjects: &NodeSet) -> Option<f64> {
+        let is_cut = |from: Point| self.lines.iter().any(|line| line.crosses(from, place.middle()));
+        let is_near_cut = |air| self.lines.iter().any(|line| line.runs_through(place.inflated(air)));
+        if place.inflated(3.0).overlaps_any(&self.taken) || is_near_cut(3.0) || is_cut(card.middle()) {
+            return None;
+        }
+        let gap = place.gap_to(&card);
+        let mut others = self.layout.shown().filter(|(other, _)| !subjects.contains(NodeId(other.0)));
+        if others.any(|(_, other)| place.gap_to(&other.body) < gap + 8.0 && !is_cut(other.middle())) {
+            return None;
+        }
+        let mut cost = gap.max(GAPS[0]);
+        for wire in self.wires.iter().filter(|wire| wire.runs_through(place.inflated(7.0))) {
+            if wire.ends.iter().all(|end| subjects.contains(*end)) {
+                return None;
+            }
+            cost += 45.0;
+        }
+        let straddles =
+            |group: &Rect| (1.0..place.width * place.height - 1.0).contains(&group.shared(&place));
+        // Near the cut, a note reads as the caption of the whole side.
+        let faults = [
+            is_near_cut(8.0),
+            !is_near_cut(60.0),
+            !is_near_cut(150.0),
+            self.layout.groups.iter().flatten().any(straddles),
+        ];
+        Some(cost + 25.0 * faults.iter().filter(|fault| **fault).count() as f64)
+    }
+}
+
+/// Returns places of this size along the four edges of a card, each with a cost for being off centre.
+fn places_around(card: Rect, size: Point) -> Vec<(Rect, f64)> {
+    let (reach, mut places) = ((Point::new(card.width, card.height) + size) * 0.5, Vec::new());
+    for gap in GAPS {
+        for shift in [0.0_f64, -0.2, 0.2, -0.4, 0.4, -0.7, 0.7] {
+            let (beyond, along) = (reach + Point::new(gap, gap), reach * shift);
+            for (x, y) in
+                [(along.x, -beyond.y), (along.x, beyond.y), (beyond.x, along.y), (-beyond.x, along.y)]
+            {
+                places.push((
+                    Rect::around(card.middle() + Point::new(x, y), size.x, size.y),
+                    40.0 * shift.abs(),
+                ));
+            }
+        }
+    }
+    places
 }

@@ -6,7 +6,7 @@ use super::{CardContext, CardDrawing};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;
-use netsplit_sim::{Cell, CellState, Log, LogMark, Part, Picture};
+use netsplit_sim::{Cell, CellState, Figure, Log, LogMark, Part, Picture};
 
 /// The gap between two cells, in px.
 const GAP: f64 = 3.0;
@@ -24,6 +24,8 @@ pub struct LogGrid {
     first: u64,
     /// The width that the widest of the newest cells needs.
     cell_width: f64,
+    /// Whether the logs share numbered headings, which each of them has to line up with.
+    has_axis: bool,
 }
 
 impl LogGrid {
@@ -39,6 +41,7 @@ impl LogGrid {
             last,
             first: starts.min().unwrap_or(1),
             cell_width: newest.map(cell_width).fold(28.0, f64::max),
+            has_axis: picture.figures.iter().any(|figure| matches!(figure, Figure::LogAxis { .. })),
         }
     }
 
@@ -66,7 +69,7 @@ impl LogGrid {
         // A log that ends well before the common range has nowhere for its next entry to land, so it shows its
         // own last cell.
         let last = last_index(log);
-        window(if last + 1 >= common { common } else { last.max(1) }, COUNT, slots)
+        window(if self.has_axis || last + 1 >= common { common } else { last.max(1) }, COUNT, slots)
     }
 }
 
@@ -112,8 +115,8 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
         empty.rect(slot, 4.0, ("slot", ""));
     }
     out.contents.group(Vec::new(), empty);
-    if window.first > 1 {
-        let count = window.first - 1;
+    let count = window.first.saturating_sub(1).min(last_index(log));
+    if count > 0 {
         let text = if count < 100 { format!("+{count}") } else { "…".to_owned() };
         let at = Point::new(rect.at.x + COUNT / 2.0 - 3.0, rect.middle().y);
         out.contents.text(&text, (at, Align::Middle), Font::Small, ("muted", ""));

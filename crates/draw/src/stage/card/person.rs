@@ -42,8 +42,10 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: 
     let below = Rect::new(room.at.x, PERSON.1 + 2.0, room.width, 0.0);
     out.parts(card, shown_parts(card, detail), below, detail, cx);
     out.footer(card, room, detail, cx);
-    if let Some(words) =
-        card.bubble.as_ref().filter(|words| detail <= Detail::Compact && !words.text.is_empty())
+    if let Some(words) = card
+        .bubble
+        .as_ref()
+        .filter(|words| detail <= Detail::Compact && cx.health != Health::Crashed && !words.text.is_empty())
     {
         bubble(out, words, Rect { height: BUBBLE, ..room });
     }

@@ -14,6 +14,14 @@ const KEEP_RIGHT: f64 = 12.0;
 const LABEL_PLACES: [f64; 7] = [0.5, 0.36, 0.64, 0.26, 0.74, 0.18, 0.82];
 
 pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &Cuts) {
+    // An arrow from before a cut mustn't look as if it got through.
+    let line = |out: &mut Shapes, route: &Route, told: &LabelledArrow| {
+        if cuts.blocks(told.from, told.to) {
+            out.path(route.path(), ("link is-cut", ""));
+        } else {
+            arrow(out, route, told.label.tone, true);
+        }
+    };
     let mut routes: Vec<(Route, &LabelledArrow)> = Vec::new();
     for told in arrows {
         let LabelledArrow { from, to, label, .. } = told;
@@ -21,7 +29,7 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
         match (&told.barrier, arrows.iter().find(|back| (back.from, back.to) == (*to, *from))) {
             (Some(words), _) => stuck(out, &route, label, words, layout),
             // Two cards that have told each other the same share one line and one label.
-            (_, Some(back)) if back.label == *label && from > to => arrow(out, &route, label.tone, true),
+            (_, Some(back)) if back.label == *label && from > to => line(out, &route, told),
             (_, Some(back)) if back.label != *label => routes.push((route.aside(KEEP_RIGHT), told)),
             _ => routes.push((route, told)),
         }
@@ -29,13 +37,17 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
     taken.extend(cuts.notes.iter().chain(&cuts.buttons).map(|place| place.inflated(4.0)));
     let mut labels = Shapes::default();
-    for (route, LabelledArrow { label: note, is_filled, .. }) in &routes {
-        arrow(out, route, note.tone, true);
+    for (route, told @ LabelledArrow { label: note, is_filled, .. }) in &routes {
+        line(out, route, told);
         if note.text.is_empty() {
             continue;
         }
         let areas = LABEL_PLACES.map(|share| pill_area(&note.text, route.at(share)));
-        let is_free = |area: &&Rect| area.inside(layout.size) && !area.overlaps_any(&taken);
+        let is_free = |area: &&Rect| {
+            area.inside(layout.size)
+                && !area.overlaps_any(&taken)
+                && !cuts.lines.iter().any(|cut| cut.runs_through(**area))
+        };
         // On a crossing, a label could belong to either arrow.
         let is_clear = |area: &&Rect| {
             let mut others = routes.iter().filter(|(other, _)| other != route);

@@ -11,6 +11,7 @@ mod channels;
 mod hash_ring;
 mod history;
 mod intervals;
+mod partitions;
 mod plot;
 pub mod sequence;
 mod stairs;

@@ -16,7 +16,7 @@ pub struct Label<'a> {
     pub wanted: &'a Wanted<'a>,
     pub place: Rect,
     pub shapes: Shapes,
-    /// The opacity, from 0 to 1. From 0 down to -1, the label gradually gives up its place to others.
+    /// How much shows, from 0 to 1. From 0 down to -1, the label gradually gives up its place to others.
     pub strength: f64,
     /// Whether the label accompanies the message's mark or cells, instead of replacing the mark.
     pub is_beside: bool,
@@ -37,6 +37,13 @@ impl Label<'_> {
         }
         fade(&mut token.shapes, self.shapes, self.strength);
     }
+}
+
+/// Returns the opacity of a label of this strength. A faint label is only a smudge, so fades are brief, and a
+/// still picture has none.
+pub fn opacity(strength: f64, is_still: bool) -> f64 {
+    let opacity = within((strength - 0.15) / 0.65, 0.0, 1.0);
+    if is_still { f64::from(opacity > 0.25) } else { opacity }
 }
 
 fn fade(out: &mut Shapes, mut shapes: Shapes, opacity: f64) {

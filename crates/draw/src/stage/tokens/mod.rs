@@ -13,7 +13,7 @@ use super::in_flight::Flight;
 use super::shape::{Shape, Shapes, hue, tone_class};
 use crate::class::class;
 use crate::numbers::number;
-use labels::{FADE_SHARE, Label};
+use labels::{FADE_SHARE, Label, opacity};
 use netsplit_sim::{MessageRole, PayloadContent, sorted_indices};
 pub use room::Placer;
 use words::{TONED, loss_words};
@@ -111,17 +111,23 @@ impl<'a> Placer<'a> {
             self.label(&wanted[nth], tokens[nth].bounds);
             owners.resize(self.labels.len(), nth);
         }
-        for (label, nth) in self.labels.into_iter().zip(owners).filter(|(label, _)| label.strength > 0.05) {
-            label.add_to(&mut tokens[nth]);
+        for (mut label, nth) in self.labels.into_iter().zip(owners) {
+            label.strength = opacity(label.strength, self.is_still);
+            if label.strength > 0.0 {
+                label.add_to(&mut tokens[nth]);
+            }
         }
+        merge_crosses(&mut tokens, wanted);
         tokens
     }
 
     fn label(&mut self, wanted: &'a Wanted, mark: Rect) {
         let (flight, is_minor) = (wanted.flight, wanted.is_minor() && !wanted.is_chosen);
         if flight.message_dot.gone {
+            // On a narrow stage, a cross on a cut says enough.
+            let is_plain = self.is_narrow() && flight.last_share < 1.0;
             // Beside its cross, the words would lie on the message's own line.
-            if wanted.is_chosen || !is_minor && !flight.has_own_line {
+            if wanted.is_chosen || !is_minor && !is_plain && !flight.has_own_line {
                 let words = loss_words(wanted);
                 let is_repeat =
                     |label: &Label| label.wanted.flight.message_dot.gone && loss_words(label.wanted) == words;
@@ -174,10 +180,24 @@ impl<'a> Placer<'a> {
         let most = match () {
             // Each receiver compares a cell's vector with its own, so the reader needs to see every copy.
             () if wanted.has_vector() => COMPARED_MAX,
-            () if self.is_terse || wanted.is_minor() => 1.0,
+            () if self.is_terse || wanted.is_minor() || wanted.flight.last_share < 1.0 => 1.0,
             () => self.limit(COPIES_MAX),
         };
         self.turn(wanted, most, &|label| wanted.is_like(label.wanted))
+    }
+}
+
+/// Leaves out each bare cross that would touch an earlier one.
+fn merge_crosses(tokens: &mut [Token], wanted: &[Wanted]) {
+    let mut crosses = Vec::new();
+    for (token, wanted) in tokens.iter_mut().zip(wanted).filter(|(_, wanted)| wanted.flight.message_dot.gone)
+    {
+        let area = Rect::around(wanted.flight.message_dot.at, 20.0, 20.0);
+        if token.is_dot() && area.overlaps_any(&crosses) {
+            token.shapes.0.clear();
+        } else {
+            crosses.push(area);
+        }
     }
 }
 
@@ -262,7 +282,7 @@ pub fn draw(out: &mut Shapes, flight: &Flight, token: &Token, names: &[String], 
         ("data-to", name(flight.name.to)),
         ("data-fate", if flight.is_lost() { "lost" } else { "arrives" }.to_owned()),
     ];
-    attributes.extend(dot.gone.then(|| ("opacity", number(0.25 + 0.75 * dot.left, 2))));
+    attributes.extend(dot.gone.then(|| ("opacity", number((0.25 + 2.0 * dot.left).min(1.0), 2))));
     let mut shapes = token.shapes.clone();
     if is_selected {
         shapes.rect(token.bounds.inflated(4.0), 10.0, ("selected", ""));

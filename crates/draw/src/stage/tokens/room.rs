@@ -45,6 +45,8 @@ pub struct Placer<'a> {
     /// Whether copies and minor messages stay marks: between lanes, whose arrows already group them, and for
     /// readers who prefer reduced motion.
     pub is_terse: bool,
+    /// Whether the run is paused, so that a label would stay half faded.
+    pub is_still: bool,
 }
 
 impl Placer<'_> {
@@ -69,6 +71,7 @@ impl Placer<'_> {
             && (track.air < AIR || place.distance_to(route.at(1.0)) > ARROWHEAD)
             && !place.inflated(AIR).overlaps_any(&self.texts)
             && !(wanted.dodges() && self.labels.iter().any(|label| label.covers(place.inflated(AIR))))
+            && !(wanted.flight.last_share < 1.0 && self.cuts.iter().any(|line| line.runs_through(airy)))
             && (way == Point::default() || !is_cut_off())
     }
 

@@ -34,7 +34,10 @@ impl<'a> Placer<'a> {
             }
             // Words beside a queue would not show its order.
             None if wanted.flight.has_own_line && wanted.flight.held => {}
-            None => self.beside(wanted, mark, (wanted.name(), TONED), most),
+            None => {
+                let turn = self.vacancies(1.0, &|label| wanted.is_like(label.wanted));
+                self.beside(wanted, mark, (wanted.name(), TONED), most.min(turn));
+            }
         }
     }
 

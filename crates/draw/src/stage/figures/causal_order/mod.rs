@@ -2,11 +2,11 @@
 //! the latest event is coloured. Unlike [`crate::diagram`], this figure has no time scale.
 
 mod labels;
-mod partitions;
 mod plan;
 
 pub use plan::Plan;
 
+use super::partitions::{self, Partition};
 use crate::stage::flight::{is_shown, message_dot};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::in_flight::Flight;
@@ -19,7 +19,6 @@ use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, Health, LossReason, MessageRecord, NodeId, Part, Picture,
 };
 use netsplit_text::t;
-use partitions::Partition;
 
 /// The places along its arrow at which a held message can wait, best first.
 const WAITING_PLACES: [f64; 6] = [0.36, 0.5, 0.64, 0.76, 0.24, 0.86];
@@ -55,9 +54,12 @@ pub fn draw(
     };
     let mut shapes = Shapes::default();
     let mut taken = lanes(&mut shapes, plan, (picture, layout), &is_past);
-    let (trace, partitions) = (plan.player.trace(), partitions::visible(plan, layout));
+    let (trace, partitions) = (
+        plan.player.trace(),
+        partitions::visible(plan.player, &plan.lanes, layout, &|when| plan.place_of(when)),
+    );
     for partition in &partitions {
-        partition.draw(&mut shapes, plan);
+        partition.draw(&mut shapes, &plan.lanes);
     }
     for placed in &plan.events {
         for (_, message) in trace.messages_sent_by(placed.number) {
@@ -168,7 +170,7 @@ fn arrow(
     let whole = Route::Straight(send, to);
     let end = partitions
         .iter()
-        .filter_map(|partition| partition.stops(plan, message, &whole))
+        .filter_map(|partition| partition.stops(&plan.lanes, message, &whole))
         .min_by(|a, b| send.distance(*a).total_cmp(&send.distance(*b)))
         .unwrap_or_else(|| if plan.is_lost(message) { place_of_loss(plan, message, &whole) } else { to });
     if plan.lanes.along(end) < plan.lanes.span.0 {

@@ -7,7 +7,8 @@ mod votes;
 
 pub use steps::Steps;
 
-use crate::stage::cut_line::CutLine;
+use super::partitions::{self, Partition};
+use crate::stage::cuts::Cuts;
 use crate::stage::figures::arrows::{arrow, pill, pill_area, plate_area};
 use crate::stage::flight::{is_shown, message_dot};
 use crate::stage::geometry::{Point, Rect};
@@ -21,8 +22,6 @@ use steps::{Content, Step};
 
 /// The places along its arrow at which a message's label can stand, best first.
 const LABEL_PLACES: [f64; 5] = [0.5, 0.35, 0.65, 0.22, 0.78];
-/// How far a lost message's cross is moved off a lane, in px.
-const LANE_CLEARANCE: f64 = 20.0;
 /// Marks where the name of a band can break.
 const SOFT_HYPHEN: char = '\u{ad}';
 
@@ -65,10 +64,11 @@ impl Words<'_> {
 }
 
 /// Draws the diagram, and returns the areas that the words of messages must not cover.
-pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &[CutLine]) -> Vec<Rect> {
+pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &Cuts) -> Vec<Rect> {
     let (mut lines, mut shapes) = (Shapes::default(), Shapes::default());
     let tally = votes::draw_tally(&mut shapes, steps);
     let mut words = Words { shapes, taken: Vec::from_iter(tally), layout, tally, has_named_mark: false };
+    words.taken.extend(cuts.notes.iter().chain(&cuts.buttons));
     if steps.has_bands() {
         bands(&mut lines, &mut words, steps);
     }
@@ -76,12 +76,16 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &[CutLine]) 
         lane(&mut lines, steps, node, layout);
     }
     cut::draw(&mut lines, steps);
+    let partitions = partitions::visible(steps.player, &steps.lanes, layout, &|when| steps.place_of(when));
+    for partition in &partitions {
+        partition.draw(&mut lines, &steps.lanes);
+    }
     // The newest steps get the first choice of room for their words.
     for (nth, step) in steps.all.iter().enumerate().rev() {
         let shows_all = steps.bypasses_inbox(nth);
         for (_, sent) in step.messages() {
             if let Some(route) = steps.route_in(nth, sent) {
-                message(&mut lines, &mut words, steps, sent, &route, cuts, shows_all);
+                message(&mut lines, &mut words, steps, sent, &route, &partitions, shows_all);
             }
         }
         remark(&mut words, steps, step);
@@ -165,20 +169,6 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
     }
 }
 
-/// Returns the share of its route at which a partition stopped a message, if that isn't just halfway.
-fn stopped_at(steps: &Steps, sent: &MessageRecord, route: &Route, cuts: &[CutLine]) -> Option<f64> {
-    if sent.fate != DeliveryStatus::Lost(LossReason::Cut) {
-        return None;
-    }
-    let blocking = cuts.iter().filter(|line| line.cut.blocks(sent.name.from, sent.name.to));
-    blocking.filter_map(|line| line.crossing(route)).min_by(f64::total_cmp).or_else(|| {
-        // After a heal there is no line to stop at, and a cross on a lane would blame that lane's node.
-        let across = |share| steps.lanes.across(route.at(share));
-        let is_on_lane = steps.lanes.shown().any(|lane| (lane - across(0.5)).abs() < LANE_CLEARANCE / 2.0);
-        is_on_lane.then(|| 0.5 + LANE_CLEARANCE / (across(1.0) - across(0.0)).abs().max(4.0 * LANE_CLEARANCE))
-    })
-}
-
 /// Draws a message's arrow as far as the message has come.
 fn message(
     out: &mut Shapes,
@@ -186,14 +176,14 @@ fn message(
     steps: &Steps,
     sent: &MessageRecord,
     route: &Route,
-    cuts: &[CutLine],
+    partitions: &[Partition],
     shows_all: bool,
 ) {
     let (time, events) = (steps.player.playhead_time_us(), steps.player.current_instant().events);
     let (phase, inbox) = (steps.phase(sent), steps.inbox(sent));
     let marked = phase.and_then(|phase| phase.marked.as_ref()).filter(|(tone, _)| *tone == sent.style.tone);
     let tone = Some(sent.style.tone).filter(|_| !steps.has_bands() || marked.is_some());
-    let crossing = stopped_at(steps, sent, route, cuts);
+    let crossing = partitions.iter().filter_map(|partition| partition.crossing(sent, route)).reduce(f64::min);
     let (from, reached) = (route.at(0.0), message_dot(sent, time, route, crossing, false).at);
     let (is_flying, is_lost) = (is_shown(sent, time, events), matches!(sent.fate, DeliveryStatus::Lost(_)));
     let end = if is_flying || is_lost { reached } else { route.at(1.0) };

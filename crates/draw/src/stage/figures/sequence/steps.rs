@@ -9,8 +9,8 @@ use crate::stage::lifelines::Lifelines;
 use crate::stage::route::Route;
 use netsplit_engine::player::Player;
 use netsplit_sim::{
-    EventKind, Figure, Health, Inbox, MessageRecord, Micros, NodeId, Note, PhaseBand, Picture,
-    SequenceDiagram, first_index_where,
+    DeliveryStatus, EventKind, Figure, Health, Inbox, LossReason, MessageRecord, Micros, NodeId, Note,
+    PhaseBand, Picture, SequenceDiagram, When, first_index_where,
 };
 
 /// Between one and two times this many events are read. The first one rarely changes, so bands keep their
@@ -226,6 +226,19 @@ impl<'a> Steps<'a> {
             step.span = (along, along + length(step));
             along = step.span.1;
         }
+    }
+
+    /// Returns where a partition that began or ended at this instant does so on the lanes.
+    pub fn place_of(&self, when: When) -> f64 {
+        let is_caught =
+            |sent: &MessageRecord| sent.fate == DeliveryStatus::Lost(LossReason::Cut) && sent.ends >= when.at;
+        let is_before =
+            |step: &&Step| step.at <= when.at && !step.messages().iter().any(|(_, sent)| is_caught(sent));
+        self.all
+            .iter()
+            .take_while(is_before)
+            .last()
+            .map_or(f64::MIN, |step| step.span.1.min(self.lanes.span.1))
     }
 
     pub fn phase(&self, message: &MessageRecord) -> Option<&'a PhaseBand> {

@@ -1,12 +1,14 @@
 //! Partitions as a part of the history: each is a line between lanes, for as long as it lasted.
 
-use super::plan::Plan;
 use crate::numbers::within;
 use crate::stage::cut_line::CutLine;
 use crate::stage::geometry::{Point, path};
+use crate::stage::lane_cuts::Bands;
 use crate::stage::layout::Layout;
+use crate::stage::lifelines::Lifelines;
 use crate::stage::route::Route;
 use crate::stage::shape::Shapes;
+use netsplit_engine::player::Player;
 use netsplit_sim::{Cut, CutId, DeliveryStatus, Input, LossReason, MessageRecord, Micros, When};
 
 pub struct Partition {
@@ -17,11 +19,16 @@ pub struct Partition {
     span: (f64, f64),
 }
 
-/// Returns the partitions that are in sight, including healed ones.
-pub fn visible(plan: &Plan, layout: &Layout) -> Vec<Partition> {
+/// Returns the partitions that are in sight, including healed ones. `place_of` finds an instant on the lanes.
+pub fn visible(
+    player: &Player,
+    lanes: &Lifelines,
+    layout: &Layout,
+    place_of: &dyn Fn(When) -> f64,
+) -> Vec<Partition> {
     let mut cuts: Vec<(Cut, When, Option<When>)> = Vec::new();
-    let now = plan.player.current_instant().at;
-    for timed in plan.player.current_branch().inputs.iter().take_while(|timed| timed.when.at <= now) {
+    let now = player.current_instant().at;
+    for timed in player.current_branch().inputs.iter().take_while(|timed| timed.when.at <= now) {
         match &timed.input {
             Input::Cut { sides, one_way } => {
                 let cut = Cut { id: cuts.len() as CutId + 1, sides: sides.clone(), one_way: *one_way };
@@ -38,19 +45,19 @@ pub fn visible(plan: &Plan, layout: &Layout) -> Vec<Partition> {
         }
     }
     let place = |(cut, began, healed): (Cut, When, Option<When>)| {
-        let end = healed.map_or(plan.lanes.span.1, |when| plan.place_of(when));
-        (end > plan.lanes.span.0).then(|| Partition {
-            line: CutLine::new(&cut, layout, plan.lanes.places.len(), &[]),
+        let end = healed.map_or(lanes.span.1, place_of);
+        (end > lanes.span.0 && Bands::of(layout, lanes.places.len()).is_some()).then(|| Partition {
+            line: CutLine::new(&cut, layout, lanes.places.len(), &[]),
             times: (began.at, healed.map_or(Micros::MAX, |when| when.at)),
-            span: (plan.place_of(began).min(end), end),
+            span: (place_of(began).min(end), end),
         })
     };
     cuts.into_iter().filter_map(place).filter(|partition| !partition.line.single).collect()
 }
 
 impl Partition {
-    pub fn draw(&self, out: &mut Shapes, plan: &Plan) {
-        let (lanes, mut shapes) = (&plan.lanes, Shapes::default());
+    pub fn draw(&self, out: &mut Shapes, lanes: &Lifelines) {
+        let mut shapes = Shapes::default();
         for start in self.line.lines.iter().filter_map(|line| line.first()) {
             let ends = [self.span.0.max(lanes.span.0), self.span.1];
             shapes.path(path(&ends.map(|along| lanes.point(along, lanes.across(*start))), false), ("", ""));
@@ -59,13 +66,18 @@ impl Partition {
         out.group(vec![("class", "seam".to_owned()), ("opacity", opacity.to_owned())], shapes);
     }
 
-    /// Returns where a message meets this partition, if it is lost to it.
-    pub fn stops(&self, plan: &Plan, message: &MessageRecord, route: &Route) -> Option<Point> {
+    /// Returns the fraction of its route at which a message meets this partition, if it is lost to it.
+    pub fn crossing(&self, message: &MessageRecord, route: &Route) -> Option<f64> {
         let is_blocked = message.fate == DeliveryStatus::Lost(LossReason::Cut)
             && self.line.cut.blocks(message.name.from, message.name.to)
             && self.times.0 <= message.ends
             && message.sent <= self.times.1;
-        let at = route.at(is_blocked.then(|| self.line.crossing(route))??);
-        Some(plan.lanes.point(within(plan.lanes.along(at), self.span.0, self.span.1), plan.lanes.across(at)))
+        is_blocked.then(|| self.line.crossing(route))?
+    }
+
+    /// Like [`Partition::crossing`], as a point on the line that is drawn.
+    pub fn stops(&self, lanes: &Lifelines, message: &MessageRecord, route: &Route) -> Option<Point> {
+        let at = route.at(self.crossing(message, route)?);
+        Some(lanes.point(within(lanes.along(at), self.span.0, self.span.1), lanes.across(at)))
     }
 }
