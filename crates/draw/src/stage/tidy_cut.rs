@@ -64,19 +64,16 @@ fn untidiness(lines: &Lines, sides: &[Vec<Rect>], obstacles: &[Rect], layout: &L
         |a: &Rect, b: &Rect| pieces().any(|it| crossing(a.middle(), b.middle(), it[0], it[1]).is_some());
     let parts_a_side = sides.iter().any(|side| side.iter().any(|a| side.iter().any(|b| parts(a, b))));
     let is_slanted = pieces().any(|it| (it[0].x - it[1].x).abs().min((it[0].y - it[1].y).abs()) > 1.0);
-    let follows_a_bus = layout.figures.iter().flatten().any(|figure| {
-        figure.height < 60.0 && pieces().any(|it| it.iter().all(|at| (at.y - figure.middle().y).abs() < 12.0))
-    });
     let faults = [
         (lines.len() > 1, 6_000.0),
         (obstacles.iter().any(hits), 4_000.0),
-        (follows_a_bus, 2_000.0),
         (is_slanted, 1_400.0),
         (parts_a_side, 800.0),
         (layout.groups.iter().flatten().any(hits), 600.0),
         (grazes(3.0), 800.0),
         (grazes(7.0), 500.0),
-        (grazes(14.0), 400.0),
+        (grazes(14.0), 500.0),
+        (grazes(24.0), 400.0),
     ];
     let shape: f64 = pieces().map(|piece| 400.0 + length(piece)).sum();
     shape + faults.iter().filter(|fault| fault.0).map(|fault| fault.1).sum::<f64>()

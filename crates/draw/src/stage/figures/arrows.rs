@@ -17,7 +17,7 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
     // An arrow from before a cut mustn't look as if it got through.
     let line = |out: &mut Shapes, route: &Route, told: &LabelledArrow| {
         if cuts.blocks(told.from, told.to) {
-            out.path(route.path(), ("link is-cut", ""));
+            out.path(route.path(), ("transfer pending", ""));
         } else {
             arrow(out, route, told.label.tone, true);
         }

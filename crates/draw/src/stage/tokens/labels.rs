@@ -10,6 +10,8 @@ use crate::stage::shape::Shapes;
 pub const FADE: f64 = 10.0;
 /// The fraction of a flight over which a label fades.
 pub const FADE_SHARE: f64 = 0.06;
+/// Below this strength, words can't be read.
+const FAINT: f64 = 0.25;
 
 /// What a message shows beyond its mark: words, cells or a clock.
 pub struct Label<'a> {
@@ -27,6 +29,15 @@ impl Label<'_> {
         self.strength > 0.0 && self.place.overlaps(&area)
     }
 
+    /// Faint words without a pill are only a smudge. In a still picture, nothing is half faded.
+    pub fn opacity(&self, is_still: bool) -> f64 {
+        match () {
+            () if is_still => f64::from(self.strength > FAINT),
+            () if self.is_beside && self.strength < FAINT => 0.0,
+            () => self.strength,
+        }
+    }
+
     pub fn add_to(self, token: &mut Token) {
         if self.is_beside {
             token.bounds = token.bounds.union(self.place);
@@ -37,13 +48,6 @@ impl Label<'_> {
         }
         fade(&mut token.shapes, self.shapes, self.strength);
     }
-}
-
-/// Returns the opacity of a label of this strength. A faint label is only a smudge, so fades are brief, and a
-/// still picture has none.
-pub fn opacity(strength: f64, is_still: bool) -> f64 {
-    let opacity = within((strength - 0.15) / 0.65, 0.0, 1.0);
-    if is_still { f64::from(opacity > 0.25) } else { opacity }
 }
 
 fn fade(out: &mut Shapes, mut shapes: Shapes, opacity: f64) {

@@ -13,7 +13,7 @@ use super::in_flight::Flight;
 use super::shape::{Shape, Shapes, hue, tone_class};
 use crate::class::class;
 use crate::numbers::number;
-use labels::{FADE_SHARE, Label, opacity};
+use labels::{FADE_SHARE, Label};
 use netsplit_sim::{MessageRole, PayloadContent, sorted_indices};
 pub use room::Placer;
 use words::{TONED, loss_words};
@@ -112,8 +112,8 @@ impl<'a> Placer<'a> {
             owners.resize(self.labels.len(), nth);
         }
         for (mut label, nth) in self.labels.into_iter().zip(owners) {
-            label.strength = opacity(label.strength, self.is_still);
-            if label.strength > 0.0 {
+            label.strength = label.opacity(self.is_still);
+            if label.strength > 0.05 {
                 label.add_to(&mut tokens[nth]);
             }
         }
