@@ -49,6 +49,9 @@ pub struct Cuts {
 
 impl Cuts {
     pub fn new(request: &CutsRequest, layout: &Layout, selected: Option<CutId>) -> Self {
+        if request.cuts.is_empty() {
+            return Cuts::default();
+        }
         let line = |cut| CutLine::new(cut, layout, request.nodes, &request.strokes);
         let history = layout.lanes().filter(|_| Bands::of(layout, request.nodes).is_some());
         let hosts = (0..layout.spots.len()).map(|card| host(card, layout, request.nodes)).collect();

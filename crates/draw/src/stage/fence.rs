@@ -11,7 +11,8 @@ const INSET: f64 = 3.0;
 /// Each side of the box lies halfway to the next card, or is left open if there is none.
 pub fn around(inside: &[Rect], others: &[Rect], stage: Rect) -> Option<Vec<Vec<Point>>> {
     let hull = inside.iter().copied().reduce(Rect::union)?;
-    let air = [12.0, 6.0, 3.0, 1.5].into_iter().find(|air| !hull.inflated(2.0 * air).overlaps_any(others))?;
+    let air =
+        [26.0, 12.0, 6.0, 3.0, 1.5].into_iter().find(|air| !hull.inflated(2.0 * air).overlaps_any(others))?;
     // Growing the wrong way first can drive the box between the others, which would seem to separate them too.
     let [upright, level] =
         [Point::new(0.0, 1.0), Point::new(1.0, 0.0)].map(|first| grown(hull, air, first, others, stage));
