@@ -81,7 +81,7 @@ impl Cuts {
             None => {}
         }
         out.shapes.group(Vec::new(), tints);
-        let wires = Wire::all(layout, &request.down);
+        let wires = Wire::all(layout);
         for line in &out.lines {
             let button = button(line, layout, &taken, &wires);
             taken.push(button);

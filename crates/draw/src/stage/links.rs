@@ -61,6 +61,10 @@ pub fn draw(
     let moving =
         flights.iter().filter(|flight| !is_faint && !flight.message_dot.gone && flight.is_between_cards());
     let moving: Vec<_> = moving.map(|flight| (ends(picture, flight), flight.face.routine)).collect();
+    // A message can travel between other cards than those of its nodes.
+    let blocked = flights.iter().filter(|flight| cuts.blocks(flight.name.from.into(), flight.name.to.into()));
+    let blocked: Vec<_> = blocked.map(|flight| ends(picture, flight)).collect();
+    let is_cut = |(from, to)| cuts.blocks(from, to) || blocked.contains(&(from, to));
     let is_down =
         |card: NodeId| frame.nodes.get(card.index()).is_some_and(|node| node.health == Health::Crashed);
     let plain = picture.links.iter().filter(|link| !link.is_arrow).count();
@@ -78,7 +82,7 @@ pub fn draw(
         let is_idle = is_spare || is_down(a) || is_down(b);
         let kind = match () {
             () if light.dims_link((a, b)) => "link dimmed",
-            () if cuts.blocks(a.into(), b.into()) || cuts.blocks(b.into(), a.into()) => "link is-cut",
+            () if is_cut(link.ends) || is_cut(back) => "link is-cut",
             () if link.is_arrow && !is_down(a) && !is_down(b) => "link arrow",
             () if is_faint => "link faint",
             () if is_idle && link.hue.is_some() => "link hued idle",

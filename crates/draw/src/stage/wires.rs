@@ -4,7 +4,7 @@
 use super::geometry::{Point, Rect};
 use super::layout::Layout;
 use super::route::Route;
-use netsplit_sim::{NodeId, NodeSet};
+use netsplit_sim::NodeId;
 
 /// With more cards than this, routes are everywhere.
 const CARDS_MAX: usize = 16;
@@ -15,15 +15,14 @@ pub struct Wire {
 }
 
 impl Wire {
-    /// Returns the routes between all cards, except those of the nodes that are `down`.
-    pub fn all(layout: &Layout, down: &NodeSet) -> Vec<Wire> {
+    /// Returns the routes between all cards.
+    pub fn all(layout: &Layout) -> Vec<Wire> {
         let mut wires = Vec::new();
         if layout.spots.len() > CARDS_MAX || layout.lanes().is_some() {
             return wires;
         }
-        let up = |count| (0..count).map(NodeId::from).filter(|node| !down.contains(*node));
-        for a in up(layout.spots.len()) {
-            for b in up(a.index()) {
+        for a in (0..layout.spots.len()).map(NodeId::from) {
+            for b in (0..a.0).map(NodeId) {
                 let Some(route) = Route::between(layout, a.into(), b.into()) else { continue };
                 wires.push(Wire {
                     ends: [a, b],
