@@ -26,8 +26,8 @@ The end.
 
 const progress = (page, name) => page.locator(`[data-task="${name}"]`).waitFor();
 
-async function predict(page, url) {
-  await page.route("**/task.md", (route) => route.fulfill({ body: LESSON, contentType: "text/markdown" }));
+async function predict(page, url, body = LESSON) {
+  await page.route("**/task.md", (route) => route.fulfill({ body, contentType: "text/markdown" }));
   await page.goto(url("#/lesson?from=task.md"));
   await button(page, "One").click();
   await progress(page, "waiting");
@@ -60,4 +60,11 @@ pageTest("Show me solves a task without giving the reader the credit", { route: 
   await page.locator('[data-status-state="blocked"]').waitFor();
   await page.getByText("Not what you predicted.").waitFor();
   assert.equal(await page.getByText("You did it.").count(), 0);
+});
+
+pageTest("a goal that is reached long after the action is noticed while the run plays", { route: null }, async ({ page, url }) => {
+  await predict(page, url, LESSON.replace("status blocked within 50 ms", "leader elected within 2 s"));
+  await button(page, "Kill nodes").click();
+  await node(page, "n3").click();
+  await progress(page, "solved");
 });

@@ -95,6 +95,7 @@ macro_rules! common_tests {
             quick every_lesson_is_in_the_table_of_contents,
             quick every_lesson_passes_the_lesson_checker,
             quick every_lesson_asks_for_a_prediction_and_then_hands_over_the_controls,
+            quick in_a_task_the_lesson_and_the_status_use_the_same_names,
             slow every_handout_has_all_steps_questions_and_answers_of_its_lesson,
             quick lessons_show_text_before_playing_and_new_text_at_least_every_5_seconds,
             quick every_lesson_has_its_terms_and_a_summary_in_every_language,

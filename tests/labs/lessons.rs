@@ -102,6 +102,23 @@ pub fn every_lesson_asks_for_a_prediction_and_then_hands_over_the_controls(lab: 
     }
 }
 
+pub fn in_a_task_the_lesson_and_the_status_use_the_same_names(lab: &'static Lab) {
+    for id in lessons_of(lab) {
+        let lesson = lessons::find(id).expect("it was compiled");
+        let mut player = netsplit_lessons::player(&lesson).expect("it can be played");
+        let mut guide = Guide::begin(Rc::new(lesson), &mut player);
+        while !matches!(guide.state(), State::Tasked | State::Over | State::Stuck(_)) {
+            guide.press(&mut player);
+        }
+        let names = player.node_labels().into_iter().zip(player.node_titles());
+        let others: Vec<_> = names
+            .filter_map(|(label, title)| Some((label?, title)))
+            .filter(|(label, title)| !label.trim_start_matches("the ").eq_ignore_ascii_case(title))
+            .collect();
+        assert!(others.is_empty(), "{id}: {others:?}");
+    }
+}
+
 #[test]
 fn the_example_in_the_authors_guide_passes_the_lesson_checker() {
     let guide = std::fs::read_to_string(root().join("docs/lessons.md")).expect("the guide can be read");

@@ -32,6 +32,10 @@ impl LabPage {
         self.active_lesson.as_ref().is_some_and(|lesson| lesson.is_skipping())
     }
 
+    pub(super) fn has_open_task(&self) -> bool {
+        self.active_lesson.as_ref().is_some_and(|lesson| lesson.has_open_task())
+    }
+
     /// Updates the active lesson after the run has changed.
     pub(super) fn sync_lesson_with_run(&mut self) {
         if let Some(active_lesson) = &mut self.active_lesson {

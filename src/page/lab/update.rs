@@ -104,7 +104,13 @@ impl LabPage {
         };
         match passed {
             AdvanceOutcome::Unchanged | AdvanceOutcome::TimePassed => {}
-            AdvanceOutcome::PanelsDue => self.report_status(),
+            AdvanceOutcome::PanelsDue => {
+                // Nothing stops the run at the goal of a task, so the lesson has to keep looking.
+                if self.has_open_task() {
+                    self.sync_lesson_with_run();
+                }
+                self.report_status();
+            }
             AdvanceOutcome::Jumped | AdvanceOutcome::Stopped(_) => self.refresh_after_change(),
         }
         if self.playback.take_url_update_due() {

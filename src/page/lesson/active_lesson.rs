@@ -40,6 +40,7 @@ pub trait ActiveLesson {
     /// Returns whether the lesson is still skipping a wait, or to the step in its link.
     /// [`ActiveLesson::sync_with_run`] continues.
     fn is_skipping(&self) -> bool;
+    fn has_open_task(&self) -> bool;
     /// Updates the lesson after the run has changed.
     fn sync_with_run(&mut self, player: &mut Player);
     /// Returns the lesson's status for the presenter's notes window.
@@ -273,6 +274,10 @@ impl ActiveLesson for GuidedLesson {
         let Some(node) = node.filter(|_| self.asks_for_a_node()) else { return false };
         self.guide().reply(Answer::Node(node), player);
         true
+    }
+
+    fn has_open_task(&self) -> bool {
+        *self.guide.state() == State::Tasked
     }
 
     fn is_skipping(&self) -> bool {

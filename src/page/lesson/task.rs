@@ -38,10 +38,10 @@ fn prediction(guide: &Guide, player: &Player) -> Option<Html> {
 
 pub fn progress_view(guide: &Guide) -> Option<Html> {
     let (name, words) = match guide.task_progress()? {
-        TaskProgress::Waiting => ("waiting", t!("Select a node, or press “Kill” or “Split”.")),
+        TaskProgress::Waiting => ("waiting", t!("Select a node, or use the buttons.")),
         TaskProgress::Trying => ("trying", t!("Watch what happens.")),
         TaskProgress::Missed => {
-            ("missed", t!("That isn't enough yet. The status above the picture shows where things stand."))
+            ("missed", t!("That alone won't do it. The status above the picture shows where things stand."))
         }
         TaskProgress::Showing => ("showing", t!("Here is one way to do it.")),
         TaskProgress::Solved => ("solved", t!("You did it.")),

@@ -68,6 +68,11 @@ fn share(message: &MessageRecord, time: f64, crossing: Option<f64>) -> f64 {
     .clamp(0.0, 1.0)
 }
 
+/// Rounds a fraction of a flight to the middle of its third.
+pub fn stepped(fraction: f64) -> f64 {
+    ((fraction * 3.0).floor().min(2.0) + 0.5) / 3.0
+}
+
 /// Positions a message's dot. If `steps` is true, the dot jumps instead of gliding, for readers who prefer
 /// reduced motion.
 pub fn message_dot(
@@ -79,7 +84,7 @@ pub fn message_dot(
 ) -> MessageDot {
     let gone = matches!(message.fate, DeliveryStatus::Lost(_)) && time >= message.ends as f64;
     let exact = share(message, time, crossing);
-    let shown = if steps && !gone { ((exact * 3.0).floor().min(2.0) + 0.5) / 3.0 } else { exact };
+    let shown = if steps && !gone { stepped(exact) } else { exact };
     let left = if gone { 1.0 - (time - message.ends as f64) / linger(message).max(1.0) } else { 1.0 };
     MessageDot { at: route.at(shown), share: shown, gone, left: left.clamp(0.0, 1.0) }
 }

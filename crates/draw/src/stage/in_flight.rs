@@ -1,8 +1,8 @@
 //! The messages in flight at a given instant, and the traffic on links whose messages are too fast to follow.
 
 use super::cut_line::CutLine;
-use super::flight::{MessageDot, is_quick, is_shown, message_dot};
-use super::route::Route;
+use super::flight::{MessageDot, is_quick, is_shown, message_dot, stepped};
+use super::route::{APPROACH, Route};
 use netsplit_engine::player::Player;
 use netsplit_sim::{
     DeliveryStatus, LossReason, MessageId, MessageRecord, MessageStyle, Micros, NodeId, SortedMap,
@@ -59,6 +59,12 @@ impl Flight {
                 .filter_map(|nth| player.trace().message(nth))
                 .find(is_alike)
                 .is_some_and(|other| other.fate == self.fate)
+    }
+
+    /// Returns whether the message is on its line, and not on the way from or to a slot inside a card.
+    pub fn is_between_cards(&self) -> bool {
+        !matches!(self.route, Route::Corners(_))
+            || (APPROACH..=1.0 - APPROACH).contains(&self.message_dot.share)
     }
 
     /// Keeps the message's mark off its sender's card and off its arrowhead.
@@ -127,6 +133,7 @@ pub fn flights(
             blocking.filter(|_| is_blocked).filter_map(|line| line.crossing(&route)).min_by(f64::total_cmp);
         let held = message.is_held() || player.world().holds_messages();
         let duration = message.due.saturating_sub(message.sent).max(1) as f64;
+        let progress = if held { 0.0 } else { (time - message.sent as f64) / duration };
         Some(Flight {
             number,
             name,
@@ -136,7 +143,7 @@ pub fn flights(
             fate: message.fate,
             held,
             due: message.due,
-            progress: if held { 0.0 } else { (time - message.sent as f64) / duration },
+            progress: if steps && !held { stepped(progress) } else { progress },
             last_share: crossing.unwrap_or(1.0),
             dim: false,
             has_own_line: false,

@@ -24,7 +24,7 @@ pub struct LogGrid {
     first: u64,
     /// The width that the widest of the newest cells needs.
     cell_width: f64,
-    /// Whether an axis numbers the columns, so that no log can show a range of its own.
+    /// Whether the logs share numbered headings, which each of them has to line up with.
     has_axis: bool,
 }
 
@@ -115,7 +115,7 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
         empty.rect(slot, 4.0, ("slot", ""));
     }
     out.contents.group(Vec::new(), empty);
-    let count = (window.first - 1).min(last_index(log));
+    let count = window.first.saturating_sub(1).min(last_index(log));
     if count > 0 {
         let text = if count < 100 { format!("+{count}") } else { "…".to_owned() };
         let at = Point::new(rect.at.x + COUNT / 2.0 - 3.0, rect.middle().y);

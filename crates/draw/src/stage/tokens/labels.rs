@@ -10,13 +10,15 @@ use crate::stage::shape::Shapes;
 pub const FADE: f64 = 10.0;
 /// The fraction of a flight over which a label fades.
 pub const FADE_SHARE: f64 = 0.06;
+/// Below this strength, words can't be read.
+const FAINT: f64 = 0.25;
 
 /// What a message shows beyond its mark: words, cells or a clock.
 pub struct Label<'a> {
     pub wanted: &'a Wanted<'a>,
     pub place: Rect,
     pub shapes: Shapes,
-    /// The opacity, from 0 to 1. From 0 down to -1, the label gradually gives up its place to others.
+    /// How much shows, from 0 to 1. From 0 down to -1, the label gradually gives up its place to others.
     pub strength: f64,
     /// Whether the label accompanies the message's mark or cells, instead of replacing the mark.
     pub is_beside: bool,
@@ -25,6 +27,15 @@ pub struct Label<'a> {
 impl Label<'_> {
     pub fn covers(&self, area: Rect) -> bool {
         self.strength > 0.0 && self.place.overlaps(&area)
+    }
+
+    /// Faint words without a pill are only a smudge. In a still picture, nothing is half faded.
+    pub fn opacity(&self, is_still: bool) -> f64 {
+        match () {
+            () if is_still => f64::from(self.strength > FAINT),
+            () if self.is_beside && self.strength < FAINT => 0.0,
+            () => self.strength,
+        }
     }
 
     pub fn add_to(self, token: &mut Token) {
