@@ -10,7 +10,7 @@ use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_engine::why::explain;
 use netsplit_kit::script::{drift, kill};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Unknown, Working};
-use netsplit_sim::{Health, Input, MS, Micros, NodeId};
+use netsplit_sim::{Health, Input, MS, Micros, NodeId, Sim};
 use netsplit_test_support::effort::effort;
 
 /// Opens a scenario as the page does, with ongoing work after its script.
@@ -48,17 +48,26 @@ pub fn wait(player: &mut Player, time: Micros) {
     player.seek_time(player.current_instant().at + time);
 }
 
+/// Asks for all that the page would, and panics if the lab offers an input that it wouldn't accept.
+pub fn assert_answers(lab: &Lab, world: &dyn Sim) {
+    let status = world.status().expect("the lab has a status");
+    assert!(!status.headline.is_empty());
+    drop(world.splits());
+    let resizing = world.resizing().into_iter().flat_map(|it| [it.join, it.leave]).flatten();
+    let work = world.work().map(|work| work.input).into_iter().chain(world.ongoing_work());
+    for input in status.remedy.into_iter().chain(work).chain(resizing) {
+        assert_eq!(lab.check(world, &input).err().map(|why| why.to_string()), None, "{input:?}");
+    }
+}
+
 pub fn the_lab_has_a_status_a_main_button_and_splits_in_every_scene(lab: &'static Lab) {
     for scene in lab.about.scenes {
         let (player, _) =
             resolve::player(&preset::from_scene(lab, scene.id).expect("it is listed")).expect("valid");
         let world = player.world();
-        assert!(world.status().is_some(), "{}: no status", scene.id);
+        assert_answers(lab, world);
         let is_whole = player.frame().nodes.iter().all(|node| node.health == Health::Up);
-        match world.work() {
-            Some(work) => assert_eq!(lab.check(world, &work.input).err().map(|why| why.to_string()), None),
-            None => assert!(!is_whole, "{}: no main button", scene.id),
-        }
+        assert!(world.work().is_some() || !is_whole, "{}: no main button", scene.id);
         assert!(
             !world.splits().is_empty() || !is_whole || player.node_names().len() < 4,
             "{}: no splits",

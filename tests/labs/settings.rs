@@ -170,6 +170,9 @@ impl Trial<'_> {
         }
         // Drawing must not panic either.
         let _ = (world.frame(), world.panels(), world.setting_warnings());
+        if !world.is_stuck() {
+            crate::live::assert_answers(self.lab, &*world);
+        }
         disagreement(self.lab, &*world).map(|(what, text)| (what, text, world.when()))
     }
 

@@ -36,6 +36,7 @@ pub fn on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violatio
     let (id, judge, broken) = (lab.about.id, judge_of(lab), AtomicU64::new(0));
     let mut report = try_schedules(lab, schedules(), Schedule::hostile, |schedule| {
         let run = schedule.play(judge.reads_trace.then(Trace::default));
+        crate::live::assert_answers(lab, &*run.world);
         let rulings = judge.rule.map(|rule| rule(&run)).unwrap_or_default();
         broken.fetch_add(rulings.iter().any(|ruling| matches!(ruling, Ruling::Broken(..))).into(), Relaxed);
         let verdicts = run.world.verdicts();
