@@ -1,5 +1,6 @@
 //! The balancer's picture: requests flow from crowds of users into the queue in front of each server.
 
+use super::pool::SEARCHED;
 use crate::load_balancing::{
     Algorithm, BALANCER, Balancer, Balancing, FIRST_SERVER, Kind, Message, Phase, Reply, Server, Status,
     Timer,
@@ -15,7 +16,6 @@ type World<'a> = PictureContext<'a, Balancing>;
 
 /// A client's bubble reports on its `RECENT` last outcomes, among the `SEARCHED` last requests of all clients.
 const RECENT: usize = 10;
-const SEARCHED: usize = 400;
 /// The stage captions a queue of this length by itself.
 const CAPTIONED: u64 = 3;
 
@@ -25,8 +25,9 @@ pub fn picture(world: &World) -> Picture {
         _ => None,
     };
     let is_in_use = |node: NodeId| balancer.is_some_and(|balancer| balancer.rotation.used.contains(&node));
+    let can_serve = balancer.is_some_and(|it| !it.rotation.used.is_empty() && !is_panicking(it));
     let card = |node| match world.node(node).kind {
-        Kind::Client => client_card(world, node),
+        Kind::Client => client_card(world, node, can_serve),
         Kind::Balancer => balancer_card(world, balancer),
         Kind::Server => server_card(world, node, balancer.is_some() && !is_in_use(node)),
     };
@@ -51,7 +52,7 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-fn client_card(world: &World, node: NodeId) -> Card {
+fn client_card(world: &World, node: NodeId, can_serve: bool) -> Card {
     let own = world.operations().iter().rev().take(SEARCHED).filter(|operation| operation.client == node);
     let recent = own.filter_map(|operation| operation.ended.as_ref()).take(RECENT);
     let (failed, all) = recent.fold((0, 0), |(failed, all), (_, outcome)| {
@@ -59,8 +60,9 @@ fn client_card(world: &World, node: NodeId) -> Card {
     });
     let bubble = match world.node(node).state {
         Some(_) if failed > 0 => Some(Bubble::bad(t!("{failed} of the last {all} failed", failed, all))),
-        Some(_) => Some(Bubble::new(t!("no recent errors"))),
-        None => None,
+        // Otherwise, the first error might already be on its way.
+        Some(_) if can_serve && !is_cut_off(world, node) => Some(Bubble::new(t!("no recent errors"))),
+        _ => None,
     };
     Card { form: CardForm::Crowd, width: 108, bubble, ..world.card(node) }
 }
@@ -82,10 +84,18 @@ fn balancer_card(world: &World, balancer: Option<&Balancer>) -> Card {
     }
 }
 
+fn is_cut_off(world: &World, node: NodeId) -> bool {
+    world.network.blocks(node, BALANCER) || world.network.blocks(BALANCER, node)
+}
+
+fn is_panicking(balancer: &Balancer) -> bool {
+    let healthy = balancer.rotation.all.iter().filter(|backend| backend.status == Status::Healthy).count();
+    balancer.rotation.used.len() > healthy
+}
+
 fn rotation_note(balancer: &Balancer) -> Note {
     let (used, all) = balancer.in_use();
-    let healthy = balancer.rotation.all.iter().filter(|backend| backend.status == Status::Healthy).count();
-    if used > healthy {
+    if is_panicking(balancer) {
         return Note::toned(t!("panic mode"), Tone::Bad);
     }
     Note { tone: (used < all).then_some(Tone::Bad), ..Note::new(t!("{used} of {all} in use", used, all)) }
@@ -121,6 +131,7 @@ fn condition(world: &World, node: NodeId, server: &Server, is_removed: bool) -> 
     let (tone, word) = match server.phase {
         Phase::Standby => (None, t!("on standby")),
         Phase::Starting => (Some(Tone::Client), t!("starting")),
+        Phase::Running if is_cut_off(world, node) => (None, t!("cut off")),
         Phase::Running if is_removed => (None, t!(rotation: "removed")),
         Phase::Running if is_first && config.broken => (Some(Tone::Bad), t!("fails fast")),
         Phase::Running if is_first && config.slow > 1 => (Some(Tone::Bad), t!("slow")),

@@ -4,10 +4,12 @@ use super::live::World;
 use crate::load_balancing::{Algorithm, BALANCER, Balancing, Config, FIRST_SERVER, Kind, Status, Timer};
 use netsplit_kit::forecast::later;
 use netsplit_kit::reach::can_talk;
-use netsplit_sim::NodeId;
+use netsplit_sim::{NodeId, Outcome};
 
 /// The capacity of one server, in the unit of the load setting.
 const CAPACITY: u64 = 10_000;
+/// How many of the latest requests are searched for failures.
+pub const SEARCHED: usize = 400;
 
 /// A problem that lasts until a fault ends or a setting changes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -29,7 +31,7 @@ pub struct Pool {
     /// The reachable servers that are on standby or still starting.
     pub spares: Vec<NodeId>,
     /// Whether a reachable server is still marked unhealthy.
-    has_returning_server: bool,
+    pub has_returning_server: bool,
     /// Whether a reachable server is in rotation.
     pub is_serving: bool,
     /// Whether an unreachable server is still marked healthy.
@@ -89,25 +91,25 @@ impl Pool {
         }
     }
 
-    /// Whether a reachable server is out of rotation, or will be when the reset of its old connection arrives.
+    /// Whether a reachable server is out of rotation, or the reset of an old connection is still causing trouble.
     pub fn is_reconnecting(&self, world: &World) -> bool {
         let delay = world.network.config.delay_max;
-        let can_be_in_flight =
-            world.last_change_at.is_some_and(|at| world.now <= at + world.config.check + 3 * delay);
-        self.awaits_server(world)
-            || can_be_in_flight && {
+        let is_recent =
+            world.last_change_at.is_some_and(|at| world.now <= at + 2 * world.config.check + 3 * delay);
+        self.awaits_peer(world)
+            || is_recent && {
+                // A reset can be in flight.
                 let future = later(world, delay);
-                Pool::of(&future.live_context()).awaits_server(&future.live_context())
+                let future = future.live_context();
+                Pool::of(&future).awaits_peer(&future) || has_just_lost_requests(&future)
             }
     }
 
-    fn awaits_server(&self, world: &World) -> bool {
+    fn awaits_peer(&self, world: &World) -> bool {
         let owes_reset = |node, peer| world.countdown(node, Timer::Broken(peer)).is_some();
+        let mut peers = self.reachable.iter().copied().chain(world.running(Kind::Client));
         self.has_returning_server
-            || self
-                .reachable
-                .iter()
-                .any(|server| owes_reset(*server, BALANCER) || owes_reset(BALANCER, *server))
+            || peers.any(|peer| owes_reset(peer, BALANCER) || owes_reset(BALANCER, peer))
     }
 
     /// Returns the demand that a server still gets when its queue is the longest.
@@ -119,4 +121,11 @@ impl Pool {
         };
         self.demand / (self.reachable.len() as u64).pow(draws)
     }
+}
+
+fn has_just_lost_requests(world: &World) -> bool {
+    world.operations().iter().rev().take(SEARCHED).any(|request| {
+        world.is_up(request.client)
+            && matches!(request.ended, Some((at, Outcome::Unknown)) if world.now < at + world.config.check)
+    })
 }

@@ -25,13 +25,23 @@ pub fn status(world: &World) -> Status {
         (_, Some(trouble)) => degraded(world, &pool, trouble, &faults),
         (_, None) => available(world, &pool, &faults),
     };
-    let evidence = if world.is_up(BALANCER) {
-        t!("The balancer can reach {count} of {all} servers.", count = pool.reachable.len(), all = pool.size)
-    } else {
-        t!("Every request has to pass through the balancer.").to_owned()
-    };
+    let evidence = evidence(world, &pool);
     let sides = world.sides().into_iter().map(|side| side_note(world, side, &pool, &outlook)).collect();
     outlook.complete(Status { evidence, sides, ..status }, world, world.ids(), &self::outlook)
+}
+
+fn evidence(world: &World, pool: &Pool) -> String {
+    if !world.is_up(BALANCER) {
+        return t!("Every request has to pass through the balancer.").to_owned();
+    }
+    let reach =
+        t!("The balancer can reach {count} of {all} servers.", count = pool.reachable.len(), all = pool.size);
+    if pool.trouble(world) != Some(Trouble::Panic) {
+        return reach;
+    }
+    let panic =
+        t!("When fewer than half are healthy, it ignores its health checks and uses the failed servers too.");
+    sentences(&[&reach, panic])
 }
 
 fn outlook(world: &World) -> Outlook {
@@ -60,10 +70,7 @@ fn unavailable(world: &World, pool: &Pool, faults: &str) -> Status {
 fn degraded(world: &World, pool: &Pool, trouble: Trouble, faults: &str) -> Status {
     let server = world.title(FIRST_SERVER);
     let (headline, advice) = match trouble {
-        Trouble::Panic if pool.load(world.config) >= 100 => {
-            (t!("Overloaded, and in panic mode.").to_owned(), "")
-        }
-        Trouble::Panic => (t!("Degraded: panic mode uses failed servers too.").to_owned(), ""),
+        Trouble::Panic => (t!("Panic mode uses failed servers too.").to_owned(), ""),
         Trouble::FailsFast if world.config.eject > 0 => (
             t!("{server} only returns errors.", server),
             t!("Outlier detection ejects the server, but only temporarily."),
@@ -108,7 +115,11 @@ fn available(world: &World, pool: &Pool, faults: &str) -> Status {
     } else if pool.is_reconnecting(world) {
         let headline =
             if pool.is_serving { t!("Available, but still recovering.") } else { t!("Recovering.") };
-        let why = t!("After a connection reset or a timeout, a server must pass a health check.");
+        let why = if pool.has_returning_server {
+            t!("After an outage or a timeout, a server must pass a health check again.")
+        } else {
+            t!("The connections that broke during the outage are being reset.")
+        };
         return Status::new(Recovering, headline, sentences(&[faults, if_room(world, why)]));
     } else {
         (Working, t!("Available."))
@@ -123,14 +134,12 @@ fn available(world: &World, pool: &Pool, faults: &str) -> Status {
 }
 
 fn side_note(world: &World, side: NodeSet, pool: &Pool, outlook: &Outlook) -> SideNote {
-    let (is_working, text) = if !side.contains(BALANCER) {
-        (false, t!("can't reach the balancer"))
-    } else if outlook.served.is_empty() {
-        (false, t!("serves no requests"))
-    } else if pool.load(world.config) >= 100 {
-        (false, t!("overloaded"))
-    } else {
-        (true, t!("serves requests"))
-    };
-    SideNote::new(side, is_working, text)
+    if !side.contains(BALANCER) {
+        return SideNote::new(side, false, t!("can't reach the balancer"));
+    }
+    if outlook.served.is_empty() {
+        return SideNote::new(side, false, t!("serves no requests"));
+    }
+    let text = t!("{count} of {all} servers left", count = pool.reachable.len(), all = pool.size);
+    SideNote::new(side, pool.trouble(world).is_none(), text)
 }

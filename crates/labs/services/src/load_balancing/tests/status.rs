@@ -5,7 +5,7 @@ use netsplit_kit::script::{cut, kill, restart};
 use netsplit_services::load_balancing::lab::{ABOUT, FACTORY};
 use netsplit_services::load_balancing::{Algorithm, BALANCER, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Health, MS, NodeId, Outcome, Sim};
+use netsplit_sim::{Health, Input, MS, NodeId, Outcome, Sim};
 
 pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
@@ -58,7 +58,8 @@ fn a_crashed_client_takes_its_share_of_the_load_away() {
 fn refusals_do_not_starve_the_last_reachable_server() {
     let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
     apply(&mut *world, &cut(&[&[1, 2, 3].map(NodeId), &[0, 4, 5, 6].map(NodeId)]));
-    assert_status(&*world, Partial, "panic mode");
+    assert_status(&*world, Partial, "Panic mode");
+    assert!(world.status().is_some_and(|status| status.evidence.contains("ignores its health checks")));
     assert_eq!(judge(&mut *world).served.len(), 2);
 }
 
@@ -85,5 +86,24 @@ fn a_restarted_balancer_recovers_without_a_relapse() {
         }
         states.dedup();
         assert_eq!(states, [Recovering, Working], "after {downtime} ms");
+    }
+}
+
+#[test]
+fn a_reconnected_client_loses_no_requests_under_a_green_status() {
+    let lost = |world: &dyn Sim| {
+        world.client_operations().iter().filter(|it| matches!(it.ended, Some((_, Outcome::Unknown)))).count()
+    };
+    for downtime in [130, 410, 900] {
+        let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+        apply(&mut *world, &cut(&[&[NodeId(5)], &[0, 1, 2, 3, 4, 6].map(NodeId)]));
+        run_for(&mut *world, downtime * MS);
+        apply(&mut *world, &Input::HealAll);
+        for _ in 0..200 {
+            let (before, state) = (lost(&*world), world.status().map(|status| status.state));
+            run_for(&mut *world, 5 * MS);
+            assert!(lost(&*world) == before || state == Some(Recovering), "after {downtime} ms");
+        }
+        assert_status(&*world, Working, "Available");
     }
 }
