@@ -31,7 +31,8 @@ pub fn picture(world: &World) -> Picture {
     for caller in world.ids() {
         for callee in callees(caller) {
             let hue = slow.is_some_and(|slow| leads_to(callee, slow)).then_some(RED);
-            picture.links.push(Link { hue, ..Link::new(caller, callee) });
+            let is_arrow = spans.iter().any(|span| span.service == callee && is_open(span));
+            picture.links.push(Link { hue, is_arrow, ..Link::new(caller, callee) });
         }
     }
     let shown: Vec<_> = spans.iter().filter(|span| !is_out_of_reach(world, span)).copied().collect();
@@ -58,6 +59,23 @@ pub fn picture(world: &World) -> Picture {
     ]);
     picture.arrangements = vec![Block::row([wide, trace.clone()]), Block::column([trace, tall]).tight()];
     picture
+}
+
+fn is_open(span: &TrueSpan) -> bool {
+    matches!(span.progress, Progress::Running)
+}
+
+/// Returns the services that are absent from the trace and that their callers can't reach.
+fn unreachable_services(world: &World) -> Vec<NodeId> {
+    let spans = world.monitors.followed_spans();
+    let calls = spans.iter().flat_map(|span| callees(span.service).map(|callee| (span.service, callee)));
+    calls
+        .filter(|(caller, callee)| {
+            world.node(*callee).state.is_none() || world.network.blocks(*caller, *callee)
+        })
+        .filter(|(_, callee)| spans.iter().all(|span| span.service != *callee))
+        .map(|(_, callee)| callee)
+        .collect()
 }
 
 fn is_collected(world: &World, span: &TrueSpan) -> bool {
@@ -102,6 +120,7 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Note {
     let (spans, order) = (world.monitors.followed_spans(), world.monitors.followed);
     let separate = spans.iter().filter(|span| span.context.parent.is_none()).count();
     let missing = spans.iter().filter(|span| is_missing(world, span)).count() as u64;
+    let unreachable = unreachable_services(world);
     let text = match slow {
         _ if spans.is_empty() => t!("No spans yet").to_owned(),
         _ if separate > 1 => t!("Order {order}: {separate} separate traces", order, separate),
@@ -112,6 +131,13 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Note {
                 NOT_COLLECTED,
             );
         }
+        _ if !unreachable.is_empty() => {
+            let text = match unreachable[..] {
+                [only] => t!("{service} is unreachable, so it has no span", service = world.title(only)),
+                _ => t!("{count} unreachable services have no span", count = unreachable.len()),
+            };
+            return Note::toned(text, Tone::Bad);
+        }
         Some(slow) => {
             let service = world.title(slow);
             return Note::toned(t!("{service} is the bottleneck", service), Tone::Bad);
@@ -121,7 +147,12 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Note {
         None => {
             let count = spans.iter().filter(|span| is_collected(world, span)).count() as u64;
             return Note::toned(
-                tn!(count, "{n} span collected", "{n} spans collected"),
+                tn!(
+                    spans.len() as u64,
+                    "{count} of {n} span collected",
+                    "{count} of {n} spans collected",
+                    count
+                ),
                 waterfall::COLLECTED,
             );
         }

@@ -23,7 +23,14 @@ pub fn status(world: &World) -> Status {
         aftermath(world, GIVES_UP).unwrap_or_else(|| succeeding(world.config, &faults))
     };
     let sides = world.sides().into_iter().filter_map(|side| side_note(side, &reporters)).collect();
-    Status { evidence: coverage(world.config, &reporters), sides, ..status }
+    let evidence = if !world.is_up(CUSTOMER) {
+        String::new()
+    } else if status.state == Blocked {
+        t!("A call that gets no reply times out, and one failed call makes the whole order fail.").to_owned()
+    } else {
+        coverage(world.config, &reporters)
+    };
+    Status { evidence, sides, ..status }
 }
 
 /// Lists the calls before the reports, because a broken call matters more.
@@ -78,14 +85,14 @@ fn succeeding(config: &Config, faults: &str) -> Status {
     } else if config.tail {
         t!("Tail sampling keeps only the slow and failed traces.").to_owned()
     } else if config.share == 10_000 {
-        t!("Each order leaves a complete trace of {count} spans.", count = SERVICES.len())
+        t!("Each one leaves a complete trace of {count} spans.", count = SERVICES.len())
     } else if config.decision {
         t!("Head sampling traces {share}% of orders, slow or not.", share)
     } else {
         t!("Only {share}% of spans are recorded.", share)
     };
     let skew = if config.off > 0 { t!("Clock skew shifts the timestamps.") } else { "" };
-    Status::new(Working, t!("Orders succeed."), sentences(&[faults, &tracing, skew]))
+    Status::new(Working, t!("New orders succeed."), sentences(&[faults, &tracing, skew]))
 }
 
 /// The headline speaks for the customer's side, where a caption would seem to label a service or the trace.

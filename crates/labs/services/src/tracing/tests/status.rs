@@ -77,3 +77,13 @@ fn a_crashed_collector_shows_no_new_spans() {
     assert!(waterfall.bars.is_empty());
     assert_eq!(verdict.text, "8 spans haven't been collected");
 }
+
+#[test]
+fn the_collector_is_no_evidence_for_failed_orders() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "order");
+    let [before, after] = [NodeId(2), COLLECTOR].map(|node| {
+        apply(&mut *world, &kill(node));
+        world.status().expect("the lab has a status").evidence
+    });
+    assert_eq!(before, after);
+}
