@@ -164,6 +164,6 @@ fn execute(execution: Execution, waited: Micros, cx: &mut Context) -> u32 {
     if cx.config.semantics == Semantics::ByKey && cx.config.together {
         cx.disk.keys.insert((from, call.order), paid);
     }
-    narrate!(cx, story::TAKES_MONEY, Value::from(PRICE), from, Value::from(paid));
+    narrate!(cx, story::TAKES_MONEY, Value::from(PRICE), from, Value::from(paid), call.order);
     paid
 }

@@ -93,6 +93,9 @@ impl Caller {
 
     pub fn enqueue(&mut self, procedure: Procedure, cx: &mut Context) {
         self.queued.push(procedure);
+        if let Some(pending) = self.pending {
+            narrate!(cx, story::WAITS, cx.disk.orders + self.queued.len() as u32, pending.order);
+        }
         self.call_next(cx);
     }
 
@@ -110,7 +113,7 @@ impl Caller {
         cx.disk.open = Some((order, procedure, operation));
         self.pending = Some(PendingCall::begin(operation, procedure, order, 1, cx));
         match procedure {
-            Procedure::Pay => narrate!(cx, story::PAYS, PAYMENT),
+            Procedure::Pay => narrate!(cx, story::PAYS, PAYMENT, order),
             Procedure::Paid => narrate!(cx, story::ASKS, PAYMENT),
         }
         self.transmit(cx);
@@ -179,8 +182,8 @@ impl Caller {
         if sent.is_some() && gives_up {
             self.fail(cx);
         } else {
-            if sent.is_some() {
-                narrate!(cx, story::ASKS_AGAIN, Value::Time(cx.config.patience), PAYMENT);
+            if let Some(pending) = sent {
+                narrate!(cx, story::ASKS_AGAIN, Value::Time(cx.config.patience), PAYMENT, pending.order);
             }
             self.transmit(cx);
         }

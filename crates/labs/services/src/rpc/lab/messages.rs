@@ -20,13 +20,15 @@ impl netsplit_sim::Message for Message {
             Message::Export { export } => t!("I do (export {export})", export),
             Message::Call(packet, _) => {
                 let call = Call::unpack(packet);
-                let procedure = match call.map(|call| call.procedure) {
-                    Some(Procedure::Pay) => "pay(40)",
-                    _ => "paid()",
+                let procedure = match call {
+                    Some(Call { procedure: Procedure::Pay, order, .. }) => {
+                        format!("pay(40) #{order}")
+                    }
+                    _ => "paid()".to_owned(),
                 };
                 match call.and_then(|call| call.time_left) {
                     Some(left) => t!("{procedure}, {left} left", procedure, left = FormattedMs(left.into())),
-                    None => procedure.to_owned(),
+                    None => procedure,
                 }
             }
             Message::Reply(packet) => {

@@ -38,6 +38,7 @@ fn remarks() -> Vec<(&'static str, Note)> {
         (story::UNKNOWN_EXPORT.0.id, Note::new(t!("old binding: refuses"))),
         (story::NOBODY_KNOWS.0.id, Note::toned(t!("gives up"), Tone::Bad)),
         (story::TRIES_AGAIN.0.id, Note::new(t!("makes a new call"))),
+        (story::WAITS.0.id, Note::new(t!("next call waits"))),
         (story::QUEUES.0.id, Note::new(t!("queues the call"))),
         (story::DROPS_EXPIRED.0.id, Note::toned(t!("expired: drops it"), Tone::Good)),
     ]
@@ -83,9 +84,9 @@ fn bubble(world: &World, customer: NodeId) -> Option<Bubble> {
     if let Some(pending) = caller.pending {
         let is_retry = pending.tries > 1 || pending.attempt > 1;
         return Some(Bubble::new(match pending.procedure {
-            Procedure::Pay if is_retry => t!("No reply. Have I paid?"),
-            Procedure::Pay => t!("Paying €40 for a lamp"),
-            Procedure::Paid => t!("How much have I paid?"),
+            Procedure::Pay if is_retry => t!("No reply. Have I paid?").to_owned(),
+            Procedure::Pay => t!("Paying €40 for order {order}", order = pending.order),
+            Procedure::Paid => t!("How much have I paid?").to_owned(),
         }));
     }
     Some(match &world.latest_operation(customer)?.ended.as_ref()?.1 {
