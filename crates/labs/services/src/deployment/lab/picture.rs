@@ -197,16 +197,19 @@ fn server_card(world: &World, node: NodeId, is_in_use: bool) -> Card {
         _ if server.disk.stopped.is_some() => (None, t!("stopped")),
         Some(Deployment::Server(server)) if server.booting => (Some(Tone::Lead), t!("starting up")),
         Some(Deployment::Server(server)) if server.next.is_some() => (Some(Tone::Lead), t!("draining")),
-        Some(_) if is_cut_off(BALANCER) => (colour, t!("cut off")),
+        Some(_) if is_cut_off(BALANCER) => (Some(Tone::Bad), t!("cut off")),
         Some(_) if is_cut_off(DATABASE) || world.node(DATABASE).state.is_none() => {
-            (colour, t!("no database"))
+            (Some(Tone::Bad), t!("no database"))
         }
         Some(_) if is_in_use && is_canary => (colour, t!("canary")),
         Some(_) if is_in_use => (colour, t!("serving")),
         Some(_) => (colour, t!("no traffic")),
         None => (None, ""),
     };
-    let note = Note { tone: tone.filter(|tone| *tone == Tone::Lead || is_canary), ..Note::new(activity) };
+    let note = Note {
+        tone: tone.filter(|tone| matches!(tone, Tone::Lead | Tone::Bad) || is_canary),
+        ..Note::new(activity)
+    };
     let value = Part::Value(t!("version {version}", version), colour);
     // With many servers, there is room for only one line each.
     let is_crowded = world.config.all_servers() > 4;

@@ -25,7 +25,7 @@ pub fn status(world: &World) -> Status {
         }
         _ => degraded(world, rate, &faults),
     };
-    let sides = world.sides().into_iter().map(|side| side_note(world, side, rate)).collect();
+    let sides = world.sides().into_iter().filter_map(side_note).collect();
     Status { evidence: evidence(world).to_owned(), sides, ..status }
 }
 
@@ -135,14 +135,7 @@ fn progress(world: &World, faults: &str) -> Status {
     Status::new(state, headline, sentences(&[faults, if_room(world, detail)]))
 }
 
-fn side_note(world: &World, side: NodeSet, rate: u64) -> SideNote {
-    let text = match rate {
-        _ if !side.contains(PEOPLE) || !world.is_up(PEOPLE) => {
-            return SideNote::new(side, false, t!("serves no requests"));
-        }
-        0 => t!("every request fails"),
-        ALL => t!("new requests succeed"),
-        _ => t!("some requests fail"),
-    };
-    SideNote::new(side, rate > 0, text)
+/// The headline speaks for the users' side, where a caption would seem to label a server or the database.
+fn side_note(side: NodeSet) -> Option<SideNote> {
+    (!side.contains(PEOPLE)).then(|| SideNote::new(side, false, t!("cut off")))
 }

@@ -250,7 +250,8 @@ fn side_note(world: &World, side: NodeSet) -> SideNote {
     let text = match (packs, can_talk(world, SHOP, QUEUE)) {
         (true, true) => t!("orders get packed"),
         (true, false) => t!("packs only queued orders"),
-        _ if [SHOP, QUEUE].iter().any(|node| side.contains(*node)) => t!("orders wait here"),
+        _ if side.contains(QUEUE) => t!("no order is completed"),
+        _ if side.contains(SHOP) => t!("can't reach the queue"),
         _ => t!("gets no new orders"),
     };
     SideNote::new(side, packs, text)

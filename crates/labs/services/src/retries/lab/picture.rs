@@ -129,6 +129,7 @@ fn service_card(world: &World, node: NodeId) -> Card {
         Some(service) if service.queue.is_empty() && is_cut_off => {
             Note::toned(t!("no calls arrive"), Tone::Bad)
         }
+        Some(_) if is_cut_off => Note::new(t!("only old calls")),
         Some(service) if service.queue.is_empty() => Note::new(t!("idle")),
         Some(_) if world.config.skip && world.monitors.traffic.is_wasting() => {
             Note::toned(t!("shedding load"), Tone::Follow)
