@@ -34,7 +34,7 @@ impl netsplit_sim::Message for Message {
                 [first, ..] => t!("{first} and more", first = first.command),
             },
             Message::Ack { index, .. } => t!("acks up to {index}", index),
-            Message::Status(status) => t!("up to {index}", index = status.has),
+            Message::Status(status) => t!("heartbeat: at update {index}", index = status.has),
             Message::Lease { .. } => t!("lease renewed").to_owned(),
             Message::Predecessor { node: None, .. } => t!("you are the head").to_owned(),
             Message::Predecessor { .. } => t!("new predecessor").to_owned(),

@@ -94,12 +94,12 @@ fn duty(world: &World, node: NodeId, server: &Server) -> Note {
         && server.repeats * world.config.heartbeat >= world.config.patience
     {
         Note::toned(t!("its successor is silent"), Tone::Bad)
+    } else if server.is_tail() && has_lease_expired(world, node, server) {
+        Note::toned(t!("lease expired: no reads"), Tone::Bad)
     } else if server.is_tail() && members.iter().all(|member| member.node != node) {
         Note::toned(t!("thinks it's still the tail"), Tone::Bad)
     } else if members.iter().all(|member| member.node != node) {
         Note::toned(t!("declared dead"), Tone::Bad)
-    } else if server.is_tail() && has_lease_expired(world, node, server) {
-        Note::toned(t!("lease expired: no reads"), Tone::Bad)
     } else if server.is_tail() {
         Note::toned(t!("Tail: answers all reads"), Tone::Good)
     } else if server.is_head() {

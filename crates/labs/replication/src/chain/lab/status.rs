@@ -169,10 +169,12 @@ impl Forecast {
                 && server(world, node).is_some_and(|it| it.current)
         };
         let joining = servers(world).find(|node| has_master(world, *node) && !is_in_place(*node))?;
-        Some(t!(
-            "{server} is rejoining as the tail, but first has to catch up on every update.",
-            server = world.title(joining)
-        ))
+        let server = world.title(joining);
+        Some(if world.config.anew {
+            t!("To rejoin, {server} discards its old history and copies the chain's.", server)
+        } else {
+            t!("{server} is rejoining as the tail, but first has to catch up on every update.", server)
+        })
     }
 
     fn chain_fault(&self, world: &World) -> Option<String> {
@@ -189,7 +191,7 @@ impl Forecast {
         } else {
             let (from, to) = broken_link(world, &self.chain)?;
             t!(
-                "Writes stop at {from}, which can't reach its successor, {to}.",
+                "The chain is broken: {from} can't reach {to}.",
                 from = world.title(from),
                 to = world.title(to)
             )
@@ -201,11 +203,14 @@ impl Forecast {
             |node: &&NodeId| unserved.iter().all(|client| !world.are_connected(client, **node));
         let (head, tail, clients) = (self.chain.first(), self.chain.last(), names(world, unserved.iter()));
         let needs_lease = world.config.leased && world.config.master;
-        if let Some(end) = head.into_iter().chain(tail).find(is_out_of_reach) {
-            t!("{clients} can't reach {server} at one end of the chain.", clients, server = world.title(*end))
+        if needs_lease && self.chain.iter().all(|node| is_out_of_reach(&node)) {
+            t!("{clients} can't reach the chain to read or write.", clients)
+        } else if let Some(head) = head.filter(is_out_of_reach) {
+            t!("{clients} can't reach the head, {server}.", clients, server = world.title(*head))
+        } else if let Some(tail) = tail.filter(is_out_of_reach) {
+            t!("{clients} can't reach the tail, {server}.", clients, server = world.title(*tail))
         } else if needs_lease && tail.is_some_and(|tail| !has_master(world, *tail)) {
-            t!("The tail can't renew its lease without the master, and reads stop when it expires.")
-                .to_owned()
+            t!("The tail needs a lease to answer reads, and can't renew it without the master.").to_owned()
         } else if unserved.iter().all(|client| !has_master(world, client)) {
             t!("{clients} can't ask the master where to send a retry.", clients)
         } else {
@@ -258,13 +263,18 @@ fn serving(world: &World) -> Status {
             tail
         )
     };
-    let is_watched = chain.iter().all(|node| has_master(world, *node));
-    if !is_watched {
-        summary = format!("{summary} {}", t!("No master is in charge."));
+    let unwatched: NodeSet = chain.iter().copied().filter(|node| !has_master(world, *node)).collect();
+    if !unwatched.is_empty() {
+        let remark = if world.config.master && world.is_up(master(world.config)) {
+            t!("The master has lost touch with {servers}.", servers = names(world, unwatched.iter()))
+        } else {
+            t!("No master is in charge.").to_owned()
+        };
+        summary = format!("{summary} {remark}");
     }
     let is_late = |client: &NodeId| waiting_time(world, *client) > Some(request_time_max(world));
     let crashes = (chain.len() as u64).saturating_sub(1);
-    let margin = (is_watched && world.network.cuts.is_empty())
+    let margin = (unwatched.is_empty() && world.network.cuts.is_empty())
         .then(|| Margin { crashes, among: chain.into_iter().collect() });
     available(world, summary, &world.running(Kind::Client).filter(is_late).collect(), margin)
 }

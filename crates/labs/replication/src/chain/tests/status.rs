@@ -3,7 +3,7 @@
 use crate::status::{
     Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
 };
-use netsplit_kit::script::{cut, kill, restart, run_command, set};
+use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
 use netsplit_replication::chain::lab::{ABOUT, FACTORY};
 use netsplit_replication::chain::param;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -57,7 +57,7 @@ fn the_status_follows_the_chain_as_it_shrinks() {
 fn a_broken_link_is_named() {
     let mut world = after_scene(&FACTORY, &ABOUT, "down-the-chain");
     apply(&mut *world, &cut(&[&[NodeId(1)], &[NodeId(2)]]));
-    assert_status(&*world, Blocked, "Writes stop at Server 2");
+    assert_status(&*world, Blocked, "Server 2 can't reach Server 3");
 }
 
 #[test]
@@ -68,4 +68,22 @@ fn the_chain_is_not_available_until_the_tail_has_a_lease() {
     run_for(&mut *world, 2_000 * MS);
     apply(&mut *world, &restart(master));
     assert_status(&*world, Recovering, "until it gets a lease");
+}
+
+#[test]
+fn a_replaced_tail_serves_nobody_and_rejoins_empty() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "down-the-chain");
+    apply(&mut *world, &cut(&[&[2, 3].map(NodeId), &[0, 1, 4, 5].map(NodeId)]));
+    work_for(&mut *world, 2_000 * MS);
+    assert_status(&*world, Partial, "Ann can't reach the chain to read or write");
+    apply(&mut *world, &heal());
+    assert_status(&*world, Recovering, "Server 3 discards its old history");
+}
+
+#[test]
+fn a_master_that_is_cut_off_is_not_called_absent() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "down-the-chain");
+    apply(&mut *world, &set(param::leased.off()));
+    apply(&mut *world, &cut(&[&[0, 1, 2].map(NodeId), &[NodeId(5)]]));
+    assert_status(&*world, Working, "The master has lost touch with");
 }

@@ -230,19 +230,20 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let first = Part::Document { stretches: vec![pairs.next().unwrap_or_else(empty)], lines: 1 };
     let others = Part::Document { stretches: pairs.collect(), lines: 1 };
     let (early, is_waiting) = match server.state {
-        Some(SharedMemory::Server(state)) => (state.early.first(), !state.deferred.is_empty()),
-        _ => (None, false),
+        Some(SharedMemory::Server(state)) => (&state.early[..], !state.deferred.is_empty()),
+        _ => (&[][..], false),
     };
     let lags = world.monitors.acknowledged_writes().any(|write| !server.disk.known.contains(write.dot));
     let note = match early {
-        Some(update) => {
+        [update] => {
             let what = update.op.value.as_deref().unwrap_or(&update.op.key);
             Note::toned(t!("holds back {what}", what), Tone::Candidate)
         }
-        None if is_waiting => Note::toned(t!("catching up"), Tone::Candidate),
-        None if lags => Note::toned(t!("lags behind"), Tone::Lead),
-        None if node == SEQUENCER && world.config.promise.is_ordered() => Note::new(t!("sequencer")),
-        None => Note::new(t!("replica")),
+        [_, _, ..] => Note::toned(t!("{count} writes held", count = early.len()), Tone::Candidate),
+        [] if is_waiting => Note::toned(t!("catching up"), Tone::Candidate),
+        [] if lags => Note::toned(t!("lags behind"), Tone::Lead),
+        [] if node == SEQUENCER && world.config.promise.is_ordered() => Note::new(t!("sequencer")),
+        [] => Note::new(t!("replica")),
     };
     let note = Part::Note(note);
     let parts = if others.is_blank() { vec![first, note, others] } else { vec![first, others, note] };

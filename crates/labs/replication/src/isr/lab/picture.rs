@@ -49,7 +49,8 @@ pub fn picture(world: &World) -> Picture {
         let leader = match world.node(node).state {
             Some(Isr::Producer(producer)) => producer.metadata.leader,
             Some(Isr::Consumer(consumer)) => consumer.metadata.leader,
-            Some(Isr::Controller(_)) => partition(world).leader,
+            // On a phone, this link would run through a broker that is cut off.
+            Some(Isr::Controller(_)) if world.network.cuts.is_empty() => partition(world).leader,
             _ => None,
         };
         if let Some(leader) = leader {

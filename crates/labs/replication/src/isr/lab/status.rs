@@ -163,13 +163,31 @@ fn stale_leader(world: &World, current: Leadership) -> Option<String> {
 fn serving(world: &World, current: Leadership) -> Status {
     let (config, Leadership { leader, isr, .. }) = (world.config, current);
     let silent = current.silent(world);
+    // The picture shows the controller's ISR, which changes before the leader's does.
+    let decided = world.node(config.controller()).disk.cluster.partition.isr;
     if !silent.is_empty() && config.wait_for_isr {
+        let followers = names(world, silent.iter());
+        let detail = if silent.iter().any(|follower| decided.contains(follower)) {
+            t!("The high watermark is stuck until the leader gets a new ISR without {followers}.", followers)
+        } else {
+            t!(
+                "The controller has removed {followers} from the ISR, but the leader doesn't know yet.",
+                followers
+            )
+        };
+        return Status::new(Recovering, t!("Commits are on hold."), detail);
+    }
+    let is_too_small = isr.count() < config.effective_min_isr() && config.eligible_leaders;
+    let added = decided.except(isr);
+    if is_too_small && added.count() > 0 {
+        let followers = names(world, added.iter());
         let detail = t!(
-            "The high watermark is stuck until the leader gets a new ISR without {followers}.",
-            followers = names(world, silent.iter())
+            "The controller has added {followers} to the ISR, but the leader doesn't know yet.",
+            followers
         );
         return Status::new(Recovering, t!("Commits are on hold."), detail);
     }
+    let isr = if has_controller(world, leader) { decided } else { isr };
     let summary = tn!(
         isr.count(),
         "{leader} leads, and {n} of {all} replicas is in sync.",
@@ -178,8 +196,8 @@ fn serving(world: &World, current: Leadership) -> Status {
         all = config.brokers
     );
     let late: NodeSet = clients(world).filter(|client| is_held_up(world, *client, leader)).collect();
-    match remark(world, current) {
-        Some(remark) if isr.count() < config.effective_min_isr() && config.eligible_leaders => {
+    match remark(world, Leadership { isr, ..current }) {
+        Some(remark) if is_too_small => {
             Status::new(Recovering, t!("Commits are on hold."), format!("{summary} {remark}"))
         }
         Some(remark) if late.is_empty() => available(world, format!("{summary} {remark}"), &late, None),
@@ -200,11 +218,20 @@ fn serving(world: &World, current: Leadership) -> Status {
 
 /// Returns anything that matters more than the number of crashes that the brokers can survive.
 fn remark(world: &World, Leadership { leader, isr, .. }: Leadership) -> Option<String> {
-    let behind = reached_by(world, leader).except(isr).iter().find(|broker| has_controller(world, *broker));
+    let behind: NodeSet = reached_by(world, leader)
+        .except(isr)
+        .iter()
+        .filter(|broker| has_controller(world, *broker))
+        .collect();
     Some(if !has_controller(world, leader) {
         t!("Without the controller, a failed broker can't be replaced.").to_owned()
-    } else if let Some(broker) = behind {
-        t!("{broker} is rejoining the ISR.", broker = world.title(broker))
+    } else if !behind.is_empty() {
+        tn!(
+            behind.len() as u64,
+            "{brokers} is rejoining the ISR.",
+            "{brokers} are rejoining the ISR.",
+            brokers = names(world, behind.iter())
+        )
     } else if isr.count() == 1 {
         t!("New records aren't replicated.").to_owned()
     } else if world.config.acks != Acks::All || !world.config.wait_for_isr {

@@ -1,7 +1,7 @@
 //! Tests the status of the in-sync replicas.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
-use netsplit_kit::script::{cut, kill, run_command, set};
+use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_replication::isr::lab::{ABOUT, FACTORY};
 use netsplit_replication::isr::{Acks, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -79,4 +79,19 @@ fn a_replaced_leader_that_acknowledges_records_is_named() {
     apply(&mut *world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4, 5].map(NodeId)]));
     work_for(&mut *world, 2_000 * MS);
     assert_status(&*world, Partial, "Broker 2 has replaced Broker 1");
+}
+
+#[test]
+fn the_status_keeps_up_with_the_isr_in_the_picture() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "record");
+    apply(&mut *world, &kill(NodeId(2)));
+    run_for(&mut *world, 2_000 * MS);
+    apply(&mut *world, &restart(NodeId(2)));
+    for _ in 0..2_000 {
+        if world.picture().unwrap().groups[0].members.as_ref().unwrap().len() == 3 {
+            break;
+        }
+        run_for(&mut *world, MS);
+    }
+    assert_status(&*world, Working, "3 of 3 replicas are in sync");
 }

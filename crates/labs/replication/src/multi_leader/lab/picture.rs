@@ -100,12 +100,14 @@ fn leader_card(world: &World, node: NodeId) -> Card {
         Note::new(if pairs.len() > 1 { format!("{}: {text}", write.key) } else { text })
     });
     let held_back = match leader.state {
-        Some(MultiLeader::Leader(state)) => state.held_back.first(),
+        Some(MultiLeader::Leader(state)) => match &state.held_back[..] {
+            [] => None,
+            [write] => Some(t!("holds back {what}", what = pair(&write.key, &write.version.value))),
+            writes => Some(t!("{count} writes held", count = writes.len())),
+        },
         _ => None,
     };
-    let held_back = held_back.map(|write| {
-        Note::toned(t!("holds back {what}", what = pair(&write.key, &write.version.value)), Tone::Candidate)
-    });
+    let held_back = held_back.map(|text| Note::toned(text, Tone::Candidate));
     let remark =
         held_back.or_else(|| latest.and_then(|(write, stored)| conflict(disk, write, stored, config)));
     let mut parts = vec![data];

@@ -16,11 +16,13 @@ use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
     let (leaders, rule) = (working_replicas(world), conflict_rule(world.config));
+    let consequence = if is_ring_broken(world) { t!("The ring is broken.") } else { rule };
     let mut status = without_clients(world)
         .or_else(|| without_leader(world))
-        .or_else(|| failover(world))
-        .or_else(|| {
-            divergence(world, &leaders, if is_ring_broken(world) { t!("The ring is broken.") } else { rule })
+        .or_else(|| match divergence(world, &leaders, consequence) {
+            // A failover ends by itself, so it mustn't hide a fault that needs a repair.
+            Some(lasting) if lasting.state == Partial => Some(lasting),
+            converging => failover(world).or(converging),
         })
         .or_else(|| degraded(world, &leaders))
         .or_else(|| lossy(world, t!("A client whose message is lost has to time out and retry.")))

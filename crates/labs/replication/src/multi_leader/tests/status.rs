@@ -60,3 +60,10 @@ fn a_fire_has_no_remedy() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "fire");
     assert_status(world, Partial, "new run");
 }
+
+#[test]
+fn a_failover_does_not_hide_a_partition() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "near");
+    apply(world, &cut(&[&[NodeId(0)], &[1, 2, 3, 4].map(NodeId)]));
+    assert_status(world, Partial, "Europe can't sync");
+}

@@ -73,9 +73,12 @@ fn reaches(world: &World, node: NodeId, server: NodeId) -> bool {
     is_up(world, server) && is_open(world.network, node, server) && is_open(world.network, server, node)
 }
 
+fn running_clients(world: &World) -> impl Iterator<Item = NodeId> {
+    world.ids().skip(world.config.servers as usize).filter(|client| is_up(world, *client))
+}
+
 fn has_stranded_client(world: &World) -> bool {
-    let mut clients = world.ids().skip(world.config.servers as usize);
-    clients.any(|client| is_up(world, client) && !reaches(world, client, home(world, client)))
+    running_clients(world).any(|client| !reaches(world, client, home(world, client)))
 }
 
 /// Whether a running server has no quorum, or has just missed one because replies are slow or get lost.
@@ -109,7 +112,7 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
     }
     let refuses = (0..world.config.servers as u16).any(|server| is_refusing(world, NodeId(server)));
     let mut availability = card(t!("Availability"), refuses);
-    if refuses {
+    if running_clients(world).any(|client| is_refusing(world, home(world, client))) {
         if !monitors.is_unavailable {
             t!("given up").clone_into(&mut availability.status);
         }
@@ -117,6 +120,8 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
         // The theorem only counts requests that reach a running server, so this is no violation.
         (availability.status, availability.tone) = (t!("outage").to_owned(), Some(Tone::Lead));
         availability.icon = Icon::Cross;
+    } else if refuses {
+        (availability.status, availability.tone) = (t!("at risk").to_owned(), Some(Tone::Lead));
     } else if monitors.is_unavailable {
         t!("restored").clone_into(&mut availability.status);
     }

@@ -103,7 +103,7 @@ fn refusal(world: &World) -> Option<Status> {
 /// Availability, as the theorem defines it, requires an answer from every running server.
 fn unused_minority(world: &World) -> Option<Status> {
     let server = working_replicas(world).iter().find(|server| !has_quorum(world, *server))?;
-    let detail = t!("{server} would refuse requests, but has no clients.", server = world.title(server));
+    let detail = t!("Clients are served, but {server} would refuse requests.", server = world.title(server));
     let status = Status::new(Partial, t!("Partly available."), detail);
     Some(with_remedy(world, status, &|after| has_quorum(after, server)))
 }
@@ -147,7 +147,7 @@ fn side_note(world: &World, side: NodeSet) -> SideNote {
     } else if !world.config.is_cp() {
         t!("answers might be stale")
     } else if answers {
-        t!("has a quorum: answers")
+        t!("has a quorum")
     } else {
         t!("no quorum: refuses")
     };

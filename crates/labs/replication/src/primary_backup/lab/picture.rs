@@ -5,7 +5,9 @@ use super::view::updates;
 use crate::primary_backup::parameters::Synchrony;
 use crate::primary_backup::{Config, Kind, Message, Primary, PrimaryBackup, Role, Server};
 use netsplit_kit::{client, updates};
-use netsplit_sim::{Block, Card, Icon, NodeId, Note, Part, PayloadContent, Picture, PictureContext, Tone};
+use netsplit_sim::{
+    Block, Bubble, Card, Icon, NodeId, Note, Outcome, Part, PayloadContent, Picture, PictureContext, Tone,
+};
 use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, PrimaryBackup>;
@@ -19,7 +21,7 @@ pub fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
 
 pub fn picture(world: &World) -> Picture {
     let is_server = |node: &NodeId| world.node(*node).kind == Kind::Server;
-    let card = |node| if is_server(&node) { server_card(world, node) } else { client::card(world, node) };
+    let card = |node| if is_server(&node) { server_card(world, node) } else { client_card(world, node) };
     let mut picture = Picture::new(world.ids().map(card).collect());
     let (servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
     let (first, backups) = (Block::from(servers[0]), servers[1..].to_vec());
@@ -47,6 +49,30 @@ pub fn picture(world: &World) -> Picture {
         }
     }
     picture
+}
+
+fn client_card(world: &World, node: NodeId) -> Card {
+    let mut card = client::card(world, node);
+    if let Some(bubble) = card.bubble.as_mut().filter(|bubble| !bubble.is_bad)
+        && let Some(earlier) = overtaken_read(world, node)
+    {
+        *bubble = earlier;
+    }
+    card
+}
+
+/// Marks a read whose value is no longer the latest on any server, because it would seem to contradict their logs.
+fn overtaken_read(world: &World, client: NodeId) -> Option<Bubble> {
+    let read = world.latest_operation(client).filter(|operation| operation.value.is_none())?;
+    let Some((_, Outcome::Ok(Some(value)))) = &read.ended else { return None };
+    let is_latest_at = |node| {
+        let disk = world.node(node).disk;
+        let mut entries = (1..=disk.committed).rev().filter_map(|index| disk.log.get(index));
+        let latest = entries.find(|entry| *entry.command.op.key == *read.key);
+        latest.is_some_and(|entry| entry.command.op.value.as_deref() == Some(value))
+    };
+    (world.config.committed_reads && !world.ids().any(is_latest_at))
+        .then(|| Bubble::new(t!("Read earlier: {key} = {value}", key = read.key, value)))
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {

@@ -53,7 +53,9 @@ impl netsplit_sim::Message for Message {
             }
             Message::Ack { .. } => t!("ack").to_owned(),
             Message::Read { key, .. } => format!("{key}?"),
-            Message::Response { versions, .. } => versions.text().unwrap_or_else(|| t!("null").to_owned()),
+            Message::Response { versions, .. } => {
+                versions.text().unwrap_or_else(|| t!("nothing stored").to_owned())
+            }
             Message::Handoff { entries } => t!("handoff {what}", what = in_short(entries)),
             Message::Handed { .. } => t!("received").to_owned(),
             Message::Hashes { hashes } => {

@@ -74,7 +74,7 @@ fn lease_age(world: &World, node: NodeId) -> Note {
     Note {
         since: Some(world.true_time(node, lease.since)),
         until: Some(world.true_time(node, lease.until)),
-        ..Note::new(t!("its lease: {time}", time = STOPWATCH))
+        ..Note::new(t!("lease age: {time}", time = STOPWATCH))
     }
 }
 
