@@ -58,17 +58,25 @@ pub(super) fn reported_plan(to: NodeId, plan: Plan, cx: &mut Context) -> Option<
     match (cx.has_byzantine_fault(&SILENT), lies) {
         (true, _) => None,
         (_, false) => Some(plan),
-        (_, true) if can_change => {
-            let sentence = match plan {
-                Plan::Attack => &story::SAYS_RETREAT,
-                Plan::Retreat => &story::SAYS_ATTACK,
-            };
-            narrate!(cx, sentence, to);
-            Some(plan.opposite())
-        }
+        (_, true) if can_change => Some(plan.opposite()),
         (_, true) => {
             narrate!(cx, story::WITHHOLDS, to);
             None
+        }
+    }
+}
+
+/// Tells which listeners were sent the opposite of `plan`, in one sentence if all of them were.
+pub(super) fn narrate_lies(deceived: &[NodeId], listeners: &[NodeId], plan: Plan, cx: &mut Context) {
+    let (to_all, to_one) = match plan {
+        Plan::Attack => (&story::TELLS_ALL_RETREAT, &story::SAYS_RETREAT),
+        Plan::Retreat => (&story::TELLS_ALL_ATTACK, &story::SAYS_ATTACK),
+    };
+    if deceived.len() > 1 && deceived == listeners {
+        narrate!(cx, to_all);
+    } else {
+        for &to in deceived {
+            narrate!(cx, to_one, to);
         }
     }
 }

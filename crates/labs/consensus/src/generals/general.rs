@@ -73,9 +73,7 @@ impl General {
         };
         narrate!(cx, sentence);
         let path = Path::from_slice(&[COMMANDER]);
-        for to in cx.config.lieutenants() {
-            say(to, self.day, &path, plan, cx);
-        }
+        announce(self.day, &path, plan, cx);
     }
 
     /// Relays each order received in this round to the lieutenants that aren't on its path yet.
@@ -87,9 +85,7 @@ impl General {
         };
         for (mut path, plan) in told {
             path.push(cx.me);
-            for to in cx.config.lieutenants().filter(|to| !path.contains(to)) {
-                say(to, self.day, &path, plan, cx);
-            }
+            announce(self.day, &path, plan, cx);
         }
     }
 
@@ -107,11 +103,21 @@ impl General {
         }
         let plan = self.perceived_order(cx.me, cx.config);
         self.obeys = Some(plan);
-        let sentence = match plan {
-            Plan::Attack => &story::ATTACKS,
-            Plan::Retreat => &story::RETREATS,
-        };
-        narrate!(cx, sentence);
+        match (plan, self.missing_voters(cx.me, cx.config).first()) {
+            (Plan::Attack, _) => narrate!(cx, story::ATTACKS),
+            (Plan::Retreat, None) => narrate!(cx, story::RETREATS),
+            (Plan::Retreat, Some(&silent)) => narrate!(cx, story::MISSES_VOTE, silent),
+        }
+    }
+
+    /// Returns the generals whose silence counts as a vote to retreat. Only in OM(1) is each message one vote.
+    pub fn missing_voters(&self, me: NodeId, config: &super::Config) -> Vec<NodeId> {
+        if !config.compare || config.signed || config.traitors != 1 {
+            return Vec::new();
+        }
+        let is_silent =
+            |from: &NodeId| *from != me && self.heard.iter().all(|(path, _)| path.last() != Some(from));
+        std::iter::once(COMMANDER).chain(config.lieutenants()).filter(is_silent).collect()
     }
 
     /// Returns the order that this lieutenant would obey, given the reports received so far.
@@ -123,9 +129,16 @@ impl General {
     }
 }
 
-/// Sends `plan` and its path to `to`. A traitor might send the opposite order instead, or nothing.
-fn say(to: NodeId, day: u64, path: &Path, plan: Plan, cx: &mut Context) {
-    if let Some(plan) = byzantine::reported_plan(to, plan, cx) {
-        cx.send(to, Report { path: path.clone(), plan, day });
+/// Sends `plan` to the lieutenants that aren't on its path. A traitor might send the opposite order, or nothing.
+fn announce(day: u64, path: &Path, plan: Plan, cx: &mut Context) {
+    let listeners: Vec<NodeId> = cx.config.lieutenants().filter(|to| !path.contains(to)).collect();
+    let mut deceived = Vec::new();
+    for &to in &listeners {
+        let Some(said) = byzantine::reported_plan(to, plan, cx) else { continue };
+        cx.send(to, Report { path: path.clone(), plan: said, day });
+        if said != plan {
+            deceived.push(to);
+        }
     }
+    byzantine::narrate_lies(&deceived, &listeners, plan, cx);
 }

@@ -6,11 +6,14 @@ netsplit_sim::story! {
     ORDERS_RETREAT "generals.orders-retreat" "{0} orders a retreat." => "order given";
     ATTACKS "generals.attacks" "{0} attacks." => "decided";
     RETREATS "generals.retreats" "{0} retreats." => "decided";
+    MISSES_VOTE "generals.misses-vote" "{0} retreats. It heard nothing from {1}, which counts as a vote to retreat." => "decided";
     IS_LOYAL "generals.is-loyal" "{0} won't obey you: first make it a traitor that lies on command.";
     LIES_TO "generals.lies-to" "{0} will lie to {1} from now on.";
     STOPS_LYING "generals.stops-lying" "{0} stops lying to {1}.";
     SAYS_ATTACK "generals.says-attack" "{0} lies to {1}: it says “attack” instead of “retreat”." => "lie told";
     SAYS_RETREAT "generals.says-retreat" "{0} lies to {1}: it says “retreat” instead of “attack”." => "lie told";
+    TELLS_ALL_ATTACK "generals.tells-all-attack" "{0} sends out a lie: its messages say “attack” instead of “retreat”." => "lie told";
+    TELLS_ALL_RETREAT "generals.tells-all-retreat" "{0} sends out a lie: its messages say “retreat” instead of “attack”." => "lie told";
     WITHHOLDS "generals.withholds" "{0} can't change a signed order, so it withholds the order from {1}.";
     TWO_ORDERS "generals.two-orders" "{0} holds two different orders with {1}'s signature, so it concludes that {1} is a traitor.";
     REGROUPS "generals.regroups" "{0} sets the old order aside: a new day begins." => "new day";

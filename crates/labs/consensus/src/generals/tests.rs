@@ -19,7 +19,10 @@ fn scene(id: &str) -> Played {
 
 /// Returns how many lieutenants, loyal or not, attacked and how many retreated.
 fn decisions(played: &Played) -> (usize, usize) {
-    (played.told("generals.attacks").len(), played.told("generals.retreats").len())
+    (
+        played.told("generals.attacks").len(),
+        played.told("generals.retreats").len() + played.told("generals.misses-vote").len(),
+    )
 }
 
 #[test]
@@ -73,7 +76,7 @@ fn a_commander_that_misses_its_round_is_not_loyal() {
             r#"{{ "version": 1, "lab": "generals", "config": {{ "liar": "nobody" }},
                 "inputs": [ {{ "at_ms": 600, "do": "{stop} C" }}, {{ "at_ms": 880, "do": "{go_on} C" }} ] }}"#
         );
-        let (world, retreats) = told_in_file(&case, 3_000, "generals.retreats");
+        let (world, retreats) = told_in_file(&case, 3_000, "generals.misses-vote");
         assert_eq!((world.violation_count(), retreats.is_empty()), (0, false), "{stop}");
     }
 }

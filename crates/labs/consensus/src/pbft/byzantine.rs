@@ -118,6 +118,11 @@ fn other_digest(vote: &Vote, cx: &Context) -> Signed<Vote> {
     Signed::new_lie(Vote { d: vote.d.forged(), ..vote.clone() }, cx)
 }
 
+/// Whether this replica logs correct votes that the others never receive, so that it can be a vote ahead of them.
+pub(super) fn withholds_votes(cx: &Context) -> bool {
+    cx.has_byzantine_fault(&SILENT) || cx.has_byzantine_fault(&OTHER_DIGEST)
+}
+
 /// Returns the story line for a backup that accepts a PRE-PREPARE. The line depends on the backup's Byzantine
 /// fault, if any.
 pub(super) fn told_accepting(cx: &Context) -> &'static ArityCheckedTemplate<3> {

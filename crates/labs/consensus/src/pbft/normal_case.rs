@@ -66,7 +66,10 @@ impl Replica {
         if let Some(m) = m {
             let digest = Digest::of(&m);
             if digest != *d {
-                narrate!(cx, story::NO_SUCH_DIGEST, primary, n);
+                let known = cx.disk.log.get(&n).and_then(|entry| entry.pre_prepare());
+                let is_copy = known.is_some_and(|known| known.v == v);
+                let told = if is_copy { &story::REFUSES_COPY } else { &story::NO_SUCH_DIGEST };
+                narrate!(cx, told, primary, n);
                 return;
             }
             self.on_request_known(digest, m, cx);
@@ -144,7 +147,9 @@ impl Replica {
         let entry = cx.disk.log.get_or_insert_default(n);
         let news = entry.prepared.as_ref().is_none_or(|known| *known.pre_prepare != *certificate.pre_prepare);
         if news {
-            narrate!(cx, story::PREPARED, commit.d.to_string(), n);
+            let is_private = byzantine::withholds_votes(cx) && !Replica::is_primary(cx);
+            let told = if is_private { &story::PREPARED_PRIVATELY } else { &story::PREPARED };
+            narrate!(cx, told, commit.d.to_string(), n);
             cx.disk.log.get_or_insert_default(n).prepared = Some(Rc::new(certificate));
             if cx.config.commit_phase {
                 let commit = Signed::new(commit, cx);
@@ -170,6 +175,9 @@ impl Replica {
             cx.disk.applied.push(request.clone().filter(|_| is_first));
             match skipped {
                 Some(request) => narrate!(cx, story::SKIPS, d.to_string(), n, request.t.client),
+                None if byzantine::withholds_votes(cx) => {
+                    narrate!(cx, story::EXECUTES_PRIVATELY, d.to_string(), n);
+                }
                 None => narrate!(cx, story::EXECUTES, d.to_string(), n),
             }
             self.restart_status_timer(cx);

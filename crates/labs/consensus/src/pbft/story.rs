@@ -19,13 +19,16 @@ netsplit_sim::story! {
     NO_SUCH_DIGEST "pbft.no-such-digest" "{0} refuses {1}'s PRE-PREPARE for number {2}: the digest doesn't match the request." => "false digest refused" => "wrong digest refused";
     PREPARED "pbft.prepared" "{0} has enough matching PREPAREs: {1} is prepared as request {2}." => "prepared";
     EXECUTES "pbft.executes" "{0} executes {1} as request {2}." => "executed";
+    PREPARED_PRIVATELY "pbft.prepared-privately" "{0} treats {1} as prepared for number {2}. It counts its own correct vote, which it never sent.";
+    EXECUTES_PRIVATELY "pbft.executes-privately" "{0} executes {1} as request {2}. It counts its own correct vote, which it never sent.";
+    REFUSES_COPY "pbft.refuses-copy" "{0} already has a valid PRE-PREPARE for number {2}, and ignores another from {1} with a wrong digest.";
     STABLE "pbft.stable" "{0} has {2} matching CHECKPOINTs, so checkpoint {1} is stable. {0} discards older messages." => "checkpoint stable" => "stable checkpoint";
     TAKES_OVER "pbft.takes-over" "{0} has fallen behind, so it gets the state at checkpoint {2} from {1}. A quorum has signed the state's digest." => "state taken over" => "state transfer";
     TOLD "pbft.told" "{0} is told to time out, so it starts a view change to view {1}.";
     IMPATIENT "pbft.impatient" "{0} has waited {1} for {2} to be executed, so it starts a view change to view {3}." => "primary suspected";
     NO_NEW_VIEW "pbft.no-new-view" "{0} has waited {1} for view {2} to begin, so it moves on to view {3}." => "primary suspected";
     JOINS "pbft.joins" "{0} moves to view {1}: {2} replicas want a later view, and at least one of them is honest.";
-    BEGINS_VIEW "pbft.begins-view" "{0} has {2} VIEW-CHANGEs, enough to send a NEW-VIEW for view {1}. Requests to propose again: {3}.";
+    BEGINS_VIEW "pbft.begins-view" "{0} has {2} VIEW-CHANGEs, enough to send a NEW-VIEW for view {1}. Number of requests to propose again: {3}.";
     BEGINS_SILENTLY "pbft.begins-silently" "{0} has enough VIEW-CHANGEs for view {1}, but sends no NEW-VIEW.";
     VIEW_BEGUN "pbft.view-begun" "View {0} has begun, with {1} as the new primary." => "view changed";
     ENTERS "pbft.enters" "{0} has checked the proofs in {2}'s NEW-VIEW and accepts {2} as the primary of view {1}.";
@@ -43,5 +46,5 @@ netsplit_sim::story! {
     EXECUTED_OTHER "pbft.executed-other" "Two honest replicas disagree: {0} executed {2} as request {1}, but {3} executed {4}.";
     UNPREPARED "pbft.unprepared" "{0} executed {2} as request {1}, although only {3} of the required {4} honest replicas had prepared it. The request could be lost in a view change.";
     TOO_MANY_FAULTY "pbft.too-many-faulty" "{0} of {1} replicas were Byzantine or wiped, but PBFT tolerates only {2}.";
-    TOO_MANY_DOWN "pbft.too-many-down" "{0} of {1} replicas are down or faulty, but PBFT guarantees progress with at most {2}.";
+    TOO_MANY_DOWN "pbft.too-many-down" "PBFT tolerates {2} of {1} replicas failing, not {0}.";
 }

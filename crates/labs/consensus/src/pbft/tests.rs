@@ -233,7 +233,7 @@ fn pbft_counts_liars_and_wipes_for_good_but_crashes_only_while_they_last() {
         &named(&[lie(), each(100, Input::Wipe, 1..2), back(), reformed]),
         &["2 of 4 replicas were Byzantine or wiped", "only 1"],
     );
-    assert_says(&named(&[lie(), each(100, kill, 1..2)]), &["2 of 4 replicas are down or faulty"]);
+    assert_says(&named(&[lie(), each(100, kill, 1..2)]), &["1 of 4 replicas failing, not 2"]);
     assert_eq!(named(&[lie(), each(100, kill, 1..2), back()]), "");
 }
 

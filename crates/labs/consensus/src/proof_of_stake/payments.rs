@@ -1,7 +1,7 @@
 //! Payments, which give the chain something to finalize. Casper doesn't look inside them, so each is only a number.
 
 use super::byzantine::{is_expelled, listeners};
-use super::{Chain, Context, Message, story};
+use super::{Chain, Context, Disk, Message, story};
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::narrate;
 
@@ -21,13 +21,8 @@ pub fn remember(payment: u64, cx: &mut Context) {
 }
 
 /// Returns the pending payments that aren't in this validator's chain.
-pub fn for_next_block(cx: &Context) -> Vec<u64> {
-    cx.disk
-        .payments
-        .iter()
-        .copied()
-        .filter(|payment| !is_included(*payment, &cx.disk.chain, cx.disk.head))
-        .collect()
+pub fn waiting(disk: &Disk) -> Vec<u64> {
+    disk.payments.iter().copied().filter(|payment| !is_included(*payment, &disk.chain, disk.head)).collect()
 }
 
 /// Forgets the payments that are final. Until then, their block could still be abandoned.

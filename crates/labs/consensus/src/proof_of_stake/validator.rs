@@ -119,7 +119,7 @@ fn propose(slot: u64, cx: &mut Context) {
         votes: new_votes(cx),
         evidence: Vec::new(),
         penalties: before.penalties.clone(),
-        payments: payments::for_next_block(cx),
+        payments: payments::waiting(cx.disk),
         hash: Hash::default(),
     };
     narrate!(cx, story::PROPOSES, block.height);

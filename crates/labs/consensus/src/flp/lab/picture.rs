@@ -39,6 +39,11 @@ pub fn picture(world: &World) -> Picture {
     let is_over = is_decided && outcomes == BIVALENT;
     let branch = |next: Outcomes| (!is_over).then(|| branch((outcomes, next), &choices, is_decided));
     let mut branches = [[true, false], BIVALENT, [false, true]].map(branch);
+    if !is_decided && outcomes == BIVALENT && choices.is_empty() && !has_quorum(world) {
+        for branch in branches.iter_mut().step_by(2).flatten() {
+            branch.cause = Note::new(t!("if a quorum returns"));
+        }
+    }
     // While the adversary blocks one decision, the other makes way for the point of the proof.
     if let Some(blocked) = branches.iter().position(|one| one.as_ref().is_some_and(|one| one.is_blocked)) {
         let words = if world.config.coin { t!("until a lucky coin flip") } else { t!("can repeat for ever") };
@@ -53,8 +58,15 @@ pub fn picture(world: &World) -> Picture {
     let now = Block::Ring { cards, places: RingPlaces::Free, figure }.in_group(root);
     let futures = picture.add_group(Group { is_heading: true, ..Group::new(t!("Possible futures")) });
     let wide = Block::row([now.clone(), Block::column([tree.clone().in_group(futures)])]).tight();
-    picture.arrangements = vec![wide, Block::column([now, tree]).tight()];
+    picture.arrangements =
+        vec![wide, Block::column([now.clone(), tree.clone()]), Block::column([now, tree]).tight()];
     picture
+}
+
+fn has_quorum(world: &World) -> bool {
+    let running = || world.ids().filter(|node| world.node(*node).state.is_some());
+    let reach = |to| running().filter(|from| !world.network.blocks(*from, to)).count() as u64;
+    running().any(|node| reach(node) >= world.config.quorum())
 }
 
 fn disks<'a>(world: &World<'a>) -> Vec<&'a Disk> {

@@ -84,7 +84,7 @@ fn by_hand(world: &World) -> Status {
 }
 
 fn livelock(world: &World) -> String {
-    let (count, all) = (world.config.quorum(), world.config.processes);
+    let (count, all) = (quorate(world).len(), world.config.processes);
     t!("{count} of {all} processes take part, and they swap 0 and 1 in every round.", count, all)
 }
 
@@ -104,6 +104,9 @@ fn census(world: &World) -> String {
     let reach = |node| working().filter(|other| !world.network.blocks(*other, node)).count() as u64;
     match working().map(reach).min() {
         _ if loses_everything(world.network) => t!("The network loses every message.").to_owned(),
+        Some(least) if least < count && working().all(|node| reach(node) < needed) => {
+            t!("A round needs {needed} working processes, and no side has that many.", needed)
+        }
         Some(least) if least < count => {
             t!("A round needs {needed} processes, and one side of the partition has {least}.", needed, least)
         }

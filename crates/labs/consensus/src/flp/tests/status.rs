@@ -3,7 +3,7 @@
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
 use netsplit_consensus::flp::lab::{ABOUT, FACTORY};
 use netsplit_consensus::flp::param;
-use netsplit_kit::script::{kill, restart};
+use netsplit_kit::script::{cut, kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Unknown, Working};
 use netsplit_sim::{Health, MS, NodeId, Sim, Tone};
 
@@ -74,4 +74,11 @@ fn a_process_that_is_rounds_behind_is_not_written_off() {
     let crashed = world.frame().nodes.into_iter().find(|node| node.health == Health::Crashed);
     apply(world, &restart(crashed.expect("the scene kills a process").id));
     assert_status(world, Unknown, "catch up");
+}
+
+#[test]
+fn no_side_is_singled_out_if_none_has_a_quorum() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "for-ever");
+    apply(world, &cut(&[&[NodeId(0)], &[NodeId(1)], &[NodeId(2)]]));
+    assert_status(world, Blocked, "no side has that many");
 }

@@ -85,6 +85,10 @@ fn card(world: &World, node: NodeId) -> Card {
         let state = general.state.filter(|_| general.fault.is_none());
         parts
             .extend(state.map(|state| reasons(state, node, world.config)).unwrap_or_default().map(Part::Row));
+        if world.config.traitors == 1 && !world.config.signed {
+            let note = state.and_then(|state| default_votes(state, node, world.config));
+            parts.push(Part::Note(note.unwrap_or_default()));
+        }
     }
     Card {
         icon: if node == COMMANDER { card.icon } else { Icon::Flag },
@@ -113,6 +117,13 @@ fn reasons(general: &General, me: NodeId, config: &Config) -> [Row; 2] {
         }
     };
     [Row::new(reason, ""), Row::default()]
+}
+
+/// Accounts for the votes to retreat that no arrow explains.
+fn default_votes(general: &General, me: NodeId, config: &Config) -> Option<Note> {
+    let count = general.missing_voters(me, config).len();
+    let has_tally = general.obeys.is_some() && !general.heard.is_empty();
+    (has_tally && count > 0).then(|| Note::new(t!("({count} from silence)", count)))
 }
 
 fn has_missed_order(general: &General) -> bool {

@@ -6,13 +6,26 @@ use crate::generals::COMMANDER;
 use crate::generals::parameters::Order;
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::sentences;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
     let sides = world.sides().into_iter().map(|side| side_note(world, side)).collect();
-    Status { sides, evidence: weakness(world).unwrap_or_else(|| census(world)), ..verdict(world) }
+    Status { sides, evidence: evidence(world), ..verdict(world) }
+}
+
+fn evidence(world: &World) -> String {
+    let config = world.config;
+    let is_voting = config.compare && !config.signed && config.traitors > 0;
+    let is_whole = world.network.cuts.is_empty() && world.ids().all(|node| world.is_up(node));
+    let default = if is_voting && !is_whole {
+        t!("A missing message counts as a vote to retreat, and a lie counts like any other vote.")
+    } else {
+        ""
+    };
+    sentences(&[default, &weakness(world).unwrap_or_else(|| census(world))])
 }
 
 fn verdict(world: &World) -> Status {
@@ -113,7 +126,7 @@ fn census(world: &World) -> String {
     let faults = match (lying, down) {
         (0, 0) => t!("All {all} generals are loyal.", all),
         (1, 0) if limit > 0 && !world.network.cuts.is_empty() => {
-            t!("Only the traitor is cut off.").to_owned()
+            t!("Only the traitor's links are affected.").to_owned()
         }
         (_, 0) => {
             tn!(lying, "{n} of {all} generals is a traitor.", "{n} of {all} generals are traitors.", all)
@@ -127,10 +140,12 @@ fn census(world: &World) -> String {
 fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     let hears = |node| node != COMMANDER && world.is_up(node) && !world.network.blocks(COMMANDER, node);
     let gets_order = world.is_up(COMMANDER) && nodes.iter().any(hears);
-    let text =
-        match nodes.iter().filter(|node| world.is_up(*node) && !is_traitor(world, *node)).count() as u64 {
-            0 => t!("no loyal general here").to_owned(),
-            count => tn!(count, "{n} loyal general", "{n} loyal generals"),
-        };
+    let text = if gets_order {
+        t!("this side gets orders")
+    } else if nodes.contains(COMMANDER) && world.is_up(COMMANDER) {
+        t!("commander is alone")
+    } else {
+        t!("this side gets no orders")
+    };
     SideNote::new(nodes, gets_order, text)
 }

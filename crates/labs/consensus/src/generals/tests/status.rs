@@ -4,7 +4,7 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_consensus::generals::lab::{ABOUT, FACTORY};
 use netsplit_consensus::generals::parameters::Order;
 use netsplit_consensus::generals::{Traitor, param};
-use netsplit_kit::script::{drift, kill, restart};
+use netsplit_kit::script::{cut, drift, kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, Part, Sim};
 
@@ -73,4 +73,11 @@ fn correcting_a_clock_gets_the_rounds_back_in_step() {
         work_for(world, 2_000 * MS);
         assert_status(world, state, words);
     }
+}
+
+#[test]
+fn one_cut_link_does_not_cut_the_traitor_off() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "traitor-lieutenant");
+    apply(world, &cut(&[&[NodeId(1)], &[NodeId(3)]]));
+    assert_status(world, Working, "Only the traitor's links are affected.");
 }

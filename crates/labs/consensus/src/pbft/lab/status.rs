@@ -187,12 +187,7 @@ fn obstacle(world: &World, group: Group) -> String {
         return if faults.len() <= FAULTS_LENGTH_MAX {
             sentences(&[&faults, &votes])
         } else {
-            t!(
-                "{count} of {all} replicas are faulty or cut off, and a quorum needs {needed}.",
-                count = culprits.count(),
-                all = all.count(),
-                needed
-            )
+            t!("Too few honest replicas can reach each other; a quorum is {needed}.", needed)
         };
     } else if !can_serve(world) {
         t!("The primary needs to be replaced, but view changes are turned off.").to_owned()
@@ -232,15 +227,15 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
         world,
         replicas_where(world, |it| nodes.contains(it) && is_responsive(world, it)),
     );
-    let (count, needed, is_working) = (group.voters.count(), world.config.quorum(), group.has_quorum(world));
+    let is_working = group.has_quorum(world);
     let text = if group.members.count() == 0 {
-        t!("no running replica").to_owned()
+        t!("no running replica")
     } else if is_working {
-        t!("{count} valid votes: a quorum", count)
+        t!("this side has a quorum")
     } else {
-        tn!(count, "{n} valid vote, needs {needed}", "{n} valid votes, needs {needed}", needed)
+        t!("no quorum on this side")
     };
-    SideNote { nodes, text, is_working }
+    SideNote::new(nodes, is_working, text)
 }
 
 fn evidence(world: &World, group: Group, unserved: &NodeSet) -> String {

@@ -67,6 +67,9 @@ fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) 
         _ if world.monitors.guilty.contains(&node) => Note::toned(t!("conflicting votes"), Tone::Bad),
         _ if stake < world.config.deposit(node) * COIN => Note::toned(t!("stake has leaked"), Tone::Bad),
         _ if world.node(node).state.is_none() => Note::new(t!("not voting")),
+        _ if let Some(number) = pos::payments::waiting(world.node(node).disk).pop() => {
+            Note::toned(t!("payment {number} waits", number), Tone::Follow)
+        }
         // The offender's two votes are the story, and later votes would distract from it.
         _ if is_offence_drawn && world.node(node).fault.is_none() => Note::new(t!("honest")),
         Some(vote) => {

@@ -5,7 +5,7 @@ use super::panels;
 use crate::proof_of_work::{self as pow, Message, Node, Order, OrderStatus, SHOP};
 use netsplit_sim::{
     Block, BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Bubble, Card, Cell, Figure, Gauge, Group,
-    Icon, NodeId, NodeState, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
+    Icon, NodeId, NodeSet, NodeState, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::{shown, t, tn};
 use std::cmp::Reverse;
@@ -70,8 +70,16 @@ fn miner_card(world: &World, node: NodeId) -> Card {
 }
 
 fn shop_card(world: &World) -> Card {
-    let bubble = current_order(world).map(|order| shop_bubble(order, world.config.confirmations));
+    let bubble = match reversed_payments(world) {
+        count @ 2.. => Some(Bubble::bad(t!("{count} payments were reversed", count))),
+        _ => current_order(world).map(|order| shop_bubble(order, world.config.confirmations)),
+    };
     Card { width: 122, bubble, ..world.card(SHOP) }
+}
+
+fn reversed_payments(world: &World) -> usize {
+    let Some(Node::Shop(_, shop)) = world.node(SHOP).state else { return 0 };
+    shop.orders.iter().filter(|(_, order)| order.stands == OrderStatus::Unpaid).count()
 }
 
 /// Returns an order whose payment has dropped out of the chain, or else the shop's newest order.
@@ -84,20 +92,17 @@ pub fn current_order(world: &World) -> Option<Order> {
 }
 
 fn shop_bubble(order: Order, needed: u64) -> Bubble {
-    let depth = order.depth;
+    let (depth, number) = (order.depth, u64::from(order.payment.by.0));
     match order.stands {
         OrderStatus::Waits => Bubble::new(tn!(
             needed,
-            "Waiting: {depth} of {n} confirmation",
-            "Waiting: {depth} of {n} confirmations",
+            "M{number} has {depth} of {n} confirmation",
+            "M{number} has {depth} of {n} confirmations",
+            number,
             depth
         )),
-        OrderStatus::Delivered => {
-            Bubble::new(tn!(depth, "{n} confirmation: delivered", "{n} confirmations: delivered"))
-        }
-        OrderStatus::Unpaid => {
-            Bubble::bad(t!("M{number}'s payment was reversed", number = u64::from(order.payment.by.0)))
-        }
+        OrderStatus::Delivered => Bubble::new(t!("M{number} has paid: goods delivered", number)),
+        OrderStatus::Unpaid => Bubble::bad(t!("M{number}'s payment was reversed", number)),
         OrderStatus::Cheated => Bubble::bad(t!("Cheated: coin spent twice")),
     }
 }
@@ -142,10 +147,20 @@ fn contents(world: &World, block: &pow::Block) -> Option<Note> {
             // An attacker's payment is told from its twin by the payee, and any other by the payer.
             Some(Note::new(match world.node(paid.by).fault {
                 Some(_) => t!("pays shop").to_owned(),
-                None => t!("M{number} pays", number = u64::from(paid.by.0)),
+                None => payers(block),
             }))
         }
         None => block.payments.first().map(|_| Note::new(t!("payment"))),
+    }
+}
+
+/// Names the miner that pays the shop in a block. Several are counted, because their names wouldn't fit.
+fn payers(block: &pow::Block) -> String {
+    let to_shop = block.payments.iter().filter(|payment| payment.to == SHOP);
+    let payers: NodeSet = to_shop.map(|payment| payment.by).collect();
+    match payers.iter().map(|payer| u64::from(payer.0)).collect::<Vec<_>>()[..] {
+        [number] => t!("M{number} pays", number),
+        _ => t!("{count} payers", count = payers.len()),
     }
 }
 

@@ -66,10 +66,10 @@ fn blocked(world: &World, mining: &Mining) -> Status {
             ),
         )
     } else if is_heard {
-        (t!("No confirmations."), t!("The shop isn't getting any blocks it can accept.").to_owned())
+        (t!("No new confirmations."), t!("The shop isn't getting any blocks it can accept.").to_owned())
     } else {
         (
-            t!("No confirmations."),
+            t!("No new confirmations."),
             t!(
                 "Mining goes on with {share}% of the hash rate, but no block reaches the shop.",
                 share = percent(world, &mining.online)
@@ -201,5 +201,5 @@ fn side_note(world: &World, mining: &Mining, side: NodeSet) -> SideNote {
         return SideNote::new(side, false, t!("no running miner"));
     }
     let has_majority = 2 * hash_rate(world, &miners) > hash_rate(world, &mining.online);
-    SideNote::new(side, has_majority, t!("{share}% hash rate", share = percent(world, &miners)))
+    SideNote::new(side, has_majority, t!("this side mines {share}%", share = percent(world, &miners)))
 }
