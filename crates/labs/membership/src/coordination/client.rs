@@ -106,6 +106,9 @@ impl Client {
         let is_free = self.phase == Phase::Idle;
         match (command, cx.config.recipe == Recipe::Configuration) {
             (Command::Lock(work), false) if is_free => self.lock(work, cx),
+            (Command::Lock(_), false) if matches!(self.phase, Phase::Waiting(_)) => {
+                narrate!(cx, story::ALREADY_WAITING)
+            }
             (Command::Unlock, false) if self.phase == Phase::Holding => self.unlock(cx),
             (Command::Unlock, _) => narrate!(cx, story::HAS_NO_LOCK),
             (Command::Publish(database), true) if is_free && cx.me == PUBLISHER => self.publish(database, cx),

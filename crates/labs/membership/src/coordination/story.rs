@@ -15,12 +15,13 @@ netsplit_sim::story! {
     LEARNS_OF_EXPIRY "coordination.learns-of-expiry" "{0} learns that its session has expired, and opens a new one.";
     LEARNS_OF_LOST_LOCK "coordination.learns-of-lost-lock" "{0} finally learns that its session has expired and that it has lost the lock." => "loss noticed";
     BUSY "coordination.busy" "{0} hasn't finished its previous job yet.";
+    ALREADY_WAITING "coordination.already-waiting" "{0} has already requested the lock, and is waiting for its turn.";
     HAS_NO_LOCK "coordination.has-no-lock" "{0} doesn't hold the lock, so it has nothing to release.";
     WANTS_LOCK "coordination.wants-lock" "{0} wants the lock, so it asks ZooKeeper to create a znode.";
     IS_LOWEST "coordination.is-lowest" "{0}'s znode, {1}, has the lowest number, so {0} holds the lock." => "lock acquired";
     TAKES_SIMPLE_LOCK "coordination.takes-simple-lock" "{0} has succeeded in creating the znode, so it holds the lock." => "lock acquired";
     ASSUMES "coordination.assumes" "{0} gets a notification and assumes, without checking, that it holds the lock." => "lock acquired";
-    WAITS "coordination.waits" "{0} has set a watch on the znode named {1} and waits for it to be deleted." => "watch set";
+    WAITS "coordination.waits" "{0} learns that its watch on the znode named {1} was set, and waits for the notification." => "watch set";
     WAKES "coordination.wakes" "{0} gets a notification and checks whether it can take the lock now.";
     RELEASES "coordination.releases" "{0} has finished its work and asks ZooKeeper to delete its znode.";
     PUBLISHES "coordination.publishes" "{0} wants to change the address to {1}, so it first deletes the znode named “ready”.";

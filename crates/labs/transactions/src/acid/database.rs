@@ -21,6 +21,9 @@ pub struct Database {
     pub locks: Locks,
     /// The number of committed transactions that made changes. Used as the timestamp for snapshots.
     pub commits: u32,
+    /// The clients whose latest transactions ended with a lost connection. Only the story uses this.
+    #[serde(skip)]
+    pub(super) interrupted: Vec<NodeId>,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -95,6 +98,10 @@ impl Database {
             _ => {}
         }
         let tx = open.unwrap_or_else(|| self.begin(client, serial.session, cx));
+        if self.interrupted.contains(&client) && statement != Statement::Begin {
+            narrate!(cx, story::STRAGGLER, statement, client, tx);
+        }
+        self.interrupted.retain(|other| *other != client);
         if let Some(place) = self.place(tx) {
             self.open[place].pending =
                 Some(PendingStatement { serial, statement, request: None, reported_holder: None });
@@ -266,6 +273,7 @@ impl Database {
             return;
         };
         narrate!(cx, story::GONE, client, tx);
+        self.interrupted.push(client);
         self.roll_back(tx, cx);
         self.retry_waiting(cx);
     }

@@ -145,7 +145,11 @@ fn finish(open: &mut Option<Transaction>, cx: &mut Context) {
             if lock.has_secondary {
                 cx.send(other_row(lock.primary), Message::Notice(Request::Commit { lock, commit }));
             }
-            narrate!(cx, story::COMMITTED, commit);
+            if txn.aborts == 0 {
+                narrate!(cx, story::COMMITTED, commit);
+            } else {
+                narrate!(cx, story::RETRY_COMMITTED, commit);
+            }
         }
         None if txn.job == Job::Read => {
             narrate!(cx, story::SEES, euros(txn.balance(BOB)), euros(txn.balance(JOE)));

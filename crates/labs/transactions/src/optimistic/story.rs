@@ -33,6 +33,7 @@ netsplit_sim::story! {
     SEES "optimistic.sees" "{0} sees that Bob has {1} and Joe has {2}." => "snapshot read";
     DECLINES "optimistic.declines" "{0} finds that there isn't enough money, so it writes nothing.";
     OVERDUE "optimistic.overdue" "{0} is still waiting for {1}, and keeps repeating the request." => "no reply";
+    RETRY_COMMITTED "optimistic.retry-committed" "{0} had to abort and start again, and its new attempt has committed at timestamp {1}." => "commit acknowledged";
 }
 
 // Property violations.

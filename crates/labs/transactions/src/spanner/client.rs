@@ -63,6 +63,11 @@ impl Running {
         })
     }
 
+    /// Returns the paying account's balance, if it has turned out to be less than `amount`.
+    pub fn insufficient_balance(&self, from: NodeId, amount: u64) -> Option<u64> {
+        self.read[from.index()].map(|version| version.euros).filter(|balance| *balance < amount)
+    }
+
     pub fn resend(&mut self, cx: &mut Context) {
         if !std::mem::replace(&mut self.is_overdue, true) {
             narrate!(cx, story::OVERDUE, self.awaited());
@@ -134,6 +139,11 @@ pub fn on_value(running: &mut Option<Running>, shard: NodeId, txn: Txn, version:
             open.is_overdue = false;
             open.send_requests(cx);
             narrate!(cx, story::ASKS_TO_COMMIT, coordinator);
+            if let Job::Transfer { from, amount } = open.job
+                && let Some(balance) = open.insufficient_balance(from, amount)
+            {
+                narrate!(cx, story::FALLS_SHORT, euros(balance), account(from), euros(amount));
+            }
         }
         _ => {}
     }

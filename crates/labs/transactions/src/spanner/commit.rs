@@ -62,7 +62,7 @@ fn pick_timestamp(txn: Txn, write: Write, prepared: Timestamp, cx: &mut Context)
     let s = assign(txn, prepared.max(now.latest + 1), |s| Stage::CommitWait(write, s), cx);
     cx.disk.shard.wait = Some(CommitWait { s, first: now, last: now, is_over: false });
     if cx.config.commit_wait {
-        narrate!(cx, story::PICKS, story::bounds(now), timestamp(s));
+        narrate!(cx, story::PICKS, story::bounds(now), timestamp(s), txn.client);
     }
     check_commit_wait(cx);
 }
@@ -85,7 +85,7 @@ pub fn check_commit_wait(cx: &mut Context) {
         cx.disk.shard.coordinated = Some((txn, s));
     }
     if cx.config.commit_wait {
-        narrate!(cx, story::WAIT_OVER, story::bounds(now), timestamp(s));
+        narrate!(cx, story::WAIT_OVER, story::bounds(now), timestamp(s), txn.client);
     } else {
         narrate!(cx, story::SKIPS_WAIT, timestamp(s));
     }

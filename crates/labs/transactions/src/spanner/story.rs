@@ -12,14 +12,14 @@ netsplit_sim::story! {
     DEPOSITS "spanner.deposits" "{0} starts to deposit {1} into account {2} by reading the balance.";
     READ_LOCK "spanner.read-lock" "{0} gives {1} a read lock and returns a balance of {2}.";
     WAITS_FOR_LOCK "spanner.waits-for-lock" "{0} makes {1} wait for a lock that {2} holds.";
-    WOUNDS "spanner.wounds" "{0} aborts {1}'s transaction, because {2}'s transaction is older and needs the lock." => "transaction wounded";
+    WOUNDS "spanner.wounds" "{0} aborts {1}'s transaction, because {2}'s needs the lock and is older according to their clocks." => "transaction wounded";
     WOUNDS_PREPARED "spanner.wounds-prepared" "{0} aborts {1}'s transaction, which is blocking an older transaction at the other shard." => "transaction wounded";
     TIMES_OUT "spanner.times-out" "{0} hasn't heard from {1} for too long, so it aborts the transaction and releases the lock." => "lock timed out";
     RETRIES "spanner.retries" "{0} learns that the transaction was aborted, and tries again.";
     ASKS_TO_COMMIT "spanner.asks-to-commit" "{0} asks to commit, with {1} as the coordinator.";
     PREPARES "spanner.prepares" "{0} takes the write lock and prepares {1}'s transaction at timestamp {2}." => "participant prepared";
-    PICKS "spanner.picks" "{0} calls TT.now() and gets the interval {1}. It picks {2} as the commit timestamp and begins its commit wait." => "commit wait begins";
-    WAIT_OVER "spanner.wait-over" "{0} now gets {1} from TT.now(), so timestamp {2} is definitely in the past. The shard commits and releases its lock." => "commit wait ends";
+    PICKS "spanner.picks" "{0} calls TT.now() and gets the interval {1}. It picks {2} as {3}'s commit timestamp and begins its commit wait." => "commit wait begins";
+    WAIT_OVER "spanner.wait-over" "{0} now gets {1} from TT.now(), so timestamp {2} is definitely in the past. The shard commits {3}'s transaction." => "commit wait ends";
     SKIPS_WAIT "spanner.skips-wait" "{0} picks timestamp {1} and commits immediately, although that time might still be in the future.";
     APPLIES "spanner.applies" "{0} stores its new version with the same commit timestamp, {1}, and releases its lock.";
     COMMITTED "spanner.committed" "{0} learns that the transaction has committed at timestamp {1}." => "commit acknowledged";
@@ -29,6 +29,7 @@ netsplit_sim::story! {
     SEES "spanner.sees" "{0} sees x = {1} and y = {2} at timestamp {3}." => "snapshot read";
     OVERDUE "spanner.overdue" "{0} is still waiting for {1}, and keeps repeating the request." => "no reply";
     UNSYNCHRONISED "spanner.unsynchronised" "{0} has missed a correction from the time master, so the uncertainty ε is {1} ms and still growing." => "poll missed";
+    FALLS_SHORT "spanner.falls-short" "{0} finds only {1} in account {2}, and transfers that instead of {3}." => "amount reduced";
 }
 
 // Property violations and broken assumptions.

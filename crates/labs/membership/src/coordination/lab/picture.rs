@@ -58,8 +58,6 @@ pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -
     let client = from.min(to);
     let path = match &message.body {
         Body::Ping => return PayloadContent::Hidden.into(),
-        // The line to a znode would cross the cut as if the message could arrive.
-        _ if world.network.blocks(from, to) => return PayloadContent::Hidden.into(),
         Body::Request { call, .. } => path_of(*call),
         Body::Reply { answer: Answer::Created(path) | Answer::Data(path, _), .. }
         | Body::Notification { path, .. } => Some(*path),
@@ -174,7 +172,7 @@ fn client_card(world: &World, me: NodeId) -> Card {
         Some((Phase::Waiting(_), _)) => Note::toned(t!("waiting"), Tone::Candidate),
         Some((Phase::Holding, _)) if has_expired => Note::toned(t!("still working"), Tone::Bad),
         Some((Phase::Holding, _)) => Note::toned(t!("holds the lock"), Tone::Good),
-        Some((Phase::Releasing, _)) => Note::new(t!("unlocks")),
+        Some((Phase::Releasing, _)) => Note::new(t!("releasing")),
         Some((Phase::Publishing(_), _)) => Note::toned(t!("publishes"), Tone::Candidate),
         Some((_, Some((host, port)))) => {
             Note::toned(address(host, port), if host == port { Tone::Good } else { Tone::Bad })

@@ -102,7 +102,7 @@ fn lock(world: &World, outlook: &Outlook) -> Status {
         return Status::new(Recovering, t!("Waiting for a timeout."), detail);
     }
     if !outlook.unserved.is_empty() {
-        let service = t!("{served} can take the lock.", served = names(world, outlook.served.iter()));
+        let service = t!("The lock still works for {served}.", served = names(world, outlook.served.iter()));
         return partial(world, &service, &outlook.unserved);
     }
     let manner = if world.config.recipe == Recipe::QueuedLock && world.config.predecessor {
@@ -208,7 +208,7 @@ fn side_note(world: &World, nodes: NodeSet, outlook: &Outlook) -> SideNote {
     let is_served = nodes.iter().any(|node| outlook.served.contains(node));
     let text =
         if world.config.all_clients().any(|client| nodes.contains(client) && is_connected(world, client)) {
-            t!("connected to ZooKeeper")
+            t!("sessions stay alive")
         } else if nodes.contains(world.config.service()) {
             t!("reaches no clients")
         } else {

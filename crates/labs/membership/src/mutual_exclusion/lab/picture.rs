@@ -61,7 +61,7 @@ fn diamonds(printer: CardId, arrows: u16) -> Vec<Block> {
 /// Returns the wait-for graph. A process gets its arrows only once nothing but other processes hold it up, so
 /// that they don't cover the messages that are still travelling.
 fn waits(world: &World) -> Vec<LabelledArrow> {
-    let mut arrows = Vec::new();
+    let (mut arrows, inside) = (Vec::new(), world.monitors.inside);
     for me in world.ids() {
         let Some(process) = world.node(me).state else { continue };
         let holds_back = |other: &Process| {
@@ -77,12 +77,18 @@ fn waits(world: &World) -> Vec<LabelledArrow> {
             || awaited.iter().all(|other| world.node(other).state.is_none_or(holds_back))
         {
             let arrow = |other| LabelledArrow::new(me, other, Note::toned(t!("waits for"), Tone::Candidate));
-            arrows.extend(awaited.iter().map(arrow));
+            // Ordinary queueing behind other waiters would cross the arrow to the printer.
+            let matters = |other: &NodeId| {
+                inside.count() == 0
+                    || inside.contains(*other)
+                    || world
+                        .node(*other)
+                        .state
+                        .is_none_or(|it| it.queue.iter().all(|request| request.process != me))
+            };
+            arrows.extend(awaited.iter().filter(matters).map(arrow));
         }
     }
-    // While a process prints, only the waits for it matter. Others would cross its arrow to the printer.
-    let inside = world.monitors.inside;
-    arrows.retain(|arrow| inside.count() == 0 || inside.contains(NodeId(arrow.to.0)));
     arrows
 }
 

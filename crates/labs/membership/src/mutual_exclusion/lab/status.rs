@@ -41,7 +41,7 @@ fn all_served(world: &World) -> Status {
 fn some_starve(world: &World, next: &Outlook) -> Status {
     let headline = match next.state() {
         _ if running(world).next().is_none() => t!("No process is running.").to_owned(),
-        Blocked if is_any_turn_left(world) => t!("Printing is about to stop.").to_owned(),
+        Blocked if is_any_turn_left(world) => t!("Printing will stop.").to_owned(),
         Blocked => t!("No process can print.").to_owned(),
         _ => {
             let nodes = names(world, next.unserved.iter());
@@ -62,7 +62,7 @@ fn explain(world: &World, mut status: Status) -> Status {
     let (fault, stale) = (fault(world), owners_of_stale_requests(world));
     let reason = stuck_grant(world).unwrap_or_else(|| requirement(world).to_owned());
     status.detail = match status.remedy[..] {
-        [] => sentences(&[&fault, &lasting_damage(world), t!("Start a new run.")]),
+        [] => sentences(&[&outages(world, world.ids()), &lasting_damage(world), t!("Start a new run.")]),
         _ if !stale.is_empty() => {
             status.remedy.extend(stale.iter().copied().map(print));
             sentences(&[
@@ -87,7 +87,13 @@ fn urge(world: &World, processes: Vec<NodeId>) -> String {
 }
 
 fn fault(world: &World) -> String {
-    let cut = if world.network.cuts.is_empty() { "" } else { t!("The network is split.") };
+    let cut = if world.network.cuts.is_empty() {
+        ""
+    } else if world.config.fifo {
+        t!("The partition holds messages back.")
+    } else {
+        t!("The network is split.")
+    };
     sentences(&[&outages(world, world.ids()), cut])
 }
 
@@ -128,7 +134,7 @@ fn lasting_damage(world: &World) -> String {
     let reason = match world.config.algorithm {
         Algorithm::TokenRing => t!("A lost token is never replaced."),
         _ if world.monitors.is_deadlocked => t!("The processes are deadlocked, waiting for votes."),
-        _ if has_crashed => t!("It's too late for a restart."),
+        _ if has_crashed => t!("A restart won't bring back lost requests."),
         _ if let Some(reason) = forgotten_requests(world) => return reason,
         _ if can_deadlock(world) => t!("With a rule off, requests end up waiting for ever."),
         _ => t!("A lost message is never resent."),
@@ -156,8 +162,8 @@ fn forgotten_requests(world: &World) -> Option<String> {
         (count > 0).then(|| {
             tn!(
                 count,
-                "{nodes} will never get {peer}'s reply.",
-                "{nodes} will never get {peer}'s replies.",
+                "{peer} will never answer the lost request from {nodes}.",
+                "{peer} will never answer the lost requests from {nodes}.",
                 nodes,
                 peer
             )

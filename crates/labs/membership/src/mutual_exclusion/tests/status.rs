@@ -71,5 +71,5 @@ fn a_restart_does_not_bring_back_a_lost_request() {
         run_for(world, 500 * MS);
         apply(world, &input);
     }
-    assert_status(world, Blocked, "P1 and P2 will never get P3's replies.");
+    assert_status(world, Blocked, "P3 will never answer the lost requests from P1 and P2.");
 }

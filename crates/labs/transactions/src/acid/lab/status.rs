@@ -39,7 +39,7 @@ pub fn status(world: &World) -> Status {
         _ => disconnected(world, &outlook),
     };
     Status {
-        sides: side_notes(world, &outlook, &|_| t!("can't commit")),
+        sides: side_notes(world, &outlook, &|_| t!("no database access")),
         unserved: outlook.unserved,
         ..status
     }

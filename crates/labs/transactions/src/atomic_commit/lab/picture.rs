@@ -78,7 +78,7 @@ pub fn payload(message: &Message, to: NodeId, world: &World) -> PayloadContent {
         Body::Decision(_) | Body::Ack => message.label(),
         Body::UrElected | Body::TakeOver(_) => t!("Take over").to_owned(),
         Body::StateReq => t!("Your state?").to_owned(),
-        Body::State(state) => tr(word(state)).to_owned(),
+        Body::State(state) => format!("{tx}: {}", tr(word(state))),
         _ => message.style().kind.text().to_owned(),
     };
     PayloadContent::Text(text)

@@ -45,7 +45,7 @@ pub fn status(world: &World) -> Status {
         remedy.add_to(&mut status);
     }
     Status {
-        evidence: evidence(world, &forecast),
+        evidence: three_phase::why_divided(world, &forecast).unwrap_or_else(|| evidence(world, &forecast)),
         unserved: banks(world).filter(|bank| world.is_up(*bank) && !forecast.serves(*bank)).collect(),
         sides: world.sides().into_iter().map(|side| side_note(world, &forecast, side)).collect(),
         ..status
@@ -205,9 +205,15 @@ fn without_coordinator(world: &World, forecast: &Forecast) -> Status {
         );
         return Status::new(Blocked, t!("No transfer can commit."), detail);
     }
+    if !world.network.cuts.is_empty()
+        && let Some(outcome) = three_phase::termination(world, forecast)
+    {
+        // Two remedies and a broken assumption leave room for little else.
+        return Status::new(Blocked, outages(world, world.ids()), outcome);
+    }
     let banks = if !forecast.late.is_empty() {
         late(world, forecast)
-    } else if banks(world).any(|bank| world.is_up(bank)) {
+    } else if world.network.cuts.is_empty() && banks(world).any(|bank| world.is_up(bank)) {
         t!("No running bank will be stuck in doubt.").to_owned()
     } else {
         String::new()
@@ -223,7 +229,7 @@ fn side_note(world: &World, forecast: &Forecast, nodes: NodeSet) -> SideNote {
     } else if nodes.iter().any(|node| forecast.stuck.contains(node) && doubt(world, node).is_some()) {
         t!("in doubt: must wait")
     } else if !coordinators(world).any(is_near) {
-        t!("can't start transfers")
+        t!("gets no new transfers")
     } else if !banks(world).any(|bank| nodes.contains(bank)) {
         t!("no bank access")
     } else if world.config.replicated || !world.config.all_yes {

@@ -52,7 +52,9 @@ pub fn status(world: &World) -> Status {
         t!("A transfer needs two timestamps from the oracle and a lock in each row.")
             .clone_into(&mut status.evidence);
     }
-    Status { sides: side_notes(world, &outlook, &lack), unserved: outlook.unserved, ..status }
+    // On the side that works, a caption would seem to describe whichever server is next to it.
+    let sides = side_notes(world, &outlook, &lack).into_iter().filter(|side| !side.is_working).collect();
+    Status { sides, unserved: outlook.unserved, ..status }
 }
 
 pub fn reaches_servers(world: &World, client: NodeId) -> bool {

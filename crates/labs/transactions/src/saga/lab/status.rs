@@ -95,9 +95,20 @@ fn haste() -> &'static str {
     t!("The order service doesn't wait long enough for replies.")
 }
 
+/// Describes a broken hop, together with the others from the same sender.
+fn severed(world: &World, hop: (NodeId, NodeId)) -> String {
+    let broken = hops(world).into_iter().filter(|(from, to)| *from == hop.0 && !delivers(world, *from, *to));
+    let (from, receivers): (_, NodeSet) = (world.title(hop.0), broken.map(|(_, to)| to).collect());
+    if receivers.len() == Step::ALL.len() {
+        t!("{from} can't reach any service.", from)
+    } else {
+        t!("{from} can't reach {to}.", from, to = names(world, receivers.iter()))
+    }
+}
+
 fn interrupted(world: &World, hop: (NodeId, NodeId)) -> Status {
     let is_cut = services().all(|node| is_responsive(world, node));
-    let cut = if is_cut { cannot_reach(world, hop) } else { String::new() };
+    let cut = if is_cut { severed(world, hop) } else { String::new() };
     let cause = sentences(&[&cut, &outages(world, world.ids())]);
     let need = t!("An order needs all four services.");
     let headline = if is_atomic(world) { t!("New orders can't commit.") } else { t!("Sagas can't finish.") };
@@ -149,7 +160,7 @@ fn left_behind(world: &World) -> Option<String> {
     } else if world.node(ORDER_SERVICE).disk.is_aborted(saga) {
         t!("{name}'s refund has to wait.", name)
     } else {
-        t!("{name} has paid, but saga {saga} is stuck.", name, saga)
+        t!("{name} has paid, but saga {saga} can't complete.", name, saga)
     })
 }
 
@@ -190,8 +201,8 @@ fn side_note(now: &Outlook, nodes: NodeSet) -> SideNote {
     let text = match services().filter(|service| nodes.contains(*service)).count() {
         _ if is_working => t!("can complete orders"),
         0 => t!("can't order"),
-        count if count == services().count() => t!("can't fill orders"),
-        count => &t!("only {count} of 4 services", count),
+        _ if nodes.contains(ORDER_SERVICE) => t!("can't fill orders"),
+        _ => t!("cut off from Orders"),
     };
     SideNote::new(nodes, is_working, text)
 }

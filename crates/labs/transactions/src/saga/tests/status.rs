@@ -1,7 +1,7 @@
 //! Tests the status and the ongoing work of the shop.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
-use netsplit_kit::script::{kill, restart, run_command, set};
+use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
 use netsplit_transactions::saga::lab::{ABOUT, FACTORY};
@@ -89,4 +89,11 @@ fn without_an_outbox_a_crash_strands_one_customer() {
         apply(&mut *world, &input);
     }
     assert_status(&*world, Partial, "Only Ben is served. The next message for #2 was lost");
+}
+
+#[test]
+fn a_cut_from_every_step_is_not_blamed_on_the_first() {
+    let mut world = after_payment("lamp");
+    apply(&mut *world, &cut(&[&[ORDER_SERVICE], &Step::ALL.map(Step::service)]));
+    assert_status(&*world, Blocked, "Orders can't reach any service.");
 }

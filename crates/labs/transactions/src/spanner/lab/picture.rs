@@ -60,7 +60,7 @@ fn shard_card(world: &World, me: NodeId) -> Card {
     let pending = shard.entries.iter().filter_map(|entry| match entry.stage {
         Stage::CommitWait(write, s) => Some(row(s, write.euros)),
         Stage::HasWriteLock(write) | Stage::Prepared(write, _) => {
-            Some(Row::new(format!("{} @ ?", account(me)), euros(write.euros)))
+            Some(Row::new(t!("{account} pending", account = account(me)), euros(write.euros)))
         }
         _ => None,
     });
@@ -68,8 +68,10 @@ fn shard_card(world: &World, me: NodeId) -> Card {
     let versions = shard.versions.iter().rev().map(|version| row(version.at, version.euros));
     let rows = pending.chain(versions).chain(std::iter::repeat(Row::default())).take(ROWS);
     let mut parts: Vec<Part> = rows.map(Part::Row).collect();
-    let note = world.node(me).state.map(|_| locks(world, &shard.entries));
-    parts.insert(0, Part::Note(note.unwrap_or_default()));
+    let is_down_with_locks = world.node(me).state.is_none() && !shard.entries.is_empty();
+    let note =
+        if is_down_with_locks { Note::new(t!("locks kept on disk")) } else { locks(world, &shard.entries) };
+    parts.insert(0, Part::Note(note));
     let writes = || shard.entries.iter().filter_map(|entry| entry.stage.write());
     let status = match writes().map(|write| write.coordinator == me).max() {
         Some(true) => t!("coordinator"),
@@ -90,7 +92,10 @@ fn locks(world: &World, entries: &[Entry]) -> Note {
         [] => return Note::new(t!("no locks")),
         [Entry { stage: Stage::WantsWriteLock(_), .. }] => Stage::HasReadLock,
         [only] => only.stage,
-        _ => return Note::new(t!("shared read lock")),
+        [first, second, ..] => {
+            let [first, second] = [first, second].map(|entry| world.title(entry.txn.client));
+            return Note::new(format!("{first}, {second}: {}", stage_name(Stage::HasReadLock)));
+        }
     };
     let text = format!("{}: {}", world.title(holders[0].txn.client), stage_name(stage));
     if matches!(stage, Stage::CommitWait(..)) { Note::toned(text, Tone::Lead) } else { Note::new(text) }
@@ -107,6 +112,11 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
                 t!("Waiting for a lock").to_owned()
             }
             _ if running.is_overdue => t!("Waiting for {node}", node = world.title(running.awaited())),
+            Job::Transfer { from, amount }
+                if let Some(balance) = running.insufficient_balance(from, amount) =>
+            {
+                t!("Only {amount} left in {account}", amount = euros(balance), account = account(from))
+            }
             Job::Transfer { from, amount } => {
                 let to = SHARDS[usize::from(from == SHARDS[0])];
                 t!(

@@ -44,8 +44,9 @@ pub fn status(world: &World) -> Status {
             .clone_into(&mut status.evidence);
     }
     let mut sides = side_notes(world, &outlook, &lack);
-    for side in sides.iter_mut().filter(|side| side.nodes.iter().eq([TIME_MASTER])) {
-        t!("no polls").clone_into(&mut side.text);
+    // Cutting off the time master doesn't change who can commit.
+    if sides.len() == 2 && sides.iter().any(|side| side.nodes.iter().eq([TIME_MASTER])) {
+        sides.clear();
     }
     Status { sides, unserved: outlook.unserved, ..status }
 }
@@ -154,7 +155,7 @@ fn growing_uncertainty(world: &World) -> Option<Status> {
     }
     let cut = if world.is_up(TIME_MASTER) { t!("The time master is cut off.") } else { "" };
     let why = t!("Commit wait ({wait} ms) grows until a poll resets ε.", wait = commit_wait_ms(world));
-    let mut status = Status::new(Partial, t!("Available, but slower."), explanation(world, cut, &why));
+    let mut status = Status::new(Partial, t!("Available, but slowing down."), explanation(world, cut, &why));
     status.evidence = t!("Between polls, ε grows by {drift} µs per second.", drift = config.drift_bound);
     find_remedy(world, [TIME_MASTER], &can_poll).add_to(&mut status);
     Some(status)

@@ -14,10 +14,10 @@ pub fn chart(world: &World) -> IntervalChart {
     let fits = |ObservedWait { wait, .. }: &ObservedWait| {
         wait.last.earliest - wait.s <= 2 * world.config.epsilon as i64
     };
-    // Without polls, the growing intervals matter more than a commit that is long over.
+    // Without polls, the growing intervals matter more than a commit that is over.
     let is_stale = |it: &ObservedWait| {
         it.wait.is_over
-            && world.monitors.now > it.span.1 + 4 * world.network.config.delay_max
+            && world.monitors.now > it.span.1 + world.network.config.delay_max
             && !can_poll(world, it.shard)
     };
     let wait =
@@ -58,9 +58,8 @@ impl Axis {
     }
 
     fn chart(self, title: String, mark: String, bars: Vec<IntervalBar>) -> IntervalChart {
-        let times = [-1, 0, 1].map(|side| self.middle + side * self.reach);
-        let ticks = times.map(|time| (self.place(time), format!("{} ms", ms(time)))).to_vec();
-        IntervalChart { title, ticks, mark: (0.5, mark), bars }
+        // The bars and the mark carry their own numbers.
+        IntervalChart { title, ticks: Vec::new(), mark: (0.5, mark), bars }
     }
 }
 
@@ -77,19 +76,19 @@ fn clocks(world: &World) -> IntervalChart {
     let bars =
         readings.into_iter().filter(|(node, _)| world.node(*node).state.is_some()).map(|(node, now)| {
             let (shard, epsilon) = (world.title(node), ms(now.epsilon()));
-            if can_poll(world, node) {
+            if can_poll(world, node) || !world.config.uncertainty || world.config.drift_bound == 0 {
                 axis.reading(now, format!("{shard}: ε = {epsilon} ms"), Tone::Follow)
             } else {
                 axis.reading(
                     now,
-                    t!("{shard}: ε = {epsilon} ms, can't poll", shard, epsilon),
+                    t!("{shard}: ε = {epsilon} ms and growing", shard, epsilon),
                     Tone::Candidate,
                 )
             }
         });
     axis.chart(
-        t!("TrueTime intervals, relative to true time").to_owned(),
-        t!("true time").to_owned(),
+        t!("TrueTime: each shard's clock uncertainty").to_owned(),
+        format!("{} = 0", t!("true time")),
         bars.collect(),
     )
 }
@@ -113,7 +112,7 @@ fn commit_wait(world: &World, ObservedWait { shard, wait, span, reader }: Observ
         let clock = t!("TrueTime interval").to_owned();
         let bars = vec![shade(now.earliest.min(s), s, left), axis.reading(now, clock, Tone::Candidate)];
         let title = t!("{shard} waits until {timestamp} is surely past", shard, timestamp);
-        return IntervalChart { ticks: Vec::new(), ..axis.chart(title, mark, bars) };
+        return axis.chart(title, mark, bars);
     }
     // An earlier timestamp, such as a participant's, can force s beyond the interval.
     let picks =

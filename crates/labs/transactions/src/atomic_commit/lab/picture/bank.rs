@@ -31,7 +31,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
     };
     let queued = parts.iter().find(|part| part.stage == Stage::Waiting);
     let queued = queued.map(|part| Note::toned(t!("{tx} waits for the lock", tx = part.tx), Tone::Bad));
-    let queued = Part::Note(queued.unwrap_or_default());
+    let queued = Part::Note(queued.or_else(|| termination(world, node, voted)).unwrap_or_default());
     let (body, footer) = if world.config.is_three_phase() {
         let phase = phase(voted, durable_record(disk, bank.is_some()), world.config);
         (vec![Part::Row(account), Part::Row(phase), Part::Note(note), queued], None)
@@ -50,6 +50,25 @@ pub fn card(world: &World, node: NodeId) -> Card {
         footer,
         ..card
     }
+}
+
+/// Says what a bank does, or has done, about a transaction that three-phase commit couldn't finish as usual.
+fn termination(world: &World, bank: NodeId, voted: Option<&Participation>) -> Option<Note> {
+    let (config, me) = (world.config, world.node(bank));
+    if !config.is_three_phase() || me.state.is_none() {
+        return None;
+    }
+    let Some(part) = voted else {
+        let tx = durable_record(me.disk, true)?.tx;
+        let coordinator = world.node(tx.coordinator);
+        let is_undecided = matches!(coordinator.disk.latest(tx), Some(Event::Start(_) | Event::Ready(_)));
+        return (coordinator.state.is_none() && is_undecided && me.disk.decision(tx).is_some())
+            .then(|| Note::new(t!("Decided by the banks.")));
+    };
+    let coordinator = part.tx.coordinator;
+    let is_silent = world.node(coordinator).state.is_none() || world.network.blocks(coordinator, bank);
+    (is_silent && part.leading.is_none() && !is_blocked(part, config))
+        .then(|| Note::new(t!("Waiting for a timeout.")))
 }
 
 fn change(euros: i64) -> String {
@@ -95,6 +114,8 @@ fn knowledge(part: &Participation, config: &Config) -> Note {
 
 /// Returns the phase that a bank has reached.
 fn phase(voted: Option<&Participation>, record: Option<Record>, config: &Config) -> Row {
+    let unstarted = || Row::new(t!("no phase yet"), "");
+    let Some(tx) = voted.map(|part| part.tx).or(record.map(|record| record.tx)) else { return unstarted() };
     let all: u64 = if config.precommit { 3 } else { 2 };
     let (number, name, tone) = match (voted.map(|part| part.stage), record.map(|record| record.event)) {
         (Some(Stage::Committable), _) | (None, Some(Event::Ready(Decision::Commit))) => {
@@ -106,9 +127,9 @@ fn phase(voted: Option<&Participation>, record: Option<Record>, config: &Config)
         (Some(_), _) | (None, Some(Event::Yes(_))) => (1, t!(phase: "vote"), Tone::Lead),
         (None, Some(Event::Decided(Decision::Commit))) => (all, t!(phase: "commit"), Tone::Good),
         (None, Some(Event::Decided(Decision::Abort))) => (all, t!(phase: "abort"), Tone::Bad),
-        (None, _) => return Row::new(t!("no phase yet"), ""),
+        (None, _) => return unstarted(),
     };
-    Row { tone: Some(tone), ..Row::new(t!("phase {number} of {all}", number, all), name) }
+    Row { tone: Some(tone), ..Row::new(t!("{tx}, phase {number}", tx, number), name) }
 }
 
 /// Returns the newest record in the log. A crashed bank only keeps the records that it has forced to disk.

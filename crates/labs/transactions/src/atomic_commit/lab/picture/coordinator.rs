@@ -31,7 +31,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let decision = tx.and_then(|tx| decision(me.disk, tx));
     let mut parts = tallies(world, node, tx, active);
     let name = if config.is_three_phase() { t!("3. outcome") } else { t!("on disk") };
-    parts.push(Part::Row(Row { name: name.to_owned(), ..on_disk(me.disk, tx, me.state.is_some(), config) }));
+    parts.push(Part::Row(Row { name: name.to_owned(), ..on_disk(me.disk, tx, me.state.is_some()) }));
     let timers = active.map(|run| [Timer::Votes(run.tx), Timer::Acks(run.tx)]);
     let card = Card {
         icon: Icon::Flag,
@@ -134,7 +134,7 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     parts
 }
 
-fn on_disk(disk: &Disk, tx: Option<Tx>, is_up: bool, config: &Config) -> Row {
+fn on_disk(disk: &Disk, tx: Option<Tx>, is_up: bool) -> Row {
     let row = |value: String, tone| Row { value, tone, ..Row::default() };
     let Some(tx) = tx else { return row("–".to_owned(), None) };
     let mut unforced = disk.log.from(disk.log.forced());
@@ -142,7 +142,6 @@ fn on_disk(disk: &Disk, tx: Option<Tx>, is_up: bool, config: &Config) -> Row {
     match decision(disk, tx).filter(|_| is_forced) {
         Some(Decision::Commit) => row(t!("commit {tx}", tx), Some(Tone::Good)),
         Some(Decision::Abort) => row(t!("abort {tx}", tx), Some(Tone::Bad)),
-        None if config.is_three_phase() => row(t!("no decision").to_owned(), (!is_up).then_some(Tone::Bad)),
         None => row(t!("{tx}: no decision", tx), (!is_up).then_some(Tone::Bad)),
     }
 }

@@ -23,16 +23,30 @@ pub fn risk(config: &Config) -> Option<&'static str> {
 /// Warns that a bank is going to contradict another process's decision.
 pub fn disagreement(world: &World, forecast: &Forecast) -> Option<Status> {
     let (tx, [committer, aborter]) = forecast.disagreement.filter(|_| has_elections(world.config))?;
-    let detail = t!(
-        "{tx} will be committed at {committer} but aborted at {aborter}.",
-        tx,
-        committer = world.title(committer),
-        aborter = world.title(aborter)
-    );
+    let has_committed = world.node(committer).disk.decision(tx) == Some(Decision::Commit);
+    let (committer, aborter) = (world.title(committer), world.title(aborter));
+    let detail = if has_committed {
+        t!("{committer} has committed {tx}, but {aborter} aborts it.", committer, tx, aborter)
+    } else {
+        t!("{tx} will be committed at {committer} but aborted at {aborter}.", tx, committer, aborter)
+    };
     Some(Status::new(
         if forecast.groups.is_empty() { Blocked } else { Partial },
         t!("Atomicity is at risk."),
         detail,
+    ))
+}
+
+/// Says why two processes decide differently.
+pub fn why_divided(world: &World, forecast: &Forecast) -> Option<String> {
+    let (tx, nodes) = forecast.disagreement.filter(|_| has_elections(world.config))?;
+    let [committer, aborter] = nodes.map(|node| world.title(node));
+    Some(t!(
+        "{aborter} doesn't hear in time that {committer} can commit {tx}. The protocol treats silence as a \
+         crash, so each decides without the other.",
+        aborter,
+        committer,
+        tx
     ))
 }
 

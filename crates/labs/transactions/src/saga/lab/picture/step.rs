@@ -17,7 +17,7 @@ pub fn card(world: &World, step: Step, steps: &[Step], saga: Option<Saga>, open:
     let is_locked = disk.lock.is_some_and(|lock| Some(lock.saga) == saga);
     let times = saga.map_or(0, |saga| executions(disk, saga));
     let (outcome, tone) = match event {
-        None if is_overdue(world, step, saga) => (t!("no reply").to_owned(), Some(Tone::Bad)),
+        None if is_overdue(world, step, saga) => (t!(step: "silent").to_owned(), Some(Tone::Bad)),
         None => (String::new(), None),
         Some(Event::Refused(_)) => (t!(step: "failed").to_owned(), Some(Tone::Bad)),
         Some(_) if is_locked => (t!("in doubt").to_owned(), Some(Tone::Candidate)),
@@ -95,6 +95,9 @@ fn other_saga(world: &World, step: Step, shown: Option<Saga>, open: &[Saga]) -> 
         return Note::toned(t!("{tx} waits for the lock", tx = saga), Tone::Bad);
     }
     let note = |saga: &Saga| match node.disk.latest(*saga)? {
+        Event::Done(Step::Payment) if saga.purpose != Purpose::Restock => {
+            Some(Note::new(t!("Also charged for {saga}", saga)))
+        }
         Event::Done(_) => Some(Note::new(t!("Also done for {saga}", saga))),
         Event::Refused(_) => Some(Note::toned(t!("Failed for {saga}", saga), Tone::Bad)),
         _ => None,
