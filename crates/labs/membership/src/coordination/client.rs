@@ -107,7 +107,7 @@ impl Client {
         match (command, cx.config.recipe == Recipe::Configuration) {
             (Command::Lock(work), false) if is_free => self.lock(work, cx),
             (Command::Lock(_), false) if matches!(self.phase, Phase::Waiting(_)) => {
-                narrate!(cx, story::ALREADY_WAITING)
+                narrate!(cx, story::ALREADY_WAITING);
             }
             (Command::Unlock, false) if self.phase == Phase::Holding => self.unlock(cx),
             (Command::Unlock, _) => narrate!(cx, story::HAS_NO_LOCK),

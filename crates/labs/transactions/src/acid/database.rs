@@ -21,7 +21,7 @@ pub struct Database {
     pub locks: Locks,
     /// The number of committed transactions that made changes. Used as the timestamp for snapshots.
     pub commits: u32,
-    /// The clients whose latest transactions ended with a lost connection. Only the story uses this.
+    /// The clients that lost their connections and haven't resumed work. Only the story uses this.
     #[serde(skip)]
     pub(super) interrupted: Vec<NodeId>,
 }
@@ -98,10 +98,9 @@ impl Database {
             _ => {}
         }
         let tx = open.unwrap_or_else(|| self.begin(client, serial.session, cx));
-        if self.interrupted.contains(&client) && statement != Statement::Begin {
-            narrate!(cx, story::STRAGGLER, statement, client, tx);
+        if statement == Statement::Begin || open.is_some() {
+            self.interrupted.retain(|other| *other != client);
         }
-        self.interrupted.retain(|other| *other != client);
         if let Some(place) = self.place(tx) {
             self.open[place].pending =
                 Some(PendingStatement { serial, statement, request: None, reported_holder: None });
@@ -272,8 +271,12 @@ impl Database {
         let Some(tx) = self.open.iter().find(|open| open.client == client).map(|open| open.tx) else {
             return;
         };
-        narrate!(cx, story::GONE, client, tx);
-        self.interrupted.push(client);
+        if self.interrupted.contains(&client) {
+            narrate!(cx, story::STRAGGLER, client, tx);
+        } else {
+            narrate!(cx, story::GONE, client, tx);
+            self.interrupted.push(client);
+        }
         self.roll_back(tx, cx);
         self.retry_waiting(cx);
     }

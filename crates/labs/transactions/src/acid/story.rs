@@ -44,7 +44,7 @@ netsplit_sim::story! {
     QUEUED "acid.queued" "{0} is busy, so the new transaction has to wait its turn." => "request queued";
     ERASED "acid.erased" "{1} hadn't committed when {0} crashed, so its changes are lost." => "changes lost";
     UNREACHABLE "acid.unreachable" "{0} can't begin a transaction, because it has no connection to the database." => "no reply";
-    STRAGGLER "acid.straggler" "“{1}” reaches {0} after {2}'s transaction was rolled back, so it starts a new one, {3}." => "late statement";
+    STRAGGLER "acid.straggler" "A statement from {1} arrived after the rollback and started {2}. The connection is gone, so {0} rolls that back too." => "connection lost";
 }
 
 /// Returns the story template for a phenomenon. The template's arguments are T1, T2 and the row.

@@ -67,7 +67,10 @@ pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -
     let usual = nth_place(world, if world.config.recipe == Recipe::QueuedLock { client.0 } else { 0 });
     let place = path.and_then(|path| place_of(world, path)).unwrap_or(usual);
     let route = if from == client { (client.into(), place) } else { (place, client.into()) };
-    Payload { route: Some(route), ..Payload::default() }
+    // Repeated requests pile up at a cut, and so would their labels.
+    let payload =
+        if world.network.blocks(from, to) { PayloadContent::Minor.into() } else { Payload::default() };
+    Payload { route: Some(route), ..payload }
 }
 
 fn path_of(call: Call) -> Option<Path> {

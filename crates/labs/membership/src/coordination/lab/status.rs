@@ -208,7 +208,7 @@ fn side_note(world: &World, nodes: NodeSet, outlook: &Outlook) -> SideNote {
     let is_served = nodes.iter().any(|node| outlook.served.contains(node));
     let text =
         if world.config.all_clients().any(|client| nodes.contains(client) && is_connected(world, client)) {
-            t!("sessions stay alive")
+            t!("still connected")
         } else if nodes.contains(world.config.service()) {
             t!("reaches no clients")
         } else {

@@ -26,9 +26,11 @@ pub fn picture(world: &World) -> Picture {
         ];
         true
     } else if config.algorithm != Algorithm::TokenRing && config.processes == 3 {
-        let arrows = picture.add_figure(Figure::Arrows(waits(world)));
+        let waits = waits(world);
+        let is_way_clear = waits.iter().all(|wait| world.monitors.inside.contains(NodeId(wait.to.0)));
+        let arrows = picture.add_figure(Figure::Arrows(waits));
         picture.arrangements = diamonds(printer, arrows);
-        true
+        is_way_clear
     } else if config.algorithm != Algorithm::TokenRing && config.processes <= SHARED_RING_MAX {
         let cards = [printer].into_iter().chain(processes()).collect();
         let figure = Some(picture.add_figure(Figure::Arrows(waits(world))));

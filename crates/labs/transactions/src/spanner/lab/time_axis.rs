@@ -56,11 +56,11 @@ impl Axis {
             tone,
         }
     }
+}
 
-    fn chart(self, title: String, mark: String, bars: Vec<IntervalBar>) -> IntervalChart {
-        // The bars and the mark carry their own numbers.
-        IntervalChart { title, ticks: Vec::new(), mark: (0.5, mark), bars }
-    }
+fn chart_of(title: String, mark: String, bars: Vec<IntervalBar>) -> IntervalChart {
+    // The bars and the mark carry their own numbers.
+    IntervalChart { title, ticks: Vec::new(), mark: (0.5, mark), bars }
 }
 
 /// Shows each shard's interval, relative to the true time.
@@ -86,7 +86,7 @@ fn clocks(world: &World) -> IntervalChart {
                 )
             }
         });
-    axis.chart(
+    chart_of(
         t!("TrueTime: each shard's clock uncertainty").to_owned(),
         format!("{} = 0", t!("true time")),
         bars.collect(),
@@ -112,7 +112,7 @@ fn commit_wait(world: &World, ObservedWait { shard, wait, span, reader }: Observ
         let clock = t!("TrueTime interval").to_owned();
         let bars = vec![shade(now.earliest.min(s), s, left), axis.reading(now, clock, Tone::Candidate)];
         let title = t!("{shard} waits until {timestamp} is surely past", shard, timestamp);
-        return axis.chart(title, mark, bars);
+        return chart_of(title, mark, bars);
     }
     // An earlier timestamp, such as a participant's, can force s beyond the interval.
     let picks =
@@ -139,5 +139,5 @@ fn commit_wait(world: &World, ObservedWait { shard, wait, span, reader }: Observ
         bars.remove(0);
         bars.push(axis.reading(now, reads, tone));
     }
-    axis.chart(t!("TrueTime at {shard}'s latest commit", shard), mark, bars)
+    chart_of(t!("TrueTime at {shard}'s latest commit", shard), mark, bars)
 }
