@@ -25,7 +25,7 @@ macro_rules! templates {
 pub(super) use templates;
 
 templates! {
-    CRASHED "world.crashed" "A crash takes down {0}. Whatever was in memory is lost.";
+    CRASHED "world.crashed" "A crash takes down {0}. Anything not saved to disk is lost.";
     RESTARTED "world.restarted" "After the crash, {0} restarts.";
     PAUSED "world.paused" "A process pause freezes {0}: messages and timers have to wait.";
     RESUMED "world.resumed" "After the pause, {0} handles the messages and timers that have been waiting.";
@@ -280,7 +280,6 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         changed
     }
 
-    /// Has a running node execute a command. Returns `false` if the node isn't running.
     fn cut_template(&self, first: usize, second: usize) -> &'static StoryTemplate {
         if first + second <= NAMED_MAX || first + second < self.protocol.node_count() {
             &CUT
@@ -291,6 +290,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
+    /// Has a running node execute a command. Returns `false` if the node isn't running.
     pub(super) fn give_command(
         &mut self,
         node: NodeId,
