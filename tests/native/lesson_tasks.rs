@@ -11,7 +11,11 @@ const LESSON: &str = "---\nlab: raft\ntopic: T\nabout: A.\nsettings: servers=3\n
 
 /// Returns the lesson at its open task, after a wrong prediction.
 fn at_task() -> (Guide, Player) {
-    let lesson = netsplit_lesson_format::read(LESSON).0;
+    at_task_of(LESSON)
+}
+
+fn at_task_of(text: &str) -> (Guide, Player) {
+    let lesson = netsplit_lesson_format::read(text).0;
     let mut player = netsplit_lessons::player(&lesson).expect("the lab exists");
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     while *guide.state() != State::Asking {
@@ -84,10 +88,41 @@ fn the_checker_explains_what_is_wrong_with_a_task() {
         ("status blocked", "status working", "does nothing"),
         ("status blocked", "status stuck", "use one of working"),
         (" within 300 ms", "", "goal status blocked within 1 s"),
+        ("300 ms", "0 ms", "goal status blocked within 1 s"),
+        ("300 ms", "99999999 s", "goal status blocked within 1 s"),
+        ("300 ms", "86400 s", "at most 60 s"),
         ("task Stop it.\n", "", "task"),
     ];
     for (right, wrong, advice) in mistakes {
         let findings = check::findings(&LESSON.replacen(right, wrong, 1));
         assert!(findings.iter().any(|finding| finding.why.contains(advice)), "{advice}: {findings:?}");
     }
+}
+
+#[test]
+fn an_action_before_the_start_of_the_task_counts() {
+    let (mut guide, mut player) = at_task_of(&LESSON.replace("ask How", "do kill c1\nask How"));
+    player.seek_time(player.current_instant().at - 50_000);
+    guide.follow(&mut player);
+    assert_eq!(attempt("cut n1 | n2 | n3", &mut guide, &mut player), Some(TaskProgress::Solved));
+}
+
+#[test]
+fn undoing_the_only_action_reopens_the_task() {
+    let (mut guide, mut player) = at_task();
+    attempt("kill {follower}", &mut guide, &mut player);
+    assert!(player.undo() && !player.undo());
+    guide.follow(&mut player);
+    assert_eq!(guide.task_progress(), Some(TaskProgress::Waiting));
+}
+
+#[test]
+fn the_solution_never_lands_on_the_lessons_own_branch() {
+    let (mut guide, mut player) = at_task();
+    let (start, digest) = (player.current_instant(), player.digest());
+    player.switch_branch(0);
+    player.seek(start);
+    guide.press(&mut player);
+    guide.press(&mut player);
+    assert_eq!((guide.state(), player.digest()), (&State::Over, digest));
 }

@@ -4,6 +4,9 @@ use crate::directive::{phrase, time};
 use crate::{Action, Goal, Move, Problem, ProblemKind, Step, Task};
 use netsplit_text::msg;
 
+/// The most time that a goal can allow, in µs. The lesson looks this far ahead after every action.
+const WITHIN_MAX: u64 = 60_000_000;
+
 /// Adds a `goal` or `solution` line to the task before it. Returns `None` for any other kind of line.
 pub fn add_line(text: &str, last: Option<&mut Move>) -> Option<Result<(), ProblemKind>> {
     let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
@@ -16,7 +19,9 @@ pub fn add_line(text: &str, last: Option<&mut Move>) -> Option<Result<(), Proble
     let form = |form| ProblemKind::Form(text.to_owned(), form);
     Some(match (word, rest.trim()) {
         ("goal", rest) => add_goal(task, rest).ok_or_else(|| {
-            form(msg!("`goal status blocked within 1 s` or `goal leader elected within 5 s`"))
+            form(msg!(
+                "`goal status blocked within 1 s` or `goal leader elected within 5 s`, with at most 60 s"
+            ))
         }),
         (_, "") => Err(form(msg!("`solution` and an action: `solution kill {leader}`"))),
         (_, rest) => phrase(rest).map(|input| task.solution.push(input)),
@@ -25,7 +30,7 @@ pub fn add_line(text: &str, last: Option<&mut Move>) -> Option<Result<(), Proble
 
 fn add_goal(task: &mut Task, text: &str) -> Option<()> {
     let (goal, within) = text.split_once(" within ")?;
-    task.within = task.within.max(time(within)?);
+    task.within = task.within.max(time(within).filter(|time| *time <= WITHIN_MAX)?);
     task.goals.push(match goal.strip_prefix("status ") {
         Some(state) => Goal::Status(state.trim().to_owned()),
         None => Goal::Event(goal.trim().to_owned()),

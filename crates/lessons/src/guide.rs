@@ -282,6 +282,7 @@ impl Guide {
                         return Ok(());
                     }
                 }
+                State::Tasked if self.is_sliced && is_slice_over() => return Ok(()),
                 _ => guide.press(&mut trial),
             }
         }

@@ -10,7 +10,7 @@ use super::said::{Said, Speech};
 use netsplit_engine::player::{Player, SpeedMode, WaitCondition, is_slice_over};
 use netsplit_engine::status::service_status;
 use netsplit_lesson_format::{Action, Goal, Task};
-use netsplit_sim::When;
+use netsplit_sim::{TimedInput, When};
 use netsplit_text::t;
 
 /// How often the goal is checked when time is skipped. A state that comes and goes between two checks is missed.
@@ -43,11 +43,26 @@ pub(super) struct Attempt {
     said: usize,
     /// The lesson's own branch, and the instant and the pace at which the task left it.
     left: (usize, When, SpeedMode),
-    /// How many actions and lines of the story came before the task.
-    actions_before: usize,
+    /// The actions before the task. A reader who rewinds can branch off ahead of some of them.
+    actions_before: Vec<TimedInput>,
+    /// How many lines of the story came before the task.
     lines_before: usize,
     /// How many actions the reader had taken when the lesson last looked.
     actions_seen: usize,
+}
+
+impl Attempt {
+    /// Returns the instants of the actions that have been taken in the task, up to the playhead.
+    fn actions(&self, player: &Player) -> Vec<When> {
+        let mut before = self.actions_before.iter();
+        player.actions_so_far().skip_while(|it| before.next() == Some(it)).map(|it| it.when).collect()
+    }
+
+    /// Returns the index of the first line of the story that can meet a goal.
+    fn first_line(&self, player: &Player) -> usize {
+        let first = self.actions(player).first().map(|when| player.trace().story_index_after(*when));
+        self.lines_before.min(first.unwrap_or(usize::MAX))
+    }
 }
 
 impl Guide {
@@ -82,7 +97,7 @@ impl Guide {
             progress: TaskProgress::Waiting,
             said: self.said().len() - 1,
             left: (player.current_branch_index(), player.current_instant(), player.pace()),
-            actions_before: player.actions_so_far().count(),
+            actions_before: player.actions_so_far().cloned().collect(),
             lines_before: player.story_line_count_at_playhead(),
             actions_seen: 0,
         });
@@ -122,7 +137,8 @@ impl Guide {
         task.goals.iter().any(|goal| match goal {
             Goal::Status(name) => state().as_str() == name,
             Goal::Event(name) => {
-                let wait = WaitCondition { aim: Some(aim(name)), since: attempt.lines_before, until: 0 };
+                let wait =
+                    WaitCondition { aim: Some(aim(name)), since: attempt.first_line(player), until: 0 };
                 player.is_wait_condition_met(&wait)
             }
         })
@@ -149,8 +165,7 @@ impl Guide {
     pub(super) fn follow_task(&mut self, player: &mut Player) {
         let (is_at_goal, within) = (self.is_at_goal(player), self.task().map_or(0, |task| task.within));
         let Some(attempt) = &mut self.current.attempt else { return };
-        let actions: Vec<When> =
-            player.actions_so_far().skip(attempt.actions_before).map(|it| it.when).collect();
+        let actions = attempt.actions(player);
         let (before, seen) = (attempt.progress, std::mem::replace(&mut attempt.actions_seen, actions.len()));
         let has_acted = actions.len() != seen;
         // A violation pauses the run, but it can lie on the way to the goal.
@@ -187,19 +202,24 @@ impl Guide {
     /// Starts to play the solution or, if it is already playing, skips to its result.
     pub(super) fn show_solution(&mut self, player: &mut Player) {
         if self.task_progress() == Some(TaskProgress::Showing) {
+            let start = player.current_instant().at;
             for _ in 0..=CHECKS_PER_SOLUTION {
                 if self.task_progress() == Some(TaskProgress::Showing) {
                     self.skip_to_next_check(player);
                     self.follow_task(player);
                 }
             }
-            if self.task_progress() == Some(TaskProgress::Showing) {
+            // On a slow machine, the time slice can end before the solution has had its time.
+            let is_cut_short = is_slice_over() && player.current_instant().at > start;
+            if self.task_progress() == Some(TaskProgress::Showing) && !is_cut_short {
                 self.give_up_task(player);
             }
             return;
         }
-        if self.task_progress() != Some(TaskProgress::Waiting) || player.current_instant() != self.current.at
-        {
+        let is_at_start = player.current_branch_index() == self.current.branch
+            && player.current_instant() == self.current.at
+            && !player.is_rewound();
+        if self.task_progress() != Some(TaskProgress::Waiting) || !is_at_start {
             self.restart_task(player);
         }
         if self.apply_solution(player).is_err() {
