@@ -136,7 +136,16 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<Step> {
     let (cause, mut lost) = by_cause.find(|(_, lost)| !lost.is_empty())?;
     let fate = lost[0].fate;
     if fate == DeliveryStatus::Lost(LossReason::Dead) {
-        lost.extend(by_cause.flat_map(|(_, lost)| lost).filter(|it| it.fate == fate && it.ends >= cause.at));
+        let earlier: Vec<_> = by_cause.flat_map(|(_, lost)| lost).filter(|it| it.fate == fate).collect();
+        // A link that still loses messages counts with all that it has lost.
+        let link = |it: &MessageRecord| (it.name.from, it.name.to);
+        let mut links = Vec::new();
+        for message in earlier.iter().filter(|it| it.ends >= cause.at) {
+            if !links.contains(&link(message)) {
+                links.push(link(message));
+            }
+        }
+        lost.extend(earlier.iter().filter(|it| links.contains(&link(it))));
     }
     lost.retain(|message| !is_bystander(case, message.name.from));
     let sender = main_sender(case, &lost)?;
@@ -182,7 +191,8 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<Step> {
         ),
         _ => t!("Some messages from {from} to {to} are lost at random ({count} so far).", from, to, count),
     };
-    let first = lost.iter().map(|message| message.ends).min().unwrap_or(cause.at);
+    let first =
+        lost.iter().map(|message| message.ends).filter(|at| *at >= cause.at).min().unwrap_or(cause.at);
     let events = &case.trace.events;
     let events =
         first_index_where(events.len(), |i| events.get(i).is_some_and(|event| event.at > first)) as u64;
