@@ -57,8 +57,11 @@ pub async fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
         if let [cause] = causes[..] {
             steps.extend(silence(case, cause));
         }
-        steps.extend(losses(case, &causes));
-        let lines = candidate_lines(case, &causes, blamed).await;
+        let mut lines = candidate_lines(case, &causes, blamed).await;
+        if let Some((sender, step)) = losses(case, &causes) {
+            steps.push(step);
+            keep_to_one_example(case, sender, &mut lines);
+        }
         steps.extend(story(case, &causes, &lines, lines_max.min(STEPS_MAX - 1 - steps.len())));
     }
     let text = subject.conclusion.clone();
@@ -131,7 +134,7 @@ fn lost_to<'a>(case: &'a Case, action: &Action) -> Vec<&'a MessageRecord> {
 }
 
 /// Sums up the messages that one node has lost to the latest cause that lost any. Crashes count together.
-fn losses(case: &Case, causes: &[&Action]) -> Option<Step> {
+fn losses(case: &Case, causes: &[&Action]) -> Option<(NodeId, Step)> {
     let mut by_cause = causes.iter().rev().map(|cause| (cause, lost_to(case, cause)));
     let (cause, mut lost) = by_cause.find(|(_, lost)| !lost.is_empty())?;
     let fate = lost[0].fate;
@@ -196,12 +199,13 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<Step> {
     let events = &case.trace.events;
     let events =
         first_index_where(events.len(), |i| events.get(i).is_some_and(|event| event.at > first)) as u64;
-    Some(Step {
+    let step = Step {
         when: When { at: first, events }.min(case.subject.when),
         event: None,
         kind: StepKind::Loss,
         text,
-    })
+    };
+    Some((sender, step))
 }
 
 /// Returns the sender whose lost messages matter most: preferably one that lacks service, that the conclusion
@@ -260,6 +264,17 @@ async fn candidate_lines<'a>(case: &'a Case, causes: &[&Action], blamed: &[usize
         lines.retain(|(_, record)| anyway.iter().all(|other| key(other) != key(record)));
     }
     lines
+}
+
+/// If several nodes lack service and do the same things, the steps stay with `example`.
+fn keep_to_one_example(case: &Case, example: NodeId, lines: &mut Vec<Line>) {
+    let Some(status) = case.subject.outage.as_ref().filter(|it| it.unserved.contains(example)) else {
+        return;
+    };
+    let own: Vec<_> =
+        lines.iter().filter(|(_, it)| it.node == Some(example)).map(|(_, it)| it.line.id).collect();
+    let is_other = |node| node != example && status.unserved.contains(node);
+    lines.retain(|(_, it)| !(it.node.is_some_and(is_other) && own.contains(&it.line.id)));
 }
 
 /// Picks at most `room` of these lines, no two of the same kind, and returns them in the story's order.
