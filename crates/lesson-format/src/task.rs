@@ -13,7 +13,7 @@ pub fn add_line(text: &str, last: Option<&mut Move>) -> Option<Result<(), Proble
     if !matches!(word, "goal" | "solution") {
         return None;
     }
-    let Some(Move { what: Action::Task(task), .. }) = last else {
+    let Some(Action::Task(task)) = last.map(|one| &mut one.what) else {
         return Some(Err(ProblemKind::OutsideTask(text.to_owned())));
     };
     let form = |form| ProblemKind::Form(text.to_owned(), form);
