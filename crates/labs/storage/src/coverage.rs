@@ -61,22 +61,21 @@ impl Coverage {
         Status { unserved, remedy: remedy.inputs, ..status }
     }
 
-    /// Captions each side with what its best-served client can use. A side without a client gets `unused`.
+    /// Captions each side with what its worst-served client can use. A side without a client gets `unused`.
     pub fn side_notes(
         &self,
         sides: Vec<NodeSet>,
-        describe: &dyn Fn(usize) -> String,
+        describe: &dyn Fn(NodeId, usize) -> String,
         unused: &dyn Fn(&NodeSet) -> &'static str,
     ) -> Vec<SideNote> {
         let note = |side: NodeSet| {
-            let best = self
-                .clients
-                .iter()
-                .filter(|(client, _)| side.contains(*client))
-                .map(|(_, count)| *count)
-                .max();
-            let text = best.map_or_else(|| unused(&side).to_owned(), describe);
-            SideNote::new(side, best.is_some_and(|count| 2 * count >= self.all), text)
+            let clients = self.clients.iter().copied().filter(|(client, _)| side.contains(*client));
+            if let Some((client, count)) = clients.min_by_key(|(_, count)| *count) {
+                SideNote::new(side, 2 * count >= self.all, describe(client, count))
+            } else {
+                let text = unused(&side);
+                SideNote::new(side, false, text)
+            }
         };
         sides.into_iter().map(note).collect()
     }
@@ -126,13 +125,13 @@ pub fn catching_up<P: ProtocolView>(
         })
         .collect();
     let (count, clients) = (late.len() as u64, names(world, late));
-    let retries = tn!(
+    let waiting = tn!(
         count,
-        "{clients} retries until a reply arrives.",
-        "{clients} retry until they get their replies.",
+        "{clients} is still waiting for an earlier request.",
+        "{clients} are still waiting for earlier requests.",
         clients
     );
     (count > 0).then(|| {
-        Status::new(ServiceState::Recovering, t!("Recovering."), sentences(&[&faults(world), &retries]))
+        Status::new(ServiceState::Recovering, t!("Recovering."), sentences(&[&faults(world), &waiting]))
     })
 }

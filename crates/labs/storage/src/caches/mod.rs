@@ -75,6 +75,8 @@ pub enum Timer {
 pub enum Command {
     Read,
     Write(Price),
+    /// A write that a busy web server keeps for later instead of refusing it.
+    QueueWrite(Price),
 }
 
 /// The context passed to event handlers.

@@ -5,6 +5,7 @@ netsplit_sim::story! {
     READS "caches.reads" "{0} needs the price and checks the cache first.";
     WRITES "caches.writes" "{0} asks the database to change the price to {1}.";
     BUSY "caches.busy" "{0} refuses this request, because it is still handling the previous one." => "request refused";
+    QUEUES "caches.queues" "{0} is busy, so the write of {1} waits until its current request has finished." => "write queued";
     STARTS_EMPTY "caches.starts-empty" "The cache keeps prices only in memory, so it restarts empty and the next read misses." => "cache empty";
     HIT "caches.hit" "{0}'s request is a cache hit: the cache replies with {1}, and the database isn't queried." => "cache hit";
     MISS "caches.miss" "{0}'s request is a cache miss, so the price has to come from the database." => "cache miss";

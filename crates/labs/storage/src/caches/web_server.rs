@@ -47,6 +47,9 @@ pub struct WebServer {
     pub copy: Option<(Item, Micros)>,
     /// The newest version that the server has promised not to use any more.
     invalidated: u64,
+    /// The write that follows the current request.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub queued: Option<Price>,
 }
 
 impl WebServer {
@@ -57,13 +60,17 @@ impl WebServer {
 
     pub(super) fn begin(&mut self, command: Command, cx: &mut Context) {
         if matches!(self.job, Job::Reading | Job::Writing(_)) {
+            if let (Command::QueueWrite(price), None) = (command, self.queued) {
+                self.queued = Some(price);
+                return narrate!(cx, story::QUEUES, price);
+            }
             return narrate!(cx, story::BUSY);
         }
         cx.cancel_timer(Timer::NextRequest);
         (self.jobs, self.from_cache, self.from_database) = (self.jobs + 1, None, None);
         match command {
             Command::Read => self.read(cx),
-            Command::Write(price) => {
+            Command::Write(price) | Command::QueueWrite(price) => {
                 self.job = Job::Writing(price);
                 self.drop_copy(cx);
                 narrate!(cx, story::WRITES, price);
@@ -146,6 +153,9 @@ impl WebServer {
     }
 
     pub(super) fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
+        if let Some(price) = self.queued.take_if(|_| timer == Timer::NextRequest) {
+            return self.begin(Command::Write(price), cx);
+        }
         match timer {
             Timer::NextRequest if cx.random(1, WRITE_EVERY) == 1 => {
                 let price = Price(cx.random(11, 99));
@@ -197,7 +207,11 @@ impl WebServer {
 
     fn finish(&mut self, outcome: Job, cx: &mut Context) {
         self.job = outcome;
-        plan_next_request(cx);
+        if self.queued.is_some() {
+            cx.set_timer(Timer::NextRequest, MS);
+        } else {
+            plan_next_request(cx);
+        }
     }
 }
 

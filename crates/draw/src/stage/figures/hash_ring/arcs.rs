@@ -17,12 +17,12 @@ pub const KEYS_DEPTH: f64 = BAND / 2.0 + 3.0 + 2.0 * KEY;
 /// The maximum number of rows of dots.
 const ROWS: u32 = 6;
 
-/// Draws the arcs, the points that bound them and the stored keys. Those of crashed nodes are faded.
+/// Draws the arcs, the points that bound them and the stored keys. Those of unavailable nodes are faded.
 pub fn draw(
     out: &mut Shapes,
     ring: &HashRing,
     picture: &Picture,
-    is_crashed: &dyn Fn(usize) -> bool,
+    is_unavailable: &dyn Fn(usize) -> bool,
     circle: &Circle,
     taken: &mut Taken,
 ) {
@@ -50,7 +50,7 @@ pub fn draw(
     }
     let mut faded = Shapes::default();
     for (owner, band) in bands.into_iter().enumerate().filter(|(_, band)| !band.is_empty()) {
-        let layer = if is_crashed(owner) { &mut faded } else { &mut *out };
+        let layer = if is_unavailable(owner) { &mut faded } else { &mut *out };
         layer.path(band, ("arc", hue_of(owner.into())));
     }
     out.path(ticks, ("points", ""));
@@ -69,10 +69,10 @@ pub fn draw(
         let at = (0..ROWS).map(place).find(is_clear).unwrap_or_else(|| place(0));
         dots.push(at);
         let (radius, kind) = if key.is_marked { (KEY, "stored marked") } else { (unmarked, "stored") };
-        let layer = if is_crashed(key.holder.index()) { &mut faded } else { &mut *out };
+        let layer = if is_unavailable(key.holder.index()) { &mut faded } else { &mut *out };
         layer.circle(at, radius, (kind, hue_of(key.holder)));
     }
-    if (0..picture.cards.len()).any(is_crashed) {
+    if (0..picture.cards.len()).any(is_unavailable) {
         out.group(vec![("opacity", "0.25".to_owned())], faded);
     }
     out.group(Vec::new(), words);

@@ -12,7 +12,7 @@ use crate::stage::layout::Spot;
 use crate::stage::shape::{Align, Shapes, ink};
 use crate::stage::text::Font;
 use circle::Circle;
-use netsplit_sim::{HashRing, Health, NodeId, Note, RingNode};
+use netsplit_sim::{Frame, HashRing, Health, NodeId, Note, RingNode};
 use netsplit_text::t;
 
 /// A node whose card is on the ring.
@@ -64,14 +64,28 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, room: Rect, cx: FigureContext) {
     for (position, name) in &ring.wanted_keys {
         lookup::wanted_key(&mut words, (*position, name), depth, &circle, &mut taken);
     }
-    let is_crashed = |node: usize| frame.nodes.get(node).is_some_and(|it| it.health == Health::Crashed);
     lines.path(path(&circle.arc(0.0, 1.0), true), ("rule", ""));
-    arcs::draw(&mut lines, ring, cx.picture, &is_crashed, &circle, &mut taken);
+    arcs::draw(
+        &mut lines,
+        ring,
+        cx.picture,
+        &|node| is_unavailable(&frame, node.into()),
+        &circle,
+        &mut taken,
+    );
     successors::draw(&mut lines, &members, &circle, &frame.cuts);
     lookup::draw([&mut lines, &mut words], ring, &members, &circle, &mut taken);
     for shapes in [lines, words] {
         out.group(vec![("class", "hash-ring".to_owned())], shapes);
     }
+}
+
+/// Whether a node has crashed, or a partition separates it from every client.
+fn is_unavailable(frame: &Frame, node: NodeId) -> bool {
+    let mut clients = frame.nodes.iter().filter(|it| it.kind == "client").peekable();
+    frame.nodes.get(node.index()).is_some_and(|it| it.health == Health::Crashed)
+        || clients.peek().is_some()
+            && clients.all(|client| frame.cuts.iter().any(|cut| cut.blocks(client.id, node)))
 }
 
 /// Labels a node that has no part in the ring yet. The label goes outside the ring if there is room.

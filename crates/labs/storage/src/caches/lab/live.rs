@@ -2,8 +2,9 @@
 
 use super::picture::web_server;
 use super::scenes::{W1, read, write};
-use super::status::{is_connected, status};
+use super::status::{is_connected, reaches_cache, status};
 use crate::caches::{Job, Kind, Node, Price, param};
+use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
 
@@ -15,9 +16,7 @@ const FIRST_WRITE: u64 = 2;
 
 pub const LIVE: Live<Node> = Live {
     status: |world| Some(status(world)),
-    work: |world| {
-        Some(change_price(world, next_server(world).or_else(|| world.running(Kind::WebServer).next())?))
-    },
+    work: change_price,
     // A miss takes six message delays.
     work_interval: |world| Some((8 * world.network.config.delay_max).max(100 * MS)),
     ongoing_work: |world| next_request(world).into_iter().collect(),
@@ -27,7 +26,8 @@ pub const LIVE: Live<Node> = Live {
 };
 
 pub fn is_idle(world: &World, web: NodeId) -> bool {
-    web_server(world, web).is_some_and(|web| !matches!(web.job, Job::Reading | Job::Writing(_)))
+    web_server(world, web)
+        .is_some_and(|web| web.queued.is_none() && !matches!(web.job, Job::Reading | Job::Writing(_)))
 }
 
 fn next_server(world: &World) -> Option<NodeId> {
@@ -37,17 +37,25 @@ fn next_server(world: &World) -> Option<NodeId> {
         .min_by_key(|web| world.monitors.steps.began(*web))
 }
 
-fn change_price(world: &World, web: NodeId) -> Work {
-    // Prices keep to two digits.
-    let price = 11 + world.commands_given % 89;
-    Work { label: t!("Set price to {price}", price = Price(price)), input: write(web, price) }
+/// Prices keep to two digits.
+fn next_price(world: &World) -> u64 {
+    11 + world.commands_given % 89
+}
+
+/// Picks the web server that will get furthest with the write, even if it is busy.
+fn change_price(world: &World) -> Option<Work> {
+    let prospects =
+        |web: &NodeId| (is_connected(world, *web), is_idle(world, *web), reaches_cache(world, *web));
+    let (web, price) = (world.running(Kind::WebServer).max_by_key(prospects)?, next_price(world));
+    let input = run_command(web, "queue-write", &[("price", &price.to_string())]);
+    Some(Work { label: t!("Set price to {price}", price = Price(price)), input })
 }
 
 /// A write that can't finish would tie up its web server, and hide that the cache still serves reads.
 fn next_request(world: &World) -> Option<Input> {
     let web = next_server(world).filter(|_| world.config.pause == 0)?;
     let writes = world.commands_given % REQUESTS_PER_WRITE == FIRST_WRITE && is_connected(world, web);
-    Some(if writes { change_price(world, web).input } else { read(web) })
+    Some(if writes { write(web, next_price(world)) } else { read(web) })
 }
 
 fn splits(world: &World) -> Vec<Split> {

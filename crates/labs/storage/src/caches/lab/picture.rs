@@ -58,6 +58,15 @@ pub fn web_server<'a>(world: &World<'a>, me: NodeId) -> Option<&'a WebServer> {
     if let Some(Node::WebServer(web)) = world.node(me).state { Some(web) } else { None }
 }
 
+fn is_severed(world: &World, web: NodeId, server: NodeId) -> bool {
+    world.node(server).state.is_none() || world.network.blocks(web, server)
+}
+
+/// Returns the server that a web server is calling in vain.
+fn stuck_on(world: &World, web: NodeId) -> Option<NodeId> {
+    Some(web_server(world, web)?.call?.to).filter(|server| is_severed(world, web, *server))
+}
+
 /// Shows the steps of each web server's latest request, except where a call is under way. With more than two
 /// web servers, there is only room for the last step on each line, without a number.
 fn arrows(world: &World) -> Vec<LabelledArrow> {
@@ -68,9 +77,9 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
         let is_followed = steps[nth + 1..]
             .iter()
             .any(|next| (next.web_server, next.server) == (step.web_server, step.server));
-        let is_severed =
-            world.node(step.server).state.is_none() || world.network.blocks(step.web_server, step.server);
-        if is_severed || call.is_some_and(|call| call.to == step.server) || is_crowded && is_followed {
+        let is_obsolete =
+            is_severed(world, step.web_server, step.server) || stuck_on(world, step.web_server).is_some();
+        if is_obsolete || call.is_some_and(|call| call.to == step.server) || is_crowded && is_followed {
             continue;
         }
         let mut arrow = arrow(step);
@@ -175,10 +184,15 @@ fn database_card(world: &World) -> Card {
 fn web_card(world: &World, me: NodeId) -> Card {
     let took = world.monitors.steps.duration(me).unwrap_or(0) / MS;
     let outcome = |item: Item| t!("{price} in {took} ms", price = item.price, took);
+    let progress = match stuck_on(world, me) {
+        Some(server) if server == world.config.database() => t!("waits for DB"),
+        Some(_) => t!("waits for cache"),
+        None => t!("in progress"),
+    };
     let (headline, tone, detail) = match web_server(world, me).map_or(Job::None, |web| web.job) {
         _ if world.node(me).state.is_none() => ("–", None, String::new()),
         Job::None => ("–", None, t!("no request yet").to_owned()),
-        Job::Reading => (t!("READ"), None, t!("in progress").to_owned()),
+        Job::Reading => (t!("READ"), None, progress.to_owned()),
         Job::Writing(price) => (t!("WRITE"), None, t!("writes {price}", price)),
         Job::Written(item) => (t!("WRITE"), Some(Tone::Candidate), outcome(item)),
         Job::Read { item, .. } if world.monitors.has_read_stale(me) => {

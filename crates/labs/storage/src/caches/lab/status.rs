@@ -28,12 +28,12 @@ pub fn status(world: &World) -> Status {
         _ if world.config.scheme == Scheme::Expiry => t!("writes only"),
         _ => t!("cache hits only"),
     };
-    let sides =
-        coverage.side_notes(world.sides(), &|parts| describe(parts).to_owned(), &|_| t!("gets no requests"));
+    let sides = coverage
+        .side_notes(world.sides(), &|_, parts| describe(parts).to_owned(), &|_| t!("gets no requests"));
     Status { sides, ..status }
 }
 
-fn reaches_cache(world: &World, web: NodeId) -> bool {
+pub fn reaches_cache(world: &World, web: NodeId) -> bool {
     can_talk(world, web, world.config.cache().unwrap_or(web))
 }
 
@@ -78,12 +78,15 @@ fn impaired(world: &World, coverage: &Coverage, (worst, parts): (NodeId, usize))
         && (world.config.pause > 0 || matches!(scheme, Scheme::Expiry | Scheme::Leases));
     let is_another_hitting =
         scheme == Scheme::LookAside && coverage.clients.iter().map(|(_, count)| *count).max() == Some(1);
+    let others = |parts| names(world, coverage.those(|count| count == parts).iter());
     let effect = match scheme {
-        _ if parts == 0 && is_another_hitting => t!("The rest can serve only cache hits."),
-        _ if parts == 0 && !coverage.those(|count| count == BOTH).is_empty() => {
-            t!("The rest can read and write.")
+        _ if parts == 0 && is_another_hitting => {
+            &t!("{servers} can serve only cache hits.", servers = others(1))
         }
-        _ if !has_cache => t!("Reads wait for the cache."),
+        _ if parts == 0 && !coverage.those(|count| count == BOTH).is_empty() => {
+            &t!("{servers} can read and write.", servers = others(BOTH))
+        }
+        _ if !has_cache => t!("With no fallback, reads wait for the cache."),
         Scheme::Expiry | Scheme::Leases if is_fading => t!("Reads work until the cached copy expires."),
         _ if parts == 0 && would_hit(world, worst) => {
             t!("One stuck request holds up the rest.")

@@ -3,10 +3,19 @@
 use super::picture;
 use crate::caches::{Command, Job, Kind, Node, Price, Timer};
 use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandGestures, CommandIssuer, CommandParser, CommandSpec, Glyph,
-    GlyphShape, Live, NodeContext, NodeView, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandGestures, CommandIssuer, CommandParser,
+    CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeView, Picture, PictureContext, ProtocolView, Tone,
+    Value, label,
 };
 use netsplit_text::{msg, t};
+
+const PRICE: ArgumentSpec = ArgumentSpec { name: msg!("price"), default: "12", kind: ArgumentKind::Text(3) };
+
+fn parse_price(line: &CommandCall) -> Result<Price, CommandError> {
+    let euros = line.arg("price").and_then(|text| text.trim().parse().ok()).filter(|euros| *euros < 1_000);
+    let error = || line.invalid_argument_error("price", t!("a whole number of euros below 1000"));
+    euros.map(Price).ok_or_else(error)
+}
 
 impl ProtocolView for Node {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[
@@ -17,20 +26,9 @@ impl ProtocolView for Node {
                 about: "The web server changes the price in the database.",
                 at: &["web server"],
                 issuer: CommandIssuer::User,
-                arguments: &[ArgumentSpec {
-                    name: msg!("price"),
-                    default: "12",
-                    kind: ArgumentKind::Text(3),
-                }],
+                arguments: &[PRICE],
             },
-            |line, _| {
-                let euros = line
-                    .arg("price")
-                    .and_then(|text| text.trim().parse().ok())
-                    .filter(|euros| *euros < 1_000);
-                let error = || line.invalid_argument_error("price", t!("a whole number of euros below 1000"));
-                euros.map(|euros| Command::Write(Price(euros))).ok_or_else(error)
-            },
+            |line, _| parse_price(line).map(Command::Write),
         ),
         (
             CommandSpec {
@@ -42,6 +40,17 @@ impl ProtocolView for Node {
                 arguments: &[],
             },
             |_, _| Ok(Command::Read),
+        ),
+        (
+            CommandSpec {
+                name: "queue-write",
+                label: msg!("Queue a write"),
+                about: "The web server changes the price as soon as it has finished its current request.",
+                at: &["web server"],
+                issuer: CommandIssuer::User,
+                arguments: &[PRICE],
+            },
+            |line, _| parse_price(line).map(Command::QueueWrite),
         ),
     ];
 

@@ -55,5 +55,14 @@ fn a_warm_cache_outlasts_the_database() {
 fn hits_on_one_side_of_a_partition_are_mentioned() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "warm-up");
     apply(world, &cut(&[&[NodeId(0), NodeId(3)], &[NodeId(1), NodeId(2)]]));
-    assert_status(world, Partial, "W2 can't reach the cache. The rest can serve only cache hits.");
+    assert_status(world, Partial, "W2 can't reach the cache. W1 can serve only cache hits.");
+}
+
+#[test]
+fn a_queued_write_follows_the_current_request() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "warm-up");
+    apply(world, &run_command(NodeId(0), "read", &[]));
+    apply(world, &run_command(NodeId(0), "queue-write", &[("price", "77")]));
+    run_for(world, 500 * MS);
+    assert!(format!("{:?}", world.picture().unwrap().cards[2]).contains("€77"));
 }

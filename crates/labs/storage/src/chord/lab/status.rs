@@ -81,7 +81,11 @@ fn whole(world: &World, count: u64) -> Status {
         "{n} node is left, and is responsible for every key.",
         "{n} nodes have the right successors, so any of them can look up any key."
     );
-    Status::new(Working, t!("One ring."), sentences(&[&faults(world), &joining, &ring]))
+    let mut status = Status::new(Working, t!("One ring."), sentences(&[&faults(world), &joining, &ring]));
+    if count > 1 && world.last_change_at.is_some() && world.config.between {
+        t!("Stabilization repairs the ring. Starting from any node that it still hears from, a node follows predecessor pointers back to its true successor.").clone_into(&mut status.evidence);
+    }
+    status
 }
 
 fn broken(world: &World) -> Status {
@@ -108,7 +112,7 @@ fn partitioned(world: &World, members: Vec<NodeId>) -> Status {
     let evidence = if count == 1 {
         t!("Some nodes can't reach each other, so lookups can go wrong.").to_owned()
     } else {
-        t!("The {count} sides stabilize separately. Each claims every key.", count)
+        t!("The {count} sides stabilize separately. Each ends up claiming every key.", count)
     };
     let detail = sentences(&[&outages(world, world.ids()), &evidence]);
     Status { evidence, ..Status::new(Partial, t!("Partitioned."), detail) }
@@ -133,9 +137,9 @@ fn side_note(world: &World, members: &[NodeId], side: NodeSet) -> SideNote {
     let is_closed = !own.is_empty() && is_ring(world, &own);
     let text = match own.len() as u64 {
         0 => t!("no node on the ring").to_owned(),
-        1 => t!("alone").to_owned(),
+        1 => t!("{node} is alone", node = world.title(own[0])),
         count if is_closed => tn!(count, "a ring of {n} node", "a ring of {n} nodes"),
-        _ => t!("stabilizing").to_owned(),
+        _ => t!("this side is stabilizing").to_owned(),
     };
     SideNote::new(side, own.len() > 1, text)
 }

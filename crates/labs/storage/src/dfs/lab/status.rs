@@ -27,8 +27,8 @@ pub fn status(world: &World) -> Status {
 fn failing(world: &World, clients: &Outlook) -> Status {
     let headline = match (clients.served.iter().next(), clients.unserved.iter().next()) {
         (_, None) => t!("No client is running.").to_owned(),
-        (None, _) => t!("No client can append.").to_owned(),
-        (Some(client), _) => t!("Only {client} can append.", client = world.title(client)),
+        (None, _) => t!("New appends can't finish.").to_owned(),
+        (Some(client), _) => only_client(world, client),
     };
     let evidence = obstacle(world, &clients.unserved);
     let is_named =
@@ -40,6 +40,23 @@ fn failing(world: &World, clients: &Outlook) -> Status {
         status.detail = sentences(&[&status.detail, t!("Change the settings or start a new run.")]);
     }
     status
+}
+
+fn only_client(world: &World, id: NodeId) -> String {
+    let client = world.title(id);
+    match unreachable_replica(world) {
+        Some(0) => t!("{client} must wait for a new primary.", client),
+        Some(_) => t!("{client} must wait for a failover.", client),
+        None if must_retry(world, id) => t!("{clients} will get through on a retry.", clients = client),
+        None => t!("Only {client} can append.", client),
+    }
+}
+
+/// Returns the position of a replica that holds up appends until the master drops it. The primary comes first.
+fn unreachable_replica(world: &World) -> Option<usize> {
+    let members = &world.node(MASTER).disk.chunks.last()?.members;
+    let position = members.iter().position(|server| !can_talk(world, MASTER, *server))?;
+    (position == 0 || world.config.all).then_some(position)
 }
 
 fn obstacle(world: &World, unserved: &NodeSet) -> String {
@@ -61,7 +78,7 @@ fn obstacle(world: &World, unserved: &NodeSet) -> String {
     } else if is_cut_off && is_nfs {
         t!("The partition separates {clients} from the only server.", clients)
     } else if is_cut_off {
-        t!("{clients} can't ask the master where the chunks are.", clients)
+        t!("{clients} can't ask the master for chunk locations.", clients)
     } else if !is_nfs && reachable_servers(world).next().is_none() {
         t!("The master can't reach any chunkserver.").to_owned()
     } else if fewest_replicas(world) == 0 {
@@ -115,7 +132,9 @@ fn under_replicated(world: &World, fewest: u64) -> Status {
         let detail = sentences(&[&faults(world), t!("Missing replicas will be replaced.")]);
         return Status::new(Recovering, headline, detail);
     }
-    let why = if fewest == 0 {
+    let why = if unreachable_replica(world).is_some() {
+        t!("Appends must wait for a failover.")
+    } else if fewest == 0 {
         t!("Appends still work.")
     } else if !world.config.repair {
         t!("Appends still work, but re-replication is off.")
@@ -165,8 +184,11 @@ fn faults(world: &World) -> String {
 
 fn side_note(world: &World, clients: &Outlook, side: NodeSet) -> SideNote {
     let has = |group: &NodeSet| group.iter().any(|client| side.contains(client));
-    let text = if has(&clients.served) {
+    let is_working = has(&clients.served) && unreachable_replica(world).is_none();
+    let text = if is_working {
         t!("can append")
+    } else if has(&clients.served) {
+        t!("appends have to wait")
     } else if has(&clients.unserved) {
         t!("can't append")
     } else if world.config.is_nfs() || side.iter().any(|node| can_talk(world, node, MASTER)) {
@@ -174,6 +196,5 @@ fn side_note(world: &World, clients: &Outlook, side: NodeSet) -> SideNote {
     } else {
         t!("out of service")
     };
-    let is_working = has(&clients.served);
     SideNote::new(side, is_working, text)
 }

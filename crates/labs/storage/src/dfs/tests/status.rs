@@ -3,7 +3,7 @@
 use crate::status::{
     Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
 };
-use netsplit_kit::script::{kill, restart, run_command, set};
+use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{MS, NodeId, Setting, Sim};
 use netsplit_storage::dfs::lab::{ABOUT, FACTORY};
@@ -77,4 +77,13 @@ fn replicas_that_were_never_created_are_not_counted() {
         run_for(world, 12 * MS);
     }
     assert_status(world, Recovering, "Chunk 4");
+}
+
+#[test]
+fn a_client_cannot_append_until_the_lease_has_moved_to_its_side() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "append");
+    apply(world, &cut(&[&[1, 3, 4].map(NodeId), &[0, 2, 5, 6, 7, 8].map(NodeId)]));
+    assert_status(world, Partial, "Ben must wait for a new primary.");
+    run_for(world, 3_000 * MS);
+    assert_status(world, Partial, "Only Ben can append.");
 }

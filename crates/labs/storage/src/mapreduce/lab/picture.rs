@@ -114,7 +114,9 @@ fn arrange(picture: &mut Picture, world: &World) {
         // A phone has no room for a card per split, so it shows the input in one piece.
         let text = Block::from(picture.add_card(text_card(world))).in_group(input);
         let narrow = Block::row([maps, reduces.in_group(both)]);
-        vec![wide, sideways(Block::column([text, narrow.clone()]).tight()), sideways(narrow)]
+        // The wide gap above the workers leaves room for a straight partition.
+        let top = Block::column([text, MASTER.into()]).tight();
+        vec![wide, Block::row([Block::column([top, narrow.clone()])]), sideways(narrow)]
     };
 }
 

@@ -163,8 +163,8 @@ fn faults(world: &World) -> String {
 fn side_note(world: &World, side: NodeSet, is_stuck: bool) -> SideNote {
     let (is_working, text) = match usable_workers(world).find(|node| side.contains(*node)) {
         Some(_) if is_stuck => (false, t!("can't finish the job")),
-        Some(_) => (true, t!("can run tasks")),
-        None if side.contains(MASTER) && world.is_up(MASTER) => (false, t!("reaches no workers")),
+        Some(_) => (true, t!("this side can run tasks")),
+        None if side.contains(MASTER) && world.is_up(MASTER) => (false, t!("master has no workers")),
         None => (false, t!("gets no tasks")),
     };
     SideNote::new(side, is_working, text)

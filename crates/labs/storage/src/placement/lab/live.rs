@@ -41,7 +41,7 @@ fn read(world: &World, client: NodeId) -> Option<Work> {
     Some(Work { input: run_command(client, "read", &[("key", &key)]), label: t!("Read {key}", key) })
 }
 
-/// A client moves on to another key once it has tried every replica in vain.
+/// A client moves on to another key once it has tried every replica in vain since the latest fault or repair.
 fn next_read(world: &World) -> Option<Input> {
     // Just after a change to the map, the stage belongs to the keys that move.
     if world.monitors.change.is_some() && world.now < world.monitors.changed_at + 2 * world.config.look {
@@ -49,7 +49,9 @@ fn next_read(world: &World) -> Option<Input> {
     }
     let timeout = world.config.replicas * world.config.look + 4 * world.network.config.delay_max;
     let is_due = |client: &NodeId| {
-        waiting_since(world, *client).map_or(world.config.rate == 0, |since| world.now > since + timeout)
+        waiting_since(world, *client).map_or(world.config.rate == 0, |since| {
+            world.now > since.max(world.last_change_at.unwrap_or(0)) + timeout
+        })
     };
     Some(read(world, world.next_in_turn(world.running(Kind::Client).filter(is_due))?)?.input)
 }

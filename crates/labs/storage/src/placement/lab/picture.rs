@@ -2,7 +2,7 @@
 //! to the map has moved stand out.
 
 use super::ring;
-use crate::placement::{Change, Config, KEEPER, KEYS, Kind, Message, Placement, Scheme, rack};
+use crate::placement::{Change, Config, KEEPER, KEYS, Kind, Message, Placement, Scheme, owners, rack};
 use netsplit_sim::{
     Block, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Group, Health, Icon, NodeId, Note,
     Outcome, Part, Payload, PayloadContent, Picture, PictureContext, RingPlaces, Tone,
@@ -156,7 +156,7 @@ fn node_card(world: &World, node: NodeId) -> Card {
             ..card
         };
     }
-    let is_new = world.monitors.change.is_some_and(|change| change.node == node && is_member);
+    let is_new = ring::marked_change(world).is_some_and(|change| change.node == node && is_member);
     // A node with a single point sits on the ring, beside the dots of its keys.
     let below = if world.config.points == 1 && !is_spare {
         t!("at {place}", place = ring::place(node) / 10)
@@ -183,10 +183,22 @@ fn key_cell(world: &World, key: u16, node: NodeId) -> Cell {
     Cell::new(format!("k{key}"), hue)
 }
 
+/// Whether a partition separates a client from every replica of the key that it is reading.
+fn is_read_cut_off(world: &World, client: NodeId) -> bool {
+    let node = world.node(client);
+    let Some(Placement::Client(state)) = node.state else { return false };
+    state.pending.is_some_and(|read| {
+        owners(read.key, &node.disk.map, world.config)
+            .iter()
+            .all(|owner| world.network.blocks(client, *owner))
+    })
+}
+
 fn person(world: &World, client: NodeId) -> Card {
     let bubble = world.latest_operation(client).map(|operation| {
         let key = &operation.key;
         match operation.ended.as_ref().map(|(_, outcome)| outcome) {
+            None if is_read_cut_off(world, client) => Bubble::bad(t!("Can't reach {key}", key)),
             None => Bubble::new(t!("Reading {key}…", key)),
             Some(Outcome::Ok(_)) => Bubble::new(t!("Got {key}", key)),
             Some(Outcome::Fail(_)) => Bubble::bad(t!("{key} not found", key)),

@@ -1,7 +1,7 @@
 //! The hash ring in the picture. It is drawn from the keeper's map, which is the newest.
 
 use super::picture::{World, moved_note, shown_count, shown_keys, shown_nodes};
-use crate::placement::{Config, KEEPER, Map, Placement, key_position, ring_points, ring_position};
+use crate::placement::{Change, Config, KEEPER, Map, Placement, key_position, ring_points, ring_position};
 use netsplit_sim::{HashRing, NodeId, Note, RingNode, StoredKey};
 use netsplit_text::{t, tn};
 
@@ -35,6 +35,11 @@ pub fn place(node: NodeId) -> u16 {
     rounded(node.0) + (1..=NODES_MAX).filter(is_just_before).count() as u16
 }
 
+/// Returns the change whose keys stand out. A partition hides the caption that explains the marks.
+pub fn marked_change(world: &World) -> Option<Change> {
+    world.monitors.change.filter(|_| world.network.cuts.is_empty())
+}
+
 pub fn ring(world: &World) -> HashRing {
     let is_single = world.config.points == 1;
     let mut ring =
@@ -42,7 +47,7 @@ pub fn ring(world: &World) -> HashRing {
     for holder in world.ids() {
         let node = world.node(holder);
         let stored = |key: &u16| {
-            let is_marked = world.monitors.change.is_some_and(|change| change.moves(*key));
+            let is_marked = marked_change(world).is_some_and(|change| change.moves(*key));
             StoredKey { position: position_of_key(*key), holder, is_marked }
         };
         // A key that has reached its new node isn't drawn twice while the acknowledgement travels.

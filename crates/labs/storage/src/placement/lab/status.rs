@@ -20,12 +20,19 @@ pub fn status(world: &World) -> Status {
     };
     let sides = coverage.side_notes(
         world.sides(),
-        &|count| t!("can read {count} of {all} keys", count, all = KEYS),
+        &|client, count| {
+            tn!(
+                count as u64,
+                "{client} can read {n} key",
+                "{client} can read {n} keys",
+                client = world.title(client)
+            )
+        },
         &|side| {
             if side.contains(KEEPER) && side.len() == 1 {
                 t!("can't update the map")
             } else {
-                t!("gets no reads")
+                t!("this side is unused")
             }
         },
     );

@@ -1,7 +1,7 @@
 //! Tests the lab's status.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
-use netsplit_kit::script::{kill, run_command};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
 use netsplit_storage::placement::lab::{ABOUT, FACTORY};
@@ -48,4 +48,18 @@ fn removing_a_crashed_node_does_not_bring_its_only_replicas_back() {
     apply(world, &run_command(KEEPER, "take-out", &[("node", "n6")]));
     assert_status(world, Partial, "8 of the 40 unreplicated keys. Restart Node 6.");
     assert_eq!(judge(world).unserved.len(), 2);
+}
+
+#[test]
+fn a_read_that_is_pending_at_a_repair_succeeds() {
+    for outage in (300..700).step_by(20) {
+        let world = &mut *after_scene(&FACTORY, &ABOUT, "joins");
+        (1..=4).for_each(|node| apply(world, &kill(NodeId(node))));
+        work_for(world, outage * MS);
+        let latest = world.client_operations().len() - 1;
+        (1..=4).for_each(|node| apply(world, &restart(NodeId(node))));
+        work_for(world, 700 * MS);
+        let read = world.client_operations().get(latest).unwrap();
+        assert!(matches!(read.ended, Some((_, Outcome::Ok(_)))), "after {outage} ms");
+    }
 }

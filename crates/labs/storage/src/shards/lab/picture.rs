@@ -145,19 +145,24 @@ fn client_card(world: &World, id: NodeId, serial: u32) -> Card {
             ..store_picture::bubble(operation, false)
         },
     });
-    // One entry of the cached map is shown: a stale one if there is any, and preferably that of the latest key.
+    // One entry of the cached map is shown: the one in use, or else a stale one, or else the latest.
     let owners =
         |key: Key| [id, CONTROLLER].map(|node| world.node(node).disk.configuration().shard_of(key).owner);
     let latest = world.latest_operation(id).and_then(|operation| Key::parse(&operation.key));
     let firsts = world.node(CONTROLLER).disk.configuration().shards.iter().map(|shard| shard.range.first);
     let stale = latest.into_iter().chain(firsts).find(|key| owners(*key)[0] != owners(*key)[1]);
-    let entry = stale.or(latest).map_or_else(Note::default, |key| {
+    let is_waiting = world.latest_operation(id).is_some_and(|operation| operation.ended.is_none());
+    let shown = if is_waiting { latest } else { stale.or(latest) };
+    let entry = shown.filter(|_| world.node(id).state.is_some()).map_or_else(Note::default, |key| {
         let [cached, current] = owners(key);
         let entry = format!("{key}\u{a0}→\u{a0}{}", short_name(cached));
-        if cached == current {
-            Note::new(t!("cached map: {entry}", entry))
-        } else {
+        if cached != current {
             Note::toned(t!("stale map: {entry}", entry), Tone::Bad)
+        } else if is_waiting && world.network.blocks(id, cached) {
+            let group = world.title(cached).replace(' ', "\u{a0}");
+            Note::toned(t!("can't reach {group}", group), Tone::Bad)
+        } else {
+            Note::new(t!("cached map: {entry}", entry))
         }
     });
 

@@ -27,12 +27,23 @@ pub fn status(world: &World) -> Status {
     };
     let sides = coverage.side_notes(
         world.sides(),
-        &|count| t!("can use {count} of {all} shards", count, all = coverage.all),
+        &|client, count| {
+            if count == coverage.all {
+                t!("all shards are usable").to_owned()
+            } else {
+                tn!(
+                    count as u64,
+                    "{client} can use {n} shard",
+                    "{client} can use {n} shards",
+                    client = world.title(client)
+                )
+            }
+        },
         &|side| {
             if side.contains(CONTROLLER) && side.len() == 1 {
                 t!("can't move shards")
             } else {
-                t!("gets no requests")
+                t!("this side is unused")
             }
         },
     );
@@ -136,7 +147,7 @@ fn available(world: &World, all: usize) -> Status {
     } else if !is_settled(&after_hand_overs(world).live_context()) {
         t!("Every shard is available, but a group can't apply the latest configuration.")
     } else if world.config.freeze {
-        &t!("Clients can use all {all} shards. A shard is frozen only during a hand-over.", all)
+        &t!("Clients can use all {all} shards, except for a short freeze during a hand-over.", all)
     } else {
         t!("Shards move without being frozen, so a write during a hand-over can be lost.")
     };

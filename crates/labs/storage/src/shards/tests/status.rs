@@ -1,7 +1,7 @@
 //! Tests the lab's status.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
-use netsplit_kit::script::{kill, run_command};
+use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, Input, MS, NodeId, Outcome, Setting, Sim};
 use netsplit_storage::shards::lab::{ABOUT, FACTORY};
@@ -59,4 +59,11 @@ fn every_affected_client_is_named() {
     apply(world, &kill(CONTROLLER));
     apply(world, &kill(NodeId(2)));
     assert_status(world, Partial, "Ann and Ben");
+}
+
+#[test]
+fn a_side_is_captioned_with_the_client_that_is_worst_off() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "two-clients");
+    apply(world, &cut(&[&[CONTROLLER], &[1, 2, 3, 4, 5].map(NodeId)]));
+    assert!(world.status().unwrap().sides.iter().any(|side| side.text == "Ben can use 4 shards"));
 }

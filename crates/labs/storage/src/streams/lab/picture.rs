@@ -33,15 +33,15 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-pub fn payload(message: &Message, world: &World) -> Option<Payload> {
+pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
     let cell = match message.body {
+        // The gap has no room for both the partition and the messages that wait for it to heal.
+        _ if world.network.blocks(from, to) => return Some(PayloadContent::Hidden.into()),
         Body::Event(event) => {
             let is_late = windows(world).is_some_and(|windows| windows.has_fired(event.window()));
             let note = is_late.then(|| Note::toned(t!("late event"), Tone::Bad));
             Cell { above: clock(event.time), note, ..event_cell(&event) }
         }
-        // The gap has no room for both the partition and the sums that wait for it to heal.
-        Body::Sum(_) if world.network.blocks(OPERATOR, SINK) => return Some(PayloadContent::Hidden.into()),
         Body::Sum(sum) => sum_cell(sum),
         // On one line, it would be wider than the gap between two cards.
         Body::Watermark(time) => {
@@ -132,8 +132,7 @@ fn window_rows(world: &World) -> Vec<Part> {
     let watermark = live.map(Windows::watermark);
     let place = (watermark.unwrap_or(0) / LENGTH).clamp(shown.start, shown.end) - shown.start;
     let mut rows: Vec<Part> = shown.map(|window| window_row(live.unwrap_or(&empty), window)).collect();
-    let label = watermark
-        .map_or_else(|| t!("no watermark").to_owned(), |time| t!("watermark {time}", time = clock(time)));
+    let label = watermark.map_or_else(String::new, |time| t!("watermark {time}", time = clock(time)));
     rows.insert(place as usize, Part::Divider(label));
     rows
 }

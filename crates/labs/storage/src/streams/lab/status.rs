@@ -111,9 +111,11 @@ fn obstacle(world: &World) -> String {
 fn side_note(world: &World, progress: Progress, nodes: NodeSet) -> SideNote {
     let is_working = progress != Progress::Stalled;
     let is_fed = SOURCES.iter().all(|source| flows(world, *source, OPERATOR));
+    let has_watermark = world.node(OPERATOR).state.is_some_and(|task| task.attempt > 0);
     let text = match (nodes.contains(OPERATOR), nodes.contains(SINK)) {
         _ if is_working => t!("the stream flows"),
-        (true, _) if !is_fed => t!("the watermark is stuck"),
+        (true, _) if !has_watermark => t!("no window can fire"),
+        (true, _) if !is_fed => t!("watermark is held back"),
         (true, false) => t!("sums aren't published"),
         (_, true) => t!("can't publish"),
         _ => t!("events have to wait"),
