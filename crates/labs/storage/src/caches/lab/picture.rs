@@ -201,6 +201,8 @@ fn web_card(world: &World, me: NodeId) -> Card {
         Job::Read { item, was_hit: true } => (t!("HIT"), Some(Tone::Good), outcome(item)),
         Job::Read { item, .. } => (t!("MISS"), Some(Tone::Lead), outcome(item)),
     };
+    let queued = web_server(world, me).and_then(|web| web.queued);
+    let detail = queued.map_or(detail, |price| t!("{price} is queued", price));
     let mut parts = vec![Part::Value(headline.to_owned(), tone), Part::Note(Note::new(detail))];
     let card = Card { status: String::new(), ..world.card(me) };
     if world.config.cache().is_none() {

@@ -83,7 +83,11 @@ fn whole(world: &World, count: u64) -> Status {
     );
     let mut status = Status::new(Working, t!("One ring."), sentences(&[&faults(world), &joining, &ring]));
     if count > 1 && world.last_change_at.is_some() && world.config.between {
-        t!("Stabilization repairs the ring. Starting from any node that it still hears from, a node follows predecessor pointers back to its true successor.").clone_into(&mut status.evidence);
+        let repair = t!(
+            "A node that loses its successor tries the next in its list, or else any node that it hears from. \
+             It then follows predecessor pointers to the right one."
+        );
+        repair.clone_into(&mut status.evidence);
     }
     status
 }

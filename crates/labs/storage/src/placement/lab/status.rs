@@ -32,7 +32,7 @@ pub fn status(world: &World) -> Status {
             if side.contains(KEEPER) && side.len() == 1 {
                 t!("can't update the map")
             } else {
-                t!("this side is unused")
+                t!("no reads get here")
             }
         },
     );

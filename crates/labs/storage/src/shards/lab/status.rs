@@ -43,7 +43,7 @@ pub fn status(world: &World) -> Status {
             if side.contains(CONTROLLER) && side.len() == 1 {
                 t!("can't move shards")
             } else {
-                t!("this side is unused")
+                t!("no requests get here")
             }
         },
     );
