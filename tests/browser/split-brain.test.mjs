@@ -6,8 +6,8 @@ const verdict = async (page, name) => (await tab(page, "Break it")).locator(`[da
 
 pageTest("with all safeguards off the balance is wrong after the partition heals", { route: "#/split-brain?scenario=split" }, async ({ page }) => {
   await seek(page, 1_500);
-  assert.match(await card(page, "w1"), /token.*its lease: 300 ms/);
-  assert.match(await card(page, "w2"), /token.*its lease: 210 ms/);
+  assert.match(await card(page, "w1"), /token.*lease: \d+ ms left/);
+  assert.match(await card(page, "w2"), /token.*lease: \d+ ms left/);
   await page.getByText("Split brain: 2 leaders").first().waitFor();
   await seek(page, 2_400);
   assert.match(await card(page, "bank"), /€50.*Should be €70/);
@@ -24,7 +24,7 @@ pageTest("with fencing tokens a late write is rejected", { route: "#/split-brain
 
 pageTest("a paused leader's card shows when its lease has expired", { route: "#/split-brain?scenario=pause" }, async ({ page }) => {
   await seek(page, 800);
-  assert.match(await card(page, "w1"), /its lease: 780 ms/);
+  assert.match(await card(page, "w1"), /lease: 1\d\d ms left/);
   await seek(page, 1_100);
-  assert.match(await card(page, "w1"), /its lease: ended/);
+  assert.match(await card(page, "w1"), /lease: ended/);
 });

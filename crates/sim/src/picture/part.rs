@@ -150,7 +150,7 @@ pub struct Note {
     pub tone: Option<Tone>,
     /// When the [`STOPWATCH`] in the text started, in simulated µs.
     pub since: Option<Micros>,
-    /// When the stopwatch stops, in simulated µs. From then on, it reads `ended`.
+    /// When the stopwatch stops, in simulated µs. From then on, it reads `ended`. Without `since`, it counts down.
     pub until: Option<Micros>,
     /// Whether the note has room for a second line.
     pub has_two_lines: bool,

@@ -109,7 +109,7 @@ fn id(name: &str) -> String {
 fn group((name, question, topics): &(&'static str, &'static str, Vec<&Topic>)) -> Html {
     html! {
         // A group with only one or two cards leaves room for the next group beside it.
-        <section key={*name} class={format!("group of-{}", topics.len().min(3))} aria-labelledby={id(name)}>
+        <section key={*name} class="group" aria-labelledby={id(name)}>
             <div class="group-head"><h2 id={id(name)} tabindex="-1">{ tr(name) }</h2><p>{ tr(question) }</p></div>
             <ul class="cards">{ for topics.iter().map(|topic| topic_card_view(topic)) }</ul>
         </section>

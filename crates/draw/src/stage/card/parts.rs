@@ -108,13 +108,13 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
 
 /// Returns a note's text at `time`, with its stopwatch filled in.
 fn note_text(note: &Note, time: f64) -> String {
-    match note.since {
-        None => note.text.clone(),
-        Some(_) if note.until.is_some_and(|until| time >= until as f64) => {
-            note.text.replace(STOPWATCH, t!("ended"))
-        }
-        Some(since) => note.text.replace(STOPWATCH, &duration(time - since as f64)),
-    }
+    let reading = match (note.since, note.until) {
+        (None, None) => return note.text.clone(),
+        (_, Some(until)) if time >= until as f64 => t!("ended").to_owned(),
+        (Some(since), _) => duration(time - since as f64),
+        (None, Some(until)) => t!("{time} left", time = duration(until as f64 - time)),
+    };
+    note.text.replace(STOPWATCH, &reading)
 }
 
 /// Formats a duration in µs with about three digits.

@@ -72,9 +72,8 @@ fn lease_age(world: &World, node: NodeId) -> Note {
         return Note::default();
     };
     Note {
-        since: Some(world.true_time(node, lease.since)),
         until: Some(world.true_time(node, lease.until)),
-        ..Note::new(t!("lease age: {time}", time = STOPWATCH))
+        ..Note::new(t!("lease: {time}", time = STOPWATCH))
     }
 }
 
