@@ -146,8 +146,8 @@ pub fn detail(events: u64, room: f64) -> Detail {
     }
 }
 
-/// Returns the time and y coordinate of each end of a message's line. A lost message stops short of the
-/// receiver's lane.
+/// Returns the time and y coordinate of each end of a message's line. A lost or held message stops short
+/// of the receiver's lane.
 pub fn message_endpoints(trace: &Trace, lanes: &Lanes, message: &MessageRecord) -> Option<[f64; 4]> {
     let (from, to) = (lanes.y(message.name.from)?, lanes.y(message.name.to)?);
     let start = message.sent as f64;
@@ -158,6 +158,7 @@ pub fn message_endpoints(trace: &Trace, lanes: &Lanes, message: &MessageRecord) 
     let end = if end == Micros::MAX { start } else { end as f64 };
     let share = match message.fate {
         DeliveryStatus::Lost(_) if end > start => ((message.ends as f64 - start) / (end - start)).min(0.85),
+        DeliveryStatus::Flying if message.is_held() => 0.4,
         _ => 1.0,
     };
     // A cross on a lane along the way would seem to belong to that node, so it goes between two lanes.
