@@ -234,7 +234,9 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     }
     groups::rings(&mut out.backdrop, &light.rings, layout);
     if let Some(route) = figures::one_way_routes(picture, layout) {
-        let mut flights = stage.flights(&|_, message| route(layout, message));
+        let is_shown = |number| stage.payload(number).is_none_or(|it| it.content != PayloadContent::Hidden);
+        let mut flights =
+            stage.flights(&|number, message| route(layout, message).filter(|_| is_shown(number)));
         for flight in &mut flights {
             flight.has_own_line = true;
             if player.trace().message(flight.number).is_some_and(MessageRecord::is_held) {

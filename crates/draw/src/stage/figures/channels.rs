@@ -67,7 +67,13 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
     });
     for (LabelledArrow { from, to, label, is_filled, .. }, (route, side)) in by_rank {
         let is_used = flights.iter().any(|(_, it)| (it.name.from.into(), it.name.to.into()) == (*from, *to));
-        arrow(if is_used || label.tone.is_some() { &mut busy } else { &mut idle }, route, label.tone, true);
+        let layer = if is_used || label.tone.is_some() { &mut busy } else { &mut idle };
+        if cuts.lines.iter().any(|line| line.cut.blocks(from.index().into(), to.index().into())) {
+            layer.path(route.path(), ("transfer toned pending", tone_or_grey(label.tone)));
+            layer.arrowhead(route.at(0.95), route.at(1.0), (7.0, 3.0), ("solid", tone_or_grey(label.tone)));
+        } else {
+            arrow(layer, route, label.tone, true);
+        }
         if label.text.is_empty() {
             continue;
         }

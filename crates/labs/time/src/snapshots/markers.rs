@@ -62,13 +62,17 @@ pub fn on_marker(from: NodeId, snapshot: u32, cx: &mut Context) {
 }
 
 /// The rest of the marker-receiving rule: a channel's state is what arrives on it between the recording of the
-/// bank's state and the channel's marker. Returns whether the payment was recorded.
+/// bank's state and the channel's marker. Returns whether the latest snapshot recorded the payment: an
+/// older one that has lost a marker goes on recording for ever.
 pub fn record_in_channel(payment: Payment, cx: &mut Context) -> bool {
     let mut is_recorded = false;
     if cx.config.channels {
-        for channel in cx.disk.recordings.iter_mut().filter_map(|one| one.open_channel(payment.from)) {
+        let latest = cx.disk.latest_snapshot();
+        for recording in &mut cx.disk.recordings {
+            let is_latest = recording.snapshot == latest;
+            let Some(channel) = recording.open_channel(payment.from) else { continue };
             channel.amounts.push(payment.amount);
-            is_recorded = true;
+            is_recorded |= is_latest;
         }
     }
     is_recorded

@@ -3,10 +3,10 @@
 
 use crate::snapshots::cut::Snapshot;
 use crate::snapshots::story::{self, euros};
-use crate::snapshots::{Bank, OPENING_BALANCE, Recording, letter};
+use crate::snapshots::{Bank, Message, OPENING_BALANCE, Payment, Recording, letter};
 use netsplit_sim::{
-    Block, Card, Cell, Figure, Icon, LabelledArrow, NodeId, Note, Part, Picture, PictureContext, RingPlaces,
-    Row, SequenceDiagram, Tone,
+    Block, Card, Cell, Figure, Icon, LabelledArrow, NodeId, Note, Part, PayloadContent, Picture,
+    PictureContext, RingPlaces, Row, SequenceDiagram, Tone,
 };
 use netsplit_text::t;
 
@@ -165,9 +165,40 @@ fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
         status: snapshot.filter(|it| it.number > 1).map(|it| format!("#{}", it.number)).unwrap_or_default(),
         tone,
         width: if by_hand { 330 } else { 244 },
+        footer: (!by_hand).then(|| Part::Note(backlog(world).unwrap_or_default())),
         parts,
         ..Card::default()
     }
+}
+
+fn is_waiting(world: &World, payment: &Payment) -> bool {
+    world.config.fifo && !world.config.by_hand && world.network.blocks(payment.from, payment.to)
+}
+
+/// Adds up the payments that wait at a partition, because the channels have no room to show them all.
+fn backlog(world: &World) -> Option<Note> {
+    let amount: u64 = world.monitors.in_flight().filter(|it| is_waiting(world, it)).map(|it| it.amount).sum();
+    (amount > 0).then(|| Note::new(t!("In all, {amount} waits at the partition", amount = euros(amount))))
+}
+
+/// The payments that wait ahead of a marker share one label. Those behind it would crowd it out, so they get none.
+pub fn payload(message: &Message, world: &World) -> Option<PayloadContent> {
+    let Message::Payment(payment) = message else { return None };
+    is_waiting(world, payment).then(|| {
+        let snapshot = world.monitors.current(world.config);
+        let channels = part(snapshot, payment.to).map_or(&[][..], |part| &part.channels);
+        let is_closed = channels.iter().any(|it| it.from == payment.from && it.is_closed);
+        let mut batch: Vec<_> =
+            world.monitors.in_flight().filter(|it| (it.from, it.to) == (payment.from, payment.to)).collect();
+        if let Some(snapshot) = snapshot.filter(|_| !is_closed) {
+            batch.retain(|it| world.monitors.in_transit(snapshot.number).any(|ahead| ahead == *it));
+        }
+        if batch.first() == Some(payment) {
+            PayloadContent::Text(euros(batch.iter().map(|it| it.amount).sum()))
+        } else {
+            PayloadContent::Hidden
+        }
+    })
 }
 
 /// Counts the coloured channels, and so explains their colour.

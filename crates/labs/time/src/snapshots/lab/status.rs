@@ -33,7 +33,7 @@ fn blocked(world: &World) -> Status {
     } else if is_cut && !down.is_empty() {
         ""
     } else if is_cut && config.fifo {
-        t!("Markers and payments wait at the cut.")
+        t!("Markers and payments wait at the partition.")
     } else if is_cut || !config.fifo && loses_everything(world.network) {
         t!("The network loses the markers.")
     } else {

@@ -3,8 +3,8 @@ use super::picture;
 use crate::snapshots::story::{amounts, euros};
 use crate::snapshots::{Bank, Channel, Config, Timer, letter};
 use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext,
-    NodeView, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
+    NodeView, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -44,6 +44,14 @@ impl ProtocolView for Bank {
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {
         Some(picture::picture(world))
+    }
+
+    fn payload(
+        message: &Self::Message,
+        _: (NodeId, NodeId),
+        world: &PictureContext<Self>,
+    ) -> Option<Payload> {
+        picture::payload(message, world).map(Payload::from)
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
