@@ -9,8 +9,8 @@ use netsplit_text::msg;
 
 netsplit_sim::properties! {
     WITHIN "Within Its Bound":
-        "A clock is set to within its error bound. The time that a computer measures never differs from the \
-         true time by more than this bound.";
+        "A clock is set to within its error bound. At the moment of a poll, the measured time is at most \
+         this far from the true time.";
     FORWARD "Time Goes Forward": "The clock of a running computer never goes backwards.";
     MAJORITY "Agreed Time":
         "A clock follows the majority. The time that it is set to agrees with more than half of the replies \
@@ -41,6 +41,8 @@ struct ClockHistory {
     errors: SharedVec<(Micros, i64)>,
     /// Like `errors`, but never thinned out, and only for the last [`RECENT`] µs.
     recent: Vec<(Micros, i64)>,
+    /// The true time of the latest restart.
+    restarted: Micros,
     /// The true time at which the running job's lease expires.
     expiry: Option<Micros>,
     /// The number of the computer's newest log entry.
@@ -230,6 +232,11 @@ impl Monitors {
             let args = [node.into(), Value::Time(before.abs_diff(reading))];
             report.add_violation(FORWARD, &[node], story::WENT_BACK.fill_placeholders(args));
         }
+        if clock.previous.is_none() && !clock.recent.is_empty() {
+            clock.restarted = now;
+            let off = Value::Time(reading.abs_diff(now as i64));
+            report.add_story_line(story::UNCORRECTED.fill_placeholders([node.into(), off]));
+        }
         clock.note_recent(now, before, reading);
         clock.previous = Some((current, reading));
         let error = reading - now as i64;
@@ -249,6 +256,10 @@ impl Monitors {
     /// Returns a computer's recent clock errors, as (true time, error) in µs.
     pub fn errors(&self, node: NodeId) -> impl Iterator<Item = (Micros, i64)> {
         self.clocks.get(&node).into_iter().flat_map(|clock| clock.recent.iter().copied())
+    }
+
+    pub fn restarted(&self, node: NodeId) -> Micros {
+        self.clocks.get(&node).map_or(0, |clock| clock.restarted)
     }
 
     pub fn series(&self, names: [&'static str; CURVES]) -> LineChart {

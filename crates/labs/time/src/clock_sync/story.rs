@@ -20,6 +20,7 @@ netsplit_sim::story! {
     // Reported by the monitors, which know the true time.
     APART "clock-sync.apart" "The clocks are {0} apart." => "apart" => "far apart";
     OFF_AFTER_ALL "clock-sync.off-after-all" "{0}'s estimate of the time was {2} off, which is within its error bound of {1}." => "off after all" => "still off";
+    UNCORRECTED "clock-sync.uncorrected" "{0} restarts without its earlier corrections, so its clock is {1} off." => "corrections lost";
 }
 
 // Property violations and broken assumptions.

@@ -101,7 +101,9 @@ fn log_entries(node: Option<&Node>) -> Vec<Note> {
 fn plot(world: &World) -> Plot {
     let mut range = RANGE_MIN;
     let mut curve = |node: NodeId| {
-        let mut points: Vec<_> = world.monitors.errors(node).collect();
+        // A line across the downtime would pass the lost corrections off as drift.
+        let since = world.monitors.restarted(node);
+        let mut points: Vec<_> = world.monitors.errors(node).filter(|(at, _)| *at >= since).collect();
         let end = points.last().map_or(0, |(at, _)| *at) + RECENT;
         if let Some(dial) = dial(world, node) {
             points.push((end, dial.reading_at(end) - end as i64));

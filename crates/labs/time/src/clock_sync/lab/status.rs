@@ -127,7 +127,7 @@ fn server_obstacle(world: &World, computer: NodeId) -> String {
     let needed = servers_needed(world);
     match count {
         0 if world.running(Kind::TimeServer).next().is_none() => t!("Polls get no reply.").to_owned(),
-        0 => t!("No server is reachable.").to_owned(),
+        0 => t!("Polls can't reach a server.").to_owned(),
         _ if count < needed => t!("A poll needs {needed} replies, but gets only {count}.", needed, count),
         _ if offered_offset(world, computer).is_none() => t!("The replies disagree.").to_owned(),
         _ => wrong_servers(world),

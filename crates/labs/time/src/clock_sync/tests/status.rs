@@ -3,7 +3,7 @@
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Health, MS, NodeId, Sim};
+use netsplit_sim::{Figure, Health, MS, NodeId, Sim};
 use netsplit_time::clock_sync::lab::{ABOUT, FACTORY};
 use netsplit_time::clock_sync::{Adjustment, Method, param};
 
@@ -62,4 +62,17 @@ fn berkeley_clocks_that_have_drifted_too_far_need_a_larger_tolerance() {
     run_for(world, 30_000 * MS);
     apply(world, &restart(NodeId(0)));
     assert_status(world, Blocked, "Raise the tolerance");
+}
+
+#[test]
+fn a_restart_begins_a_new_curve() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "again");
+    for input in [kill(NodeId(1)), restart(NodeId(1))] {
+        run_for(world, 500 * MS);
+        apply(world, &input);
+    }
+    run_for(world, MS);
+    let picture = world.picture().expect("a picture");
+    let Figure::Plot(plot) = &picture.figures[0] else { panic!("no plot") };
+    assert_eq!(plot.curves[0].points.len(), 2, "the restart and the forecast");
 }
