@@ -17,6 +17,12 @@ use std::cmp::Ordering;
 const GAP: f64 = 10.0;
 /// How many of the newest events show their vectors in full colour.
 const COLOURED: usize = 7;
+/// How many of the newest events keep their labels where a partition runs between upright lanes.
+const CRAMPED_LABELS: usize = 5;
+
+fn is_cramped(plan: &Plan) -> bool {
+    plan.lanes.is_tall && plan.has_vectors() && !plan.has_names && !plan.cuts.lines.is_empty()
+}
 
 /// Returns where an event's label goes: outside the outer lanes, and otherwise away from the event's arrow.
 fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
@@ -24,7 +30,9 @@ fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
     let (trace, own) = (plan.player.trace(), plan.lanes.of(placed.event.node).unwrap_or_default());
     let sender = trace.message_received_by(placed.number).map(|message| message.name.from);
     let peer = sender.or_else(|| trace.messages_sent_by(placed.number).next().map(|(_, sent)| sent.name.to));
-    let reach = GAP + if plan.lanes.is_tall { lamport + vector } else { LABEL_HEIGHT };
+    // Between upright lanes, a label is wide enough to reach a partition's line.
+    let near = if is_cramped(plan) { GAP / 2.0 } else { GAP };
+    let reach = near + if plan.lanes.is_tall { lamport + vector } else { LABEL_HEIGHT };
     let is_after = match plan.lanes.shown().filter(|lane| *lane > own).map(|lane| lane - own).reduce(f64::min)
     {
         None => true,
@@ -32,7 +40,7 @@ fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
         Some(gap) if !plan.lanes.is_tall && gap < 2.0 * reach => false,
         Some(_) => peer.and_then(|peer| plan.lanes.of(peer)).is_some_and(|lane| lane < own),
     };
-    let offset = f64::midpoint(GAP, reach) * if is_after { 1.0 } else { -1.0 };
+    let offset = f64::midpoint(near, reach) * if is_after { 1.0 } else { -1.0 };
     let half = f64::midpoint(lamport, vector);
     let along = if plan.is_crowded() {
         within(placed.along, plan.lanes.span.0 + half, plan.lanes.span.1 - half)
@@ -54,7 +62,8 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
     let is_last = |placed: &Placed| {
         !plan.events.iter().any(|other| other.event.node == placed.event.node && other.number > placed.number)
     };
-    for placed in plan.events.iter().filter(|placed| !plan.is_crowded() || is_last(placed)) {
+    let skipped = if is_cramped(plan) { plan.events.len().saturating_sub(CRAMPED_LABELS) } else { 0 };
+    for placed in plan.events.iter().skip(skipped).filter(|placed| !plan.is_crowded() || is_last(placed)) {
         // A label fades as it nears the cards.
         let opacity = within(
             (placed.along - plan.length(placed.event) / 2.0 - plan.lanes.span.0 + 8.0) / 14.0,
@@ -100,13 +109,17 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
     areas
 }
 
+fn name(plan: &Plan, event: &EventRecord) -> String {
+    let node = event.node.index();
+    format!("{}{}", plan.player.node_names()[node], event.clock.vector[node])
+}
+
 /// Draws each event's name across the lane from its timestamp, and returns the areas that the names cover.
 pub fn names(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
     let is_named =
         |placed: &&Placed| placed.event.kind != EventKind::Start && placed.along >= plan.lanes.span.0 + GAP;
     let draw = |placed: &Placed| {
-        let (node, dot) = (placed.event.node.index(), plan.position(placed));
-        let name = format!("{}{}", plan.player.node_names()[node], placed.event.clock.vector[node]);
+        let (name, dot) = (name(plan, placed.event), plan.position(placed));
         let (width, height) = (Font::SmallBold.width(&name), Font::SmallBold.height());
         let beside = dot - label_area(plan, placed, layout).middle();
         let (side, reach) = if plan.lanes.is_tall { (beside.x, width) } else { (beside.y, height) };
@@ -226,7 +239,9 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
                 ("toned halo", "tone-bad"),
             );
         } else {
-            let lines = Font::Small.two_lines(t!("ringed events are concurrent"), 96.0);
+            let (first, second) = (name(plan, other.event), name(plan, latest.event));
+            let lines =
+                Font::Small.two_lines(&t!("{first} and {second} are concurrent", first, second), 96.0);
             write(other, Some(latest), &lines, ("toned halo", "tone-cand"));
         }
     }

@@ -126,7 +126,7 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     let text = match known.len() {
         0 => t!("no running process").to_owned(),
         1 => t!("{process} is cut off", process = world.in_words(known.iter())),
-        _ => t!("timestamps still arrive").to_owned(),
+        _ => t!("connected on this side").to_owned(),
     };
     SideNote { nodes, text, is_working: known.len() > 1 }
 }
