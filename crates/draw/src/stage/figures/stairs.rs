@@ -50,14 +50,20 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
         let (way, tone) = (way(message), message.style.tone);
         let Some(route) = route(layout, message) else { continue };
         let is_lost = is_lost_by(message, time);
-        // While the message is on its way, its token says what it is.
-        if !is_lost && is_shown(message, time, events) {
-            arrow(out, &route, None, true);
-            continue;
-        }
-        let blocking = cx.cuts.lines.iter().filter(|line| is_lost && line.cut.blocks(way.0, way.1));
+        let is_flying = !is_lost && is_shown(message, time, events);
+        let blocking =
+            cx.cuts.lines.iter().filter(|line| (is_lost || is_flying) && line.cut.blocks(way.0, way.1));
         let crossing = blocking.filter_map(|line| line.crossing(&route)).min_by(f64::total_cmp);
         let route = crossing.map_or(route, |share| up_to(route, share));
+        // While the message is on its way, its token says what it is.
+        if is_flying {
+            arrow(out, &route, None, crossing.is_none());
+            continue;
+        }
+        // An old arrow would seem to get through the partition.
+        if crossing.is_none() && cx.cuts.lines.iter().any(|line| line.crossing(&route).is_some()) {
+            continue;
+        }
         let tip = route.at(1.0);
         if is_lost {
             out.path(route.path(), ("transfer toned pending", tone_class(tone)));

@@ -23,7 +23,7 @@ pub struct Monitors {
     leaders: Vec<NodeId>,
     /// Whether an election has begun since the processes last agreed.
     is_open: bool,
-    /// When the latest election began, a process declared itself its winner or a leader crashed, in µs.
+    /// When the latest election began, a process declared itself its winner or gave way, or a leader crashed, in µs.
     pub phase_began: Micros,
     /// Whether the highest running process was waiting for a crashed one after the previous event.
     was_waiting_in_vain: bool,
@@ -52,7 +52,9 @@ impl Properties for Process {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let (me, state) = (seen.node, seen.nodes[seen.node.index()].state);
-        if state.is_none() && monitors.leaders.contains(&me) {
+        let is_deposed =
+            state != Some(Process::Leader) && matches!(monitors.leaders[..], [_, .., last] if last == me);
+        if is_deposed || state.is_none() && monitors.leaders.contains(&me) {
             monitors.phase_began = seen.when.at;
         }
         if state != Some(Process::Leader) {

@@ -52,5 +52,15 @@ fn splits(world: &World) -> Vec<Split> {
     } else {
         Split::new(t!("Cut off the lower half"), world.ids().take(half))
     };
-    std::iter::once(halves).chain(highest(world).map(|node| world.isolation_of(node))).collect()
+    let isolation = |node| {
+        if is_ring(world) {
+            return world.isolation_of(node);
+        }
+        // The higher processes are down. With them on its side, one line across the stairs isolates the node.
+        Split::new(
+            t!("Isolate {node}", node = world.title(node)),
+            world.ids().filter(|other| *other == node || *other > node && node.index() > 0),
+        )
+    };
+    std::iter::once(halves).chain(highest(world).map(isolation)).collect()
 }

@@ -153,6 +153,6 @@ fn side_note(world: &World, end: &World, nodes: NodeSet) -> SideNote {
         (None, Some(node)) => t!("will elect {node}", node = world.title(node)),
         (None, None) => t!("no leader on this side").to_owned(),
     };
-    let is_working = !is_ring(world) && leader(end).is_some() && leader(end) == highest(world);
+    let is_working = !is_ring(world) && leaders(end).len() == 1 && leader(end) == highest(world);
     SideNote::new(nodes, is_working, text)
 }
