@@ -5,7 +5,7 @@ use netsplit_sim::NodeId;
 use netsplit_text::{msg, tr};
 
 /// Questions with their answers. Posts hold the English words, so that the language doesn't affect a run.
-const PHRASES: [[&str; 2]; 4] = [
+pub const PHRASES: [[&str; 2]; 4] = [
     [msg!("Lunch?"), msg!("Sure")],
     [msg!("Where?"), msg!("Café")],
     [msg!("When?"), msg!("Noon")],

@@ -46,7 +46,12 @@ fn next_post(world: &World) -> Option<Input> {
         Some(held) => chat::next_phrase(held.post.id.sender, Some(&held.post)),
         None => chat::next_phrase(member, disk.chat.last()),
     };
-    Some(say(member, text))
+    // The same words on both sides of a partition would seem to have crossed it.
+    let is_fresh = |text: &&str| {
+        world.nodes.iter().all(|node| node.disk.written.iter().rev().take(2).all(|post| post.text != *text))
+    };
+    let fresh = std::iter::once(text).chain(chat::PHRASES.into_iter().flatten()).find(is_fresh);
+    Some(say(member, fresh.filter(|_| !world.network.cuts.is_empty()).unwrap_or(text)))
 }
 
 fn splits(world: &World) -> Vec<Split> {

@@ -100,6 +100,9 @@ fn vectors(world: &World, me: NodeId) -> Vec<Part> {
         return vec![own, blank(), Part::Row(Row::default()), blank()];
     };
     let heading = match disk.queue.len() {
+        1 if disk.chat.iter().any(|post| post.text == held.post.text) => {
+            t!("{post} is held back", post = story::signature(held.post.id))
+        }
         1 => t!("hold-back queue").to_owned(),
         count => t!("{count} held back", count),
     };
@@ -129,11 +132,15 @@ fn stamp(post: &Post, world: &World) -> String {
     }
 }
 
-/// Names a missing post by its text, although the member that waits knows only its sender and number.
+/// Names a missing post by its text if that is unique. The member that waits knows only its sender and number.
 fn needs(id: PostId, world: &World) -> String {
+    let is_unique = |post: &Post| {
+        let mut written = world.nodes.iter().flat_map(|node| node.disk.written.iter());
+        written.all(|other| other.id == id || other.text != post.text)
+    };
     match world.node(id.sender).disk.written.get(id.number as usize - 1) {
-        Some(post) => t!("waiting for {text}", text = story::quoted(post)),
-        None => t!("{member} #{number} is missing", member = name(id.sender), number = id.number),
+        Some(post) if is_unique(post) => t!("waiting for {text}", text = story::quoted(post)),
+        _ => t!("{member} #{number} is missing", member = name(id.sender), number = id.number),
     }
 }
 
