@@ -3,7 +3,7 @@
 
 use super::messages::word;
 use super::plot;
-use crate::detectors::{Application, Member, Message, Opinion, Peer};
+use crate::detectors::{Member, Message, Opinion, Peer};
 use netsplit_sim::{
     Block, Card, Cell, Figure, NodeId, Note, Part, Payload, PayloadContent, Picture, PictureContext, Row,
     Tone,
@@ -51,7 +51,6 @@ fn card(world: &World, me: NodeId) -> Card {
 fn opinion(name: String, peer: &Peer) -> Row {
     let (value, tone) = match peer.opinion {
         Opinion::Trusted if peer.avoided_by.is_empty() => (tr(word(peer.opinion)), Tone::Good),
-        Opinion::Trusted if peer.avoided_by.contains(&Application::Scheduler) => (t!("given up"), Tone::Lead),
         Opinion::Trusted => (t!("avoided"), Tone::Lead),
         Opinion::Suspected | Opinion::Failed => (tr(word(peer.opinion)), Tone::Bad),
     };

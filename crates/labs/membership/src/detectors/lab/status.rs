@@ -7,12 +7,14 @@ use netsplit_kit::remedy::{Remedy, find_remedy};
 use netsplit_kit::script::set;
 use netsplit_kit::status_words::sentences;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
+use netsplit_sim::{NodeId, NodeSet, Status};
 use netsplit_text::{t, tn};
 
+/// The sides of a cut get no captions, because the cards say whom each member suspects.
 pub fn status(world: &World) -> Status {
     let mistakes = mistakes::lasting(world);
-    let status = match mistakes.first() {
+    let actual = mistakes.iter().find(|it| is_lasting(**it) && suspects(world, it.observer, it.target));
+    let status = match actual.or(mistakes.first()) {
         Some(mistake) => inaccurate(world, *mistake),
         None if world.running(()).next().is_none() => stopped(world),
         None => undetected(world)
@@ -21,8 +23,7 @@ pub fn status(world: &World) -> Status {
             .unwrap_or_else(|| accurate(world)),
     };
     let unserved: NodeSet = mistakes.iter().map(|mistake| mistake.observer).collect();
-    let sides = world.sides().into_iter().map(|side| side_note(world, side, &unserved)).collect();
-    Status { unserved, sides, ..status }
+    Status { unserved, ..status }
 }
 
 fn stopped(world: &World) -> Status {
@@ -31,12 +32,17 @@ fn stopped(world: &World) -> Status {
     status
 }
 
+/// Slow acks and short timeouts cause suspicions that come and go.
+fn is_lasting(mistake: Mistake) -> bool {
+    !matches!(mistake.cause, Cause::SlowAcks | Cause::ShortTimeout)
+}
+
 fn inaccurate(world: &World, mistake: Mistake) -> Status {
     let (observer, target) = (world.title(mistake.observer), world.title(mistake.target));
     let why = match mistake.cause {
         Cause::Pause => t!("{target} is only paused, but its silence looks like a crash.", target),
         Cause::Network => {
-            t!("{target} is only cut off, but to {observer} that looks like a crash.", target, observer)
+            t!("{observer} can't hear {target}, and a long silence looks like a crash.", target, observer)
         }
         Cause::SlowAcks => {
             t!("Acks from {target} reach {observer} too late. Lengthen the period.", target, observer)
@@ -46,9 +52,7 @@ fn inaccurate(world: &World, mistake: Mistake) -> Status {
         }
         Cause::NeverWithdrawn => t!("{target} is running, but a suspicion is never withdrawn.", target),
     };
-    // Slow acks and short timeouts cause suspicions that come and go.
-    let is_lasting = !matches!(mistake.cause, Cause::SlowAcks | Cause::ShortTimeout);
-    let headline = if is_lasting && suspects(world, mistake.observer, mistake.target) {
+    let headline = if is_lasting(mistake) && suspects(world, mistake.observer, mistake.target) {
         t!("False suspicion.")
     } else {
         t!("Expect false suspicions.")
@@ -85,7 +89,10 @@ fn undetected(world: &World) -> Option<Status> {
     let how = match world.config.method {
         Method::Timeout => t!("A member notices only when its timeout expires.").to_owned(),
         Method::Accrual => {
-            t!("A member notices only when the silence drives φ up to {phi}.", phi = world.config.threshold)
+            t!(
+                "A member is suspected only when its silence drives φ up to {phi}.",
+                phi = world.config.threshold
+            )
         }
         Method::Swim => t!("A member notices only when a ping fails or the news reaches it.").to_owned(),
     };
@@ -142,17 +149,4 @@ fn accurate(world: &World) -> Status {
         ""
     };
     Status::new(Working, headline, sentences(&[&detail, caveat]))
-}
-
-fn side_note(world: &World, side: NodeSet, unserved: &NodeSet) -> SideNote {
-    let (is_working, text) = if !side.iter().any(|node| world.is_up(node)) {
-        (false, t!("no running node"))
-    } else if side.iter().any(|node| unserved.contains(node)) {
-        (false, t!("can't hear all peers"))
-    } else if world.running(()).count() == 1 {
-        (true, t!("the last running member"))
-    } else {
-        (true, t!("hears all running peers"))
-    };
-    SideNote::new(side, is_working, text)
 }

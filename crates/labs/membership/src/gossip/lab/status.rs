@@ -49,12 +49,29 @@ pub fn status(world: &World) -> Status {
     let (count, all) = (reach.informed.len(), reach.running());
     // Once every node has the update, the cards say all that there is to say.
     let sides = reach.sides.iter().filter(|_| count < all);
+    let evidence = if is_on_both_sides(world, &reach) {
+        t!(
+            "Update #{number} had already reached both sides of the partition. A new update would stay on one side.",
+            number
+        )
+    } else {
+        t!("Update #{number} has reached {count} of the {all} running nodes.", number, count, all)
+    };
     Status {
-        evidence: t!("Update #{number} has reached {count} of the {all} running nodes.", number, count, all),
+        evidence,
         sides: sides.map(|side| side_note(&reach, side, number)).collect(),
         unserved: reach.missed.into(),
         ..status
     }
+}
+
+/// Whether the network is split in two, and each side has the update.
+fn is_on_both_sides(world: &World, reach: &Reach) -> bool {
+    let [one, other] = &reach.sides[..] else { return false };
+    let holder = |side: &NodeSet| reach.informed.iter().copied().find(|node| side.contains(*node));
+    holder(one)
+        .zip(holder(other))
+        .is_some_and(|(a, b)| world.network.blocks(a, b) && world.network.blocks(b, a))
 }
 
 /// Returns the number of the newest update.
@@ -214,7 +231,7 @@ fn side_note(reach: &Reach, side: &NodeSet, number: usize) -> SideNote {
         _ if has(&reach.waiting) => (t!("update #{number} is spreading", number), true),
         (true, false) => (t!("has update #{number}", number), true),
         (true, true) => (t!("only some have #{number}", number), false),
-        (false, true) => (t!("can't get update #{number}", number), false),
+        (false, true) => (t!("this side can't get #{number}", number), false),
         (false, false) => (t!("no running node").to_owned(), false),
     };
     SideNote::new(side.clone(), is_working, text)
