@@ -5,6 +5,7 @@ use super::gaps;
 use super::geometry::{Point, Rect, cheapest, clipped, length, nearest_place, path, point_at};
 use super::lane_cuts::Bands;
 use super::layout::Layout;
+use super::route::Route;
 use super::shape::{Align, Shapes, side_class};
 use super::side_notes::{self, Surroundings};
 use super::text::Font;
@@ -84,12 +85,15 @@ impl Cuts {
         let wires = Wire::all(layout);
         for line in &out.lines {
             let button = button(line, layout, &taken, &wires);
-            taken.push(button);
+            taken.push(button.widened(8.0));
             out.buttons.push(button);
         }
+        // Notes that all say the same would only repeat the status.
+        let are_alike =
+            request.notes.len() != 1 && request.notes.windows(2).all(|pair| pair[0].text == pair[1].text);
         match &out.lines[..] {
             [line] if line.single || line.cut.one_way => {}
-            [line] if request.notes.is_empty() => caption(&mut out.shapes, line, layout, &taken),
+            [line] if are_alike => caption(&mut out.shapes, line, layout, &taken),
             lines => {
                 let mut around = Surroundings { layout, lines, wires: &wires, down: &request.down, taken };
                 out.notes.extend(request.notes.iter().filter_map(|note| around.write(&mut out.shapes, note)));
@@ -102,6 +106,12 @@ impl Cuts {
     pub fn blocks(&self, from: CardId, to: CardId) -> bool {
         let ends = self.hosts.get(from.index()).zip(self.hosts.get(to.index()));
         ends.is_some_and(|(from, to)| self.lines.iter().any(|line| line.cut.blocks(*from, *to)))
+    }
+
+    /// Returns the fraction of a route between two nodes at which a cut stops it.
+    pub fn stop(&self, from: NodeId, to: NodeId, route: &Route) -> Option<f64> {
+        let blocking = self.lines.iter().filter(|line| line.cut.blocks(from, to));
+        blocking.filter_map(|line| line.crossing(route)).reduce(f64::min)
     }
 
     /// Draws the lines over the groups and figures in `backdrop`, sparing their words.

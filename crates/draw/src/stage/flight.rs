@@ -53,7 +53,7 @@ pub fn is_quick(message: &MessageRecord, factor: f64) -> bool {
 fn share(message: &MessageRecord, time: f64, crossing: Option<f64>) -> f64 {
     let sent = message.sent as f64;
     if message.is_held() {
-        return 0.16;
+        return crossing.map_or(1.0, |crossing| 0.6 * crossing).min(0.16);
     }
     let passed = time.min(message.ends as f64) - sent;
     let whole = (message.due as f64 - sent).max(1.0);

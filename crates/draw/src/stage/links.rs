@@ -79,10 +79,16 @@ pub fn draw(
         if nth >= picture.links.len() && !is_faint && !route.is_clear(layout, link.ends) {
             continue;
         }
+        let is_blocked = is_cut(link.ends) || is_cut(back);
+        // A working line that runs through another side would seem to breach the wall.
+        let meets_wall = || cuts.lines.iter().any(|line| !line.single && line.crossing(&route).is_some());
+        if !(is_blocked || is_faint || link.is_arrow || goes || returns) && meets_wall() {
+            continue;
+        }
         let is_idle = is_spare || is_down(a) || is_down(b);
         let kind = match () {
             () if light.dims_link((a, b)) => "link dimmed",
-            () if is_cut(link.ends) || is_cut(back) => "link is-cut",
+            () if is_blocked => "link is-cut",
             () if link.is_arrow && !is_down(a) && !is_down(b) => "link arrow",
             () if is_faint => "link faint",
             () if is_idle && link.hue.is_some() => "link hued idle",

@@ -4,9 +4,10 @@ use super::cut_line::CutLine;
 use super::geometry::{Point, Rect, cheapest, clipped, path};
 use super::lane_cuts::Bands;
 use super::layout::Layout;
-use super::shape::Shapes;
+use super::shape::{Align, Shapes};
 use super::text::Font;
 use super::tidy_cut::field;
+use super::tokens::NARROW;
 use super::wires::Wire;
 use netsplit_engine::player::Player;
 use netsplit_sim::{CardForm, Cut, Health, NodeId, NodeSet, Picture, SideNote};
@@ -101,14 +102,19 @@ impl Surroundings<'_> {
     pub fn write(&mut self, out: &mut Shapes, note: &SideNote) -> Option<Rect> {
         let subjects = self.subjects(note);
         let rows = FORMS.map(|(font, widest, _)| font.wrapped(&note.text, widest));
+        // Without a heading, the note would seem to be about the nearest card alone.
+        let heading =
+            Some(t!("this side")).filter(|words| note.nodes.len() > 1 && !note.text.contains(words));
+        let head = heading
+            .map_or(Point::default(), |words| Point::new(Font::Small.width(words), Font::Small.height()));
         let mut options = Vec::new();
         for ((font, _, cost), rows) in FORMS.into_iter().zip(&rows) {
-            let width = rows.iter().map(|row| font.width(row)).fold(0.0, f64::max);
-            let size = Point::new(width + 10.0, font.height() * rows.len() as f64 + 4.0);
+            let width = rows.iter().map(|row| font.width(row)).fold(head.x, f64::max);
+            let size = Point::new(width + 10.0, font.height() * rows.len() as f64 + head.y + 4.0);
             for card in subjects.iter().filter_map(|node| self.layout.spot(node)) {
                 for (place, remoteness) in places_around(card.room, size) {
                     let place = place.pushed_inside(self.layout.size, 4.0);
-                    let faults = self.cost(place, card.body, &subjects);
+                    let faults = self.cost(place, card.body, &note.nodes, &subjects);
                     options.extend(faults.map(|faults| (cost + remoteness + faults, place, font, rows)));
                 }
             }
@@ -116,7 +122,11 @@ impl Surroundings<'_> {
         let (_, place, font, rows) = cheapest(options, |option| Some(option.0))?;
         let (mut shapes, tone) = (Shapes::default(), if note.is_working { "tone-good" } else { "tone-bad" });
         shapes.rect(place, 6.0, ("soft", tone));
-        shapes.lines(rows, place.middle(), font, ("toned", tone));
+        if let Some(words) = heading {
+            let at = place.at + Point::new(place.width / 2.0, 2.0 + head.y / 2.0);
+            shapes.text(words, (at, Align::Middle), Font::Small, ("toned", tone));
+        }
+        shapes.lines(rows, place.middle() + Point::new(0.0, head.y / 2.0), font, ("toned", tone));
         out.group(vec![("data-side-works", note.is_working.to_string())], shapes);
         self.taken.push(place);
         Some(place)
@@ -131,7 +141,7 @@ impl Surroundings<'_> {
     }
 
     /// Returns how bad a place beside `card` is, in px, or `None` if a note can't stand there.
-    fn cost(&self, place: Rect, card: Rect, subjects: &NodeSet) -> Option<f64> {
+    fn cost(&self, place: Rect, card: Rect, side: &NodeSet, subjects: &NodeSet) -> Option<f64> {
         let is_cut = |from: Point| self.lines.iter().any(|line| line.crosses(from, place.middle()));
         let is_near_cut = |air| self.lines.iter().any(|line| line.runs_through(place.inflated(air)));
         if place.inflated(3.0).overlaps_any(&self.taken) || is_near_cut(3.0) || is_cut(card.middle()) {
@@ -142,9 +152,11 @@ impl Surroundings<'_> {
         if others.any(|(_, other)| place.gap_to(&other.body) < gap + 8.0 && !is_cut(other.middle())) {
             return None;
         }
+        // On a narrow stage, the clients' messages have no room to avoid a note either.
+        let talkers = if self.layout.size.0 < NARROW { side } else { subjects };
         let mut cost = gap.max(GAPS[0]);
         for wire in self.wires.iter().filter(|wire| wire.runs_through(place.inflated(7.0))) {
-            if wire.ends.iter().all(|end| subjects.contains(*end)) {
+            if wire.ends.iter().all(|end| talkers.contains(*end)) {
                 return None;
             }
             cost += 45.0;

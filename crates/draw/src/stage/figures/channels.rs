@@ -67,7 +67,12 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
     });
     for (LabelledArrow { from, to, label, is_filled, .. }, (route, side)) in by_rank {
         let is_used = flights.iter().any(|(_, it)| (it.name.from.into(), it.name.to.into()) == (*from, *to));
-        arrow(if is_used || label.tone.is_some() { &mut busy } else { &mut idle }, route, label.tone, true);
+        let layer = if is_used || label.tone.is_some() { &mut busy } else { &mut idle };
+        if cuts.blocks(*from, *to) {
+            layer.path(route.path(), ("transfer pending", ""));
+        } else {
+            arrow(layer, route, label.tone, true);
+        }
         if label.text.is_empty() {
             continue;
         }

@@ -64,8 +64,13 @@ impl Partition {
     pub fn draw(&self, out: &mut Shapes, lanes: &Lifelines) {
         let mut shapes = Shapes::default();
         for start in self.line.lines.iter().filter_map(|line| line.first()) {
-            let ends = [self.span.0.max(lanes.span.0), self.span.1];
-            shapes.path(path(&ends.map(|along| lanes.point(along, lanes.across(*start))), false), ("", ""));
+            let points = [lanes.span.0, self.span.0.max(lanes.span.0), self.span.1]
+                .map(|along| lanes.point(along, lanes.across(*start)));
+            shapes.path(path(&points[1..], false), ("", ""));
+            // A thin guide shows that this is the same cut as the one between the cards.
+            if self.times.1 == Micros::MAX {
+                out.path(path(&points[..2], false), ("link is-cut", ""));
+            }
         }
         let opacity = if self.times.1 == Micros::MAX { "1" } else { "0.45" };
         out.group(vec![("class", "seam".to_owned()), ("opacity", opacity.to_owned())], shapes);

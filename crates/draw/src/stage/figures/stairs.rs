@@ -50,14 +50,14 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
         let (way, tone) = (way(message), message.style.tone);
         let Some(route) = route(layout, message) else { continue };
         let is_lost = is_lost_by(message, time);
+        let is_stopped = message.is_held() || matches!(message.fate, DeliveryStatus::Lost(_));
+        let crossing = cx.cuts.stop(way.0, way.1, &route).filter(|_| is_stopped);
+        let route = crossing.map_or(route, |share| up_to(route, share));
         // While the message is on its way, its token says what it is.
         if !is_lost && is_shown(message, time, events) {
-            arrow(out, &route, None, true);
+            arrow(out, &route, None, crossing.is_none());
             continue;
         }
-        let blocking = cx.cuts.lines.iter().filter(|line| is_lost && line.cut.blocks(way.0, way.1));
-        let crossing = blocking.filter_map(|line| line.crossing(&route)).min_by(f64::total_cmp);
-        let route = crossing.map_or(route, |share| up_to(route, share));
         let tip = route.at(1.0);
         if is_lost {
             out.path(route.path(), ("transfer toned pending", tone_class(tone)));
@@ -94,7 +94,8 @@ fn routine_paths(out: &mut Shapes, cx: FigureContext) {
     let mut paths = Shapes::default();
     for (_, message) in cx.player.messages_in_flight(0) {
         if let Some(route) = route(cx.layout, message).filter(|_| message.style.routine) {
-            arrow(&mut paths, &route, None, false);
+            let crossing = cx.cuts.stop(message.name.from, message.name.to, &route);
+            arrow(&mut paths, &crossing.map_or(route, |share| up_to(route, share)), None, false);
         }
     }
     out.group(vec![("opacity", "0.3".to_owned())], paths);

@@ -28,11 +28,11 @@ impl Label<'_> {
         self.strength > 0.0 && self.place.overlaps(&area)
     }
 
-    /// Faint words without a pill are only a smudge. In a still picture, nothing is half faded.
+    /// Faint words are only a smudge. In a still picture, nothing is half faded.
     pub fn opacity(&self, is_still: bool) -> f64 {
         match () {
             () if is_still => f64::from(self.strength > FAINT),
-            () if self.is_beside && self.strength < FAINT => 0.0,
+            () if self.strength < FAINT => 0.0,
             () => self.strength,
         }
     }

@@ -15,7 +15,7 @@ use crate::class::class;
 use crate::numbers::number;
 use labels::{FADE_SHARE, Label};
 use netsplit_sim::{MessageRole, PayloadContent, sorted_indices};
-pub use room::Placer;
+pub use room::{NARROW, Placer};
 use words::{TONED, loss_words};
 
 /// The most labels at the same time, on a wide and on a narrow stage.

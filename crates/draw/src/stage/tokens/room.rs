@@ -10,11 +10,12 @@ use crate::stage::in_flight::ARROWHEAD;
 use crate::stage::route::Route;
 
 /// A stage is narrow if it is less wide than this, in px.
-const NARROW: f64 = 520.0;
+pub const NARROW: f64 = 520.0;
 /// The room that a label keeps from other text and from cards, in px.
 pub const AIR: f64 = 4.0;
-/// How far a label can be from where it belongs, in px. Any further, it would seem to be another message.
-const REACH: f64 = 80.0;
+/// How far a label can be from where it belongs, on a wide and on a narrow stage, in px. Any further, it would
+/// seem to be another message.
+const REACH: (f64, f64) = (80.0, 56.0);
 
 /// A label's area relative to a point of its route, and the room that it keeps around itself.
 #[derive(Clone, Copy)]
@@ -134,7 +135,7 @@ impl<'a> Placer<'a> {
             (place, place.map_or(f64::MAX, |place| place.at.distance(ideal.at)))
         });
         let place = if behind.1 < ahead.1 { behind.0 } else { ahead.0 }?;
-        let slack = REACH - place.distance_to(ideal.middle());
+        let slack = self.limit(REACH) - place.distance_to(ideal.middle());
         // To pass an obstacle, the label fades out on one side and in on the other.
         let strength = slack.min((behind.1 - ahead.1).abs() / 3.0) / FADE;
         (slack > 0.0).then_some((place, if wanted.dodges() { 1.0 } else { strength }))
@@ -148,7 +149,7 @@ impl<'a> Placer<'a> {
             let at = flight.route.at(exact);
             [exact].into_iter().chain(Route::shares().filter(|share| *share <= flight.last_share)).any(
                 |share| {
-                    track.at(wanted, share).distance_to(at) < REACH - FADE
+                    track.at(wanted, share).distance_to(at) < self.limit(REACH) - FADE
                         && self.is_free(wanted, track, share)
                 },
             )

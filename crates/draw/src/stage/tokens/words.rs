@@ -75,7 +75,7 @@ impl<'a> Placer<'a> {
     /// such messages come and go all the time.
     pub(super) fn aside(&mut self, wanted: &'a Wanted, mark: Rect) {
         let flight = wanted.flight;
-        if self.is_terse || wanted.is_fleeting || flight.dim {
+        if self.is_terse || wanted.is_fleeting || flight.dim || flight.last_share < 1.0 {
             return;
         }
         let most = (flight.message_dot.share / FADE_SHARE)

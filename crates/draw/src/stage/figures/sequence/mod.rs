@@ -80,15 +80,26 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &Cuts) -> Ve
     for partition in &partitions {
         partition.draw(&mut lines, &steps.lanes);
     }
+    let (time, events) = (steps.player.playhead_time_us(), steps.player.current_instant().events);
     // The newest steps get the first choice of room for their words.
     for (nth, step) in steps.all.iter().enumerate().rev() {
         let shows_all = steps.bypasses_inbox(nth);
-        for (_, sent) in step.messages() {
+        // An arrow whose start has scrolled away would begin in mid-air.
+        let start = if steps.has_bands() { step.middle() } else { step.span.0 + 4.0 };
+        for (_, sent) in step
+            .messages()
+            .iter()
+            .filter(|(_, sent)| start >= steps.lanes.span.0 || is_shown(sent, time, events))
+        {
             if let Some(route) = steps.route_in(nth, sent) {
                 message(&mut lines, &mut words, steps, sent, &route, &partitions, shows_all);
             }
         }
         remark(&mut words, steps, step);
+    }
+    for start in partitions.iter().filter_map(|partition| partition.start(&steps.lanes)) {
+        let before = if steps.lanes.is_tall { (0.0, -1.0) } else { (-1.0, 0.0) };
+        words.write(&Note::toned(t!("cut begins"), Tone::Bad), start, &[before]);
     }
     if !steps.has_bands() {
         let end = steps.lanes.point(steps.lanes.span.1, steps.lanes.shown().fold(0.0, f64::max));
