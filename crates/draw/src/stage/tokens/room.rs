@@ -2,18 +2,20 @@
 //! track is blocked. The track is chosen from the whole route, so it stays the same throughout the flight.
 
 use super::Wanted;
-use super::labels::{FADE, Label};
+use super::labels::{FADE, FADE_SHARE, Label};
+use crate::numbers::within;
 use crate::stage::cut_line::CutLine;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::in_flight::ARROWHEAD;
 use crate::stage::route::Route;
 
 /// A stage is narrow if it is less wide than this, in px.
-const NARROW: f64 = 520.0;
+pub const NARROW: f64 = 520.0;
 /// The room that a label keeps from other text and from cards, in px.
 pub const AIR: f64 = 4.0;
-/// How far a label can be from where it belongs, in px. Any further, it would seem to be another message.
-const REACH: f64 = 80.0;
+/// How far a label can be from where it belongs, on a wide and on a narrow stage, in px. Any further, it would
+/// seem to be another message.
+const REACH: (f64, f64) = (80.0, 56.0);
 
 /// A label's area relative to a point of its route, and the room that it keeps around itself.
 #[derive(Clone, Copy)]
@@ -49,7 +51,40 @@ pub struct Placer<'a> {
     pub is_still: bool,
 }
 
-impl Placer<'_> {
+impl<'a> Placer<'a> {
+    /// Adds a label, no stronger than `most` or than the earlier labels allow. Returns its place and strength.
+    pub(super) fn add(&mut self, mut label: Label<'a>, most: f64) -> (Rect, f64) {
+        label.strength = label.strength.min(most).min(1.0);
+        for earlier in &mut self.labels {
+            let gap = earlier.place.gap_to(&label.place);
+            let is_own = earlier.wanted.flight.number == label.wanted.flight.number;
+            let clearance = if is_own || label.wanted.dodges() { gap } else { (gap + 1.0) / FADE };
+            // A message that is about to arrive hands over its place, or the next label would appear abruptly.
+            if label.wanted.succeeds(earlier.wanted) {
+                let hold = (earlier.wanted.time_left() - 1.0).max(clearance).max(1.0 - 2.0 * label.strength);
+                earlier.strength = earlier.strength.min(hold);
+            }
+            label.strength = label.strength.min(clearance.max(-earlier.strength));
+        }
+        let shown = (label.place, label.strength);
+        self.labels.push(label);
+        shown
+    }
+
+    /// Returns how many more labels of some sort can show, out of `most`. Those that are leaving count in part.
+    pub(super) fn vacancies(&self, most: f64, counts: &dyn Fn(&Label) -> bool) -> f64 {
+        let weight = |label: &Label| {
+            // A grey name that is hidden for a moment keeps its turn, or it would hop to another message.
+            let claim = if label.wanted.is_minor() && label.is_beside {
+                label.wanted.flight.message_dot.share / FADE_SHARE
+            } else {
+                label.strength
+            };
+            within(claim.min(label.wanted.time_left()), 0.0, 1.0)
+        };
+        most - self.labels.iter().filter(|label| counts(label)).map(weight).sum::<f64>()
+    }
+
     pub(super) fn is_narrow(&self) -> bool {
         self.stage.width < NARROW
     }
@@ -100,7 +135,7 @@ impl Placer<'_> {
             (place, place.map_or(f64::MAX, |place| place.at.distance(ideal.at)))
         });
         let place = if behind.1 < ahead.1 { behind.0 } else { ahead.0 }?;
-        let slack = REACH - place.distance_to(ideal.middle());
+        let slack = self.limit(REACH) - place.distance_to(ideal.middle());
         // To pass an obstacle, the label fades out on one side and in on the other.
         let strength = slack.min((behind.1 - ahead.1).abs() / 3.0) / FADE;
         (slack > 0.0).then_some((place, if wanted.dodges() { 1.0 } else { strength }))
@@ -114,7 +149,7 @@ impl Placer<'_> {
             let at = flight.route.at(exact);
             [exact].into_iter().chain(Route::shares().filter(|share| *share <= flight.last_share)).any(
                 |share| {
-                    track.at(wanted, share).distance_to(at) < REACH - FADE
+                    track.at(wanted, share).distance_to(at) < self.limit(REACH) - FADE
                         && self.is_free(wanted, track, share)
                 },
             )
