@@ -24,7 +24,7 @@ fn proof_of_work_needs_an_honest_majority_and_a_connected_network() {
     let named = |inputs| assumptions(&play("proof-of-work", &[], &[inputs], 100));
     assert_eq!(named(each(0, liar, 1..3)), "");
     assert_says(&named(each(0, liar, 1..4)), &["60%"]);
-    assert_says(&named(vec![(0, cut(&[&[NodeId(1)], &[NodeId(2)]]))]), &["partitioned"]);
+    assert_says(&named(vec![(0, cut(&[&[NodeId(1)], &[NodeId(2)]]))]), &["partition"]);
 }
 
 #[test]
