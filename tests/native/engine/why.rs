@@ -2,6 +2,7 @@
 
 use netsplit_catalogue::labs::find_lab;
 use netsplit_engine::controls::Question;
+use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_engine::why::{Answer, Inquiry, StepKind, explain};
@@ -373,4 +374,16 @@ fn a_run_without_faults_is_not_said_to_have_any() {
     let mut run = Cluster::new("raft", 1);
     run.act(&drift(ANN, 100), 500);
     assert_eq!(explain(&run.player, Question::Status).unwrap().detail, "");
+}
+
+#[test]
+fn a_finished_join_is_not_blamed_for_a_later_partition() {
+    let lab = find_lab("chord").unwrap();
+    let mut run =
+        Cluster { player: Player::from_scenario(lab, &preset::from_opening(lab).unwrap()).unwrap().0 };
+    run.player.seek_time(2_000 * MS);
+    run.act(&run.player.world().resizing().unwrap().join.unwrap(), 5_000);
+    let (_, halving) = suggested_splits(&run.player).swap_remove(0);
+    run.act(&halving[0], 500);
+    assert_eq!(run.why(Question::Status).causes, [halving]);
 }

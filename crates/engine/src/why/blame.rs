@@ -223,12 +223,15 @@ fn is_background(case: &Case, action: usize, trigger: usize) -> bool {
         && !matches!(earlier.input(), Some(Input::Wipe(_)));
     let is_protocol_setting = matches!(&earlier.change, Change::Settings { actual, .. }
         if actual.iter().all(|(key, _)| !NetworkConfig::has_setting(key)));
+    let is_command = |action: usize| matches!(case.actions[action].input(), Some(Input::Command { .. }));
     match &case.subject.outcome {
         // A script uses commands to choose who plays which role.
-        _ if !earlier.is_readers && matches!(earlier.input(), Some(Input::Command { .. })) => true,
+        _ if !earlier.is_readers && is_command(action) => true,
         // Damage can show long after the fault that did it.
         Outcome::Violation(_) | Outcome::MissedDeadline(_) => false,
         Outcome::State(ServiceState::Recovering, _) => earlier.at < trigger_at,
+        // A node that has joined is among those that a later partition cuts off, but joining did no harm.
+        Outcome::State(..) if is_command(action) && !is_command(trigger) => true,
         // A weak setting is as much to blame for the second anomaly as for the first.
         Outcome::Sentence(_) if is_protocol_setting => is_over,
         Outcome::Sentence(kind) if !is_over => {
