@@ -9,7 +9,7 @@ const SAMPLE_EVERY: Micros = 200 * MS;
 /// consecutive timely ones.
 const STREAK: u32 = 10;
 /// The time between recent samples, in µs, and how many of them are kept.
-const RECENT_EVERY: Micros = 100 * MS;
+pub const RECENT_EVERY: Micros = 100 * MS;
 const RECENT: u64 = 40;
 /// The number of calls per request at which the story reports retry amplification.
 const AMPLIFICATION: u32 = 10;
@@ -45,6 +45,7 @@ pub struct Traffic {
     /// The latest samples, which are evenly spaced and never thinned out.
     recent: Vec<Sample>,
     totals: Sample,
+    pub last_retry_at: Option<Micros>,
     callers: SortedMap<NodeId, Counters>,
     /// Whether the story's latest report was that the service's work is being wasted.
     wasting: bool,
@@ -75,6 +76,9 @@ impl Traffic {
         let Caller { made, sent, timely, late, .. } = *caller;
         let counters = self.callers.get_or_insert_default(seen.node);
         let before = std::mem::replace(counters, Counters { made, sent, timely, late });
+        if sent > before.sent && made == before.made {
+            self.last_retry_at = Some(now);
+        }
         if is_crowd {
             self.totals.requests += made - before.made;
             self.totals.successes += timely - before.timely;

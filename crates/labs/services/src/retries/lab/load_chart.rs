@@ -1,7 +1,7 @@
 //! The chart that shows a metastable failure: after the trigger, load stays above capacity and goodput stays
 //! at zero.
 
-use crate::retries::traffic::Traffic;
+use crate::retries::traffic::{RECENT_EVERY, Traffic};
 use crate::retries::{Config, Sample};
 use netsplit_sim::{Curve, LineChart, Micros, Note, Plot, PlotAxis, PlotCurve, SharedVec, Tone};
 use netsplit_text::{msg, t, tr};
@@ -13,6 +13,8 @@ const SECONDS: f64 = 5.0;
 
 /// The recent samples are twice as dense.
 const RECENT_SMOOTHING: usize = 2 * SMOOTHING;
+/// The time that the stage's moving average covers, in µs.
+pub const AVERAGED: Micros = RECENT_SMOOTHING as u64 * RECENT_EVERY;
 /// The time that the stage's plot covers, in µs.
 const PLOTTED: Micros = 3_000_000;
 

@@ -1,6 +1,7 @@
 //! Tells a backlog that will drain from an overload that sustains itself.
 
 use super::live::World;
+use super::load_chart::AVERAGED;
 use crate::retries::{Kind, Retries, last_service};
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::reach::{can_talk, delivers};
@@ -34,7 +35,17 @@ pub fn is_behind(world: &World) -> bool {
 
 /// Whether a fault began or ended so recently that its retries can still be under way.
 pub fn is_unsettled(world: &World) -> bool {
-    world.last_change_at.is_some_and(|at| world.now < at + 2 * world.config.tries * world.config.patience)
+    world.last_change_at.is_some_and(|at| world.now < at + settling_time(world))
+}
+
+fn settling_time(world: &World) -> Micros {
+    2 * world.config.tries * world.config.patience
+}
+
+/// Whether the plotted load still includes retries from a fault, or from the burst that followed it.
+pub fn has_recent_retries(world: &World) -> bool {
+    world.last_change_at.is_some_and(|at| world.now < at + 2 * settling_time(world))
+        && world.monitors.traffic.last_retry_at.is_some_and(|at| world.now < at + AVERAGED)
 }
 
 /// Returns the load that reaches the service. A crowd that gets no replies retries whether or not they are late.

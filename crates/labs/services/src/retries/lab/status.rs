@@ -2,7 +2,8 @@
 
 use super::live::World;
 use super::overload::{
-    CAPACITY, is_behind, is_collapsing, is_unsettled, load, reply_time, would_shedding_help,
+    CAPACITY, has_recent_retries, is_behind, is_collapsing, is_unsettled, load, reply_time,
+    would_shedding_help,
 };
 use super::picture::caller;
 use crate::disruption::if_room;
@@ -174,10 +175,11 @@ fn recovery(world: &World) -> Option<Status> {
         t!("The service now drops stale calls, so goodput will recover.")
     } else if is_late {
         t!("Replies will arrive too late until the service has cleared its backlog.")
-    } else if is_unsettled(world)
-        && any_caller(|it| it.open.iter().any(|(_, call)| call.attempt > 1 || call.slept > 0))
+    } else if has_recent_retries(world)
+        || is_unsettled(world)
+            && any_caller(|it| it.open.iter().any(|(_, call)| call.attempt > 1 || call.slept > 0))
     {
-        t!("The service is reachable, and calls that timed out are being retried.")
+        t!("The service is reachable, but recent calls have needed retries.")
     } else {
         return None;
     };

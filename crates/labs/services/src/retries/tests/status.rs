@@ -1,7 +1,7 @@
 //! Tests the status of the retries lab.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
-use netsplit_kit::script::{kill, run_command};
+use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_services::retries::lab::{ABOUT, FACTORY};
 use netsplit_services::retries::param;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
@@ -63,6 +63,20 @@ fn a_storm_lasts_only_while_retries_exceed_the_capacity() {
     assert_status(&*world, Blocked, "150% of capacity");
     apply(&mut *world, &kill(NodeId(1)));
     assert_status(&*world, Recovering, "Client 1 is down.");
+}
+
+#[test]
+fn recovery_lasts_while_the_plot_shows_the_retries() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "shedding");
+    apply(&mut *world, &cut(&[&[NodeId(0)], &[NodeId(1), NodeId(2)]]));
+    run_for(&mut *world, 700 * MS);
+    apply(&mut *world, &heal());
+    for _ in 0..70 {
+        run_for(&mut *world, 10 * MS);
+        assert_status(&*world, Recovering, "retries");
+    }
+    run_for(&mut *world, 1_500 * MS);
+    assert_status(&*world, Working, "averages 50%");
 }
 
 #[test]
