@@ -36,7 +36,11 @@ pub fn picture(world: &World) -> Picture {
         }
     }
     let shown: Vec<_> = spans.iter().filter(|span| !is_out_of_reach(world, span)).copied().collect();
-    let waterfall = waterfall::of_spans(&shown, slow, world.nodes, world.monitors, world.config);
+    let mut waterfall = waterfall::of_spans(&shown, slow, world.nodes, world.monitors, world.config);
+    // The story rounds durations to milliseconds, whereas the figure truncates them.
+    for bar in &mut waterfall.bars {
+        bar.to = bar.from + (bar.to - bar.from + 500) / 1_000 * 1_000;
+    }
     let waterfall = Block::Figure(picture.add_figure(Figure::Waterfall(waterfall)));
     let label = match spans.first() {
         Some(root) => t!(

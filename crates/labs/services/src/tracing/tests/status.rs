@@ -87,3 +87,15 @@ fn the_collector_is_no_evidence_for_failed_orders() {
     });
     assert_eq!(before, after);
 }
+
+#[test]
+fn the_stage_rounds_durations_as_the_story_does() {
+    let world = after_scene(&FACTORY, &ABOUT, "order");
+    let picture = world.picture().expect("the lab has a picture");
+    let Figure::Waterfall(shown) = &picture.figures[0] else { panic!("the waterfall comes first") };
+    let Panel::Waterfall(exact) = world.panels().remove(0) else { panic!("the waterfall comes first") };
+    assert_eq!(shown.bars.len(), 8);
+    for (shown, exact) in shown.bars.iter().zip(&exact.bars) {
+        assert_eq!((shown.to - shown.from) / 1_000, (exact.to - exact.from + 500) / 1_000);
+    }
+}
