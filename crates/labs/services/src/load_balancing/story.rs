@@ -2,7 +2,7 @@ netsplit_sim::story! {
     all STORY;
     GIVES "balancing.gives" "The {0} sends {1}'s request to {2}, bringing that server's open requests to {3}.";
     LONG_QUEUE "balancing.long-queue" "The {0} now has {2} open requests at {1}." => "long queue";
-    UNEVEN "balancing.uneven" "The {0} sends another request to {1}, which now has {2} open requests, while {3} has nothing to do." => "one waits, one rests" => "uneven load";
+    UNEVEN "balancing.uneven" "The {0} picks {1} and now awaits {2} replies from it, but none from {3}." => "one waits, one rests" => "uneven load";
     SERVES "balancing.serves" "{0} finishes a request from {1}.";
     REFUSES "balancing.refuses" "The {0} refuses a request from {1}: no server is in rotation." => "refused";
     TAKES_OUT "balancing.takes-out" "{1} is too slow, or an outage broke its connection, so the {0} marks it as unhealthy." => "taken out" => "marked unhealthy";

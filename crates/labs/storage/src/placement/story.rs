@@ -4,9 +4,9 @@ netsplit_sim::story! {
     REWEIGHTS "placement.reweights" "The {0} changes {1}'s weight to {2} in the cluster map (epoch {3})." => "map changes" => "map changed";
     TAKES_OUT "placement.takes-out" "The {0} removes {1} from the cluster map (epoch {2})." => "map changes" => "map changed";
     NEW_DISK "placement.new-disk" "The {0} learns that {1} has a new disk. It starts epoch {2}, in which the nodes resend their keys to the other replicas.";
-    GIVES "placement.gives" "{0} sends {1} of its {2} keys to the nodes where they now belong." => "keys move";
+    GIVES "placement.gives" "{0} sends the keys that it has yet to hand over: {1} of the {2} that it still holds." => "keys move";
     HAS "placement.has" "{0} receives {1} from {2}.";
-    ASKS "placement.asks" "{0} calculates that {2} is on {1} and asks that node for the value.";
+    ASKS "placement.asks" "{0} asks {1} for {2}, because the cached map places the key there.";
     LEARNS "placement.learns" "{0} gets a newer cluster map (epoch {1})." => "new map";
     TRIES_NEXT "placement.tries-next" "{0} didn't get {3} from {1}, so it asks {2}, which should have another replica." => "next replica";
     ASKS_AGAIN "placement.asks-again" "{0} is still waiting for {2}, so it asks {1} again." => "no reply";

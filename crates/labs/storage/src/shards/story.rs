@@ -25,7 +25,7 @@ netsplit_sim::story! {
     NOT_READY "shards.not-ready" "{0} can't serve {1} yet: the shard containing key {2} hasn't arrived." => "shard not ready";
     HOT "shards.hot" "{0} finds that shard {1} is hot, and asks the controller to split it at key {2}." => "hot shard";
     HOT_KEY "shards.hot-key" "{0} has a hot shard, but all of that shard's requests are for key {1}. No split can spread that load." => "hot key";
-    ROUTES "shards.routes" "{0} looks up key {1} in the cached map. The key is in shard {2}, which {3} owns.";
+    ROUTES "shards.routes" "{0} looks up key {1}. According to the cached map, {3} owns its shard, {2}.";
     QUERIES "shards.queries" "{0} has a stale shard map and asks the controller for the latest version.";
     REROUTES "shards.reroutes" "{0} gets configuration {1} and sends the same request to {2}.";
     RETRIES "shards.retries" "{0} times out, resends the request and asks for the latest map." => "no reply";
