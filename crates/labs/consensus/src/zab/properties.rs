@@ -27,7 +27,7 @@ netsplit_sim::properties! {
         "All servers deliver transactions in the same order. If a server delivers transaction A before B, \
          every server that delivers B has already delivered A.";
     AGREEMENT "Agreement":
-        "The servers' histories never fork. If one server delivers transaction A and another delivers B, at \
+        "Committed histories never fork. If one server delivers transaction A and another delivers B, at \
          least one of them delivers both.";
     LOCAL_PRIMARY_ORDER "Local Primary Order":
         "A server delivers a primary's transactions in the order in which the primary broadcast them, \

@@ -36,7 +36,7 @@ netsplit_sim::config! {
             "Average requests per second from each client. At 0, clients send no random requests.";
         client_timeout: u64 = 500_000, 10_000..=60_000_000, Unit::Ms, live, "Client timeout",
             "How long a client waits for a reply before it sends the request to the same server again.";
-        reads_in_turn: bool = true, rule, "Reads wait their turn",
+        reads_in_turn: bool = true, rule, "Reads wait their turn (linearizable only)",
             "In a linearizable store, reads take their place in the order, just like writes. With this rule \
              off, a server answers reads from its own copy, which can be stale.";
         wait_for_turn: bool = true, rule, "Apply, then acknowledge",

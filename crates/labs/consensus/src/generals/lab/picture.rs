@@ -78,6 +78,9 @@ fn card(world: &World, node: NodeId) -> Card {
         (None, None) if node != COMMANDER && general.state.is_some_and(has_missed_order) => {
             (t!("got no order"), None)
         }
+        (None, None) if node == COMMANDER && general.state.is_some_and(|state| state.is_regrouping) => {
+            (t!("starts over"), None)
+        }
         (None, None) => (t!("undecided"), None),
     };
     let mut parts = vec![Part::Value(value.to_owned(), tone)];

@@ -4,7 +4,7 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_consensus::generals::lab::{ABOUT, FACTORY};
 use netsplit_consensus::generals::parameters::Order;
 use netsplit_consensus::generals::{Traitor, param};
-use netsplit_kit::script::{cut, drift, kill, restart};
+use netsplit_kit::script::{cut, drift, kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, Part, Sim};
 
@@ -22,7 +22,8 @@ fn cards(world: &dyn Sim) -> Vec<(NodeId, String)> {
 /// Lets two days pass, and compares the decisions with the order.
 fn judge(world: &mut dyn Sim) -> Experience {
     work_for(world, 1_600 * MS);
-    while cards(world).iter().any(|(_, text)| text == "undecided" || text == "got no order") {
+    while cards(world).iter().any(|(_, text)| matches!(&**text, "undecided" | "got no order" | "starts over"))
+    {
         work_for(world, 100 * MS);
     }
     let (commander, mut loyal): (Vec<_>, Vec<_>) =
@@ -80,4 +81,12 @@ fn one_cut_link_does_not_cut_the_traitor_off() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "traitor-lieutenant");
     apply(world, &cut(&[&[NodeId(1)], &[NodeId(3)]]));
     assert_status(world, Working, "Only the traitor's links are affected.");
+}
+
+#[test]
+fn a_commander_that_regroups_is_not_undecided() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "traitor-lieutenant");
+    apply(world, &run_command(NodeId(0), "regroup", &[]));
+    work_for(world, MS);
+    assert_eq!(cards(world)[0].1, "starts over");
 }

@@ -3,7 +3,7 @@
 use super::live::World;
 use crate::pbft::byzantine::{OTHER_DIGEST, SILENT};
 use crate::pbft::{Kind, Pbft, Signed};
-use netsplit_kit::forecast::served_clients;
+use netsplit_kit::forecast::{eventually, served_clients};
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::run_command;
@@ -23,13 +23,22 @@ pub fn presumed_primary(world: &World, client: NodeId) -> Option<NodeId> {
     client.requests.outstanding().map(|_| client.memory.primary.unwrap_or(NodeId(0)))
 }
 
-/// Whether a client's request is overdue, or went to a replica that is out of its reach.
+/// Whether a client's request is late, or went to a replica that is out of its reach.
 pub fn is_held_up(world: &World, client: NodeId) -> bool {
+    presumed_primary(world, client)
+        .is_some_and(|asked| !Group::around(world, client).members.contains(asked) || is_late(world, client))
+}
+
+/// Whether a client's outstanding request is overdue, or is going to be because a fault has interrupted it.
+fn is_late(world: &World, client: NodeId) -> bool {
+    let Some(invoked) = world.latest_operation(client).map(|request| request.invoked) else { return false };
     let usual = (OVERDUE_DELAYS * world.network.config.delay_max).max(100 * MS);
-    presumed_primary(world, client).is_some_and(|asked| {
-        !Group::around(world, client).members.contains(asked)
-            || world.latest_operation(client).is_some_and(|request| world.now > request.invoked + usual)
-    })
+    let Some(time_left) = (invoked + usual).checked_sub(world.now) else { return true };
+    world.last_change_at >= Some(invoked)
+        && !eventually(&mut world.future(), time_left, |future| {
+            let future = future.live_context();
+            future.latest_operation(client).is_some_and(|it| it.invoked > invoked || it.ended.is_some())
+        })
 }
 
 pub fn replicas_where(world: &World, is_wanted: impl Fn(NodeId) -> bool) -> Tally {

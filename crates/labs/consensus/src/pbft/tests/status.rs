@@ -5,7 +5,7 @@ use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, FORGED_REPLY, SILENT
 use netsplit_consensus::pbft::lab::{ABOUT, FACTORY};
 use netsplit_consensus::pbft::param;
 use netsplit_engine::lab::Lab;
-use netsplit_kit::script::{byzantine, kill, restart, run_command, set};
+use netsplit_kit::script::{byzantine, cut, heal, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Factory, Input, MS, NodeId, PropertyStatus, Sim};
 
@@ -83,6 +83,27 @@ fn a_slow_recovery_from_a_long_outage_is_no_violation() {
     assert_status(world, Recovering, "might take a while");
     work_for(world, 17_000 * MS);
     assert!(world.verdicts().iter().all(|verdict| verdict.standing != PropertyStatus::Violated));
+}
+
+#[test]
+fn a_short_partition_is_not_over_until_its_request_is() {
+    let mut recoveries = 0;
+    for start in (0..150).step_by(10) {
+        let world = &mut *opening();
+        work_for(world, start * MS);
+        apply(world, &cut(&[&[R0, NodeId(1)], &[NodeId(2), R3]]));
+        work_for(world, 36 * MS);
+        apply(world, &heal());
+        let mut states = Vec::new();
+        for _ in 0..100 {
+            states.extend(world.status().map(|status| status.state));
+            work_for(world, 10 * MS);
+        }
+        states.dedup();
+        assert!(matches!(states[..], [Working] | [Recovering, Working]), "at {start} ms: {states:?}");
+        recoveries += states.len() - 1;
+    }
+    assert!(recoveries > 0);
 }
 
 #[test]
