@@ -11,7 +11,7 @@ netsplit_sim::story! {
     WRITES "quorum.writes" "{0} sends {1} to the replicas ({2}) and waits for {3} of them to store it.";
     STORES "quorum.stores" "{0} stores {1}.";
     ENOUGH_ACKS "quorum.enough-acks" "A write quorum ({1}) has stored {2}, so {0} acknowledges the write to {3}.";
-    ENOUGH_ANSWERS "quorum.enough-answers" "A read quorum ({1}) has replied, so {0} answers {2}: {3}.";
+    ENOUGH_ANSWERS "quorum.enough-answers" "A read quorum ({1}) replied, so {0} answered {2}'s read: {3}.";
     TURNS_TO "quorum.turns-to" "{0} got no answer from {1} in time, so it tries to reach {2} as a stand-in.";
     WALKS_ON "quorum.walks-on" "{0} got no answer from {3} either, so it tries to reach {2} as a stand-in for {1}.";
     KEEPS_HINT "quorum.keeps-hint" "{0} keeps {1} as a hint for {2}." => "hint kept";

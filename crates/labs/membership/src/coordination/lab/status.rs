@@ -209,6 +209,8 @@ fn side_note(world: &World, nodes: NodeSet, outlook: &Outlook) -> SideNote {
     let text =
         if world.config.all_clients().any(|client| nodes.contains(client) && is_connected(world, client)) {
             t!("still connected")
+        } else if nodes.contains(world.config.service()) && !is_responsive(world, world.config.service()) {
+            t!("ZooKeeper isn't working")
         } else if nodes.contains(world.config.service()) {
             t!("reaches no clients")
         } else {

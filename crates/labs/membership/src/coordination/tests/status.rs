@@ -1,7 +1,7 @@
 //! Tests the status of ZooKeeper's recipes.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, work_for};
-use netsplit_kit::script::kill;
+use netsplit_kit::script::{cut, kill};
 use netsplit_membership::coordination::lab::{ABOUT, FACTORY};
 use netsplit_membership::coordination::{Recipe, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -60,4 +60,12 @@ fn a_restarted_holder_still_has_to_wait_for_its_old_session() {
 #[test]
 fn nothing_repairs_a_regular_znode_that_was_left_behind() {
     assert_status(&*after_scene(&FACTORY, &ABOUT, "regular-znode-bug"), Blocked, "Start a new run.");
+}
+
+#[test]
+fn the_side_of_a_crashed_zookeeper_does_not_blame_the_cut() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "queue");
+    apply(&mut *world, &kill(NodeId(3)));
+    apply(&mut *world, &cut(&[&[NodeId(1)], &[0, 2, 3].map(NodeId)]));
+    assert!(world.status().unwrap().sides.iter().any(|side| side.text == "ZooKeeper isn't working"));
 }

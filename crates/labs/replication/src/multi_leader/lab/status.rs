@@ -3,12 +3,13 @@
 use super::live::World;
 use super::picture::leader_of;
 use crate::convergence::{divergence, has_stranded_updates, replicas, working_replicas};
-use crate::fault_notes::{with_outages, with_remedy};
+use crate::fault_notes::with_outages;
 use crate::local_clients::{clients, healthy, impaired, lossy, overdue, without_clients};
 use crate::multi_leader::{Config, MultiLeader, Topology};
 use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::can_talk;
+use netsplit_kit::remedy::find_remedy;
 use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
@@ -66,7 +67,22 @@ fn outlook(world: &World) -> Outlook {
 fn without_leader(world: &World) -> Option<Status> {
     let unserved = outlook(world).unserved;
     let reason = t!("{clients} can't reach any leader.", clients = names(world, unserved.iter()));
-    (!unserved.is_empty()).then(|| impaired(world, &outlook, reason))
+    let mut status = (!unserved.is_empty()).then(|| impaired(world, &outlook, reason.clone()))?;
+    let remedy = find_remedy(world, freshest_first(world), &|after| outlook(after).unserved.is_empty());
+    if !remedy.inputs.is_empty() {
+        (status.detail, status.remedy) = (format!("{reason} {}", remedy.text), remedy.inputs);
+    }
+    Some(status)
+}
+
+/// Orders the leaders for a remedy. If only a stale one came back, reads would miss acknowledged writes.
+fn freshest_first(world: &World) -> Vec<NodeId> {
+    let mut leaders: Vec<NodeId> = replicas(world).collect();
+    leaders.sort_by_key(|leader| {
+        let disk = world.node(*leader).disk;
+        std::cmp::Reverse((disk.latest, disk.log.len()))
+    });
+    leaders
 }
 
 /// A client forgets its leader at a timeout, and has none until another one replies.
@@ -99,8 +115,10 @@ fn degraded(world: &World, leaders: &NodeSet) -> Option<Status> {
             nodes = names(world, leaders.iter())
         )
     };
-    let status = Status::new(Partial, t!("Available, with fewer leaders."), detail);
-    Some(with_remedy(world, status, &|after| working_replicas(after).len() > leaders.len()))
+    let mut status = Status::new(Partial, t!("Available, with fewer leaders."), detail);
+    find_remedy(world, freshest_first(world), &|after| working_replicas(after).len() > leaders.len())
+        .add_to(&mut status);
+    Some(status)
 }
 
 fn side_note(world: &World, leaders: &NodeSet, side: NodeSet) -> SideNote {

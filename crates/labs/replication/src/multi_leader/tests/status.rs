@@ -67,3 +67,13 @@ fn a_failover_does_not_hide_a_partition() {
     apply(world, &cut(&[&[NodeId(0)], &[1, 2, 3, 4].map(NodeId)]));
     assert_status(world, Partial, "Europe can't sync");
 }
+
+#[test]
+fn the_remedy_restarts_the_leader_with_the_newest_writes() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "near");
+    for leader in [0, 2, 1] {
+        work_for(world, 3_000 * MS);
+        apply(world, &kill(NodeId(leader)));
+    }
+    assert_status(world, Blocked, "Restart America.");
+}

@@ -43,6 +43,7 @@ pub fn status(world: &World) -> Status {
                 && Forecast::of(after).coordinator_of_all(after).is_some()
         });
         remedy.add_to(&mut status);
+        three_phase::qualify_remedy(world, &forecast, &mut status);
     }
     Status {
         evidence: three_phase::why_divided(world, &forecast).unwrap_or_else(|| evidence(world, &forecast)),

@@ -37,6 +37,17 @@ pub fn disagreement(world: &World, forecast: &Forecast) -> Option<Status> {
     ))
 }
 
+/// A remedy is only known to restore service, so it mustn't seem to prevent a disagreement.
+pub fn qualify_remedy(world: &World, forecast: &Forecast, status: &mut Status) {
+    if let Some((tx, _)) = forecast.disagreement
+        && has_elections(world.config)
+        && !status.remedy.is_empty()
+    {
+        let caveat = t!("That helps new transfers, but might be too late for {tx}.", tx);
+        status.detail = format!("{} {caveat}", status.detail);
+    }
+}
+
 /// Says why two processes decide differently.
 pub fn why_divided(world: &World, forecast: &Forecast) -> Option<String> {
     let (tx, nodes) = forecast.disagreement.filter(|_| has_elections(world.config))?;
