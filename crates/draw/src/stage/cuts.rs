@@ -164,7 +164,11 @@ pub fn tint_sides(out: &mut Shapes, region: &[Point], side: usize, stage: Rect) 
 fn seam(out: &mut Shapes, line: &CutLine, words: &[Rect], sign_at: f64, is_selected: bool) {
     let mut shapes = Shapes::default();
     for points in &line.lines {
-        shapes.path(gaps::interrupted(points, words).unwrap_or_else(|| path(points, false)), ("", ""));
+        let stroke = gaps::interrupted(points, words).unwrap_or_else(|| path(points, false));
+        if !stroke.is_empty() {
+            // A vertical line has no width, so tools that drive the page would regard the cut as invisible.
+            shapes.path(stroke + "l.1 .1", ("", ""));
+        }
     }
     if let Some((at, way)) = one_way_arrow(line, sign_at) {
         let mut sign = Shapes::default();

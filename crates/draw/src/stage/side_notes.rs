@@ -102,9 +102,10 @@ impl Surroundings<'_> {
     pub fn write(&mut self, out: &mut Shapes, note: &SideNote) -> Option<Rect> {
         let subjects = self.subjects(note);
         let rows = FORMS.map(|(font, widest, _)| font.wrapped(&note.text, widest));
-        // Without a heading, the note would seem to be about the nearest card alone.
-        let heading =
-            Some(t!("this side")).filter(|words| note.nodes.len() > 1 && !note.text.contains(words));
+        // Without a heading or a count, the note would seem to be about the nearest card alone.
+        let is_ambiguous =
+            note.nodes.len() > 1 && !note.text.starts_with(|first: char| first.is_ascii_digit());
+        let heading = Some(t!("this side")).filter(|words| is_ambiguous && !note.text.contains(words));
         let head = heading
             .map_or(Point::default(), |words| Point::new(Font::Small.width(words), Font::Small.height()));
         let mut options = Vec::new();
