@@ -133,7 +133,8 @@ pageTest("with reduced motion messages step instead of gliding", { route: "#/raf
     const places = {};
     for (let frame = 0; frame < 30; frame += 1) {
       for (const message of document.querySelectorAll("[data-message]")) {
-        const { left, top } = message.getBoundingClientRect();
+        // A name that appears beside the mark isn't a movement.
+        const { left, top } = (message.firstElementChild ?? message).getBoundingClientRect();
         (places[message.dataset.message] ??= new Set()).add(`${Math.round(left)},${Math.round(top)}`);
       }
       await new Promise(requestAnimationFrame);
