@@ -71,9 +71,14 @@ fn forecast(world: &World) -> (Outlook, netsplit_sim::World<Isr>) {
     let requests: Vec<_> = hopeful.map(|producer| produce(world, producer).input).collect();
     let producers = completing(&mut future, Access::Write, &requests, horizon);
     let later = future.live_context();
-    let is_fed = producers.iter().any(|producer| has_hope(&later, producer));
+    // Across a one-way cut, a record can arrive although its acknowledgement doesn't.
+    let is_fed = config.acks == Acks::One || producers.iter().any(|producer| has_hope(&later, producer));
+    let can_read = |consumer| {
+        has_hope(&later, consumer)
+            && Leadership::newest(&later).is_none_or(|it| later.are_connected(consumer, it.leader))
+    };
     let consumers: NodeSet =
-        world.running(Kind::Consumer).filter(|consumer| is_fed && has_hope(&later, *consumer)).collect();
+        world.running(Kind::Consumer).filter(|consumer| is_fed && can_read(*consumer)).collect();
     let has_read = |future: &netsplit_sim::World<Isr>, consumer| {
         future.live_context().node(consumer).disk.log_end_offset() > end
     };
