@@ -78,7 +78,7 @@ fn stuck(world: &World, peers: &Outlook, first: NodeId) -> Status {
     let evidence = shortage(world, &peers.unserved, first);
     let mut status =
         Status::new(peers.state(), headline, sentences(&[&evidence, &outages(world, world.ids())]));
-    remedy(world, &peers.unserved).add_to(&mut status);
+    remedy(world, peers).add_to(&mut status);
     Status { evidence, ..status }
 }
 
@@ -101,8 +101,12 @@ fn shortage(world: &World, unserved: &NodeSet, first: NodeId) -> String {
     }
 }
 
-fn remedy(world: &World, unserved: &NodeSet) -> Remedy {
-    let helps = |repaired: &World| outlook(repaired).served.iter().any(|peer| unserved.contains(peer));
+fn remedy(world: &World, peers: &Outlook) -> Remedy {
+    // A repair that frees one peer but strands another is no remedy.
+    let helps = |repaired: &World| {
+        let served = outlook(repaired).served;
+        served.len() > peers.served.len() && served.iter().any(|peer| peers.unserved.contains(peer))
+    };
     let repair = find_remedy(world, world.ids(), &helps);
     if !repair.inputs.is_empty() {
         return repair;
