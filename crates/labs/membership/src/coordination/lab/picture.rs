@@ -125,7 +125,7 @@ fn watches(world: &World) -> Vec<LabelledArrow> {
 fn root_card(world: &World) -> Card {
     let path = if world.config.recipe == Recipe::Configuration { "/config" } else { "/lock" };
     let parts = vec![Part::Value(path.to_owned(), None)];
-    // A wide card stands in the way of an upright cut, which would put a znode on its client's side.
+    // A wide card blocks a vertical cut, which would put a znode on its client's side.
     let width = (WIDTH + 10) * world.config.clients as u16;
     Card { status: t!("ensemble").to_owned(), width, parts, ..world.card(world.config.service()) }
 }
