@@ -9,6 +9,7 @@ mod lab;
 mod lesson;
 mod own_runs;
 mod playground;
+mod programs;
 mod reference;
 mod route_loader;
 mod run;

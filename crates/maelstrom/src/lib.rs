@@ -11,6 +11,7 @@ mod checks;
 pub mod cluster;
 mod driver;
 mod json;
+pub mod lab;
 mod message;
 mod nemesis;
 mod options;

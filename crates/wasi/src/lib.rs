@@ -17,6 +17,8 @@ pub mod limits;
 mod process;
 mod rewrite;
 mod sandbox;
+#[cfg(target_family = "wasm")]
+pub mod web;
 
 pub use disk::Disk;
 pub use fault::Fault;

@@ -74,7 +74,7 @@ impl LabPage {
     /// Whether this is an embed that shows pseudocode. A program has none.
     pub(super) fn embeds_pseudocode(&self) -> bool {
         matches!(&self.place, HostMode::Embedded(embedding) if embedding.shows_pseudocode)
-            && self.player().lab().program().is_none()
+            && self.player().lab().is_built_in()
     }
 
     /// Renders the diagram if the active lesson uses it.

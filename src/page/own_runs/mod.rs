@@ -48,6 +48,11 @@ pub fn listen_for_files(reopen: impl Fn() + 'static) -> [Listener; 2] {
     });
     let dropped = platform::listen("drop", move |event| {
         let Some(file) = claim_files(event).and_then(|data| data.files()?.get(0)) else { return };
+        if file.name().ends_with(".wasm") {
+            return yew::platform::spawn_local(async {
+                _ = super::programs::OPEN.load().await.map(|open| open(file))
+            });
+        }
         DROPPED.set(Some(file));
         if platform::hash().starts_with("#/open") { reopen() } else { platform::go("#/open") }
     });

@@ -8,12 +8,14 @@ mod card;
 mod challenges;
 pub mod find;
 pub mod full_text;
+mod modules;
 mod programs;
 mod rules;
 pub mod systems;
 
 pub use card::{Card, Contents, Summary, Title};
 pub use challenges::{ChallengeCard, challenges};
+pub use modules::register;
 pub use programs::{PLAYGROUND, Playground, playground};
 pub use rules::RuleCard;
 
@@ -191,7 +193,7 @@ fn entry(name: &str) -> Option<&'static Entry> {
 
 /// Returns the lab with the given id, if it is loaded.
 pub fn find(id: &str) -> Option<&'static Lab> {
-    entry(id).map_or_else(|| programs::find(id), |entry| entry.lab.get())
+    entry(id).map_or_else(|| modules::find(id).or_else(|| programs::find(id)), |entry| entry.lab.get())
 }
 
 /// Looks up a lab by id.

@@ -18,7 +18,7 @@ pub fn address(scenario: &Scenario) -> String {
 /// Fails if the scenario's lab, scene or challenge doesn't exist.
 pub fn start_address(scenario: &Scenario) -> Result<String, RouteError> {
     let lab = find_lab(&scenario.lab)?;
-    if lab.program().is_some() {
+    if !lab.is_built_in() {
         let (settings, seed) = (scenario.settings.clone(), scenario.seed);
         return Ok(address(&Scenario { settings, seed, ..fresh(lab) }));
     }

@@ -198,7 +198,7 @@ impl Playback {
         player.set_cues(Cues::PaceAndPause);
         player.set_follows_reader(true);
         // Until the reader acts, a link with only a seed and settings is the run that the command line computes.
-        if scenario.scene.is_some() || !scenario.inputs.is_empty() {
+        if scenario.scene.is_some() || !scenario.inputs.is_empty() || lab.module().is_some() {
             player.start_work();
         }
         player.set_playing(scenario.digest.is_none() && fell_short.is_none());

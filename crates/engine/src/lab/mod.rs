@@ -1,9 +1,11 @@
 //! A lab: a protocol together with its description. The rest of the engine reaches a protocol only through one.
 
 mod commands;
+mod module;
 mod program;
 
 pub use commands::{CommandUsage, RejectedInput, command_usages};
+pub use module::{MODULE_ID, MODULE_PREFIX, UserModule};
 pub use program::{Compression, PLAYGROUND_ID, UserProgram};
 
 use netsplit_kit::lab::{About, Challenge, Faults, Scene};
@@ -32,6 +34,8 @@ enum Protocol {
     BuiltIn(&'static Factory, Fixed),
     /// A user's own protocol, written in the playground.
     Program(&'static dyn UserProgram),
+    /// A user's own program, compiled to WebAssembly.
+    Module(&'static dyn UserModule),
 }
 
 impl PartialEq for Lab {
@@ -57,9 +61,18 @@ impl Lab {
         Lab { about, protocol: Protocol::Program(program) }
     }
 
+    /// Creates the lab of a WebAssembly module.
+    pub fn for_module(about: &'static About, module: &'static dyn UserModule) -> Self {
+        Lab { about, protocol: Protocol::Module(module) }
+    }
+
     /// Returns an id that is short enough for a file name. A program's full id contains its source code.
     pub fn short_id(&self) -> &'static str {
-        if self.program().is_some() { PLAYGROUND_ID } else { self.about.id }
+        match self.protocol {
+            Protocol::BuiltIn(..) => self.about.id,
+            Protocol::Program(_) => PLAYGROUND_ID,
+            Protocol::Module(_) => MODULE_ID,
+        }
     }
 
     /// Returns how the lab's links are compressed, if they are.
@@ -69,10 +82,17 @@ impl Lab {
 
     /// Returns the program if this is a playground lab.
     pub fn program(&self) -> Option<&'static dyn UserProgram> {
-        match self.protocol {
-            Protocol::BuiltIn(..) => None,
-            Protocol::Program(program) => Some(program),
-        }
+        if let Protocol::Program(program) = self.protocol { Some(program) } else { None }
+    }
+
+    /// Returns the WebAssembly module that the lab runs, if any.
+    pub fn module(&self) -> Option<&'static dyn UserModule> {
+        if let Protocol::Module(module) = self.protocol { Some(module) } else { None }
+    }
+
+    /// Whether the lab comes with Netsplit, and so has a chapter and pseudocode.
+    pub fn is_built_in(&self) -> bool {
+        matches!(self.protocol, Protocol::BuiltIn(..))
     }
 
     /// Formats a property name for use in a sentence. A program's property names are quoted, because they can
@@ -90,7 +110,7 @@ impl Lab {
     pub fn byzantine_faults(&self) -> &'static [ByzantineFault] {
         match self.protocol {
             Protocol::BuiltIn(factory, _) => factory.byzantine_faults,
-            Protocol::Program(_) => &[],
+            Protocol::Program(_) | Protocol::Module(_) => &[],
         }
     }
 
@@ -99,6 +119,7 @@ impl Lab {
         let own = match self.protocol {
             Protocol::BuiltIn(factory, _) => (factory.params)(),
             Protocol::Program(program) => program.params(),
+            Protocol::Module(module) => module.params(),
         };
         own.iter().filter(|param| !self.is_fixed(param.key)).chain(NetworkConfig::params())
     }
@@ -177,6 +198,7 @@ impl Lab {
                 (factory.build)(&fixed.chain(settings.iter().cloned()).collect::<Settings>(), seed)
             }
             Protocol::Program(program) => program.build(settings, seed),
+            Protocol::Module(module) => module.build(settings, seed),
         }
     }
 }

@@ -2,11 +2,12 @@
 
 mod client;
 mod config;
+mod properties;
 mod server;
 mod view;
 
 pub use client::{Client, Exchange};
-pub use config::{Cluster, param};
+pub use config::{Cluster, Links, param};
 pub(crate) use server::LOST;
 pub use server::{ProgramError, Server};
 

@@ -1,14 +1,9 @@
-//! What the engine needs besides the handlers: commands, appearances, and a halt when the program fails.
+//! What the engine needs besides the handlers: commands and appearances.
 
 use super::{Cluster, Command, Kind, Node};
 use netsplit_sim::{
-    CommandCall, CommandError, Glyph, GlyphShape, Input, Label, MonitorContext, NodeContext, NodeId,
-    Properties, PropertyDescription, PropertyReport, ProtocolView, Tone, story,
+    CommandCall, CommandError, Glyph, GlyphShape, Input, Label, NodeContext, NodeId, ProtocolView, Tone,
 };
-
-story! {
-    FAILED "program.failed" "{0} can't go on. {1}";
-}
 
 impl Command {
     /// Returns the input that gives this command to `node`.
@@ -21,21 +16,6 @@ impl Command {
             Command::Collect => CommandCall::new("collect", &[]),
         };
         Input::Command { node, command }
-    }
-}
-
-impl Properties for Node {
-    type Monitors = ();
-
-    /// A workload is judged by its whole history, after the run.
-    const PROPERTIES: &'static [PropertyDescription] = &[];
-
-    fn check_after_event((): &mut (), seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        if let Some(Node::Server(server)) = &seen.nodes[seen.node.index()].state
-            && let Some(error) = &server.error
-        {
-            report.halt(FAILED.fill_placeholders([seen.node.into(), error.message.as_str().into()]));
-        }
     }
 }
 

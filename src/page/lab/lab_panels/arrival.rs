@@ -33,7 +33,7 @@ impl LoadedLabPanels {
             playback.set_playing(true);
             playback.refresh_after_change();
         }
-        if value("panel") == Some("algorithm") && playback.player().lab().program().is_none() {
+        if value("panel") == Some("algorithm") && playback.player().lab().is_built_in() {
             self.open_tab(panels::ALGORITHM);
         }
         if let Some(key) = value("rule") {
@@ -56,7 +56,7 @@ impl LoadedLabPanels {
         let (lab, visit) = (playback.player().lab(), ExerciseVisit::of(address));
         let lessons = lesson.map(ActiveLesson::topic_lessons);
         let is_homework = visit.as_ref().is_some_and(|visit| visit.exercise.starts_with("#/homework"));
-        if is_homework || lab.program().is_some() || lessons.as_ref().is_some_and(Vec::is_empty) {
+        if is_homework || !lab.is_built_in() || lessons.as_ref().is_some_and(Vec::is_empty) {
             return;
         }
         let page = if lesson.is_some() { TopicPage::Lesson } else { TopicPage::Lab };

@@ -100,7 +100,7 @@ pub fn EmbedCodeForm(props: &Props) -> Html {
                 { choose(&form, t!("Format"), FORMS.iter().map(|(_, label)| *label).collect()) }
                 { choose(&theme, t!("Theme"), THEMES.iter().map(|(_, label)| *label).collect()) }
                 { choose(&controls, t!("Controls"), CONTROLS.iter().map(|(_, label)| *label).collect()) }
-                if props.player.get().lab().program().is_none() {
+                if props.player.get().lab().is_built_in() {
                     { choose(&pseudocode, t!("Algorithm"), PSEUDOCODE.iter().map(|(_, label)| *label).collect()) }
                 }
                 <label class="line">{ t!("Height (px)") }

@@ -146,7 +146,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let (flagged, panel, [list, inner]) = (violated.then_some(BREAK_IT), &*id, lists);
     // A program has its own code instead of pseudocode.
     let tabs =
-        TABS.into_iter().enumerate().filter(|(tab, _)| *tab != ALGORITHM || player.lab().program().is_none());
+        TABS.into_iter().enumerate().filter(|(tab, _)| *tab != ALGORITHM || player.lab().is_built_in());
     let main = TabList { tabs: tabs.collect(), selected, flagged, panel, list };
     let further = titles.iter().copied().enumerate().skip(TABS.len());
     let tabs = std::iter::once((INSPECT, msg!("Details"))).chain(further).collect();
