@@ -34,6 +34,7 @@ after(async () => {
 //   base      "/" or SUB_PATH
 //   problems  a regular expression for errors that the test provokes on purpose
 //   chromium  the reason why the test runs only in Chromium
+//   skip      returns another reason to skip the test, if there is one
 //   fresh     true if the test must not reuse another test's page
 //   before    called with a fresh page before the URL is opened
 //   quick     true if `cargo xtask test` runs the test too, on a build without code splitting or offline support
@@ -41,7 +42,7 @@ after(async () => {
 export function pageTest(name, options, body) {
   if (!isSelected(options)) return;
   const { route = "", base = "/" } = options;
-  test(name, { timeout: LIMIT, skip: cannot(options) }, async () => {
+  test(name, { timeout: LIMIT, skip: cannot(options) || options.skip?.() }, async () => {
     const { server, browser } = await shared();
     const url = (to) => `${server.url}${base}${to}`;
     await onPage(name, browser, options, async (opened) => {
