@@ -21,6 +21,10 @@ impl<'a> Fields<'a> {
         self.0.get(name).map(|value| value.get())
     }
 
+    pub fn iter(&self) -> impl Iterator<Item = (&str, &'a str)> {
+        self.0.iter().map(|(name, value)| (name.as_str(), value.get()))
+    }
+
     /// A missing field reads as `null`, because many serialisers leave out what is empty.
     pub fn get<T: Deserialize<'a>>(&self, name: &str) -> Option<T> {
         serde_json::from_str(self.raw(name).unwrap_or("null")).ok()

@@ -9,12 +9,14 @@
 mod challenge;
 mod checks;
 pub mod cluster;
+mod display;
 mod driver;
 mod json;
 pub mod lab;
 mod message;
 mod nemesis;
 mod options;
+mod partitions;
 mod plan;
 mod recording;
 mod report;

@@ -3,7 +3,6 @@
 
 use crate::Options;
 use crate::cluster::{Kind, Node};
-use netsplit_engine::player::Player;
 use netsplit_sim::{LiveContext, NodeId, NodeSet, Split};
 use netsplit_text::t;
 
@@ -19,12 +18,11 @@ pub fn suggestions(world: &LiveContext<Node>) -> Vec<Split> {
 }
 
 /// See [`UserModule::adjust_cut`](netsplit_engine::lab::UserModule::adjust_cut).
-pub fn adjust(options: &Options, player: &Player, sides: &mut [NodeSet]) {
+pub fn adjust(options: &Options, on_stage: &NodeSet, sides: &mut [NodeSet]) {
     let drawn = sides.to_vec();
     let side_of = |node| drawn.iter().position(|side| side.contains(node));
-    let shown = || (0..player.node_names().len()).map(NodeId::from).filter(|node| player.is_on_stage(*node));
     // A cut of single links means exactly what it says.
-    if shown().any(|node| side_of(node).is_none()) {
+    if on_stage.iter().any(|node| side_of(node).is_none()) {
         return;
     }
     let has_server = |side: &NodeSet| side.iter().any(|node| options.kind(node) == Kind::Server);
@@ -36,6 +34,6 @@ pub fn adjust(options: &Options, player: &Player, sides: &mut [NodeSet]) {
         (Kind::Service(_), _) => None,
     };
     for (index, side) in sides.iter_mut().enumerate() {
-        *side = shown().filter(|node| place(*node) == Some(index)).collect();
+        *side = on_stage.iter().filter(|node| place(*node) == Some(index)).collect();
     }
 }

@@ -1,9 +1,7 @@
 //! Tells how a violation came about.
 
-use crate::cluster::LOST;
-use crate::services::STALE;
-use crate::{Fault, FaultKind, Operation, Reply, Report, Request};
-use netsplit_own_runs::printable;
+use crate::display::sentences::{self, LOST, STALE};
+use crate::{Fault, FaultKind, Operation, Report};
 use netsplit_sim::{DeliveryStatus, Micros, NodeId, NodeSet, Trace, names_in_words};
 use netsplit_text::t;
 use serde::Serialize;
@@ -42,41 +40,17 @@ pub fn story(report: &Report) -> Vec<Step> {
 }
 
 fn tell_operation(operation: &Operation, names: &[String]) -> [Step; 2] {
-    let (client, node) = (&names[operation.client.index()], &names[operation.server.index()]);
-    let exchange = &operation.exchange;
-    let request = printable(&exchange.label, 200);
-    let sent = match exchange.request {
-        Request::Txn { .. } => t!(
-            "{client} sends T{number} to {node}: {request}",
-            client,
-            number = exchange.number + 1,
-            node,
-            request
-        ),
-        Request::Send { ref key, msg } => t!(
-            "{client} asks {node} to append {msg} to key {key}.",
-            client,
-            node,
-            msg,
-            key = printable(key, 60)
-        ),
-        _ if operation.is_final => t!("{client} sends its final read to {node}.", client, node),
-        _ => t!("{client} sends {request} to {node}.", client, request, node),
+    let (exchange, client, server) = (&operation.exchange, operation.client, operation.server);
+    let sent = if operation.is_final {
+        t!(
+            "{client} sends its final read to {node}.",
+            client = names[client.index()],
+            node = names[server.index()]
+        )
+    } else {
+        sentences::request(exchange, client, server).plain_text(names)
     };
-    let answer = |reply: &str| {
-        t!("{node} answers {client} with {reply}.", node, client, reply = printable(reply, 160))
-    };
-    let ended = match &exchange.reply {
-        Reply::Ok(result) if result.is_null() && exchange.request.kind() != "read" => {
-            t!("{node} acknowledges {client}'s request.", node, client)
-        }
-        Reply::Ok(offset) if exchange.request.kind() == "send" => {
-            t!("{node} gives {client} the offset {offset}.", node, client, offset)
-        }
-        Reply::Ok(result) => answer(&result.to_string()),
-        Reply::Error { body, .. } | Reply::Malformed { body, .. } => answer(body),
-        Reply::TimedOut => t!("{client} stops waiting for {node}.", client, node),
-    };
+    let ended = sentences::outcome(exchange, client, server).plain_text(names);
     [Step { at_us: operation.invoked.at, text: sent }, Step { at_us: operation.ended.at, text: ended }]
 }
 

@@ -7,7 +7,7 @@ use super::geometry::{Point, Rect, nearest_place};
 use super::layout::{Detail, Layout, Spot};
 use super::shape::{Align, Shapes};
 use super::text::Font;
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{OFFSTAGE_WIDTH, Player};
 use netsplit_sim::{CardForm, NodeId, Picture};
 
 /// How many events are searched, backwards from the playhead, for the one before a node's latest.
@@ -25,8 +25,10 @@ pub const ROWS_MAX: usize = 9;
 /// How far from its card a clock in a crowd can be, in px.
 const REACH: f64 = 40.0;
 
-/// Returns how many entries are left without the clients at the end.
+/// Returns how many entries are left without the clients at the end, and before any node that is off the stage.
 pub fn server_entries(picture: &Picture, nodes: usize) -> usize {
+    let nodes =
+        picture.cards.iter().take(nodes).position(|card| card.width == OFFSTAGE_WIDTH).unwrap_or(nodes);
     let last = picture.cards.iter().take(nodes).rposition(|card| card.form != CardForm::Person);
     last.map_or(nodes, |last| last + 1)
 }

@@ -5,7 +5,7 @@ mod module;
 mod program;
 
 pub use commands::{CommandUsage, RejectedInput, command_usages};
-pub use module::{MODULE_ID, MODULE_PREFIX, UserModule};
+pub use module::{MODULE_ID, MODULE_PREFIX, Playhead, UserModule};
 pub use program::{Compression, PLAYGROUND_ID, UserProgram};
 
 use netsplit_kit::lab::{About, Challenge, Faults, Scene};
@@ -121,7 +121,8 @@ impl Lab {
             Protocol::Program(program) => program.params(),
             Protocol::Module(module) => module.params(),
         };
-        own.iter().filter(|param| !self.is_fixed(param.key)).chain(NetworkConfig::params())
+        let network = if self.module().is_some() { &[] } else { NetworkConfig::params() };
+        own.iter().filter(|param| !self.is_fixed(param.key)).chain(network)
     }
 
     /// Returns whether the lab fixes the value of this setting.
@@ -176,7 +177,9 @@ impl Lab {
     /// Fails if the input changes a fixed setting or the world rejects it.
     pub fn check(&self, world: &dyn Sim, input: &Input) -> Result<(), RejectedInput> {
         match input {
-            Input::Set { key, .. } if self.is_fixed(key) => {
+            Input::Set { key, .. }
+                if self.is_fixed(key) || self.module().is_some() && self.param(key).is_err() =>
+            {
                 Err(SettingError::unknown(key, self.params().filter(|param| param.live)).into())
             }
             _ => world.check_input(input),

@@ -1,12 +1,22 @@
 //! What the engine needs from a lab whose nodes run a user's WebAssembly module.
 
-use netsplit_sim::{Param, SettingError, Sim};
+use netsplit_sim::{Micros, NodeSet, Param, ServiceState, SettingError, Sim, TimedInput, Trace};
 use std::any::Any;
 
 /// The short id that the labs of all modules share.
 pub const MODULE_ID: &str = "program";
 /// The prefix of their full ids.
 pub const MODULE_PREFIX: &str = "wasm:";
+
+/// A run as the player sees it.
+pub struct Playhead<'a> {
+    pub world: &'a dyn Sim,
+    pub state: ServiceState,
+    /// The inputs and the trace go on beyond the playhead.
+    pub inputs: &'a [TimedInput],
+    pub trace: &'a Trace,
+    pub recorded_until: Micros,
+}
 
 /// A module with its workload. This trait keeps the sandbox out of the engine, and out of the page's first download.
 pub trait UserModule: Any + Sync {
@@ -16,6 +26,12 @@ pub trait UserModule: Any + Sync {
     /// Fails if the settings are invalid.
     fn build(&self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError>;
 
-    /// Returns the lab's settings, without the network's.
+    /// Returns the lab's settings, including those of the network that apply.
     fn params(&self) -> &'static [Param];
+
+    /// Returns the automatic speed at the playhead, and the time (µs) at which it must be recomputed.
+    fn speed(&self, playhead: &Playhead) -> (f64, f64);
+
+    /// Turns the sides that the reader has chosen into those of the partition that they mean.
+    fn adjust_cut(&self, on_stage: &NodeSet, sides: &mut [NodeSet]);
 }

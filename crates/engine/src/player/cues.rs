@@ -3,6 +3,7 @@
 //! the reader acts.
 
 use super::{Branch, Player, Setup, StopReason, pace};
+use crate::lab::Playhead;
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Input, MS, Micros, TimedInput, When};
 
@@ -88,6 +89,18 @@ impl Player {
 
     /// Returns the automatic playback speed, and the simulated time (µs) at which it must be recomputed.
     pub(super) fn following_speed(&mut self) -> (f64, f64) {
+        if let Some(module) = self.lab().module().filter(|_| !self.world().holds_messages()) {
+            // Its speeds are too far apart to ease from one to the next.
+            self.speed = 0.0;
+            let branch = self.current_branch();
+            return module.speed(&Playhead {
+                world: self.world(),
+                state: self.status().state,
+                inputs: &branch.inputs,
+                trace: self.trace(),
+                recorded_until: branch.last_recorded_instant().at,
+            });
+        }
         if let Some(scene) = self.scene_paced_at(self.current_instant().at) {
             self.measure_tempo(scene);
         }

@@ -45,7 +45,7 @@ pub use navigate::{StepSize, StopReason};
 pub use outage::rough_duration;
 pub use pace::SpeedMode;
 pub use pair::{InputOutcome, PlayerPair, Side};
-pub use pictures::CutStroke;
+pub use pictures::{CutStroke, OFFSTAGE_WIDTH};
 pub use slices::{Arrival, in_slices, is_slice_over, start_slice, stop_slicing};
 pub use stats::RunStats;
 pub use status::StatusReport;

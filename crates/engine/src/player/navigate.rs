@@ -302,7 +302,11 @@ impl Player {
     /// Records far enough ahead of the playhead for the automatic speed to anticipate upcoming messages.
     fn record_ahead(&mut self) {
         let here = self.current_instant();
-        let ahead = pace::lookahead_us(self.world());
+        let ahead = if self.lab().module().is_some() {
+            pace::MODULE_LOOKAHEAD_US
+        } else {
+            pace::lookahead_us(self.world())
+        };
         let head = self.current_branch().last_recorded_instant();
         if head.at < here.at + ahead && head.events < here.events + TICK_EVENTS {
             let events = (here.events + TICK_EVENTS).min(head.events + self.event_budget);

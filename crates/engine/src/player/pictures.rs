@@ -2,13 +2,15 @@
 //! lines along which the reader has cut the network.
 
 use super::{Player, retention};
-use netsplit_sim::{MS, Picture, Sim, When};
+use netsplit_sim::{MS, NodeId, NodeSet, Picture, Sim, When};
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 /// A line that the reader has drawn, as fractions of the stage's width and height.
 pub type CutStroke = Vec<(f64, f64)>;
 
+/// The width of a card whose node takes no part in the run, such as a service that a module doesn't use.
+pub const OFFSTAGE_WIDTH: u16 = 0;
 /// The number of strokes that are remembered.
 const STROKES_MAX: usize = 8;
 /// The most events that are replayed to get the earlier picture. Beyond this, playback is too fast for anybody
@@ -45,6 +47,20 @@ impl Player {
     /// Returns the protocol's picture at the playhead. Only a swarm can lack one.
     pub fn picture(&self) -> Option<Rc<Picture>> {
         self.pictures.present.get_or_init(|| self.world().picture().map(Rc::new)).clone()
+    }
+
+    /// Whether a node takes part in the run; see [`OFFSTAGE_WIDTH`].
+    pub fn is_on_stage(&self, node: NodeId) -> bool {
+        let picture = self.lab().module().and_then(|_| self.picture());
+        picture.is_none_or(|it| it.cards.get(node.index()).is_some_and(|card| card.width != OFFSTAGE_WIDTH))
+    }
+
+    /// See [`UserModule::adjust_cut`](crate::lab::UserModule::adjust_cut).
+    pub fn adjust_cut(&self, sides: &mut [NodeSet]) {
+        if let Some(module) = self.lab().module() {
+            let nodes = (0..self.node_names().len()).map(NodeId::from);
+            module.adjust_cut(&nodes.filter(|node| self.is_on_stage(*node)).collect(), sides);
+        }
     }
 
     /// Returns the picture as it was one message delay ago. The stage highlights what has changed since, which

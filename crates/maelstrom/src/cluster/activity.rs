@@ -30,7 +30,8 @@ pub struct Activity {
 
 impl Activity {
     pub(super) fn note_log(&mut self, lines: &[String], cx: &mut Context<Node>) {
-        let own: Vec<&str> = lines.iter().rev().filter_map(|line| authors_words(line)).take(LINES_KEPT).collect();
+        let own: Vec<&str> =
+            lines.iter().rev().filter_map(|line| authors_words(line)).take(LINES_KEPT).collect();
         for line in own.into_iter().rev() {
             let line: Rc<str> = printable(line, LINE_LETTERS_MAX).into();
             if !(self.is_in_routine && self.log.contains(&line)) {
@@ -44,7 +45,10 @@ impl Activity {
     /// Marks a message as routine if nothing new has prompted it, and the node has recently sent the same.
     pub(super) fn note_message(&mut self, message: &mut Message, dest: NodeId, cx: &Context<Node>) {
         match cx.config.kind(dest) {
-            Kind::Client => { self.last_reply = Some(message.clone()); return; }
+            Kind::Client => {
+                self.last_reply = Some(message.clone());
+                return;
+            }
             Kind::Service(_) => cx.config.note_use_of(dest),
             Kind::Server => {}
         }
@@ -75,20 +79,25 @@ impl Activity {
 /// Strips the timestamp of Go's logger, and leaves out the line that Maelstrom's libraries log for every message.
 fn authors_words(line: &str) -> Option<&str> {
     let consists_of = |word: &str, marks: &str| {
-        word.len() >= 8 && word.contains(&marks[..1]) && word.chars().all(|it| it.is_ascii_digit() || marks.contains(it))
+        word.len() >= 8
+            && word.contains(&marks[..1])
+            && word.chars().all(|it| it.is_ascii_digit() || marks.contains(it))
     };
     let words = ["/", ":."].into_iter().fold(line, |rest, marks| {
         rest.split_once(' ').filter(|(word, _)| consists_of(word, marks)).map_or(rest, |(_, after)| after)
     });
     // The logger can also put the name of the source file first.
-    let text = words.split_once(' ').filter(|(word, _)| word.contains(".go:")).map_or(words, |(_, text)| text);
-    let is_traffic = ["Received {", "Sent {", "Ignoring reply to "].iter().any(|start| text.starts_with(start));
+    let text =
+        words.split_once(' ').filter(|(word, _)| word.contains(".go:")).map_or(words, |(_, text)| text);
+    let is_traffic =
+        ["Received {", "Sent {", "Ignoring reply to "].iter().any(|start| text.starts_with(start));
     Some(words.trim()).filter(|words| !is_traffic && !words.is_empty())
 }
 
 /// Hashes the words and numbers of a body, apart from its ids. Their order doesn't count, because Go shuffles maps.
 fn fingerprint(body: &str) -> u32 {
-    let words = body.as_bytes().split(|byte| matches!(byte, b'"' | b',' | b':' | b' ' | b'[' | b']' | b'{' | b'}'));
+    let words =
+        body.as_bytes().split(|byte| matches!(byte, b'"' | b',' | b':' | b' ' | b'[' | b']' | b'{' | b'}'));
     let (mut sum, mut is_id) = (0_u32, false);
     for word in words.filter(|word| !word.is_empty()) {
         if !is_id {

@@ -1,22 +1,19 @@
 //! A client sends one request at a time, and never retries.
 
 use super::{Node, Timer};
-use crate::message::Message;
+use crate::display::{gist, sentences};
+use crate::message::{Message, Purpose};
 use crate::workload::Consumer;
 use crate::{Reply, Request};
 use netsplit_checkers::lines::EventType;
 use netsplit_own_runs::printable;
-use netsplit_sim::{Context, Outcome, narrate, story};
+use netsplit_sim::{Context, Outcome};
 use serde::Serialize;
-
-story! {
-    SENDS "program.sends" "{0} sends {1} to {2}.";
-}
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Client {
     #[serde(skip)]
-    pending: Option<Exchange>,
+    pub(crate) pending: Option<Exchange>,
     consumer: Consumer,
 }
 
@@ -47,11 +44,17 @@ impl Client {
         cx.disk.last_message_id += 1;
         body["type"] = kind.into();
         body["msg_id"] = cx.disk.last_message_id.into();
-        cx.send(server, Message::new(cx.me, &body.to_string()));
+        cx.send(
+            server,
+            Message { purpose: Purpose::ClientRequest, ..Message::new(cx.me, &body.to_string()) },
+        );
         cx.set_timer(Timer::Timeout, cx.config.options.timeout_us());
-        narrate!(cx, SENDS, label.as_str(), server);
-        let number = cx.begin_operation(kind, "", None);
-        self.pending = Some(Exchange { number, request, label, reply: Reply::TimedOut });
+        let number = cx.begin_operation(kind, &gist::of_arguments(&request), None);
+        let exchange = Exchange { number, request, label, reply: Reply::TimedOut };
+        if cx.is_story_recorded() {
+            cx.narrate(sentences::request(&exchange, cx.me, server));
+        }
+        self.pending = Some(exchange);
     }
 
     /// Accepts the first reply to the pending request, from any node. Late and duplicate replies are harmless.
@@ -79,11 +82,14 @@ impl Client {
 }
 
 fn finish(exchange: Exchange, cx: &mut Context<Node>) {
-    let outcome = match exchange.reply.outcome() {
-        EventType::Ok => Outcome::Ok(None),
-        EventType::Fail => Outcome::Fail(String::new()),
-        EventType::Info | EventType::Invoke => Outcome::Unknown,
+    let outcome = match (exchange.reply.outcome(), &exchange.reply) {
+        (EventType::Ok, reply) => Outcome::Ok(gist::of_result(&exchange.request, reply)),
+        (EventType::Fail, Reply::Error { code, .. }) => Outcome::Fail(gist::of_error(*code)),
+        _ => Outcome::Unknown,
     };
+    if cx.is_story_recorded() {
+        cx.narrate(sentences::outcome(&exchange, cx.me, cx.config.server_of(cx.me)));
+    }
     cx.end_operation(exchange.number, outcome);
     cx.disk.exchanges.push(exchange.into());
 }

@@ -7,6 +7,7 @@ use crate::{LatencyDistribution, Options, Workload};
 use netsplit_sim::{
     Config, DelayDistribution, DelayRule, Micros, NetworkConfig, NodeId, NodeSet, Param, Unit, World,
 };
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// Computing takes no simulated time, so without this delay no two requests would ever overlap.
@@ -28,6 +29,9 @@ pub struct Cluster {
     pub(crate) options: Rc<Options>,
     pub(crate) names: Rc<[String]>,
     pub(super) links: Links,
+    /// All copies of a world share this. The player records ahead, so a service is on the stage before its first
+    /// message, and stays there after rewinding.
+    used_services: Rc<RefCell<NodeSet>>,
     /// Only the default configuration, which has no nodes, lacks a runtime.
     runtime: Option<Rc<dyn Runtime>>,
 }
@@ -43,13 +47,10 @@ impl Cluster {
             options: options.clone().into(),
             names,
             links: Links::default(),
+            used_services: Rc::default(),
             runtime: Some(runtime),
         };
-        let mean = options.latency_us.max(LATENCY_MIN);
-        let spread = if options.latency_distribution == LatencyDistribution::Uniform { mean } else { 0 };
-        let network =
-            NetworkConfig { delay_min: mean - spread, delay_max: mean + spread, ..NetworkConfig::default() };
-        World::new(cluster, network, seed)
+        World::new(cluster, options.network(), seed)
     }
 
     /// Returns the client with this index, counting from 0.
@@ -59,15 +60,25 @@ impl Cluster {
 
     /// Returns the server that a client talks to.
     pub fn server_of(&self, client: NodeId) -> NodeId {
-        NodeId((client.0 - self.client(0).0) % self.options.node_count)
+        self.options.server_of(client)
     }
 
     pub fn kind(&self, node: NodeId) -> Kind {
-        match node.0.checked_sub(self.options.node_count).map(usize::from) {
-            None => Kind::Server,
-            Some(index) if index < SERVICES.len() => Kind::Service(index),
-            Some(_) => Kind::Client,
-        }
+        self.options.kind(node)
+    }
+
+    pub(crate) fn clients_at(&self, server: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+        (self.client(server.0).index()..self.names.len())
+            .step_by(self.options.node_count.into())
+            .map(NodeId::from)
+    }
+
+    pub(crate) fn used_services(&self) -> NodeSet {
+        self.used_services.borrow().clone()
+    }
+
+    pub(super) fn note_use_of(&self, service: NodeId) {
+        self.used_services.borrow_mut().insert(service);
     }
 
     pub(crate) fn name(&self, node: NodeId) -> &str {
@@ -95,12 +106,33 @@ impl Cluster {
     }
 }
 
+impl Options {
+    pub(crate) fn kind(&self, node: NodeId) -> Kind {
+        match node.0.checked_sub(self.node_count).map(usize::from) {
+            None => Kind::Server,
+            Some(index) if index < SERVICES.len() => Kind::Service(index),
+            Some(_) => Kind::Client,
+        }
+    }
+
+    pub(crate) fn server_of(&self, client: NodeId) -> NodeId {
+        NodeId((client.0 - SERVICES.len() as u16) % self.node_count)
+    }
+
+    pub(crate) fn network(&self) -> NetworkConfig {
+        let mean = self.latency_us.max(LATENCY_MIN);
+        let spread = if self.latency_distribution == LatencyDistribution::Uniform { mean } else { 0 };
+        NetworkConfig { delay_min: mean - spread, delay_max: mean + spread, ..NetworkConfig::default() }
+    }
+}
+
 impl Default for Cluster {
     fn default() -> Self {
         Cluster {
             options: Options::new(Workload::Echo).into(),
             names: Rc::default(),
             links: Links::default(),
+            used_services: Rc::default(),
             runtime: None,
         }
     }

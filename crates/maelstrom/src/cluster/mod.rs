@@ -1,5 +1,6 @@
 //! A program's nodes, with their clients and services, as a [`Protocol`].
 
+mod activity;
 mod client;
 mod config;
 mod properties;
@@ -8,7 +9,6 @@ mod view;
 
 pub use client::{Client, Exchange};
 pub use config::{Cluster, Links, param};
-pub(crate) use server::LOST;
 pub use server::{ProgramError, Server};
 
 use crate::Request;
@@ -63,6 +63,9 @@ pub struct Durable {
     #[serde(skip)]
     pub(crate) exchanges: SharedVec<Rc<Exchange>>,
     last_message_id: u64,
+    /// The keys that a service's card shows.
+    #[serde(skip)]
+    pub(crate) recent_keys: Vec<Rc<str>>,
 }
 
 impl Protocol for Node {

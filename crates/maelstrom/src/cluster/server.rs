@@ -1,12 +1,14 @@
 //! A node that runs the program: it turns messages into lines of input, and lines of output into messages.
 
+use super::activity::Activity;
 use super::{Kind, Node, Timer};
+use crate::display::sentences::LOST;
 use crate::json::Fields;
-use crate::message::{Envelope, Message};
+use crate::message::{Envelope, Message, Purpose};
 use crate::runtime::{Crash, ProcessInput};
 use crate::{SECOND, Workload};
 use netsplit_own_runs::printable;
-use netsplit_sim::{Context, MS, Message as _, Micros, NodeId, narrate, story};
+use netsplit_sim::{Context, MS, Message as _, Micros, NodeId, narrate};
 use netsplit_text::{t, thousands};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -24,23 +26,20 @@ const LOG_LINES_KEPT: usize = 5;
 const CRASH_LINES_KEPT: usize = 30;
 const LINE_LETTERS_MAX: usize = 300;
 
-story! {
-    LOGS "program.logs" "{0} logs: {1}";
-    LOST "program.lost" "A message from {0} to {1} is lost: {2}";
-}
-
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Server {
     phase: Phase,
     /// The messages that arrived before the program was ready for them.
     held: Vec<(NodeId, Message)>,
-    last_input: Option<Rc<str>>,
+    pub(crate) last_input: Option<Rc<str>>,
     traffic: Traffic,
     /// The latest lines on standard error.
     #[serde(skip)]
     pub log: VecDeque<Rc<str>>,
     #[serde(skip)]
     pub error: Option<Rc<ProgramError>>,
+    #[serde(skip)]
+    pub(crate) activity: Activity,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -74,7 +73,9 @@ impl Server {
     pub(super) fn start(cx: &mut Context<Node>) -> Self {
         let delay = u64::from(cx.me.0) * MS + cx.random(1, MS);
         cx.set_timer(Timer::Spawn, delay);
-        Server::default()
+        let mut server = Server::default();
+        server.activity.started_at = cx.now;
+        server
     }
 
     pub fn is_ready(&self) -> bool {
@@ -87,6 +88,7 @@ impl Server {
     }
 
     pub(super) fn wake(&mut self, cx: &mut Context<Node>) {
+        self.activity.is_in_routine = true;
         self.apply(&ProcessInput::Step { now: cx.now, line: None }, cx);
     }
 
@@ -102,6 +104,7 @@ impl Server {
             return self.held.push((from, message));
         }
         cx.disk.messages += u64::from(matches!(sender, Kind::Service(_)));
+        self.activity.is_in_routine = message.purpose == Purpose::Routine;
         self.write(cx.config.name(message.src), &message.body, cx);
     }
 
@@ -167,10 +170,10 @@ impl Server {
         }
         for line in output.log.iter().rev().take(LOG_LINES_KEPT).rev() {
             let line = &line[..line.floor_char_boundary(LINE_LETTERS_MAX)];
-            narrate!(cx, LOGS, line);
             self.log.push_back(line.into());
         }
         self.log.drain(..self.log.len().saturating_sub(LOG_LINES_KEPT));
+        self.activity.note_log(&output.log, cx);
         let mut has_acknowledged = false;
         for line in output.lines.iter().filter(|line| !line.trim().is_empty()) {
             cx.disk.output_hash = XxHash64::oneshot(cx.disk.output_hash, line.as_bytes());
@@ -179,9 +182,10 @@ impl Server {
             if envelope.dest == SETUP_CLIENT {
                 has_acknowledged = has_acknowledged || self.is_acknowledgement(envelope.body.get())?;
             } else {
-                route(&envelope, line, !self.is_ready(), cx);
+                route(&envelope, line, !self.is_ready(), &mut self.activity, cx);
             }
         }
+        self.activity.finish_step(cx);
         if has_acknowledged {
             self.enter_next_phase(cx);
         }
@@ -228,13 +232,20 @@ fn parse(line: &str) -> Result<Envelope<'_>, String> {
     })
 }
 
-fn route(envelope: &Envelope, line: &str, is_part_of_setup: bool, cx: &mut Context<Node>) {
+fn route(
+    envelope: &Envelope,
+    line: &str,
+    is_part_of_setup: bool,
+    activity: &mut Activity,
+    cx: &mut Context<Node>,
+) {
     let Some(dest) = cx.config.find(&envelope.dest) else {
         cx.disk.stray.get_or_insert_with(|| printable(line, LINE_LETTERS_MAX).into());
         return;
     };
     let src = envelope.src.as_ref().and_then(|name| cx.config.find(name)).unwrap_or(cx.me);
-    let message = Message { src, body: envelope.body.get().into(), is_part_of_setup };
+    let mut message = Message { is_part_of_setup, ..Message::new(src, envelope.body.get()) };
+    activity.note_message(&mut message, dest, cx);
     let (receiver, loss) = (cx.config.kind(dest), cx.config.links.peer_loss);
     cx.disk.messages += u64::from(receiver != Kind::Client);
     // The simulator's own loss would also strike clients and services.

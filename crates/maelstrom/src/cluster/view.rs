@@ -1,9 +1,15 @@
 //! What the engine needs besides the handlers: commands and appearances.
 
-use super::{Cluster, Command, Kind, Node};
+use super::{Cluster, Command, Node, Timer};
+use crate::display::{self, gist, inspector};
+use crate::message::Message;
 use netsplit_sim::{
-    CommandCall, CommandError, Glyph, GlyphShape, Input, Label, NodeContext, NodeId, ProtocolView, Tone,
+    CommandCall, CommandError, Glyph, Input, NodeContext, NodeId, NodeView, Payload, PayloadContent, Picture,
+    PictureContext, ProtocolView, SWARM_THRESHOLD,
 };
+use netsplit_text::msg;
+
+const PILL_LETTERS_MAX: usize = 24;
 
 impl Command {
     /// Returns the input that gives this command to `node`.
@@ -31,11 +37,26 @@ impl ProtocolView for Node {
     }
 
     fn glyph(node: &NodeContext<Self>) -> Glyph {
-        let (role, shape, tone) = match node.kind {
-            Kind::Server => ("node", GlyphShape::Plain, Tone::Follow),
-            Kind::Service(_) => ("service", GlyphShape::Square, Tone::Good),
-            Kind::Client => ("client", GlyphShape::Square, Tone::Client),
-        };
-        Glyph { role: Label::untranslated(role), shape, tone, epoch: None }
+        display::glyph(node)
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Spawn => msg!("process start"),
+            Timer::Wake => msg!("program's timer"),
+            Timer::Timeout => msg!("request timeout"),
+        }
+    }
+
+    fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
+        inspector::fill_node_view(node, out);
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        (world.nodes.len() <= SWARM_THRESHOLD).then(|| display::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        Some(PayloadContent::Text(gist::of_message(message, PILL_LETTERS_MAX)).into())
     }
 }

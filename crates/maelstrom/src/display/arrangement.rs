@@ -79,7 +79,9 @@ impl Blocks<'_> {
     /// Returns a row of the first `upper` nodes, and a row of the others, with the services in between.
     fn tall(&self, upper: u16) -> Block {
         let above = (0..upper).map(|server| Block::column([self.clients(server), node(server)]).tight());
-        let below = (upper..self.count).rev().map(|server| Block::column([node(server), self.clients(server)]).tight());
+        let below = (upper..self.count)
+            .rev()
+            .map(|server| Block::column([node(server), self.clients(server)]).tight());
         Block::column([Block::row(above).tight(), self.services(Axis::Row), Block::row(below)])
     }
 

@@ -76,7 +76,11 @@ pub fn client(world: &PictureContext<Node>, node: NodeId) -> Card {
     if world.config.options.node_count <= CROWD {
         return Card { width: 128, bubble, ..world.card(node) };
     }
-    let tone = if bubble.is_some_and(|bubble| bubble.is_bad) { Some(Tone::Bad) } else { pending.map(|_| Tone::Client) };
+    let tone = if bubble.is_some_and(|bubble| bubble.is_bad) {
+        Some(Tone::Bad)
+    } else {
+        pending.map(|_| Tone::Client)
+    };
     Card { width: 40, is_silent: true, tone, ..world.card(node) }
 }
 

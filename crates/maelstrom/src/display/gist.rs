@@ -11,7 +11,7 @@ const FIELDS_MAX: usize = 8;
 /// A longer list is only counted.
 const LISTED_MAX: usize = 5;
 
-/// Returns a message's type and contents, such as `broadcast 7` or `cas key=x from=1 to=2`.
+/// Returns a message's type and contents, such as `broadcast 7` or `cas x 1→2`.
 pub fn of_message(message: &Message, letters: usize) -> String {
     let fields = message.fields();
     let kind = fields.raw("type").map_or_else(|| t!("message").to_owned(), of_json);
@@ -22,7 +22,9 @@ pub fn of_message(message: &Message, letters: usize) -> String {
         [(_, value)] => of_json(value),
         [("code", code), ("text", text)] => format!("{}: {}", of_json(code), of_json(text)),
         [("key", key), ("value", value)] => format!("{}←{}", of_json(key), of_json(value)),
-        [("key", key), ("from", from), ("to", to)] => format!("{} {}→{}", of_json(key), of_json(from), of_json(to)),
+        [("key", key), ("from", from), ("to", to)] => {
+            format!("{} {}→{}", of_json(key), of_json(from), of_json(to))
+        }
         _ => join(contents.iter().map(|(name, value)| format!("{}={}", of_json(name), of_json(value))), " "),
     };
     printable(format!("{kind} {contents}").trim_end(), letters)
@@ -47,30 +49,37 @@ pub fn of_arguments(request: &Request) -> String {
     let text = match request {
         Request::Generate | Request::Read => String::new(),
         Request::Echo { echo } => echo.clone(),
-        Request::Broadcast { message: number } | Request::AddElement { element: number } | Request::ReadKey { key: number } => number.to_string(),
+        Request::Broadcast { message: number }
+        | Request::AddElement { element: number }
+        | Request::ReadKey { key: number } => number.to_string(),
         Request::Add { delta } => delta.to_string(),
         Request::Write { key, value } => format!("{key}←{value}"),
         Request::Cas { key, from, to } => format!("{key}, {from}→{to}"),
         Request::Send { key, msg } => format!("{key}←{msg}"),
-        Request::Poll { keys } | Request::CommitOffsets { keys } | Request::ListCommittedOffsets { keys } => keys.join(", "),
-        Request::Txn { txn } => {
-            join(txn.iter().map(|(function, key, value)| of_step(function, *key, value.map(|it| it.to_string()))), " ")
+        Request::Poll { keys } | Request::CommitOffsets { keys } | Request::ListCommittedOffsets { keys } => {
+            keys.join(", ")
         }
+        Request::Txn { txn } => join(
+            txn.iter().map(|(function, key, value)| of_step(function, *key, value.map(|it| it.to_string()))),
+            " ",
+        ),
     };
     printable(&text, 2 * VALUE_LETTERS_MAX)
 }
 
 /// Returns `None` unless the reply has a result.
 pub fn of_result(request: &Request, reply: &Reply) -> Option<String> {
-    let step = |step: &Value| Some(of_step(step[0].as_str()?, step[1].as_u64()?, Some(of_value(&step[2]))));
     match (request, reply.result()?) {
-        (Request::Txn { .. }, Value::Array(steps)) => {
-            Some(printable(&join(steps.iter().filter_map(step), " "), VALUE_LETTERS_MAX))
-        }
+        (Request::Txn { .. }, steps) => Some(printable(&of_transaction(steps), VALUE_LETTERS_MAX)),
         (Request::Send { .. }, offset) => Some(t!("offset {offset}", offset)),
         (_, Value::Null) if request.kind() != "read" => None,
         (_, result) => Some(of_value(result)),
     }
+}
+
+pub fn of_transaction(steps: &Value) -> String {
+    let step = |step: &Value| Some(of_step(step[0].as_str()?, step[1].as_u64()?, Some(step[2].to_string())));
+    printable(&join(steps.as_array().into_iter().flatten().filter_map(step), " "), 2 * VALUE_LETTERS_MAX)
 }
 
 pub fn of_error(code: Option<i64>) -> String {

@@ -12,7 +12,11 @@ const FIELD_LETTERS_MAX: usize = 600;
 const ENTRIES_MAX: usize = 40;
 
 pub fn message_fields(message: &Message) -> Vec<InspectorField> {
-    vec![InspectorField { name: msg!("body"), value: printable(&message.body, MESSAGE_LETTERS_MAX).into(), disk: false }]
+    vec![InspectorField {
+        name: msg!("body"),
+        value: printable(&message.body, MESSAGE_LETTERS_MAX).into(),
+        disk: false,
+    }]
 }
 
 pub fn fill_node_view(node: &NodeContext<Node>, out: &mut NodeView) {
@@ -20,12 +24,21 @@ pub fn fill_node_view(node: &NodeContext<Node>, out: &mut NodeView) {
     match node.state {
         Some(Node::Server(server)) => {
             out.add_memory_field(msg!("last input"), server.last_input.as_deref().map(shown));
-            out.add_memory_field(msg!("last reply"), server.activity.last_reply.as_ref().map(|it| shown(&it.body)));
-            out.add_memory_field(msg!("recent log"), lines(server.activity.log.iter().map(|line| format!("› {line}"))));
+            out.add_memory_field(
+                msg!("last reply"),
+                server.activity.last_reply.as_ref().map(|it| shown(&it.body)),
+            );
+            out.add_memory_field(
+                msg!("recent log"),
+                lines(server.activity.log.iter().map(|line| format!("› {line}"))),
+            );
         }
         Some(Node::Service(service)) => {
             let entries = service.entries();
-            let listed = entries.iter().take(ENTRIES_MAX).map(|(key, value)| format!("{}: {}", shown(key), shown(value)));
+            let listed = entries
+                .iter()
+                .take(ENTRIES_MAX)
+                .map(|(key, value)| format!("{}: {}", shown(key), shown(value)));
             let more = (entries.len() > ENTRIES_MAX).then(|| "…".to_owned());
             out.add_disk_field(msg!("contents"), lines(listed.chain(more)));
         }
@@ -34,7 +47,8 @@ pub fn fill_node_view(node: &NodeContext<Node>, out: &mut NodeView) {
             out.add_memory_field(msg!("node"), node.config.server_of(node.me));
             out.add_memory_field(msg!("waiting for"), client.pending.as_ref().map(|it| shown(&it.label)));
             out.add_memory_field(msg!("last request"), last.map(|it| shown(&it.label)));
-            let outcome = last.map(|it| super::sentences::outcome(it, node.me, node.config.server_of(node.me)));
+            let outcome =
+                last.map(|it| super::sentences::outcome(it, node.me, node.config.server_of(node.me)));
             out.add_memory_field(msg!("outcome"), outcome.map(|line| line.plain_text(&node.config.names)));
         }
         None => {}

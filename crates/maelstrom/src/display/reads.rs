@@ -21,9 +21,14 @@ fn period(world: &PictureContext<Node>, exchange: &Exchange) -> (Micros, Micros)
 }
 
 /// Returns the start and the result of the latest read that the node's present process has answered.
-fn latest_read<'a>(world: &PictureContext<'a, Node>, node: NodeId, server: &Server) -> Option<(Micros, &'a Value)> {
+fn latest_read<'a>(
+    world: &PictureContext<'a, Node>,
+    node: NodeId,
+    server: &Server,
+) -> Option<(Micros, &'a Value)> {
     let reads = world.config.clients_at(node).filter_map(|client| {
-        let mut reads = world.node(client).disk.exchanges.iter().rev().filter(|it| it.request == Request::Read);
+        let mut reads =
+            world.node(client).disk.exchanges.iter().rev().filter(|it| it.request == Request::Read);
         reads.find_map(|read| Some((period(world, read), read.reply.result()?)))
     });
     let ((began, ended), result) = reads.max_by_key(|(period, _)| *period)?;
@@ -35,7 +40,9 @@ impl Writes {
         let exchanges = world.nodes.iter().flat_map(|node| node.disk.exchanges.iter());
         let writes = exchanges.filter(|exchange| exchange.reply.result().is_some()).filter_map(|exchange| {
             let value = match exchange.request {
-                Request::Broadcast { message: value } | Request::AddElement { element: value } => value.into(),
+                Request::Broadcast { message: value } | Request::AddElement { element: value } => {
+                    value.into()
+                }
                 Request::Add { delta } => delta.into(),
                 _ => return None,
             };
@@ -49,7 +56,13 @@ impl Writes {
     }
 
     /// A read can lag behind without being wrong, so a difference makes the card amber and not red.
-    pub fn show_latest_read(&self, world: &PictureContext<Node>, node: NodeId, server: Option<&Server>, card: &mut Card) {
+    pub fn show_latest_read(
+        &self,
+        world: &PictureContext<Node>,
+        node: NodeId,
+        server: Option<&Server>,
+        card: &mut Card,
+    ) {
         let read = server.and_then(|server| latest_read(world, node, server));
         let is_set = matches!(world.config.options.workload, Workload::Broadcast | Workload::GSet);
         let (part, difference) = if is_set { self.set(read) } else { self.counter(read) };
@@ -75,16 +88,21 @@ impl Writes {
         let missing: BTreeSet<i128> = self.before(began).filter(|value| !present.contains(value)).collect();
         let plain = |text, state| Cell { text, state, ..Cell::default() };
         let holes = missing.iter().rev().map(|value| plain(value.to_string(), CellState::Missing));
-        let foreign = elements.iter().filter(|it| !it.is_u64()).map(|it| plain(gist::of_value(it), CellState::Solid));
+        let foreign =
+            elements.iter().filter(|it| !it.is_u64()).map(|it| plain(gist::of_value(it), CellState::Solid));
         let found = present.iter().rev().map(|value| Cell::new(value.to_string(), 1));
         let shown = if elements.len() + missing.len() > CELLS_COUNTED_MAX { 2 } else { CELLS_COUNTED_MAX };
         let cells = holes.chain(foreign).chain(found).take(shown).collect();
-        let difference = (!missing.is_empty()).then(|| tn!(missing.len() as u64, "lacked {n} value", "lacked {n} values"));
+        let difference =
+            (!missing.is_empty()).then(|| tn!(missing.len() as u64, "lacked {n} value", "lacked {n} values"));
         (Part::Cells { cells, lines: 1 }, difference)
     }
 
     fn counter(&self, read: Option<(Micros, &Value)>) -> (Part, Option<String>) {
-        let row = Row::new(t!("last read"), read.map_or_else(|| "–".to_owned(), |(_, value)| gist::of_value(value)));
+        let row = Row::new(
+            t!("last read"),
+            read.map_or_else(|| "–".to_owned(), |(_, value)| gist::of_value(value)),
+        );
         let difference = read.and_then(|(began, value)| {
             let sum: i128 = self.before(began).sum();
             (i128::from(value.as_i64()?) != sum).then(|| t!("sum was {sum}", sum = sum.to_string()))

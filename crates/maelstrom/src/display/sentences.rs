@@ -38,13 +38,23 @@ pub fn request(exchange: &Exchange, client: NodeId, server: NodeId) -> StoryLine
         Request::Echo { .. } => ASKS_ECHO.fill_placeholders([client, server, arguments]),
         Request::Generate => ASKS_ID.fill_placeholders([client, server]),
         Request::Broadcast { .. } => ASKS_BROADCAST.fill_placeholders([client, server, arguments]),
-        Request::AddElement { .. } | Request::Add { .. } => ASKS_ADD.fill_placeholders([client, server, arguments]),
+        Request::AddElement { .. } | Request::Add { .. } => {
+            ASKS_ADD.fill_placeholders([client, server, arguments])
+        }
         Request::Read => READS.fill_placeholders([client, server]),
         Request::ReadKey { .. } => READS_KEY.fill_placeholders([client, server, arguments]),
-        Request::Write { key, value } => ASKS_WRITE.fill_placeholders([client, server, number(key), number(value)]),
-        Request::Cas { key, from, to } => ASKS_CAS.fill_placeholders([client, server, number(key), number(from), number(to)]),
-        Request::Send { key, msg } => ASKS_APPEND.fill_placeholders([client, server, number(msg), printable(key, 60).into()]),
-        Request::Txn { .. } => SENDS_TRANSACTION.fill_placeholders([client, server, (exchange.number + 1).into(), arguments]),
+        Request::Write { key, value } => {
+            ASKS_WRITE.fill_placeholders([client, server, number(key), number(value)])
+        }
+        Request::Cas { key, from, to } => {
+            ASKS_CAS.fill_placeholders([client, server, number(key), number(from), number(to)])
+        }
+        Request::Send { key, msg } => {
+            ASKS_APPEND.fill_placeholders([client, server, number(msg), printable(key, 60).into()])
+        }
+        Request::Txn { .. } => {
+            SENDS_TRANSACTION.fill_placeholders([client, server, (exchange.number + 1).into(), arguments])
+        }
         // The offsets matter, and only the label has them.
         Request::Poll { .. } | Request::CommitOffsets { .. } | Request::ListCommittedOffsets { .. } => {
             SENDS.fill_placeholders([client, server, printable(&exchange.label, 200).into()])
@@ -56,7 +66,9 @@ pub fn outcome(exchange: &Exchange, client: NodeId, server: NodeId) -> StoryLine
     let (client, server, kind) = (client.into(), server.into(), exchange.request.kind());
     let answer = match &exchange.reply {
         Reply::TimedOut => return TIMES_OUT.fill_placeholders([client, server]),
-        Reply::Ok(result) if result.is_null() && kind != "read" => return ACKNOWLEDGES.fill_placeholders([client, server]),
+        Reply::Ok(result) if result.is_null() && kind != "read" => {
+            return ACKNOWLEDGES.fill_placeholders([client, server]);
+        }
         Reply::Ok(offset) if kind == "send" => {
             return GIVES_OFFSET.fill_placeholders([client, server, offset.to_string().into()]);
         }

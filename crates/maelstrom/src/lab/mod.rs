@@ -2,21 +2,25 @@
 
 mod id;
 mod module;
+mod pace;
+mod settings;
 
 pub use id::LabId;
 pub use module::{Module, ModuleHash};
 
-use crate::cluster::{Cluster, Links};
-use netsplit_engine::lab::{Lab, UserModule};
+use crate::cluster::{Cluster, Node};
+use crate::display::sentences::SENTENCES;
+use crate::partitions;
+use netsplit_engine::lab::{Lab, Playhead, UserModule};
 use netsplit_kit::lab::{About, FaultModel, Faults};
-use netsplit_sim::{Config, Param, SettingError, Sim};
+use netsplit_sim::{NodeSet, Param, SettingError, Sim, StoryTemplate, World, configure_from, network_param};
 use std::any::Any;
 
 /// A [`Test`](crate::Test) takes the place of the engine's search, so only the targets matter.
 const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated: |_| Faults::ALL,
-    required_settings: &[],
+    requiredsettings: &[],
     prologues: &[],
     clusters: &[],
     command: |_, _| None,
@@ -24,11 +28,13 @@ const FAULT_MODEL: FaultModel = FaultModel {
     gap: 0,
 };
 
+static STORY: [&[&StoryTemplate]; 1] = [SENTENCES];
+
 impl LabId {
     /// Creates the lab, if its module is [installed](Module::install). A lab is never freed.
     pub fn open(self) -> Option<&'static Lab> {
         let title = Module::find(self.module)?.name.clone().leak();
-        let about = About::bare(self.to_string().leak(), title, FAULT_MODEL);
+        let about = About { story: &STORY, ..About::bare(self.to_string().leak(), title, FAULT_MODEL) };
         let (about, id) = Box::leak(Box::new((about, self)));
         Some(Box::leak(Box::new(Lab::for_module(about, id))))
     }
@@ -43,10 +49,26 @@ impl LabId {
 impl UserModule for LabId {
     fn build(&self, _settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
         let module = Module::find(self.module).expect("a lab's module stays installed");
-        Ok(Box::new(Cluster::world(&self.options, module.runtime(), seed)))
+        let test = Cluster::world(&self.options, module.runtime(), seed);
+        let usual = test.network_config();
+        let delays = [
+            network_param::delay_min.micros(usual.delay_min),
+            network_param::delay_max.micros(usual.delay_max),
+        ];
+        let settings = [&delays.map(|delay| delay.to_pair()), settings].concat();
+        let (cluster, network) = configure_from(test.config().clone(), &settings)?;
+        Ok(Box::new(World::<Node>::new(cluster, network, seed)))
     }
 
     fn params(&self) -> &'static [Param] {
-        Links::params()
+        settings::params(&self.options)
+    }
+
+    fn speed(&self, playhead: &Playhead) -> (f64, f64) {
+        pace::speed(&self.options, playhead)
+    }
+
+    fn adjust_cut(&self, on_stage: &NodeSet, sides: &mut [NodeSet]) {
+        partitions::adjust(&self.options, on_stage, sides);
     }
 }

@@ -3,8 +3,10 @@
 
 use crate::cluster::Kind;
 use crate::{Options, SECOND};
-use netsplit_engine::player::Player;
-use netsplit_sim::{DeliveryStatus, Input, MessageRecord, Micros, ServiceState, first_index_where};
+use netsplit_engine::lab::Playhead;
+use netsplit_sim::{
+    DeliveryStatus, Input, MessageRecord, Micros, ServiceState, TimedInput, Trace, first_index_where,
+};
 use std::collections::BTreeSet;
 
 /// The seconds on the screen of a client's request, of its reply, and of the pause in which the reply is read.
@@ -33,13 +35,14 @@ struct Highlight {
 }
 
 /// See [`UserModule::speed`](netsplit_engine::lab::UserModule::speed).
-pub fn speed(options: &Options, player: &Player, recorded_until: Micros) -> (f64, f64) {
-    let (now, inputs) = (player.current_instant().at, &player.current_branch().inputs);
+pub fn speed(options: &Options, playhead: &Playhead) -> (f64, f64) {
+    let Playhead { world, inputs, trace, recorded_until, .. } = *playhead;
+    let now = world.when().at;
     let (past, future) = inputs.split_at(inputs.partition_point(|timed| timed.when.at <= now));
     let next_input = future.first().map(|timed| timed.when.at);
     let end = next_input.unwrap_or(recorded_until).min(recorded_until);
     let Some(latest) = past.last() else { return (SPEED_MAX, end as f64) };
-    if matches!(latest.input, Input::Work { .. }) && awaits_outcome(options, player) {
+    if matches!(latest.input, Input::Work { .. }) && awaits_outcome(options, playhead, past) {
         return (SPEED_MAX, recorded_until as f64);
     }
     let requests = inputs.iter().filter(|timed| matches!(timed.input, Input::Command { .. })).count();
@@ -47,7 +50,7 @@ pub fn speed(options: &Options, player: &Player, recorded_until: Micros) -> (f64
     let haste = if is_replay { (requests as f64 / UNHURRIED_REQUESTS).max(1.0) } else { 1.0 };
     let speed_over = |length: Micros, seconds: f64| (haste * length as f64 / 1e6 / seconds).min(SPEED_MAX);
 
-    let all = highlights(options, player, latest.when.at, end);
+    let all = highlights(options, trace, latest.when.at, end);
     let (begun, coming) = all.split_at(all.partition_point(|it| it.from <= now));
     let next = coming.first().map_or(end, |it| it.from);
     if let Some(shown) = begun.iter().filter(|it| now < it.until).min_by_key(|it| it.until - it.from) {
@@ -59,23 +62,27 @@ pub fn speed(options: &Options, player: &Player, recorded_until: Micros) -> (f64
 }
 
 /// Whether the reader's last action has an outcome that only time will bring: a timeout, or the end of a recovery.
-fn awaits_outcome(options: &Options, player: &Player) -> bool {
-    let now = player.current_instant().at;
-    let Some(action) = player.actions_so_far().last() else { return false };
+fn awaits_outcome(options: &Options, playhead: &Playhead, past: &[TimedInput]) -> bool {
+    let now = playhead.world.when().at;
+    let Some(action) = past.iter().rfind(|timed| !matches!(timed.input, Input::Work { .. })) else {
+        return false;
+    };
     let watched_until = action.when.at + WATCHED_AFTER_ACTION;
-    let mut latest = player.world().client_operations().iter().rev().take(LOOKBACK);
+    let mut latest = playhead.world.client_operations().iter().rev().take(LOOKBACK);
     let is_overdue = latest.any(|it| {
         it.ended.is_none()
             && it.invoked < watched_until
-            && (it.invoked + SECOND / 5 + 10 * options.latency_us..it.invoked + options.timeout_us()).contains(&now)
+            && (it.invoked + SECOND / 5 + 10 * options.latency_us..it.invoked + options.timeout_us())
+                .contains(&now)
     });
-    is_overdue || now > watched_until && player.status().state == ServiceState::Recovering
+    is_overdue || now > watched_until && playhead.state == ServiceState::Recovering
 }
 
 /// Returns the highlights between an input at `start` and the time `end`, in order.
-fn highlights(options: &Options, player: &Player, start: Micros, end: Micros) -> Vec<Highlight> {
-    let messages = &player.trace().messages;
-    let first = first_index_where(messages.len(), |index| messages.get(index).is_some_and(|it| it.sent >= start));
+fn highlights(options: &Options, trace: &Trace, start: Micros, end: Micros) -> Vec<Highlight> {
+    let messages = &trace.messages;
+    let first =
+        first_index_where(messages.len(), |index| messages.get(index).is_some_and(|it| it.sent >= start));
     let searched = messages.iter_from(first.saturating_sub(LOOKBACK).max(messages.first_kept_index()));
     let (mut all, mut hops, mut hop_end) = (Vec::new(), HOP_SECONDS.into_iter(), 0);
     let (mut broken_links, mut has_shown_loss) = (BTreeSet::new(), false);

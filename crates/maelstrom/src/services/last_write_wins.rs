@@ -24,6 +24,13 @@ struct Write {
 }
 
 impl LastWriteWins {
+    /// Returns the values on which the replicas will agree.
+    pub(super) fn winners(&self) -> Vec<(Json, Json)> {
+        let winner =
+            |writes: &[Write]| Some(writes.iter().max_by_key(|write| write.timestamp)?.value.clone());
+        self.writes.iter().filter_map(|(key, writes)| Some((key.clone(), winner(writes)?))).collect()
+    }
+
     pub(super) fn apply(&mut self, access: &Access, cx: &mut Context<Node>) -> Response {
         let (now, replica) = (cx.now, cx.random(0, REPLICAS as u64 - 1) as usize);
         let writes = self.writes.get(&access.key).map_or(&[][..], Vec::as_slice);

@@ -5,12 +5,11 @@ mod register;
 mod sequential;
 
 use crate::cluster::Node;
-use crate::json::Fields;
+use crate::json::{self, Fields};
 use crate::message::{Message, NOT_SUPPORTED};
 use last_write_wins::LastWriteWins;
 use netsplit_sim::{Context, NodeId, SharedMap};
 use register::{Access, Json, Response};
-pub use sequential::STALE;
 use sequential::Sequential;
 use serde::Serialize;
 
@@ -21,6 +20,9 @@ pub enum Service {
     LastWriteWins(LastWriteWins),
     TimestampOracle(u64),
 }
+
+/// How many keys a service's card has room for.
+pub const RECENT_KEYS: usize = 3;
 
 type Constructor = fn() -> Service;
 
@@ -35,7 +37,27 @@ impl Service {
     pub(crate) fn on_message(&mut self, message: &Message, cx: &mut Context<Node>) {
         let request = message.fields();
         let response = self.respond(message.src, &request, cx).unwrap_or_else(|refusal| refusal);
-        cx.send(message.src, Message::new(cx.me, &response.body(request.raw("msg_id"))));
+        if matches!(response, Response::Written | Response::Swapped)
+            && let Some(key) = request.raw("key")
+        {
+            let (key, recent) = (Json::from(json::canonical(key)), &mut cx.disk.recent_keys);
+            recent.retain(|other| *other != key);
+            recent.truncate(RECENT_KEYS - 1);
+            recent.insert(0, key);
+        }
+        let reply = Message::new(cx.me, &response.body(request.raw("msg_id")));
+        cx.send(message.src, Message { purpose: message.purpose, ..reply });
+    }
+
+    /// Returns the keys with their newest values.
+    pub(crate) fn entries(&self) -> Vec<(Json, Json)> {
+        match self {
+            Service::Linearizable(values) | Service::Sequential(Sequential { values, .. }) => {
+                values.iter().cloned().collect()
+            }
+            Service::LastWriteWins(store) => store.winners(),
+            Service::TimestampOracle(next) => vec![("ts".into(), next.to_string().into())],
+        }
     }
 
     fn respond(

@@ -2,22 +2,19 @@
 
 use super::register::{Access, Json, Response};
 use crate::cluster::Node;
+use crate::display::sentences::STALE;
 use crate::json;
 use netsplit_own_runs::printable;
-use netsplit_sim::{Context, NodeId, SharedMap, narrate, story};
+use netsplit_sim::{Context, NodeId, SharedMap, narrate};
 use serde::Serialize;
 use std::collections::{BTreeMap, VecDeque};
 
 /// How many changes a node can lag behind.
 const LAG_MAX: usize = 24;
 
-story! {
-    STALE "program.stale" "{0} serves {1} from an earlier state, in which key {2} is {3} rather than {4}. Sequential consistency allows that.";
-}
-
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Sequential {
-    values: SharedMap<Json, Json>,
+    pub(super) values: SharedMap<Json, Json>,
     /// The number of changes so far.
     version: u64,
     /// The keys of the latest changes with their previous values, newest first.

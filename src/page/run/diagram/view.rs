@@ -147,7 +147,11 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let height = props.size.1 + props.cropped().0 + props.cropped().1 - if has_toolbar { ROW } else { 0.0 };
     let swarm = nodes > SWARM_THRESHOLD;
     let pinned = use_pinned(props.selection, &props.player);
-    let chosen = if swarm { (*pinned).clone() } else { (*hidden).clone() };
+    // The lanes of nodes that are off the stage start out hidden, so for them the menu works the other way round.
+    let offstage = (0..nodes as u16)
+        .filter(|node| !swarm && !props.player.get().is_on_stage(netsplit_sim::NodeId(*node)));
+    let left_out = offstage.fold((*hidden).clone(), |set, node| toggled(&set, node));
+    let chosen = if swarm { (*pinned).clone() } else { left_out.clone() };
     let lanes = use_memo((nodes, chosen, height.to_bits()), |(nodes, chosen, _)| {
         let lanes =
             if swarm { Lanes::only(*nodes, chosen, height) } else { Lanes::new(*nodes, chosen, height) };
@@ -247,7 +251,7 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
         tools: has_toolbar,
         swarm,
         panned: matches!(*view, View::Panned(_)),
-        hidden: (*hidden).clone(),
+        hidden: left_out,
         query: (*query).clone(),
         from,
         follow,

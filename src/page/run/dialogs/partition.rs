@@ -117,7 +117,15 @@ pub fn PartitionForm(props: &Props) -> Html {
         };
         html! { <fieldset key={name.clone()} class="row"><legend>{ name }</legend>{ for GROUPS.iter().enumerate().map(choice) }</fieldset> }
     };
-    let sides = sides(&groups);
+    // A module's lab places its clients and services itself.
+    let is_module = player.lab().module().is_some();
+    let frame = player.frame();
+    let listed =
+        frame.nodes.iter().take_while(|node| !is_module || node.place == StagePosition::Ring).count();
+    let mut chosen = groups[..listed].to_vec();
+    chosen.resize(groups.len(), groups[0]);
+    let mut sides = sides(&chosen);
+    player.adjust_cut(&mut sides);
     let names = player.node_titles();
     let shown: Vec<_> = sides.iter().map(|side| side.names_or_count(names)).collect();
     let ready = sides.len() > 1;
@@ -139,10 +147,11 @@ pub fn PartitionForm(props: &Props) -> Html {
             </div>
             <h3>{ t!("Or choose the groups") }</h3>
             <p class="hint">{ t!("Nodes can only reach others in their own group.") }</p>
+            if is_module { <p class="hint">{ t!("Each client stays with its node, and all groups can reach the services.") }</p> }
             if names.len() > SWARM_THRESHOLD {
                 { share(&groups) }
             } else {
-                <div class="rows">{ group_names_view() }<>{ for names.iter().enumerate().map(row) }</></div>
+                <div class="rows">{ group_names_view() }<>{ for names.iter().take(listed).enumerate().map(row) }</></div>
             }
             <label class="check"><input type="checkbox" checked={*one_way} onchange={flip} />{ " " }{ t!("One way only: the first group hears from the others but can't reach them") }</label>
             <p class="outcome" role="status">

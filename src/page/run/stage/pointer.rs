@@ -174,7 +174,9 @@ impl PointerContext {
     }
 
     fn divide(&self, stroke: &Stroke) -> Option<DrawnCut> {
-        lane_cuts::divide(stroke, &self.layout, self.frame.nodes.len())
+        let mut cut = lane_cuts::divide(stroke, &self.layout, self.frame.nodes.len())?;
+        self.player.get().adjust_cut(&mut cut.sides);
+        Some(cut)
     }
 
     /// Returns whether dragging from one node to another sends a message.

@@ -22,15 +22,9 @@ fn a_failure_shrinks_to_a_short_story() {
     let failure = lost_value();
     assert_eq!((failure.plan.requests.len(), failure.plan.faults.len()), (1, 1));
     let mut steps = story(&failure).into_iter();
-    for words in [
-        "partition separates",
-        "sends broadcast",
-        "is lost",
-        "acknowledges",
-        "heals",
-        "final read",
-        "with []",
-    ] {
+    for words in
+        ["partition separates", "to broadcast", "is lost", "acknowledges", "heals", "final read", "with []"]
+    {
         assert!(steps.any(|step| step.text.contains(words)), "{words}: {:#?}", story(&failure));
     }
 }

@@ -17,6 +17,7 @@ pub struct Node {
     pub message: Value,
     pub lists: BTreeMap<String, Vec<Value>>,
     pub lines: Vec<String>,
+    pub log: Vec<String>,
     pub wake_at: Option<u64>,
 }
 
@@ -169,7 +170,12 @@ impl<H: Fn(&mut Node, &Value) + Clone + 'static> Process for Fake<H> {
             "init" | "topology" => node.reply(json!({})),
             _ => (self.handler)(node, &body),
         }
-        Ok(Output { lines: std::mem::take(&mut node.lines), wake_at: node.wake_at, ..Output::default() })
+        Ok(Output {
+            lines: std::mem::take(&mut node.lines),
+            wake_at: node.wake_at,
+            log: std::mem::take(&mut node.log),
+            ..Output::default()
+        })
     }
 
     fn disk(&self) -> Disk {

@@ -83,7 +83,8 @@ fn nodes(player: &Player, query: &str, find: Callback<InputEvent>, dispatch: &Ca
         let word = query.trim();
         word.is_empty() || contains(name(names, node.id), word) || contains(node.glyph.role.text(), word)
     };
-    let meant: Vec<&NodeFrame> = frame.nodes.iter().filter(is_meant).collect();
+    let meant: Vec<&NodeFrame> =
+        frame.nodes.iter().filter(|node| player.is_on_stage(node.id)).filter(is_meant).collect();
     let rows: Vec<Html> = meant.iter().take(ROWS_MAX).map(|node| node_row(node, names, dispatch)).collect();
     html! {
         <>
