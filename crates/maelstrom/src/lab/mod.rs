@@ -20,7 +20,7 @@ use std::any::Any;
 const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated: |_| Faults::ALL,
-    requiredsettings: &[],
+    required_settings: &[],
     prologues: &[],
     clusters: &[],
     command: |_, _| None,
@@ -47,7 +47,7 @@ impl LabId {
 }
 
 impl UserModule for LabId {
-    fn build(&self, _settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
+    fn build(&self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
         let module = Module::find(self.module).expect("a lab's module stays installed");
         let test = Cluster::world(&self.options, module.runtime(), seed);
         let usual = test.network_config();
