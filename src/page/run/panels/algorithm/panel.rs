@@ -34,8 +34,8 @@ pub struct AlgorithmPanel {
     is_translated: bool,
     /// Once the reader has touched the listing, it no longer scrolls by itself during playback.
     is_touched: bool,
-    /// The event whose lines were last scrolled into view.
-    revealed: Option<u64>,
+    /// The event whose lines were last scrolled into view, and whether the run was playing. Pausing unfolds sections.
+    revealed: Option<(u64, bool)>,
     scroller: NodeRef,
     observer: Option<SizeObserver>,
 }
@@ -86,8 +86,10 @@ impl Component for AlgorithmPanel {
             let link = ctx.link().clone();
             self.observer = SizeObserver::new(&scroller, move |_, _| link.send_message(Event::Resized));
         }
-        let event = self.follower.execution().filter(|_| self.is_translated).map(|it| it.when.events);
-        let may_scroll = !(self.is_touched && ctx.props().player.get().is_playing());
+        let is_playing = ctx.props().player.get().is_playing();
+        let event =
+            self.follower.execution().filter(|_| self.is_translated).map(|it| (it.when.events, is_playing));
+        let may_scroll = !(self.is_touched && is_playing);
         if std::mem::replace(&mut self.revealed, event) != event && may_scroll {
             self.scroll_to_marks();
         }
@@ -180,16 +182,17 @@ impl AlgorithmPanel {
         let scroller = self.scroller.cast::<Element>()?;
         // A step can mark lines in several sections, which might not fit together.
         let sections = scroller.children();
-        let open = (0..sections.length())
-            .filter_map(|place| sections.item(place))
-            .filter(|it| it.has_attribute("open"));
-        let main = open.max_by_key(|section| section.get_elements_by_class_name("ran").length())?;
+        let marks = |section: &Element| section.get_elements_by_class_name("ran").length();
+        let marked =
+            (0..sections.length()).filter_map(|place| sections.item(place)).filter(|it| marks(it) > 0);
+        let main = marked.max_by_key(|section| (section.has_attribute("open"), marks(section)))?;
         let edges = |within: &Element, selector| {
             Some(within.query_selector(selector).ok()??.get_bounding_client_rect())
         };
         let window = scroller.get_bounding_client_rect();
-        let first = edges(&main, ".ran")?;
-        let last = edges(&main, ".ran:not(:has(~ .ran))")?;
+        let [first, last] =
+            if main.has_attribute("open") { [".ran", ".ran:not(:has(~ .ran))"] } else { ["summary"; 2] };
+        let (first, last) = (edges(&main, first)?, edges(&main, last)?);
         // The line that the reader has just chosen must not move away.
         let is_chosen = edges(&scroller, ".ran:focus-within")
             .is_some_and(|it| it.top() >= window.top() && it.bottom() <= window.bottom());
