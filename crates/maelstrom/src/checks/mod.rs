@@ -1,6 +1,7 @@
 //! Judges a test: the form of the replies, the workload's guarantee, availability and a challenge's targets.
 
 pub mod advice;
+mod committed_offsets;
 mod history;
 
 use crate::{Operation, Options, Plan, Reply, Statistics, Workload};
@@ -30,6 +31,9 @@ pub async fn judge(plan: &Plan, operations: &[Operation], names: &[String]) -> J
     }
     for violation in &mut judgement.violations {
         advice::explain_zero(violation, operations);
+    }
+    if plan.options.workload == Workload::Kafka {
+        committed_offsets::judge(operations, names, &mut judgement).await;
     }
     check_availability(plan, operations, names, &mut judgement);
     if judgement.holds() {

@@ -55,6 +55,31 @@ fn timeouts_and_late_replies_are_no_violation() {
 }
 
 #[test]
+fn a_committed_offset_can_lag_but_must_not_skip_a_message() {
+    let kafka = |error: i64| {
+        let server = program(move |node, body| {
+            let mut reply = node.execute(Kafka, body);
+            if kind(body) == "commit_offsets" {
+                for (key, offset) in body["offsets"].as_object().into_iter().flatten() {
+                    node.list(&json!(["committed", key])).push(json!(offset.as_i64().map(|it| it + error)));
+                }
+            } else if let Some(keys) = body["keys"].as_array() {
+                for key in keys.iter().filter_map(|key| key.as_str()) {
+                    reply["offsets"][key] = json!(node.list(&json!(["committed", key])).last());
+                }
+            }
+            node.reply(reply);
+        });
+        run(server, Options { node_count: 1, rate: 300.0, ..options(Kafka) })
+    };
+    // The fake's offsets are ten apart.
+    for harmless in [-10, 0, 10] {
+        assert_verdict(&kafka(harmless), Verdict::Pass);
+    }
+    assert!(kafka(11).judgement.violations.iter().any(|it| it.kind == "committed-offset-ahead"));
+}
+
+#[test]
 fn only_the_requested_isolation_level_counts() {
     let weak =
         Options { consistency_models: vec![ConsistencyModel::ReadCommitted], ..options(TxnRwRegister) };
