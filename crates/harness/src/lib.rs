@@ -2,6 +2,8 @@
 #![warn(missing_docs)]
 
 mod explorer;
+#[cfg(feature = "recording")]
+mod recording;
 mod run;
 
 pub use explorer::Explorer;

@@ -47,26 +47,9 @@ impl Run {
     /// Needs the feature `recording`.
     #[cfg(feature = "recording")]
     pub fn recording(&self) -> String {
-        use netsplit_draw::text_export;
-        use serde_json::{Value, json};
-        let player = text_export::play_scenario(self.lab, &self.scenario)
+        let player = netsplit_draw::text_export::play_scenario(self.lab, &self.scenario)
             .expect("the scenario has been played before");
-        let mut recording: Value =
-            serde_json::from_str(&text_export::json(&player)).expect("a trace is JSON");
-        // The page doesn't have the protocol, so it can neither replay the run nor find the violations again.
-        recording["link"] = Value::Null;
-        recording["lab"] = self.violated().join(", ").into(); // The page shows this as the title.
-        let story = recording["story"].as_array_mut().expect("a trace has a story");
-        for verdict in self.world.verdicts() {
-            let Some(netsplit_sim::Violation { when, line, .. }) = verdict.violation else { continue };
-            let (name, why) = (verdict.property.label.text(), line.plain_text(self.world.node_names()));
-            let is_at_event = self.trace.event(when.events).is_some_and(|event| event.at == when.at);
-            story.push(json!({
-                "at_ms": when.at as f64 / 1_000.0, "event": is_at_event.then_some(when.events),
-                "id": "violation", "text": format!("{name} is violated: {why}"),
-            }));
-        }
-        format!("{recording:#}\n")
+        crate::recording::json(&player, &self.world.verdicts())
     }
 
     /// Draws the nodes at the end of the run, above a space-time diagram of the whole run. Needs the feature `svg`.

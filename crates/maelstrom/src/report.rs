@@ -13,6 +13,8 @@ pub struct Report {
     /// The simulated time from which the plan and the operations count.
     pub origin: Micros,
     pub names: Rc<[String]>,
+    /// Whether the nodes ran in simulated time, rather than as native processes.
+    pub is_repeatable: bool,
     pub operations: Vec<Operation>,
     pub judgement: Judgement,
     /// What is worth knowing, but is no violation.

@@ -2,7 +2,7 @@
 //! diagram. However, it skips everything outside the window and draws each pixel only once, so the cost of a
 //! frame barely depends on the length of the log.
 
-use super::marks;
+use super::{marks, partitions};
 use netsplit_draw::diagram::backdrop::{playhead, tick, tinted_stretch};
 use netsplit_draw::diagram::lanes::{Tint, tint};
 use netsplit_draw::diagram::layers::{self, Layers};
@@ -158,7 +158,14 @@ impl Diagram<'_> {
         let layers = Layers {
             lanes: each(&|lane, y| self.lane(lane, y, &labels)),
             ticks: self.ticks().collect(),
-            run: Html::from_iter([bands, marks::arrows(self), marks::bars(self), marks::dots(self), terms]),
+            run: Html::from_iter([
+                partitions::bars(self),
+                bands,
+                marks::arrows(self),
+                marks::bars(self),
+                marks::dots(self),
+                terms,
+            ]),
             marks: marks::rings(self),
             cursors: chosen.map(|x| playhead(x, *window, lanes)).unwrap_or_default(),
             ..Layers::default()

@@ -5,6 +5,7 @@
 pub mod diagram;
 mod figure;
 mod marks;
+mod partitions;
 pub mod stage;
 pub mod waterfall;
 

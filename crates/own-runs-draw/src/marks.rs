@@ -21,7 +21,7 @@ const DOTS_MAX: usize = 1_500;
 /// the log.
 const LEAN: f64 = 7.0;
 /// The approximate width of a character in a bar's label, in px.
-const LETTER: f64 = 6.6;
+pub const LETTER: f64 = 6.6;
 
 fn emphasis(diagram: &Diagram, event: u32) -> Emphasis {
     match diagram.cone.map(|cone| cone.relation(event, diagram.run.event(event).lane)) {

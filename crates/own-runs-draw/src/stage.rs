@@ -80,14 +80,16 @@ pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Html {
     let picture = Picture::ring(frame.nodes.iter().zip(&names).map(node_card).collect());
     let layout =
         LayoutRequest::new(&picture, Viewport { size, insets: (8.0, 8.0), big: false }, &[]).arrange();
-    let mut lines = Shapes::default();
+    let (now, mut lines) = (run.event(event).at, Shapes::default());
     for link in &picture.links {
-        let is_cut = [link.ends.0, link.ends.1].iter().any(|card| run.state(card.0, event).is_disconnected);
+        let ends = [link.ends.0.0, link.ends.1.0];
+        let is_cut = ends.iter().any(|lane| run.state(*lane, event).is_disconnected)
+            || run.partitions.iter().any(|partition| partition.separates(ends, now));
         if let Some(route) = Route::between(&layout, link.ends.0, link.ends.1) {
             lines.path(route.path(), (if is_cut { "link is-cut" } else { "link" }, ""));
         }
     }
-    let (now, mut messages) = (run.event(event).at, Shapes::default());
+    let mut messages = Shapes::default();
     let later =
         run.arrows[run.arrows.partition_point(|arrow| arrow.last_event() < event)..].iter().take(LOOK_AHEAD);
     for arrow in later.filter(|arrow| arrow.first_event() <= event) {

@@ -131,8 +131,14 @@ impl Builder {
             places[usize::from(*lane)] = place;
         }
         let ends = run.arrows.iter_mut().flat_map(|arrow| [&mut arrow.from, &mut arrow.to]);
-        for lane in
-            run.events.iter_mut().map(|event| &mut event.lane).chain(ends).chain(&mut run.outside_lane)
+        let sides = run.partitions.iter_mut().flat_map(|partition| &mut partition.sides).flatten();
+        for lane in run
+            .events
+            .iter_mut()
+            .map(|event| &mut event.lane)
+            .chain(ends)
+            .chain(sides)
+            .chain(&mut run.outside_lane)
         {
             *lane = places[usize::from(*lane)];
         }

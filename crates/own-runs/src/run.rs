@@ -2,6 +2,7 @@
 
 use netsplit_sim::{Glyph, GlyphShape, Health, Label, MS, Micros, Tone, format_decimal, label};
 use netsplit_text::{marked, msg, t};
+use std::ops::Range;
 
 /// A supported file format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -170,6 +171,8 @@ pub struct Run {
     pub spans: Vec<Span>,
     /// For each lane, the events that change its state, each with the new state.
     pub states: Vec<Vec<(u32, NodeState)>>,
+    /// The network partitions that the file lists.
+    pub partitions: Vec<Partition>,
     /// The properties that were checked, including those that couldn't be decided.
     pub checks: Vec<Check>,
     /// The problems found, in time order, except that a test runner's own failure comes first.
@@ -261,6 +264,23 @@ impl Arrow {
     /// Returns the message's latest known event.
     pub fn last_event(&self) -> u32 {
         self.received.or(self.sent).unwrap_or(0)
+    }
+}
+
+/// A network partition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Partition {
+    /// The time from the split until it heals.
+    pub period: Range<Micros>,
+    /// The lanes on each side. A lane that is on neither side can reach both.
+    pub sides: [Vec<u16>; 2],
+}
+
+impl Partition {
+    /// Returns whether two lanes are on opposite sides at the time `at`.
+    pub fn separates(&self, lanes: [u16; 2], at: Micros) -> bool {
+        self.period.contains(&at)
+            && self.sides.iter().all(|side| lanes.iter().any(|lane| side.contains(lane)))
     }
 }
 
@@ -371,7 +391,7 @@ pub struct Finding {
     pub hint: String,
     /// The likely cause, if the log reveals one. It is shown instead of the hint.
     pub cause: Option<Cause>,
-    /// The events that demonstrate the problem, in order. Never empty.
+    /// The events that demonstrate the problem, in order. Only a remark about the whole run has none.
     pub events: Vec<u32>,
     /// The event at which the problem becomes visible.
     pub at: u32,

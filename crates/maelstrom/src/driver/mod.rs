@@ -110,6 +110,7 @@ impl<'a> Driver<'a> {
             plan: self.plan.with_requests(self.sent),
             origin: self.origin,
             names: world.config().names.clone(),
+            is_repeatable: is_sandboxed,
             operations,
             judgement,
             notes: self.notes,

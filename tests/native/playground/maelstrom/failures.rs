@@ -3,7 +3,9 @@
 use super::fakes::{central, gossip, isolated};
 use super::{assert_verdict, options, run, test, violation};
 use netsplit_checkers::slices::finish;
-use netsplit_maelstrom::{Nemesis, Options, Plan, Report, Verdict, Workload, recording, shrink, story};
+use netsplit_maelstrom::{
+    Nemesis, Options, Plan, Report, Targets, Verdict, Workload, recording, shrink, story,
+};
 use netsplit_own_runs::CheckStatus;
 
 /// Returns a shrunk run in which a partition loses a value.
@@ -83,6 +85,17 @@ fn a_recording_opens_with_its_messages_and_verdict() {
     let log = netsplit_own_runs::read(&text, None).expect("the format is known");
     let run = &log.runs[0];
     assert_eq!((log.unread_lines(), run.checks[0].status), (0, CheckStatus::Violated));
-    assert!(run.arrows.iter().any(|arrow| arrow.received.is_none()));
     assert!(run.event(run.findings[0].at).text.contains("read_ok"));
+    let lost = run.arrows.iter().find(|arrow| arrow.received.is_none()).expect("a message is lost");
+    let sent = run.event(lost.first_event());
+    assert!(sent.text.contains("is lost") && run.partitions[0].separates([lost.from, lost.to], sent.at));
+    assert!(run.title.contains("failed") && run.remarks.is_empty());
+}
+
+#[test]
+fn a_missed_target_is_a_finding_in_the_recording() {
+    let targets = Targets { messages_per_operation: 0, median_latency_ms: 400, maximum_latency_ms: 600 };
+    let report = run(gossip(None), Options { targets: Some(targets), ..options(Workload::Broadcast) });
+    let log = netsplit_own_runs::read(&recording(&report).expect("the run was recorded"), None);
+    assert!(log.expect("the format is known").runs[0].findings[0].message.contains("Messages per operation"));
 }

@@ -1,16 +1,23 @@
 //! Imports the traces that *Export* and `netsplit run --trace` write (`draw::text_export::json`), and the
-//! recordings of `netsplit test`, which add a verdict.
+//! recordings of `netsplit test` and of the harness, which add a verdict.
 
-use super::builder::{Builder, printable};
+mod appearance;
+mod verdict;
+
+use super::builder::Builder;
 use super::json::{self, LineNumbers};
-use super::{Arrow, Check, CheckStatus, Finding, Format, ImportError, Log, NodeState, head};
+use super::{Arrow, Format, ImportError, Log, NodeState, Partition, head};
 use netsplit_checkers::slices::pause;
-use netsplit_sim::{Epoch, GlyphShape, Health, Micros, Tone};
-use netsplit_text::{msg, t};
+use netsplit_sim::{Health, Micros};
+use netsplit_text::t;
 use serde::Deserialize;
 use serde_json::Value;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
+use verdict::{RecordedCheck, RecordedFinding, add_verdict};
+
+/// Every frame of the viewer looks at all partitions.
+const PARTITIONS_MAX: usize = 1_000;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -26,20 +33,17 @@ struct File<'a> {
     story: Vec<&'a RawValue>,
     checks: Vec<RecordedCheck>,
     findings: Vec<RecordedFinding>,
+    notes: Vec<String>,
+    partitions: Vec<RecordedPartition>,
+    /// The protocol's word for an epoch.
+    epoch_name: Option<String>,
 }
 
 #[derive(Deserialize)]
-struct RecordedCheck {
-    name: String,
-    status: String,
-    detail: String,
-}
-
-#[derive(Deserialize)]
-struct RecordedFinding {
-    message: String,
-    hint: String,
-    events: Vec<u64>,
+struct RecordedPartition {
+    from_ms: f64,
+    until_ms: f64,
+    sides: [Vec<String>; 2],
 }
 
 #[derive(Deserialize)]
@@ -49,6 +53,8 @@ struct Event {
     at_ms: f64,
     node: String,
     what: Value,
+    #[serde(default)]
+    role: String,
     #[serde(default)]
     tone: String,
     #[serde(default)]
@@ -98,6 +104,7 @@ pub async fn read(text: &str, progress: &crate::Progress) -> Result<Log, ImportE
     if builder.run.events.iter().all(|event| event.is_unread) {
         return Err(ImportError::Damaged(Format::Netsplit, text.lines().count() as u32));
     }
+    add_partitions(&mut builder, &file.partitions);
     builder.run.title = file.lab;
     let address = file.link.filter(|link| link.starts_with("#/m/"));
     Ok(Log {
@@ -143,7 +150,7 @@ async fn add_events(
         let text = what + told.get(&event.number).map_or("", String::as_str);
         let lane = builder.lane(&event.node)?;
         let index = builder.event(lines.of(raw.get()), micros(event.at_ms), lane, topic, &text);
-        builder.set_state(lane, index, state(&event));
+        builder.set_state(lane, index, appearance::state(&event, file.epoch_name.as_deref()));
         indices.insert(event.number, index);
     }
     faults.for_each(|(line, fault)| add_fault(builder, line, &fault));
@@ -161,22 +168,11 @@ async fn add_events(
     Ok(())
 }
 
-/// `indices` maps the file's event numbers to the run's.
-fn add_verdict(builder: &mut Builder, file: &File, indices: &BTreeMap<u64, u32>) {
-    let shown = |text: &str| printable(text, 1_000);
-    for check in &file.checks {
-        let mut statuses = [CheckStatus::Holds, CheckStatus::Unproven, CheckStatus::Violated].into_iter();
-        let status = statuses.find(|status| status.as_str() == check.status).unwrap_or(CheckStatus::Unknown);
-        builder.run.checks.push(Check { name: shown(&check.name), status, detail: shown(&check.detail) });
-    }
-    for finding in &file.findings {
-        let mut events: Vec<u32> =
-            finding.events.iter().filter_map(|event| indices.get(event).copied()).collect();
-        // A long recording lacks its beginning.
-        if events.is_empty() {
-            events.push(0);
-        }
-        builder.report(Finding::new("test-failed", events, shown(&finding.message), &shown(&finding.hint)));
+fn add_partitions(builder: &mut Builder, partitions: &[RecordedPartition]) {
+    for RecordedPartition { from_ms, until_ms, sides } in partitions.iter().take(PARTITIONS_MAX) {
+        let sides =
+            sides.each_ref().map(|side| side.iter().filter_map(|node| builder.known_lane(node)).collect());
+        builder.run.partitions.push(Partition { period: micros(*from_ms)..micros(*until_ms), sides });
     }
 }
 
@@ -191,29 +187,6 @@ fn describe<'a>(what: &'a Value, message: Option<&'a Message>) -> (&'a str, Stri
         (None, Some((kind, detail))) => (kind, format!("{kind} {}", detail.as_str().unwrap_or_default())),
         (None, None) => (what.as_str().unwrap_or_default(), what.as_str().unwrap_or_default().to_owned()),
     }
-}
-
-fn state(event: &Event) -> NodeState {
-    let mut state = NodeState::default();
-    state.glyph.tone = match &*event.tone {
-        "Lead" => Tone::Lead,
-        "Candidate" => Tone::Candidate,
-        "Client" => Tone::Client,
-        "Good" => Tone::Good,
-        "Bad" => Tone::Bad,
-        "Lie" => Tone::Byzantine,
-        _ => Tone::Follow,
-    };
-    state.glyph.shape = match &*event.shape {
-        "Crown" => GlyphShape::Crown,
-        "Hand" => GlyphShape::Hand,
-        "Square" => GlyphShape::Square,
-        "Star" => GlyphShape::Star,
-        "Tick" => GlyphShape::Tick,
-        _ => GlyphShape::Plain,
-    };
-    state.glyph.epoch = event.epoch.map(|number| Epoch { word: msg!("epoch"), mark: "#", number });
-    state
 }
 
 fn add_fault(builder: &mut Builder, line: u32, fault: &Story) {

@@ -1,0 +1,121 @@
+//! Writes a run as a Netsplit trace with a verdict, which the log viewer and `netsplit open` can read.
+
+mod verdict;
+
+use crate::cluster::LOST;
+use crate::{FaultKind, Report};
+use netsplit_own_runs::BYTES_MAX;
+use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, Micros, NodeId, Trace};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// With more, a talkative program's recording would be too large to open.
+const LOG_BYTES_MAX: usize = BYTES_MAX / 4;
+
+/// Returns `None` unless the run was [recorded](crate::Test::record).
+pub fn recording(report: &Report) -> Option<String> {
+    let trace = report.trace.as_ref()?;
+    // Services and clients that took no part would only add empty lanes.
+    let mut nodes: BTreeSet<NodeId> = (0..report.plan.options.node_count).map(NodeId).collect();
+    nodes.extend(trace.messages.iter().flat_map(|message| [message.name.from, message.name.to]));
+    let name = |node: NodeId| &report.names[node.index()];
+    let mut sent = BTreeMap::<u64, Vec<String>>::new();
+    for message in trace.messages.iter().filter(|_| !report.is_repeatable) {
+        sent.entry(message.sent_by).or_default().push(format!(
+            "→ {}: {}",
+            name(message.name.to),
+            kind(message)
+        ));
+    }
+
+    let events = (trace.events.first_kept_index() as u64 + 1..).zip(trace.events.iter());
+    let events: Vec<_> = events.filter(|(_, event)| nodes.contains(&event.node)).collect();
+    let is_concerned = |node| report.error.as_ref().is_none_or(|error| error.node == *name(node));
+    let last_event = events.iter().rfind(|(_, event)| is_concerned(event.node)).map(|(number, _)| *number);
+    let events = events.into_iter().map(|(number, event)| {
+        json!({
+            "event": number, "at_ms": milliseconds(event.at), "node": name(event.node), "what": cause(report, event, sent.get(&number).map_or(&[], Vec::as_slice)),
+            "role": event.glyph.role, "shape": event.glyph.shape, "tone": event.glyph.tone,
+        })
+    });
+    let messages =
+        (trace.messages.first_kept_index()..).zip(trace.messages.iter()).map(|(number, message)| {
+            let fate = match message.fate {
+                DeliveryStatus::Arrived(event) => json!({ "arrived": event }),
+                DeliveryStatus::Lost(reason) => json!({ "lost": reason }),
+                DeliveryStatus::Flying => Value::Null,
+            };
+            json!({
+                "message": number, "from": name(message.name.from), "to": name(message.name.to), "fate": fate,
+                "kind": kind(message), "label": message.label, "sent_by": message.sent_by,
+            })
+        });
+    let sections = [
+        section("events", events),
+        section("nodes", nodes.iter().map(|node| json!(name(*node)))),
+        section("messages", messages),
+        section("story", story(report, trace)),
+        section("partitions", partitions(report, trace)),
+        section("checks", verdict::checks(report)),
+        section("findings", verdict::findings(report, last_event.unwrap_or(0))),
+        section("notes", verdict::notes(report, trace)),
+    ];
+    Some(format!("{{\"lab\":{},\n{}}}\n", json!(verdict::title(report)), sections.join(",\n")))
+}
+
+/// The viewer refers to events by their lines, so each item gets one.
+fn section(name: &str, items: impl Iterator<Item = Value>) -> String {
+    format!("\"{name}\":[\n{}\n]", items.map(|item| item.to_string()).collect::<Vec<_>>().join(",\n"))
+}
+
+fn milliseconds(time: Micros) -> f64 {
+    time as f64 / 1_000.0
+}
+
+fn kind(message: &MessageRecord) -> &str {
+    message.label.split(' ').next().unwrap_or_default()
+}
+
+/// A native process prints in an event of its own, which is described by what it has `sent`.
+fn cause(report: &Report, event: &EventRecord, sent: &[String]) -> Value {
+    match event.kind {
+        EventKind::Start => json!("start"),
+        EventKind::Deliver(message) => json!({ "deliver": message }),
+        EventKind::Timer(timer) => json!({ "timer": timer }),
+        _ if event.node.0 < report.plan.options.node_count => json!({ "output": sent.join(", ") }),
+        _ => json!("request"),
+    }
+}
+
+fn story(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
+    let told =
+        trace.story.iter().map(|record| (record.when.at, record.event, record.node, record.line.clone()));
+    let lost = trace.messages.iter().filter(|message| matches!(message.fate, DeliveryStatus::Lost(_)));
+    let lost = lost.map(|message| {
+        let values = [message.name.from.into(), message.name.to.into(), (&*message.label).into()];
+        (message.sent, Some(message.sent_by), Some(message.name.from), LOST.fill_placeholders(values))
+    });
+    let mut bytes = 0;
+    told.chain(lost).filter_map(move |(at, event, node, line)| {
+        let (node, text) = (node.map(|node| &report.names[node.index()]), line.plain_text(&report.names));
+        // The other fields take about 100 bytes.
+        bytes += 100 + text.len();
+        (bytes <= LOG_BYTES_MAX || event.is_none())
+            .then(|| json!({ "at_ms": milliseconds(at), "event": event, "id": line.id, "node": node, "text": text }))
+    })
+}
+
+fn partitions(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
+    // A program that fails cuts the plan short, or keeps it from starting.
+    let end = trace.events.last().filter(|_| report.origin > 0).map_or(0, |event| event.at);
+    report.plan.faults.iter().filter_map(move |fault| {
+        let FaultKind::Partition { sides, .. } = &fault.kind else { return None };
+        let (from, until) = (report.origin + fault.from_us, report.origin + fault.until_us);
+        let sides = sides
+            .each_ref()
+            .map(|side| side.iter().map(|node| &*report.names[node.index()]).collect::<Value>());
+        (from <= end).then(
+            || json!({ "from_ms": milliseconds(from), "until_ms": milliseconds(until), "sides": sides }),
+        )
+    })
+}
