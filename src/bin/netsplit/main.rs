@@ -193,6 +193,10 @@ fn arguments() -> Vec<OsString> {
             front.rotate_right(length);
         }
     }
+    // The published command for challenge 6c of Gossip Glomers has an en dash here.
+    if let Some(word) = words.iter_mut().find(|word| *word == "–-nemesis") {
+        *word = "--nemesis".into();
+    }
     words
 }
 

@@ -16,7 +16,7 @@ Examples:
   netsplit test --challenge 2 --time-limit 1 --record run.json --bin node -- server.js";
 
 #[derive(clap::Args)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = EXAMPLES, args_override_self = true, allow_negative_numbers = true)]
 pub struct Args {
     /// The program to test: a WebAssembly module (wasip1), or any other executable.
     #[arg(long, value_name = "FILE")]
@@ -28,7 +28,7 @@ pub struct Args {
     #[arg(long, default_value_t = 1)]
     pub seed: u64,
     /// Number of runs, each with the next seed. The test stops at the first run that doesn't pass.
-    #[arg(long, visible_alias = "test-count", value_name = "COUNT", default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, visible_alias = "test-count", value_name = "COUNT", default_value_t = 1, value_parser = runs)]
     pub runs: u64,
     /// Repeat the requests and faults of a saved failure.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["Settings", "seed", "output"])]
@@ -77,7 +77,7 @@ pub struct Settings {
     #[arg(long, value_name = "SECONDS")]
     time_limit: Option<f64>,
     /// Mean delay of the messages between nodes and services; at least 0.5 is used [default: 0]
-    #[arg(long, value_name = "MS")]
+    #[arg(long, value_name = "MS", value_parser = latency)]
     latency: Option<f64>,
     /// Distribution of the delays: constant, uniform or exponential [default: constant]
     #[arg(long, value_name = "NAME", value_parser = named::<LatencyDistribution>)]
@@ -121,6 +121,14 @@ fn concurrency(text: &str) -> Result<Concurrency, &'static str> {
         None => text.parse().map(Concurrency::Total),
     };
     parsed.map_err(|_| "write a number such as 4, or a multiple of the nodes such as 2n")
+}
+
+fn runs(text: &str) -> Result<u64, &'static str> {
+    text.parse().ok().filter(|runs| *runs > 0).ok_or("write a whole number, 1 or more")
+}
+
+fn latency(text: &str) -> Result<f64, &'static str> {
+    text.parse().ok().filter(|latency| *latency >= 0.0).ok_or("write a number of milliseconds, such as 100")
 }
 
 fn availability(text: &str) -> Result<f64, &'static str> {

@@ -36,8 +36,9 @@ fn report(folder: &Path, options: &str, mode: &str, code: i32) -> Value {
 #[test]
 fn a_program_that_starts_slowly_and_is_paused_passes() {
     let folder = folder("slow");
+    // The dash before the nemesis is the one in the published command of challenge 6c.
     let options = "-w echo --node-count 2 --concurrency 2n --time-limit 0.5 --rate 100 --availability total \
-                   --nemesis pause,partition --record run.json";
+                   –-nemesis pause,partition --record run.json";
     let report = report(&folder, options, "slow", 0);
     assert!(
         report["digest"].is_null()
@@ -45,7 +46,7 @@ fn a_program_that_starts_slowly_and_is_paused_passes() {
             && report["statistics"]["unknown"] == 0
     );
     let (_, opened) = crate::command_line::netsplit(&["open", &folder.join("run.json").to_string_lossy()]);
-    assert!(opened.contains("Every request is echoed"), "{opened}");
+    assert!(opened.contains("Every request is echoed") && opened.contains("isn't repeatable"), "{opened}");
 }
 
 #[test]
@@ -62,6 +63,12 @@ fn an_exception_is_reported_with_the_node_its_input_and_its_log() {
     assert!(["\"n0\"", "Hello number 1", "out of echoes"].iter().all(|part| error.contains(part)), "{error}");
 }
 
+#[test]
+fn the_log_of_a_node_that_sends_nothing_is_shown() {
+    let output = command(&folder("silent"), "--challenge 1 --time-limit 0.1 --log-stderr", "silent").output();
+    assert!(String::from_utf8_lossy(&output.expect("it starts").stderr).contains("n0: no comment"));
+}
+
 #[cfg(target_os = "linux")]
 #[track_caller]
 fn eventually(condition: impl Fn() -> bool) {
@@ -73,7 +80,7 @@ fn eventually(condition: impl Fn() -> bool) {
 
 #[test]
 #[cfg(target_os = "linux")]
-fn not_even_a_paused_grandchild_outlives_the_command() {
+fn not_even_a_paused_daemon_outlives_the_command() {
     use std::process::Stdio;
     // Signal 0 does nothing, so that command ends by itself.
     for signal in ["0", "INT", "KILL"] {
@@ -87,7 +94,7 @@ fn not_even_a_paused_grandchild_outlives_the_command() {
             });
             stats.filter_map(|stat| stat.rsplit(") ").next()?.chars().next()).collect::<String>()
         };
-        eventually(|| states() == "TT");
+        eventually(|| states() == "TTT");
         Command::new("sh")
             .args(["-c", &format!("kill -s {signal} {}", netsplit.id())])
             .status()

@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use std::sync::mpsc::{self, Receiver, Sender};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// A longer line is cut, and so is reported as malformed.
 const LINE_BYTES_MAX: u64 = 16 << 20;
@@ -18,6 +18,8 @@ const LINES_BUFFERED: usize = 256;
 /// How long the exit status and the end of the log get to arrive after standard output has closed.
 const EXIT_DELAY: Duration = Duration::from_millis(200);
 const EXIT_LOG_LINES: usize = 30;
+/// How long the log waits for a message or an exit to accompany. Collecting it sooner would tear a stack trace apart.
+const LOG_DELAY: Duration = Duration::from_millis(200);
 
 pub struct Process {
     group: Group,
@@ -26,6 +28,7 @@ pub struct Process {
     /// Output that the simulator hasn't collected yet.
     lines: Vec<String>,
     log: Arc<Mutex<VecDeque<String>>>,
+    log_waits_since: Option<Instant>,
     is_paused: bool,
     has_ended: bool,
 }
@@ -59,7 +62,16 @@ impl Process {
                 log.push_back(line);
             }
         })?;
-        Ok(Process { group, input, output, lines: Vec::new(), log, is_paused: false, has_ended: false })
+        Ok(Process {
+            group,
+            input,
+            output,
+            lines: Vec::new(),
+            log,
+            log_waits_since: None,
+            is_paused: false,
+            has_ended: false,
+        })
     }
 
     pub fn set_paused(&mut self, is_paused: bool) {
@@ -83,7 +95,10 @@ impl Process {
                 }
             }
         }
-        !self.is_paused && (self.has_ended || !self.lines.is_empty())
+        let has_logged = self.log.lock().is_ok_and(|log| !log.is_empty());
+        let is_log_due =
+            has_logged && self.log_waits_since.get_or_insert_with(Instant::now).elapsed() >= LOG_DELAY;
+        !self.is_paused && (self.has_ended || is_log_due || !self.lines.is_empty())
     }
 
     pub fn collect(&mut self) -> Result<Output, Crash> {
@@ -109,7 +124,8 @@ impl Process {
         Err(Crash { message, log })
     }
 
-    fn take_log(&self) -> Vec<String> {
+    fn take_log(&mut self) -> Vec<String> {
+        self.log_waits_since = None;
         self.log.lock().unwrap_or_else(PoisonError::into_inner).drain(..).collect()
     }
 }
