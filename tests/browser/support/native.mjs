@@ -10,12 +10,12 @@ let program;
 
 // Returns the program's path: $NETSPLIT_BIN, or cargo's build. `cargo xtask test` builds it beforehand, so this is fast.
 function netsplit() {
-  program ??= process.env.NETSPLIT_BIN ?? built();
+  program ??= process.env.NETSPLIT_BIN ?? built("test");
   return program;
 }
 
-function built() {
-  const args = ["build", "--locked", "--quiet", "--profile", "test", "--bin", "netsplit", "--message-format", "json"];
+export function built(profile) {
+  const args = ["build", "--locked", "--quiet", "--profile", profile, "--bin", "netsplit", "--message-format", "json"];
   const lines = execFileSync(process.env.CARGO ?? "cargo", args, { cwd: root, encoding: "utf8", maxBuffer: 1 << 26 })
     .trim()
     .split("\n");
