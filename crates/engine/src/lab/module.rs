@@ -1,6 +1,6 @@
 //! What the engine needs from a lab whose nodes run a user's WebAssembly module.
 
-use netsplit_sim::{Micros, NodeSet, Param, ServiceState, SettingError, Sim, TimedInput, Trace};
+use netsplit_sim::{Frame, Micros, NodeSet, Param, ServiceState, SettingError, Sim, TimedInput, Trace};
 use std::any::Any;
 
 /// The short id that the labs of all modules share.
@@ -11,6 +11,7 @@ pub const MODULE_PREFIX: &str = "wasm:";
 /// A run as the player sees it.
 pub struct Playhead<'a> {
     pub world: &'a dyn Sim,
+    pub frame: &'a Frame,
     pub state: ServiceState,
     /// The inputs and the trace go on beyond the playhead.
     pub inputs: &'a [TimedInput],

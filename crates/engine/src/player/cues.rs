@@ -95,6 +95,7 @@ impl Player {
             let branch = self.current_branch();
             return module.speed(&Playhead {
                 world: self.world(),
+                frame: &self.frame,
                 state: self.status().state,
                 inputs: &branch.inputs,
                 trace: self.trace(),

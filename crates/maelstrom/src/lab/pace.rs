@@ -5,7 +5,7 @@ use crate::cluster::Kind;
 use crate::{Options, SECOND};
 use netsplit_engine::lab::Playhead;
 use netsplit_sim::{
-    DeliveryStatus, Input, MessageRecord, Micros, ServiceState, TimedInput, Trace, first_index_where,
+    DeliveryStatus, Health, Input, MessageRecord, Micros, ServiceState, TimedInput, Trace, first_index_where,
 };
 use std::collections::BTreeSet;
 
@@ -22,6 +22,8 @@ const SPEED_MAX: f64 = 5.0;
 const UNHURRIED_REQUESTS: f64 = 8.0;
 /// For this long after an action, the reader watches the ongoing work, even if the outcome is still to come.
 const WATCHED_AFTER_ACTION: Micros = 3 * SECOND / 2;
+/// By this time, a cluster has either recovered or violated a property.
+const RECOVERY_MAX: Micros = 40 * SECOND;
 /// How many messages before an input are searched for losses, and how many requests for one that is overdue.
 const LOOKBACK: usize = 256;
 
@@ -32,6 +34,8 @@ struct Highlight {
     until: Micros,
     seconds: f64,
     seconds_after: f64,
+    /// Whether the previous message on its link was lost, and this one arrives.
+    ends_outage: bool,
 }
 
 /// See [`UserModule::speed`](netsplit_engine::lab::UserModule::speed).
@@ -42,19 +46,21 @@ pub fn speed(options: &Options, playhead: &Playhead) -> (f64, f64) {
     let next_input = future.first().map(|timed| timed.when.at);
     let end = next_input.unwrap_or(recorded_until).min(recorded_until);
     let Some(latest) = past.last() else { return (SPEED_MAX, end as f64) };
-    if matches!(latest.input, Input::Work { .. }) && awaits_outcome(options, playhead, past) {
-        return (SPEED_MAX, recorded_until as f64);
-    }
     let requests = inputs.iter().filter(|timed| matches!(timed.input, Input::Command { .. })).count();
     let is_replay = future.iter().any(|timed| matches!(timed.input, Input::Command { .. }));
     let haste = if is_replay { (requests as f64 / UNHURRIED_REQUESTS).max(1.0) } else { 1.0 };
     let speed_over = |length: Micros, seconds: f64| (haste * length as f64 / 1e6 / seconds).min(SPEED_MAX);
 
-    let all = highlights(options, trace, latest.when.at, end);
+    let mut all = highlights(options, trace, latest.when.at, end);
+    let is_skipping = matches!(latest.input, Input::Work { .. }) && awaits_outcome(options, playhead, past);
+    all.retain(|it| !is_skipping || it.ends_outage);
     let (begun, coming) = all.split_at(all.partition_point(|it| it.from <= now));
     let next = coming.first().map_or(end, |it| it.from);
     if let Some(shown) = begun.iter().filter(|it| now < it.until).min_by_key(|it| it.until - it.from) {
         return (speed_over(shown.until - shown.from, shown.seconds), shown.until.min(next) as f64);
+    }
+    if is_skipping {
+        return (SPEED_MAX, next as f64);
     }
     let previous = begun.iter().max_by_key(|it| it.until);
     let (start, seconds) = previous.map_or((latest.when.at, GAP_SECONDS), |it| (it.until, it.seconds_after));
@@ -75,7 +81,10 @@ fn awaits_outcome(options: &Options, playhead: &Playhead, past: &[TimedInput]) -
             && (it.invoked + SECOND / 5 + 10 * options.latency_us..it.invoked + options.timeout_us())
                 .contains(&now)
     });
-    is_overdue || now > watched_until && playhead.state == ServiceState::Recovering
+    let Playhead { frame, state, .. } = playhead;
+    let is_mended = frame.cuts.is_empty() && frame.nodes.iter().all(|node| node.health == Health::Up);
+    let is_recovering = is_mended && matches!(state, ServiceState::Recovering | ServiceState::Partial);
+    is_overdue || is_recovering && (watched_until..watched_until + RECOVERY_MAX).contains(&now)
 }
 
 /// Returns the highlights between an input at `start` and the time `end`, in order.
@@ -106,7 +115,13 @@ fn highlights(options: &Options, trace: &Trace, start: Micros, end: Micros) -> V
                 (seconds, GAP_SECONDS)
             }
         };
-        all.push(Highlight { from: *sent, until: *due, seconds, seconds_after });
+        all.push(Highlight {
+            from: *sent,
+            until: *due,
+            seconds,
+            seconds_after,
+            ends_outage: is_news && !is_lost,
+        });
     }
     all
 }
