@@ -16,7 +16,7 @@ addEventListener("install", (event) => event.waitUntil(fetchAll()));
 const OPTIONAL = [
   { word: "practice", address: /#\/(practice|exam|homework|mark|course\b)/, file: "practice.css" },
   { word: "playground", address: /#\/playground/, file: "playground/playground.css" },
-  { word: "own_runs", address: /#\/open/, file: "own_runs.css" },
+  { word: "own_runs", address: /#\/(code|open)/, file: "own_runs.css" },
 ];
 const isOptional = (path) => OPTIONAL.some(({ word }) => path.includes(word));
 

@@ -148,8 +148,11 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
         }
         ["crates", "playground", ..] | ["src", "page", "playground", ..] => vec!["playground"],
         ["crates", "own-runs" | "own-runs-draw", ..] | ["src", "page", "own_runs", ..] => vec!["own_runs"],
+        // The toast appears before the part for programs has loaded.
+        ["src", "page", "programs", "toast"] => vec!["page"],
+        ["crates", "maelstrom" | "wasi", ..] | ["src", "page", "programs", ..] => vec!["programs"],
         // The page never downloads this part.
-        ["src", "bin", ..] | ["crates", "maelstrom" | "wasi", ..] => vec!["command_line"],
+        ["src", "bin", ..] => vec!["command_line"],
         _ => vec!["page"],
     }
 }
@@ -170,6 +173,7 @@ fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>, rule_texts: &BTr
         "practice",
         "playground",
         "own_runs",
+        "programs",
     ]);
     let mut parts: BTreeMap<&str, BTreeMap<u32, Vec<String>>> =
         names.map(|name| (name, BTreeMap::new())).collect();

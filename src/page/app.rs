@@ -44,6 +44,8 @@ pub enum PageState {
     Loading,
     /// A route and the function that renders its page.
     Of(Rc<Route>, Draw),
+    /// A page that asks for a file that the URL needs.
+    NeedsFile(Html),
     /// The URL is invalid.
     Error {
         /// The error message.
@@ -75,8 +77,7 @@ impl Component for App {
         let navigated = platform::listen("hashchange", move |_| link.send_message(Event::Navigated));
         let link = ctx.link().clone();
         let themed = platform::listen_media(theme::DARK, move |_| link.send_message(Event::Theme));
-        let link = ctx.link().clone();
-        let [over, dropped] = own_runs::listen_for_files(move || link.send_message(Event::Navigated));
+        let [over, dropped] = own_runs::listen_for_files();
         open(0, ctx.link());
         App {
             page: PageState::Loading,
@@ -116,6 +117,7 @@ impl Component for App {
         match &self.page {
             PageState::Loading => html! { <p id="boot" role="status">{ t!("Loading Netsplit…") }</p> },
             PageState::Of(route, draw) => draw(self.visit, route),
+            PageState::NeedsFile(page) => page.clone(),
             PageState::Error { why, lab } => invalid_link_view(why, *lab),
             PageState::Unloaded(why) => load_failure_view(why),
         }
@@ -156,6 +158,7 @@ impl PageState {
                 }
                 PageState::Of(Rc::new(route), draw)
             }
+            RouteLoadResult::NeedsFile(page) => PageState::NeedsFile(page),
             RouteLoadResult::Refused(why) => PageState::Error { why, lab: mentioned_lab(hash) },
         })
     }

@@ -94,7 +94,7 @@ pub async fn embed(
     let _ = languages::learn(&language).await;
     let route = match route_loader::parse_and_load_route(&address).await? {
         RouteLoadResult::Route(route @ (Route::Lab(_) | Route::Lesson { .. })) => route,
-        RouteLoadResult::Route(_) => {
+        RouteLoadResult::Route(_) | RouteLoadResult::NeedsFile(_) => {
             return Err(JsError::new(t!(
                 "This can't be embedded. Specify a lab or a lesson, or use the `protocol` attribute to load \
                  your own JavaScript file."

@@ -2,11 +2,13 @@
 
 use super::lesson::{LOAD_LESSON, OPEN_LESSON};
 use super::playground::FETCH_CODE;
+use super::programs::{LOAD_LAB, Obstacle};
 use crate::page::teaching::exercise_pages::PREPARE_EXERCISES;
 use crate::platform::saved_file;
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::route::{self, Route, playground};
 use netsplit_catalogue::{labs, languages, lessons};
+use netsplit_engine::lab::MODULE_PREFIX;
 
 /// The result of resolving an address.
 pub enum RouteLoadResult {
@@ -14,6 +16,8 @@ pub enum RouteLoadResult {
     Route(Route),
     /// The address can't be opened, for the given reason.
     Refused(String),
+    /// The address needs a file from the reader, and this page asks for it.
+    NeedsFile(yew::Html),
 }
 
 /// Parses an address and loads the labs and the lesson that it refers to.
@@ -31,7 +35,14 @@ pub async fn parse_and_load_route(hash: &str) -> Result<RouteLoadResult, LoadErr
     // Two passes are needed, because the second lab's id might not be known until the first lab has loaded.
     for _ in 0..2 {
         for lab in route::lab_ids(hash) {
-            labs::load(&lab).await?;
+            if !lab.starts_with(MODULE_PREFIX) {
+                labs::load(&lab).await?;
+            } else if let Err(obstacle) = LOAD_LAB.load().await?(lab).await? {
+                return Ok(match obstacle {
+                    Obstacle::Refused(why) => RouteLoadResult::Refused(why),
+                    Obstacle::Missing(page) => RouteLoadResult::NeedsFile(page),
+                });
+            }
         }
     }
     let route = match route::parse(hash) {

@@ -4,6 +4,7 @@
 mod bookmarks;
 mod channel;
 mod fetch;
+pub mod file_store;
 mod frames;
 mod observe;
 mod panic;
@@ -62,6 +63,15 @@ pub fn go(hash: &str) {
     } else {
         window().location().set_hash(hash)
     };
+}
+
+/// Like [`go`], but opens the page again if it is the current one.
+pub fn go_afresh(address: &str) {
+    if address != hash() {
+        go(address);
+    } else if let Ok(event) = web_sys::Event::new("hashchange") {
+        let _ = window().dispatch_event(&event);
+    }
 }
 
 /// Navigates to a fragment or to another document, such as a chapter.
@@ -241,6 +251,14 @@ pub fn keep(key: &str, value: Option<&str>) {
 /// Returns the document's root element.
 fn root() -> Option<web_sys::Element> {
     window().document().and_then(|document| document.document_element())
+}
+
+/// Adds an element outside the application, where it outlasts the current page.
+pub fn append_to_body(tag: &str) -> Option<web_sys::Element> {
+    let document = window().document()?;
+    let element = document.create_element(tag).ok()?;
+    document.query_selector("body").ok()??.append_child(&element).ok()?;
+    Some(element)
 }
 
 /// Returns the number of device pixels per CSS pixel.

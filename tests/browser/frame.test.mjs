@@ -167,7 +167,7 @@ pageTest("every page has the same header, and Find works in a lab", { route: nul
   for (const route of routes) {
     await go(page, url(`#/${route}`));
     const links = page.getByRole("navigation", { name: "Sections" }).getByRole("link");
-    await eventually(`the header of ${route}`, async () => (await links.allInnerTexts()).join() === "Labs,Courses,Practice,Playground,Your logs");
+    await eventually(`the header of ${route}`, async () => (await links.allInnerTexts()).join() === "Labs,Courses,Practice,Your code");
   }
   await scenarioMenu(page).click();
   assert.deepEqual(await axe(page, { within: [".title-row"] }), []);

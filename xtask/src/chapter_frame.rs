@@ -10,13 +10,8 @@ use polib::catalog::Catalog;
 /// Titles are sized in steps of this many characters (static/topic.css).
 const TITLE_STEP: usize = 14;
 
-const SECTIONS: [(&str, &str); 5] = [
-    ("", "Labs"),
-    ("courses", "Courses"),
-    ("practice", "Practice"),
-    ("playground", "Playground"),
-    ("open", "Your logs"),
-];
+const SECTIONS: [(&str, &str); 4] =
+    [("", "Labs"), ("courses", "Courses"), ("practice", "Practice"), ("code", "Your code")];
 
 #[derive(Default)]
 pub struct Frame {

@@ -104,6 +104,9 @@ pub static PLAYGROUND: Texts = texts!(playground);
 /// Translations for the pages that show a user's own logs.
 pub static OWN_RUNS: Texts = texts!(own_runs);
 
+/// Translations for the labs of WebAssembly modules.
+pub static PROGRAMS: Texts = texts!(programs);
+
 /// Returns the code and name of every language, English first.
 pub fn names() -> impl Iterator<Item = (&'static str, &'static str)> {
     let others = LANGUAGES.iter().map(|language| (language.catalogue.code, language.name));

@@ -43,7 +43,7 @@ impl Run {
         violated.map(|verdict| verdict.property.label.id()).collect()
     }
 
-    /// Returns the run's events, messages, story and violations as JSON, which the page opens under *Your logs*.
+    /// Returns the run's events, messages, story and violations as JSON, which the page opens under *Your code*.
     /// Needs the feature `recording`.
     #[cfg(feature = "recording")]
     pub fn recording(&self) -> String {

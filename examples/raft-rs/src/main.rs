@@ -7,6 +7,6 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         sending_too_early().set(param::report_panics.off()).find().ok_or("the search missed the bug")?;
     println!("{run}");
     std::fs::write("failure.json", run.recording())?;
-    println!("To step through it, open failure.json under \"Your logs\" on Netsplit's page.");
+    println!("To step through it, open failure.json under \"Your code\" on Netsplit's page.");
     Ok(())
 }

@@ -24,6 +24,8 @@ pub struct HeaderExtras {
     pub buttons: Html,
     /// Entries at the top of the menu.
     pub menu: Html,
+    /// Whether the page belongs to *Your code*, which the link to a moment doesn't reveal.
+    pub is_own_code: bool,
 }
 
 /// Renders the header of a page that adds nothing to it.
@@ -32,7 +34,7 @@ pub fn page_header() -> Html {
 }
 
 pub fn header_view(extras: HeaderExtras) -> Html {
-    let HeaderExtras { skip_link, title, buttons, menu } = extras;
+    let HeaderExtras { skip_link, title, buttons, menu, is_own_code } = extras;
     let toggle = Callback::from(|_: MouseEvent| theme::toggle_and_save());
     // The name isn't a link of its own, because *Labs* beside it leads to the same page.
     let home = Callback::from(|_: MouseEvent| platform::go(saved_file::start().as_deref().unwrap_or("#/")));
@@ -47,12 +49,12 @@ pub fn header_view(extras: HeaderExtras) -> Html {
         <header class={if title.is_some() { "top site titled" } else { "top site" }}>
             { skip_link }
             <span class="brand" onclick={home}>{ logo() }{ "Netsplit" }</span>
-            if is_site { <nav class="sections wide-only" aria-label={t!("Sections")}>{ section_links() }</nav> }
+            if is_site { <nav class="sections wide-only" aria-label={t!("Sections")}>{ section_links(is_own_code) }</nav> }
             <span class="top-title" aria-hidden="true">{ title.clone() }</span>
             if is_site { <SearchBox /> } else { <span class="grow wide-only"></span> }
             { buttons }
             <Menu class="more" name={t!("Menu")} {label}>
-                if is_site { <div class="menu-group narrow-only">{ section_links() }</div> }
+                if is_site { <div class="menu-group narrow-only">{ section_links(is_own_code) }</div> }
                 { menu }
                 <div class="menu-group">
                     <a href="#/glossary">{ icon(icons::BOOK) }{ t!("Glossary") }</a>
@@ -64,13 +66,12 @@ pub fn header_view(extras: HeaderExtras) -> Html {
     }
 }
 
-fn section_links() -> Html {
+fn section_links(is_own_code: bool) -> Html {
     let hash = platform::hash();
     let current = match hash.trim_start_matches("#/").split(['/', '?']).next() {
         Some("lesson" | "lessons" | "courses" | "course" | "course-editor" | "challenges") => "#/courses",
         Some("practice" | "exam" | "homework" | "mark") => "#/practice",
-        Some("playground") => "#/playground",
-        Some("open") => "#/open",
+        page if is_own_code || matches!(page, Some("code" | "open")) => "#/code",
         Some("glossary" | "systems" | "board" | "bench") => "",
         _ => "#/",
     };
@@ -78,8 +79,7 @@ fn section_links() -> Html {
         ("#/", t!("Labs")),
         ("#/courses", t!("Courses")),
         ("#/practice", t!("Practice")),
-        ("#/playground", t!("Playground")),
-        ("#/open", t!("Your logs")),
+        ("#/code", t!("Your code")),
     ];
     let link = |(href, name): (&'static str, &'static str)| {
         html! { <a {href} aria-current={(href == current).then_some("true")}>{ name }</a> }

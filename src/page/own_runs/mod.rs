@@ -1,5 +1,5 @@
-//! The `#/open` page, which shows a log, trace or history from another program. This module is loaded eagerly
-//! so that a file can be dropped on any page; its submodules are loaded lazily.
+//! The page *Your code*, which also shows a log, trace or history from another program. This module is loaded
+//! eagerly so that a file can be dropped on any page; its submodules are loaded lazily.
 
 mod diagram;
 mod findings;
@@ -12,6 +12,7 @@ mod start;
 mod state;
 mod toolbar;
 mod viewer;
+mod ways;
 
 use crate::platform::{self, Listener};
 use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture, lazy};
@@ -40,23 +41,28 @@ pub async fn load() -> Result<Draw, LoadError> {
     PREPARE.load().await?().await
 }
 
-/// Opens any file that is dropped on the window. If the `#/open` page is already showing, calls `reopen`,
-/// which must recreate the page.
-pub fn listen_for_files(reopen: impl Fn() + 'static) -> [Listener; 2] {
+/// Opens any file that is dropped on the window.
+pub fn listen_for_files() -> [Listener; 2] {
     let over = platform::listen("dragover", |event| {
         claim_files(event);
     });
     let dropped = platform::listen("drop", move |event| {
         let Some(file) = claim_files(event).and_then(|data| data.files()?.get(0)) else { return };
-        if file.name().ends_with(".wasm") {
-            return yew::platform::spawn_local(async {
-                _ = super::programs::OPEN.load().await.map(|open| open(file))
-            });
-        }
-        DROPPED.set(Some(file));
-        if platform::hash().starts_with("#/open") { reopen() } else { platform::go("#/open") }
+        yew::platform::spawn_local(async {
+            if !opens_as_program(&file).await {
+                DROPPED.set(Some(file));
+                let hash = platform::hash();
+                platform::go_afresh(if hash.starts_with("#/open") { &hash } else { "#/open" });
+            }
+        });
     });
     [over, dropped]
+}
+
+/// Hands a module or a saved failure over, and returns `false` for any other file.
+async fn opens_as_program(file: &File) -> bool {
+    let Ok(claim) = super::programs::CLAIM_FILE.load().await else { return false };
+    claim(file.clone()).await.unwrap_or(false)
 }
 
 /// If the dragged data includes files and no other handler has claimed the event, prevents the browser from

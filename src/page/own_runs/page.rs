@@ -2,7 +2,7 @@
 
 use super::node_picker::NodePicker;
 use super::pattern_form::PatternForm;
-use super::start::start_view;
+use super::start::{Lead, start_view};
 use super::state::Opened;
 use super::viewer::Viewer;
 use super::{DROPPED, Draw};
@@ -24,6 +24,7 @@ use web_sys::File;
 use yew::html::Scope;
 use yew::prelude::*;
 
+const OVERVIEW: &str = "#/code";
 /// How long a file is parsed before the browser gets a turn, in ms.
 const SLICE: f64 = 25.0;
 /// The progress bar moves in steps of this many percent, because each step redraws the page.
@@ -108,6 +109,8 @@ pub enum Event {
 }
 
 pub struct OwnRunsPage {
+    /// Whether the reader asked for `#/code`, rather than for their logs.
+    is_overview: bool,
     pattern: String,
     reading: Option<Rc<Reading>>,
     /// The error from loading the last file, if any.
@@ -127,14 +130,16 @@ impl Component for OwnRunsPage {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        platform::set_title(t!("Your own run · Netsplit"));
+        platform::set_title(t!("Your code · Netsplit"));
         let parameter = |name: &str| {
             let value = query::value(&ctx.props().query, name)?;
             Some(query::decoded(value).into_owned())
         };
         let (pattern, from) = (parameter("regex").unwrap_or_default(), parameter("from"));
-        let kept = KEPT.with_borrow(Clone::clone).filter(|kept| kept.source.from == from);
+        let is_overview = platform::hash().starts_with(OVERVIEW);
+        let kept = KEPT.with_borrow(Clone::clone).filter(|kept| !is_overview && kept.source.from == from);
         let mut page = OwnRunsPage {
+            is_overview,
             pattern,
             reading: None,
             error: None,
@@ -189,7 +194,9 @@ impl Component for OwnRunsPage {
                 KEPT.set(None);
             }
         }
-        if !self.is_loading {
+        if self.lead() == Lead::Overview {
+            platform::set_address(OVERVIEW);
+        } else if !self.is_loading {
             platform::set_address(&address(
                 &self.pattern,
                 self.reading.as_ref().and_then(|reading| reading.source.from.as_deref()),
@@ -229,7 +236,7 @@ impl Component for OwnRunsPage {
                     { status }
                     <Viewer parses={self.version} opened={opened.clone()} send={link.callback(|event| event)} form={self.form.map(|shown| (shown, if shown == Form::Nodes { picker } else { form }))} />
                 } else {
-                    { start_view(&link.callback(|event| event), status, &html! { <>{ picker }{ form }</> }, reading.is_some() || !self.pattern.is_empty()) }
+                    { start_view(&link.callback(|event| event), status, &html! { <>{ picker }{ form }</> }, self.lead()) }
                 }
             </div>
         }
@@ -237,6 +244,16 @@ impl Component for OwnRunsPage {
 }
 
 impl OwnRunsPage {
+    fn lead(&self) -> Lead {
+        if self.reading.is_some() || !self.pattern.is_empty() {
+            Lead::Pattern
+        } else if self.is_overview {
+            Lead::Overview
+        } else {
+            Lead::Logs
+        }
+    }
+
     /// An expression that was typed or came in a link stays in use, but one that a click wrote doesn't.
     /// This asks `KEPT`, because dropping a file recreates the page, with the expression still in its address.
     fn pattern_for_next_file(&self) -> String {

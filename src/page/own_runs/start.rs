@@ -1,50 +1,67 @@
-//! The start screen, shown until a run is open. It lists the supported formats and the ways to load a file.
+//! The start screen, shown until a log is open. Its one drop zone takes modules, saved failures and logs.
 
+use super::opens_as_program;
 use super::page::{Event, Source, address};
+use super::ways::{RecentModules, ways_view};
+use crate::page::widgets;
+use netsplit_draw::class::class;
 use netsplit_own_runs::{EXAMPLES, Format};
 use netsplit_text::t;
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// Renders the start screen. If `is_form_needed` is set, the regular expression form comes before the list of
-/// formats.
-pub fn start_view(send: &Callback<Event>, status: Html, pattern_form: &Html, is_form_needed: bool) -> Html {
+/// What comes first, below the drop zone.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Lead {
+    /// The three ways to bring your own code.
+    Overview,
+    Logs,
+    /// The form for a regular expression.
+    Pattern,
+}
+
+pub fn start_view(send: &Callback<Event>, status: Html, pattern_form: &Html, lead: Lead) -> Html {
     let form = || html! { <><h2>{ t!("Describe your own format") }</h2>{ pattern_form.clone() }</> };
+    let overview = || html! { <><RecentModules />{ ways_view() }</> };
     html! {
-        <main>
-            <h1>{ t!("Open your own run") }</h1>
-            <p class="lede">
-                { t!("Open a log, a trace or a client history from your own program. Netsplit draws it \
-                    and looks for what went wrong. Nothing is uploaded.") }
-            </p>
-            { status }
-            <div class="own-ways">
-                <div class="own-drop">
-                    <p>{ t!("Drop a file anywhere on this page") }</p>
-                    { file_button(send, t!("Choose a file"), "btn primary") }
+        <main class={class!("own-start", (lead == Lead::Overview).then_some("overview"))}>
+            <div class="own-head">
+                <div>
+                    <h1>{ t!("Your code") }</h1>
+                    <p class="lede">
+                        { t!("Put your own system on the stage. Kill its nodes, split its network and rewind, or \
+                            find out from its logs what went wrong.") }
+                    </p>
                 </div>
-                <PasteForm send={send.clone()} />
+                <div class="own-drop">
+                    <p>{ t!("Drop a .wasm module, a log or a saved failure on any page") }</p>
+                    { file_button(send, t!("Choose a file"), "btn primary") }
+                    <p class="hint">{ t!("Your file never leaves this browser.") }</p>
+                </div>
             </div>
-            if is_form_needed { { form() } }
-            <h2>{ t!("Formats") }</h2>
+            { status }
+            if lead == Lead::Overview { { overview() } }
+            <PasteForm send={send.clone()} />
+            if lead == Lead::Pattern { { form() } }
+            <h2>{ t!("Log formats") }</h2>
             <ul class="own-formats">{ for EXAMPLES.map(format_card) }</ul>
-            if !is_form_needed { { form() } }
+            if lead != Lead::Pattern { { form() } }
+            if lead != Lead::Overview { { overview() } }
         </main>
     }
 }
 
-/// Renders a button that opens the browser's file chooser.
 pub fn file_button(send: &Callback<Event>, label: &'static str, class: &'static str) -> Html {
     let send = send.clone();
-    let onchange = move |event: web_sys::Event| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        if let Some(file) = field.files().and_then(|files| files.get(0)) {
-            send.emit(Event::Chosen(file));
-        }
-        // Clear the input so that the same file can be opened again after the next test run.
-        field.set_value("");
+    let choose = move |file| {
+        let send = send.clone();
+        yew::platform::spawn_local(async move {
+            if !opens_as_program(&file).await {
+                send.emit(Event::Chosen(file));
+            }
+        });
     };
-    html! { <label {class}>{ label }<input class="unseen" type="file" {onchange} /></label> }
+    widgets::file_button::file_button(label.into(), class, choose.into())
 }
 
 #[derive(Properties, PartialEq)]

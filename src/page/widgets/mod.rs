@@ -1,5 +1,6 @@
 //! Small building blocks that many pages share.
 
+pub mod file_button;
 pub mod lazy_view;
 pub mod memo;
 pub mod menu;

@@ -60,7 +60,7 @@ pub enum Route {
     Homework(String),
     /// `#/mark?…`: the page that marks a homework, with its query string.
     Mark(String),
-    /// `#/open?…`: the page for opening a log, with its query string.
+    /// `#/code`, `#/open?…`: the page for opening a program or a log, with its query string.
     Open(String),
     /// A lab, either at its start or at a given moment.
     Lab(Box<Scenario>),
@@ -202,7 +202,7 @@ pub fn parse(hash: &str) -> Result<Route, RouteError> {
             let lists = pairs(query)?.into_iter().filter(|(name, _)| *name == "topics");
             Ok(Route::Summaries(lists.flat_map(|(_, list)| list.split(',')).map(short).collect()))
         }
-        "open" => Ok(Route::Open(query.to_owned())),
+        "code" | "open" => Ok(Route::Open(query.to_owned())),
         "exam" => Ok(Route::Exam(query.to_owned())),
         "homework" => Ok(Route::Homework(query.to_owned())),
         "mark" => Ok(Route::Mark(query.to_owned())),

@@ -1,5 +1,6 @@
 //! The course of a test: start the nodes, play the plan, let the cluster recover, read it, and judge the history.
 
+pub mod probe;
 mod simulation;
 
 use crate::checks::advice;

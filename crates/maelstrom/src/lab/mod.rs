@@ -3,7 +3,7 @@
 mod id;
 mod module;
 
-pub use id::LabId;
+pub use id::{LabId, NODES_MAX};
 pub use module::{Module, ModuleHash};
 
 use crate::cluster::{Cluster, Links};
@@ -42,7 +42,7 @@ impl LabId {
 
 impl UserModule for LabId {
     fn build(&self, _settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
-        let module = Module::find(self.module).expect("a lab's module stays installed");
+        let module = self.installed()?;
         Ok(Box::new(Cluster::world(&self.options, module.runtime(), seed)))
     }
 

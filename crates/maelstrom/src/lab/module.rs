@@ -40,11 +40,14 @@ impl Module {
     /// Makes a program available to the labs on this thread.
     pub fn install(name: String, hash: ModuleHash, program: Program) -> Rc<Module> {
         let module = Rc::new(Module { name, hash, program, runtime: RefCell::default() });
-        INSTALLED.with_borrow_mut(|all| {
-            all.retain(|known| known.hash != hash);
-            all.push(module.clone());
-        });
+        Module::uninstall(hash);
+        INSTALLED.with_borrow_mut(|all| all.push(module.clone()));
         module
+    }
+
+    /// Frees the program as soon as no world runs it any more.
+    pub fn uninstall(hash: ModuleHash) {
+        INSTALLED.with_borrow_mut(|all| all.retain(|known| known.hash != hash));
     }
 
     pub fn find(hash: ModuleHash) -> Option<Rc<Module>> {

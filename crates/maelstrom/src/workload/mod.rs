@@ -27,6 +27,19 @@ pub enum Workload {
 }
 
 impl Workload {
+    pub const ALL: [Workload; 10] = [
+        Workload::Echo,
+        Workload::UniqueIds,
+        Workload::Broadcast,
+        Workload::GSet,
+        Workload::GCounter,
+        Workload::PnCounter,
+        Workload::Kafka,
+        Workload::LinKv,
+        Workload::TxnRwRegister,
+        Workload::TxnListAppend,
+    ];
+
     /// Whether the workload is judged by a final read from each node.
     pub(crate) fn has_final_reads(self) -> bool {
         matches!(self, Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter)

@@ -131,7 +131,7 @@ impl Summary {
             lines.push(command.trim_end_matches(" -- ").to_owned());
         }
         if let Some(file) = &self.recording {
-            lines.push(format!("Open {file} under Your logs in the browser, or with `netsplit open`."));
+            lines.push(format!("Open {file} under Your code in the browser, or with `netsplit open`."));
         }
         lines
     }

@@ -86,7 +86,7 @@ pub fn entries() -> Vec<(SearchEntry, SearchResult)> {
 }
 
 /// Returns the title, keywords, description and URL of each page that is neither a lab nor a lesson.
-fn tools() -> [(&'static str, &'static str, &'static str, &'static str); 7] {
+fn tools() -> [(&'static str, &'static str, &'static str, &'static str); 8] {
     let (exercises, logs) = (
         t!("exercises exam quiz worksheet"),
         "ShiViz GoVector Jepsen Maelstrom Porcupine OpenTelemetry OTLP Jaeger Zipkin 6.824 6.5840",
@@ -97,7 +97,13 @@ fn tools() -> [(&'static str, &'static str, &'static str, &'static str); 7] {
         (t!("Set homework"), "SCORM Moodle", t!("For teachers"), "#/homework"),
         (t!("Courses"), "", t!("Week by week"), "#/courses"),
         (t!("Challenges"), "", t!("All challenges, by par"), "#/challenges"),
+        (
+            t!("Your code"),
+            "Gossip Glomers Maelstrom Go WebAssembly wasm program",
+            t!("Run your program"),
+            "#/code",
+        ),
         (t!("Playground"), "JavaScript code", t!("Write your own protocol"), "#/playground"),
-        (t!("Open your own run"), logs, t!("Draw and check a log, a trace or a history"), "#/open"),
+        (t!("Your logs"), logs, t!("Draw and check a log, a trace or a history"), "#/open"),
     ]
 }

@@ -29,8 +29,8 @@ impl LoadedLabPanels {
         if ["playing", "panel", "rule"].into_iter().any(|name| value(name).is_some()) {
             self.incident = incidents::index_of_run(&playback.player());
         }
-        if value("playing").is_some() {
-            playback.set_playing(true);
+        if let Some(playing) = value("playing") {
+            playback.set_playing(playing != "off");
             playback.refresh_after_change();
         }
         if value("panel") == Some("algorithm") && playback.player().lab().is_built_in() {
@@ -56,11 +56,11 @@ impl LoadedLabPanels {
         let (lab, visit) = (playback.player().lab(), ExerciseVisit::of(address));
         let lessons = lesson.map(ActiveLesson::topic_lessons);
         let is_homework = visit.as_ref().is_some_and(|visit| visit.exercise.starts_with("#/homework"));
-        if is_homework || !lab.is_built_in() || lessons.as_ref().is_some_and(Vec::is_empty) {
+        if is_homework || lab.program().is_some() || lessons.as_ref().is_some_and(Vec::is_empty) {
             return;
         }
         let page = if lesson.is_some() { TopicPage::Lesson } else { TopicPage::Lab };
-        self.topic = Some(Rc::new(Topic { page, lessons: lessons.unwrap_or_default() }));
+        self.topic = lab.is_built_in().then(|| Rc::new(Topic { page, lessons: lessons.unwrap_or_default() }));
         // An exercise's run must not replace the reader's own.
         if visit.is_none() {
             let run = lesson.is_none().then(|| playback.current_player(Side::Left).clone());

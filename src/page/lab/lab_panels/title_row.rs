@@ -2,6 +2,7 @@
 
 use crate::page::header::topic_bar::{TopicPage, topic_bar_view};
 use crate::page::lesson::ActiveLesson;
+use crate::page::programs::TITLE_CONTROLS;
 use crate::page::run::incident::incident_button;
 use crate::page::widgets::menu::Menu;
 use netsplit_draw::icons::{self, icon};
@@ -84,6 +85,7 @@ pub fn title_row_view(row: &TitleRow) -> Html {
             if let Some(topic) = &row.topic { { topic_bar_view(about.id, topic.page) } }
             <div class="run-title">
                 if row.topic.is_none() || row.lesson.is_some() { <h1>{ title }</h1> }
+                { player.lab().module().and(TITLE_CONTROLS.get()).map(|view| view(row.player.clone())) }
                 { lessons }
                 { scenarios }
                 { incident_button(&player, &row.dispatch).filter(|_| has_tools) }

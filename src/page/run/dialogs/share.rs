@@ -97,6 +97,7 @@ pub fn ShareLinkForm(props: &Props) -> Html {
     };
     let select =
         Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select());
+    let needs_module = props.player.get().lab().module().is_some();
     let too_long = props.player.get().current_instant().events > EVENTS_MAX;
     let open = |dialog: Dialog| props.dispatch.reform(move |_: MouseEvent| Msg::Dialog(Some(dialog.clone())));
     html! {
@@ -108,6 +109,8 @@ pub fn ShareLinkForm(props: &Props) -> Html {
             <p class="hint">{ if too_long {
                 t!("This moment is too far into the run: a link can show only the first million events, so \
                     this link stops there. Share an earlier moment, or start a new run.")
+            } else if needs_module {
+                t!("The link doesn't contain your module. Send the .wasm file too: anyone with both sees exactly this moment.")
             } else {
                 t!("Anyone with this link sees exactly this moment and can carry on from it.")
             } }</p>
@@ -126,11 +129,11 @@ pub fn ShareLinkForm(props: &Props) -> Html {
                 }
                 <button class={class!("btn", done.is_none().then_some("primary"))} onclick={copy(lesson.as_ref().unwrap_or(link).clone())}>{ t!("Copy link") }</button>
                 if props.beside.is_none() && !saved_file::is_open() {
-                    <button class="btn" onclick={open(Dialog::Embed)}>{ t!("Embed…") }</button>
+                    if !needs_module { <button class="btn" onclick={open(Dialog::Embed)}>{ t!("Embed…") }</button> }
                     <button class="btn" onclick={open(Dialog::Export)}>{ t!("Export…") }</button>
                 }
             </p>
-            if site_files::are_available() {
+            if site_files::are_available() && !needs_module {
                 <SaveButton download={file.clone()} label={t!("Save as one HTML file")}
                     hint={t!("The file runs without a network, from a USB stick or a course platform.")} />
             }

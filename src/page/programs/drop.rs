@@ -1,0 +1,199 @@
+//! What happens to a module or a saved failure that is dropped or chosen.
+
+use super::file_kind::{self, FileKind};
+use super::{open, toast};
+use crate::platform::{self, file_store};
+use gloo_timers::future::TimeoutFuture;
+use netsplit_catalogue::lazy::LoadError;
+use netsplit_catalogue::{link, route};
+use netsplit_checkers::slices::advance;
+use netsplit_engine::controls::PlayerHandle;
+use netsplit_engine::scenario::Scenario;
+use netsplit_maelstrom::lab::LabId;
+use netsplit_maelstrom::probe::{Detection, Reason, detect};
+use netsplit_maelstrom::{Options, Plan, Preset};
+use netsplit_own_runs::printable;
+use netsplit_text::t;
+use netsplit_wasi::Fault;
+use netsplit_wasi::limits::MODULE_BYTES;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use web_sys::File;
+
+const NAME_LETTERS_MAX: usize = 60;
+/// How long the probes run before the browser gets a turn.
+const SLICE_MS: f64 = 40.0;
+
+thread_local! {
+    /// The player of the module's lab that is open.
+    pub static ON_STAGE: RefCell<Option<PlayerHandle>> = const { RefCell::new(None) };
+    /// The options of a failure that was dropped before its module.
+    static AWAITED: RefCell<Option<Options>> = const { RefCell::new(None) };
+    /// Counts the modules, so that a slow one can't replace a later one.
+    static DROPS: Cell<u32> = const { Cell::new(0) };
+}
+
+/// Opens a file from a chooser that asked for a module.
+pub fn choose(file: File) {
+    yew::platform::spawn_local(async move {
+        toast::loading(&file.name());
+        open_or_alert(&file, file_kind::of(&file).await.unwrap_or(FileKind::Module)).await;
+    });
+}
+
+pub async fn open_file(file: File, kind: FileKind) -> Result<(), LoadError> {
+    open::prepare().await?;
+    open_or_alert(&file, kind).await;
+    Ok(())
+}
+
+async fn open_or_alert(file: &File, kind: FileKind) {
+    let name = printable(&file.name().replace('\t', " "), NAME_LETTERS_MAX);
+    let opened = match (read(file).await, kind) {
+        (Ok(bytes), FileKind::Module) => open_module(&name, bytes.into()).await,
+        (Ok(bytes), FileKind::Failure) => open_failure(&String::from_utf8_lossy(&bytes)),
+        (Err(why), _) => Err(why),
+    };
+    if let Err(why) = opened {
+        toast::alert(t!("Netsplit can't open {name}. {why}", name, why));
+    }
+}
+
+async fn read(file: &File) -> Result<Vec<u8>, String> {
+    if file.size() > MODULE_BYTES as f64 {
+        return Err(Fault::TooLarge.to_string());
+    }
+    file_kind::read(file)
+        .await
+        .ok_or_else(|| t!("Your browser couldn't read the file. Try again.").to_owned())
+}
+
+fn open_failure(text: &str) -> Result<(), String> {
+    let options = Plan::from_json(text).map_err(|why| why.to_string())?.options;
+    options.check_size_for_page()?;
+    // OFFER
+    let workload = options.workload;
+    if ON_STAGE.with_borrow(Option::is_some)
+        && current_lab().is_some_and(|id| id.options.workload == workload)
+    {
+        toast::hide();
+    } else {
+        toast::note(t!(
+            "This failure comes from the workload {workload}. Now drop the .wasm file to try it on.",
+            workload
+        ));
+        AWAITED.set(Some(options));
+    }
+    Ok(())
+}
+
+async fn open_module(name: &str, bytes: Rc<[u8]>) -> Result<(), String> {
+    let number = DROPS.get() + 1;
+    DROPS.set(number);
+    let program = open::compile(&bytes).await?;
+    let expected = AWAITED.with_borrow(Clone::clone).or_else(|| Some(current_lab()?.options));
+    let hints = [expected.map(|options| Preset::usual(options.workload)), Preset::in_file_name(name)];
+    let hints: Vec<Preset> = hints.into_iter().flatten().collect();
+    let probes = async {
+        toast::progress(t!("Finding out which workload {name} serves…", name));
+        detect(&program, &hints).await
+    };
+    let Some(detection) = in_slices(probes, || DROPS.get() == number).await else { return Ok(()) };
+    let hash = open::install(name.to_owned(), bytes.clone(), program);
+    // If the browser has no room, a reload asks for the file.
+    file_store::write(&hash.to_string(), &bytes).await;
+    let (address, note) = destination(name, &LabId::for_preset(hash, detection.preset), detection);
+    platform::go_afresh(&address);
+    note.map_or_else(toast::hide, toast::note);
+    Ok(())
+}
+
+/// Returns where a new module leads, and what to tell the reader about that.
+fn destination(name: &str, detected: &LabId, detection: Detection) -> (String, Option<String>) {
+    let (hash, workload) = (detected.module, detected.options.workload);
+    // The module that a link asks for belongs to that link, whatever it serves.
+    if ON_STAGE.with_borrow(Option::is_none) && current_lab().is_some_and(|id| id.module == hash) {
+        return (platform::hash(), None);
+    }
+    if let Some(options) = AWAITED.take().filter(|options| options.workload == workload) {
+        return (open::start_address(&LabId::new(hash, options)), None);
+    }
+    let Some(old) = current_lab().filter(|old| old.options.workload == workload) else {
+        return (open::start_address(detected), Some(explain(name, detection)));
+    };
+    let new = old.with_module(hash);
+    let note = if old == new {
+        t!("{name} hasn't changed, so this is the same run.", name)
+    } else {
+        t!("Netsplit replays this run on the new build, {name}, with the same requests and faults.", name)
+    };
+    replay_address(&new).map_or_else(|| (open::start_address(&new), None), |address| (address, Some(note)))
+}
+
+/// Returns the module's lab that is open, or whose link is waiting for a module.
+fn current_lab() -> Option<LabId> {
+    let id = LabId::parse(route::lab_ids(&platform::hash()).first()?)?;
+    id.options.check_size_for_page().is_ok().then_some(id)
+}
+
+/// Returns the address of the current run in another lab.
+fn replay_address(id: &LabId) -> Option<String> {
+    let (run, plays) = if let Some(player) = ON_STAGE.with_borrow(Clone::clone) {
+        let player = player.get();
+        // If the old build stopped the run, the reader wants to see the new one get further.
+        (player.to_scenario(), player.is_playing() || player.world().is_stuck())
+    } else {
+        let run = link::decode(platform::hash().strip_prefix("#/m/")?.split('?').next()?).ok()?;
+        let plays = run.digest.is_none();
+        (run, plays)
+    };
+    // A caption describes what the old build did.
+    let replay = Scenario { caption: String::new(), ..run.replayed_in(open::lab(id.clone())?) };
+    Some(route::address(&replay) + if plays { "" } else { "?playing=off" })
+}
+
+fn explain(name: &str, Detection { preset, reason }: Detection) -> String {
+    let workload = preset.options().workload;
+    match (reason, preset) {
+        (Reason::Guess, _) => {
+            t!(
+                "Netsplit guessed that {name} serves {workload}. You can choose another workload above the stage.",
+                name,
+                workload
+            )
+        }
+        (Reason::AnswersAlone, challenge) => {
+            t!(
+                "{name} sent nothing to other nodes, so it runs as challenge {challenge}, on one node. You can change that above the stage.",
+                name,
+                challenge
+            )
+        }
+        (Reason::Answers, Preset::Challenge(challenge)) => {
+            t!(
+                "{name} serves {workload}, so it runs as challenge {challenge}. You can change that above the stage.",
+                name,
+                workload,
+                challenge
+            )
+        }
+        (Reason::Answers, Preset::Workload(_)) => {
+            t!("{name} serves {workload}. You can choose another workload above the stage.", name, workload)
+        }
+    }
+}
+
+/// Runs `work` without blocking the page, for as long as it is wanted.
+async fn in_slices<T>(work: impl Future<Output = T>, is_wanted: impl Fn() -> bool) -> Option<T> {
+    let mut work = Box::pin(work);
+    while is_wanted() {
+        let end = platform::now() + SLICE_MS;
+        while platform::now() < end {
+            if let Some(result) = advance(work.as_mut()) {
+                return Some(result);
+            }
+        }
+        TimeoutFuture::new(0).await;
+    }
+    None
+}
