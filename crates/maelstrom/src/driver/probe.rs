@@ -7,7 +7,7 @@ use crate::cluster::ProgramError;
 use crate::message::NOT_SUPPORTED;
 use crate::runtime::{Forward, Program};
 use crate::{Operation, Options, Plan, Preset, Reply, Request, SECOND, Test, Workload};
-use netsplit_sim::{MS, Micros, Sim};
+use netsplit_sim::{MS, Micros};
 use netsplit_wasi::Fault;
 use std::rc::Rc;
 
