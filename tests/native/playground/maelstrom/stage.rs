@@ -20,7 +20,7 @@ fn options() -> Options {
 /// In the run, c1 broadcasts 7 after a second, and c2 reads after half a minute.
 fn player(program: Program) -> Player {
     let module = Module::install("fake".to_owned(), ModuleHash::of(b"stage"), program).hash;
-    let lab = LabId { module, options: options() }.open().expect("the module is installed");
+    let lab = LabId::new(module, options()).open().expect("the module is installed");
     let inputs = [(1, 0, Request::Broadcast { message: 7 }), (30, 1, Request::Read)].map(
         |(second, client, request)| TimedInput {
             when: When::after_all_events_at(second * SECOND),
