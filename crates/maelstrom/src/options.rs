@@ -126,6 +126,11 @@ impl Options {
         (if expects_silence { SECOND } else { 5 * SECOND }).max(10 * self.latency_us)
     }
 
+    /// How much longer the nodes get if their first final reads are wrong.
+    pub(crate) fn second_chance_us(&self) -> Micros {
+        self.time_limit_us.max(self.recovery_us())
+    }
+
     /// How long the nodes get to converge. It is enough for a round trip along a line of all nodes.
     pub(crate) fn recovery_us(&self) -> Micros {
         (10 * SECOND).max(2 * self.latency_us * u64::from(self.node_count))

@@ -72,8 +72,11 @@ impl Plan {
             return Err(PlanError::Version);
         };
         options.validate()?;
-        let fits =
-            |timed: &TimedRequest| timed.client < options.concurrency && timed.at_us <= options.time_limit_us;
+        let fits = |timed: &TimedRequest| {
+            timed.client < options.concurrency
+                && timed.at_us <= options.time_limit_us
+                && Request::from_call(options.workload, &timed.request.to_call()).is_ok()
+        };
         let is_valid = requests.iter().all(fits)
             && faults.iter().all(|fault| fault.is_valid(options))
             && !options.consistency_models.is_empty();

@@ -80,6 +80,10 @@ impl Operation {
         all
     }
 
+    pub(crate) fn is_write(&self) -> bool {
+        self.exchange.request.is_write()
+    }
+
     pub(crate) fn is_served(&self) -> bool {
         self.exchange.reply.serves(&self.exchange.request)
     }

@@ -160,6 +160,11 @@ impl Player {
     pub(super) fn hand_over(&mut self, input: &Input) {
         let (place, now) = (self.inputs_at_playhead, self.current_instant().at);
         let branch = &mut self.branches[self.active];
+        // The rest of a test would judge the program as if the reader had done nothing.
+        if branch.setup.lab.module().is_some() && self.partner.is_none() {
+            branch.inputs.truncate(place);
+            return branch.start_work(now);
+        }
         let is_guided = self.cues == Cues::None && self.partner.is_none();
         if is_guided || branch.setup.goal.is_some() || matches!(input, Input::Set { .. }) {
             return;

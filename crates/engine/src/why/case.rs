@@ -33,7 +33,8 @@ impl Case {
         let (branch, work) = (player.current_branch(), actions::work_commands(player));
         let (before, after) = branch.inputs.split_at(subject.inputs);
         let is_work = |timed: &&TimedInput| {
-            timed.input.command().is_some_and(|(_, command)| work.contains(&command.name.as_str()))
+            matches!(timed.input, Input::Work { .. })
+                || timed.input.command().is_some_and(|(_, command)| work.contains(&command.name.as_str()))
         };
         let snapshots = player.snapshots();
         Case {

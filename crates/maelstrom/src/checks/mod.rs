@@ -12,15 +12,23 @@ use std::collections::BTreeMap;
 /// If this many requests of one type all fail, the program probably doesn't implement it.
 const ATTEMPTS_MIN: usize = 10;
 
-pub async fn judge(plan: &Plan, operations: &[Operation], names: &[String]) -> Judgement {
+/// Whether the lack of a reply can't be held against the node.
+type Excuse<'a> = &'a dyn Fn(&Operation) -> bool;
+
+pub async fn judge(
+    options: &Options,
+    operations: &[Operation],
+    names: &[String],
+    is_excused: Excuse<'_>,
+) -> Judgement {
     let mut judgement = Judgement::default();
     check_replies(operations, names, &mut judgement);
-    for requirement in history::requirements(&plan.options) {
+    for requirement in history::requirements(options) {
         let mut history = Vec::new();
         for (round, operation) in operations.iter().enumerate() {
             pause_sometimes(round).await;
             // Echo is the only workload whose checker demands a reply.
-            if plan.options.workload != Workload::Echo || !is_excused(plan, operation) {
+            if options.workload != Workload::Echo || !is_excused(operation) {
                 history.extend(history::convert(operation, names));
             }
         }
@@ -31,7 +39,7 @@ pub async fn judge(plan: &Plan, operations: &[Operation], names: &[String]) -> J
     for violation in &mut judgement.violations {
         advice::explain_zero(violation, operations);
     }
-    check_availability(plan, operations, names, &mut judgement);
+    check_availability(options, operations, names, is_excused, &mut judgement);
     if judgement.holds() {
         let unknown =
             |detail| Check { name: t!("No verdict").to_owned(), status: CheckStatus::Unknown, detail };
@@ -52,7 +60,7 @@ fn violation(kind: &'static str, operation: &Operation, message: String, hint: &
     Violation { kind, message, hint: hint.to_owned(), operations: vec![operation.exchange.number] }
 }
 
-fn check_replies(operations: &[Operation], names: &[String], judgement: &mut Judgement) {
+pub fn check_replies(operations: &[Operation], names: &[String], judgement: &mut Judgement) {
     let malformed = operations.iter().find_map(|operation| {
         let Reply::Malformed { field, body } = &operation.exchange.reply else { return None };
         let (node, request) = (&names[operation.server.index()], operation.exchange.request.kind());
@@ -73,15 +81,21 @@ fn check_replies(operations: &[Operation], names: &[String], judgement: &mut Jud
 }
 
 /// Whether a request went unserved while the test had killed or paused its node.
-fn is_excused(plan: &Plan, operation: &Operation) -> bool {
+pub fn is_excused(plan: &Plan, operation: &Operation) -> bool {
     let mut outages = plan.faults.iter().filter(|fault| fault.stops(operation.server));
     !operation.is_served()
         && outages.any(|fault| fault.from_us <= operation.ended.at && operation.invoked.at <= fault.until_us)
 }
 
-fn check_availability(plan: &Plan, operations: &[Operation], names: &[String], judgement: &mut Judgement) {
-    let Some(required) = plan.options.availability else { return };
-    let mut counted = operations.iter().filter(|operation| !is_excused(plan, operation));
+pub fn check_availability(
+    options: &Options,
+    operations: &[Operation],
+    names: &[String],
+    is_excused: Excuse,
+    judgement: &mut Judgement,
+) {
+    let Some(required) = options.availability else { return };
+    let mut counted = operations.iter().filter(|operation| !is_excused(operation));
     let total = counted.clone().count() as u64;
     let served = counted.clone().filter(|operation| operation.is_served()).count() as u64;
     let detail = t!(

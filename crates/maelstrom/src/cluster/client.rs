@@ -7,8 +7,13 @@ use crate::workload::Consumer;
 use crate::{Reply, Request};
 use netsplit_checkers::lines::EventType;
 use netsplit_own_runs::printable;
-use netsplit_sim::{Context, Outcome};
+use netsplit_sim::{Context, Outcome, narrate, story};
 use serde::Serialize;
+
+story! {
+    BUSY "program.busy" "{0} can't send another request while it waits for a reply.";
+    NOTHING_TO_COMMIT "program.nothing-to-commit" "{0} has no offset to commit, because it hasn't polled a message of these keys.";
+}
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Client {
@@ -29,6 +34,17 @@ pub struct Exchange {
 }
 
 impl Client {
+    /// After a crash, a client polls from where it was. Otherwise its node would seem to go back in the log.
+    pub(super) fn start(cx: &Context<Node>) -> Self {
+        let mut client = Client::default();
+        for exchange in cx.disk.exchanges.iter() {
+            if let Some(result) = exchange.reply.result() {
+                client.consumer.observe(&exchange.request, result);
+            }
+        }
+        client
+    }
+
     pub fn is_idle(&self) -> bool {
         self.pending.is_none()
     }
@@ -38,7 +54,14 @@ impl Client {
     }
 
     pub(super) fn send(&mut self, request: Request, cx: &mut Context<Node>) {
-        let Some(mut body) = request.arguments(&self.consumer).filter(|_| self.is_idle()) else { return };
+        if !self.is_idle() {
+            narrate!(cx, BUSY);
+            return;
+        }
+        let Some(mut body) = request.arguments(&self.consumer) else {
+            narrate!(cx, NOTHING_TO_COMMIT);
+            return;
+        };
         let (kind, server) = (request.kind(), cx.config.server_of(cx.me));
         let label = format!("{kind} {body}").trim_end_matches(" {}").to_owned();
         cx.disk.last_message_id += 1;

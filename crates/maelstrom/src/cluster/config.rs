@@ -28,7 +28,9 @@ netsplit_sim::config! {
 pub struct Cluster {
     pub(crate) options: Rc<Options>,
     pub(crate) names: Rc<[String]>,
-    pub(super) links: Links,
+    pub(crate) links: Links,
+    /// Whether the run is judged while it goes on.
+    pub(super) is_monitored: bool,
     /// All copies of a world share this. The player records ahead, so a service is on the stage before its first
     /// message, and stays there after rewinding.
     used_services: Rc<RefCell<NodeSet>>,
@@ -39,18 +41,39 @@ pub struct Cluster {
 impl Cluster {
     /// Creates a world at time 0.
     pub fn world(options: &Options, runtime: Rc<dyn Runtime>, seed: u64) -> World<Node> {
+        World::new(Cluster { is_monitored: true, ..Cluster::new(options, runtime) }, options.network(), seed)
+    }
+
+    /// Creates the same world for a test, which judges the history only at its end.
+    pub(crate) fn unmonitored(options: &Options, runtime: Rc<dyn Runtime>, seed: u64) -> World<Node> {
+        World::new(Cluster::new(options, runtime), options.network(), seed)
+    }
+
+    fn new(options: &Options, runtime: Rc<dyn Runtime>) -> Self {
         let servers = (0..options.node_count).map(|number| format!("n{number}"));
         // Every server needs a client for its final read.
         let clients = (1..=options.concurrency.max(options.node_count)).map(|number| format!("c{number}"));
         let names = servers.chain(SERVICES.map(|(name, _)| name.to_owned())).chain(clients).collect();
-        let cluster = Cluster {
+        Cluster {
             options: options.clone().into(),
             names,
             links: Links::default(),
             used_services: Rc::default(),
+            is_monitored: false,
             runtime: Some(runtime),
-        };
-        World::new(cluster, options.network(), seed)
+        }
+    }
+
+    pub(crate) fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.options.node_count).map(NodeId)
+    }
+
+    pub(crate) fn services(&self) -> impl DoubleEndedIterator<Item = NodeId> + use<> {
+        (self.options.node_count..self.client(0).0).map(NodeId)
+    }
+
+    pub(crate) fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (self.client(0).index()..self.names.len()).map(NodeId::from)
     }
 
     /// Returns the client with this index, counting from 0.
@@ -94,7 +117,7 @@ impl Cluster {
     }
 
     pub(super) fn delay_rules(&self) -> Vec<DelayRule> {
-        let clients = || (self.client(0).index()..self.names.len()).map(NodeId::from).collect();
+        let clients = || self.clients().collect();
         let (all, rule) = (NodeSet::default, |from, to, delay| DelayRule { from, to, kind: None, delay });
         let nearby = DelayDistribution::Uniform { min: CLIENT_LATENCY, max: CLIENT_LATENCY };
         let mut rules = vec![rule(clients(), all(), nearby), rule(all(), clients(), nearby)];
@@ -133,6 +156,7 @@ impl Default for Cluster {
             names: Rc::default(),
             links: Links::default(),
             used_services: Rc::default(),
+            is_monitored: false,
             runtime: None,
         }
     }

@@ -2,20 +2,21 @@
 
 mod activity;
 mod client;
+mod command;
 mod config;
 mod properties;
 mod server;
 mod view;
 
 pub use client::{Client, Exchange};
+pub use command::{Check, Command, Conditions};
 pub use config::{Cluster, Links, param};
 pub use server::{ProgramError, Server};
 
-use crate::Request;
 use crate::message::Message;
 use crate::runtime::History;
 use crate::services::{SERVICES, Service};
-use netsplit_sim::{Context, DelayRule, NodeId, NodeSpec, Protocol, SharedVec, StagePosition};
+use netsplit_sim::{Context, DelayRule, Micros, NodeId, NodeSpec, Protocol, SharedVec, StagePosition};
 use serde::Serialize;
 use std::rc::Rc;
 
@@ -40,14 +41,6 @@ pub enum Timer {
     Timeout,
 }
 
-#[derive(Debug)]
-pub enum Command {
-    /// Makes an idle client send a request.
-    Request(Request),
-    /// Collects the output of a process that runs in real time.
-    Collect,
-}
-
 /// What outlasts a node's crash.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Durable {
@@ -63,6 +56,9 @@ pub struct Durable {
     #[serde(skip)]
     pub(crate) exchanges: SharedVec<Rc<Exchange>>,
     last_message_id: u64,
+    /// The latest check that a service was given, with the time on its clock.
+    #[serde(skip)]
+    pub(crate) check: Option<(Micros, Check)>,
     /// The keys that a service's card shows.
     #[serde(skip)]
     pub(crate) recent_keys: Vec<Rc<str>>,
@@ -93,7 +89,7 @@ impl Protocol for Node {
         match kind {
             Kind::Server => Node::Server(Server::start(cx)),
             Kind::Service(index) => Node::Service(SERVICES[index].1()),
-            Kind::Client => Node::Client(Client::default()),
+            Kind::Client => Node::Client(Client::start(cx)),
         }
     }
 
@@ -118,8 +114,14 @@ impl Protocol for Node {
         match (self, command) {
             (Node::Client(client), Command::Request(request)) => client.send(request, cx),
             (Node::Server(server), Command::Collect) => server.wake(cx),
+            (Node::Service(_), Command::Check(check)) => cx.disk.check = Some((cx.now, check)),
             _ => {}
         }
+    }
+
+    fn finish_wipe(new: &mut Durable, old: Durable) {
+        // A client that used an id again would mistake a late reply for that of its new request.
+        (new.exchanges, new.last_message_id) = (old.exchanges, old.last_message_id);
     }
 
     fn delay_rules(cluster: &Cluster) -> Vec<DelayRule> {

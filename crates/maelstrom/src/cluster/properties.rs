@@ -1,19 +1,48 @@
 //! What is checked while a cluster runs.
 
-use super::Node;
-use netsplit_sim::{MonitorContext, Properties, PropertyDescription, PropertyReport, story};
+use super::{Cluster, Node};
+use crate::monitor::{Monitor, assumptions, properties};
+use netsplit_sim::{
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription,
+    PropertyReport, StoryLine, story,
+};
 
 story! {
     FAILED "program.failed" "{0} can't go on. {1}";
 }
 
 impl Properties for Node {
-    type Monitors = ();
+    type Monitors = Monitor;
 
-    /// A workload is judged by its whole history, after the run.
-    const PROPERTIES: &'static [PropertyDescription] = &[];
+    const PROPERTIES: &'static [PropertyDescription] = properties::ALL;
+    const OBSERVES_PAUSES: bool = true;
 
-    fn check_after_event((): &mut (), seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+    fn is_property_enabled(property: usize, cluster: &Cluster) -> bool {
+        properties::is_enabled(property, &cluster.options)
+    }
+
+    fn check_assumptions(run: &mut Assumptions, monitor: &Monitor, _: &[NodeState<Self>], cluster: &Cluster) {
+        assumptions::check(run, monitor, cluster);
+    }
+
+    /// A missed deadline only takes the tick away. It takes a wrong final read to violate convergence.
+    fn do_liveness_assumptions_hold(_: &[NodeState<Self>], _: &Cluster, _: &NetworkConfig) -> bool {
+        false
+    }
+
+    fn waiting_since(_: usize, monitor: &Monitor) -> Option<Micros> {
+        monitor.unconverged_since()
+    }
+
+    fn describe_wait(property: usize, monitor: &Monitor) -> Option<StoryLine> {
+        let (undecided, reason) = monitor.undecided?;
+        (property == undecided).then(|| reason.fill_placeholders([]))
+    }
+
+    fn check_after_event(monitor: &mut Monitor, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        if seen.config.is_monitored {
+            monitor.observe(seen, report);
+        }
         if let Some(Node::Server(server)) = &seen.nodes[seen.node.index()].state
             && let Some(error) = &server.error
         {

@@ -4,36 +4,22 @@ use super::{Cluster, Command, Node, Timer};
 use crate::display::{self, gist, inspector};
 use crate::message::Message;
 use netsplit_sim::{
-    CommandCall, CommandError, Glyph, Input, NodeContext, NodeId, NodeView, Payload, PayloadContent, Picture,
-    PictureContext, ProtocolView, SWARM_THRESHOLD,
+    CommandCall, CommandError, CommandSpec, Glyph, Live, NodeContext, NodeId, NodeView, Payload,
+    PayloadContent, Picture, PictureContext, ProtocolView, SWARM_THRESHOLD,
 };
 use netsplit_text::msg;
 
 const PILL_LETTERS_MAX: usize = 24;
 
-impl Command {
-    /// Returns the input that gives this command to `node`.
-    pub fn at(&self, node: NodeId) -> Input {
-        let command = match self {
-            Command::Request(request) => {
-                let body = serde_json::to_string(request).expect("a request is plain data");
-                CommandCall::new("request", &[("body", &body)])
-            }
-            Command::Collect => CommandCall::new("collect", &[]),
-        };
-        Input::Command { node, command }
-    }
-}
-
 impl ProtocolView for Node {
-    fn parse_command(_: &Cluster, call: &CommandCall, _: &[String]) -> Result<Command, CommandError> {
-        match call.name.as_str() {
-            "request" => serde_json::from_str(call.arg("body").unwrap_or_default())
-                .map(Command::Request)
-                .map_err(|_| call.invalid_argument_error("body", "JSON")),
-            "collect" => Ok(Command::Collect),
-            _ => Err(CommandError::Unknown(call.name.clone())),
-        }
+    const LIVE: Live<Self> = crate::live::LIVE;
+
+    fn commands(cluster: &Cluster) -> Vec<&'static CommandSpec> {
+        cluster.options.workload.commands().iter().collect()
+    }
+
+    fn parse_command(cluster: &Cluster, call: &CommandCall, _: &[String]) -> Result<Command, CommandError> {
+        Command::parse(cluster, call)
     }
 
     fn glyph(node: &NodeContext<Self>) -> Glyph {

@@ -3,7 +3,7 @@
 mod simulation;
 
 use crate::checks::advice;
-use crate::cluster::{Node, ProgramError};
+use crate::cluster::{Check, Command, Conditions, Node, ProgramError};
 use crate::runtime::{RealTime, Runtime};
 use crate::{
     Fault, FaultKind, Operation, Plan, Report, Request, SECOND, Statistics, TimedRequest, Workload, checks,
@@ -80,6 +80,9 @@ impl<'a> Driver<'a> {
 
     async fn report(mut self) -> Report {
         let result = self.run().await;
+        if result.as_ref().is_ok_and(|judgement| !judgement.holds()) {
+            self.mark_end();
+        }
         let operations = self.operations();
         let is_sandboxed = self.simulation.real_time().is_none();
         let is_overloaded = self.lag > (self.plan.options.time_limit_us / 10).max(SECOND);
@@ -198,7 +201,7 @@ impl<'a> Driver<'a> {
             return Ok(first);
         }
         let recovery = self.plan.options.recovery_us();
-        self.simulation.run_for(self.plan.options.time_limit_us.max(recovery)).await?;
+        self.simulation.run_for(self.plan.options.second_chance_us()).await?;
         let second = self.judge_final_reads().await?;
         if second.holds() {
             self.notes.push(t!(
@@ -245,13 +248,26 @@ impl<'a> Driver<'a> {
         Ok(())
     }
 
+    /// Makes a replay in a lab judge the same history, with the same final reads.
+    fn mark_end(&mut self) {
+        let world = &self.simulation.world;
+        let since =
+            world.client_operations().get(self.first_final).map_or(world.when().at, |read| read.invoked);
+        if let Some(service) = world.config().services().next_back() {
+            self.simulation
+                .apply(&Command::Check(Check { conditions: Conditions::Final, since }).at(service));
+        }
+    }
+
     fn stale_answers(&self) -> u64 {
         let count = |node: &Node| if let Node::Service(service) = node { service.stale_answers() } else { 0 };
         self.simulation.states().map(count).sum()
     }
 
     async fn judge(&self) -> Judgement {
-        checks::judge(self.plan, &self.operations(), self.simulation.world.node_names()).await
+        let is_excused = |operation: &Operation| checks::is_excused(self.plan, operation);
+        checks::judge(&self.plan.options, &self.operations(), self.simulation.world.node_names(), &is_excused)
+            .await
     }
 
     fn operations(&self) -> Vec<Operation> {

@@ -19,7 +19,11 @@ pub struct Simulation<'a> {
 
 impl<'a> Simulation<'a> {
     pub fn new(test: &'a Test, plan: &Plan, trace: Option<Trace>) -> Self {
-        Simulation { test, world: Cluster::world(&plan.options, test.runtime.clone(), plan.seed), trace }
+        Simulation {
+            test,
+            world: Cluster::unmonitored(&plan.options, test.runtime.clone(), plan.seed),
+            trace,
+        }
     }
 
     pub fn now(&self) -> Micros {

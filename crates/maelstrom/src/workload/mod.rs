@@ -1,5 +1,6 @@
 //! What clients ask for, and what counts as an answer (Maelstrom's `doc/workloads.md`).
 
+mod commands;
 mod consumer;
 mod generator;
 mod reply;
@@ -27,6 +28,10 @@ pub enum Workload {
 }
 
 impl Workload {
+    pub(crate) fn has_writes(self) -> bool {
+        !matches!(self, Workload::Echo | Workload::UniqueIds)
+    }
+
     /// Whether the workload is judged by a final read from each node.
     pub(crate) fn has_final_reads(self) -> bool {
         matches!(self, Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter)
@@ -79,6 +84,24 @@ impl Request {
             Request::ListCommittedOffsets { .. } => "list_committed_offsets",
             Request::Txn { .. } => "txn",
         }
+    }
+
+    pub(crate) fn is_write(&self) -> bool {
+        matches!(self, Request::Add { .. }) || self.written_values().next().is_some()
+    }
+
+    /// Returns the values that a later read can return as they are.
+    pub(crate) fn written_values(&self) -> impl Iterator<Item = u64> {
+        let (value, steps) = match self {
+            Request::Broadcast { message: value }
+            | Request::AddElement { element: value }
+            | Request::Write { value, .. }
+            | Request::Cas { to: value, .. }
+            | Request::Send { msg: value, .. } => (Some(*value), &[][..]),
+            Request::Txn { txn } => (None, &txn[..]),
+            _ => (None, &[][..]),
+        };
+        value.into_iter().chain(steps.iter().filter_map(|step| step.2))
     }
 
     /// Returns the message's own fields, or `None` for a commit that has nothing to commit.

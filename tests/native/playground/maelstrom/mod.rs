@@ -2,6 +2,7 @@
 
 mod failures;
 mod fakes;
+mod live;
 #[cfg(unix)]
 mod native;
 mod overload;

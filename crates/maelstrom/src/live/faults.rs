@@ -1,0 +1,96 @@
+//! The faults that are in place, and how to end them.
+
+use super::World;
+use crate::cluster::{Conditions, param};
+use netsplit_kit::reach::{is_open, is_responsive};
+use netsplit_kit::remedy::Remedy;
+use netsplit_kit::script::set;
+use netsplit_kit::status_words::{names, outages, sentences};
+use netsplit_sim::{Health, Input, MS, Micros, NodeId, network_param};
+use netsplit_text::t;
+
+/// Up to this delay, the network isn't to blame if a node misses a deadline.
+const HARMLESS_DELAY: Micros = 100 * MS;
+
+pub fn changed_at(world: &World) -> Micros {
+    world.last_change_at.unwrap_or(0)
+}
+
+pub fn is_cut(world: &World, one: NodeId, other: NodeId) -> bool {
+    !is_open(world.network, one, other) || !is_open(world.network, other, one)
+}
+
+pub fn are_servers_partitioned(world: &World) -> bool {
+    world.config.servers().any(|server| is_cut_from_a_server(world, server))
+}
+
+fn is_cut_from_a_server(world: &World, node: NodeId) -> bool {
+    world.config.servers().any(|server| is_cut(world, server, node))
+}
+
+fn is_slow(world: &World) -> bool {
+    !world.network.rules.is_empty()
+        || world.network.config.delay_max > HARMLESS_DELAY.max(2 * world.config.options.latency_us)
+}
+
+pub fn conditions(world: &World) -> Conditions {
+    let (cluster, is_out) = (world.config, |node| !is_responsive(world, node));
+    let is_client_out = |client| is_out(client) || is_cut(world, client, cluster.server_of(client));
+    if world.config.used_services().iter().any(|it| is_out(it) || is_cut_from_a_server(world, it)) {
+        Conditions::ServiceFaults
+    } else if cluster.clients().any(is_client_out) || world.network.config.loss > 0 || is_slow(world) {
+        Conditions::OtherFaults
+    } else if cluster.servers().any(is_out) || !world.network.cuts.is_empty() || cluster.links.peer_loss > 0 {
+        Conditions::NodeFaults
+    } else {
+        Conditions::Calm
+    }
+}
+
+/// Returns the nodes that are down, paused or stalled. A service that the program doesn't use doesn't count.
+fn stopped(world: &World) -> Vec<NodeId> {
+    let services = world.config.used_services();
+    let all = world.config.servers().chain(services.iter()).chain(world.config.clients());
+    all.filter(|node| !is_responsive(world, *node)).collect()
+}
+
+pub fn describe(world: &World) -> String {
+    let network = if !world.network.cuts.is_empty() {
+        t!("The network is partitioned.")
+    } else if world.network.config.loss + world.config.links.peer_loss > 0 {
+        t!("Message loss is switched on.")
+    } else if is_slow(world) {
+        t!("The network is slow.")
+    } else {
+        ""
+    };
+    sentences(&[&outages(world, stopped(world)), network])
+}
+
+/// Ends every fault. Only running the program could show whether less is enough.
+pub fn remedy(world: &World) -> Remedy {
+    let (mut texts, mut inputs, stopped) = (Vec::new(), Vec::new(), stopped(world));
+    if !world.network.cuts.is_empty() {
+        texts.push(t!("Heal the network.").to_owned());
+        inputs.push(Input::HealAll);
+    }
+    if world.network.config.loss + world.config.links.peer_loss > 0 {
+        texts.push(t!("Set the loss to 0%.").to_owned());
+        inputs.extend([set(network_param::loss.percent(0)), set(param::peer_loss.percent(0))]);
+    }
+    let those = |is_wanted: &dyn Fn(Health, bool) -> bool| {
+        let nodes = stopped
+            .iter()
+            .filter(|it| is_wanted(world.nodes[it.index()].health, world.is_disk_stalled(**it)));
+        Some(names(world, nodes.copied())).filter(|names| !names.is_empty())
+    };
+    let revivals = [
+        those(&|_, is_stalled| is_stalled).map(|nodes| t!("End the disk stall on {nodes}.", nodes)),
+        those(&|health, _| health == Health::Crashed).map(|nodes| t!("Restart {nodes}.", nodes)),
+        those(&|health, is_stalled| health == Health::Paused && !is_stalled)
+            .map(|nodes| t!("Resume {nodes}.", nodes)),
+    ];
+    texts.extend(revivals.into_iter().flatten());
+    inputs.extend(stopped.iter().flat_map(|node| world.inputs_that_revive(*node)));
+    Remedy { text: texts.join(" "), inputs }
+}

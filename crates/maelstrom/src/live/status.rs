@@ -1,0 +1,157 @@
+//! The status claims only what the faults on the stage and the clients' replies show.
+
+use super::evidence::{Evidence, has_stale_reads};
+use super::words::{self, Servers, those};
+use super::{World, faults};
+use crate::cluster::Conditions;
+use crate::{Operation, SECOND};
+use netsplit_kit::status_words::sentences;
+use netsplit_sim::{Micros, NodeSet, ServiceState, SideNote, Status};
+use netsplit_text::t;
+
+/// A node that takes longer than this to start is probably stuck.
+const START_TIME: Micros = 3 * SECOND;
+
+pub fn status(world: &World) -> Status {
+    let is_calm = faults::conditions(world) == Conditions::Calm;
+    let servers: Vec<_> =
+        world.config.servers().map(|it| (it, Evidence::about(world, it, is_calm))).collect();
+    let status = unavailable(world, &servers)
+        .or_else(|| diverged(world, &servers, is_calm))
+        .or_else(|| starting(world, &servers))
+        .or_else(|| untested(world, &servers, is_calm))
+        .unwrap_or_else(|| available(world, &servers));
+    let affected = servers.iter().filter_map(|(server, evidence)| match evidence {
+        Evidence::Failing(operation) => Some(operation.client),
+        Evidence::Behind(_) => Some(*server),
+        _ => None,
+    });
+    Status {
+        unserved: affected.chain(words::stranded_clients(world)).collect(),
+        sides: world.sides().into_iter().filter_map(|side| side_note(side, &servers)).collect(),
+        ..status
+    }
+}
+
+fn any(servers: &Servers, is_wanted: impl Fn(Evidence) -> bool) -> bool {
+    those(servers, is_wanted).next().is_some()
+}
+
+/// Names the faults, then the `evidence`, then the remedy.
+fn outage(world: &World, state: ServiceState, headline: &str, evidence: String, note: &str) -> Status {
+    let mut status = Status::new(state, headline, sentences(&[&faults::describe(world), &evidence, note]));
+    faults::remedy(world).add_to(&mut status);
+    Status { evidence, ..status }
+}
+
+fn unavailable(world: &World, servers: &Servers) -> Option<Status> {
+    let ledger = &world.monitors.ledger;
+    let is_blocked = servers.iter().all(|(server, evidence)| match evidence {
+        // A node that refuses writes can still serve reads.
+        Evidence::Failing(failure) => ledger
+            .latest(*server, !failure.is_write())
+            .is_none_or(|other| !other.is_served() || other.invoked < failure.invoked),
+        other => matches!(other, Evidence::Unreachable),
+    });
+    let evidence = words::failing(world, servers).or_else(|| words::stranded(world));
+    let evidence = evidence.or_else(|| is_blocked.then(String::new))?;
+    let note = if world.last_change_at.is_none() && !ledger.operations.iter().any(Operation::is_served) {
+        let workload = world.config.options.workload;
+        t!(
+            "No request has succeeded yet. Check whether your program is meant for the {workload} workload.",
+            workload
+        )
+    } else {
+        words::behind(world, servers).or_else(|| words::serving(world, servers)).unwrap_or_default()
+    };
+    Some(if is_blocked {
+        outage(world, ServiceState::Blocked, t!("Unavailable."), evidence, &note)
+    } else {
+        outage(world, ServiceState::Partial, t!("Partly available."), evidence, &note)
+    })
+}
+
+/// Nothing shows whether a node will catch up, so this never claims that the system is recovering.
+fn diverged(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
+    let (headline, note) = if !is_calm {
+        (t!("Available, but diverging."), "")
+    } else if world.monitors.is_violated || world.monitors.deadlines.are_suspended {
+        (t!("Not converged."), "")
+    } else {
+        (
+            t!("Not converged yet."),
+            t!("There is no fault now, so your program has to repair that. New writes wait for it."),
+        )
+    };
+    Some(outage(world, ServiceState::Partial, headline, words::behind(world, servers)?, note))
+}
+
+fn starting(world: &World, servers: &Servers) -> Option<Status> {
+    let evidence = words::starting(world, servers)?;
+    if world.now < faults::changed_at(world) + START_TIME || world.network.held {
+        return Some(Status::new(ServiceState::Recovering, t!("Starting."), evidence));
+    }
+    let is_partial = any(servers, |it| matches!(it, Evidence::Serving));
+    let state = if is_partial { ServiceState::Partial } else { ServiceState::Blocked };
+    let hint = t!("A node must reply, end the line and flush standard output.");
+    Some(outage(
+        world,
+        state,
+        t!("Not started."),
+        evidence,
+        if world.last_change_at.is_none() { hint } else { "" },
+    ))
+}
+
+fn untested(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
+    if let Some(evidence) = words::held_up(world, servers) {
+        return Some(Status::new(ServiceState::Recovering, t!("Waiting."), evidence));
+    }
+    let is_serving = any(servers, |it| matches!(it, Evidence::Serving));
+    // Without any fault, there is no reason to doubt the nodes that haven't had their turn.
+    if !any(servers, |it| matches!(it, Evidence::Untested)) || (is_serving && world.last_change_at.is_none())
+    {
+        return None;
+    }
+    let (headline, detail) = match world.last_change_at {
+        _ if !is_calm => (faults::describe(world), t!("The next replies will show what still works.")),
+        Some(_) => (
+            t!("There is no fault now.").to_owned(),
+            t!("The next replies will show whether every node works."),
+        ),
+        None => (t!("Ready.").to_owned(), t!("Every node has started. No client has had a reply yet.")),
+    };
+    Some(Status::new(ServiceState::Unknown, headline, detail))
+}
+
+fn available(world: &World, servers: &Servers) -> Status {
+    let (evidence, faults) = (words::serving(world, servers).unwrap_or_default(), faults::describe(world));
+    let has_changed = world.last_change_at.is_some();
+    let note = if has_changed && has_stale_reads(world) {
+        t!("Some reads miss the latest write.")
+    } else if has_changed && faults.is_empty() && world.config.options.workload.has_final_reads() {
+        t!("No earlier write is missing.")
+    } else {
+        ""
+    };
+    let detail = sentences(&[&faults, &evidence, note]);
+    Status { evidence, ..Status::new(ServiceState::Working, t!("Available."), detail) }
+}
+
+fn side_note(nodes: NodeSet, servers: &Servers) -> Option<SideNote> {
+    let own: Vec<_> = servers.iter().copied().filter(|(server, _)| nodes.contains(*server)).collect();
+    let (is_working, text) = if own.is_empty() {
+        return None;
+    } else if any(&own, |it| matches!(it, Evidence::Failing(_))) {
+        (false, t!("requests fail"))
+    } else if any(&own, |it| matches!(it, Evidence::Behind(_))) {
+        (false, t!("answers, but misses writes"))
+    } else if any(&own, |it| matches!(it, Evidence::Serving)) {
+        (true, t!("serves its clients"))
+    } else if any(&own, |it| !matches!(it, Evidence::Unreachable)) {
+        return None;
+    } else {
+        (false, t!("serves no client"))
+    };
+    Some(SideNote::new(nodes, is_working, text))
+}

@@ -1,0 +1,234 @@
+//! Judges a lab's run while it goes on, with the [checks](crate::checks) that judge a test at its end.
+
+pub mod assumptions;
+mod deadlines;
+mod lag;
+mod ledger;
+pub mod properties;
+
+pub use deadlines::CHECK_INTERVAL;
+pub use lag::{Difference, Lag};
+
+use crate::cluster::{Check, Conditions, Kind, Node};
+use crate::{Operation, Request, Workload, checks};
+use deadlines::Deadlines;
+use ledger::Ledger;
+use netsplit_checkers::slices::{advance, finish};
+use netsplit_own_runs::{CheckStatus, Judgement};
+use netsplit_sim::{ArityCheckedTemplate, Micros, MonitorContext, NodeId, NodeSet, PropertyReport, story};
+use std::collections::{BTreeMap, BTreeSet};
+use std::pin::pin;
+
+/// The history is judged again when it has grown by one part in this many, so the total effort stays linear.
+const GROWTH_PARTS: usize = 16;
+/// A longer history takes too long to judge between two frames.
+const OPERATIONS_MAX: usize = 2_000;
+/// The time slices that a checker gets, besides those that it needs to read the history.
+const SLICES_MAX: usize = 100;
+
+story! {
+    TOO_LONG "program.too-long" "This history has become too hard to check while it plays. Start a new run, or use “Try to break it”.";
+    AMBIGUOUS "program.ambiguous" "The same value was written to a key twice, so the checker can't tell which write a read saw.";
+}
+
+type Seen<'a> = MonitorContext<'a, Node>;
+
+#[derive(Clone, Default)]
+pub struct Monitor {
+    pub(crate) ledger: Ledger,
+    /// The servers whose latest read of a set or counter wasn't up to date.
+    pub(crate) lags: BTreeMap<NodeId, Lag>,
+    /// The longest lag that has ended without a repair. It shows how slowly this program spreads its values.
+    pub(crate) usual_lag: Micros,
+    pub(crate) deadlines: Deadlines,
+    /// Whether the workload's main property is violated.
+    pub(crate) is_violated: bool,
+    /// The property that is no longer checked, and why.
+    pub(crate) undecided: Option<(usize, &'static ArityCheckedTemplate<0>)>,
+    /// The length of the history at which it is judged again.
+    next_length: usize,
+    /// The longest lag that has ended since the latest check, which shows whether a repair ended it.
+    caught_up_after: Micros,
+}
+
+impl Monitor {
+    pub(crate) fn observe(&mut self, seen: &Seen, report: &mut PropertyReport) {
+        match (seen.config.kind(seen.node), seen.nodes[seen.node.index()].disk.check) {
+            (Kind::Server, _) => self.ledger.observe_server(seen),
+            (Kind::Client, _) => {
+                if let Some(operation) = self.ledger.observe_client(seen) {
+                    self.on_operation(&operation, seen, report);
+                }
+            }
+            (_, Some((at, check))) if at == seen.local_time => self.on_check(check, seen, report),
+            _ => {}
+        }
+    }
+
+    /// Returns the time since which the reads haven't shown that the nodes agree.
+    pub(crate) fn unconverged_since(&self) -> Option<Micros> {
+        let was_served =
+            |is_write| self.ledger.operations.iter().any(|it| it.is_write() == is_write && it.is_served());
+        if was_served(true) && was_served(false) {
+            self.lags.values().map(|lag| lag.since).min()
+        } else {
+            Some(0)
+        }
+    }
+
+    fn on_operation(&mut self, operation: &Operation, seen: &Seen, report: &mut PropertyReport) {
+        let (mut judgement, workload) = (Judgement::default(), seen.config.options.workload);
+        checks::check_replies(std::slice::from_ref(operation), &seen.config.names, &mut judgement);
+        self.report(judgement, seen, report);
+        if operation.exchange.request == Request::Read {
+            self.note_lag(operation);
+        }
+        let is_open = !self.is_violated && self.undecided.is_none();
+        if is_open && !workload.has_final_reads() && self.ledger.operations.len() >= self.next_length {
+            match self.judge_prefix(seen) {
+                Ok(judgement) => self.report(judgement, seen, report),
+                Err(reason) => {
+                    self.undecided = Some((properties::main(workload), reason));
+                    report.mark_undecided(properties::main(workload));
+                }
+            }
+        }
+    }
+
+    fn note_lag(&mut self, read: &Operation) {
+        let previous = self.lags.remove(&read.server);
+        let lag = Lag::of(read, self.ledger.writes(), previous.as_ref());
+        if let Some(previous) = previous
+            && read.is_served()
+            && previous.since > self.deadlines.steady_since
+            && lag.as_ref().is_none_or(|lag| lag.since > previous.since)
+        {
+            self.caught_up_after = self.caught_up_after.max(previous.age());
+        }
+        self.lags.extend(lag.map(|lag| (read.server, lag)));
+    }
+
+    /// Looks only for violations that no later operation can explain away.
+    fn judge_prefix(&mut self, seen: &Seen) -> Result<Judgement, &'static ArityCheckedTemplate<0>> {
+        let (options, history) = (&seen.config.options, self.history(Micros::MAX, seen));
+        self.next_length = history.len() + history.len() / GROWTH_PARTS;
+        if history.len() > OPERATIONS_MAX {
+            return Err(&TOO_LONG);
+        }
+        if repeats_a_write(&history) {
+            return Err(&AMBIGUOUS);
+        }
+        let mut work = pin!(checks::judge(options, &history, &seen.config.names, &|it| !it.is_served()));
+        let judgement = (0..SLICES_MAX + history.len() / 4).find_map(|_| advance(work.as_mut()));
+        let mut judgement = judgement.ok_or(&TOO_LONG)?;
+        if judgement.violations.is_empty()
+            && judgement.checks.iter().any(|it| it.status == CheckStatus::Unproven)
+        {
+            return Err(&TOO_LONG);
+        }
+        // A test forgives a skipped message if one of its last polls finds it.
+        if options.workload == Workload::Kafka && self.deadlines.checked_at.is_none() {
+            judgement.violations.retain(|violation| violation.kind != "lost-message");
+        }
+        Ok(judgement)
+    }
+
+    fn on_check(&mut self, check: Check, seen: &Seen, report: &mut PropertyReport) {
+        if check.conditions == Conditions::Final {
+            return self.judge_test(check.since, seen, report);
+        }
+        let previous = self.deadlines.checked_at.unwrap_or(0);
+        self.deadlines.note(check, self.lags.is_empty(), seen);
+        let lag = std::mem::take(&mut self.caught_up_after);
+        if self.deadlines.steady_since < previous {
+            self.usual_lag = self.usual_lag.max(lag);
+        }
+        if !self.deadlines.are_suspended
+            && matches!(check.conditions, Conditions::Calm | Conditions::NodeFaults)
+        {
+            self.judge_availability(previous, seen, report);
+            if check.conditions == Conditions::Calm && !self.is_violated {
+                self.judge_convergence(seen, report);
+            }
+        }
+    }
+
+    /// Judges the requests that have failed since the `previous` check, under conditions that never changed.
+    fn judge_availability(&mut self, previous: Micros, seen: &Seen, report: &mut PropertyReport) {
+        let options = &seen.config.options;
+        let from = previous.saturating_sub(options.timeout_us()).max(self.deadlines.steady_since + 1);
+        let is_excused =
+            |it: &Operation| !it.is_served() && (it.invoked.at < from || self.ledger.is_excused(it));
+        let Some(failed) = self.ledger.since(from).filter(|it| !it.is_served() && !is_excused(it)).last()
+        else {
+            return;
+        };
+        let (names, mut judgement) = (&seen.config.names, Judgement::default());
+        if options.workload == Workload::Echo && !self.is_violated {
+            judgement = finish(checks::judge(options, &self.history(Micros::MAX, seen), names, &is_excused));
+        }
+        checks::check_availability(options, std::slice::from_ref(failed), names, &is_excused, &mut judgement);
+        self.report(judgement, seen, report);
+    }
+
+    fn judge_convergence(&mut self, seen: &Seen, report: &mut PropertyReport) {
+        let Some(read_at) = self.lags.values().map(|lag| lag.read_at).max() else { return };
+        let (options, last_write) = (&seen.config.options, self.ledger.writes().map(|it| it.ended.at).max());
+        if read_at >= self.deadlines.final_reads_from(last_write.unwrap_or(0), options) {
+            let history = self.history(read_at, seen);
+            let judgement =
+                finish(checks::judge(options, &history, &seen.config.names, &|it| !it.is_served()));
+            self.report(judgement, seen, report);
+        }
+    }
+
+    fn judge_test(&mut self, final_from: Micros, seen: &Seen, report: &mut PropertyReport) {
+        let (options, names, history) =
+            (&seen.config.options, &seen.config.names, self.history(final_from, seen));
+        let is_excused = |it: &Operation| {
+            self.ledger
+                .operations
+                .get(it.exchange.number as usize)
+                .is_some_and(|it| self.ledger.is_excused(it))
+        };
+        let mut availability = Judgement::default();
+        checks::check_availability(options, &history, names, &is_excused, &mut availability);
+        let judgement = finish(checks::judge(options, &history, names, &is_excused));
+        self.report(judgement, seen, report);
+        // No single request is a counterexample to a share.
+        if let Some(missed) = availability.checks.pop().filter(|it| it.status == CheckStatus::Violated) {
+            report.add_violation(properties::availability(options), &[], missed.detail.into());
+        }
+    }
+
+    /// Returns the history as if the run ended now, so that pending operations have an open outcome.
+    fn history(&self, final_from: Micros, seen: &Seen) -> Vec<Operation> {
+        let close = |it: &Operation| Operation {
+            ended: it.ended.min(seen.when),
+            is_final: it.invoked.at >= final_from && it.exchange.request == Request::Read,
+            ..it.clone()
+        };
+        self.ledger.operations.iter().map(close).collect()
+    }
+
+    fn report(&mut self, judgement: Judgement, seen: &Seen, report: &mut PropertyReport) {
+        let options = &seen.config.options;
+        for violation in judgement.violations {
+            let witnesses =
+                violation.operations.iter().filter_map(|it| self.ledger.operations.get(*it as usize));
+            let nodes: NodeSet = witnesses.flat_map(|it| [it.server, it.client]).collect();
+            let property = properties::violated_by(violation.kind, options);
+            self.is_violated |= property == properties::main(options.workload);
+            report.add_violation(property, &nodes.iter().collect::<Vec<_>>(), violation.message.into());
+        }
+    }
+}
+
+/// The checker for transactions tells writes apart by their values. Only a typed request can repeat one.
+fn repeats_a_write(history: &[Operation]) -> bool {
+    let mut written = BTreeSet::new();
+    history.iter().any(|operation| {
+        matches!(&operation.exchange.request, Request::Txn { txn }
+            if txn.iter().any(|step| step.2.is_some() && !written.insert(step)))
+    })
+}

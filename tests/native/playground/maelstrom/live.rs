@@ -1,0 +1,232 @@
+//! A program's lab in free play: its work, properties and status, and what *Why?* answers.
+
+use super::fakes::{central, gossip, isolated, program};
+use super::options;
+use netsplit_engine::controls::Question;
+use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::why::explain;
+use netsplit_maelstrom::Workload::{
+    Broadcast, Echo, GCounter, GSet, Kafka, LinKv, PnCounter, TxnListAppend, TxnRwRegister, UniqueIds,
+};
+use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
+use netsplit_maelstrom::runtime::Program;
+use netsplit_maelstrom::{ConsistencyModel, Options, SECOND, Workload};
+use netsplit_sim::ServiceState::{self, Blocked, Partial, Unknown, Violated, Working};
+use netsplit_sim::{CommandCall, Input, MS, Micros, NodeId, PropertyStatus, RandomStream};
+use serde_json::json;
+
+const WORKLOADS: [Workload; 10] =
+    [Echo, UniqueIds, Broadcast, GSet, GCounter, PnCounter, Kafka, LinKv, TxnRwRegister, TxnListAppend];
+const N2: NodeId = NodeId(2);
+const C1: NodeId = NodeId(7);
+
+struct Reader(Player);
+
+fn install(program: Program, options: Options) -> LabId {
+    let module = Module::install("fake".to_owned(), ModuleHash::of(b"fake"), program).hash;
+    LabId { module, options }
+}
+
+impl Reader {
+    fn opens(program: Program, options: Options) -> Self {
+        let lab = install(program, Options { concurrency: 3, ..options }).open().expect("it is installed");
+        let mut reader = Reader(Player::new(Setup::new(lab, Vec::new(), 1)).expect("there are no settings"));
+        reader.0.start_work();
+        reader.waits(2_100 * MS);
+        reader
+    }
+
+    fn waits(&mut self, time: Micros) -> &mut Self {
+        let end = self.0.current_instant().at + time;
+        self.0.seek_time(end);
+        assert_eq!(self.0.current_instant().at, end);
+        self
+    }
+
+    fn does(&mut self, input: &Input) -> &mut Self {
+        self.0.act(input).expect("the input is valid");
+        self
+    }
+
+    fn types(&mut self, line: &str) -> bool {
+        let command = CommandCall::parse(line, &self.0.world().commands());
+        command.is_ok_and(|command| self.0.act(&Input::Command { node: C1, command }).is_ok())
+    }
+
+    #[track_caller]
+    fn sees(&mut self, state: ServiceState, words: &str) -> &mut Self {
+        let status = self.0.status();
+        assert!(
+            status.state == state && status.text().contains(words),
+            "{}: {status:?}",
+            self.0.lab().about.id
+        );
+        self
+    }
+
+    #[track_caller]
+    fn learns(&mut self, cause: &str) -> &mut Self {
+        let answer = explain(&self.0, Question::Status).expect("there is a status");
+        println!(
+            "{}\n{}\n{:#?}",
+            self.0.status().text(),
+            answer.text(),
+            answer.steps.iter().map(|it| &it.text).collect::<Vec<_>>()
+        );
+        assert_eq!(answer.headline, cause);
+        self
+    }
+}
+
+fn isolate_n2() -> Input {
+    Input::Cut { sides: vec![vec![NodeId(0), NodeId(1)].into(), vec![N2].into()], one_way: false }
+}
+
+fn totally_available(workload: Workload) -> Options {
+    Options { availability: Some(1.0), ..options(workload) }
+}
+
+#[test]
+fn the_ongoing_work_tells_right_from_wrong() {
+    for workload in WORKLOADS {
+        let mut reader = Reader::opens(central(workload), options(workload));
+        reader.waits(30 * SECOND).sees(Working, "Every node serves");
+        assert!(reader.0.world().verdicts().iter().all(|it| it.standing == PropertyStatus::Holds));
+        let wrong = if workload == Echo {
+            program(|node, _| node.reply(json!({ "echo": 1 })))
+        } else {
+            isolated(workload)
+        };
+        Reader::opens(wrong, options(workload)).waits(30 * SECOND).sees(Violated, "");
+    }
+}
+
+#[test]
+fn a_broadcast_that_never_retries_stays_behind_after_a_partition() {
+    let mut reader = Reader::opens(gossip(None), options(Broadcast));
+    reader.does(&Input::Pause(NodeId(0))).does(&Input::Resume(NodeId(0))).waits(SECOND);
+    reader.does(&isolate_n2()).sees(Unknown, "partitioned");
+    reader.waits(SECOND / 2).sees(Partial, "the acknowledged value").learns("Because you split the network.");
+    reader.does(&Input::HealAll).sees(Partial, "Not converged yet.");
+    reader.waits(19 * SECOND).sees(Partial, "Not converged yet.").learns("Because you split the network.");
+    reader.waits(8 * SECOND).sees(Violated, "is missing").learns("Because you split the network.");
+}
+
+#[test]
+fn slow_gossip_causes_no_flicker_and_recovers_from_a_partition() {
+    let slow = Options { latency_us: 400 * MS, ..options(Broadcast) };
+    let mut reader = Reader::opens(gossip(Some(5)), slow);
+    for _ in 0..40 {
+        reader.waits(250 * MS).sees(Working, "");
+    }
+    reader.does(&isolate_n2()).waits(40 * SECOND).sees(Partial, "Heal the network.");
+    reader.does(&Input::HealAll).waits(10 * SECOND).sees(Working, "No earlier write is missing.");
+    reader.learns("Because you healed the partition.");
+}
+
+#[test]
+fn a_kill_shows_immediately_and_lost_memory_is_a_broken_assumption() {
+    let mut reader = Reader::opens(central(GCounter), options(GCounter));
+    reader.does(&Input::Crash(NodeId(0))).sees(Partial, "n0 is down. c1 has no node");
+    reader.waits(2 * SECOND).sees(Blocked, "n1 and n2 leave their clients waiting. Restart n0.");
+    reader.learns("Because you killed n0.");
+    reader.does(&Input::Restart(NodeId(0))).waits(SECOND).sees(Partial, "returned 0 instead of 3");
+    reader
+        .waits(30 * SECOND)
+        .sees(Violated, "Convergence")
+        .learns("Because you killed n0 and you restarted n0.");
+    assert_eq!(reader.0.world().broken_assumptions()[0].id, "program.restarted");
+}
+
+#[test]
+fn a_partition_costs_availability_or_freshness() {
+    let weak = Options {
+        consistency_models: vec![ConsistencyModel::ReadCommitted],
+        ..totally_available(TxnRwRegister)
+    };
+    let mut reader = Reader::opens(central(TxnRwRegister), weak.clone());
+    reader.does(&isolate_n2()).waits(SECOND).sees(Partial, "n2 leaves its client waiting.");
+    reader.waits(6 * SECOND).sees(Violated, "Total availability").learns("Because you split the network.");
+    Reader::opens(isolated(TxnRwRegister), weak)
+        .does(&isolate_n2())
+        .waits(9 * SECOND)
+        .sees(Working, "Some reads miss");
+}
+
+#[test]
+fn a_program_for_another_workload_gets_a_hint() {
+    let refusing = program(|node, _| node.reply(json!({ "code": 10 })));
+    Reader::opens(refusing, options(Kafka)).sees(Blocked, "error 10. No request has succeeded yet.");
+}
+
+#[test]
+fn typed_requests_are_refused_or_judged_fairly() {
+    let mut reader = Reader::opens(central(GCounter), options(GCounter));
+    assert!(!reader.types("add -1") && !reader.types("broadcast 1") && reader.types("add 7"));
+    let mut reader = Reader::opens(central(TxnListAppend), options(TxnListAppend));
+    assert!(!reader.types("txn w 1 9") && reader.types("txn append 1 1, r 1"));
+    reader.waits(SECOND).sees(Working, "");
+    assert_eq!(reader.0.world().verdicts()[0].standing, PropertyStatus::Unknown);
+}
+
+/// Does anything but duplicate a message or erase n0's memory, which [`central`] isn't meant to survive.
+fn act_at_random(reader: &mut Reader, random: &mut RandomStream) {
+    let mut below = |bound: u64| random.random_in_range(0, bound - 1);
+    let (node, mortal) = (NodeId(below(10) as u16), NodeId(1 + below(9) as u16));
+    let set = |key: &str, value: u64| Input::Set { key: key.to_owned(), value: value as i64 };
+    let flight = reader.0.messages_in_flight(0).first().map(|(_, message)| message.name);
+    let rest = (0..10).map(NodeId).filter(|other| *other != node).collect();
+    let input = match (below(16), flight) {
+        (0, _) => Input::Crash(mortal),
+        (1, _) => Input::Wipe(mortal),
+        (2, _) => Input::Pause(node),
+        (3, _) => Input::Stall(node),
+        (4, _) => Input::Cut { sides: vec![vec![node].into(), rest], one_way: below(2) == 0 },
+        (5, _) => set("loss", below(10_001)),
+        (6, _) => set("delay_max", MS + below(8 * SECOND)),
+        (7, _) => Input::Hold(true),
+        (8, Some(message)) => Input::Drop(message),
+        (9, Some(message)) => Input::Postpone(message, below(40 * SECOND)),
+        (10, _) if below(4) == 0 => Input::Skew { node, offset: -1_000_000, drift: 400_000 },
+        (11..=13, _) => {
+            let commands = reader.0.world().commands();
+            let spec = commands[below(commands.len() as u64) as usize];
+            let defaults: Vec<_> = spec.arguments.iter().map(|it| (it.name, it.default)).collect();
+            Input::Command { node, command: CommandCall::new(spec.name, &defaults) }
+        }
+        _ => return repair(reader),
+    };
+    reader.does(&input);
+}
+
+fn repair(reader: &mut Reader) {
+    let revivals =
+        (0..10).map(NodeId).flat_map(|it| [Input::Unstall(it), Input::Resume(it), Input::Restart(it)]);
+    let settings =
+        [("loss", 0), ("delay_max", 500)].map(|(key, value)| Input::Set { key: key.to_owned(), value });
+    let held = reader.0.world().held_messages().into_iter().map(Input::Deliver);
+    for input in [Input::HealAll, Input::Hold(false)].into_iter().chain(settings).chain(revivals).chain(held)
+    {
+        reader.does(&input);
+    }
+}
+
+#[test]
+fn nothing_that_a_reader_does_gets_a_correct_program_blamed() {
+    for (seed, workload) in (0..200).zip(WORKLOADS.into_iter().cycle()) {
+        let mut reader = match workload {
+            Echo => Reader::opens(isolated(Echo), totally_available(Echo)),
+            _ => Reader::opens(central(workload), options(workload)),
+        };
+        let mut random = RandomStream::new(seed, C1);
+        // From now on, each action comes while the requests of the ongoing work are in flight.
+        reader.waits(150 * MS + 50);
+        for _ in 0..16 {
+            act_at_random(&mut reader, &mut random);
+            reader.waits(random.random_in_range(0, 12) * 250 * MS);
+            assert_ne!(reader.0.status().state, Violated, "seed {seed}: {}", reader.0.status().text());
+        }
+        repair(&mut reader);
+        reader.waits(30 * SECOND).sees(Working, "");
+    }
+}
