@@ -1,6 +1,7 @@
 //! Judges a test: the form of the replies, the workload's guarantee, availability and a challenge's targets.
 
 pub mod advice;
+mod committed_offsets;
 mod history;
 
 use crate::{Operation, Options, Plan, Reply, Statistics, Workload};
@@ -38,6 +39,9 @@ pub async fn judge(
     }
     for violation in &mut judgement.violations {
         advice::explain_zero(violation, operations);
+    }
+    if options.workload == Workload::Kafka {
+        committed_offsets::judge(operations, names, &mut judgement).await;
     }
     check_availability(options, operations, names, is_excused, &mut judgement);
     if judgement.holds() {
