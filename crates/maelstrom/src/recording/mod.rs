@@ -2,7 +2,7 @@
 
 mod verdict;
 
-use crate::cluster::LOST;
+use crate::display::sentences::LOST;
 use crate::{FaultKind, Report};
 use netsplit_own_runs::BYTES_MAX;
 use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, Micros, NodeId, Trace};

@@ -182,7 +182,7 @@ fn act_at_random(reader: &mut Reader, random: &mut RandomStream) {
         (2, _) => Input::Pause(node),
         (3, _) => Input::Stall(node),
         (4, _) => Input::Cut { sides: vec![vec![node].into(), rest], one_way: below(2) == 0 },
-        (5, _) => set("loss", below(10_001)),
+        (5, _) => set("peer_loss", below(10_001)),
         (6, _) => set("delay_max", MS + below(8 * SECOND)),
         (7, _) => Input::Hold(true),
         (8, Some(message)) => Input::Drop(message),
@@ -203,7 +203,7 @@ fn repair(reader: &mut Reader) {
     let revivals =
         (0..10).map(NodeId).flat_map(|it| [Input::Unstall(it), Input::Resume(it), Input::Restart(it)]);
     let settings =
-        [("loss", 0), ("delay_max", 500)].map(|(key, value)| Input::Set { key: key.to_owned(), value });
+        [("peer_loss", 0), ("delay_max", 500)].map(|(key, value)| Input::Set { key: key.to_owned(), value });
     let held = reader.0.world().held_messages().into_iter().map(Input::Deliver);
     for input in [Input::HealAll, Input::Hold(false)].into_iter().chain(settings).chain(revivals).chain(held)
     {
