@@ -5,7 +5,7 @@ mod module;
 mod pace;
 mod settings;
 
-pub use id::LabId;
+pub use id::{LabId, NODES_MAX};
 pub use module::{Module, ModuleHash};
 
 use crate::cluster::{Cluster, Node};
@@ -48,7 +48,7 @@ impl LabId {
 
 impl UserModule for LabId {
     fn build(&self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
-        let module = Module::find(self.module).expect("a lab's module stays installed");
+        let module = self.installed()?;
         let test = Cluster::world(&self.options, module.runtime(), seed);
         let usual = test.network_config();
         let delays = [

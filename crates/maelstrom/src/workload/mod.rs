@@ -28,6 +28,19 @@ pub enum Workload {
 }
 
 impl Workload {
+    pub const ALL: [Workload; 10] = [
+        Workload::Echo,
+        Workload::UniqueIds,
+        Workload::Broadcast,
+        Workload::GSet,
+        Workload::GCounter,
+        Workload::PnCounter,
+        Workload::Kafka,
+        Workload::LinKv,
+        Workload::TxnRwRegister,
+        Workload::TxnListAppend,
+    ];
+
     pub(crate) fn has_writes(self) -> bool {
         !matches!(self, Workload::Echo | Workload::UniqueIds)
     }

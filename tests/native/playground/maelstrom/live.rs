@@ -5,9 +5,7 @@ use super::options;
 use netsplit_engine::controls::Question;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::why::explain;
-use netsplit_maelstrom::Workload::{
-    Broadcast, Echo, GCounter, GSet, Kafka, LinKv, PnCounter, TxnListAppend, TxnRwRegister, UniqueIds,
-};
+use netsplit_maelstrom::Workload::{Broadcast, Echo, GCounter, Kafka, TxnListAppend, TxnRwRegister};
 use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
 use netsplit_maelstrom::runtime::Program;
 use netsplit_maelstrom::{ConsistencyModel, Options, SECOND, Workload};
@@ -15,8 +13,6 @@ use netsplit_sim::ServiceState::{self, Blocked, Partial, Unknown, Violated, Work
 use netsplit_sim::{CommandCall, Input, MS, Micros, NodeId, PropertyStatus, RandomStream};
 use serde_json::json;
 
-const WORKLOADS: [Workload; 10] =
-    [Echo, UniqueIds, Broadcast, GSet, GCounter, PnCounter, Kafka, LinKv, TxnRwRegister, TxnListAppend];
 const N2: NodeId = NodeId(2);
 const C1: NodeId = NodeId(7);
 
@@ -24,7 +20,7 @@ struct Reader(Player);
 
 fn install(program: Program, options: Options) -> LabId {
     let module = Module::install("fake".to_owned(), ModuleHash::of(b"fake"), program).hash;
-    LabId { module, options }
+    LabId::new(module, options)
 }
 
 impl Reader {
@@ -88,7 +84,7 @@ fn totally_available(workload: Workload) -> Options {
 
 #[test]
 fn the_ongoing_work_tells_right_from_wrong() {
-    for workload in WORKLOADS {
+    for workload in Workload::ALL {
         let mut reader = Reader::opens(central(workload), options(workload));
         reader.waits(30 * SECOND).sees(Working, "Every node serves");
         assert!(reader.0.world().verdicts().iter().all(|it| it.standing == PropertyStatus::Holds));
@@ -104,6 +100,7 @@ fn the_ongoing_work_tells_right_from_wrong() {
 #[test]
 fn a_broadcast_that_never_retries_stays_behind_after_a_partition() {
     let mut reader = Reader::opens(gossip(None), options(Broadcast));
+    // This pause does no harm, and must not be blamed.
     reader.does(&Input::Pause(NodeId(0))).does(&Input::Resume(NodeId(0))).waits(SECOND);
     reader.does(&isolate_n2()).sees(Unknown, "partitioned");
     reader.waits(SECOND / 2).sees(Partial, "the acknowledged value").learns("Because you split the network.");
@@ -213,7 +210,7 @@ fn repair(reader: &mut Reader) {
 
 #[test]
 fn nothing_that_a_reader_does_gets_a_correct_program_blamed() {
-    for (seed, workload) in (0..200).zip(WORKLOADS.into_iter().cycle()) {
+    for (seed, workload) in (0..200).zip(Workload::ALL.into_iter().cycle()) {
         let mut reader = match workload {
             Echo => Reader::opens(isolated(Echo), totally_available(Echo)),
             _ => Reader::opens(central(workload), options(workload)),
