@@ -6,7 +6,8 @@ mod platform;
 
 use netsplit_catalogue::{labs, languages, resolve};
 use netsplit_engine::search::Job;
-use page::App;
+use page::{App, BEGIN_TEST};
+use platform::JobKind;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 fn main() {
@@ -24,10 +25,14 @@ pub async fn start(root: web_sys::Element, language: String) {
     yew::Renderer::<App>::with_root(root).render();
 }
 
-/// Loads the language and the lab for a job sent by the page, then starts the job.
-async fn begin(job: Vec<u8>) -> Option<platform::Work> {
-    let (language, job): (String, Job) = postcard::from_bytes(&job).ok()?;
+/// Loads the language and the code for a job sent by the page, then starts the job.
+async fn begin(message: Vec<u8>) -> Option<platform::Work> {
+    let ((language, kind), job): ((String, JobKind), _) = postcard::take_from_bytes(&message).ok()?;
     let _ = languages::learn(&language).await;
+    let job: Job = match kind {
+        JobKind::Search => postcard::from_bytes(job).ok()?,
+        JobKind::Test => return BEGIN_TEST.load().await.ok()?(job.to_vec()).await,
+    };
     labs::load(&resolve::lab_id(&job)?).await.ok()?;
     let mut session = resolve::BEGIN.load().await.ok()?(job);
     Some(Box::new(move |enough| {

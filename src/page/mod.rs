@@ -17,3 +17,4 @@ mod teaching;
 mod widgets;
 
 pub use app::App;
+pub use programs::test::BEGIN as BEGIN_TEST;

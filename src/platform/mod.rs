@@ -29,7 +29,7 @@ pub use picture::{data_address, pixels, png};
 pub use resources::{load_script, load_style_sheet};
 pub use save::{save, save_bytes, save_text};
 pub use work::measure_frame;
-pub use workers::{Work, Worker, cores_to_spare, serve};
+pub use workers::{Begin, JobKind, Work, Worker, cores_to_spare, serve};
 
 use std::cell::RefCell;
 use wasm_bindgen::{JsCast, JsValue};

@@ -2,6 +2,8 @@
 //! job and receives serialised updates.
 
 use js_sys::{Object, Reflect, Uint8Array};
+use netsplit_text::spoken;
+use serde::{Deserialize, Serialize};
 use std::pin::Pin;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -16,6 +18,14 @@ pub fn cores_to_spare() -> usize {
     (super::window().navigator().hardware_concurrency() as usize).saturating_sub(1).max(1)
 }
 
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub enum JobKind {
+    /// The engine's search for a violation.
+    Search,
+    /// A test of a user's WebAssembly module.
+    Test,
+}
+
 /// A web worker. Dropping it terminates the worker immediately.
 pub struct Worker {
     inner: web_sys::Worker,
@@ -26,8 +36,15 @@ pub struct Worker {
 impl Worker {
     /// Starts a worker for `job`. `told` receives each update, or `None` if the worker fails. Returns `None`
     /// if workers are unavailable, as in a sandboxed frame, a saved file or an embed on another site.
-    pub fn start(job: &[u8], told: impl Fn(Option<Vec<u8>>) + Clone + 'static) -> Option<Worker> {
-        let order = order(job)?;
+    pub fn start(
+        kind: JobKind,
+        job: &[u8],
+        told: impl Fn(Option<Vec<u8>>) + Clone + 'static,
+    ) -> Option<Worker> {
+        // Send the language too, so that the worker's messages are translated.
+        let mut message = postcard::to_allocvec(&(spoken().code, kind)).ok()?;
+        message.extend_from_slice(job);
+        let order = order(&message)?;
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         let address = absolute("worker.js")?;

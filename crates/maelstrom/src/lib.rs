@@ -2,10 +2,11 @@
 //!
 //! [`Options`] and a seed give a [`Plan`] of requests and faults. A [`Test`] plays the plan on a simulated
 //! [cluster], whose servers are the processes of a [runtime], and returns a [`Report`]. If that has a violation,
-//! [`shrink()`] looks for a smaller plan, and [`story()`] tells what happened.
+//! [`shrink()`] looks for a smaller plan, and [`story()`] tells what happened. A [`Session`] does all of this.
 //!
 //! Functions are `async` only so that they can work in [time slices](netsplit_checkers::slices).
 
+mod arguments;
 mod challenge;
 mod checks;
 pub mod cluster;
@@ -20,12 +21,15 @@ mod recording;
 mod report;
 pub mod runtime;
 mod services;
+mod session;
 mod shrink;
 mod statistics;
 mod story;
+mod summary;
 mod topology;
 mod workload;
 
+pub use arguments::shell_word;
 pub use challenge::CHALLENGES;
 pub use driver::Test;
 pub use nemesis::{Fault, FaultKind, Nemesis};
@@ -33,9 +37,11 @@ pub use options::{ConsistencyModel, LatencyDistribution, Options, Targets};
 pub use plan::{Plan, PlanError, TimedRequest};
 pub use recording::recording;
 pub use report::{Operation, Report, Verdict};
+pub use session::{Host, Phase, Plans, Progress, Session};
 pub use shrink::shrink;
 pub use statistics::{Latencies, Statistics};
 pub use story::{Step, story};
+pub use summary::{CheckResult, Failure, Summary};
 pub use topology::Topology;
 pub use workload::{Reply, Request, Workload};
 

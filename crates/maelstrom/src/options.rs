@@ -98,7 +98,9 @@ impl Options {
         }
     }
 
-    pub(crate) fn validate(&self) -> Result<(), PlanError> {
+    /// # Errors
+    /// Fails if an option is out of range.
+    pub fn validate(&self) -> Result<(), PlanError> {
         let seconds = |time: Micros| time as f64 / SECOND as f64;
         let rate_max = (REQUESTS_MAX / seconds(self.time_limit_us).max(10.0)).floor();
         let ranges = [

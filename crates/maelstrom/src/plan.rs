@@ -39,6 +39,9 @@ pub enum PlanError {
 }
 
 impl Plan {
+    /// The usual name of a saved failure.
+    pub const FILE_NAME: &str = "netsplit-failure.json";
+
     /// Draws the requests and faults.
     ///
     /// # Errors

@@ -3,8 +3,8 @@
 use crate::cluster::{Exchange, Node, ProgramError};
 use crate::{Plan, Statistics};
 use netsplit_own_runs::{CheckStatus, Judgement};
-use netsplit_sim::{Micros, NodeId, Sim, Trace, When, World};
-use serde::Serialize;
+use netsplit_sim::{Micros, NodeId, Sim, TimedInput, Trace, When, World};
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 pub struct Report {
@@ -21,10 +21,13 @@ pub struct Report {
     pub error: Option<ProgramError>,
     /// A hash of the final state, which covers every line that a node has read or sent.
     pub digest: u64,
+    /// What the driver did to the world. The list stops once it is too long for a scenario.
+    pub(crate) inputs: Vec<TimedInput>,
+    pub(crate) end: When,
     pub trace: Option<Trace>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
     Pass,

@@ -4,10 +4,10 @@ use crate::{Operation, Request};
 use netsplit_checkers::lines::EventType;
 use netsplit_checkers::slices::pause;
 use netsplit_sim::{MS, Micros};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Statistics {
     pub operations: u64,
     pub succeeded: u64,
@@ -20,7 +20,7 @@ pub struct Statistics {
     pub stable_latency: Option<Latencies>,
 }
 
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Latencies {
     pub median_ms: u64,
     pub maximum_ms: u64,

@@ -6,7 +6,7 @@ use crate::{Fault, FaultKind, Operation, Reply, Report, Request};
 use netsplit_own_runs::printable;
 use netsplit_sim::{DeliveryStatus, Micros, NodeId, NodeSet, Trace, names_in_words};
 use netsplit_text::t;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
 /// Of a longer plan, the story has only the operations that the checker names.
@@ -14,7 +14,7 @@ const REQUESTS_MAX: usize = 12;
 /// The limit for lost messages, and for stale answers.
 const DETAILS_MAX: usize = 3;
 
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Step {
     /// The time as a recording shows it.
     pub at_us: Micros,

@@ -1,13 +1,15 @@
 //! Arguments shared by several commands for choosing a run and a moment in that run.
 
+#[cfg(feature = "playground")]
+use crate::module::register_lab;
 use crate::playground::{is_protocol, read_protocol};
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{file, resolve};
-use netsplit_engine::lab::Lab;
+use netsplit_engine::lab::{Lab, MODULE_PREFIX};
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_sim::{FormattedMs, MS, Micros, Sim, TimedInput, When};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
 pub struct Which {
@@ -47,6 +49,9 @@ pub struct Source {
     /// file. Run `netsplit playground` to see the exercises.
     #[arg(long, value_name = "ID")]
     exercise: Option<String>,
+    /// The WebAssembly module that the link or scenario file was made with.
+    #[arg(long, value_name = "FILE")]
+    bin: Option<PathBuf>,
 }
 
 /// The default length of a run.
@@ -102,6 +107,7 @@ pub fn check_reached(world: &dyn Sim, asked: When, option: &str) -> Result<(), S
 impl Source {
     /// The scenario that the arguments describe. If `seed` is given, it replaces the scenario's seed.
     pub fn scenario(&self, seed: Option<u64>) -> Result<Scenario, String> {
+        self.load_module()?;
         let mut scenario = self.start()?;
         let lab = find_lab(&scenario.lab).map_err(|why| why.to_string())?;
         if let Some(seed) = seed {
@@ -121,6 +127,43 @@ impl Source {
         }
         resolve::check(&scenario).map_err(|why| why.to_string())?;
         Ok(scenario)
+    }
+
+    /// Whether the arguments are about a WebAssembly module.
+    pub fn has_module(&self) -> bool {
+        self.bin.is_some() || self.is_module_file() || self.module_lab().is_some()
+    }
+
+    fn is_module_file(&self) -> bool {
+        Path::new(&self.what).extension().is_some_and(|extension| extension == "wasm")
+    }
+
+    /// The ID of the lab in the link or scenario file, if it is a module's.
+    fn module_lab(&self) -> Option<String> {
+        let id = if let Some((_, hash)) = self.what.split_once('#') {
+            route::lab_ids(hash).pop()?
+        } else {
+            // A pipe can be read only once.
+            let path = Some(Path::new(&self.what)).filter(|path| path.is_file())?;
+            let file: serde_json::Value = serde_json::from_slice(&std::fs::read(path).ok()?).ok()?;
+            file["lab"].as_str()?.to_owned()
+        };
+        id.starts_with(MODULE_PREFIX).then_some(id)
+    }
+
+    fn load_module(&self) -> Result<(), String> {
+        let why = match (self.module_lab(), &self.bin) {
+            (Some(id), Some(path)) => return register_lab(&id, path),
+            (Some(_), None) => {
+                "this run needs the WebAssembly module that it was made with. Add `--bin node.wasm`"
+            }
+            (None, Some(_)) => {
+                "--bin needs a link or a scenario file that was made with a WebAssembly module"
+            }
+            (None, None) if self.is_module_file() => "to run a WebAssembly module, use `netsplit test`",
+            (None, None) => return Ok(()),
+        };
+        Err(why.to_owned())
     }
 
     /// The scenario before `--seed` and `--set` are applied.
@@ -158,6 +201,11 @@ impl Source {
             }
         }
     }
+}
+
+#[cfg(not(feature = "playground"))]
+fn register_lab(_: &str, _: &Path) -> Result<(), String> {
+    Err("this build can't run WebAssembly modules. Build it again with `--features playground`".to_owned())
 }
 
 /// A scenario that plays a challenge and its solution.

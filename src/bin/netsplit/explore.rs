@@ -149,6 +149,11 @@ fn limits(search: &Search, args: &Args) -> (u64, Option<f64>) {
 
 /// The scenario to search, with the rules named by `--bug` switched off.
 fn run_of(args: &Args) -> Result<Scenario, String> {
+    if args.source.has_module() {
+        return Err("to search a WebAssembly module, use `netsplit test`, as in \
+                    `netsplit test --challenge 3c --bin node.wasm --runs 20`"
+            .to_owned());
+    }
     let mut scenario = args.source.scenario(None)?;
     let lab = find_lab(&scenario.lab).map_err(|why| why.to_string())?;
     for rule in &args.bug {

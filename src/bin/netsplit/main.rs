@@ -10,6 +10,8 @@ mod judge;
 mod lesson;
 mod list;
 mod mark;
+#[cfg(feature = "playground")]
+mod module;
 mod open;
 mod playground;
 mod progress;

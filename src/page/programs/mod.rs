@@ -1,6 +1,7 @@
 //! Runs a user's WebAssembly module as a lab. Other pages don't load this module's submodules.
 
 mod open;
+pub mod test;
 
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use web_sys::File;

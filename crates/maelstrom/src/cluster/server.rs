@@ -8,7 +8,7 @@ use crate::{SECOND, Workload};
 use netsplit_own_runs::printable;
 use netsplit_sim::{Context, MS, Message as _, Micros, NodeId, narrate, story};
 use netsplit_text::{t, thousands};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -61,7 +61,7 @@ struct Traffic {
 }
 
 /// Why the program couldn't be run to the end.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct ProgramError {
     pub node: String,
     pub message: String,

@@ -36,6 +36,10 @@ impl Test {
         self.elapsed.get()
     }
 
+    pub(crate) fn is_repeatable(&self) -> bool {
+        self.runtime.real_time().is_none()
+    }
+
     pub async fn run(&self, plan: &Plan) -> Report {
         Driver::new(self, plan, None).report().await
     }
@@ -83,7 +87,7 @@ impl<'a> Driver<'a> {
         let operations = self.operations();
         let is_sandboxed = self.simulation.real_time().is_none();
         let is_overloaded = self.lag > (self.plan.options.time_limit_us / 10).max(SECOND);
-        let Simulation { world, trace, .. } = self.simulation;
+        let Simulation { world, trace, inputs, .. } = self.simulation;
         let messages = world.nodes().iter().map(|node| node.disk.messages).sum();
         let statistics = Statistics::of(&operations, messages).await;
         let (mut judgement, error) = match result {
@@ -116,6 +120,8 @@ impl<'a> Driver<'a> {
             statistics,
             error,
             digest: world.digest(),
+            inputs,
+            end: world.when(),
             trace,
         }
     }

@@ -4,7 +4,8 @@ use crate::cluster::{Cluster, Command, Node, ProgramError, Server};
 use crate::runtime::RealTime;
 use crate::{Plan, Request, Test};
 use netsplit_checkers::slices::pause;
-use netsplit_sim::{Input, MS, Micros, NodeId, RunOutcome, Sim, Trace, When, World};
+use netsplit_engine::scenario::INPUTS_MAX;
+use netsplit_sim::{Input, MS, Micros, NodeId, RunOutcome, Sim, TimedInput, Trace, When, World};
 
 const EVENTS_PER_SLICE: u64 = 32;
 const REAL_TIME_PER_SLICE: Micros = 50 * MS;
@@ -15,11 +16,17 @@ pub struct Simulation<'a> {
     test: &'a Test,
     pub world: World<Node>,
     pub trace: Option<Trace>,
+    pub inputs: Vec<TimedInput>,
 }
 
 impl<'a> Simulation<'a> {
     pub fn new(test: &'a Test, plan: &Plan, trace: Option<Trace>) -> Self {
-        Simulation { test, world: Cluster::world(&plan.options, test.runtime.clone(), plan.seed), trace }
+        Simulation {
+            test,
+            world: Cluster::world(&plan.options, test.runtime.clone(), plan.seed),
+            trace,
+            inputs: Vec::new(),
+        }
     }
 
     pub fn now(&self) -> Micros {
@@ -31,6 +38,9 @@ impl<'a> Simulation<'a> {
     }
 
     pub fn apply(&mut self, input: &Input) {
+        if self.inputs.len() <= INPUTS_MAX {
+            self.inputs.push(TimedInput { when: self.world.when(), input: input.clone() });
+        }
         self.world.apply_input(input, self.trace.as_mut()).expect("a plan is validated when it is read");
         if let (Some(processes), Input::Crash(node) | Input::Pause(node) | Input::Resume(node)) =
             (self.real_time(), input)

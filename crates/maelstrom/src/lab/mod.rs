@@ -2,6 +2,7 @@
 
 mod id;
 mod module;
+mod replay;
 
 pub use id::LabId;
 pub use module::{Module, ModuleHash};

@@ -2,7 +2,8 @@
 
 use clap::builder::PossibleValuesParser;
 use netsplit_maelstrom::{
-    CHALLENGES, ConsistencyModel, LatencyDistribution, Nemesis, Options, SECOND, Topology, Workload,
+    CHALLENGES, ConsistencyModel, LatencyDistribution, Nemesis, Options, Plan, SECOND, Session, Topology,
+    Workload,
 };
 use netsplit_sim::{MS, Micros};
 use std::path::PathBuf;
@@ -25,7 +26,7 @@ pub struct Args {
     #[arg(last = true, value_name = "ARGUMENTS")]
     pub arguments: Vec<String>,
     /// Random seed for the first run.
-    #[arg(long, default_value_t = 1)]
+    #[arg(long, default_value_t = Session::FIRST_SEED)]
     pub seed: u64,
     /// Number of runs, each with the next seed. The test stops at the first run that doesn't pass.
     #[arg(long, visible_alias = "test-count", value_name = "COUNT", default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..))]
@@ -34,13 +35,13 @@ pub struct Args {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["Settings", "seed", "output"])]
     pub replay: Option<PathBuf>,
     /// Where to save a failure for --replay.
-    #[arg(long, value_name = "FILE", default_value = "netsplit-failure.json")]
+    #[arg(long, value_name = "FILE", default_value = Plan::FILE_NAME)]
     pub output: PathBuf,
     /// Save the messages, logs and verdict of the last run, or of the shrunk failure.
     #[arg(long, value_name = "FILE")]
     pub record: Option<PathBuf>,
     /// The longest time to spend on shrinking a failure.
-    #[arg(long, value_name = "SECONDS", default_value_t = 15)]
+    #[arg(long, value_name = "SECONDS", default_value_t = Session::SHRINK_SECONDS)]
     pub shrink_time: u32,
     /// Show what the nodes write to standard error.
     #[arg(long)]

@@ -11,100 +11,104 @@ mod subject;
 pub use args::Args;
 
 use crate::progress;
-use netsplit_checkers::slices::advance;
-use netsplit_maelstrom::{Plan, Report, SECOND, Test, Verdict, recording, shrink};
-use output::Summary;
+use netsplit_catalogue::route;
+use netsplit_checkers::slices::finish;
+use netsplit_maelstrom::lab::LabId;
+use netsplit_maelstrom::{
+    Host, Phase, Plan, Plans, Progress, Report, Session, Summary, Test, Verdict, recording,
+};
+use output::Output;
+use std::cell::Cell;
 use std::path::Path;
-use std::pin::pin;
 use std::process::ExitCode;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 use subject::Subject;
 
+/// A longer link would push the story off the screen.
+const LINK_LETTERS_MAX: usize = 1_000;
+
 pub fn test(args: &Args) -> Result<(String, ExitCode), String> {
-    let mut next = plan(args, 0)?;
-    let subject = Subject::load(args)?;
-    let mut runs = 0;
-    let mut report = loop {
-        // A native run can't be repeated later to record it.
-        let report =
-            run(&subject.test(args.log_stderr)?, &next, args.record.is_some() || !subject.is_repeatable())?;
-        runs += 1;
-        if runs == args.runs || report.verdict() != Verdict::Pass {
-            break report;
-        }
-        next = plan(args, runs)?;
+    let session = Session {
+        runs: args.runs,
+        shrink_seconds: args.shrink_time,
+        is_recorded: args.record.is_some(),
+        ..Session::new(plans(args)?)
     };
-    let mut summary = Summary::new(&report, runs, subject.is_repeatable());
-    if report.verdict() == Verdict::Violation {
-        if subject.is_repeatable() && !report.judgement.violations.is_empty() {
-            let budget = if args.replay.is_some() { 0 } else { args.shrink_time };
-            report = shrink_and_record(&subject.test(false)?, report, Duration::from_secs(budget.into()));
-        }
-        summary.explain(&report);
-        if args.replay.is_none() {
-            summary.saved = save(&args.output, &report.plan.to_json());
-        }
+    let subject = Subject::load(args)?;
+    let terminal = Terminal {
+        subject: &subject,
+        shows_logs: args.log_stderr,
+        began: Instant::now(),
+        shown: Cell::default(),
+    };
+    let (summary, report) = finish(session.run(&terminal))?;
+    let mut output =
+        Output { link: link(&subject, &summary, &report), summary, saved: None, recording: None };
+    if output.summary.verdict == Verdict::Violation && args.replay.is_none() {
+        output.saved = save(&args.output, &report.plan.to_json());
     }
     if let Some(path) = &args.record {
-        summary.recording = recording(&report).and_then(|text| save(path, &text));
+        output.recording = recording(&report).and_then(|text| save(path, &text));
     }
-    let code = match summary.verdict {
+    let code = match output.summary.verdict {
         Verdict::Violation => 1,
-        Verdict::Pass if args.record.is_some() == summary.recording.is_some() => 0,
+        Verdict::Pass if args.record.is_some() == output.recording.is_some() => 0,
         _ => 2,
     };
-    Ok((if args.json { summary.json() } else { summary.text(args) }, ExitCode::from(code)))
+    Ok((if args.json { output.json() } else { output.text(args) }, ExitCode::from(code)))
 }
 
-fn plan(args: &Args, run: u64) -> Result<Plan, String> {
-    match &args.replay {
-        Some(path) => {
-            let mut plan = Plan::from_json(&crate::open::text(path)?)
-                .map_err(|why| format!("{}: {why}", path.display()))?;
-            plan.seed = plan.seed.wrapping_add(run);
-            Ok(plan)
-        }
-        None => Plan::generate(args.settings.options()?, args.seed.wrapping_add(run))
-            .map_err(|why| why.to_string()),
+fn plans(args: &Args) -> Result<Plans, String> {
+    if let Some(path) = &args.replay {
+        let plan = Plan::from_json(&crate::open::text(path)?);
+        return plan.map(Plans::Saved).map_err(|why| format!("{}: {why}", path.display()));
     }
+    let options = args.settings.options()?;
+    options.validate().map_err(|why| why.to_string())?;
+    Ok(Plans::Generated { options, first_seed: args.seed })
 }
 
-fn run(test: &Test, plan: &Plan, is_recorded: bool) -> Result<Report, String> {
-    let seconds = plan.options.time_limit_us.div_ceil(SECOND);
-    progress::begin_counted(format!("testing with seed {}", plan.seed), "seconds of requests", Some(seconds));
-    let mut work = pin!(async { if is_recorded { test.record(plan).await } else { test.run(plan).await } });
-    let mut shown = 0;
-    while !progress::is_interrupted() {
-        if let Some(report) = advance(work.as_mut()) {
-            return Ok(report);
-        }
-        if shown < test.elapsed() / SECOND {
-            if shown == seconds {
-                progress::begin_counted("waiting for the final reads and the checks", "seconds", None);
-            }
-            shown += 1;
-            progress::advance(1);
-        }
+fn link(subject: &Subject, summary: &Summary, report: &Report) -> Option<String> {
+    let module = subject.hash().filter(|_| summary.failure.is_some())?;
+    let scenario = LabId::new(module, summary.options.clone()).scenario(report)?;
+    Some(route::address(&scenario)).filter(|link| link.len() <= LINK_LETTERS_MAX)
+}
+
+struct Terminal<'a> {
+    subject: &'a Subject,
+    shows_logs: bool,
+    began: Instant,
+    shown: Cell<Option<Progress>>,
+}
+
+impl Host for Terminal<'_> {
+    fn test(&self, is_repeat: bool) -> Result<Test, String> {
+        self.subject.test(self.shows_logs && !is_repeat)
     }
-    Err("the test ended without a verdict".to_owned())
-}
 
-fn shrink_and_record(test: &Test, mut failure: Report, budget: Duration) -> Report {
-    progress::begin_counted("shrinking the failure", "seconds", Some(budget.as_secs()));
-    within(budget, shrink(test, &mut failure));
-    if failure.trace.is_some() {
-        return failure;
+    fn seconds(&self) -> f64 {
+        self.began.elapsed().as_secs_f64()
     }
-    let recorded = run(test, &failure.plan, true).ok();
-    recorded.filter(|report| report.verdict() == Verdict::Violation).unwrap_or(failure)
-}
 
-/// Runs `work` until it ends, the budget is used up, or the user interrupts it.
-fn within(budget: Duration, work: impl Future<Output = ()>) {
-    let (began, mut work, mut shown) = (Instant::now(), pin!(work), 0);
-    while began.elapsed() < budget && !progress::is_interrupted() && advance(work.as_mut()).is_none() {
-        let seconds = began.elapsed().as_secs();
-        progress::advance(seconds - std::mem::replace(&mut shown, seconds));
+    fn is_interrupted(&self) -> bool {
+        progress::is_interrupted()
+    }
+
+    fn on_progress(&self, now: Progress) {
+        let before = self
+            .shown
+            .replace(Some(now))
+            .filter(|before| (before.phase, before.seed) == (now.phase, now.seed));
+        if let Some(passed) = before.and_then(|before| now.seconds.checked_sub(before.seconds)) {
+            return progress::advance(passed);
+        }
+        let (activity, unit) = match now.phase {
+            Phase::Requests => (format!("testing with seed {}", now.seed), "seconds of requests"),
+            Phase::Checks => ("waiting for the final reads and the checks".to_owned(), "seconds"),
+            Phase::Shrinking => ("shrinking the failure".to_owned(), "seconds"),
+        };
+        progress::begin_counted(activity, unit, now.seconds_max);
+        progress::advance(now.seconds);
     }
 }
 

@@ -1,8 +1,9 @@
 //! The program under test.
 
 use super::Args;
-use crate::{progress, say};
+use crate::{module, say};
 use netsplit_maelstrom::Test;
+use netsplit_maelstrom::lab::ModuleHash;
 use netsplit_maelstrom::runtime::{
     Crash, Forward, History, Output, ProcessInput, Program, RealTime, Runtime,
 };
@@ -13,7 +14,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 pub enum Subject {
-    Module(Program),
+    Module(Program, ModuleHash),
     #[cfg(unix)]
     Native(super::native::CommandLine),
 }
@@ -23,12 +24,8 @@ impl Subject {
         if !is_module(&args.bin) {
             return Self::native(args);
         }
-        let name = args.bin.display();
-        let bytes = std::fs::read(&args.bin).map_err(|why| format!("cannot read {name}: {why}"))?;
-        progress::begin(format!("compiling {name}"));
-        let executable =
-            netsplit_native_sandbox::wasi::load(&bytes).map_err(|why| format!("{name}: {why}"))?;
-        Ok(Subject::Module(Program { executable, arguments: args.arguments.clone() }))
+        let bytes = module::read(&args.bin)?;
+        Ok(Subject::Module(module::compile(&args.bin, &bytes, &args.arguments)?, ModuleHash::of(&bytes)))
     }
 
     #[cfg(unix)]
@@ -46,14 +43,18 @@ impl Subject {
         Err("native programs need Linux or macOS. Use WSL, or compile your program to WebAssembly".to_owned())
     }
 
-    pub fn is_repeatable(&self) -> bool {
-        matches!(self, Subject::Module(_))
+    /// Returns the hash by which a link can name the program. A link has no room for arguments.
+    pub fn hash(&self) -> Option<ModuleHash> {
+        match self {
+            Subject::Module(program, hash) if program.arguments.is_empty() => Some(*hash),
+            _ => None,
+        }
     }
 
     /// Dropping the test ends its processes.
     pub fn test(&self, shows_logs: bool) -> Result<Test, String> {
         let runtime: Rc<dyn Runtime> = match self {
-            Subject::Module(program) => Rc::new(Forward::new(program.clone())),
+            Subject::Module(program, _) => Rc::new(Forward::new(program.clone())),
             #[cfg(unix)]
             Subject::Native(command) => Rc::new(super::native::Native::new(command.clone())?),
         };

@@ -11,6 +11,7 @@ mod slots;
 mod title_row;
 
 use crate::page::lesson::ActiveLesson;
+use crate::page::programs::test::{self, Tester};
 use crate::page::run::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
 use crate::page::run::{panels, search};
 use crate::platform;
@@ -71,6 +72,8 @@ pub enum Event {
     Panels(bool),
     /// A progress report from a worker that is searching for a violation.
     Searched(search::WorkerUpdate),
+    /// An event for the card that tests a module.
+    Test(test::Event),
     /// The code that connects to the notes window finished loading, or failed to load.
     Talk(Result<ConnectToNotesWindow, LoadError>),
     /// An event from the notes window.
@@ -116,6 +119,8 @@ struct LoadedLabPanels {
     /// The id of the control that the link points at, until that control has appeared.
     sought: Option<String>,
     search: SearchRunner,
+    /// Takes the place of `search` in a module's lab.
+    tester: Option<Box<dyn Tester>>,
     shown: Presentation,
 }
 
@@ -136,6 +141,7 @@ impl LoadedLabPanels {
             are_panels_open: matches!(evidence, Some(Evidence::Panel(_))),
             is_diagram_open: matches!(evidence, Some(Evidence::Diagram)),
             visit,
+            tester: None,
             topic: None,
             leaving: Vec::new(),
             sought: None,
@@ -166,6 +172,13 @@ impl LabPanels for LoadedLabPanels {
     fn arrive(&mut self, address: &str, playback: &mut Playback, lesson: Option<&dyn ActiveLesson>) {
         self.join_topic(address, playback, lesson);
         self.follow_query(address, playback);
+        self.tester = test::CREATE.get().and_then(|create| {
+            let (dispatch, close_panels) = (self.dispatch.clone(), self.close_panels.clone());
+            create(
+                test::Callbacks { send: self.happens.reform(Event::Test), dispatch, close_panels },
+                playback,
+            )
+        });
     }
 
     fn render_slots(&self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) -> LayoutSlots {
@@ -195,6 +208,7 @@ impl LabPanels for LoadedLabPanels {
         match asked {
             Msg::Tab(tab) => self.open_tab(tab),
             Msg::ShowSettings => self.open_tab(panels::SETTINGS),
+            Msg::Search(_) if self.tester.is_some() => self.happens.emit(Event::Test(test::Event::Start)),
             Msg::Search(ask) => self.handle_search_msg(ask, playback),
             other => {
                 match other {
@@ -225,6 +239,11 @@ impl LabPanels for LoadedLabPanels {
                 self.are_panels_open = is_open;
             }
             Event::Searched(told) => return self.on_worker_update(told, playback),
+            Event::Test(event) => {
+                if let Some(tester) = &mut self.tester {
+                    tester.on_event(event, playback);
+                }
+            }
             Event::Talk(loaded) => self.shown.connect_to_notes_window(loaded, playback),
             Event::Notes(heard) => {
                 if let Some(msg) = self.shown.on_notes_window_event(&heard, lesson, playback) {
@@ -257,6 +276,9 @@ impl LabPanels for LoadedLabPanels {
 
     fn after_render(&mut self) {
         self.search.focus_card_if_requested();
+        if let Some(tester) = &mut self.tester {
+            tester.after_render();
+        }
         self.sought.take_if(|id| platform::reveal(id));
     }
 }

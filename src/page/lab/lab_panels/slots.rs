@@ -118,7 +118,7 @@ impl LoadedLabPanels {
                 { incident }
                 { memo_view((player.clone(), self.dispatch.clone()), panels::guarantees_view) }
                 { self.by_settings(playback, break_it::rules_view) }
-                { search }
+                { self.tester.as_ref().map_or(search, |tester| tester.view()) }
                 { self.by_settings(playback, break_it::next_steps_view) }
             </>
         };

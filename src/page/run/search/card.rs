@@ -59,7 +59,7 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     let network = run.and_then(|run| describe::describe_custom_network(lab, &run));
     let body = match &search.phase {
         SearchPhase::NotStarted => return Html::default(),
-        SearchPhase::Searching => html! { <>{ progress(search) }{ figures(search) }</> },
+        SearchPhase::Searching => html! { <>{ meter_view(search.progress_percent()) }{ figures(search) }</> },
         SearchPhase::Shrinking(found) => shrinking(found),
         SearchPhase::Found(it, whole) => found(searched, search, it, *whole, dispatch),
         SearchPhase::NothingFound { late } => {
@@ -106,8 +106,9 @@ fn passing_remark(program: &Program) -> Html {
     }
 }
 
-fn progress(search: &SearchState) -> Html {
-    let percent = search.progress_percent().to_string();
+/// Renders a search's progress bar.
+pub fn meter_view(percent: u64) -> Html {
+    let percent = percent.to_string();
     html! {
         <div class="meter" role="progressbar" aria-label={t!("Search")} aria-valuemin="0" aria-valuemax="100" aria-valuenow={percent.clone()}>
             <svg preserveAspectRatio="none" viewBox="0 0 100 1" aria-hidden="true"><rect width={percent} height="1" /></svg>

@@ -3,5 +3,5 @@
 mod card;
 mod workers;
 
-pub use card::{search_button, search_card_view};
+pub use card::{meter_view, search_button, search_card_view};
 pub use workers::{SearchWorkers, WorkerUpdate};

@@ -1,10 +1,9 @@
 //! Runs a search on web workers or, if workers are unavailable, on the main thread in short slices between
 //! frames.
 
-use crate::platform::{self, Worker};
+use crate::platform::{self, JobKind, Worker};
 use netsplit_catalogue::resolve::BEGIN;
 use netsplit_engine::search::{Job, JobProgress, JobUpdate, RunningJob};
-use netsplit_text::spoken;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Callback;
@@ -44,10 +43,9 @@ impl SearchWorkers {
     pub fn start(&mut self, jobs: &[Job]) -> bool {
         self.stop();
         let worker = |(part, job): (usize, &Job)| {
-            // Send the language too, so that the worker's messages are translated.
-            let job = postcard::to_allocvec(&(spoken().code, job)).ok()?;
+            let job = postcard::to_allocvec(job).ok()?;
             let (told, round) = (self.told.clone(), self.round);
-            Worker::start(&job, move |bytes| {
+            Worker::start(JobKind::Search, &job, move |bytes| {
                 let update = bytes.and_then(|bytes| postcard::from_bytes(&bytes).ok());
                 told.emit(WorkerUpdate { round, part, update });
             })

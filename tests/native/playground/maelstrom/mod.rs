@@ -7,6 +7,7 @@ mod native;
 mod overload;
 mod protocol;
 mod rewinding;
+mod sessions;
 mod workloads;
 
 use netsplit_checkers::slices::finish;

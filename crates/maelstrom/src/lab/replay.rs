@@ -1,0 +1,26 @@
+//! Brings a test's run to the stage.
+
+use super::LabId;
+use crate::{Options, Report};
+use netsplit_engine::scenario::{INPUTS_MAX, Scenario};
+
+impl LabId {
+    /// Returns the scenario that repeats a test of this module, unless the run is too long for one. The scenario
+    /// names another lab if the test had another cluster.
+    pub fn scenario(&self, report: &Report) -> Option<Scenario> {
+        let tested = report.plan.options.clone();
+        // A world depends on neither of these.
+        let (nemeses, targets) = (self.options.nemeses.clone(), self.options.targets);
+        let is_same = Options { nemeses, targets, ..tested.clone() } == self.options;
+        let lab = if is_same { self.clone() } else { LabId::new(self.module, tested) };
+        let scenario = Scenario {
+            lab: lab.to_string(),
+            seed: report.plan.seed,
+            inputs: report.inputs.clone(),
+            shown: report.end,
+            digest: Some(report.digest as u32),
+            ..Scenario::default()
+        };
+        (scenario.inputs.len() <= INPUTS_MAX && !scenario.is_too_long()).then_some(scenario)
+    }
+}

@@ -1,0 +1,190 @@
+//! What `netsplit test` and *Try to break it* both do: try seeds until one fails, then shrink that failure.
+
+use crate::{Options, Plan, PlanError, Report, SECOND, Summary, Test, Verdict, shrink};
+use netsplit_checkers::slices::{advance, pause};
+use netsplit_text::t;
+use serde::{Deserialize, Serialize};
+use std::pin::pin;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Session {
+    pub plans: Plans,
+    /// The most runs to try, each with the next seed.
+    pub runs: u64,
+    /// No further run starts if it would probably end after this much real time.
+    pub search_seconds: Option<u32>,
+    pub shrink_seconds: u32,
+    /// Whether a run that passes keeps its messages and logs too.
+    pub is_recorded: bool,
+}
+
+/// Where the requests and faults come from.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum Plans {
+    Generated { options: Options, first_seed: u64 },
+    Saved(Plan),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Progress {
+    pub phase: Phase,
+    pub seed: u64,
+    /// The time spent in this phase, which is real when shrinking and otherwise simulated.
+    pub seconds: u64,
+    pub seconds_max: Option<u64>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Phase {
+    Requests,
+    Checks,
+    Shrinking,
+}
+
+/// What a session needs from the command line or the page.
+pub trait Host {
+    /// Returns a test with fresh processes. `is_repeat` says that it will only revisit a failure.
+    ///
+    /// # Errors
+    /// Fails if the program can't be started.
+    fn test(&self, is_repeat: bool) -> Result<Test, String>;
+
+    /// The real time since any fixed moment. It decides how much is tried, but never a run's result.
+    fn seconds(&self) -> f64;
+
+    fn is_interrupted(&self) -> bool {
+        false
+    }
+
+    fn on_progress(&self, progress: Progress);
+
+    /// Receives a failure before it is shrunk.
+    fn on_failure(&self, _: &Summary, _: &Report) {}
+}
+
+impl Plans {
+    /// Returns the plan of a run, counting from 0.
+    ///
+    /// # Errors
+    /// Fails if an option is out of range.
+    pub fn nth(&self, run: u64) -> Result<Plan, PlanError> {
+        let seed = self.first_seed().wrapping_add(run);
+        match self {
+            Plans::Generated { options, .. } => Plan::generate(options.clone(), seed),
+            Plans::Saved(saved) => {
+                let mut plan = saved.clone();
+                plan.seed = seed;
+                Ok(plan)
+            }
+        }
+    }
+
+    pub fn first_seed(&self) -> u64 {
+        let (Plans::Generated { first_seed: seed, .. } | Plans::Saved(Plan { seed, .. })) = self;
+        *seed
+    }
+
+    pub fn is_saved(&self) -> bool {
+        matches!(self, Plans::Saved(_))
+    }
+}
+
+impl Session {
+    pub const FIRST_SEED: u64 = 1;
+    pub const SHRINK_SECONDS: u32 = 15;
+
+    /// Returns a session of a single run.
+    pub fn new(plans: Plans) -> Self {
+        Session {
+            plans,
+            runs: 1,
+            search_seconds: None,
+            shrink_seconds: Self::SHRINK_SECONDS,
+            is_recorded: false,
+        }
+    }
+
+    /// Returns the summary, and the report of the last run or of the shrunk failure.
+    ///
+    /// # Errors
+    /// Fails if the options are invalid, the program can't be started, or a run is interrupted.
+    pub async fn run(&self, host: &dyn Host) -> Result<(Summary, Report), String> {
+        let (mut summary, mut report) = self.search(host).await?;
+        summary.explain(&report);
+        if summary.repeatable && summary.failure.is_some() {
+            host.on_failure(&summary, &report);
+            report = self.shrink_and_record(&host.test(true)?, report, host).await;
+            summary.explain(&report);
+        }
+        Ok((summary, report))
+    }
+
+    async fn search(&self, host: &dyn Host) -> Result<(Summary, Report), String> {
+        let (began, mut runs) = (host.seconds(), 0);
+        loop {
+            let (plan, test) = (self.plans.nth(runs).map_err(|why| why.to_string())?, host.test(false)?);
+            // A native run can't be repeated later to record it.
+            let report = play(&test, &plan, self.is_recorded || !test.is_repeatable(), host).await;
+            let report = report.ok_or(t!("the test ended without a verdict"))?;
+            runs += 1;
+            let next_end = (host.seconds() - began) / runs as f64 * (runs + 1) as f64;
+            let is_late = self.search_seconds.is_some_and(|limit| next_end > limit.into());
+            if runs >= self.runs || is_late || report.verdict() != Verdict::Pass {
+                return Ok((Summary::new(&report, runs, test.is_repeatable()), report));
+            }
+        }
+    }
+
+    async fn shrink_and_record(&self, test: &Test, mut failure: Report, host: &dyn Host) -> Report {
+        let budget = if self.plans.is_saved() { 0 } else { self.shrink_seconds.into() };
+        let (began, seed) = (host.seconds(), failure.plan.seed);
+        let progress = || {
+            let seconds = (host.seconds() - began) as u64;
+            (seconds < budget).then_some(Progress {
+                phase: Phase::Shrinking,
+                seed,
+                seconds,
+                seconds_max: Some(budget),
+            })
+        };
+        watch(shrink(test, &mut failure), progress, host).await;
+        if failure.trace.is_some() {
+            return failure;
+        }
+        let recorded = play(test, &failure.plan, true, host).await;
+        recorded.filter(|report| report.verdict() == Verdict::Violation).unwrap_or(failure)
+    }
+}
+
+async fn play(test: &Test, plan: &Plan, is_recorded: bool, host: &dyn Host) -> Option<Report> {
+    let limit = plan.options.time_limit_us.div_ceil(SECOND);
+    let progress = || {
+        let (phase, seconds, seconds_max) = match test.elapsed() / SECOND {
+            seconds if seconds <= limit => (Phase::Requests, seconds, Some(limit)),
+            seconds => (Phase::Checks, seconds - limit, None),
+        };
+        Some(Progress { phase, seed: plan.seed, seconds, seconds_max })
+    };
+    let work = async { if is_recorded { test.record(plan).await } else { test.run(plan).await } };
+    watch(work, progress, host).await
+}
+
+/// Does `work` until it ends, `progress` returns `None`, or the user interrupts it.
+async fn watch<T>(
+    work: impl Future<Output = T>,
+    progress: impl Fn() -> Option<Progress>,
+    host: &dyn Host,
+) -> Option<T> {
+    let (mut work, mut reported) = (pin!(work), None);
+    while !host.is_interrupted() {
+        let now = progress()?;
+        if reported.replace(now) != Some(now) {
+            host.on_progress(now);
+        }
+        if let Some(result) = advance(work.as_mut()) {
+            return Some(result);
+        }
+        pause().await;
+    }
+    None
+}

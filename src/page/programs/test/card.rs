@@ -1,0 +1,134 @@
+//! The card under *Try to break it*. It has the look and the names of the search's card.
+
+use super::form::{Form, describe_faults, form_view};
+use super::job::Outcome;
+use super::outcome::outcome_view;
+use super::{Callbacks, Event};
+use crate::page::run::search::meter_view;
+use crate::page::widgets::memo::memo_view;
+use netsplit_maelstrom::lab::LabId;
+use netsplit_maelstrom::{Phase, Plans, Progress, Session, Verdict};
+use netsplit_text::{t, tn};
+use yew::{Callback, Html, html};
+
+pub struct Card {
+    pub lab: &'static LabId,
+    pub form: Form,
+    /// The test that `state` is about.
+    pub session: Option<Session>,
+    pub state: State,
+    pub has_saved_failure: bool,
+    pub is_copied: bool,
+}
+
+pub enum State {
+    Idle,
+    Searching(Option<Progress>),
+    Shrinking(Outcome, Option<Progress>),
+    Ended(Outcome),
+    Stopped { passed: u64 },
+    Refused(String),
+}
+
+impl State {
+    fn as_str(&self) -> &'static str {
+        match self {
+            State::Idle => "asking",
+            State::Searching(_) => "searching",
+            State::Shrinking(..) => "shrinking",
+            State::Ended(outcome) => match outcome.summary.verdict {
+                Verdict::Pass => "nothing",
+                Verdict::Violation | Verdict::Error => "found",
+                Verdict::Inconclusive => "inconclusive",
+            },
+            State::Stopped { .. } => "stopped",
+            State::Refused(_) => "refused",
+        }
+    }
+}
+
+impl Card {
+    /// The number of runs that have ended.
+    pub fn run_count(&self) -> u64 {
+        match (&self.state, &self.session) {
+            (State::Searching(Some(now)), Some(session)) => now.seed.wrapping_sub(session.plans.first_seed()),
+            (State::Shrinking(outcome, _) | State::Ended(outcome), _) => outcome.summary.runs,
+            (State::Stopped { passed }, _) => *passed,
+            _ => 0,
+        }
+    }
+}
+
+pub fn card_view(card: &Card, Callbacks { send, dispatch, .. }: &Callbacks) -> Html {
+    let is_open = !matches!(card.state, State::Idle);
+    let is_busy = matches!(card.state, State::Searching(_) | State::Shrinking(..));
+    let form = (card.form.clone(), card.has_saved_failure && is_open, send.clone(), dispatch.clone());
+    html! {
+        <section class="sect hunt program-test" aria-label={t!("Search for a violation")} data-search={card.state.as_str()} data-schedules={card.run_count().to_string()}>
+            <div class="row hunt-head">
+                <button type="button" class="btn primary hunt-start" onclick={(!is_busy).then(|| send.reform(|_| Event::Start))}
+                    title={t!("Tests your program with random requests and faults.")}>{ t!("Try to break it") }</button>
+                if is_open {
+                    <button type="button" class="btn ghost" aria-label={t!("Close the search")} onclick={send.reform(|_| Event::Close)}>{ "✕" }</button>
+                }
+            </div>
+            if is_open {
+                <div class="hunt-card">
+                    <div class="hunt-now">
+                        { state_view(card, send) }
+                        if is_busy {
+                            <p class="row"><button type="button" class="btn" onclick={send.reform(|_| Event::Cancel)}>{ t!("Cancel") }</button></p>
+                        }
+                    </div>
+                </div>
+            } else if card.has_saved_failure {
+                <button type="button" class="btn test-again" onclick={send.reform(|_| Event::TrySavedFailure)}>{ t!("Try the saved failure") }</button>
+            }
+            { memo_view(form, form_view) }
+        </section>
+    }
+}
+
+fn state_view(card: &Card, send: &Callback<Event>) -> Html {
+    if let State::Refused(why) = &card.state {
+        return html! { <p class="problem" role="alert">{ why }</p> };
+    }
+    let Some(session) = &card.session else { return Html::default() };
+    let subject = match &session.plans {
+        Plans::Generated { options, .. } => describe_faults(options, card.lab),
+        Plans::Saved(_) => t!("The test repeats the requests and faults of the saved failure.").to_owned(),
+    };
+    let body = match &card.state {
+        State::Searching(now) => progress_view(*now, &describe_progress(*now, card.run_count())),
+        State::Shrinking(_, now) if session.plans.is_saved() => {
+            progress_view(*now, t!("The program failed the test."))
+        }
+        State::Shrinking(_, now) => progress_view(
+            *now,
+            t!("The test found a violation, and is looking for the shortest run that shows it."),
+        ),
+        State::Ended(outcome) => outcome_view(outcome, &session.plans, card.lab, card.is_copied, send),
+        State::Stopped { passed: 0 } => {
+            html! { <p role="status">{ t!("You stopped the test before its first verdict.") }</p> }
+        }
+        State::Stopped { passed } => html! {
+            <p role="status">{ tn!(*passed, "You stopped the test after {n} run, which passed.", "You stopped the test after {n} runs, which all passed.") }</p>
+        },
+        State::Idle | State::Refused(_) => Html::default(),
+    };
+    html! { <><p class="statement">{ subject }</p>{ body }</> }
+}
+
+fn describe_progress(now: Option<Progress>, passed: u64) -> String {
+    let run = passed + 1;
+    match now.map(|now| now.phase) {
+        None => t!("The program is starting.").to_owned(),
+        Some(Phase::Requests) => t!("Run {run}: the clients are sending requests.", run),
+        Some(_) => t!("Run {run}: the final checks are under way.", run),
+    }
+}
+
+fn progress_view(now: Option<Progress>, words: &str) -> Html {
+    let percent = now.map_or(0, |now| now.seconds_max.map_or(100, |most| 100 * now.seconds / most.max(1)));
+    html! { <>{ meter_view(percent) }<p class="num">{ words }</p></> }
+}

@@ -1,0 +1,117 @@
+//! The options of a test.
+
+use super::{Event, offer_failure};
+use crate::page::run::panels::fold_view;
+use netsplit_engine::controls::Msg;
+use netsplit_maelstrom::lab::LabId;
+use netsplit_maelstrom::{Nemesis, Options, Session};
+use netsplit_sim::names_in_words;
+use netsplit_text::{capital, msg, t, tr};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::HtmlInputElement;
+use yew::platform::spawn_local;
+use yew::{Callback, Html, SubmitEvent, TargetCast, html};
+
+const NEMESES: [(Nemesis, &str); 5] = [
+    (Nemesis::Partition, msg!("network partitions")),
+    (Nemesis::OneWay, msg!("one-way partitions")),
+    (Nemesis::Kill, msg!("crashes")),
+    (Nemesis::Pause, msg!("pauses")),
+    (Nemesis::Loss, msg!("message loss")),
+];
+
+#[derive(Clone, PartialEq)]
+pub struct Form {
+    pub nemeses: Vec<Nemesis>,
+    pub seed: u64,
+    node_count: u16,
+}
+
+impl Form {
+    pub fn new(lab: &LabId) -> Self {
+        let Options { mut nemeses, node_count, targets, .. } = lab.options.clone();
+        if nemeses.is_empty() && lab.challenge().is_none() && targets.is_none() && node_count > 1 {
+            nemeses.push(Nemesis::Partition);
+        }
+        Form { nemeses, seed: Session::FIRST_SEED, node_count }
+    }
+
+    pub fn toggle(&mut self, toggled: Nemesis) {
+        let all = NEMESES.iter().map(|(nemesis, _)| *nemesis);
+        self.nemeses =
+            all.filter(|nemesis| self.nemeses.contains(nemesis) != (*nemesis == toggled)).collect();
+    }
+}
+
+/// A single node has no links that could fail.
+fn possible_nemeses(node_count: u16) -> impl Iterator<Item = (Nemesis, &'static str)> {
+    NEMESES
+        .into_iter()
+        .filter(move |(nemesis, _)| node_count > 1 || matches!(nemesis, Nemesis::Kill | Nemesis::Pause))
+}
+
+/// Says which faults a test injects, and how that differs from what the lab's challenge demands.
+pub fn describe_faults(tested: &Options, lab: &LabId) -> String {
+    let injected =
+        possible_nemeses(tested.node_count).filter(|(nemesis, _)| tested.nemeses.contains(nemesis));
+    let names: Vec<String> = injected.map(|(_, name)| tr(name).to_owned()).collect();
+    if names.is_empty() {
+        return t!("The test injects no faults.").to_owned();
+    }
+    let mut sentences = vec![t!("The test injects {faults}.", faults = names_in_words(&names))];
+    if tested.nemeses.iter().any(|nemesis| !lab.options.nemeses.contains(nemesis)) {
+        sentences.extend(lab.challenge().map(|id| t!("That is more than challenge {id} demands.", id)));
+    }
+    sentences.extend(tested.targets.map(|_| t!("With faults, the targets don't apply.").to_owned()));
+    sentences.join(" ")
+}
+
+pub fn form_view(
+    (form, offers_saved_failure, send, dispatch): &(Form, bool, Callback<Event>, Callback<Msg>),
+) -> Html {
+    let checkbox = |(nemesis, name)| {
+        let onchange = send.reform(move |_| Event::Toggle(nemesis));
+        html! { <label><input type="checkbox" checked={form.nemeses.contains(&nemesis)} {onchange} />{ capital(tr(name)) }</label> }
+    };
+    let onsubmit = send.reform(|event: SubmitEvent| {
+        event.prevent_default();
+        Event::Start
+    });
+    let seed = form.seed;
+    let onchange = send.reform(move |event: web_sys::Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let seed = field.value().trim().parse().unwrap_or(seed);
+        field.set_value(&seed.to_string());
+        Event::Seed(seed)
+    });
+    let content = html! {
+        <form class="hunt-form" {onsubmit}>
+            <div class="hunt-choice" role="group" aria-label={t!("Which faults")}>{ for possible_nemeses(form.node_count).map(checkbox) }</div>
+            <div class="hunt-limits">
+                <label>{ t!("Seed") }<input class="field num" inputmode="numeric" value={seed.to_string()} {onchange} /></label>
+                <button type="submit" class="btn">{ t!("Search") }</button>
+            </div>
+            if *offers_saved_failure {
+                <button type="button" class="btn" onclick={send.reform(|_| Event::TrySavedFailure)}>{ t!("Try the saved failure") }</button>
+            }
+            { file_button(dispatch.clone()) }
+        </form>
+    };
+    fold_view(t!("Test options").to_owned(), false, content)
+}
+
+fn file_button(dispatch: Callback<Msg>) -> Html {
+    let onchange = move |event: web_sys::Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
+        field.set_value("");
+        let dispatch = dispatch.clone();
+        spawn_local(async move {
+            let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
+            if let Err(why) = offer_failure(&text.unwrap_or_default()) {
+                dispatch.emit(Msg::ShowError(why));
+            }
+        });
+    };
+    html! { <label class="btn">{ t!("Open a saved failure") }<input class="unseen" type="file" accept=".json" {onchange} /></label> }
+}

@@ -1,0 +1,158 @@
+//! Shows how a test ended.
+
+use super::Event;
+use super::job::Outcome;
+use crate::page::run::panels::fold_view;
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::seconds;
+use netsplit_maelstrom::cluster::ProgramError;
+use netsplit_maelstrom::lab::{LabId, Module};
+use netsplit_maelstrom::{CheckResult, Failure, Plan, Plans, Step, Summary, Verdict, shell_word};
+use netsplit_text::{t, tr};
+use yew::{Callback, Html, html};
+
+/// `is_saved` says that the test repeated a saved failure.
+pub fn headline(summary: &Summary, is_saved: bool) -> String {
+    match summary.verdict {
+        Verdict::Pass if is_saved => t!("The saved failure is fixed in this build.").to_owned(),
+        Verdict::Violation if is_saved => t!("This build still fails on the saved failure.").to_owned(),
+        Verdict::Violation if summary.failure.is_none() => t!("The program missed a target.").to_owned(),
+        _ => summary.conclusion(),
+    }
+}
+
+pub fn outcome_view(
+    outcome: &Outcome,
+    plans: &Plans,
+    lab: &LabId,
+    is_copied: bool,
+    send: &Callback<Event>,
+) -> Html {
+    let summary = &*outcome.summary;
+    let (verdict, status) = match summary.verdict {
+        Verdict::Pass => ("pass", "holds"),
+        Verdict::Violation => ("violation", "violated"),
+        Verdict::Inconclusive => ("inconclusive", "unknown"),
+        Verdict::Error => ("error", "violated"),
+    };
+    let details = details_view(summary, command(summary, plans, lab));
+    html! {
+        <>
+            <p class="law hunt-found" data-test-verdict={verdict} data-test-digest={summary.digest.clone()}>
+                { sign(status) }<b>{ headline(summary, plans.is_saved()) }</b>
+            </p>
+            if let Some(error) = &summary.error { { error_view(error) } }
+            if let Some(failure) = &summary.failure { { failure_view(failure, outcome.replay.is_some(), send) } }
+            if !summary.has_counterexample() { { details.clone() } }
+            { for summary.notes.iter().map(|note| html! { <p role="note">{ note }</p> }) }
+            { actions_view(outcome, plans, send) }
+            <p class="hint" role="status">if is_copied { { t!("Copied.") } }</p>
+            if summary.has_counterexample() { { fold_view(t!("About the whole run").to_owned(), false, details) } }
+        </>
+    }
+}
+
+fn sign(status: &str) -> Html {
+    let (mark, tone) = match status {
+        "holds" => ("✔", "ok"),
+        "violated" => ("✖", "bad"),
+        _ => ("?", "pending"),
+    };
+    html! { <span class={class!("sign", tone)} aria-hidden="true">{ mark }</span> }
+}
+
+fn failure_view(failure: &Failure, can_seek: bool, send: &Callback<Event>) -> Html {
+    let step = |step: &Step| {
+        let at = step.at_us;
+        html! {
+            <li><button type="button" disabled={!can_seek} onclick={send.reform(move |_| Event::Seek(at))}>
+                <span class="t mono">{ seconds(at) }</span><span>{ &step.text }</span>
+            </button></li>
+        }
+    };
+    html! {
+        <>
+            <p>{ &failure.message }{ " " }{ &failure.hint }</p>
+            <p class="statement">{ failure.introduction() }</p>
+            <ol class="hunt-steps" aria-label={t!("Steps")}>{ for failure.story.iter().map(step) }</ol>
+        </>
+    }
+}
+
+fn error_view(error: &ProgramError) -> Html {
+    html! {
+        <>
+            <p><b>{ &error.node }</b>{ ": " }{ &error.message }</p>
+            if let Some(input) = &error.last_input { { listing(t!("Last input"), input) } }
+            if !error.log.is_empty() { { listing(t!("Log"), &error.log.join("\n")) } }
+        </>
+    }
+}
+
+fn listing(caption: &'static str, text: &str) -> Html {
+    html! { <figure><figcaption class="hint">{ caption }</figcaption><pre tabindex="0">{ text }</pre></figure> }
+}
+
+fn actions_view(outcome: &Outcome, plans: &Plans, send: &Callback<Event>) -> Html {
+    let button = |label: &str, event: Event| {
+        html! { <button type="button" class="btn" onclick={send.reform(move |_| event.clone())}>{ label }</button> }
+    };
+    match outcome.summary.verdict {
+        Verdict::Pass if plans.is_saved() => html! {
+            <p>{ t!("A change in timing can also hide a bug. Press “Try to break it” to test other runs.") }</p>
+        },
+        Verdict::Pass => html! {
+            <>
+                <p>{ t!("A pass doesn't prove that the program is correct. Try more seeds or other faults.") }</p>
+                <p class="row">{ button(&t!("Continue with seed {seed}", seed = outcome.summary.seed.wrapping_add(1)), Event::Continue) }</p>
+            </>
+        },
+        Verdict::Inconclusive => Html::default(),
+        Verdict::Violation | Verdict::Error => html! {
+            <>
+                if outcome.summary.has_counterexample() && outcome.replay.is_none() {
+                    <p>{ t!("This run is too long to play on the stage.") }</p>
+                }
+                <p class="row">
+                    if outcome.replay.is_some() {
+                        <button type="button" id="hunt-play" class="btn primary" onclick={send.reform(|_| Event::Play)}>{ t!("Play it") }</button>
+                        { button(t!("Copy link"), Event::CopyLink) }
+                    }
+                    { button(t!("Save the failure"), Event::Save) }
+                </p>
+                <p class="hint">{ t!("Open your next build to see whether it fixes this failure.") }</p>
+            </>
+        },
+    }
+}
+
+fn details_view(summary: &Summary, command: Option<String>) -> Html {
+    let check = |CheckResult { name, status, detail }: &CheckResult| {
+        html! {
+            <li class="law">
+                { sign(status) }<p>{ name }<span class="unseen">{ ": " }{ tr(status) }</span></p><p class="hint">{ detail }</p>
+            </li>
+        }
+    };
+    html! {
+        <div class="test-details">
+            if !summary.checks.is_empty() { <ul class="test-details">{ for summary.checks.iter().map(check) }</ul> }
+            <figure>
+                <figcaption class="hint">{ t!("The last run") }</figcaption>
+                <ul class="test-figures">{ for summary.figures().into_iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+            </figure>
+            if let Some(command) = command { { listing(t!("The same test on the command line"), &command) } }
+        </div>
+    }
+}
+
+fn command(summary: &Summary, plans: &Plans, lab: &LabId) -> Option<String> {
+    let arguments = match plans {
+        Plans::Saved(_) => format!("--replay {}", Plan::FILE_NAME),
+        Plans::Generated { options, first_seed } => {
+            format!("{} --seed {first_seed} --runs {}", options.arguments()?, summary.runs)
+        }
+    };
+    let name = shell_word(&Module::find(lab.module)?.name);
+    Some(format!("netsplit test {arguments} --bin {name}"))
+}

@@ -1,0 +1,45 @@
+//! Shows a failure on the stage.
+
+use super::job::Outcome;
+use crate::page::programs::open;
+use netsplit_engine::controls::{Msg, Notice, Playback};
+use netsplit_engine::player::{Branch, Side};
+use netsplit_engine::scenario::{Scenario, payload};
+use netsplit_maelstrom::lab::LabId;
+use netsplit_sim::{Micros, When};
+use netsplit_text::t;
+
+fn scenario(outcome: &Outcome) -> Option<Scenario> {
+    payload::decode(outcome.replay.as_ref()?, None).ok()
+}
+
+/// Plays the failure as a new branch.
+pub fn play(outcome: &Outcome, playback: &mut Playback) {
+    let Some(scenario) = scenario(outcome) else { return };
+    let Some(lab) = LabId::parse(&scenario.lab).and_then(open::lab) else { return };
+    let first_step = outcome.summary.failure.as_ref().and_then(|failure| failure.story.first());
+    let earliest = first_step.map(|step| When::after_all_events_at(step.at_us.saturating_sub(1)));
+    let name = if outcome.summary.error.is_some() { t!("Program error") } else { t!("Violation") };
+    let played =
+        playback.play_scenario_as_new_branch(lab, &scenario, name.to_owned(), earliest.unwrap_or_default());
+    if let Err(why) = played {
+        playback.notice = Some(Notice::Error(format!("{why}.")));
+    }
+    playback.refresh_after_change();
+}
+
+/// Pauses the failure at a step of its story, whichever branch the reader is on.
+pub fn seek(outcome: &Outcome, at: Micros, playback: &mut Playback) {
+    let Some(scenario) = scenario(outcome) else { return };
+    let is_replay = |Branch { setup, inputs, .. }: &Branch| {
+        (setup.lab.about.id, setup.seed) == (&scenario.lab, scenario.seed)
+            && inputs.starts_with(&scenario.inputs)
+    };
+    let branch = playback.player().branches().iter().rposition(is_replay);
+    match branch {
+        Some(branch) => _ = playback.handle_msg(Side::Left, Msg::Branch(branch)),
+        None => play(outcome, playback),
+    }
+    playback.handle_msg(Side::Left, Msg::Seek(When::after_all_events_at(at)));
+    playback.refresh_after_change();
+}

@@ -1,0 +1,84 @@
+//! What the command line and the page share: sessions, and their failures as scenarios.
+
+use super::fakes::{central, gossip, isolated};
+use super::{options, run, test};
+use netsplit_checkers::slices::finish;
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::payload;
+use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
+use netsplit_maelstrom::runtime::Program;
+use netsplit_maelstrom::{
+    Host, Nemesis, Options, Plans, Progress, Report, Session, Summary, Test, Verdict, Workload,
+};
+use std::cell::Cell;
+
+/// Its clock advances by ten seconds with each test.
+struct FakeHost(Program, Cell<f64>);
+
+impl Host for FakeHost {
+    fn test(&self, _: bool) -> Result<Test, String> {
+        self.1.update(|seconds| seconds + 10.0);
+        Ok(test(self.0.clone()))
+    }
+
+    fn seconds(&self) -> f64 {
+        self.1.get()
+    }
+
+    fn on_progress(&self, _: Progress) {}
+}
+
+fn search(program: Program, options: Options) -> (Summary, Report) {
+    let plans = Plans::Generated { options, first_seed: 5 };
+    let session = Session { runs: 10, search_seconds: Some(35), ..Session::new(plans) };
+    finish(session.run(&FakeHost(program, Cell::default()))).expect("the session is valid")
+}
+
+/// Follows the link to a test's run from a lab with the usual options, and checks the digest.
+#[track_caller]
+fn replay(program: Program, report: &Report) -> Player {
+    let module = Module::install("fake".to_owned(), ModuleHash::of(b"fake"), program).hash;
+    let lab = LabId::new(module, options(report.plan.options.workload));
+    let link = payload::encode(&lab.scenario(report).expect("the run is short"), None);
+    let scenario = payload::decode(&link, None).expect("the link is intact");
+    let lab = LabId::parse(&scenario.lab).and_then(LabId::open).expect("the module is installed");
+    let (player, is_faithful) = Player::from_scenario(lab, &scenario).expect("the scenario is valid");
+    assert_eq!((player.digest(), is_faithful), (report.digest, true));
+    player
+}
+
+#[test]
+fn a_session_starts_no_run_that_would_end_too_late() {
+    let (summary, _) = search(central(Workload::Echo), options(Workload::Echo));
+    assert_eq!((summary.verdict, summary.runs, summary.seed), (Verdict::Pass, 3, 7));
+}
+
+#[test]
+fn a_run_with_every_fault_has_the_same_digest_on_the_stage() {
+    let nemeses = vec![Nemesis::Partition, Nemesis::OneWay, Nemesis::Kill, Nemesis::Pause, Nemesis::Loss];
+    let options = Options { nemeses, node_count: 4, latency_us: 3_000, ..options(Workload::Broadcast) };
+    replay(gossip(Some(1)), &run(gossip(Some(1)), options));
+}
+
+#[test]
+fn a_shrunk_failure_is_a_violation_on_the_stage() {
+    use Workload::{GSet, Kafka, LinKv, PnCounter, TxnListAppend, UniqueIds};
+    for workload in [UniqueIds, GSet, PnCounter, Kafka, LinKv, TxnListAppend] {
+        let (summary, failure) = search(isolated(workload), options(workload));
+        assert!(summary.runs == 1 && failure.plan.requests.len() < 6, "{workload}");
+        assert!(replay(isolated(workload), &failure).world().violation_count() > 0, "{workload}");
+    }
+}
+
+#[test]
+fn options_are_written_as_the_shortest_command_line() {
+    let challenge = |id, nemeses| Options { nemeses, ..Options::for_challenge(id).expect("it exists") };
+    for (options, arguments) in [
+        (challenge("3b", vec![Nemesis::Partition]), "--challenge 3c"),
+        (challenge("3e", vec![Nemesis::OneWay, Nemesis::Kill]), "--challenge 3e --nemesis one-way,kill"),
+        (challenge("4", Vec::new()), "-w g-counter --node-count 3 --rate 100"),
+        (options(Workload::LinKv), "-w lin-kv --node-count 3 --concurrency 6 --rate 100 --time-limit 2"),
+    ] {
+        assert_eq!(options.arguments().as_deref(), Some(arguments));
+    }
+}
