@@ -130,7 +130,7 @@ impl Session {
             let next_end = (host.seconds() - began) / runs as f64 * (runs + 1) as f64;
             let is_late = self.search_seconds.is_some_and(|limit| next_end > limit.into());
             if runs >= self.runs || is_late || report.verdict() != Verdict::Pass {
-                return Ok((Summary::new(&report, runs, test.is_repeatable()), report));
+                return Ok((Summary::new(&report, runs), report));
             }
         }
     }

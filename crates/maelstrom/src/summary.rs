@@ -43,14 +43,14 @@ pub struct Failure {
 }
 
 impl Summary {
-    pub(crate) fn new(report: &Report, runs: u64, repeatable: bool) -> Self {
+    pub(crate) fn new(report: &Report, runs: u64) -> Self {
         let checks = report.judgement.checks.iter().cloned();
         Summary {
             verdict: report.verdict(),
             runs,
             seed: report.plan.seed,
-            repeatable,
-            digest: repeatable.then(|| format!("{:016x}", report.digest)),
+            repeatable: report.is_repeatable,
+            digest: report.is_repeatable.then(|| format!("{:016x}", report.digest)),
             options: report.plan.options.clone(),
             faults: report.plan.faults.len() as u64,
             statistics: report.statistics.clone(),

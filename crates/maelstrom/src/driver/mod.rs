@@ -1,5 +1,6 @@
 //! The course of a test: start the nodes, play the plan, let the cluster recover, read it, and judge the history.
 
+pub mod probe;
 mod simulation;
 
 use crate::checks::advice;
@@ -114,6 +115,7 @@ impl<'a> Driver<'a> {
             plan: self.plan.with_requests(self.sent),
             origin: self.origin,
             names: world.config().names.clone(),
+            is_repeatable: is_sandboxed,
             operations,
             judgement,
             notes: self.notes,

@@ -1,9 +1,9 @@
 //! The card under *Try to break it*. It has the look and the names of the search's card.
 
+use super::Event;
 use super::form::{Form, describe_faults, form_view};
 use super::job::Outcome;
 use super::outcome::outcome_view;
-use super::{Callbacks, Event};
 use crate::page::run::search::meter_view;
 use crate::page::widgets::memo::memo_view;
 use netsplit_maelstrom::lab::LabId;
@@ -59,10 +59,10 @@ impl Card {
     }
 }
 
-pub fn card_view(card: &Card, Callbacks { send, dispatch, .. }: &Callbacks) -> Html {
+pub fn card_view(card: &Card, send: &Callback<Event>) -> Html {
     let is_open = !matches!(card.state, State::Idle);
     let is_busy = matches!(card.state, State::Searching(_) | State::Shrinking(..));
-    let form = (card.form.clone(), card.has_saved_failure && is_open, send.clone(), dispatch.clone());
+    let form = (card.form.clone(), card.has_saved_failure && is_open, send.clone());
     html! {
         <section class="sect hunt program-test" aria-label={t!("Search for a violation")} data-search={card.state.as_str()} data-schedules={card.run_count().to_string()}>
             <div class="row hunt-head">
@@ -90,9 +90,6 @@ pub fn card_view(card: &Card, Callbacks { send, dispatch, .. }: &Callbacks) -> H
 }
 
 fn state_view(card: &Card, send: &Callback<Event>) -> Html {
-    if let State::Refused(why) = &card.state {
-        return html! { <p class="problem" role="alert">{ why }</p> };
-    }
     let Some(session) = &card.session else { return Html::default() };
     let subject = match &session.plans {
         Plans::Generated { options, .. } => describe_faults(options, card.lab),
@@ -114,7 +111,8 @@ fn state_view(card: &Card, send: &Callback<Event>) -> Html {
         State::Stopped { passed } => html! {
             <p role="status">{ tn!(*passed, "You stopped the test after {n} run, which passed.", "You stopped the test after {n} runs, which all passed.") }</p>
         },
-        State::Idle | State::Refused(_) => Html::default(),
+        State::Refused(why) => html! { <p class="problem" role="alert">{ why }</p> },
+        State::Idle => Html::default(),
     };
     html! { <><p class="statement">{ subject }</p>{ body }</> }
 }

@@ -27,14 +27,9 @@ thread_local! {
 }
 
 /// Makes `text` the latest failure, which the open or the next lab of its workload then tries.
-///
-/// # Errors
-/// Fails if the text isn't a saved failure.
-pub fn offer_failure(text: &str) -> Result<Options, String> {
-    let plan = Plan::from_json(text).map_err(|why| why.to_string())?;
+pub fn offer_failure(text: &str) {
     SavedFailure { file: text.to_owned(), standing: Standing::Untried }.store();
     OPEN_CARD.with_borrow(Clone::clone).emit(Event::TrySavedFailure);
-    Ok(plan.options)
 }
 
 struct Controller {
@@ -126,7 +121,7 @@ impl Tester for Controller {
 
 impl Controller {
     fn render(&mut self) {
-        self.view = card_view(&self.card, &self.callbacks);
+        self.view = card_view(&self.card, &self.callbacks.send);
     }
 
     fn search(&mut self) {
@@ -140,11 +135,8 @@ impl Controller {
         let plan = SavedFailure::latest().and_then(|saved| saved.plan_for(self.card.lab));
         self.card.has_saved_failure = plan.is_some();
         if let Some(plan) = plan {
-            return self.start(Session::new(Plans::Saved(plan)));
+            self.start(Session::new(Plans::Saved(plan)));
         }
-        let workload = self.card.lab.options.workload;
-        let why = t!("This lab runs {workload}, but the saved failure is for another workload.", workload);
-        (self.runner, self.card.session, self.card.state) = (None, None, State::Refused(why));
     }
 
     fn start(&mut self, session: Session) {

@@ -1,15 +1,14 @@
 //! The options of a test.
 
-use super::{Event, offer_failure};
+use super::Event;
+use crate::page::programs::drop::choose_failure;
 use crate::page::run::panels::fold_view;
-use netsplit_engine::controls::Msg;
+use crate::page::widgets::file_button::file_button;
 use netsplit_maelstrom::lab::LabId;
 use netsplit_maelstrom::{Nemesis, Options, Session};
 use netsplit_sim::names_in_words;
 use netsplit_text::{capital, msg, t, tr};
-use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlInputElement;
-use yew::platform::spawn_local;
 use yew::{Callback, Html, SubmitEvent, TargetCast, html};
 
 const NEMESES: [(Nemesis, &str); 5] = [
@@ -66,9 +65,7 @@ pub fn describe_faults(tested: &Options, lab: &LabId) -> String {
     sentences.join(" ")
 }
 
-pub fn form_view(
-    (form, offers_saved_failure, send, dispatch): &(Form, bool, Callback<Event>, Callback<Msg>),
-) -> Html {
+pub fn form_view((form, offers_saved_failure, send): &(Form, bool, Callback<Event>)) -> Html {
     let checkbox = |(nemesis, name)| {
         let onchange = send.reform(move |_| Event::Toggle(nemesis));
         html! { <label><input type="checkbox" checked={form.nemeses.contains(&nemesis)} {onchange} />{ capital(tr(name)) }</label> }
@@ -94,24 +91,8 @@ pub fn form_view(
             if *offers_saved_failure {
                 <button type="button" class="btn" onclick={send.reform(|_| Event::TrySavedFailure)}>{ t!("Try the saved failure") }</button>
             }
-            { file_button(dispatch.clone()) }
+            { file_button(t!("Open a saved failure").into(), "btn", choose_failure.into()) }
         </form>
     };
     fold_view(t!("Test options").to_owned(), false, content)
-}
-
-fn file_button(dispatch: Callback<Msg>) -> Html {
-    let onchange = move |event: web_sys::Event| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
-        field.set_value("");
-        let dispatch = dispatch.clone();
-        spawn_local(async move {
-            let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
-            if let Err(why) = offer_failure(&text.unwrap_or_default()) {
-                dispatch.emit(Msg::ShowError(why));
-            }
-        });
-    };
-    html! { <label class="btn">{ t!("Open a saved failure") }<input class="unseen" type="file" accept=".json" {onchange} /></label> }
 }

@@ -1,7 +1,7 @@
 //! A test session as a job, which works in the same way in a worker and on the main thread.
 
+use crate::page::programs::open;
 use crate::platform::Work;
-use netsplit_catalogue::languages;
 use netsplit_checkers::slices::advance;
 use netsplit_engine::scenario::payload;
 use netsplit_maelstrom::lab::LabId;
@@ -37,9 +37,8 @@ pub struct Job {
 
 pub async fn begin_in_worker(message: Vec<u8>) -> Option<Work> {
     let ((lab, session), module): ((&str, &str), _) = postcard::take_from_bytes(&message).ok()?;
-    _ = languages::learn_texts(&languages::PROGRAMS).await;
-    _ = languages::learn_texts(&languages::OWN_RUNS).await;
-    let program = Program { executable: netsplit_wasi::web::load(module).await.ok()?, arguments: Vec::new() };
+    open::learn_texts().await;
+    let program = open::compile(module).await.ok()?;
     Some(Job::new(LabId::parse(lab)?, serde_json::from_str(session).ok()?, program).begin())
 }
 
