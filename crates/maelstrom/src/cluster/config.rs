@@ -7,6 +7,7 @@ use crate::{LatencyDistribution, Options, Workload};
 use netsplit_sim::{
     Config, DelayDistribution, DelayRule, Micros, NetworkConfig, NodeId, NodeSet, Param, Unit, World,
 };
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// Computing takes no simulated time, so without this delay no two requests would ever overlap.
@@ -27,7 +28,12 @@ netsplit_sim::config! {
 pub struct Cluster {
     pub(crate) options: Rc<Options>,
     pub(crate) names: Rc<[String]>,
-    pub(super) links: Links,
+    pub(crate) links: Links,
+    /// Whether the run is judged while it goes on.
+    pub(super) is_monitored: bool,
+    /// All copies of a world share this. The player records ahead, so a service is on the stage before its first
+    /// message, and stays there after rewinding.
+    used_services: Rc<RefCell<NodeSet>>,
     /// Only the default configuration, which has no nodes, lacks a runtime.
     runtime: Option<Rc<dyn Runtime>>,
 }
@@ -35,21 +41,39 @@ pub struct Cluster {
 impl Cluster {
     /// Creates a world at time 0.
     pub fn world(options: &Options, runtime: Rc<dyn Runtime>, seed: u64) -> World<Node> {
+        World::new(Cluster { is_monitored: true, ..Cluster::new(options, runtime) }, options.network(), seed)
+    }
+
+    /// Creates the same world for a test, which judges the history only at its end.
+    pub(crate) fn unmonitored(options: &Options, runtime: Rc<dyn Runtime>, seed: u64) -> World<Node> {
+        World::new(Cluster::new(options, runtime), options.network(), seed)
+    }
+
+    fn new(options: &Options, runtime: Rc<dyn Runtime>) -> Self {
         let servers = (0..options.node_count).map(|number| format!("n{number}"));
         // Every server needs a client for its final read.
         let clients = (1..=options.concurrency.max(options.node_count)).map(|number| format!("c{number}"));
         let names = servers.chain(SERVICES.map(|(name, _)| name.to_owned())).chain(clients).collect();
-        let cluster = Cluster {
+        Cluster {
             options: options.clone().into(),
             names,
             links: Links::default(),
+            used_services: Rc::default(),
+            is_monitored: false,
             runtime: Some(runtime),
-        };
-        let mean = options.latency_us.max(LATENCY_MIN);
-        let spread = if options.latency_distribution == LatencyDistribution::Uniform { mean } else { 0 };
-        let network =
-            NetworkConfig { delay_min: mean - spread, delay_max: mean + spread, ..NetworkConfig::default() };
-        World::new(cluster, network, seed)
+        }
+    }
+
+    pub(crate) fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.options.node_count).map(NodeId)
+    }
+
+    pub(crate) fn services(&self) -> impl DoubleEndedIterator<Item = NodeId> + use<> {
+        (self.options.node_count..self.client(0).0).map(NodeId)
+    }
+
+    pub(crate) fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (self.client(0).index()..self.names.len()).map(NodeId::from)
     }
 
     /// Returns the client with this index, counting from 0.
@@ -59,15 +83,25 @@ impl Cluster {
 
     /// Returns the server that a client talks to.
     pub fn server_of(&self, client: NodeId) -> NodeId {
-        NodeId((client.0 - self.client(0).0) % self.options.node_count)
+        self.options.server_of(client)
     }
 
     pub fn kind(&self, node: NodeId) -> Kind {
-        match node.0.checked_sub(self.options.node_count).map(usize::from) {
-            None => Kind::Server,
-            Some(index) if index < SERVICES.len() => Kind::Service(index),
-            Some(_) => Kind::Client,
-        }
+        self.options.kind(node)
+    }
+
+    pub(crate) fn clients_at(&self, server: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+        (self.client(server.0).index()..self.names.len())
+            .step_by(self.options.node_count.into())
+            .map(NodeId::from)
+    }
+
+    pub(crate) fn used_services(&self) -> NodeSet {
+        self.used_services.borrow().clone()
+    }
+
+    pub(super) fn note_use_of(&self, service: NodeId) {
+        self.used_services.borrow_mut().insert(service);
     }
 
     pub(crate) fn name(&self, node: NodeId) -> &str {
@@ -83,7 +117,7 @@ impl Cluster {
     }
 
     pub(super) fn delay_rules(&self) -> Vec<DelayRule> {
-        let clients = || (self.client(0).index()..self.names.len()).map(NodeId::from).collect();
+        let clients = || self.clients().collect();
         let (all, rule) = (NodeSet::default, |from, to, delay| DelayRule { from, to, kind: None, delay });
         let nearby = DelayDistribution::Uniform { min: CLIENT_LATENCY, max: CLIENT_LATENCY };
         let mut rules = vec![rule(clients(), all(), nearby), rule(all(), clients(), nearby)];
@@ -95,12 +129,34 @@ impl Cluster {
     }
 }
 
+impl Options {
+    pub(crate) fn kind(&self, node: NodeId) -> Kind {
+        match node.0.checked_sub(self.node_count).map(usize::from) {
+            None => Kind::Server,
+            Some(index) if index < SERVICES.len() => Kind::Service(index),
+            Some(_) => Kind::Client,
+        }
+    }
+
+    pub(crate) fn server_of(&self, client: NodeId) -> NodeId {
+        NodeId((client.0 - SERVICES.len() as u16) % self.node_count)
+    }
+
+    pub(crate) fn network(&self) -> NetworkConfig {
+        let mean = self.latency_us.max(LATENCY_MIN);
+        let spread = if self.latency_distribution == LatencyDistribution::Uniform { mean } else { 0 };
+        NetworkConfig { delay_min: mean - spread, delay_max: mean + spread, ..NetworkConfig::default() }
+    }
+}
+
 impl Default for Cluster {
     fn default() -> Self {
         Cluster {
             options: Options::new(Workload::Echo).into(),
             names: Rc::default(),
             links: Links::default(),
+            used_services: Rc::default(),
+            is_monitored: false,
             runtime: None,
         }
     }

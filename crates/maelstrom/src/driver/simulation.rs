@@ -23,7 +23,7 @@ impl<'a> Simulation<'a> {
     pub fn new(test: &'a Test, plan: &Plan, trace: Option<Trace>) -> Self {
         Simulation {
             test,
-            world: Cluster::world(&plan.options, test.runtime.clone(), plan.seed),
+            world: Cluster::unmonitored(&plan.options, test.runtime.clone(), plan.seed),
             trace,
             inputs: Vec::new(),
         }

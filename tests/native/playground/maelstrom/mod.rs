@@ -2,12 +2,14 @@
 
 mod failures;
 mod fakes;
+mod live;
 #[cfg(unix)]
 mod native;
 mod overload;
 mod protocol;
 mod rewinding;
 mod sessions;
+mod stage;
 mod workloads;
 
 use netsplit_checkers::slices::finish;
