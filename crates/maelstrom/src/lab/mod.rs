@@ -3,6 +3,7 @@
 mod id;
 mod module;
 mod pace;
+mod replay;
 mod settings;
 
 pub use id::{LabId, NODES_MAX};
