@@ -24,38 +24,42 @@ async function sameTest(page, module, ...more) {
   }
 }
 
-moduleTest("a failure is the command line's, plays on the stage, and is tried on the next build", { route, chromium: DOWNLOADS, still: true }, async ({ page }) => {
-  const [naive, file] = [sampleModule("broadcast-naive"), join(mkdtempSync(join(tmpdir(), "netsplit-")), "failure.json")];
-  await dropModule(page, naive, "node-3c.wasm");
-  await press(page, "Try to break it");
-  const digest = await digestOf(page, "violation");
-  const expected = await sameTest(page, naive, "--output", file);
-  assert.equal(digest, expected.digest);
-  await axe(page);
+moduleTest(
+  "a failure is the command line's, plays on the stage, and is tried on the next build",
+  { route, chromium: DOWNLOADS, still: true },
+  async ({ page }) => {
+    const [naive, file] = [sampleModule("broadcast-naive"), join(mkdtempSync(join(tmpdir(), "netsplit-")), "failure.json")];
+    await dropModule(page, naive, "node-3c.wasm");
+    await press(page, "Try to break it");
+    const digest = await digestOf(page, "violation");
+    const expected = await sameTest(page, naive, "--output", file);
+    assert.equal(digest, expected.digest);
+    await axe(page);
 
-  const download = page.waitForEvent("download");
-  await press(page, "Save the failure");
-  assert.equal(readFileSync(await (await download).path(), "utf8"), readFileSync(file, "utf8"));
+    const download = page.waitForEvent("download");
+    await press(page, "Save the failure");
+    assert.equal(readFileSync(await (await download).path(), "utf8"), readFileSync(file, "utf8"));
 
-  await region(page).getByRole("list", { name: "Steps" }).getByRole("button").last().click();
-  await eventually("the step is shown", async () => (await state(page)).time === expected.failure.story.at(-1).at_us);
-  assert.equal(native("run", page.url(), "--bin", naive).digest, (await state(page)).digest);
-  assert.throws(() => native("run", expected.link), /Add `--bin/);
-  assert.throws(() => native("run", expected.link, "--bin", sampleModule("broadcast")), /another build/);
+    await region(page).getByRole("list", { name: "Steps" }).getByRole("button").last().click();
+    await eventually("the step is shown", async () => (await state(page)).time === expected.failure.story.at(-1).at_us);
+    assert.equal(native("run", page.url(), "--bin", naive).digest, (await state(page)).digest);
+    assert.throws(() => native("run", expected.link), /Add `--bin/);
+    assert.throws(() => native("run", expected.link, "--bin", sampleModule("broadcast")), /another build/);
 
-  await unfreezeTime(page);
-  await page.getByRole("button", { name: "Play", exact: true }).click();
-  await page.locator('[data-status-state="violated"]').waitFor();
+    await unfreezeTime(page);
+    await page.getByRole("button", { name: "Play", exact: true }).click();
+    await page.locator('[data-status-state="violated"]').waitFor();
 
-  await page.reload();
-  await press(page, "Try the saved failure");
-  await region(page).getByText("This build still fails").waitFor();
-  await dropModule(page, sampleModule("broadcast"), "node-3c.wasm");
-  await region(page).getByText("is fixed in this build").waitFor();
-  await press(page, "Close the search");
-  await dropModule(page, file);
-  await region(page).getByText("is fixed in this build").waitFor();
-});
+    await page.reload();
+    await press(page, "Try the saved failure");
+    await region(page).getByText("This build still fails").waitFor();
+    await dropModule(page, sampleModule("broadcast"), "node-3c.wasm");
+    await region(page).getByText("is fixed in this build").waitFor();
+    await press(page, "Close the search");
+    await dropModule(page, file);
+    await region(page).getByText("is fixed in this build").waitFor();
+  },
+);
 
 const withoutWorkers = (page) => page.addInitScript(() => delete globalThis.Worker);
 

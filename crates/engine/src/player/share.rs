@@ -112,10 +112,12 @@ impl Player {
             self.branches[self.active].violations.push(here);
             return self.seek(earliest);
         }
-        // A module's test goes on after its first violation.
-        let violation = self.lab().module().and(self.current_branch().violations.first().copied());
-        let end = violation.unwrap_or(self.current_instant()).at.max(earliest.at);
-        let frames: Vec<f64> = pace::frames(self.trace(), self.world(), earliest.at, end).collect();
+        // A module's failure is a story with long gaps, which its pace skips.
+        if self.lab().module().is_some() {
+            return self.seek(earliest);
+        }
+        let frames: Vec<f64> =
+            pace::frames(self.trace(), self.world(), earliest.at, self.current_instant().at).collect();
         let opens = frames.into_iter().nth_back((LEAD_IN / pace::FRAME) as usize);
         self.seek(opens.map_or(earliest, |time| When::after_all_events_at(time as Micros)));
     }

@@ -9,7 +9,7 @@ impl LabId {
     /// names another lab if the test had another cluster.
     pub fn scenario(&self, report: &Report) -> Option<Scenario> {
         let tested = report.plan.options.clone();
-        // A world depends on neither of these.
+        // A run depends on neither of these.
         let (nemeses, targets) = (self.options.nemeses.clone(), self.options.targets);
         let is_same = Options { nemeses, targets, ..tested.clone() } == self.options;
         let lab = if is_same { self.clone() } else { LabId::new(self.module, tested) };

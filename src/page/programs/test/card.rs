@@ -19,6 +19,8 @@ pub struct Card {
     pub state: State,
     pub has_saved_failure: bool,
     pub is_copied: bool,
+    /// Whether the stage had other settings than the test when that began.
+    pub has_other_settings: bool,
 }
 
 pub enum State {
@@ -114,7 +116,13 @@ fn state_view(card: &Card, send: &Callback<Event>) -> Html {
         State::Refused(why) => html! { <p class="problem" role="alert">{ why }</p> },
         State::Idle => Html::default(),
     };
-    html! { <><p class="statement">{ subject }</p>{ body }</> }
+    html! {
+        <>
+            <p class="statement">{ subject }</p>
+            if card.has_other_settings { <p class="hint">{ t!("The test doesn't use your network settings.") }</p> }
+            { body }
+        </>
+    }
 }
 
 fn describe_progress(now: Option<Progress>, passed: u64) -> String {

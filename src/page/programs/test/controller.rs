@@ -56,6 +56,7 @@ pub fn create(callbacks: Callbacks, playback: &Playback) -> Option<Box<dyn Teste
         state: State::Idle,
         has_saved_failure: saved.is_some(),
         is_copied: false,
+        has_other_settings: false,
     };
     let mut controller = Controller {
         callbacks,
@@ -82,6 +83,9 @@ impl Tester for Controller {
     fn on_event(&mut self, event: Event, playback: &mut Playback) {
         self.had_focus = platform::exists(".hunt :focus-visible");
         if matches!(event, Event::Start | Event::TrySavedFailure) {
+            let player = playback.player();
+            self.card.has_other_settings =
+                player.lab().params().any(|param| player.world().setting(param.key) != Some(param.default));
             self.callbacks.dispatch.emit(Msg::Tab(BREAK_IT));
         }
         match (event, &self.card.state) {

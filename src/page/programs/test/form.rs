@@ -28,10 +28,7 @@ pub struct Form {
 
 impl Form {
     pub fn new(lab: &LabId) -> Self {
-        let Options { mut nemeses, node_count, targets, .. } = lab.options.clone();
-        if nemeses.is_empty() && lab.challenge().is_none() && targets.is_none() && node_count > 1 {
-            nemeses.push(Nemesis::Partition);
-        }
+        let Options { nemeses, node_count, .. } = lab.options.clone();
         Form { nemeses, seed: Session::FIRST_SEED, node_count }
     }
 

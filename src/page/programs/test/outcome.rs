@@ -84,7 +84,7 @@ fn error_view(error: &ProgramError) -> Html {
         <>
             <p><b>{ &error.node }</b>{ ": " }{ &error.message }</p>
             if let Some(input) = &error.last_input { { listing(t!("Last input"), input) } }
-            if !error.log.is_empty() { { listing(t!("Log"), &error.log.join("\n")) } }
+            if !error.log.is_empty() { { listing(t!("End of its log"), &error.log.join("\n")) } }
         </>
     }
 }
@@ -120,7 +120,7 @@ fn actions_view(outcome: &Outcome, plans: &Plans, send: &Callback<Event>) -> Htm
                     }
                     { button(t!("Save the failure"), Event::Save) }
                 </p>
-                <p class="hint">{ t!("Open your next build to see whether it fixes this failure.") }</p>
+                <p class="hint">{ t!("Load a new build to see whether it fixes this failure.") }</p>
             </>
         },
     }
@@ -150,7 +150,10 @@ fn command(summary: &Summary, plans: &Plans, lab: &LabId) -> Option<String> {
     let arguments = match plans {
         Plans::Saved(_) => format!("--replay {}", Plan::FILE_NAME),
         Plans::Generated { options, first_seed } => {
-            format!("{} --seed {first_seed} --runs {}", options.arguments()?, summary.runs)
+            // Two challenges can have the same options.
+            let challenge = lab.challenge().filter(|_| *options == lab.options);
+            let options = challenge.map(|id| format!("--challenge {id}")).or_else(|| options.arguments())?;
+            format!("{options} --seed {first_seed} --runs {}", summary.runs)
         }
     };
     let name = shell_word(&Module::find(lab.module)?.name);

@@ -6,8 +6,11 @@ use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_engine::player::{Branch, Side};
 use netsplit_engine::scenario::{Scenario, payload};
 use netsplit_maelstrom::lab::LabId;
-use netsplit_sim::{Micros, When};
+use netsplit_sim::{MS, Micros, When};
 use netsplit_text::t;
+
+/// A replay begins this long before its story, or before the crash.
+const LEAD_IN: Micros = 10 * MS;
 
 fn scenario(outcome: &Outcome) -> Option<Scenario> {
     payload::decode(outcome.replay.as_ref()?, None).ok()
@@ -18,10 +21,10 @@ pub fn play(outcome: &Outcome, playback: &mut Playback) {
     let Some(scenario) = scenario(outcome) else { return };
     let Some(lab) = LabId::parse(&scenario.lab).and_then(open::lab) else { return };
     let first_step = outcome.summary.failure.as_ref().and_then(|failure| failure.story.first());
-    let earliest = first_step.map(|step| When::after_all_events_at(step.at_us.saturating_sub(1)));
+    let start = first_step.map_or(scenario.shown.at, |step| step.at_us);
+    let earliest = When::after_all_events_at(start.saturating_sub(LEAD_IN));
     let name = if outcome.summary.error.is_some() { t!("Program error") } else { t!("Violation") };
-    let played =
-        playback.play_scenario_as_new_branch(lab, &scenario, name.to_owned(), earliest.unwrap_or_default());
+    let played = playback.play_scenario_as_new_branch(lab, &scenario, name.to_owned(), earliest);
     if let Err(why) = played {
         playback.notice = Some(Notice::Error(format!("{why}.")));
     }
