@@ -154,6 +154,9 @@ impl Player {
             None if is_important => self.narration.familiar.clear(),
             _ => {}
         }
+        // A module's picture moves on faster than its sentences, which are short and much alike, would take to read.
+        let is_glance = !is_important && self.lab().module().is_some();
+        let unread_seconds = if is_glance { GLANCE_SECONDS } else { unread_seconds };
         let it = &mut self.narration;
         (it.index, it.is_important, it.unread_seconds) = (Some(index), is_important, unread_seconds);
         self.revision += 1;

@@ -71,7 +71,8 @@ impl Activity {
 
     pub(super) fn finish_step(&mut self, cx: &mut Context<Node>) {
         if let Some((gist, receivers)) = self.untold.take() {
-            narrate!(cx, SENDS, Value::List(receivers), gist);
+            let receivers = if let [only] = &receivers[..] { only.clone() } else { Value::List(receivers) };
+            narrate!(cx, SENDS, receivers, gist);
         }
     }
 }

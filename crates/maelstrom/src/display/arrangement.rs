@@ -26,7 +26,7 @@ pub fn arrange(picture: &mut Picture, cluster: &Cluster) {
             abreast.wide().tight(),
             abreast.tall(half),
             stacked.tall(count),
-            abreast.tall(half).tight(),
+            if cluster.used_services().is_empty() { abreast.tall(count) } else { abreast.tall(half).tight() },
             abreast.grid(1).tight(),
         ],
         _ => {
@@ -55,6 +55,27 @@ impl Blocks<'_> {
         Block::row([Block::Figure(self.blank), Block::Figure(self.blank)]).tight()
     }
 
+    /// Returns the first node, in the middle of its clients.
+    fn apex(&self) -> Block {
+        let mut blocks: Vec<Block> = self.cluster.clients_at(NodeId(0)).map(Block::from).collect();
+        if blocks.len() % 2 == 1 {
+            blocks.push(self.space());
+        }
+        let right = blocks.split_off(blocks.len() / 2);
+        Block::row([Block::row(blocks).tight(), node(0), Block::row(right).tight()])
+    }
+
+    /// Like [`Blocks::clients`], but backwards, so that the first and busiest client is next to the node that follows.
+    fn clients_before(&self, server: u16, axis: Axis) -> Block {
+        let mut block = self.clients(server);
+        if let Block::Line(own, _, clients) = &mut block
+            && *own == axis
+        {
+            clients.reverse();
+        }
+        block
+    }
+
     /// Returns a ring, clockwise from the top, as rows of two nodes that face each other.
     fn wide(&self) -> Block {
         let (count, has_apex) = (self.count, self.count % 2 == 1);
@@ -65,10 +86,10 @@ impl Blocks<'_> {
                 1 if surrounds_services => Some(self.services(Axis::Column)),
                 _ => (right == 1 || right < count / 2 || !has_apex).then(|| self.space()),
             };
-            let start = [self.clients(left), node(left)].into_iter();
+            let start = [self.clients_before(left, Axis::Row), node(left)].into_iter();
             Block::row(start.chain(middle).chain([node(right), self.clients(right)]))
         };
-        let apex = has_apex.then(|| Block::row([self.clients(0), node(0), self.space()]));
+        let apex = has_apex.then(|| self.apex());
         let mut rows: Vec<Block> = apex.into_iter().chain((1..=count / 2).map(facing)).collect();
         if !surrounds_services {
             rows.insert(1, self.services(Axis::Row));
@@ -78,7 +99,8 @@ impl Blocks<'_> {
 
     /// Returns a row of the first `upper` nodes, and a row of the others, with the services in between.
     fn tall(&self, upper: u16) -> Block {
-        let above = (0..upper).map(|server| Block::column([self.clients(server), node(server)]).tight());
+        let above = (0..upper)
+            .map(|server| Block::column([self.clients_before(server, Axis::Column), node(server)]).tight());
         let below = (upper..self.count)
             .rev()
             .map(|server| Block::column([node(server), self.clients(server)]).tight());
@@ -86,7 +108,7 @@ impl Blocks<'_> {
     }
 
     fn grid(&self, width: u16) -> Block {
-        let pair = |server| Block::row([self.clients(server), node(server)]).tight();
+        let pair = |server| Block::row([self.clients_before(server, Axis::Row), node(server)]).tight();
         let row = |first: u16| Block::row((first..self.count.min(first + width)).map(pair));
         Block::column((0..self.count).step_by(width.into()).map(row).chain([self.services(Axis::Row)]))
     }

@@ -26,6 +26,8 @@ pub fn server(world: &PictureContext<Node>, node: NodeId, writes: &Writes) -> Ca
     let server = if let Some(Node::Server(server)) = world.node(node).state { Some(server) } else { None };
     if server.is_none_or(|server| server.is_ready() && server.error.is_none()) {
         card.status.clear();
+    } else if card.tone != Some(Tone::Bad) {
+        card.tone = None;
     }
     let shows_reads = options.workload.has_final_reads();
     if shows_reads {
@@ -56,7 +58,9 @@ pub fn service(world: &PictureContext<Node>, node: NodeId) -> Card {
         let entries = service.entries();
         let is_recent = |key| entries.len() <= RECENT_KEYS || context.disk.recent_keys.contains(key);
         for (key, value) in entries.iter().filter(|(key, _)| is_recent(key)) {
-            card.parts.push(Part::Row(Row::new(gist::of_json(key), gist::of_json(value))));
+            let key = gist::of_json(key);
+            let name = if key.parse::<u64>().is_ok() { t!("key {key}", key) } else { key };
+            card.parts.push(Part::Row(Row::new(name, gist::of_json(value))));
         }
         if entries.len() > RECENT_KEYS {
             card.status = tn!(entries.len() as u64, "{n} key", "{n} keys");

@@ -17,9 +17,9 @@ const CROWD: u16 = 9;
 pub fn glyph(node: &NodeContext<Node>) -> Glyph {
     let (role, tone) = match (node.kind, node.state) {
         (_, Some(Node::Server(server))) if server.error.is_some() => (label!("failed"), Tone::Bad),
-        (_, Some(Node::Server(server))) if !server.is_ready() => (label!("starting"), Tone::Candidate),
+        (_, Some(Node::Server(server))) if !server.is_ready() => (label!("starting"), Tone::Follow),
         (Kind::Server, _) => (label!("node"), Tone::Follow),
-        (Kind::Service(_), _) => (label!("service"), Tone::Lead),
+        (Kind::Service(_), _) => (label!("service"), Tone::Candidate),
         (Kind::Client, _) => (label!("client"), Tone::Client),
     };
     let shape = if node.kind == Kind::Client { GlyphShape::Square } else { GlyphShape::Plain };
@@ -42,8 +42,7 @@ pub fn picture(world: &PictureContext<Node>) -> Picture {
         if options.node_count > CROWD {
             continue;
         }
-        let has_peers = !matches!(options.workload, Workload::Echo | Workload::UniqueIds)
-            && cluster.used_services().is_empty();
+        let has_peers = options.workload.has_writes() && cluster.used_services().is_empty();
         let peers = (0..server.0).map(NodeId).filter(|_| has_peers);
         for other in peers.chain(cluster.used_services().iter()) {
             picture.add_link(server, other);

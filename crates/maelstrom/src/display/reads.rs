@@ -71,7 +71,7 @@ impl Writes {
             return;
         }
         match (read, difference) {
-            (_, Some(difference)) => (card.status, card.tone) = (difference, Some(Tone::Candidate)),
+            (_, Some(difference)) => (card.status, card.tone) = (difference, Some(Tone::Lead)),
             (Some(_), _) if is_set => t!("last read").clone_into(&mut card.status),
             (None, _) if is_set => t!("not read yet").clone_into(&mut card.status),
             _ => {}
@@ -87,14 +87,17 @@ impl Writes {
         let present: BTreeSet<i128> = elements.iter().filter_map(Value::as_u64).map(i128::from).collect();
         let missing: BTreeSet<i128> = self.before(began).filter(|value| !present.contains(value)).collect();
         let plain = |text, state| Cell { text, state, ..Cell::default() };
-        let holes = missing.iter().rev().map(|value| plain(value.to_string(), CellState::Missing));
+        let holes = missing
+            .iter()
+            .rev()
+            .map(|value| plain(t!("no {value}", value = value.to_string()), CellState::Missing));
         let foreign =
             elements.iter().filter(|it| !it.is_u64()).map(|it| plain(gist::of_value(it), CellState::Solid));
         let found = present.iter().rev().map(|value| Cell::new(value.to_string(), 1));
         let shown = if elements.len() + missing.len() > CELLS_COUNTED_MAX { 2 } else { CELLS_COUNTED_MAX };
         let cells = holes.chain(foreign).chain(found).take(shown).collect();
         let difference =
-            (!missing.is_empty()).then(|| tn!(missing.len() as u64, "lacked {n} value", "lacked {n} values"));
+            (!missing.is_empty()).then(|| tn!(missing.len() as u64, "{n} missing", "{n} missing"));
         (Part::Cells { cells, lines: 1 }, difference)
     }
 

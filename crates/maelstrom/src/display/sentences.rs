@@ -2,9 +2,11 @@
 
 use super::gist;
 use crate::cluster::Exchange;
+use crate::json::Fields;
 use crate::{Reply, Request};
 use netsplit_own_runs::printable;
 use netsplit_sim::{NodeId, StoryLine, Value, story};
+use netsplit_text::t;
 
 const REPLY_LETTERS_MAX: usize = 160;
 
@@ -20,7 +22,9 @@ story! {
     ASKS_CAS "program.asks-cas" "{0} asks {1} to change key {2} from {3} to {4}.";
     ASKS_APPEND "program.asks-append" "{0} asks {1} to append {2} to key {3}.";
     SENDS_TRANSACTION "program.sends-transaction" "{0} asks {1} to run T{2}: {3}.";
-    SENDS "program.sends" "{0} sends {2} to {1}.";
+    POLLS "program.polls" "{0} polls {1} for {2}.";
+    COMMITS "program.commits" "{0} asks {1} to commit {2}.";
+    SENDS "program.sends" "{0} sends “{2}” to {1}.";
     ACKNOWLEDGES "program.acknowledges" "{1} acknowledges {0}'s request.";
     GIVES_OFFSET "program.gives-offset" "{1} gives {0} the offset {2}.";
     ANSWERS "program.answers" "{1} answers {0} with {2}.";
@@ -55,11 +59,28 @@ pub fn request(exchange: &Exchange, client: NodeId, server: NodeId) -> StoryLine
         Request::Txn { .. } => {
             SENDS_TRANSACTION.fill_placeholders([client, server, (exchange.number + 1).into(), arguments])
         }
-        // The offsets matter, and only the label has them.
-        Request::Poll { .. } | Request::CommitOffsets { .. } | Request::ListCommittedOffsets { .. } => {
-            SENDS.fill_placeholders([client, server, printable(&exchange.label, 200).into()])
+        Request::Poll { .. } => POLLS.fill_placeholders([
+            client,
+            server,
+            offsets(exchange, |key, offset| t!("key {key} from offset {offset}", key, offset)),
+        ]),
+        Request::CommitOffsets { .. } => COMMITS.fill_placeholders([
+            client,
+            server,
+            offsets(exchange, |key, offset| t!("offset {offset} of key {key}", key, offset)),
+        ]),
+        other @ Request::ListCommittedOffsets { .. } => {
+            SENDS.fill_placeholders([client, server, gist::of_request(other).into()])
         }
     }
+}
+
+/// A client chooses its offsets as it sends, so only the label has them.
+fn offsets(exchange: &Exchange, phrase: fn(&str, &str) -> String) -> Value {
+    let body = exchange.label.split_once(' ').and_then(|(_, body)| Fields::parse(body));
+    let offsets = body.and_then(|body| Fields::parse(body.raw("offsets")?)).unwrap_or_default();
+    let phrases: Vec<_> = offsets.iter().map(|(key, offset)| phrase(key, offset)).collect();
+    printable(&phrases.join(", "), REPLY_LETTERS_MAX).into()
 }
 
 pub fn outcome(exchange: &Exchange, client: NodeId, server: NodeId) -> StoryLine {

@@ -44,7 +44,7 @@ fn a_card_marks_the_value_that_its_last_read_lacked() {
     {
         let picture = played(program).picture().expect("a cluster has a picture");
         assert!(
-            matches!(&picture.cards[1].parts[0], Part::Cells { cells, .. } if cells[0].text == "7" && cells[0].state == state)
+            matches!(&picture.cards[1].parts[0], Part::Cells { cells, .. } if cells[0].text.ends_with('7') && cells[0].state == state)
         );
         assert!(
             matches!(&picture.cards[0].parts[0], Part::Cells { cells, .. } if cells.is_empty()),
