@@ -7,7 +7,6 @@ pub mod inspector;
 mod reads;
 pub mod sentences;
 
-use crate::Workload;
 use crate::cluster::{Kind, Node};
 use netsplit_sim::{Glyph, GlyphShape, NodeContext, NodeId, Picture, PictureContext, Tone, label};
 
