@@ -2,7 +2,8 @@
 // to another lab or is named here. So a new panel needs no entry, and tests/browser/saved-file.test.mjs notices if a new page needs one.
 
 // Other pages, and the tools that a saved file doesn't offer. It carries its one lesson ready parsed.
-const SITE_ONLY = /^(bench|board|catalogue|courses?|dropped_file|embed|export|find.*|glossary|lessons_.+|markdown|own_runs|practice.*|rules|save|split|systems|talk)$/;
+const SITE_ONLY =
+  /^(bench|board|catalogue|courses?|dropped_file|embed|export|find.*|glossary|lessons_.+|markdown|own_runs|practice.*|rules|save|split|systems|talk)$/;
 const LESSONS_ONLY = /^(lessons|print)$/;
 const PROGRAMS_ONLY = /^playground/;
 const BUILT_IN_LABS_ONLY = /^(algorithm|crowd|incident.*|words)$/;

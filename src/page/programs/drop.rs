@@ -78,7 +78,7 @@ fn open_failure(text: &str) -> Result<(), String> {
     {
         toast::hide();
     } else {
-        toast::note(t!(
+        toast::prompt(t!(
             "This failure comes from the workload {workload}. Now drop the .wasm file to try it on.",
             workload
         ));
@@ -119,7 +119,7 @@ fn destination(name: &str, detected: &LabId, detection: Detection) -> (String, O
         return (open::start_address(&LabId::new(hash, options)), None);
     }
     let Some(old) = current_lab().filter(|old| old.options.workload == workload) else {
-        return (open::start_address(detected), Some(explain(name, detection)));
+        return (open::start_address(detected), explain(name, detection));
     };
     let new = old.with_module(hash);
     let note = if old == new {
@@ -152,34 +152,21 @@ fn replay_address(id: &LabId) -> Option<String> {
     Some(route::address(&replay) + if plays { "" } else { "?playing=off" })
 }
 
-fn explain(name: &str, Detection { preset, reason }: Detection) -> String {
-    let workload = preset.options().workload;
-    match (reason, preset) {
-        (Reason::Guess, _) => {
-            t!(
-                "Netsplit guessed that {name} serves {workload}. You can choose another workload above the stage.",
-                name,
-                workload
-            )
-        }
-        (Reason::AnswersAlone, challenge) => {
-            t!(
-                "{name} sent nothing to other nodes, so it runs as challenge {challenge}, on one node. You can change that above the stage.",
-                name,
-                challenge
-            )
-        }
-        (Reason::Answers, Preset::Challenge(challenge)) => {
-            t!(
-                "{name} serves {workload}, so it runs as challenge {challenge}. You can change that above the stage.",
-                name,
-                workload,
-                challenge
-            )
-        }
-        (Reason::Answers, Preset::Workload(_)) => {
-            t!("{name} serves {workload}. You can choose another workload above the stage.", name, workload)
-        }
+/// Explains a choice that could surprise the reader. Any other speaks for itself in the title row.
+fn explain(name: &str, Detection { preset, reason }: Detection) -> Option<String> {
+    match reason {
+        Reason::Answers => None,
+        Reason::AnswersAlone => Some(t!(
+            "{name} sent nothing to other nodes, so it runs as challenge {challenge}, on one node. You can \
+             change that above the stage.",
+            name,
+            challenge = preset
+        )),
+        Reason::Guess => Some(t!(
+            "Netsplit guessed that {name} serves {workload}. You can choose another workload above the stage.",
+            name,
+            workload = preset.options().workload
+        )),
     }
 }
 

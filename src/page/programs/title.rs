@@ -3,7 +3,7 @@
 use super::{drop, open};
 use crate::page::widgets::file_button::file_button;
 use crate::platform;
-use netsplit_draw::icons::{self, icon};
+use netsplit_draw::icons::icon;
 use netsplit_engine::controls::PlayerHandle;
 use netsplit_maelstrom::lab::{LabId, NODES_MAX};
 use netsplit_maelstrom::{Preset, Workload, challenge_titles};
@@ -11,6 +11,8 @@ use netsplit_text::t;
 use std::cell::Cell;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
+
+const FOLDER_ICON: &str = "M1.5 3h4.5l1.5 2h7v8h-13z";
 
 thread_local! {
     /// The id of the control that led to this lab, and that gets the focus back.
@@ -49,7 +51,7 @@ pub fn TitleControls(props: &Props) -> Html {
         choices: (1..=NODES_MAX).map(|count| (count, count.to_string())).collect(),
         current: Some(id.options.node_count),
     };
-    let load = html! { <>{ icon(icons::SHARE) }<span>{ t!("Load a new build") }</span></> };
+    let load = html! { <>{ icon(FOLDER_ICON) }<span>{ t!("Load a new build") }</span></> };
     html! {
         <>
             { file_button(load, "btn module-load", Callback::from(drop::choose)) }

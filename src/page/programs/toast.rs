@@ -6,7 +6,7 @@ use netsplit_text::t;
 use std::cell::RefCell;
 use yew::prelude::*;
 
-const NOTE_MS: u32 = 9_000;
+const NOTE_MS: u32 = 7_000;
 
 thread_local! {
     static TOAST: RefCell<Option<AppHandle<Toast>>> = const { RefCell::new(None) };
@@ -16,6 +16,7 @@ thread_local! {
 enum Kind {
     Progress,
     Note,
+    Prompt,
     Alert,
 }
 
@@ -32,7 +33,12 @@ pub fn note(text: String) {
     send(Event::Show(Kind::Note, text));
 }
 
-/// Shows an error until the reader dismisses it or leaves the page.
+/// Shows a request until the reader dismisses it or leaves the page.
+pub fn prompt(text: String) {
+    send(Event::Show(Kind::Prompt, text));
+}
+
+/// Does the same for an error.
 pub fn alert(text: String) {
     send(Event::Show(Kind::Alert, text));
 }
@@ -92,7 +98,7 @@ impl Component for Toast {
         let Some((kind, text)) = &self.shown else { return Html::default() };
         let role = if *kind == Kind::Alert { "alert" } else { "status" };
         html! {
-            <div class="toast" key={role} {role}>
+            <div class="toast" key={role} {role} aria-label={t!("Your file")}>
                 <p>{ text }</p>
                 if *kind == Kind::Progress {
                     <progress aria-label={t!("Loading…")} />

@@ -5,6 +5,7 @@ mod fakes;
 mod live;
 #[cfg(unix)]
 mod native;
+mod opening;
 mod overload;
 mod protocol;
 mod rewinding;

@@ -27,7 +27,7 @@ pub fn log_export_view(player: &PlayerHandle, say: &Callback<ExportStatus>) -> H
     html! {
         <section class="export-logs" aria-labelledby="export-logs">
             <h3 id="export-logs">{ t!("Log of the run so far") }</h3>
-            <p class="hint">{ about() }</p>
+            <p class="hint">{ about(player.get().lab().module().is_some()) }</p>
             <p class="buttons">
                 <button class="btn" onclick={save(shiviz)}>{ t!("Save for ShiViz") }</button>
                 <button class="btn" onclick={save(json)}>{ t!("Save trace as JSON") }</button>
@@ -37,14 +37,14 @@ pub fn log_export_view(player: &PlayerHandle, say: &Callback<ExportStatus>) -> H
 }
 
 /// Renders the description of the log formats, filling its placeholders with a link and a command.
-fn about() -> Html {
+fn about(needs_module: bool) -> Html {
     let said = t!(
         "{shiviz} draws the log as a space-time diagram with vector clocks. The JSON trace contains every \
          event. To save the same files from a terminal, run {command}."
     );
     let [name, href] = SHIVIZ;
     let shiviz = html! { <a {href} target="_blank" rel="noreferrer">{ name }</a> };
-    let command = html! { <code>{ COMMAND }</code> };
+    let command = html! { <code>{ COMMAND }if needs_module { { " --bin MODULE" } }</code> };
     sentence_with_links_view(said, &[("shiviz", shiviz), ("command", command)])
 }
 
