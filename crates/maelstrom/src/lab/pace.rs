@@ -75,7 +75,13 @@ fn awaits_outcome(options: &Options, playhead: &Playhead, past: &[TimedInput]) -
             && (it.invoked + SECOND / 5 + 10 * options.latency_us..it.invoked + options.timeout_us())
                 .contains(&now)
     });
-    is_overdue || now > watched_until && playhead.state == ServiceState::Recovering
+    // The writes stop while a node is behind, although the faults have ended.
+    let mut recent = past.iter().rev().take_while(|timed| timed.when.at + WATCHED_AFTER_ACTION > now);
+    let awaits_convergence = playhead.state == ServiceState::Partial
+        && options.workload.has_final_reads()
+        && recent
+            .all(|timed| timed.input.command().is_some_and(|(_, it)| matches!(&*it.name, "read" | "check")));
+    is_overdue || now > watched_until && (awaits_convergence || playhead.state == ServiceState::Recovering)
 }
 
 /// Returns the highlights between an input at `start` and the time `end`, in order.

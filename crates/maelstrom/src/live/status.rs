@@ -75,12 +75,12 @@ fn unavailable(world: &World, servers: &Servers) -> Option<Status> {
 fn diverged(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
     let (headline, note) = if !is_calm {
         (t!("Available, but diverging."), "")
-    } else if world.monitors.is_violated || world.monitors.deadlines.are_suspended {
+    } else if !world.monitors.awaits_convergence() {
         (t!("Not converged."), "")
     } else {
         (
             t!("Not converged yet."),
-            t!("There is no fault now, so your program has to repair that. New writes wait for it."),
+            t!("With no fault in place, your program has to repair that. New writes wait for it."),
         )
     };
     Some(outage(world, ServiceState::Partial, headline, words::behind(world, servers)?, note))
@@ -147,7 +147,7 @@ fn side_note(nodes: NodeSet, servers: &Servers) -> Option<SideNote> {
     } else if any(&own, |it| matches!(it, Evidence::Behind(_))) {
         (false, t!("answers, but misses writes"))
     } else if any(&own, |it| matches!(it, Evidence::Serving)) {
-        (true, t!("serves its clients"))
+        (true, t!("serves requests"))
     } else if any(&own, |it| !matches!(it, Evidence::Unreachable)) {
         return None;
     } else {

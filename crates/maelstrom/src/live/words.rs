@@ -124,8 +124,8 @@ pub fn held_up(world: &World, servers: &Servers) -> Option<String> {
 pub fn serving(world: &World, servers: &Servers) -> Option<String> {
     let (count, nodes) = counted(world, those(servers, |it| matches!(it, Evidence::Serving)))?;
     Some(if count > 1 && count == servers.len() as u64 {
-        t!("Every node serves its clients.").to_owned()
+        t!("Every node serves requests.").to_owned()
     } else {
-        tn!(count, "{nodes} serves its clients.", "{nodes} serve their clients.", nodes)
+        tn!(count, "{nodes} serves requests.", "{nodes} serve requests.", nodes)
     })
 }

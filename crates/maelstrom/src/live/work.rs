@@ -40,8 +40,7 @@ fn requests(world: &World, check: Check) -> Vec<Input> {
     let written_at = last_write.map_or(0, |write| write.invoked.at);
     let news_at = written_at.max(check.since);
     // Convergence is only promised once the writes stop, so they wait for a node that is behind.
-    let awaits_convergence = check.conditions == Conditions::Calm
-        && !(monitor.lags.is_empty() || monitor.is_violated || monitor.deadlines.are_suspended);
+    let awaits_convergence = check.conditions == Conditions::Calm && monitor.awaits_convergence();
     let latest_read = |client: NodeId| ledger.latest(world.config.server_of(client), false);
     // After a repair, reads come first, because a write could cover up the damage.
     let is_unread = check.conditions == Conditions::Calm

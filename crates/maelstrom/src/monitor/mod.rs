@@ -40,9 +40,9 @@ pub struct Monitor {
     pub(crate) lags: BTreeMap<NodeId, Lag>,
     /// The longest lag that has ended without a repair. It shows how slowly this program spreads its values.
     pub(crate) usual_lag: Micros,
-    pub(crate) deadlines: Deadlines,
+    deadlines: Deadlines,
     /// Whether the workload's main property is violated.
-    pub(crate) is_violated: bool,
+    is_violated: bool,
     /// The property that is no longer checked, and why.
     pub(crate) undecided: Option<(usize, &'static ArityCheckedTemplate<0>)>,
     /// The length of the history at which it is judged again.
@@ -63,6 +63,12 @@ impl Monitor {
             (_, Some((at, check))) if at == seen.local_time => self.on_check(check, seen, report),
             _ => {}
         }
+    }
+
+    /// Whether a node is behind, and waiting for it will lead to a verdict.
+    pub(crate) fn awaits_convergence(&self) -> bool {
+        let has_deadline = self.deadlines.checked_at.is_some() && !self.deadlines.are_suspended;
+        has_deadline && !self.lags.is_empty() && !self.is_violated
     }
 
     /// Returns the time since which the reads haven't shown that the nodes agree.
@@ -156,7 +162,8 @@ impl Monitor {
     /// Judges the requests that have failed since the `previous` check, under conditions that never changed.
     fn judge_availability(&mut self, previous: Micros, seen: &Seen, report: &mut PropertyReport) {
         let options = &seen.config.options;
-        let from = previous.saturating_sub(options.timeout_us()).max(self.deadlines.steady_since + 1);
+        let from =
+            previous.saturating_sub(options.timeout_us()).max(self.deadlines.steady_since.saturating_add(1));
         let is_excused =
             |it: &Operation| !it.is_served() && (it.invoked.at < from || self.ledger.is_excused(it));
         let Some(failed) = self.ledger.since(from).filter(|it| !it.is_served() && !is_excused(it)).last()
