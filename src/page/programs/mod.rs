@@ -6,6 +6,7 @@ mod file_kind;
 mod link;
 mod open;
 pub mod recent;
+pub mod test;
 mod title;
 mod toast;
 

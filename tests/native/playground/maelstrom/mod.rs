@@ -8,6 +8,7 @@ mod native;
 mod overload;
 mod protocol;
 mod rewinding;
+mod sessions;
 mod stage;
 mod workloads;
 
