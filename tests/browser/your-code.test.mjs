@@ -28,7 +28,7 @@ pageTest("a broken module gets an alert, and the run stays", { route: "#/raft", 
   await pause(page);
   const before = await state(page);
   await dropModule(page, Buffer.from("\0asm and nothing else"), "<b>node");
-  await alert(page).getByText("Netsplit can't open <b>node.").waitFor();
+  await alert(page).getByText("Netsplit can't open “<b>node”.").waitFor();
   assert.deepEqual(await state(page), before);
 });
 

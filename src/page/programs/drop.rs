@@ -63,7 +63,7 @@ async fn open_or_alert(file: &File, kind: FileKind) {
         (Err(why), _) => Err(why),
     };
     if let Err(why) = opened {
-        toast::alert(t!("Netsplit can't open {name}. {why}", name, why));
+        toast::alert(t!("Netsplit can't open “{name}”. {why}", name, why));
     }
 }
 

@@ -31,7 +31,7 @@ pub static LOAD_LAB: Lazy<LoadLab> = lazy!(programs: LoadLab = |id| Box::pin(lin
 
 /// The controls beside the title of a module's lab.
 pub static TITLE_CONTROLS: Lazy<fn(PlayerHandle) -> Html> =
-    lazy!(programs: fn(PlayerHandle) -> Html = |player| html! { <title::TitleControls {player} /> });
+    lazy!(programs: fn(PlayerHandle) -> Html = title::view);
 
 async fn claim(file: File) -> bool {
     let Some(kind) = file_kind::of(&file).await else { return false };

@@ -19,13 +19,19 @@ thread_local! {
     static USED: Cell<Option<&'static str>> = const { Cell::new(None) };
 }
 
+pub fn view(player: PlayerHandle) -> Html {
+    // A replayed failure can bring other options to the same player.
+    let key = player.get().lab().about.id;
+    html! { <TitleControls {key} {player} /> }
+}
+
 #[derive(Properties, PartialEq)]
-pub struct Props {
-    pub player: PlayerHandle,
+struct Props {
+    player: PlayerHandle,
 }
 
 #[component]
-pub fn TitleControls(props: &Props) -> Html {
+fn TitleControls(props: &Props) -> Html {
     use_effect_with(props.player.clone(), |player| {
         drop::ON_STAGE.set(Some(player.clone()));
         USED.take().map(platform::focus);

@@ -25,7 +25,7 @@ const ORDER: [Workload; 9] = [
     Workload::Echo,
 ];
 /// The value that is written, and then looked for in the read.
-const VALUE: u16 = 7_341;
+const VALUE: u16 = 73;
 /// A wait ends after this long, or after this many events if the program's timers are quick.
 const WAIT_US_MAX: Micros = 12 * SECOND;
 const WAIT_EVENTS_MAX: u64 = 200;
