@@ -1,6 +1,8 @@
 //! What the engine needs from a lab whose nodes run a user's WebAssembly module.
 
-use netsplit_sim::{Frame, Micros, NodeSet, Param, ServiceState, SettingError, Sim, TimedInput, Trace};
+use netsplit_sim::{
+    Frame, Micros, NodeSet, Param, ServiceState, SettingError, Sim, TimedInput, Trace, Violation,
+};
 use std::any::Any;
 
 /// The short id that the labs of all modules share.
@@ -32,6 +34,9 @@ pub trait UserModule: Any + Sync {
 
     /// Returns the automatic speed at the playhead, and the time (µs) at which it must be recomputed.
     fn speed(&self, playhead: &Playhead) -> (f64, f64);
+
+    /// Returns the events at which the operations that demonstrate a violation began and ended.
+    fn witnesses(&self, violation: &Violation) -> Vec<u64>;
 
     /// Turns the sides that the reader has chosen into those of the partition that they mean.
     fn adjust_cut(&self, on_stage: &NodeSet, sides: &mut [NodeSet]);

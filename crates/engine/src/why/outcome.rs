@@ -81,6 +81,8 @@ pub struct Subject {
     pub event: Option<u64>,
     /// The nodes whose part of the story matters most.
     pub nodes: NodeSet,
+    /// The events that demonstrate the outcome, if the lab knows them.
+    pub witnesses: Vec<u64>,
     /// The text of the last step.
     pub conclusion: String,
     /// The headline of the status in question, unless the conclusion includes it.
@@ -119,6 +121,7 @@ impl Subject {
             inputs,
             event: None,
             nodes: NodeSet::default(),
+            witnesses: Vec::new(),
             conclusion,
             headline: None,
             outage: None,
@@ -182,6 +185,7 @@ impl Subject {
             inputs: player.current_branch().inputs.partition_point(|timed| timed.when <= violation.when),
             event: player.event_behind(violation),
             nodes: violation.nodes.clone().into(),
+            witnesses: player.lab().module().map_or_else(Vec::new, |module| module.witnesses(violation)),
             conclusion: violation.line.plain_text(names),
             headline: None,
             outage: None,
@@ -201,6 +205,7 @@ impl Subject {
             inputs: record.inputs as usize,
             event: record.event,
             nodes: line.named_nodes().collect(),
+            witnesses: Vec::new(),
             conclusion: text,
             headline: None,
             outage: None,

@@ -62,7 +62,20 @@ pub async fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
             steps.push(step);
             keep_to_one_example(case, sender, &mut lines);
         }
-        steps.extend(story(case, &causes, &lines, lines_max.min(STEPS_MAX - 1 - steps.len())));
+        if subject.witnesses.is_empty() {
+            steps.extend(story(case, &causes, &lines, lines_max.min(STEPS_MAX - 1 - steps.len())));
+        }
+        for (_, record) in case.trace.story_lines(0..usize::MAX) {
+            if record.event.is_some_and(|event| subject.witnesses.contains(&event)) {
+                let text = record.line.plain_text(&case.names);
+                steps.push(Step {
+                    when: record.when,
+                    event: record.event,
+                    kind: StepKind::Consequence,
+                    text,
+                });
+            }
+        }
     }
     let text = subject.conclusion.clone();
     steps.push(Step { when: subject.when, event: subject.event, kind: StepKind::Consequence, text });
@@ -217,7 +230,8 @@ fn main_sender(case: &Case, messages: &[&MessageRecord]) -> Option<NodeId> {
         *notable += usize::from(!message.style.routine);
         *all += 1;
     }
-    let is_affected = |node: NodeId| case.subject.event.is_none() && case.subject.nodes.contains(node);
+    let knows_victims = case.subject.event.is_none() || !case.subject.witnesses.is_empty();
+    let is_affected = |node: NodeId| knows_victims && case.subject.nodes.contains(node);
     let senders = (0..counts.len()).filter(|node| counts[*node].1 > 0).map(NodeId::from);
     senders.max_by_key(|node| (is_affected(*node), is_in_conclusion(case, *node), counts[node.index()]))
 }

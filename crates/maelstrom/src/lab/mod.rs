@@ -14,7 +14,9 @@ use crate::display::sentences::SENTENCES;
 use crate::partitions;
 use netsplit_engine::lab::{Lab, Playhead, UserModule};
 use netsplit_kit::lab::{About, FaultModel, Faults};
-use netsplit_sim::{NodeSet, Param, SettingError, Sim, StoryTemplate, World, configure_from, network_param};
+use netsplit_sim::{
+    NodeSet, Param, SettingError, Sim, StoryTemplate, Violation, World, configure_from, network_param,
+};
 use std::any::Any;
 
 /// A [`Test`](crate::Test) takes the place of the engine's search, so only the targets matter.
@@ -67,6 +69,10 @@ impl UserModule for LabId {
 
     fn speed(&self, playhead: &Playhead) -> (f64, f64) {
         pace::speed(&self.options, playhead)
+    }
+
+    fn witnesses(&self, violation: &Violation) -> Vec<u64> {
+        crate::monitor::witnesses(&violation.line)
     }
 
     fn adjust_cut(&self, on_stage: &NodeSet, sides: &mut [NodeSet]) {

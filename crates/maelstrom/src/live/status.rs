@@ -78,10 +78,7 @@ fn diverged(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
     } else if !world.monitors.awaits_convergence() {
         (t!("Not converged."), "")
     } else {
-        (
-            t!("Not converged yet."),
-            t!("With no fault in place, your program has to repair that. New writes wait for it."),
-        )
+        (t!("Not converged yet."), t!("New writes wait until your program repairs that."))
     };
     Some(outage(world, ServiceState::Partial, headline, words::behind(world, servers)?, note))
 }
@@ -121,6 +118,7 @@ fn untested(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
         ),
         None => (t!("Ready.").to_owned(), t!("Every node has started. No client has had a reply yet.")),
     };
+    let detail = sentences(&[&words::cut_off(world).unwrap_or_default(), detail]);
     Some(Status::new(ServiceState::Unknown, headline, detail))
 }
 
@@ -140,15 +138,13 @@ fn available(world: &World, servers: &Servers) -> Status {
 
 fn side_note(nodes: NodeSet, servers: &Servers) -> Option<SideNote> {
     let own: Vec<_> = servers.iter().copied().filter(|(server, _)| nodes.contains(*server)).collect();
-    let (is_working, text) = if own.is_empty() {
-        return None;
-    } else if any(&own, |it| matches!(it, Evidence::Failing(_))) {
+    let (is_working, text) = if any(&own, |it| matches!(it, Evidence::Failing(_))) {
         (false, t!("requests fail"))
     } else if any(&own, |it| matches!(it, Evidence::Behind(_))) {
         (false, t!("answers, but misses writes"))
     } else if any(&own, |it| matches!(it, Evidence::Serving)) {
         (true, t!("serves requests"))
-    } else if any(&own, |it| !matches!(it, Evidence::Unreachable)) {
+    } else if own.is_empty() || any(&own, |it| !matches!(it, Evidence::Unreachable)) {
         return None;
     } else {
         (false, t!("serves no client"))

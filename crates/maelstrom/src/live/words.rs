@@ -6,7 +6,7 @@ use super::faults::is_cut;
 use crate::cluster::Node;
 use crate::monitor::Difference;
 use crate::{Operation, Reply};
-use netsplit_kit::status_words::names;
+use netsplit_kit::status_words::{names, sentences};
 use netsplit_sim::NodeId;
 use netsplit_text::{t, tn};
 
@@ -33,6 +33,17 @@ pub fn stranded_clients(world: &World) -> impl Iterator<Item = NodeId> {
 pub fn stranded(world: &World) -> Option<String> {
     let (count, clients) = counted(world, stranded_clients(world))?;
     Some(tn!(count, "{clients} has no node to talk to.", "{clients} have no node to talk to.", clients))
+}
+
+/// Names the server or service that has lost the most links, and all that have lost the same.
+pub fn cut_off(world: &World) -> Option<String> {
+    let lost = |node| world.config.servers().filter(move |server| world.network.blocks(*server, node));
+    let services = world.config.used_services();
+    let parties = || world.config.servers().chain(services.iter());
+    let worst = parties().max_by_key(|node| lost(*node).count())?;
+    let (_, senders) = counted(world, lost(worst))?;
+    let receivers = names(world, parties().filter(|node| lost(*node).eq(lost(worst))));
+    Some(t!("Messages from {senders} to {receivers} are lost.", senders, receivers))
 }
 
 /// Describes the first failure, and names all servers that fail in the same way.
@@ -66,7 +77,7 @@ pub fn behind(world: &World, servers: &Servers) -> Option<String> {
     let oldest = &lags.min_by_key(|lag| lag.since)?.difference;
     let alike = those(servers, |it| matches!(it, Evidence::Behind(lag) if lag.difference == *oldest));
     let (count, nodes) = counted(world, alike)?;
-    Some(match oldest {
+    let example = match oldest {
         Difference::Lacks(value) => tn!(
             count,
             "{nodes} lacks the acknowledged value {value}.",
@@ -89,7 +100,11 @@ pub fn behind(world: &World, servers: &Servers) -> Option<String> {
                 acknowledged
             )
         }
-    })
+    };
+    let others = those(servers, |it| matches!(it, Evidence::Behind(_))).count() as u64 - count;
+    let rest = (others > 0)
+        .then(|| tn!(others, "{n} more node isn't up to date.", "{n} more nodes aren't up to date."));
+    Some(sentences(&[&example, &rest.unwrap_or_default()]))
 }
 
 pub fn starting(world: &World, servers: &Servers) -> Option<String> {

@@ -15,7 +15,9 @@ use deadlines::Deadlines;
 use ledger::Ledger;
 use netsplit_checkers::slices::{advance, finish};
 use netsplit_own_runs::{CheckStatus, Judgement};
-use netsplit_sim::{ArityCheckedTemplate, Micros, MonitorContext, NodeId, NodeSet, PropertyReport, story};
+use netsplit_sim::{
+    ArityCheckedTemplate, Micros, MonitorContext, NodeId, NodeSet, PropertyReport, StoryLine, Value, story,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
 
@@ -25,6 +27,8 @@ const GROWTH_PARTS: usize = 16;
 const OPERATIONS_MAX: usize = 2_000;
 /// The time slices that a checker gets, besides those that it needs to read the history.
 const SLICES_MAX: usize = 100;
+/// *Why?* tells this many of the operations that demonstrate a violation.
+const WITNESSES_TOLD: usize = 3;
 
 story! {
     TOO_LONG "program.too-long" "This history has become too hard to check while it plays. Start a new run, or use “Try to break it”.";
@@ -183,8 +187,10 @@ impl Monitor {
         let (options, last_write) = (&seen.config.options, self.ledger.writes().map(|it| it.ended.at).max());
         if read_at >= self.deadlines.final_reads_from(last_write.unwrap_or(0), options) {
             let history = self.history(read_at, seen);
-            let judgement =
+            let mut judgement =
                 finish(checks::judge(options, &history, &seen.config.names, &|it| !it.is_served()));
+            // The status has been naming the oldest value that is missing.
+            judgement.violations.sort_by_key(|violation| violation.operations.first().copied());
             self.report(judgement, seen, report);
         }
     }
@@ -223,12 +229,23 @@ impl Monitor {
         for violation in judgement.violations {
             let witnesses =
                 violation.operations.iter().filter_map(|it| self.ledger.operations.get(*it as usize));
+            let told = witnesses.clone().rev().take(WITNESSES_TOLD).flat_map(|it| [it.invoked, it.ended]);
+            let mut line = StoryLine::from(violation.message);
+            line.args.extend(told.filter_map(|when| when.events.try_into().ok()).map(Value::Int));
             let nodes: NodeSet = witnesses.flat_map(|it| [it.server, it.client]).collect();
             let property = properties::violated_by(violation.kind, options);
             self.is_violated |= property == properties::main(options.workload);
-            report.add_violation(property, &nodes.iter().collect::<Vec<_>>(), violation.message.into());
+            report.add_violation(property, &nodes.iter().collect::<Vec<_>>(), line);
         }
     }
+}
+
+/// Returns the events that demonstrate a violation. They are the arguments that its sentence doesn't show.
+pub fn witnesses(line: &StoryLine) -> Vec<u64> {
+    line.args
+        .iter()
+        .filter_map(|it| if let Value::Int(event) = it { Some(event.unsigned_abs()) } else { None })
+        .collect()
 }
 
 /// The checker for transactions tells writes apart by their values. Only a typed request can repeat one.

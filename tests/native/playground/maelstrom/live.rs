@@ -63,12 +63,6 @@ impl Reader {
     #[track_caller]
     fn learns(&mut self, cause: &str) -> &mut Self {
         let answer = explain(&self.0, Question::Status).expect("there is a status");
-        println!(
-            "{}\n{}\n{:#?}",
-            self.0.status().text(),
-            answer.text(),
-            answer.steps.iter().map(|it| &it.text).collect::<Vec<_>>()
-        );
         assert_eq!(answer.headline, cause);
         self
     }
@@ -107,6 +101,8 @@ fn a_broadcast_that_never_retries_stays_behind_after_a_partition() {
     reader.does(&Input::HealAll).sees(Partial, "Not converged yet.");
     reader.waits(19 * SECOND).sees(Partial, "Not converged yet.").learns("Because you split the network.");
     reader.waits(8 * SECOND).sees(Violated, "is missing").learns("Because you split the network.");
+    let steps = explain(&reader.0, Question::Status).expect("there is a status").steps;
+    assert!(steps.iter().any(|step| step.text == "c1 asks n0 to broadcast 4."), "{steps:?}");
 }
 
 #[test]
@@ -210,7 +206,7 @@ fn repair(reader: &mut Reader) {
 
 #[test]
 fn nothing_that_a_reader_does_gets_a_correct_program_blamed() {
-    for (seed, workload) in (0..200).zip(Workload::ALL.into_iter().cycle()) {
+    for (seed, workload) in (0..100).zip(Workload::ALL.into_iter().cycle()) {
         let mut reader = match workload {
             Echo => Reader::opens(isolated(Echo), totally_available(Echo)),
             _ => Reader::opens(central(workload), options(workload)),

@@ -1,6 +1,6 @@
 //! What the command line and the page share: sessions, and their failures as scenarios.
 
-use super::fakes::{central, gossip, isolated};
+use super::fakes::{central, gossip, isolated, program};
 use super::{options, run, test};
 use netsplit_checkers::slices::finish;
 use netsplit_engine::player::Player;
@@ -67,6 +67,33 @@ fn a_shrunk_failure_is_a_violation_on_the_stage() {
         let (summary, failure) = search(isolated(workload), options(workload));
         assert!(summary.runs == 1 && failure.plan.requests.len() < 6, "{workload}");
         assert!(replay(isolated(workload), &failure).world().violation_count() > 0, "{workload}");
+    }
+}
+
+#[test]
+fn a_replay_violates_exactly_what_the_test_found() {
+    use Workload::{Broadcast, Echo, Kafka, UniqueIds};
+    let faulty = |workload, nemesis, availability| Options {
+        nemeses: vec![nemesis],
+        availability,
+        ..options(workload)
+    };
+    let split = |workload, availability| faulty(workload, Nemesis::Partition, availability);
+    for (program, options, expected) in [
+        (central(UniqueIds), split(UniqueIds, Some(1.0)), Some("Total availability")),
+        (central(UniqueIds), split(UniqueIds, Some(0.999)), Some("Availability")),
+        (central(Echo), split(Echo, None), Some("Echo")),
+        (program(|node, _| node.reply(serde_json::json!({}))), options(UniqueIds), Some("Reply format")),
+        (isolated(Echo), faulty(Echo, Nemesis::Kill, Some(1.0)), None),
+        (central(Kafka), split(Kafka, None), None),
+        // This one needs its second chance.
+        (gossip(Some(15)), split(Broadcast, None), None),
+    ] {
+        let report = run(program.clone(), options);
+        let verdicts = replay(program, &report).world().verdicts();
+        let violated = verdicts.iter().filter(|it| it.violation.is_some()).map(|it| it.property.label.id());
+        assert_eq!(violated.collect::<Vec<_>>(), expected.as_slice());
+        assert_eq!(report.verdict() == Verdict::Violation, expected.is_some());
     }
 }
 
