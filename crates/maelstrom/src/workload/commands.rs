@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 /// Many programs keep numbers as floats or in 32 bits.
 const NUMBER_MAX: u64 = 1_000_000_000;
-const DELTA_MAX: i64 = 1_000;
+const DELTA_MAX: i64 = 1_000_000;
 const TEXT_MAX: usize = 100;
 
 const fn argument(name: &'static str, default: &'static str) -> ArgumentSpec {

@@ -162,10 +162,10 @@ fn typed_requests_are_refused_or_judged_fairly() {
     assert_eq!(reader.0.world().verdicts()[0].standing, PropertyStatus::Unknown);
 }
 
-/// Does anything but duplicate a message or erase n0's memory, which [`central`] isn't meant to survive.
-fn act_at_random(reader: &mut Reader, random: &mut RandomStream) {
+/// Does anything but duplicate a message or kill the first `spared` nodes, whose memory the program needs.
+fn act_at_random(reader: &mut Reader, spared: u64, random: &mut RandomStream) {
     let mut below = |bound: u64| random.random_in_range(0, bound - 1);
-    let (node, mortal) = (NodeId(below(10) as u16), NodeId(1 + below(9) as u16));
+    let (node, mortal) = (NodeId(below(10) as u16), NodeId((spared + below(10 - spared)) as u16));
     let set = |key: &str, value: u64| Input::Set { key: key.to_owned(), value: value as i64 };
     let flight = reader.0.messages_in_flight(0).first().map(|(_, message)| message.name);
     let rest = (0..10).map(NodeId).filter(|other| *other != node).collect();
@@ -209,13 +209,14 @@ fn nothing_that_a_reader_does_gets_a_correct_program_blamed() {
     for (seed, workload) in (0..100).zip(Workload::ALL.into_iter().cycle()) {
         let mut reader = match workload {
             Echo => Reader::opens(isolated(Echo), totally_available(Echo)),
+            Broadcast => Reader::opens(gossip(Some(5)), totally_available(Broadcast)),
             _ => Reader::opens(central(workload), options(workload)),
         };
         let mut random = RandomStream::new(seed, C1);
         // From now on, each action comes while the requests of the ongoing work are in flight.
         reader.waits(150 * MS + 50);
         for _ in 0..16 {
-            act_at_random(&mut reader, &mut random);
+            act_at_random(&mut reader, if workload == Broadcast { 3 } else { 1 }, &mut random);
             reader.waits(random.random_in_range(0, 12) * 250 * MS);
             assert_ne!(reader.0.status().state, Violated, "seed {seed}: {}", reader.0.status().text());
         }
