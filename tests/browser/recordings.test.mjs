@@ -16,8 +16,8 @@ pageTest("a native program's recording opens at its violation, and shows the par
   const options = "test -w echo --node-count 2 --time-limit 1 --nemesis partition".split(" ");
   assert.throws(() => nativeText(...options, "--record", file, "--output", `${file}.plan`, "--bin", process.execPath, "--", SERVER, "rude"), { status: 1 });
   await page.locator("input[type=file]").setInputFiles(file);
-  await page.getByText("The echo test failed").waitFor();
-  assert.match(await region(page, "Findings").innerText(), /Go away.*isn't repeatable/s);
+  await page.getByText(/The echo test failed.*isn't repeatable/).waitFor();
+  assert.match(await region(page, "Findings").innerText(), /Go away/);
   await lines(page)
     .getByRole("option", { selected: true, name: /echo_ok.*Go away/ })
     .waitFor();

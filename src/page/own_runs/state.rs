@@ -134,7 +134,9 @@ impl View {
         if self.query != query {
             self.filter(run);
         }
-        let is_lit = self.has_chosen && log.format.has_exact_causality();
+        // No message leads to or from a fault, so everything else would seem concurrent with it.
+        let is_at_node = Some(run.event(self.selected).lane) != run.outside_lane;
+        let is_lit = self.has_chosen && is_at_node && log.format.has_exact_causality();
         self.cone =
             self.query.causes_of.or(is_lit.then_some(self.selected)).map(|event| Cone::of(run, event));
         self.version += 1;

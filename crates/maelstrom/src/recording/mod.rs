@@ -38,22 +38,10 @@ pub fn recording(report: &Report) -> Option<String> {
             "role": event.glyph.role, "shape": event.glyph.shape, "tone": event.glyph.tone,
         })
     });
-    let messages =
-        (trace.messages.first_kept_index()..).zip(trace.messages.iter()).map(|(number, message)| {
-            let fate = match message.fate {
-                DeliveryStatus::Arrived(event) => json!({ "arrived": event }),
-                DeliveryStatus::Lost(reason) => json!({ "lost": reason }),
-                DeliveryStatus::Flying => Value::Null,
-            };
-            json!({
-                "message": number, "from": name(message.name.from), "to": name(message.name.to), "fate": fate,
-                "kind": kind(message), "label": message.label, "sent_by": message.sent_by,
-            })
-        });
     let sections = [
         section("events", events),
         section("nodes", nodes.iter().map(|node| json!(name(*node)))),
-        section("messages", messages),
+        section("messages", messages(report, trace)),
         section("story", story(report, trace)),
         section("partitions", partitions(report, trace)),
         section("checks", verdict::checks(report)),
@@ -82,9 +70,29 @@ fn cause(report: &Report, event: &EventRecord, sent: &[String]) -> Value {
         EventKind::Start => json!("start"),
         EventKind::Deliver(message) => json!({ "deliver": message }),
         EventKind::Timer(timer) => json!({ "timer": timer }),
-        _ if event.node.0 < report.plan.options.node_count => json!({ "output": sent.join(", ") }),
-        _ => json!("request"),
+        _ if event.node.0 >= report.plan.options.node_count => json!("request"),
+        _ if sent.is_empty() => json!("output"),
+        _ => json!({ "output": sent.join(" ") }),
     }
+}
+
+fn messages(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
+    let evidence = verdict::evidence(report);
+    (trace.messages.first_kept_index()..).zip(trace.messages.iter()).map(move |(number, message)| {
+        let (fate, result) = match message.fate {
+            DeliveryStatus::Arrived(event) => (json!({ "arrived": event }), evidence.get(&event)),
+            DeliveryStatus::Lost(reason) => (json!({ "lost": reason }), None),
+            DeliveryStatus::Flying => (Value::Null, None),
+        };
+        let whole = result
+            .filter(|_| message.label.ends_with('…'))
+            .map(|result| format!("{} {result}", kind(message)));
+        let [from, to] = [message.name.from, message.name.to].map(|node| &report.names[node.index()]);
+        json!({
+            "message": number, "from": from, "to": to, "fate": fate, "sent_by": message.sent_by,
+            "kind": kind(message), "label": whole.as_deref().unwrap_or(&message.label),
+        })
+    })
 }
 
 fn story(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {

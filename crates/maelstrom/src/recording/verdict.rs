@@ -5,15 +5,21 @@ use netsplit_own_runs::CheckStatus;
 use netsplit_sim::Trace;
 use netsplit_text::{t, thousands};
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 
 pub fn title(report: &Report) -> String {
     let (workload, seed) = (report.plan.options.workload, report.plan.seed);
-    match report.verdict() {
+    let verdict = match report.verdict() {
         Verdict::Pass => t!("The {workload} test passed with seed {seed}.", workload, seed),
         Verdict::Violation => t!("The {workload} test failed with seed {seed}.", workload, seed),
         Verdict::Inconclusive | Verdict::Error => {
             t!("The {workload} test has no verdict with seed {seed}.", workload, seed)
         }
+    };
+    if report.is_repeatable {
+        verdict
+    } else {
+        verdict + " " + t!("It ran natively, so it isn't repeatable.")
     }
 }
 
@@ -46,18 +52,23 @@ pub fn findings(report: &Report, last_event: u64) -> impl Iterator<Item = Value>
     violations.chain(missed.chain(error).map(at_the_end))
 }
 
+/// Returns the replies that a violation rests on, by the events that deliver them. A message's label is too
+/// short to show that a value is missing.
+pub fn evidence(report: &Report) -> BTreeMap<u64, &Value> {
+    let numbers = report.judgement.violations.iter().flat_map(|violation| &violation.operations);
+    let operations = numbers.filter_map(|number| report.operations.get(*number as usize));
+    operations
+        .filter_map(|operation| Some((operation.ended.events, operation.exchange.reply.result()?)))
+        .collect()
+}
+
 pub fn notes(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
-    let mut notes = Vec::new();
-    if !report.is_repeatable {
-        notes.push(
-            t!("The nodes ran as native processes in real time, so this run isn't repeatable.").to_owned(),
-        );
-    }
-    if let dropped @ 1.. = trace.events.first_kept_index() {
-        notes.push(t!(
+    let dropped = trace.events.first_kept_index() as u64;
+    let truncated = (dropped > 0).then(|| {
+        t!(
             "The run was too long to keep, so its first {count} events are missing.",
-            count = thousands(dropped as u64)
-        ));
-    }
-    notes.into_iter().chain(report.notes.iter().cloned()).map(Value::from)
+            count = thousands(dropped)
+        )
+    });
+    truncated.into_iter().chain(report.notes.iter().cloned()).map(Value::from)
 }

@@ -89,7 +89,16 @@ fn a_recording_opens_with_its_messages_and_verdict() {
     let lost = run.arrows.iter().find(|arrow| arrow.received.is_none()).expect("a message is lost");
     let sent = run.event(lost.first_event());
     assert!(sent.text.contains("is lost") && run.partitions[0].separates([lost.from, lost.to], sent.at));
-    assert!(run.title.contains("failed") && run.remarks.is_empty());
+    assert!(run.title.contains("failed") && !run.title.contains("repeatable"));
+}
+
+#[test]
+fn a_recording_has_the_whole_of_a_wrong_reply() {
+    let report = run(isolated(Workload::GSet), Options { rate: 300.0, ..options(Workload::GSet) });
+    let log = netsplit_own_runs::read(&recording(&report).expect("the run was recorded"), None);
+    let run = &log.expect("the format is known").runs[0];
+    let reply = &run.event(run.findings[0].at).text;
+    assert!(reply.len() > 200 && reply.contains(']'), "{reply}");
 }
 
 #[test]
