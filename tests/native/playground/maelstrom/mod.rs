@@ -2,11 +2,13 @@
 
 mod failures;
 mod fakes;
+mod live;
 #[cfg(unix)]
 mod native;
 mod overload;
 mod protocol;
 mod rewinding;
+mod stage;
 mod workloads;
 
 use netsplit_checkers::slices::finish;
