@@ -34,7 +34,8 @@ pageTest("a native program's recording opens at its violation, and shows the par
 });
 
 pageTest("the cards of a recording show roles and terms", OPEN, async ({ page }) => {
-  const events = [{ event: 1, at_ms: 0, node: "n1", what: "start", role: "leader", epoch: 2 }];
+  const start = (role, index) => ({ event: index + 1, at_ms: 0, node: `n${index + 1}`, what: "start", role, epoch: 2 });
+  const events = ["follower", "leader"].map(start);
   await choose(page, "failure.json", JSON.stringify({ events, epoch_name: "term" }));
-  await region(page, "Stage").getByRole("img", { name: "n1, leader, term 2" }).waitFor();
+  await region(page, "Stage").getByRole("img", { name: "n2, leader, term 2" }).waitFor();
 });

@@ -1,6 +1,6 @@
 //! The view state of an open file: the reader's selection and filters, and the data derived from them.
 
-use netsplit_own_runs::{Cone, Event, Finding, Log, Query, Run, TextFilter};
+use netsplit_own_runs::{Cone, Event, Finding, Format, Log, Query, Run, TextFilter};
 use netsplit_own_runs_draw::diagram::{Stretch, Visibility};
 use std::cell::RefCell;
 
@@ -186,6 +186,10 @@ impl View {
             finding.events.iter().copied().filter(|event| event.abs_diff(finding.at) < 5 * CONTEXT).collect();
         self.stretch = match log.format {
             format if format.has_traces() => whole_trace(run, finding.at),
+            // In a shrunk failure, every fault is part of the cause.
+            Format::Netsplit if finding.at < 5 * CONTEXT => {
+                Stretch::around(run, &[0, finding.at], CONTEXT / 3)
+            }
             _ => Stretch::around(run, &near, if run.spans.is_empty() { CONTEXT / 3 } else { 2 }),
         };
     }

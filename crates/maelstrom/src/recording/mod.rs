@@ -2,7 +2,7 @@
 
 mod verdict;
 
-use crate::display::sentences::LOST;
+use crate::display::sentences::{LOST, SENDS};
 use crate::{FaultKind, Report};
 use netsplit_own_runs::BYTES_MAX;
 use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, Micros, NodeId, Trace};
@@ -19,22 +19,19 @@ pub fn recording(report: &Report) -> Option<String> {
     let mut nodes: BTreeSet<NodeId> = (0..report.plan.options.node_count).map(NodeId).collect();
     nodes.extend(trace.messages.iter().flat_map(|message| [message.name.from, message.name.to]));
     let name = |node: NodeId| &report.names[node.index()];
-    let mut sent = BTreeMap::<u64, Vec<String>>::new();
-    for message in trace.messages.iter().filter(|_| !report.is_repeatable) {
-        sent.entry(message.sent_by).or_default().push(format!(
-            "→ {}: {}",
-            name(message.name.to),
-            kind(message)
-        ));
-    }
+    let sent = sent_by_event(report, trace);
 
     let events = (trace.events.first_kept_index() as u64 + 1..).zip(trace.events.iter());
-    let events: Vec<_> = events.filter(|(_, event)| nodes.contains(&event.node)).collect();
+    let events: Vec<_> = events
+        .filter(|(_, event)| nodes.contains(&event.node))
+        .filter_map(|(number, event)| Some((number, event, cause(report, event, sent.get(&number))?)))
+        .collect();
     let is_concerned = |node| report.error.as_ref().is_none_or(|error| error.node == *name(node));
-    let last_event = events.iter().rfind(|(_, event)| is_concerned(event.node)).map(|(number, _)| *number);
-    let events = events.into_iter().map(|(number, event)| {
+    let last_event =
+        events.iter().rfind(|(_, event, _)| is_concerned(event.node)).map(|(number, ..)| *number);
+    let events = events.into_iter().map(|(number, event, what)| {
         json!({
-            "event": number, "at_ms": milliseconds(event.at), "node": name(event.node), "what": cause(report, event, sent.get(&number).map_or(&[], Vec::as_slice)),
+            "event": number, "at_ms": milliseconds(event.at), "node": name(event.node), "what": what,
             "role": event.glyph.role, "shape": event.glyph.shape, "tone": event.glyph.tone,
         })
     });
@@ -64,15 +61,23 @@ fn kind(message: &MessageRecord) -> &str {
     message.label.split(' ').next().unwrap_or_default()
 }
 
-/// A native process prints in an event of its own, which is described by what it has `sent`.
-fn cause(report: &Report, event: &EventRecord, sent: &[String]) -> Value {
+fn sent_by_event(report: &Report, trace: &Trace) -> BTreeMap<u64, Vec<String>> {
+    trace.messages.iter().fold(BTreeMap::new(), |mut sent, message| {
+        let receiver = &report.names[message.name.to.index()];
+        sent.entry(message.sent_by).or_default().push(format!("→ {receiver}: {}", kind(message)));
+        sent
+    })
+}
+
+/// Returns `None` for a command that is only the test's own bookkeeping.
+fn cause(report: &Report, event: &EventRecord, sent: Option<&Vec<String>>) -> Option<Value> {
     match event.kind {
-        EventKind::Start => json!("start"),
-        EventKind::Deliver(message) => json!({ "deliver": message }),
-        EventKind::Timer(timer) => json!({ "timer": timer }),
-        _ if event.node.0 >= report.plan.options.node_count => json!("request"),
-        _ if sent.is_empty() => json!("output"),
-        _ => json!({ "output": sent.join(" ") }),
+        EventKind::Start => Some(json!("start")),
+        EventKind::Deliver(message) => Some(json!({ "deliver": message })),
+        EventKind::Timer(timer) => Some(json!({ "timer": timer })),
+        _ if event.node.0 >= report.plan.options.node_count => sent.map(|_| json!("request")),
+        // A native process prints in an event of its own.
+        _ => Some(sent.map_or(json!("output"), |sent| json!({ "output": sent.join(" ") }))),
     }
 }
 
@@ -85,7 +90,7 @@ fn messages(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
             DeliveryStatus::Flying => (Value::Null, None),
         };
         let whole = result
-            .filter(|_| message.label.ends_with('…'))
+            .filter(|_| message.label.contains('…'))
             .map(|result| format!("{} {result}", kind(message)));
         let [from, to] = [message.name.from, message.name.to].map(|node| &report.names[node.index()]);
         json!({
@@ -96,8 +101,9 @@ fn messages(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
 }
 
 fn story(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
-    let told =
-        trace.story.iter().map(|record| (record.when.at, record.event, record.node, record.line.clone()));
+    // A native process's output already lists its messages.
+    let told = trace.story.iter().filter(|record| report.is_repeatable || record.line.id != SENDS.0.id);
+    let told = told.map(|record| (record.when.at, record.event, record.node, record.line.clone()));
     let lost = trace.messages.iter().filter(|message| matches!(message.fate, DeliveryStatus::Lost(_)));
     let lost = lost.map(|message| {
         let values = [message.name.from.into(), message.name.to.into(), (&*message.label).into()];

@@ -150,7 +150,14 @@ async fn add_events(
         let text = what + told.get(&event.number).map_or("", String::as_str);
         let lane = builder.lane(&event.node)?;
         let index = builder.event(lines.of(raw.get()), micros(event.at_ms), lane, topic, &text);
-        builder.set_state(lane, index, appearance::state(&event, file.epoch_name.as_deref()));
+        // Otherwise a client would look like a server until its first event.
+        let is_initial = builder.run.states[usize::from(lane)].is_empty()
+            && (event.at_ms == 0.0 || event.role == "client");
+        builder.set_state(
+            lane,
+            if is_initial { 0 } else { index },
+            appearance::state(&event, file.epoch_name.as_deref()),
+        );
         indices.insert(event.number, index);
     }
     faults.for_each(|(line, fault)| add_fault(builder, line, &fault));
