@@ -4,7 +4,7 @@ use crate::display::sentences::{self, LOST, STALE};
 use crate::{Fault, FaultKind, Operation, Report};
 use netsplit_sim::{DeliveryStatus, Micros, NodeId, NodeSet, Trace, names_in_words};
 use netsplit_text::t;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
 /// Of a longer plan, the story has only the operations that the checker names.
@@ -12,7 +12,7 @@ const REQUESTS_MAX: usize = 12;
 /// The limit for lost messages, and for stale answers.
 const DETAILS_MAX: usize = 3;
 
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Step {
     /// The time as a recording shows it.
     pub at_us: Micros,

@@ -1,7 +1,7 @@
 //! What happens to a module or a saved failure that is dropped or chosen.
 
 use super::file_kind::{self, FileKind};
-use super::{open, toast};
+use super::{open, test, toast};
 use crate::platform::{self, file_store};
 use gloo_timers::future::TimeoutFuture;
 use netsplit_catalogue::lazy::LoadError;
@@ -35,9 +35,17 @@ thread_local! {
 
 /// Opens a file from a chooser that asked for a module.
 pub fn choose(file: File) {
+    choose_as(file, FileKind::Module);
+}
+
+pub fn choose_failure(file: File) {
+    choose_as(file, FileKind::Failure);
+}
+
+fn choose_as(file: File, expected: FileKind) {
     yew::platform::spawn_local(async move {
         toast::loading(&file.name());
-        open_or_alert(&file, file_kind::of(&file).await.unwrap_or(FileKind::Module)).await;
+        open_or_alert(&file, file_kind::of(&file).await.unwrap_or(expected)).await;
     });
 }
 
@@ -71,7 +79,7 @@ async fn read(file: &File) -> Result<Vec<u8>, String> {
 fn open_failure(text: &str) -> Result<(), String> {
     let options = Plan::from_json(text).map_err(|why| why.to_string())?.options;
     options.check_size_for_page()?;
-    // OFFER
+    test::offer_failure(text);
     let workload = options.workload;
     if ON_STAGE.with_borrow(Option::is_some)
         && current_lab().is_some_and(|id| id.options.workload == workload)
