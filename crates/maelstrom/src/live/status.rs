@@ -75,13 +75,10 @@ fn unavailable(world: &World, servers: &Servers) -> Option<Status> {
 fn diverged(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
     let (headline, note) = if !is_calm {
         (t!("Available, but diverging."), "")
-    } else if world.monitors.is_violated || world.monitors.deadlines.are_suspended {
+    } else if !world.monitors.awaits_convergence() {
         (t!("Not converged."), "")
     } else {
-        (
-            t!("Not converged yet."),
-            t!("There is no fault now, so your program has to repair that. New writes wait for it."),
-        )
+        (t!("Not converged yet."), t!("New writes wait until your program repairs that."))
     };
     Some(outage(world, ServiceState::Partial, headline, words::behind(world, servers)?, note))
 }
@@ -121,6 +118,7 @@ fn untested(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
         ),
         None => (t!("Ready.").to_owned(), t!("Every node has started. No client has had a reply yet.")),
     };
+    let detail = sentences(&[&words::cut_off(world).unwrap_or_default(), detail]);
     Some(Status::new(ServiceState::Unknown, headline, detail))
 }
 
@@ -140,15 +138,13 @@ fn available(world: &World, servers: &Servers) -> Status {
 
 fn side_note(nodes: NodeSet, servers: &Servers) -> Option<SideNote> {
     let own: Vec<_> = servers.iter().copied().filter(|(server, _)| nodes.contains(*server)).collect();
-    let (is_working, text) = if own.is_empty() {
-        return None;
-    } else if any(&own, |it| matches!(it, Evidence::Failing(_))) {
+    let (is_working, text) = if any(&own, |it| matches!(it, Evidence::Failing(_))) {
         (false, t!("requests fail"))
     } else if any(&own, |it| matches!(it, Evidence::Behind(_))) {
         (false, t!("answers, but misses writes"))
     } else if any(&own, |it| matches!(it, Evidence::Serving)) {
-        (true, t!("serves its clients"))
-    } else if any(&own, |it| !matches!(it, Evidence::Unreachable)) {
+        (true, t!("serves requests"))
+    } else if own.is_empty() || any(&own, |it| !matches!(it, Evidence::Unreachable)) {
         return None;
     } else {
         (false, t!("serves no client"))

@@ -2,7 +2,7 @@
 
 mod verdict;
 
-use crate::display::sentences::LOST;
+use crate::display::sentences::{LOST, SENDS};
 use crate::{FaultKind, Report};
 use netsplit_own_runs::BYTES_MAX;
 use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, Micros, NodeId, Trace};
@@ -19,41 +19,26 @@ pub fn recording(report: &Report) -> Option<String> {
     let mut nodes: BTreeSet<NodeId> = (0..report.plan.options.node_count).map(NodeId).collect();
     nodes.extend(trace.messages.iter().flat_map(|message| [message.name.from, message.name.to]));
     let name = |node: NodeId| &report.names[node.index()];
-    let mut sent = BTreeMap::<u64, Vec<String>>::new();
-    for message in trace.messages.iter().filter(|_| !report.is_repeatable) {
-        sent.entry(message.sent_by).or_default().push(format!(
-            "→ {}: {}",
-            name(message.name.to),
-            kind(message)
-        ));
-    }
+    let sent = sent_by_event(report, trace);
 
     let events = (trace.events.first_kept_index() as u64 + 1..).zip(trace.events.iter());
-    let events: Vec<_> = events.filter(|(_, event)| nodes.contains(&event.node)).collect();
+    let events: Vec<_> = events
+        .filter(|(_, event)| nodes.contains(&event.node))
+        .filter_map(|(number, event)| Some((number, event, cause(report, event, sent.get(&number))?)))
+        .collect();
     let is_concerned = |node| report.error.as_ref().is_none_or(|error| error.node == *name(node));
-    let last_event = events.iter().rfind(|(_, event)| is_concerned(event.node)).map(|(number, _)| *number);
-    let events = events.into_iter().map(|(number, event)| {
+    let last_event =
+        events.iter().rfind(|(_, event, _)| is_concerned(event.node)).map(|(number, ..)| *number);
+    let events = events.into_iter().map(|(number, event, what)| {
         json!({
-            "event": number, "at_ms": milliseconds(event.at), "node": name(event.node), "what": cause(report, event, sent.get(&number).map_or(&[], Vec::as_slice)),
+            "event": number, "at_ms": milliseconds(event.at), "node": name(event.node), "what": what,
             "role": event.glyph.role, "shape": event.glyph.shape, "tone": event.glyph.tone,
         })
     });
-    let messages =
-        (trace.messages.first_kept_index()..).zip(trace.messages.iter()).map(|(number, message)| {
-            let fate = match message.fate {
-                DeliveryStatus::Arrived(event) => json!({ "arrived": event }),
-                DeliveryStatus::Lost(reason) => json!({ "lost": reason }),
-                DeliveryStatus::Flying => Value::Null,
-            };
-            json!({
-                "message": number, "from": name(message.name.from), "to": name(message.name.to), "fate": fate,
-                "kind": kind(message), "label": message.label, "sent_by": message.sent_by,
-            })
-        });
     let sections = [
         section("events", events),
         section("nodes", nodes.iter().map(|node| json!(name(*node)))),
-        section("messages", messages),
+        section("messages", messages(report, trace)),
         section("story", story(report, trace)),
         section("partitions", partitions(report, trace)),
         section("checks", verdict::checks(report)),
@@ -76,20 +61,49 @@ fn kind(message: &MessageRecord) -> &str {
     message.label.split(' ').next().unwrap_or_default()
 }
 
-/// A native process prints in an event of its own, which is described by what it has `sent`.
-fn cause(report: &Report, event: &EventRecord, sent: &[String]) -> Value {
+fn sent_by_event(report: &Report, trace: &Trace) -> BTreeMap<u64, Vec<String>> {
+    trace.messages.iter().fold(BTreeMap::new(), |mut sent, message| {
+        let receiver = &report.names[message.name.to.index()];
+        sent.entry(message.sent_by).or_default().push(format!("→ {receiver}: {}", kind(message)));
+        sent
+    })
+}
+
+/// Returns `None` for a command that is only the test's own bookkeeping.
+fn cause(report: &Report, event: &EventRecord, sent: Option<&Vec<String>>) -> Option<Value> {
     match event.kind {
-        EventKind::Start => json!("start"),
-        EventKind::Deliver(message) => json!({ "deliver": message }),
-        EventKind::Timer(timer) => json!({ "timer": timer }),
-        _ if event.node.0 < report.plan.options.node_count => json!({ "output": sent.join(", ") }),
-        _ => json!("request"),
+        EventKind::Start => Some(json!("start")),
+        EventKind::Deliver(message) => Some(json!({ "deliver": message })),
+        EventKind::Timer(timer) => Some(json!({ "timer": timer })),
+        _ if event.node.0 >= report.plan.options.node_count => sent.map(|_| json!("request")),
+        // A native process prints in an event of its own.
+        _ => Some(sent.map_or(json!("output"), |sent| json!({ "output": sent.join(" ") }))),
     }
 }
 
+fn messages(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
+    let evidence = verdict::evidence(report);
+    (trace.messages.first_kept_index()..).zip(trace.messages.iter()).map(move |(number, message)| {
+        let (fate, result) = match message.fate {
+            DeliveryStatus::Arrived(event) => (json!({ "arrived": event }), evidence.get(&event)),
+            DeliveryStatus::Lost(reason) => (json!({ "lost": reason }), None),
+            DeliveryStatus::Flying => (Value::Null, None),
+        };
+        let whole = result
+            .filter(|_| message.label.contains('…'))
+            .map(|result| format!("{} {result}", kind(message)));
+        let [from, to] = [message.name.from, message.name.to].map(|node| &report.names[node.index()]);
+        json!({
+            "message": number, "from": from, "to": to, "fate": fate, "sent_by": message.sent_by,
+            "kind": kind(message), "label": whole.as_deref().unwrap_or(&message.label),
+        })
+    })
+}
+
 fn story(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
-    let told =
-        trace.story.iter().map(|record| (record.when.at, record.event, record.node, record.line.clone()));
+    // A native process's output already lists its messages.
+    let told = trace.story.iter().filter(|record| report.is_repeatable || record.line.id != SENDS.0.id);
+    let told = told.map(|record| (record.when.at, record.event, record.node, record.line.clone()));
     let lost = trace.messages.iter().filter(|message| matches!(message.fate, DeliveryStatus::Lost(_)));
     let lost = lost.map(|message| {
         let values = [message.name.from.into(), message.name.to.into(), (&*message.label).into()];
