@@ -1,6 +1,6 @@
 //! The view state of an open file: the reader's selection and filters, and the data derived from them.
 
-use netsplit_own_runs::{Cone, Event, Finding, Log, Query, Run, TextFilter};
+use netsplit_own_runs::{Cone, Event, Finding, Format, Log, Query, Run, TextFilter};
 use netsplit_own_runs_draw::diagram::{Stretch, Visibility};
 use std::cell::RefCell;
 
@@ -134,7 +134,9 @@ impl View {
         if self.query != query {
             self.filter(run);
         }
-        let is_lit = self.has_chosen && log.format.has_exact_causality();
+        // No message leads to or from a fault, so everything else would seem concurrent with it.
+        let is_at_node = Some(run.event(self.selected).lane) != run.outside_lane;
+        let is_lit = self.has_chosen && is_at_node && log.format.has_exact_causality();
         self.cone =
             self.query.causes_of.or(is_lit.then_some(self.selected)).map(|event| Cone::of(run, event));
         self.version += 1;
@@ -184,6 +186,10 @@ impl View {
             finding.events.iter().copied().filter(|event| event.abs_diff(finding.at) < 5 * CONTEXT).collect();
         self.stretch = match log.format {
             format if format.has_traces() => whole_trace(run, finding.at),
+            // In a shrunk failure, every fault is part of the cause.
+            Format::Netsplit if finding.at < 5 * CONTEXT => {
+                Stretch::around(run, &[0, finding.at], CONTEXT / 3)
+            }
             _ => Stretch::around(run, &near, if run.spans.is_empty() { CONTEXT / 3 } else { 2 }),
         };
     }

@@ -15,7 +15,9 @@ use deadlines::Deadlines;
 use ledger::Ledger;
 use netsplit_checkers::slices::{advance, finish};
 use netsplit_own_runs::{CheckStatus, Judgement};
-use netsplit_sim::{ArityCheckedTemplate, Micros, MonitorContext, NodeId, NodeSet, PropertyReport, story};
+use netsplit_sim::{
+    ArityCheckedTemplate, Micros, MonitorContext, NodeId, NodeSet, PropertyReport, StoryLine, Value, story,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
 
@@ -25,6 +27,8 @@ const GROWTH_PARTS: usize = 16;
 const OPERATIONS_MAX: usize = 2_000;
 /// The time slices that a checker gets, besides those that it needs to read the history.
 const SLICES_MAX: usize = 100;
+/// *Why?* tells this many of the operations that demonstrate a violation.
+const WITNESSES_TOLD: usize = 3;
 
 story! {
     TOO_LONG "program.too-long" "This history has become too hard to check while it plays. Start a new run, or use “Try to break it”.";
@@ -40,9 +44,9 @@ pub struct Monitor {
     pub(crate) lags: BTreeMap<NodeId, Lag>,
     /// The longest lag that has ended without a repair. It shows how slowly this program spreads its values.
     pub(crate) usual_lag: Micros,
-    pub(crate) deadlines: Deadlines,
+    deadlines: Deadlines,
     /// Whether the workload's main property is violated.
-    pub(crate) is_violated: bool,
+    is_violated: bool,
     /// The property that is no longer checked, and why.
     pub(crate) undecided: Option<(usize, &'static ArityCheckedTemplate<0>)>,
     /// The length of the history at which it is judged again.
@@ -63,6 +67,12 @@ impl Monitor {
             (_, Some((at, check))) if at == seen.local_time => self.on_check(check, seen, report),
             _ => {}
         }
+    }
+
+    /// Whether a node is behind, and waiting for it will lead to a verdict.
+    pub(crate) fn awaits_convergence(&self) -> bool {
+        let has_deadline = self.deadlines.checked_at.is_some() && !self.deadlines.are_suspended;
+        has_deadline && !self.lags.is_empty() && !self.is_violated
     }
 
     /// Returns the time since which the reads haven't shown that the nodes agree.
@@ -156,7 +166,8 @@ impl Monitor {
     /// Judges the requests that have failed since the `previous` check, under conditions that never changed.
     fn judge_availability(&mut self, previous: Micros, seen: &Seen, report: &mut PropertyReport) {
         let options = &seen.config.options;
-        let from = previous.saturating_sub(options.timeout_us()).max(self.deadlines.steady_since + 1);
+        let from =
+            previous.saturating_sub(options.timeout_us()).max(self.deadlines.steady_since.saturating_add(1));
         let is_excused =
             |it: &Operation| !it.is_served() && (it.invoked.at < from || self.ledger.is_excused(it));
         let Some(failed) = self.ledger.since(from).filter(|it| !it.is_served() && !is_excused(it)).last()
@@ -176,8 +187,10 @@ impl Monitor {
         let (options, last_write) = (&seen.config.options, self.ledger.writes().map(|it| it.ended.at).max());
         if read_at >= self.deadlines.final_reads_from(last_write.unwrap_or(0), options) {
             let history = self.history(read_at, seen);
-            let judgement =
+            let mut judgement =
                 finish(checks::judge(options, &history, &seen.config.names, &|it| !it.is_served()));
+            // The status has been naming the oldest value that is missing.
+            judgement.violations.sort_by_key(|violation| violation.operations.first().copied());
             self.report(judgement, seen, report);
         }
     }
@@ -216,12 +229,23 @@ impl Monitor {
         for violation in judgement.violations {
             let witnesses =
                 violation.operations.iter().filter_map(|it| self.ledger.operations.get(*it as usize));
+            let told = witnesses.clone().rev().take(WITNESSES_TOLD).flat_map(|it| [it.invoked, it.ended]);
+            let mut line = StoryLine::from(violation.message);
+            line.args.extend(told.filter_map(|when| when.events.try_into().ok()).map(Value::Int));
             let nodes: NodeSet = witnesses.flat_map(|it| [it.server, it.client]).collect();
             let property = properties::violated_by(violation.kind, options);
             self.is_violated |= property == properties::main(options.workload);
-            report.add_violation(property, &nodes.iter().collect::<Vec<_>>(), violation.message.into());
+            report.add_violation(property, &nodes.iter().collect::<Vec<_>>(), line);
         }
     }
+}
+
+/// Returns the events that demonstrate a violation. They are the arguments that its sentence doesn't show.
+pub fn witnesses(line: &StoryLine) -> Vec<u64> {
+    line.args
+        .iter()
+        .filter_map(|it| if let Value::Int(event) = it { Some(event.unsigned_abs()) } else { None })
+        .collect()
 }
 
 /// The checker for transactions tells writes apart by their values. Only a typed request can repeat one.
