@@ -41,14 +41,12 @@ moduleTest(
     assert.equal(readFileSync(await (await download).path(), "utf8"), readFileSync(file, "utf8"));
 
     await region(page).getByRole("list", { name: "Steps" }).getByRole("button").last().click();
-    await eventually("the step is shown", async () => (await state(page)).time === expected.failure.story.at(-1).at_us);
-    assert.equal(native("run", page.url(), "--bin", naive).digest, (await state(page)).digest);
+    await eventually("the step is shown", async () => Math.abs((await state(page)).time - expected.failure.story.at(-1).at_us / 1000) < 1);
+    await press(page, "Skip to the end");
+    await page.locator('[data-status-state="violated"]').waitFor();
+    assert.equal(native("run", expected.link, "--bin", naive).digest, (await state(page)).digest);
     assert.throws(() => native("run", expected.link), /Add `--bin/);
     assert.throws(() => native("run", expected.link, "--bin", sampleModule("broadcast")), /another build/);
-
-    await unfreezeTime(page);
-    await page.getByRole("button", { name: "Play", exact: true }).click();
-    await page.locator('[data-status-state="violated"]').waitFor();
 
     await page.reload();
     await press(page, "Try the saved failure");

@@ -6,7 +6,7 @@ use super::job::{Job, Outcome, Update};
 use super::runner::Runner;
 use super::saved::{SavedFailure, Standing};
 use super::{Callbacks, Event, Tester, outcome, stage};
-use crate::page::programs::open;
+use crate::page::programs::{open, toast};
 use crate::page::run::panels::BREAK_IT;
 use crate::platform;
 use netsplit_engine::controls::{Msg, Notice, Playback};
@@ -190,12 +190,13 @@ impl Controller {
         }
         let headline = outcome::headline(&outcome.summary, is_saved);
         if self.is_automatic {
-            playback.notice.get_or_insert(Notice::Explanation(headline.clone()));
+            // The card might be out of sight.
+            toast::note(headline);
         } else {
             stage::play(&outcome, playback);
+            let violation = outcome.summary.failure.as_ref().map_or("", |failure| &failure.message);
+            playback.announce_to_screen_reader(format!("{headline} {violation}"));
         }
-        let violation = outcome.summary.failure.as_ref().map_or("", |failure| &failure.message);
-        playback.announce_to_screen_reader(format!("{headline} {violation}"));
         (self.runner, self.card.state, self.wants_scroll) = (None, State::Ended(outcome), true);
     }
 }

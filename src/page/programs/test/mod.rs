@@ -38,7 +38,7 @@ pub enum Event {
     /// The running job has news.
     Updated,
     Play,
-    /// Show the failure at this time.
+    /// Show the failure at this time, or at its end if that comes first.
     Seek(Micros),
     CopyLink,
     Save,

@@ -8,6 +8,7 @@ use netsplit_draw::numbers::seconds;
 use netsplit_maelstrom::cluster::ProgramError;
 use netsplit_maelstrom::lab::{LabId, Module};
 use netsplit_maelstrom::{CheckResult, Failure, Plan, Plans, Step, Summary, Verdict, shell_word};
+use netsplit_sim::Micros;
 use netsplit_text::{t, tr};
 use yew::{Callback, Html, html};
 
@@ -35,6 +36,7 @@ pub fn outcome_view(
         Verdict::Inconclusive => ("inconclusive", "unknown"),
         Verdict::Error => ("error", "violated"),
     };
+    let is_folded = summary.has_counterexample() || (plans.is_saved() && summary.verdict == Verdict::Pass);
     let details = details_view(summary, command(summary, plans, lab));
     html! {
         <>
@@ -43,11 +45,11 @@ pub fn outcome_view(
             </p>
             if let Some(error) = &summary.error { { error_view(error) } }
             if let Some(failure) = &summary.failure { { failure_view(failure, outcome.replay.is_some(), send) } }
-            if !summary.has_counterexample() { { details.clone() } }
+            if !is_folded { { details.clone() } }
             { for summary.notes.iter().map(|note| html! { <p role="note">{ note }</p> }) }
             { actions_view(outcome, plans, send) }
             <p class="hint" role="status">if is_copied { { t!("Copied.") } }</p>
-            if summary.has_counterexample() { { fold_view(t!("About the whole run").to_owned(), false, details) } }
+            if is_folded { { fold_view(t!("About the whole run").to_owned(), false, details) } }
         </>
     }
 }
@@ -116,6 +118,7 @@ fn actions_view(outcome: &Outcome, plans: &Plans, send: &Callback<Event>) -> Htm
                 <p class="row">
                     if outcome.replay.is_some() {
                         <button type="button" id="hunt-play" class="btn primary" onclick={send.reform(|_| Event::Play)}>{ t!("Play it") }</button>
+                        { button(t!("Skip to the end"), Event::Seek(Micros::MAX)) }
                         { button(t!("Copy link"), Event::CopyLink) }
                     }
                     { button(t!("Save the failure"), Event::Save) }

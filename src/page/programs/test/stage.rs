@@ -43,6 +43,6 @@ pub fn seek(outcome: &Outcome, at: Micros, playback: &mut Playback) {
         Some(branch) => _ = playback.handle_msg(Side::Left, Msg::Branch(branch)),
         None => play(outcome, playback),
     }
-    playback.handle_msg(Side::Left, Msg::Seek(When::after_all_events_at(at)));
+    playback.handle_msg(Side::Left, Msg::Seek(When::after_all_events_at(at).min(scenario.shown)));
     playback.refresh_after_change();
 }
