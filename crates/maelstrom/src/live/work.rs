@@ -5,7 +5,7 @@ use super::faults::{changed_at, conditions, is_cut};
 use crate::cluster::{Check, Command, Conditions, Kind};
 use crate::monitor::CHECK_INTERVAL;
 use crate::{Request, SECOND, Workload};
-use netsplit_sim::{Input, MS, Micros, NodeId, Work};
+use netsplit_sim::{Input, MS, Micros, NodeId, Outcome, Work};
 use netsplit_text::t;
 use std::collections::BTreeSet;
 
@@ -73,7 +73,16 @@ fn free_clients(world: &World) -> impl Iterator<Item = NodeId> {
     let ledger = &world.monitors.ledger;
     let clients =
         world.config.servers().filter(|it| ledger.is_ready(*it)).filter_map(|it| client_of(world, it));
-    clients.filter(|client| ledger.pending().all(|operation| operation.client != *client))
+    // A timeout falls on a tick of the work, and a new request at that instant would hide it.
+    let has_just_ended = |client| {
+        world
+            .latest_operation(client)
+            .and_then(|it| it.ended.as_ref())
+            .is_some_and(|(at, outcome)| *at == world.now && *outcome == Outcome::Unknown)
+    };
+    clients
+        .filter(move |client| !has_just_ended(*client))
+        .filter(|client| ledger.pending().all(|operation| operation.client != *client))
 }
 
 fn next_writer(world: &World) -> Option<NodeId> {
