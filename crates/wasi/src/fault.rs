@@ -36,11 +36,11 @@ pub enum Fault {
     /// The files are too large or too many.
     DiskFull,
     /// An instruction trapped. Engines describe traps differently, so there are no details.
-    Trap { log: Vec<String> },
+    Trap,
     /// The program panicked, or Go's runtime reported a fatal error.
-    Panic { message: String, log: Vec<String> },
+    Panic { message: String },
     /// The program exited.
-    Exit { status: u32, log: Vec<String> },
+    Exit { status: u32, last_log_line: String },
 }
 
 impl Fault {
@@ -48,17 +48,9 @@ impl Fault {
     pub fn might_run_natively(&self) -> bool {
         match self {
             Fault::NotWebAssembly | Fault::Broken { .. } | Fault::BuiltForJavaScript => false,
-            Fault::Panic { message, .. } => mentions_missing_resource(message),
-            Fault::Exit { log, .. } => log.last().is_some_and(|line| mentions_missing_resource(line)),
+            Fault::Panic { message } => mentions_missing_resource(message),
+            Fault::Exit { last_log_line, .. } => mentions_missing_resource(last_log_line),
             _ => true,
-        }
-    }
-
-    /// What the program logged in the step in which it ended.
-    pub fn log(&self) -> &[String] {
-        match self {
-            Fault::Trap { log } | Fault::Panic { log, .. } | Fault::Exit { log, .. } => log,
-            _ => &[],
         }
     }
 
@@ -69,7 +61,9 @@ impl Fault {
             }
             Fault::Broken { why } => t!("This WebAssembly module is damaged: {why}. Build it again.", why),
             Fault::TooLarge => t!(
-                "This module is too large. The sandbox takes up to {size} MB and {count} functions.",
+                "This module is too large. The sandbox takes up to {size} MB, with {count} functions of up to \
+                 {piece} MB each.",
+                piece = limits::PIECE_BYTES / MB,
                 size = limits::MODULE_BYTES / MB,
                 count = limits::TABLE_ENTRIES
             ),
@@ -90,12 +84,10 @@ impl Fault {
                  another goroutine, let it sleep."
             )
             .into(),
-            Fault::Flood => t!(
-                "The program wrote more than {count} messages or {size} MB without waiting. Look for a loop \
-                 that keeps sending.",
-                count = limits::OUTPUT_LINES,
-                size = limits::STREAM_BYTES / MB
-            ),
+            Fault::Flood => {
+                t!("The program wrote a flood of output without waiting. Look for a loop that keeps sending.")
+                    .into()
+            }
             Fault::UnreadInput => {
                 t!("The program has stopped reading its input. Check whether its main loop is blocked.")
                     .into()
@@ -113,10 +105,10 @@ impl Fault {
                 size = limits::DISK_BYTES / MB,
                 count = limits::FILES
             ),
-            Fault::Trap { .. } => {
+            Fault::Trap => {
                 t!("The program crashed on an illegal operation, such as reading outside its memory.").into()
             }
-            Fault::Panic { message, .. } => {
+            Fault::Panic { message } => {
                 t!("The program crashed with “{message}”. Its log has the stack trace.", message)
             }
             Fault::Exit { status, .. } => {
@@ -148,6 +140,9 @@ impl fmt::Display for Fault {
 
 impl From<wasmparser::BinaryReaderError> for Fault {
     fn from(error: wasmparser::BinaryReaderError) -> Self {
+        if error.missing_wasm_feature().is_some() {
+            return Fault::OtherShape;
+        }
         Fault::Broken { why: printable(&error.to_string()) }
     }
 }

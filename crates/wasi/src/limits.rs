@@ -4,6 +4,8 @@ pub(crate) const MB: usize = 1 << 20;
 
 /// The size of a module's file.
 pub const MODULE_BYTES: usize = 32 * MB;
+/// The size of one function, or of a section of declarations.
+pub const PIECE_BYTES: usize = 2 * MB;
 /// The entries in its table, which has one for each of Go's functions.
 pub const TABLE_ENTRIES: u64 = 200_000;
 /// The memory of one process.

@@ -31,6 +31,11 @@ pub trait Process {
     /// A fault ends the process, and every later step returns the same fault.
     fn step(&mut self, now_us: u64, line: Option<&str>) -> Result<Output, Fault>;
 
+    /// After a fault, the lines that best explain it, from the log of the step that failed.
+    fn final_log(&self) -> Vec<String> {
+        Vec::new()
+    }
+
     /// The files as they are now. As when a real process is killed, every completed write survives.
     fn disk(&self) -> Disk;
 

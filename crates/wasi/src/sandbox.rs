@@ -45,22 +45,27 @@ impl Sandboxed {
             self.globals[index as usize] = value;
         }
         let ending = self.instance.run(&mut self.host, &mut self.globals);
-        let mut output = self.host.end_step(now_us)?;
+        if let Some(fault) = self.host.fault.take().or_else(|| self.diagnose(ending)) {
+            return Err(fault);
+        }
+        let mut output = self.host.end_step(now_us);
         if self.global(SUSPENDED) == i64::from(PREEMPTED) {
             self.busy_waits = true;
             output.wake_at = Some(now_us.saturating_add(TIME_SLICE_US));
         }
-        match ending {
-            Ending::Returned if self.global(SUSPENDED) == 0 => {
-                Err(Fault::Exit { status: 0, log: output.log })
-            }
-            Ending::Returned => Ok(Output { steps: limits::FUEL.abs_diff(self.global(FUEL)), ..output }),
-            Ending::StackOverflow => Err(Fault::StackOverflow),
-            Ending::Trapped if self.global(STACK) < 0 => Err(Fault::StackOverflow),
-            Ending::Trapped if self.global(OUT_OF_MEMORY) != 0 => Err(Fault::OutOfMemory),
-            Ending::Trapped if self.global(FUEL) < 0 => Err(Fault::EndlessLoop),
-            Ending::Trapped => Err(Fault::Trap { log: output.log }),
-        }
+        Ok(Output { steps: limits::FUEL.abs_diff(self.global(FUEL)), ..output })
+    }
+
+    fn diagnose(&mut self, ending: Ending) -> Option<Fault> {
+        Some(match ending {
+            Ending::Returned if self.global(SUSPENDED) != 0 => return None,
+            Ending::Returned => self.host.stdio.explain_exit(0),
+            Ending::StackOverflow => Fault::StackOverflow,
+            Ending::Trapped if self.global(STACK) < 0 => Fault::StackOverflow,
+            Ending::Trapped if self.global(OUT_OF_MEMORY) != 0 => Fault::OutOfMemory,
+            Ending::Trapped if self.global(FUEL) < 0 => self.host.stdio.explain_long_step(),
+            Ending::Trapped => Fault::Trap,
+        })
     }
 }
 
@@ -70,6 +75,10 @@ impl Process for Sandboxed {
             return Err(fault.clone());
         }
         self.run(now_us, line).inspect_err(|fault| self.fault = Some(fault.clone()))
+    }
+
+    fn final_log(&self) -> Vec<String> {
+        self.host.stdio.final_log()
     }
 
     fn disk(&self) -> Disk {

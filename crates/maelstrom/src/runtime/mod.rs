@@ -80,7 +80,7 @@ impl From<String> for Crash {
 
 impl From<Fault> for Crash {
     fn from(fault: Fault) -> Self {
-        Crash { message: fault.to_string(), log: Fault::log(&fault).to_vec() }
+        fault.to_string().into()
     }
 }
 
@@ -108,7 +108,9 @@ impl Instance {
                 *process = Some(program.executable.spawn(environment)?);
                 Ok(Output::default())
             }
-            (ProcessInput::Step { now, line }, Some(process)) => Ok(process.step(*now, line.as_deref())?),
+            (ProcessInput::Step { now, line }, Some(process)) => process
+                .step(*now, line.as_deref())
+                .map_err(|fault| Crash { log: process.final_log(), ..fault.into() }),
             (ProcessInput::Step { .. }, None) => Ok(Output::default()),
         }
     }

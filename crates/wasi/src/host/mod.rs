@@ -29,12 +29,13 @@ pub struct Host {
     random: Pcg32,
     clock: Clock,
     wait: Option<poll::Wait>,
-    stdio: Stdio,
+    pub(crate) stdio: Stdio,
     disk: Disk,
     descriptors: Descriptors,
     calls_in_step: u32,
     bytes_in_step: u64,
-    fault: Option<Fault>,
+    /// Why the host has ended the process.
+    pub(crate) fault: Option<Fault>,
 }
 
 impl Default for Host {
@@ -74,7 +75,7 @@ impl Host {
             // A program that ignored the error would lose data, and be blamed for our limit.
             self.fault = Some(Fault::DiskFull);
         } else if self.calls_in_step > limits::HOST_CALLS || self.bytes_in_step > limits::HOST_BYTES as u64 {
-            self.fault.get_or_insert(Fault::EndlessLoop);
+            self.fault.get_or_insert(self.stdio.explain_long_step());
         }
         self.fault.is_none().then(|| result.map_or_else(|errno| errno as i32, |()| 0))
     }
@@ -85,13 +86,10 @@ impl Host {
         line.map_or(Ok(()), |line| self.stdio.deliver(line))
     }
 
-    pub(crate) fn end_step(&mut self, now_us: u64) -> Result<Output, Fault> {
-        if let Some(fault) = self.fault.take() {
-            return Err(fault);
-        }
+    pub(crate) fn end_step(&mut self, now_us: u64) -> Output {
         let deadline_ns = self.wait.and_then(|wait| wait.deadline_ns);
         let wake_at = deadline_ns.map(|ns| clock::simulated_us(ns).max(now_us.saturating_add(1)));
-        Ok(Output { lines: self.stdio.take_output(), log: self.stdio.take_log(), wake_at, steps: 0 })
+        Output { lines: self.stdio.take_output(), log: self.stdio.take_log(), wake_at, steps: 0 }
     }
 
     pub(crate) fn disk(&self) -> Disk {

@@ -8,6 +8,8 @@ use std::mem::take;
 /// Go exits with this status after it has printed a line with one of the prefixes.
 const PANIC_STATUS: u32 = 2;
 const PANIC_PREFIXES: [&str; 2] = ["panic: ", "fatal error: "];
+const FINAL_LINES: usize = 20;
+const LINES_BEFORE_PANIC: usize = 3;
 
 #[derive(Clone, Default)]
 pub struct Stdio {
@@ -82,14 +84,27 @@ impl Stdio {
         }
         match self.panic.take().filter(|_| status == PANIC_STATUS) {
             Some(message) if message == "fatal error: out of memory" => Fault::OutOfMemory,
-            Some(message) => Fault::Panic { message, log: self.take_log() },
-            None => Fault::Exit { status, log: self.take_log() },
+            Some(message) => Fault::Panic { message },
+            None => Fault::Exit { status, last_log_line: self.log.back().cloned().unwrap_or_default() },
         }
+    }
+
+    /// The end of the log, or else the top of a long stack trace.
+    pub fn final_log(&self) -> Vec<String> {
+        let end = self.log.len().saturating_sub(FINAL_LINES);
+        let panic = self.log.iter().rposition(|line| is_panic(line));
+        let start = panic.map_or(end, |line| end.min(line.saturating_sub(LINES_BEFORE_PANIC)));
+        self.log.range(start..).take(FINAL_LINES).cloned().collect()
+    }
+
+    /// A loop that keeps sending can reach another limit before it reaches the one for output.
+    pub fn explain_long_step(&self) -> Fault {
+        if self.output_lines > limits::OUTPUT_LINES / 10 { Fault::Flood } else { Fault::EndlessLoop }
     }
 
     fn finish_log_line(&mut self) {
         let line = String::from_utf8_lossy(&take(&mut self.unfinished_log_line)).into_owned();
-        if PANIC_PREFIXES.iter().any(|prefix| line.starts_with(prefix)) {
+        if is_panic(&line) {
             self.panic = Some(printable(&line));
         }
         if self.log.len() == limits::LOG_LINES {
@@ -97,6 +112,10 @@ impl Stdio {
         }
         self.log.push_back(line);
     }
+}
+
+fn is_panic(line: &str) -> bool {
+    PANIC_PREFIXES.iter().any(|prefix| line.starts_with(prefix))
 }
 
 fn count_newlines(bytes: &[u8]) -> usize {

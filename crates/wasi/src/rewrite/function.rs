@@ -29,7 +29,7 @@ pub fn rewrite(
     let scratch = Scratch { i32: locals, f32: locals + 1, f64: locals + 2 };
 
     let (original, base) = (body.as_bytes(), body.range().start);
-    let (mut code, mut meter, mut jumps) = (Vec::new(), Meter::default(), Jumps::default());
+    let (mut code, mut meter, mut jumps) = (Vec::new(), Meter::new(), Jumps::default());
     let (mut operands_max, mut after_small_constant) = (0, false);
     runtime.on_entry(&mut InstructionSink::new(&mut code), index);
     let mut operators = body.get_operators_reader()?;
@@ -44,11 +44,16 @@ pub fn rewrite(
         {
             meter::charge_for_bytes(&mut InstructionSink::new(&mut code), scratch.i32);
         }
-        if let Some(relative_depth) = jumps.shortcut(&operator, validator.control_stack_height()) {
+        let shortcut = jumps.shortcut(&operator, validator.control_stack_height());
+        let branch = if matches!(operator, Operator::Return) { Some(return_label) } else { shortcut };
+        if let Some(relative_depth) = branch {
             operator = Operator::Br { relative_depth };
-            InstructionSink::new(&mut code).br(relative_depth);
-        } else if matches!(operator, Operator::Return) {
-            InstructionSink::new(&mut code).br(return_label);
+        }
+        if let fuel @ 1.. = meter.due_before(&operator) {
+            meter::charge(&mut InstructionSink::new(&mut code), fuel);
+        }
+        if let Some(label) = branch {
+            InstructionSink::new(&mut code).br(label);
         } else {
             code.extend_from_slice(&original[offset - base..operators.original_position() - base]);
         }
@@ -60,24 +65,27 @@ pub fn rewrite(
             }
             _ => canonicalise_nan(code, &operator, scratch),
         }
-        if meter.is_due_after(&operator) {
-            meter::charge(code, 1);
-        }
         after_small_constant = matches!(operator, Operator::I32Const { value: 0..=BULK_BYTES_FREE });
     }
     operators.finish()?;
-    in_frame(code, body, signature, meter::frame_bytes(locals + operands_max))
+    in_frame(code, body, signature, meter::frame_bytes(locals + operands_max), meter.settle())
 }
 
 /// Turns the body into a block, so that every way out of it gives the frame back.
-fn in_frame(code: Vec<u8>, body: &FunctionBody, signature: &FuncType, frame_bytes: i32) -> Result<Function> {
+fn in_frame(
+    code: Vec<u8>,
+    body: &FunctionBody,
+    signature: &FuncType,
+    frame_bytes: i32,
+    fuel: i32,
+) -> Result<Function> {
     let locals =
         body.get_locals_reader()?.into_iter().map(|group| group.map(|(count, ty)| (count, number_type(ty))));
     let scratch = [ValType::I32, ValType::F32, ValType::F64].map(|ty| Ok((1, ty)));
     let mut function = Function::new(locals.chain(scratch).collect::<Result<Vec<_>>>()?);
     let result =
         signature.results().first().map_or(BlockType::Empty, |&ty| BlockType::Result(number_type(ty)));
-    meter::enter_frame(&mut function.instructions(), frame_bytes);
+    meter::enter_frame(&mut function.instructions(), frame_bytes, fuel);
     function.instructions().block(result);
     function.raw(code);
     meter::leave_frame(&mut function.instructions(), frame_bytes);

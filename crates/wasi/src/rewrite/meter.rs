@@ -4,67 +4,106 @@ use crate::globals::{FUEL, OUT_OF_MEMORY, STACK};
 use wasm_encoder::{BlockType, InstructionSink};
 use wasmparser::Operator;
 
-/// No path runs more instructions than this without paying, so a long loop body is no way around the limit.
-const STRETCH_INSTRUCTIONS: u32 = 200;
+/// A unit of fuel pays for this many simple instructions.
+const UNIT_INSTRUCTIONS: u32 = 16;
+/// Charging takes time too, so code without loops pays only after this many.
+const STRETCH_INSTRUCTIONS: u32 = 256;
 /// Copying or filling 32 bytes costs a unit.
 const BULK_SHIFT: i32 = 5;
-/// Up to this constant length, a copy counts as an ordinary instruction.
+/// Up to this constant length, a copy has a fixed price.
 pub const BULK_BYTES_FREE: i32 = 256;
 
 /// Follows the longest path through a function since fuel was last charged.
-#[derive(Default)]
 pub struct Meter {
     unpaid: u32,
-    /// For each open block, the most unpaid instructions on a path that skips to its end.
-    blocks: Vec<u32>,
+    /// The open blocks, starting with the function's body.
+    blocks: Vec<Block>,
+}
+
+enum Block {
+    Loop,
+    /// Holds the most unpaid instructions on a path that skips to the block's end.
+    Forward(u32),
 }
 
 impl Meter {
-    /// Returns whether a unit of fuel must be charged after `operator`.
-    pub fn is_due_after(&mut self, operator: &Operator) -> bool {
+    pub fn new() -> Self {
+        Meter { unpaid: 0, blocks: vec![Block::Forward(0)] }
+    }
+
+    /// Takes each valid instruction, and returns the fuel to charge before it. A `return` must have become a branch.
+    pub fn due_before(&mut self, operator: &Operator) -> i32 {
+        self.unpaid += weight(operator);
+        let mut due = if self.unpaid >= STRETCH_INSTRUCTIONS { self.settle() } else { 0 };
         match operator {
-            Operator::Loop { .. } => {
-                self.blocks.push(0);
-                self.unpaid = 0;
-                return true;
-            }
-            Operator::Block { .. } => self.blocks.push(0),
-            Operator::If { .. } => self.blocks.push(self.unpaid),
+            Operator::Loop { .. } => self.blocks.push(Block::Loop),
+            Operator::Block { .. } => self.blocks.push(Block::Forward(0)),
+            Operator::If { .. } => self.blocks.push(Block::Forward(self.unpaid)),
             Operator::Else => {
-                self.branch(0);
-                self.unpaid = self.blocks.last().copied().unwrap_or_default();
+                if let Some(Block::Forward(skipping)) = self.blocks.last_mut() {
+                    self.unpaid = self.unpaid.max(*skipping);
+                    *skipping = self.unpaid;
+                }
             }
-            Operator::End => self.unpaid = self.unpaid.max(self.blocks.pop().unwrap_or_default()),
-            Operator::BrIf { relative_depth } => {
-                self.unpaid += 1;
-                self.branch(*relative_depth);
+            Operator::End => {
+                if let Some(Block::Forward(skipping)) = self.blocks.pop() {
+                    self.unpaid = self.unpaid.max(skipping);
+                }
             }
-            Operator::Br { relative_depth } => self.leave([*relative_depth]),
+            Operator::Br { relative_depth } | Operator::BrIf { relative_depth } => {
+                due += self.branch(*relative_depth);
+            }
             Operator::BrTable { targets } => {
-                self.leave(targets.targets().flatten().chain([targets.default()]));
+                for label in targets.targets().flatten().chain([targets.default()]) {
+                    due += self.branch(label);
+                }
             }
-            Operator::Return | Operator::Unreachable => self.leave([]),
-            _ => self.unpaid += 1,
+            _ => {}
         }
-        let due = self.unpaid >= STRETCH_INSTRUCTIONS;
-        if due {
+        if matches!(operator, Operator::Br { .. } | Operator::BrTable { .. } | Operator::Unreachable) {
             self.unpaid = 0;
         }
         due
     }
 
-    fn branch(&mut self, label: u32) {
-        if let Some(block) = self.blocks.iter_mut().nth_back(label as usize) {
-            *block = self.unpaid.max(*block);
-        }
+    /// Returns the fuel for the instructions that are still unpaid.
+    pub fn settle(&mut self) -> i32 {
+        std::mem::take(&mut self.unpaid).div_ceil(UNIT_INSTRUCTIONS) as i32
     }
 
-    fn leave(&mut self, labels: impl IntoIterator<Item = u32>) {
-        self.unpaid += 1;
-        for label in labels {
-            self.branch(label);
-        }
-        self.unpaid = 0;
+    /// A branch forward takes its debt along, and a branch backward pays it.
+    fn branch(&mut self, label: u32) -> i32 {
+        let Some(Block::Forward(skipping)) = self.blocks.iter_mut().nth_back(label as usize) else {
+            return self.settle();
+        };
+        *skipping = self.unpaid.max(*skipping);
+        0
+    }
+}
+
+/// Roughly how many simple instructions take as long as this one.
+fn weight(operator: &Operator) -> u32 {
+    use Operator::{
+        Block, End, F32Div, F32Sqrt, F64Div, F64Sqrt, I32DivS, I32DivU, I32RemS, I32RemU, I64DivS, I64DivU,
+        I64RemS, I64RemU, Loop, MemoryCopy, MemoryFill,
+    };
+    match operator {
+        Block { .. } | Loop { .. } | End => 0,
+        I32DivS
+        | I32DivU
+        | I32RemS
+        | I32RemU
+        | I64DivS
+        | I64DivU
+        | I64RemS
+        | I64RemU
+        | F32Div
+        | F64Div
+        | F32Sqrt
+        | F64Sqrt
+        | MemoryCopy { .. }
+        | MemoryFill { .. } => 32,
+        _ => 1,
     }
 }
 
@@ -84,8 +123,9 @@ pub fn frame_bytes(values: u32) -> i32 {
     96 + 8 * values as i32
 }
 
-pub fn enter_frame(code: &mut InstructionSink, bytes: i32) {
-    add(code, FUEL, -1 - bytes / 512);
+/// Also charges, in advance, the `fuel` that the function can owe when it returns.
+pub fn enter_frame(code: &mut InstructionSink, bytes: i32, fuel: i32) {
+    add(code, FUEL, -1 - fuel - bytes / 512);
     add(code, STACK, -bytes);
     trap_if_negative(code.global_get(FUEL).global_get(STACK).i32_or());
 }

@@ -25,48 +25,79 @@ const PAGES_MAX: u64 = limits::MEMORY_BYTES as u64 >> 16;
 /// # Errors
 /// Fails unless `bytes` are a valid module that Go built for wasip1, within the [`limits`].
 pub fn rewrite(bytes: &[u8]) -> Result<Vec<u8>, Fault> {
-    if !bytes.starts_with(b"\0asm") {
-        return Err(Fault::NotWebAssembly);
-    }
-    if bytes.len() > limits::MODULE_BYTES {
-        return Err(Fault::TooLarge);
-    }
-    if Parser::is_component(bytes) {
-        return Err(Fault::OtherShape);
-    }
-    let outline = Outline::read(bytes)?;
-    let runtime = Runtime::recognise(&outline)?;
-    match rewrite_sections(bytes, &outline, &runtime) {
-        Ok(module) => Ok(module.finish()),
-        // The module is intact, but uses features that we don't allow.
-        Err(_) if Validator::new().validate_all(bytes).is_ok() => Err(Fault::OtherShape),
-        Err(error) => Err(error.into()),
-    }
+    let mut rewriter = Rewriter::new(bytes)?;
+    rewriter.advance(usize::MAX)?;
+    Ok(rewriter.finish())
 }
 
-/// Validating the original proves that its code can't refer to the globals, locals and labels that we add.
-fn rewrite_sections(bytes: &[u8], outline: &Outline, runtime: &Runtime) -> wasmparser::Result<Module> {
-    let mut validator = Validator::new_with_features(FEATURES);
-    let (mut module, mut code) = (Module::new(), CodeSection::new());
-    for payload in Parser::new(0).parse_all(bytes) {
-        let payload = payload?;
-        if let ValidPayload::Func(function, body) = validator.payload(&payload)? {
+/// Does the work of [`rewrite()`] in slices.
+pub struct Rewriter<'a> {
+    bytes: &'a [u8],
+    payloads: Box<dyn Iterator<Item = wasmparser::Result<Payload<'a>>> + 'a>,
+    outline: Outline<'a>,
+    runtime: Runtime,
+    /// Validating the original proves that its code can't refer to the globals, locals and labels that we add.
+    validator: Validator,
+    module: Module,
+    code: CodeSection,
+}
+
+impl<'a> Rewriter<'a> {
+    pub fn new(bytes: &'a [u8]) -> Result<Self, Fault> {
+        if !bytes.starts_with(b"\0asm") {
+            return Err(Fault::NotWebAssembly);
+        }
+        if bytes.len() > limits::MODULE_BYTES {
+            return Err(Fault::TooLarge);
+        }
+        if Parser::is_component(bytes) {
+            return Err(Fault::OtherShape);
+        }
+        let outline = Outline::read(bytes)?;
+        Ok(Rewriter {
+            bytes,
+            payloads: Box::new(Parser::new(0).parse_all(bytes)),
+            runtime: Runtime::recognise(&outline)?,
+            outline,
+            validator: Validator::new_with_features(FEATURES),
+            module: Module::new(),
+            code: CodeSection::new(),
+        })
+    }
+
+    /// Writes about this many more bytes of code, and returns whether any work is left.
+    pub fn advance(&mut self, bytes: usize) -> Result<bool, Fault> {
+        let start = self.code.byte_len();
+        while self.code.byte_len() - start < bytes {
+            let Some(payload) = self.payloads.next() else { return Ok(false) };
+            self.add(&payload?)?;
+        }
+        Ok(true)
+    }
+
+    pub fn finish(self) -> Vec<u8> {
+        self.module.finish()
+    }
+
+    fn add(&mut self, payload: &Payload) -> wasmparser::Result<()> {
+        let Rewriter { outline, runtime, module, code, .. } = self;
+        if let ValidPayload::Func(function, body) = self.validator.payload(payload)? {
             let signature = &outline.types[function.ty as usize];
             code.function(&function::rewrite(function, &body, signature, runtime)?);
             if code.len() as usize == outline.bodies.len() {
-                module.section(&code);
+                module.section(code);
             }
         }
-        let Some((id, range)) = payload.as_section() else { continue };
+        let Some((id, range)) = payload.as_section() else { return Ok(()) };
         match payload {
-            Payload::CustomSection(_) | Payload::CodeSectionStart { .. } => continue,
+            Payload::CustomSection(_) | Payload::CodeSectionStart { .. } => module,
             Payload::MemorySection(_) => module.section(&memory_section(outline.memory_pages[0])),
             Payload::GlobalSection(_) => module.section(&global_section()),
             Payload::ExportSection(_) => module.section(&export_section(runtime.entry)),
-            _ => module.section(&RawSection { id, data: &bytes[range] }),
+            _ => module.section(&RawSection { id, data: &self.bytes[range] }),
         };
+        Ok(())
     }
-    Ok(module)
 }
 
 fn memory_section(minimum: u64) -> MemorySection {

@@ -25,7 +25,13 @@ pub struct Outline<'a> {
 impl<'a> Outline<'a> {
     pub fn read(bytes: &'a [u8]) -> Result<Self, Fault> {
         let mut outline = Outline::default();
-        Parser::new(0).parse_all(bytes).try_for_each(|payload| outline.add(payload?))?;
+        for (index, payload) in (0..).zip(Parser::new(0).parse_all(bytes)) {
+            let payload = payload?;
+            if index > limits::TABLE_ENTRIES || unsliced_bytes(&payload) > limits::PIECE_BYTES {
+                return Err(Fault::TooLarge);
+            }
+            outline.add(payload)?;
+        }
         Ok(outline)
     }
 
@@ -62,7 +68,7 @@ impl<'a> Outline<'a> {
             // A start function would run outside any step.
             Payload::StartSection { .. } => return Err(Fault::OtherShape),
             Payload::CodeSectionEntry(body) => self.bodies.push(body),
-            Payload::CustomSection(section) => {
+            Payload::CustomSection(section) if self.function_names.is_empty() => {
                 if let KnownCustom::Name(names) = section.as_known() {
                     self.function_names = function_names(names).unwrap_or_default();
                 }
@@ -84,6 +90,15 @@ impl<'a> Outline<'a> {
         }
         self.imports.push(name);
         Ok(())
+    }
+}
+
+/// How much of a payload is validated in one go. Data is only copied, and code arrives one function at a time.
+fn unsliced_bytes(payload: &Payload) -> usize {
+    match payload {
+        Payload::CodeSectionEntry(body) => body.range().len(),
+        Payload::CodeSectionStart { .. } | Payload::DataSection(_) | Payload::CustomSection(_) => 0,
+        _ => payload.as_section().map_or(0, |(_, range)| range.len()),
     }
 }
 

@@ -106,7 +106,7 @@ fn each_runaway_gets_its_own_fault() {
         ("hoard", Fault::OutOfMemory),
         ("recurse", Fault::StackOverflow),
         ("fill", Fault::DiskFull),
-        ("exit", Fault::Exit { status: 3, log: vec!["bye".to_owned()] }),
+        ("exit", Fault::Exit { status: 3, last_log_line: "bye".to_owned() }),
     ] {
         let Some(fault) = fault(command) else { return };
         assert_eq!(fault, expected, "{command}");
@@ -115,7 +115,8 @@ fn each_runaway_gets_its_own_fault() {
 
 #[test]
 fn a_panic_is_reported_in_the_step_that_caused_it() {
-    let Some(fault) = fault("panic") else { return };
+    let Some(mut process) = spawn(1) else { return };
+    let fault = process.step(0, Some("panic")).unwrap_err();
     assert!(fault.to_string().contains("index out of range [3]"), "{fault}");
-    assert!(fault.log().iter().any(|line| line.contains("probe.go:")) && !fault.might_run_natively());
+    assert!(process.final_log().iter().any(|line| line.contains("probe.go:")) && !fault.might_run_natively());
 }

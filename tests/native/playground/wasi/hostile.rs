@@ -42,7 +42,19 @@ fn long_code_pays_even_if_it_branches_around_the_charges() {
             code.block(Empty).i32_const(1).br_if(0).loop_(Empty).end().end();
         }
     });
-    assert!(output.unwrap().steps >= 10);
+    assert!(output.unwrap().steps >= 2_000 / 16);
+}
+
+#[test]
+fn every_iteration_pays_for_its_length() {
+    let output = first_step(|code| {
+        code.loop_(Empty);
+        for _ in 0..80 {
+            code.i32_const(0).drop();
+        }
+        code.local_get(0).i32_const(1).i32_add().local_tee(0).i32_const(1_000).i32_ne().br_if(0).end();
+    });
+    assert!(output.unwrap().steps >= 10_000);
 }
 
 #[test]
@@ -65,10 +77,7 @@ fn only_the_end_of_a_long_log_is_kept() {
 #[test]
 fn memory_and_stack_are_limited() {
     assert_eq!(for_ever(|code| _ = code.i32_const(100).memory_grow(0).drop()), Fault::OutOfMemory);
-    assert_eq!(
-        for_ever(|code| _ = code.i32_const(-1).i32_load(ANYWHERE).drop()),
-        Fault::Trap { log: Vec::new() }
-    );
+    assert_eq!(for_ever(|code| _ = code.i32_const(-1).i32_load(ANYWHERE).drop()), Fault::Trap);
     // Wasmtime's own stack has room for either depth.
     for (depth, fault) in [(3_000, None), (4_000, Some(Fault::StackOverflow))] {
         let result = first_step(|code| {

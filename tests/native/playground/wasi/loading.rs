@@ -2,7 +2,7 @@
 
 use super::module::{GO, Shape};
 use netsplit_native_sandbox::wasi::load;
-use netsplit_wasi::{Fault, rewrite};
+use netsplit_wasi::{Fault, limits, rewrite};
 
 fn refusal(shape: &Shape) -> Option<Fault> {
     rewrite(&shape.build(|_| {})).err()
@@ -20,6 +20,8 @@ fn each_unsuitable_module_gets_its_own_fault() {
     );
     assert_eq!(refusal(&Shape { pages: 5_000, ..GO }), Some(Fault::OutOfMemory));
     assert_eq!(refusal(&Shape { table_entries: 9_000_000, ..GO }), Some(Fault::TooLarge));
+    let long_function = GO.build(|code| (0..limits::PIECE_BYTES).for_each(|_| _ = code.nop()));
+    assert_eq!(rewrite(&long_function).err(), Some(Fault::TooLarge));
 }
 
 #[test]
