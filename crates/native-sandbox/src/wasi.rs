@@ -8,9 +8,6 @@ use wasmtime::{
     Val, format_err,
 };
 
-/// The unit in which the operating system shares memory between instances.
-const PAGE_BYTES: usize = 4_096;
-
 /// Validates, rewrites and compiles a module. Its processes need 1 MB of their thread's stack.
 ///
 /// # Errors
@@ -129,21 +126,16 @@ impl engine::Instance for Instance {
         }
     }
 
-    fn fork(&self) -> Option<Box<dyn engine::Instance>> {
-        let mut fork = Instance::new(&self.compiled).ok()?;
-        let initial_pages = fork.memory.data_size(&fork.store) / PAGE_BYTES;
-        let growth = self.memory.size(&self.store) - fork.memory.size(&fork.store);
-        fork.memory.grow(&mut fork.store, growth).ok()?;
-        let originals = self.memory.data(&self.store).chunks(PAGE_BYTES);
-        let copies = fork.memory.data_mut(&mut fork.store).chunks_mut(PAGE_BYTES);
-        // Pages that aren't written to take up no memory. Even reading a new page would cost a page fault.
-        for (index, (original, copy)) in originals.zip(copies).enumerate() {
-            let fresh = if index < initial_pages { &*copy } else { &[0; PAGE_BYTES] };
-            if original != fresh {
-                copy.copy_from_slice(original);
-            }
+    fn memory(&mut self) -> Box<dyn engine::Memory + '_> {
+        Box::new(self.memory.data_mut(&mut self.store))
+    }
+
+    fn resize(&mut self, bytes: u64) -> Result<(), Fault> {
+        if bytes < self.memory_bytes() {
+            *self = Instance::new(&self.compiled).map_err(|error| engine_fault(&error))?;
         }
-        Some(Box::new(fork))
+        let pages = (bytes - self.memory_bytes()) / self.memory.page_size(&self.store);
+        self.memory.grow(&mut self.store, pages).map(drop).map_err(|error| engine_fault(&error))
     }
 
     fn memory_bytes(&self) -> u64 {

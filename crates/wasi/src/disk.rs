@@ -17,7 +17,9 @@ pub struct Disk {
     /// Files that have lost their path, but might still be open.
     orphans: BTreeSet<Inode>,
     last_inode: Inode,
-    bytes: usize,
+    pub(crate) bytes: usize,
+    /// The number of changes so far.
+    pub(crate) writes: u64,
 }
 
 impl Default for Disk {
@@ -29,6 +31,7 @@ impl Default for Disk {
             orphans: BTreeSet::new(),
             last_inode: Self::ROOT + 1,
             bytes: 0,
+            writes: 0,
         }
     }
 }
@@ -72,6 +75,7 @@ impl Disk {
         contents.resize(size, 0);
         contents.shrink_to(2 * size);
         self.bytes = others + size;
+        self.writes += 1;
         Ok(contents)
     }
 
@@ -84,8 +88,9 @@ impl Disk {
             return Err(Errno::NoSpace);
         }
         self.last_inode += 1;
-        Arc::make_mut(&mut self.paths).insert(path.to_owned(), self.last_inode);
-        Ok(self.last_inode)
+        let inode = self.last_inode;
+        self.paths_mut().insert(path.to_owned(), inode);
+        Ok(inode)
     }
 
     pub(crate) fn create_file(&mut self, path: &str) -> Result<Inode> {
@@ -99,7 +104,7 @@ impl Disk {
         if !self.is_file(inode) {
             return Err(Errno::IsDirectory);
         }
-        Arc::make_mut(&mut self.paths).remove(path);
+        self.paths_mut().remove(path);
         self.orphans.insert(inode);
         Ok(())
     }
@@ -111,7 +116,7 @@ impl Disk {
         if path.is_empty() || self.descendants(path).next().is_some() {
             return Err(Errno::NotEmpty);
         }
-        Arc::make_mut(&mut self.paths).remove(path);
+        self.paths_mut().remove(path);
         Ok(())
     }
 
@@ -132,7 +137,7 @@ impl Disk {
             Ok(_) => self.remove_directory(to)?,
             Err(_) => {}
         }
-        let paths = Arc::make_mut(&mut self.paths);
+        let paths = self.paths_mut();
         for (suffix, inode) in moved {
             paths.remove(&format!("{from}{suffix}"));
             paths.insert(format!("{to}{suffix}"), inode);
@@ -148,6 +153,11 @@ impl Disk {
                 Arc::make_mut(&mut self.contents).remove(inode).map_or(0, |contents| contents.len());
         }
         self.orphans = kept;
+    }
+
+    fn paths_mut(&mut self) -> &mut BTreeMap<String, Inode> {
+        self.writes += 1;
+        Arc::make_mut(&mut self.paths)
     }
 
     fn check_parent(&self, path: &str) -> Result {

@@ -31,8 +31,13 @@ pub trait Instance {
     /// after a trap.
     fn run(&mut self, host: &mut Host, globals: &mut Globals) -> Ending;
 
-    /// Creates another instance with a copy of the memory.
-    fn fork(&self) -> Option<Box<dyn Instance>>;
+    fn memory(&mut self) -> Box<dyn Memory + '_>;
+
+    /// Gives the memory this size, and any contents. A memory can't shrink, so that takes a new instance.
+    ///
+    /// # Errors
+    /// Fails if the engine has run out of resources.
+    fn resize(&mut self, bytes: u64) -> Result<(), Fault>;
 
     /// The current size of the memory.
     fn memory_bytes(&self) -> u64;

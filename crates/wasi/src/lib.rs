@@ -13,6 +13,7 @@ mod errno;
 mod fault;
 mod globals;
 mod host;
+mod image;
 pub mod limits;
 mod process;
 mod rewrite;
@@ -22,6 +23,6 @@ pub mod web;
 
 pub use disk::Disk;
 pub use fault::Fault;
-pub use process::{Environment, Executable, Output, Process};
+pub use process::{Environment, Executable, Output, Process, Snapshot};
 pub use rewrite::rewrite;
 pub use sandbox::Sandbox;

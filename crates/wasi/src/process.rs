@@ -1,6 +1,8 @@
 //! What a simulator sees of a program: lines in, lines out, and one timer.
 
 use crate::{Disk, Fault};
+use std::any::Any;
+use std::rc::Rc;
 
 /// A loaded program, from which any number of processes can start.
 pub trait Executable {
@@ -34,11 +36,31 @@ pub trait Process {
     /// The files as they are now. As when a real process is killed, every completed write survives.
     fn disk(&self) -> Disk;
 
-    /// Takes a snapshot: an independent process in the same state. Returns `None` if that isn't possible.
-    fn fork(&self) -> Option<Box<dyn Process>>;
+    /// Saves the whole state. The snapshot shares what it has in common with a `similar` one.
+    fn snapshot(&mut self, similar: Option<&dyn Snapshot>) -> Rc<dyn Snapshot>;
 
-    /// The size of the process's memory, which is roughly what a fork costs.
+    /// Takes on the state of a snapshot, which can come from any process of the same executable.
+    ///
+    /// # Errors
+    /// Fails if the engine has run out of resources.
+    fn restore(&mut self, snapshot: &dyn Snapshot) -> Result<(), Fault>;
+
+    /// The size of the process's memory and files.
     fn memory_bytes(&self) -> u64;
+}
+
+/// The saved state of a process.
+pub trait Snapshot: Any {
+    /// Its share of the memory that all snapshots take up.
+    fn bytes(&self) -> u64;
+}
+
+impl dyn Snapshot {
+    /// # Panics
+    /// Panics if the snapshot comes from another kind of process.
+    pub fn downcast<T: Snapshot>(&self) -> &T {
+        (self as &dyn Any).downcast_ref().expect("a snapshot stays with its executable")
+    }
 }
 
 /// What a process did in one step.
@@ -48,6 +70,8 @@ pub struct Output {
     pub lines: Vec<String>,
     /// The same for standard error. Of a very long log, only the end is kept.
     pub log: Vec<String>,
+    /// Whether it changed any file.
+    pub has_written: bool,
     /// When its next timer is due, in microseconds. This is always in the future, and replaces earlier values.
     pub wake_at: Option<u64>,
     /// The fuel that it used, which is the same on every engine.

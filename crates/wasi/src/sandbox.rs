@@ -2,7 +2,9 @@
 
 use crate::engine::{Ending, Globals, Host, Instance, Module};
 use crate::globals::{FUEL, OUT_OF_MEMORY, POLLS, PREEMPTED, STACK, SUSPENDED};
-use crate::{Disk, Environment, Executable, Fault, Output, Process, limits};
+use crate::image::Image;
+use crate::{Disk, Environment, Executable, Fault, Output, Process, Snapshot, limits};
+use std::rc::Rc;
 
 /// A program that polls this often in one step is busy-waiting.
 const BUSY_POLLS: i64 = 50_000;
@@ -31,6 +33,20 @@ struct Sandboxed {
     /// A program that was preempted once is preempted early from then on, because spinning costs real time.
     busy_waits: bool,
     fault: Option<Fault>,
+}
+
+struct Saved {
+    image: Image,
+    host: Host,
+    globals: Globals,
+    busy_waits: bool,
+    fault: Option<Fault>,
+}
+
+impl Snapshot for Saved {
+    fn bytes(&self) -> u64 {
+        self.image.own_bytes() + self.host.disk.bytes as u64
+    }
 }
 
 impl Sandboxed {
@@ -69,24 +85,36 @@ impl Process for Sandboxed {
         if let Some(fault) = &self.fault {
             return Err(fault.clone());
         }
-        self.run(now_us, line).inspect_err(|fault| self.fault = Some(fault.clone()))
+        let writes = self.host.disk.writes;
+        let output = self.run(now_us, line).inspect_err(|fault| self.fault = Some(fault.clone()))?;
+        Ok(Output { has_written: self.host.disk.writes > writes, ..output })
     }
 
     fn disk(&self) -> Disk {
         self.host.disk()
     }
 
-    fn fork(&self) -> Option<Box<dyn Process>> {
-        Some(Box::new(Sandboxed {
-            instance: self.instance.fork()?,
+    fn snapshot(&mut self, similar: Option<&dyn Snapshot>) -> Rc<dyn Snapshot> {
+        let similar = similar.map(|snapshot| &snapshot.downcast::<Saved>().image);
+        Rc::new(Saved {
+            image: Image::of(&*self.instance.memory(), similar),
             host: self.host.clone(),
             globals: self.globals,
             busy_waits: self.busy_waits,
             fault: self.fault.clone(),
-        }))
+        })
+    }
+
+    fn restore(&mut self, snapshot: &dyn Snapshot) -> Result<(), Fault> {
+        let Saved { image, host, globals, busy_waits, fault } = snapshot.downcast();
+        self.instance.resize(image.memory_bytes())?;
+        image.write_to(&mut *self.instance.memory());
+        (self.host, self.globals, self.busy_waits, self.fault) =
+            (host.clone(), *globals, *busy_waits, fault.clone());
+        Ok(())
     }
 
     fn memory_bytes(&self) -> u64 {
-        self.instance.memory_bytes()
+        self.instance.memory_bytes() + self.host.disk.bytes as u64
     }
 }

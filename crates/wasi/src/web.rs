@@ -111,11 +111,18 @@ impl engine::Instance for Instance {
         }
     }
 
-    fn fork(&self) -> Option<Box<dyn engine::Instance>> {
-        let fork = Instance::new(&self.compiled).ok()?;
-        fork.memory.grow((self.bytes().length() - fork.bytes().length()) >> 16);
-        fork.bytes().set(&self.bytes(), 0);
-        Some(Box::new(fork))
+    fn memory(&mut self) -> Box<dyn Memory + '_> {
+        Box::new(self.bytes())
+    }
+
+    fn resize(&mut self, bytes: u64) -> Result<(), Fault> {
+        if bytes < self.memory_bytes() {
+            *self = Instance::new(&self.compiled).map_err(fault)?;
+        }
+        let pages = ((bytes - self.memory_bytes()) >> 16) as u32;
+        // The binding of `grow` doesn't catch its exception.
+        let grow: Function = get(&self.memory, "grow").unchecked_into();
+        grow.call1(&self.memory, &pages.into()).map(drop).map_err(fault)
     }
 
     fn memory_bytes(&self) -> u64 {

@@ -31,10 +31,12 @@ pub fn run_status_view((handle, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
                 { chip("duplicate", t!("Duplication"), value("duplicate") + "%") }
             </div>
             // The playground says this beside its editor.
-            if player.is_catching_up() && player.lab().program().is_none() {
+            if player.is_computing() && player.lab().program().is_none() {
                 <span class="then">
                     <span class="chip past" role="status">{ t!("Computing the run…") }</span>
-                    <button class="btn small" onclick={dispatch.reform(move |_| Msg::Seek(here))}>{ t!("Stop here") }</button>
+                    if player.is_catching_up() {
+                        <button class="btn small" onclick={dispatch.reform(move |_| Msg::Seek(here))}>{ t!("Stop here") }</button>
+                    }
                 </span>
             } else {
                 { rewound_notice_view(handle, dispatch) }

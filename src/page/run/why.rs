@@ -9,7 +9,7 @@ use netsplit_draw::describe::{self, Cause};
 use netsplit_draw::numbers::seconds;
 use netsplit_engine::controls::{ComparisonTarget, Msg, Playback, PlayerHandle, Question, Selection};
 use netsplit_engine::player::{Player, is_slice_over, start_slice};
-use netsplit_engine::why::{Answer, Inquiry, Step, StepKind};
+use netsplit_engine::why::{Answer, Inquiry, Progress, Step, StepKind};
 use netsplit_sim::When;
 use netsplit_text::t;
 use wasm_bindgen::JsCast;
@@ -18,6 +18,8 @@ use yew::prelude::*;
 
 /// The greatest length of a chain of events that trigger each other.
 const CHAIN_MAX: usize = 7;
+/// A quicker answer shows no progress, which would only flicker.
+const NOTICEABLE_MS: f64 = 300.0;
 
 static ANSWER: Lazy<fn(&Props) -> Html> =
     lazy!(why: fn(&Props) -> Html = |props| html! { <AnswerPanel ..props.clone() /> });
@@ -50,6 +52,8 @@ struct AnswerPanel {
     title: String,
     /// `None` once the answer is known.
     inquiry: Option<Inquiry>,
+    asked_at_ms: f64,
+    progress: Option<Progress>,
     answer: Answer,
     root: NodeRef,
     /// The element that had the focus before this panel took it.
@@ -73,6 +77,8 @@ impl Component for AnswerPanel {
         AnswerPanel {
             title: inquiry.as_ref().map_or_else(|| t!("What led to this").to_owned(), |it| it.title.clone()),
             inquiry,
+            asked_at_ms: platform::now(),
+            progress: None,
             answer: Answer { steps, ..Answer::default() },
             root: NodeRef::default(),
             opener: None,
@@ -82,11 +88,15 @@ impl Component for AnswerPanel {
     fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
         let Some(inquiry) = &mut self.inquiry else { return false };
         start_slice(platform::now);
-        let Some(answer) = inquiry.advance(&is_slice_over) else {
+        // A module's processes can serve only one run at a time.
+        let is_free = !ctx.props().player.get().is_catching_up();
+        let Some(answer) = is_free.then(|| inquiry.advance(&is_slice_over)).flatten() else {
             ctx.link().send_future(TimeoutFuture::new(0));
-            return false;
+            let is_noticeable = platform::now() - self.asked_at_ms >= NOTICEABLE_MS;
+            let progress = Some(inquiry.progress()).filter(|progress| is_noticeable && progress.replay > 0);
+            return std::mem::replace(&mut self.progress, progress) != progress;
         };
-        self.inquiry = None;
+        (self.inquiry, self.progress) = (None, None);
         let shown = std::mem::replace(&mut self.answer, answer).steps;
         if shown.is_empty() {
             self.report_steps(ctx);
@@ -117,6 +127,7 @@ impl Component for AnswerPanel {
             Msg::Select(None)
         });
         let onclick = close.reform(|_: MouseEvent| ());
+        let progress = self.progress.map(|progress| progress_view(progress, &onclick));
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Escape" {
                 event.prevent_default();
@@ -142,6 +153,7 @@ impl Component for AnswerPanel {
                         <b>{ &answer.headline }</b>{ " " }{ &answer.detail }
                     }
                 </p>
+                { progress }
                 { compare }
                 <ol class="say">{ for answer.steps.iter().enumerate().map(step) }</ol>
             </section>
@@ -155,6 +167,17 @@ impl AnswerPanel {
         if !steps.is_empty() {
             ctx.props().dispatch.emit(Msg::ShowSteps(steps));
         }
+    }
+}
+
+fn progress_view(progress: Progress, cancel: &Callback<MouseEvent>) -> Html {
+    let words = t!("Replay {number}", number = progress.replay);
+    html! {
+        <div class="replays">
+            <span aria-hidden="true">{ &words }</span>
+            <progress max="100" value={progress.percent().to_string()} aria-label={words.clone()} />
+            <button type="button" class="btn small" onclick={cancel}>{ t!("Cancel") }</button>
+        </div>
     }
 }
 

@@ -10,7 +10,7 @@ pub use program::{Compression, PLAYGROUND_ID, UserProgram};
 
 use netsplit_kit::lab::{About, Challenge, Faults, Scene};
 use netsplit_sim::{
-    ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, Setting, SettingError, Sim,
+    ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, Setting, SettingError, Sim, When,
 };
 use netsplit_text::t;
 use std::fmt;
@@ -88,6 +88,15 @@ impl Lab {
     /// Returns the WebAssembly module that the lab runs, if any.
     pub fn module(&self) -> Option<&'static dyn UserModule> {
         if let Protocol::Module(module) = self.protocol { Some(module) } else { None }
+    }
+
+    /// If the lab's events are slow, returns the event count at which `world` should next offer a pause on its way to
+    /// `until`. See [`UserModule::prepare`].
+    pub(crate) fn prepare_slow_events(&self, world: &mut dyn Sim, until: When) -> u64 {
+        match self.module() {
+            Some(module) => module.prepare(world, until),
+            None => world.when().events + 1,
+        }
     }
 
     /// Whether the lab comes with Netsplit, and so has a chapter and pseudocode.

@@ -1,6 +1,6 @@
 //! A branch: one possible timeline of a run, with its inputs, its trace and snapshots for rewinding.
 
-use super::retention::{DETAILED_EVENTS_MAX, RerecordedTraceSection};
+use super::retention::{RerecordedTraceSection, detailed_events_max};
 use super::slices::is_slice_over;
 use super::status_log::StatusLog;
 use super::work::WorkSchedule;
@@ -119,6 +119,8 @@ pub struct Branch {
     latest_inputs: Option<(When, When)>,
     /// Whether the head's most recent stop was caused by its time slice running out.
     pub(super) is_interrupted: bool,
+    /// How many times in a row the head has had to wait for a module's process to be restored.
+    pub(super) waits: u32,
     /// The scene's playback speed as a fraction of the usual speed, or `None` until it has been computed.
     pub(super) tempo: Option<f64>,
 }
@@ -133,8 +135,7 @@ impl Branch {
             reached_from: When::default(),
             trace: Trace::default(),
         };
-        // Never prune a slow run: its step budget keeps it short, and re-recording it would be expensive.
-        let detailed_events_max = head.steps_taken().map_or(DETAILED_EVENTS_MAX, |_| u64::MAX);
+        let detailed_events_max = detailed_events_max(setup.lab);
         let nodes = head.node_names().len();
         let titled = setup.scene.and_then(|id| setup.lab.titled(id));
         let name = match titled {
@@ -169,6 +170,7 @@ impl Branch {
             steps_between_snapshots: SNAPSHOT_STEPS,
             latest_inputs: None,
             is_interrupted: false,
+            waits: 0,
             tempo: None,
         })
     }
@@ -217,6 +219,7 @@ impl Branch {
             steps_between_snapshots: self.steps_between_snapshots,
             latest_inputs: None,
             is_interrupted: false,
+            waits: 0,
             tempo: None,
         };
         // A branch that forks before the end of the challenge's scripted inputs no longer counts as that
@@ -265,22 +268,21 @@ impl Branch {
     }
 
     /// Runs the head until `until`, recording the trace and applying inputs as they fall due. A slow run
-    /// stops early when the time slice ends, but only after processing at least one event.
+    /// stops early when the time slice ends, but only after making some progress.
     pub(super) fn simulate_until(&mut self, until: When) {
         let (is_slow, mut events) = (self.has_slow_events(), self.head.when().events);
+        let mut is_waiting = false;
         self.is_interrupted = false;
         loop {
             let mut pause = self.prune_old_details().min(self.next_snapshot());
-            if is_slow {
-                if self.head.when().events > events {
-                    self.snapshot_if_slow_to_replay();
-                    events = self.head.when().events;
-                    self.is_interrupted = !self.head.is_stuck() && is_slice_over();
-                    if self.is_interrupted {
-                        return;
-                    }
+            if is_slow && (is_waiting || self.head.when().events > events) {
+                self.snapshot_if_slow_to_replay();
+                events = self.head.when().events;
+                self.waits = if is_waiting { self.waits + 1 } else { 0 };
+                self.is_interrupted = !self.head.is_stuck() && is_slice_over();
+                if self.is_interrupted {
+                    return;
                 }
-                pause = pause.min(events + 1);
             }
             let next =
                 self.inputs.get(self.head_inputs).map(|stamped| stamped.when).or_else(|| self.next_work());
@@ -288,6 +290,10 @@ impl Branch {
             // An input stamped only with a time might never be reached, so cap the goal at the event count of
             // `until`.
             let goal = When { events: goal.events.min(until.events), ..goal };
+            if is_slow {
+                let ready = self.setup.lab.prepare_slow_events(&mut *self.head, goal);
+                (pause, is_waiting) = (pause.min(ready), ready == events);
+            }
             let piece = When { at: goal.at, events: goal.events.min(pause) };
             let stop = self.head.run(piece, Some(&mut self.recorded));
             match stop {
@@ -345,6 +351,11 @@ impl Branch {
     /// Whether a single event can take a noticeable amount of time.
     pub(super) fn has_slow_events(&self) -> bool {
         self.head.steps_taken().is_some()
+    }
+
+    /// Whether events are slow even the second time. A module's are memoised.
+    pub(super) fn has_slow_replays(&self) -> bool {
+        self.setup.lab.program().is_some()
     }
 
     fn snapshot_if_slow_to_replay(&mut self) {

@@ -6,6 +6,7 @@
 
 use super::branch::Branch;
 use netsplit_sim::{NodeId, Sim, Trace};
+use std::rc::Rc;
 
 /// The bytes for all copies of the world.
 const WORLDS_BYTES: usize = 200_000_000;
@@ -45,14 +46,23 @@ impl Branch {
         self.snapshots.len() > 2 && self.snapshot_bytes() > spare_bytes(&*self.head) / 2
     }
 
+    /// Estimates how much of a module's memo this branch needs and `other` doesn't. A module counts the bytes of its
+    /// memo as [steps](Sim::steps_taken).
+    pub(super) fn memo_bytes_beyond(&self, other: &Branch) -> usize {
+        let is_shared = |world| other.snapshots.iter().any(|snapshot| Rc::ptr_eq(&snapshot.world, world));
+        let Some(all) = self.setup.lab.module().and(self.head.steps_taken()) else { return 0 };
+        let shared = self.snapshots.iter().rfind(|&snapshot| is_shared(&snapshot.world));
+        (all - shared.and_then(|snapshot| snapshot.world.steps_taken()).unwrap_or(0)) as usize
+    }
+
     /// Frees the worlds of an inactive branch, unless they fit into `room` bytes. Returns the remaining room.
-    pub(super) fn free_worlds_beyond(&mut self, room: usize) -> usize {
-        if let Some(left) = room.checked_sub(bytes_of(&*self.head) + self.snapshot_bytes()) {
+    pub(super) fn free_worlds_beyond(&mut self, room: usize, memo_bytes: usize) -> usize {
+        if let Some(left) = room.checked_sub(bytes_of(&*self.head) + self.snapshot_bytes() + memo_bytes) {
             return left;
         }
         // A program's worlds are small, and slow to compute again.
         if !self.is_freed()
-            && !self.has_slow_events()
+            && !self.has_slow_replays()
             && let Ok(placeholder) = self.setup.lab.build(&[], 0)
         {
             (self.head, self.snapshots, self.recorded) = (placeholder, Vec::new(), Trace::default());

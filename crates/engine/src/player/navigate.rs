@@ -201,8 +201,11 @@ impl Player {
     /// lookahead.
     pub fn step_forward(&mut self, step: StepSize) -> bool {
         self.set_playing(false);
-        // If a slow run uses up its time slice, go to the last instant recorded so far.
-        let furthest = (!self.look_for_step(step)).then(|| self.current_branch().head.when());
+        // If a slow run uses up its time slice, go to the last instant recorded so far, but at least to the next event.
+        let furthest = (!self.look_for_step(step)).then(|| {
+            let head = self.current_branch().head.when();
+            When { events: head.events.max(self.current_instant().events + 1), ..head }
+        });
         let Some(when) = self.next_step_target(step).or(furthest) else { return false };
         self.move_playhead_to(when);
         true
@@ -230,7 +233,8 @@ impl Player {
     /// time slice is exhausted.
     pub(super) fn extend_recording_for_step(&mut self) -> bool {
         let (here, head) = (self.current_instant(), self.current_branch().last_recorded_instant());
-        let is_out_of_time = self.current_branch().is_interrupted && head > here && is_slice_over();
+        let branch = self.current_branch();
+        let is_out_of_time = branch.is_interrupted && (head > here || branch.waits > 0) && is_slice_over();
         if is_out_of_time || self.is_lookahead_exhausted() {
             return false;
         }
@@ -316,7 +320,9 @@ impl Player {
     pub(super) fn move_playhead_to(&mut self, when: When) {
         let (branch, here) = (self.current_branch(), self.current_instant());
         let is_far = when < here || when > branch.last_recorded_instant();
-        if is_far && when < branch.head.when() && branch.has_sparse_snapshots() && has_slices() {
+        let is_costly =
+            branch.has_sparse_snapshots() || branch.has_slow_events() && branch.lacks_details_at(when);
+        if is_far && when < branch.head.when() && is_costly && has_slices() {
             self.catch_up = Some(CatchUp::by_replay_to(when));
             self.forget_pacing();
             self.revision += 1;

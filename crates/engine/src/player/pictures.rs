@@ -51,7 +51,7 @@ impl Player {
     /// makes a highlight depend on the instant alone and not on how the reader got there.
     pub fn earlier_picture(&self) -> Option<Rc<Picture>> {
         let (branch, now) = (self.current_branch(), self.current_instant());
-        if branch.has_slow_events() {
+        if branch.has_slow_replays() {
             return None;
         }
         let delay = self.world().network_config().delay_max.max(MS);

@@ -4,15 +4,27 @@ use super::Player;
 use super::branch::{Branch, Snapshot};
 use super::memory::INACTIVE_BRANCHES_BYTES;
 use super::slices::{EVENTS_BETWEEN_CHECKS, is_slice_over};
+use crate::lab::Lab;
 use netsplit_sim::{RunOutcome, Sim, TimedInput, Trace, When};
 
 /// The maximum number of events whose details are kept. At this limit, the events, their messages and their
 /// lines in the story take about 60 MB.
-pub(super) const DETAILED_EVENTS_MAX: u64 = 100_000;
+const DETAILED_EVENTS_MAX: u64 = 100_000;
+/// The same for a module, whose processes need most of the memory.
+const DETAILED_MODULE_EVENTS_MAX: u64 = 20_000;
 /// The number of events before the playhead whose details are needed for drawing.
 const DETAILED_EVENTS_BEFORE_PLAYHEAD: u64 = 10_000;
 /// The number of events after the playhead whose details are kept.
 const DETAILED_EVENTS_AFTER_PLAYHEAD: u64 = 5_000;
+
+pub(super) fn detailed_events_max(lab: &Lab) -> u64 {
+    match (lab.program(), lab.module()) {
+        // A program's step budget keeps its run short, and re-recording it would be expensive.
+        (Some(_), _) => u64::MAX,
+        (_, Some(_)) => DETAILED_MODULE_EVENTS_MAX,
+        _ => DETAILED_EVENTS_MAX,
+    }
+}
 
 /// A section of a run that is being recorded again to restore its pruned details.
 pub(super) struct RerecordedTraceSection {
@@ -158,19 +170,24 @@ impl Branch {
         self.record_until(When { events: head.events.min(shown + DETAILED_EVENTS_AFTER_PLAYHEAD), ..head });
     }
 
-    fn start_distant_replay(&self, target: When) -> DistantReplay {
+    /// Whether the details around `target` have been pruned.
+    pub(super) fn lacks_details_at(&self, target: When) -> bool {
         let has_details = |trace: &Trace| {
             let first = trace.events.first_kept_index() as u64;
             let is_earlier = |n| trace.event(n).is_some_and(|event| event.at < target.at);
             first == 0 || is_earlier(first + DETAILED_EVENTS_BEFORE_PLAYHEAD)
         };
         let is_near = target <= self.last_recorded_instant() && has_details(self.trace_around_playhead());
-        let is_recording = !is_near && !has_details(&self.recorded);
+        !is_near && !has_details(&self.recorded)
+    }
+
+    fn start_distant_replay(&self, target: When) -> DistantReplay {
+        let is_recording = self.lacks_details_at(target);
         let mut snapshot = self.last_snapshot(|snapshot| snapshot.reached_from <= target);
         // The target might come too soon after that snapshot to have enough details before it.
         if is_recording {
-            let latest = snapshot.world.when();
-            snapshot = self.last_snapshot(|snapshot| snapshot.world.when() < latest);
+            let from = snapshot.world.when().events.saturating_sub(DETAILED_EVENTS_BEFORE_PLAYHEAD);
+            snapshot = self.last_snapshot(|snapshot| snapshot.world.when().events <= from);
         }
         DistantReplay::Running {
             section: RerecordedTraceSection::new(snapshot, &self.recorded),
@@ -284,9 +301,16 @@ impl Player {
     /// Shrinks the inactive branches so that their combined details don't exceed the limit for the active
     /// branch, and their worlds fit into their share of the memory. The newest branches keep the most.
     pub(super) fn shrink_inactive_branches(&mut self) {
-        let others = self.branches.iter_mut().enumerate().rev().filter(|(number, _)| *number != self.active);
-        others.fold((DETAILED_EVENTS_MAX, INACTIVE_BRANCHES_BYTES), |(events, bytes), (_, branch)| {
-            (branch.shrink(events), branch.free_worlds_beyond(bytes))
-        });
+        let (mut events, mut bytes) = (DETAILED_EVENTS_MAX, INACTIVE_BRANCHES_BYTES);
+        for number in (0..self.branches.len()).rev().filter(|number| *number != self.active) {
+            let memo_bytes = self.branches[number].memo_bytes_beyond(&self.branches[self.active]);
+            let branch = &mut self.branches[number];
+            (events, bytes) = (branch.shrink(events), branch.free_worlds_beyond(bytes, memo_bytes));
+            // The worlds in the undo history would keep the memo alive.
+            if branch.is_freed() && branch.has_slow_events() {
+                let last = self.undo.iter().rposition(|undo| undo.branch == number && undo.before.is_some());
+                self.undo.drain(..last.map_or(0, |place| place + 1));
+            }
+        }
     }
 }

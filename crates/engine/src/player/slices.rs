@@ -16,6 +16,9 @@ const SLICE_MS: f64 = 40.0;
 /// How many events of a built-in lab run between two looks at the clock. Most links have fewer in all.
 pub(super) const EVENTS_BETWEEN_CHECKS: u64 = 1_000;
 
+/// After this many waits for a module's process, the reader would notice that playback stands still.
+const NOTICEABLE_WAITS: u32 = 20;
+
 /// Returns the current time in ms.
 type Clock = fn() -> f64;
 
@@ -99,6 +102,11 @@ impl Player {
     /// Returns whether a seek is still in progress. A seek is cancelled by an action or by another seek.
     pub fn is_catching_up(&self) -> bool {
         self.catch_up.is_some()
+    }
+
+    /// Whether the reader is waiting for a seek, or for playback to go on.
+    pub fn is_computing(&self) -> bool {
+        self.is_catching_up() || self.is_throttled() && self.current_branch().waits >= NOTICEABLE_WAITS
     }
 
     /// The instant shown, or the one that will be shown after catching up.

@@ -83,7 +83,7 @@ impl Branch {
     /// so it is left out where that is slow.
     fn sample_precision(&self) -> Micros {
         let is_swarm = self.titles.len() > SWARM_THRESHOLD;
-        if is_swarm || self.has_slow_events() || self.has_sparse_snapshots() { Micros::MAX } else { MS }
+        if is_swarm || self.has_slow_replays() || self.has_sparse_snapshots() { Micros::MAX } else { MS }
     }
 
     fn next_sample_time(&self) -> Micros {
@@ -113,7 +113,7 @@ impl Branch {
         let (mut world, mut seen) = replay
             .filter(|(world, _)| world.when() >= snapshot.world.when() && world.when().at <= at)
             .unwrap_or_else(|| (snapshot.world.fork(), snapshot.inputs));
-        let pause = world.when().events + if self.has_slow_events() { 1 } else { EVENTS_PER_STEP };
+        let pause = world.when().events + if self.has_slow_replays() { 1 } else { EVENTS_PER_STEP };
         let until = When { at, events: pause.min(self.recording_end.events) };
         replay_inputs_until(&mut *world, &mut seen, &self.inputs[..self.head_inputs], until, None);
         world.prune_operations(self.client_operations_max());
@@ -133,7 +133,7 @@ impl Player {
             return false;
         }
         let (branch, end) = (self.current_branch(), self.recording_end().at);
-        if branch.status_log.sampled_at >= Some(end) {
+        if branch.status_log.sampled_at >= Some(end) || branch.head.when().at < end {
             return false;
         }
         let at = branch.next_sample_time();

@@ -2,11 +2,13 @@
 
 use super::actions::{self, Action, Change};
 use super::outcome::{Outcome, Subject};
+use super::progress::Progress;
 use crate::lab::Settings;
 use crate::player::{Player, Setup};
 use crate::scenario::{DryRun, Scenario};
 use netsplit_sim::{Input, MS, Micros, ServiceState, Sim, TimedInput, Trace, When};
 use netsplit_text::t;
+use std::cell::Cell;
 use std::rc::Rc;
 
 /// See [`Case::grace_us`]. This many message delays leave time for a few timeouts and new attempts.
@@ -24,6 +26,7 @@ pub struct Case {
     pub snapshots: Vec<(Rc<dyn Sim>, usize)>,
     pub trace: Trace,
     pub names: Vec<String>,
+    pub progress: Rc<Cell<Progress>>,
     /// How much later an outcome can come in a replay. An action that only changes its timing isn't its cause.
     pub grace_us: Micros,
 }
@@ -41,6 +44,7 @@ impl Case {
             inputs: before.iter().cloned().chain(after.iter().filter(is_work).map(by_time)).collect(),
             actions: actions::find(player, &*snapshots[0].0, before, &work, &subject.outcome),
             snapshots,
+            progress: Rc::default(),
             trace: player.trace().clone(),
             names: player.node_titles().to_vec(),
             grace_us: GRACE_MIN.max(GRACE_DELAYS * player.world().network_config().delay_max),

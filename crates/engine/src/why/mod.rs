@@ -8,10 +8,12 @@ mod actions;
 mod blame;
 mod case;
 mod outcome;
+mod progress;
 mod replay;
 mod steps;
 mod words;
 
+pub use progress::Progress;
 pub use steps::{Step, StepKind};
 
 use crate::controls::Question;
@@ -19,6 +21,7 @@ use crate::player::Player;
 use crate::scenario::Scenario;
 use case::Case;
 use netsplit_sim::Input;
+use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
@@ -52,6 +55,7 @@ pub struct Inquiry {
     pub title: String,
     /// The event that the question is about, if there is one.
     pub event: Option<u64>,
+    progress: Rc<Cell<Progress>>,
     work: Pin<Box<dyn Future<Output = Answer>>>,
 }
 
@@ -60,7 +64,11 @@ impl Inquiry {
     pub fn new(player: &Player, question: Question) -> Option<Self> {
         let case = Case::new(player, outcome::Subject::of(player, question)?);
         let (title, event) = (case.subject.title.clone(), case.subject.event);
-        Some(Inquiry { title, event, work: Box::pin(answer(case)) })
+        Some(Inquiry { title, event, progress: case.progress.clone(), work: Box::pin(answer(case)) })
+    }
+
+    pub fn progress(&self) -> Progress {
+        self.progress.get()
     }
 
     /// Works until the answer is found or `should_pause` returns true. Don't call it again after the answer.

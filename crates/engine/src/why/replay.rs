@@ -4,13 +4,14 @@
 
 use super::case::Case;
 use super::outcome::{Outcome, response_time};
+use super::progress::Progress;
 use crate::status::service_status;
 use netsplit_sim::{
     Input, Micros, PropertyStatus, RunOutcome, ServiceState, Sim, Status, StoryRecord, Trace, When,
 };
 use std::task::Poll;
 
-/// How many events of a built-in lab run between two chances to pause. A program gets a chance after each event.
+/// How many events of a built-in lab run between two chances to pause.
 const EVENTS_BETWEEN_PAUSES: u64 = 200;
 /// How often a status that is still changing is checked during the grace period.
 const STATUS_CHECKS: u64 = 8;
@@ -108,6 +109,8 @@ impl<'a> Replay<'a> {
                 (world.fork(), *done)
             }
         };
+        case.progress
+            .update(|progress| progress.next_replay(world.when().at, case.subject.when.at + case.grace_us));
         let (inputs, since) = (case.inputs_without(left_out), case.actions[since].place());
         Some(Replay { case, world, inputs, done, since, has_seen_outcome: false, story: None })
     }
@@ -172,10 +175,13 @@ impl<'a> Replay<'a> {
     }
 
     async fn run(&mut self, until: When) {
-        let stride = if self.world.steps_taken().is_some() { 1 } else { EVENTS_BETWEEN_PAUSES };
         while !self.has_seen_outcome {
             offer_pause().await;
-            let events = until.events.min(self.world.when().events + stride);
+            self.case.progress.update(|progress| Progress { at: self.world.when().at, ..progress });
+            let events = until.events.min(match self.world.steps_taken() {
+                Some(_) => self.case.setup.lab.prepare_slow_events(&mut *self.world, until),
+                None => self.world.when().events + EVENTS_BETWEEN_PAUSES,
+            });
             match self.listen(|world, trace| world.run(When { events, ..until }, trace)) {
                 RunOutcome::Violated => {
                     if let Outcome::Violation(property) = self.case.subject.outcome {

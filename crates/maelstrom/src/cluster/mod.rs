@@ -1,5 +1,6 @@
 //! A program's nodes, with their clients and services, as a [`Protocol`].
 
+pub(crate) mod budget;
 mod client;
 mod config;
 mod properties;
@@ -8,7 +9,7 @@ mod view;
 
 pub use client::{Client, Exchange};
 pub use config::{Cluster, Links, param};
-pub(crate) use server::LOST;
+pub(crate) use server::{LOST, shorten_log};
 pub use server::{ProgramError, Server};
 
 use crate::Request;
@@ -53,6 +54,8 @@ pub enum Command {
 pub struct Durable {
     /// A server's inputs, which also determine its files.
     history: History,
+    /// The number of steps in which a server has changed its files.
+    writes: u64,
     /// A hash of a server's output, so that the digest covers it.
     output_hash: u64,
     /// The number of messages between this server and other servers or services, each counted at one end.
@@ -117,6 +120,14 @@ impl Protocol for Node {
             (Node::Server(server), Command::Collect) => server.wake(cx),
             _ => {}
         }
+    }
+
+    fn is_write(before: &Durable, after: &Durable) -> bool {
+        before.writes != after.writes
+    }
+
+    fn finish_wipe(new: &mut Durable, old: Durable) {
+        new.history = old.history.wiped();
     }
 
     fn delay_rules(cluster: &Cluster) -> Vec<DelayRule> {

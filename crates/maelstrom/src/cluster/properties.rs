@@ -1,7 +1,7 @@
 //! What is checked while a cluster runs.
 
-use super::Node;
-use netsplit_sim::{MonitorContext, Properties, PropertyDescription, PropertyReport, story};
+use super::{Node, budget};
+use netsplit_sim::{MonitorContext, NodeState, Properties, PropertyDescription, PropertyReport, story};
 
 story! {
     FAILED "program.failed" "{0} can't go on. {1}";
@@ -13,7 +13,12 @@ impl Properties for Node {
     /// A workload is judged by its whole history, after the run.
     const PROPERTIES: &'static [PropertyDescription] = &[];
 
+    fn steps_taken((): &(), nodes: &[NodeState<Self>]) -> Option<u64> {
+        Some(budget::memo_bytes(nodes))
+    }
+
     fn check_after_event((): &mut (), seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        budget::check(seen, report);
         if let Some(Node::Server(server)) = &seen.nodes[seen.node.index()].state
             && let Some(error) = &server.error
         {

@@ -156,8 +156,9 @@ impl Server {
     }
 
     fn try_apply(&mut self, input: &ProcessInput, cx: &mut Context<Node>) -> Result<(), Crash> {
-        let output = cx.config.runtime().apply(cx.me, cx.disk.history, input)?;
-        cx.disk.history = cx.disk.history.then(input);
+        let output = cx.config.runtime().apply(cx.me, &mut cx.disk.history, input)?;
+        cx.disk.history.push(input);
+        cx.disk.writes += u64::from(output.has_written);
         match output.wake_at {
             Some(at) => {
                 let delay = at.saturating_sub(cx.now).saturating_add(cx.random(1, TIMER_JITTER));
@@ -214,6 +215,14 @@ impl Server {
             last_input: self.last_input.as_deref().map(shown),
             log: self.log.iter().map(|line| &**line).chain(last_words).map(shown).collect(),
         }
+    }
+}
+
+/// Cuts a step's log down to what a node keeps of it.
+pub(crate) fn shorten_log(log: &mut Vec<String>) {
+    log.drain(..log.len().saturating_sub(LOG_LINES_KEPT));
+    for line in log {
+        line.truncate(line.floor_char_boundary(LINE_LETTERS_MAX));
     }
 }
 

@@ -9,7 +9,7 @@ pub use module::{Module, ModuleHash};
 use crate::cluster::{Cluster, Links};
 use netsplit_engine::lab::{Lab, UserModule};
 use netsplit_kit::lab::{About, FaultModel, Faults};
-use netsplit_sim::{Config, Param, SettingError, Sim};
+use netsplit_sim::{Config, Param, SettingError, Sim, When};
 use std::any::Any;
 
 /// A [`Test`](crate::Test) takes the place of the engine's search, so only the targets matter.
@@ -41,6 +41,10 @@ impl LabId {
 }
 
 impl UserModule for LabId {
+    fn prepare(&self, world: &mut dyn Sim, until: When) -> u64 {
+        Module::find(self.module).map_or(u64::MAX, |module| module.runtime().prepare(world, until))
+    }
+
     fn build(&self, _settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
         let module = Module::find(self.module).expect("a lab's module stays installed");
         Ok(Box::new(Cluster::world(&self.options, module.runtime(), seed)))

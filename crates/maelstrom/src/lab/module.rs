@@ -1,6 +1,6 @@
 //! The modules that are ready to run. They can't leave their thread, so a lab finds its module by the hash.
 
-use crate::runtime::{Program, Rewindable, Runtime};
+use crate::runtime::{Program, Rewindable};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::fmt;
@@ -51,7 +51,7 @@ impl Module {
         INSTALLED.with_borrow(|all| all.iter().find(|module| module.hash == hash).cloned())
     }
 
-    pub(super) fn runtime(&self) -> Rc<dyn Runtime> {
+    pub(super) fn runtime(&self) -> Rc<Rewindable> {
         let shared = self.runtime.borrow().upgrade();
         let runtime = shared.unwrap_or_else(|| Rc::new(Rewindable::new(self.program.clone())));
         self.runtime.replace(Rc::downgrade(&runtime));

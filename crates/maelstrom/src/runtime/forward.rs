@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// that world must not be forked.
 pub struct Forward {
     program: Program,
-    instances: RefCell<BTreeMap<NodeId, Instance>>,
+    instances: RefCell<BTreeMap<NodeId, (Instance, History)>>,
 }
 
 impl Forward {
@@ -19,13 +19,15 @@ impl Forward {
 }
 
 impl Runtime for Forward {
-    fn apply(&self, node: NodeId, history: History, input: &ProcessInput) -> Result<Output, Crash> {
+    fn apply(&self, node: NodeId, history: &mut History, input: &ProcessInput) -> Result<Output, Crash> {
         let mut instances = self.instances.borrow_mut();
-        let instance = instances.entry(node).or_default();
-        if history == History::default() {
-            *instance = Instance::default();
-        }
-        assert_eq!(instance.history, history, "a world that is forked needs a `Rewindable` runtime");
-        instance.apply(&self.program, input)
+        let (instance, known) = instances.entry(node).or_default();
+        assert!(
+            history.is_empty() || known.hash == history.hash,
+            "a world that is forked needs a `Rewindable` runtime"
+        );
+        known.clone_from(history);
+        known.push(input);
+        instance.apply(&self.program, input, history.is_empty())
     }
 }

@@ -9,9 +9,10 @@ mod rewindable;
 pub use forward::Forward;
 pub use netsplit_wasi::Output;
 pub use rewindable::Rewindable;
+pub(crate) use rewindable::Usage;
 
 use netsplit_sim::{Health, Micros, NodeId};
-use netsplit_wasi::{Environment, Executable, Fault, Process};
+use netsplit_wasi::{Environment, Executable, Fault, Process, Snapshot};
 use serde::Serialize;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -22,7 +23,7 @@ pub trait Runtime {
     ///
     /// # Errors
     /// Fails if the process can't start, or has ended.
-    fn apply(&self, node: NodeId, history: History, input: &ProcessInput) -> Result<Output, Crash>;
+    fn apply(&self, node: NodeId, history: &mut History, input: &ProcessInput) -> Result<Output, Crash>;
 
     /// Returns `Some` if the processes run by themselves, rather than only during [`Runtime::apply`].
     fn real_time(&self) -> Option<&dyn RealTime> {
@@ -42,7 +43,7 @@ pub trait RealTime {
     fn set_health(&self, node: NodeId, health: Health);
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProcessInput {
     /// Starts a new process, with the files of the previous one.
     Spawn { seed: u64 },
@@ -50,17 +51,35 @@ pub enum ProcessInput {
     Step { now: Micros, line: Option<Rc<str>> },
 }
 
-/// A hash of all inputs that a node has had since its disk was empty.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub struct History(u64);
+/// The inputs that a node has had since its disk was empty.
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct History {
+    hash: u64,
+    /// Where these inputs have led in the memo of a [`Rewindable`] runtime.
+    #[serde(skip)]
+    state: Option<Rc<rewindable::State>>,
+}
 
 impl History {
-    pub(crate) fn then(self, input: &ProcessInput) -> Self {
+    fn is_empty(&self) -> bool {
+        self.hash == 0
+    }
+
+    /// Empties the history, but keeps the earlier steps in the memo.
+    pub(crate) fn wiped(self) -> Self {
+        History { hash: 0, ..self }
+    }
+
+    pub(crate) fn usage(&self) -> Option<Usage> {
+        self.state.as_ref().map(|state| state.usage())
+    }
+
+    pub(crate) fn push(&mut self, input: &ProcessInput) {
         let (number, text) = match input {
             ProcessInput::Spawn { seed } => (seed, "spawn"),
             ProcessInput::Step { now, line } => (now, line.as_deref().unwrap_or_default()),
         };
-        History(XxHash64::oneshot(XxHash64::oneshot(self.0, &number.to_le_bytes()), text.as_bytes()))
+        self.hash = XxHash64::oneshot(XxHash64::oneshot(self.hash, &number.to_le_bytes()), text.as_bytes());
     }
 }
 
@@ -91,16 +110,15 @@ pub struct Program {
     pub arguments: Vec<String>,
 }
 
-/// A process, and the inputs that led to its state.
+/// A node's successive processes, each of which inherits the files.
 #[derive(Default)]
 struct Instance {
-    history: History,
     process: Option<Box<dyn Process>>,
 }
 
 impl Instance {
-    fn apply(&mut self, program: &Program, input: &ProcessInput) -> Result<Output, Crash> {
-        self.history = self.history.then(input);
+    fn apply(&mut self, program: &Program, input: &ProcessInput, is_first: bool) -> Result<Output, Crash> {
+        self.process.take_if(|_| is_first);
         match (input, &mut self.process) {
             (ProcessInput::Spawn { seed }, process) => {
                 let disk = process.take().map(|old| old.disk()).unwrap_or_default();
@@ -113,7 +131,13 @@ impl Instance {
         }
     }
 
-    fn fork(&self) -> Option<Self> {
-        Some(Instance { history: self.history, process: Some(self.process.as_ref()?.fork()?) })
+    fn restore(&mut self, program: &Program, snapshot: &dyn Snapshot) -> Result<(), Fault> {
+        let process =
+            self.process.take().map_or_else(|| program.executable.spawn(Environment::default()), Ok)?;
+        self.process.insert(process).restore(snapshot)
+    }
+
+    fn memory_bytes(&self) -> u64 {
+        self.process.as_ref().map_or(0, |process| process.memory_bytes())
     }
 }

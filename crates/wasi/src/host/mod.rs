@@ -30,7 +30,7 @@ pub struct Host {
     clock: Clock,
     wait: Option<poll::Wait>,
     stdio: Stdio,
-    disk: Disk,
+    pub(crate) disk: Disk,
     descriptors: Descriptors,
     calls_in_step: u32,
     bytes_in_step: u64,
@@ -91,7 +91,12 @@ impl Host {
         }
         let deadline_ns = self.wait.and_then(|wait| wait.deadline_ns);
         let wake_at = deadline_ns.map(|ns| clock::simulated_us(ns).max(now_us.saturating_add(1)));
-        Ok(Output { lines: self.stdio.take_output(), log: self.stdio.take_log(), wake_at, steps: 0 })
+        Ok(Output {
+            lines: self.stdio.take_output(),
+            log: self.stdio.take_log(),
+            wake_at,
+            ..Output::default()
+        })
     }
 
     pub(crate) fn disk(&self) -> Disk {

@@ -72,7 +72,7 @@ fn is_module(path: &Path) -> bool {
 struct ShowLogs(Rc<dyn Runtime>);
 
 impl Runtime for ShowLogs {
-    fn apply(&self, node: NodeId, history: History, input: &ProcessInput) -> Result<Output, Crash> {
+    fn apply(&self, node: NodeId, history: &mut History, input: &ProcessInput) -> Result<Output, Crash> {
         let output = self.0.apply(node, history, input)?;
         for line in &output.log {
             say::complain(format_args!("n{}: {}", node.0, printable(line, 2_000)));

@@ -2,9 +2,10 @@
 
 use netsplit_maelstrom::runtime::Program;
 use netsplit_maelstrom::{SECOND, Workload};
-use netsplit_wasi::{Disk, Environment, Executable, Fault, Output, Process};
+use netsplit_wasi::{Disk, Environment, Executable, Fault, Output, Process, Snapshot};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::rc::Rc;
 use std::sync::Arc;
 
 #[derive(Clone, Default)]
@@ -18,6 +19,16 @@ pub struct Node {
     pub lists: BTreeMap<String, Vec<Value>>,
     pub lines: Vec<String>,
     pub wake_at: Option<u64>,
+    /// What each step claims to have done.
+    pub fuel: u64,
+    pub has_written: bool,
+    pub memory_bytes: u64,
+}
+
+impl Snapshot for Node {
+    fn bytes(&self) -> u64 {
+        self.memory_bytes
+    }
 }
 
 impl Node {
@@ -169,18 +180,29 @@ impl<H: Fn(&mut Node, &Value) + Clone + 'static> Process for Fake<H> {
             "init" | "topology" => node.reply(json!({})),
             _ => (self.handler)(node, &body),
         }
-        Ok(Output { lines: std::mem::take(&mut node.lines), wake_at: node.wake_at, ..Output::default() })
+        Ok(Output {
+            lines: std::mem::take(&mut node.lines),
+            wake_at: node.wake_at,
+            steps: node.fuel,
+            has_written: node.has_written,
+            ..Output::default()
+        })
     }
 
     fn disk(&self) -> Disk {
         Disk::default()
     }
 
-    fn fork(&self) -> Option<Box<dyn Process>> {
-        Some(Box::new(self.clone()))
+    fn snapshot(&mut self, _: Option<&dyn Snapshot>) -> Rc<dyn Snapshot> {
+        Rc::new(self.node.clone())
+    }
+
+    fn restore(&mut self, snapshot: &dyn Snapshot) -> Result<(), Fault> {
+        self.node.clone_from(snapshot.downcast());
+        Ok(())
     }
 
     fn memory_bytes(&self) -> u64 {
-        0
+        self.node.memory_bytes
     }
 }

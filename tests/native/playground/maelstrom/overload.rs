@@ -15,7 +15,7 @@ struct HalfSpeed {
 }
 
 impl Runtime for HalfSpeed {
-    fn apply(&self, node: NodeId, history: History, input: &ProcessInput) -> Result<Output, Crash> {
+    fn apply(&self, node: NodeId, history: &mut History, input: &ProcessInput) -> Result<Output, Crash> {
         self.processes.apply(node, history, input)
     }
 

@@ -52,14 +52,17 @@ fn the_seed_decides_random_numbers_and_the_exact_time() {
 }
 
 #[test]
-fn a_fork_does_exactly_what_the_original_does() {
-    let (Some(mut original), Some(mut fork)) = (spawn(1), spawn(1)) else { return };
+fn a_restored_process_does_exactly_what_the_original_does() {
+    let (Some(mut original), Some(mut copy)) = (spawn(1), spawn(2)) else { return };
     let commands = ["sleep", "collect", "random", "append", "time"].into_iter().cycle();
+    let mut snapshot = original.snapshot(None);
     for (now_us, command) in (0..10_000_000).step_by(300_000).zip(commands) {
-        let mut parent = fork;
-        fork = parent.fork().unwrap();
-        parent.step(now_us, Some("append")).unwrap();
-        assert_eq!(fork.step(now_us, Some(command)).unwrap(), original.step(now_us, Some(command)).unwrap());
+        snapshot = original.snapshot(Some(&*snapshot));
+        copy.step(now_us, Some("append")).unwrap();
+        copy.restore(&*snapshot).unwrap();
+        let output = copy.step(now_us, Some(command)).unwrap();
+        assert_eq!(output, original.step(now_us, Some(command)).unwrap());
+        assert_eq!((output.has_written, copy.memory_bytes()), (command == "append", original.memory_bytes()));
     }
 }
 
@@ -91,7 +94,8 @@ fn busy_waiting_holds_up_neither_input_nor_timers() {
             assert_eq!(process.step(0, Some(command)).unwrap().wake_at, Some(10_000));
         }
         assert_eq!(ask(&mut *process, "deep"), "1000");
-        let mut fork = process.fork().unwrap();
+        let mut fork = spawn(2).unwrap();
+        fork.restore(&*process.snapshot(None)).unwrap();
         let mut lines = fork.step(0, Some("collect")).unwrap().lines;
         lines.extend((1..=101).flat_map(|slice| fork.step(slice * 10_000, None).unwrap().lines));
         assert_eq!(lines, ["1", "awake"]);

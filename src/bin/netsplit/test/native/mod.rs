@@ -73,7 +73,7 @@ impl Native {
 }
 
 impl Runtime for Native {
-    fn apply(&self, node: NodeId, _: History, input: &ProcessInput) -> Result<Output, Crash> {
+    fn apply(&self, node: NodeId, _: &mut History, input: &ProcessInput) -> Result<Output, Crash> {
         let mut processes = self.processes.borrow_mut();
         match (input, processes.get_mut(&node)) {
             (ProcessInput::Spawn { .. }, _) => drop(processes.insert(node, self.spawn(node)?)),

@@ -1,0 +1,67 @@
+//! Halts a run that can be rewound before it outgrows a browser's tab. A test keeps no memo, and has no such limits.
+
+use super::Node;
+use crate::runtime::Usage;
+use netsplit_sim::{MonitorContext, NodeState, PropertyReport, story};
+use netsplit_text::{t, thousands};
+
+/// Each size has a fixed part and a part for each of the program's nodes.
+const MEMO_MB: (u64, u64) = (56, 4);
+const MEMORY_MB: (u64, u64) = (160, 16);
+/// This is two steps at the sandbox's limit.
+const EXCESS_FUEL_MAX: u64 = 400_000_000;
+/// Every copy of the world has to copy these.
+const FLIGHTS_MAX: usize = 30_000;
+
+story! {
+    EXCEEDS "program.exceeds" "The run stops at {0}. {1} The last input of {0} was {2}";
+}
+
+fn total(nodes: &[NodeState<Node>], part: fn(Usage) -> u64) -> u64 {
+    nodes.iter().filter_map(|node| node.disk.history.usage()).map(part).sum()
+}
+
+/// The size of the run's memo. The time that it takes to replay the run is proportional to it.
+pub fn memo_bytes(nodes: &[NodeState<Node>]) -> u64 {
+    total(nodes, |usage| usage.memo_bytes)
+}
+
+pub fn check(seen: &MonitorContext<Node>, report: &mut PropertyReport) {
+    let node = &seen.nodes[seen.node.index()];
+    if let Some(Node::Server(server)) = &node.state
+        && server.error.is_none()
+        && node.disk.history.usage().is_some()
+        && let Some(message) = excess(seen)
+    {
+        let error = server.explain(seen.config.name(seen.node), &message.into());
+        let (message, input) = (error.message.as_str(), error.last_input.as_deref().unwrap_or_default());
+        report.halt(EXCEEDS.fill_placeholders([seen.node.into(), message.into(), input.into()]));
+    }
+}
+
+fn excess(seen: &MonitorContext<Node>) -> Option<String> {
+    let servers = u64::from(seen.config.options.node_count);
+    let [memo_mb, memory_mb] = [MEMO_MB, MEMORY_MB].map(|(fixed, each)| fixed + each * servers);
+    // The hint spares nearly every event the counting.
+    let can_be_flooded = seen.in_flight().size_hint().1.is_none_or(|most| most > FLIGHTS_MAX);
+    if total(seen.nodes, |usage| usage.memory_bytes) > memory_mb << 20 {
+        Some(t!(
+            "Together, the nodes use more than {size} MB for memory and files, which is too much for the page.",
+            size = memory_mb
+        ))
+    } else if total(seen.nodes, |usage| usage.excess_fuel) > EXCESS_FUEL_MAX {
+        Some(t!("The program computes for so long after each input that the page would freeze.").to_owned())
+    } else if can_be_flooded && seen.in_flight().nth(FLIGHTS_MAX).is_some() {
+        Some(t!(
+            "More than {count} messages are waiting to be delivered, which is too many for the page.",
+            count = thousands(FLIGHTS_MAX as u64)
+        ))
+    } else if memo_bytes(seen.nodes) > memo_mb << 20 {
+        Some(t!(
+            "The nodes' messages and logs have filled the {size} MB that the page keeps for rewinding.",
+            size = memo_mb
+        ))
+    } else {
+        None
+    }
+}
