@@ -5,17 +5,21 @@ use netsplit_wasi::{Environment, Executable, Fault, Process};
 use std::process::Command;
 use std::sync::{Arc, LazyLock};
 
-static PROBE: LazyLock<Option<Arc<dyn Executable + Send + Sync>>> = LazyLock::new(|| {
-    let module = concat!(env!("CARGO_TARGET_TMPDIR"), "/probe.wasm");
+static PROBE: LazyLock<Option<Arc<dyn Executable + Send + Sync>>> =
+    LazyLock::new(|| build("tests/native/playground/wasi", "probe.go"));
+
+/// Compiles and loads a file or package in `folder`. Returns `None` without Go.
+pub fn build(folder: &str, source: &str) -> Option<Arc<dyn Executable + Send + Sync>> {
+    let module = format!("{}/{source}.wasm", env!("CARGO_TARGET_TMPDIR"));
     let mut go = Command::new("go");
-    go.args(["build", "-o", module, "tests/native/playground/wasi/probe.go"]);
+    go.current_dir(folder).args(["build", "-buildvcs=false", "-o", &module, source]);
     let Ok(status) = go.env("GOOS", "wasip1").env("GOARCH", "wasm").status() else {
         assert!(std::env::var_os("NETSPLIT_REQUIRE_GO").is_none(), "Go isn't installed");
         return None;
     };
-    assert!(status.success(), "the probe needs Go 1.21 or later");
+    assert!(status.success(), "{source} needs Go 1.21 or later");
     Some(load(&std::fs::read(module).unwrap()).unwrap())
-});
+}
 
 fn spawn(seed: u64) -> Option<Box<dyn Process>> {
     Some(PROBE.as_ref()?.spawn(Environment { seed, ..Environment::default() }).unwrap())

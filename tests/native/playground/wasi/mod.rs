@@ -1,6 +1,6 @@
 //! Tests for the sandbox of WASI modules.
 
-mod go;
+pub mod go;
 mod hostile;
 mod loading;
 mod module;

@@ -19,12 +19,8 @@ pub fn work(state: &State) -> u64 {
     (state.usage().memory_bytes / 8).max(500_000)
 }
 
-/// Whether `state` can be saved, and is at least `spacing` units of work beyond the last checkpoint.
-pub fn is_due(state: &Rc<State>, spacing: u64) -> bool {
-    let mut near = state.lineage().take_while(|earlier| state.work_since(Some(earlier)) < spacing);
-    state.usage().memory_bytes <= PROCESS_BYTES_MAX
-        && state.usage().work >= spacing
-        && !near.any(|earlier| earlier.has_checkpoint())
+pub fn can_save(state: &State) -> bool {
+    state.usage().memory_bytes <= PROCESS_BYTES_MAX && !state.has_checkpoint()
 }
 
 #[derive(Default)]

@@ -45,6 +45,8 @@ struct Live {
     node: NodeId,
     instance: Instance,
     state: Rc<State>,
+    /// The work since it last saved or loaded a checkpoint.
+    unsaved_work: u64,
 }
 
 impl Rewindable {
@@ -107,7 +109,8 @@ impl Rewindable {
         is_first: bool,
     ) -> Result<Rc<State>, Crash> {
         let mut processes = self.processes.borrow_mut();
-        let unstarted = || Live { node, instance: Instance::default(), state: self.root.clone() };
+        let unstarted =
+            || Live { node, instance: Instance::default(), state: self.root.clone(), unsaved_work: 0 };
         let live = processes.entry(node).or_insert_with(unstarted);
         if !is_first {
             self.restore(live, from)?;
@@ -145,7 +148,7 @@ impl Rewindable {
         if Rc::strong_count(&live.state) > 1 {
             self.save_if_due(live, 1);
         }
-        live.state = self.root.clone();
+        (live.state, live.unsaved_work) = (self.root.clone(), 0);
         if let Some(snapshot) = snapshot {
             live.instance.restore(&self.program, &*snapshot)?;
             live.state = state.clone();
@@ -155,7 +158,9 @@ impl Rewindable {
     }
 
     fn arrive(&self, live: &mut Live, state: Rc<State>) {
-        self.spend(state.work_since(state.previous()));
+        let work = state.work_since(state.previous());
+        self.spend(work);
+        live.unsaved_work += work;
         live.state = state;
         self.save_if_due(live, CHECKPOINT_SPACING);
     }
@@ -164,9 +169,11 @@ impl Rewindable {
     fn save_if_due(&self, live: &mut Live, factor: u64) {
         let work = checkpoints::work(&live.state);
         if let Some(process) = &mut live.instance.process
-            && checkpoints::is_due(&live.state, factor * work)
+            && live.unsaved_work >= factor * work
+            && checkpoints::can_save(&live.state)
         {
             self.checkpoints.borrow_mut().save(live.node, &live.state, &mut **process);
+            live.unsaved_work = 0;
             self.spend(work);
         }
     }
