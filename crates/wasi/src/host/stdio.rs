@@ -14,6 +14,7 @@ const LINES_BEFORE_PANIC: usize = 3;
 #[derive(Clone, Default)]
 pub struct Stdio {
     input: VecDeque<u8>,
+    inputs: usize,
     output: Vec<u8>,
     output_lines: usize,
     log: VecDeque<String>,
@@ -24,12 +25,17 @@ pub struct Stdio {
 
 impl Stdio {
     pub fn deliver(&mut self, line: &str) -> Result<(), Fault> {
-        if self.input.len() > limits::STREAM_BYTES {
+        if self.input.len() > limits::INPUT_BYTES {
             return Err(Fault::UnreadInput);
         }
+        self.inputs = self.inputs.saturating_add(1);
         self.input.extend(line.as_bytes());
         self.input.push_back(b'\n');
         Ok(())
+    }
+
+    pub fn step_factor(&self) -> usize {
+        limits::step_factor(self.inputs)
     }
 
     pub fn unread(&mut self) -> &[u8] {
@@ -42,7 +48,7 @@ impl Stdio {
 
     pub fn write_output(&mut self, bytes: &[u8]) -> Result<(), Fault> {
         self.output_lines += count_newlines(bytes);
-        if self.output_lines > limits::OUTPUT_LINES || self.output.len() + bytes.len() > limits::STREAM_BYTES
+        if self.output_lines > limits::OUTPUT_LINES * self.step_factor() || self.output.len() + bytes.len() > limits::OUTPUT_BYTES * self.step_factor()
         {
             return Err(Fault::Flood);
         }

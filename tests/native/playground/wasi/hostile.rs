@@ -17,6 +17,10 @@ fn for_ever(body: impl FnOnce(&mut InstructionSink)) -> Fault {
     result.expect_err("the loop never ends")
 }
 
+fn idle_fuel() -> u64 {
+    first_step(|_| {}).unwrap().steps
+}
+
 fn write(code: &mut InstructionSink, fd: i32, byte: u8, count: i32) {
     code.i32_const(16).i32_const(byte.into()).i32_const(count).memory_fill(0);
     code.i32_const(0).i64_const((i64::from(count) << 32) + 16).i64_store(ANYWHERE);
@@ -42,7 +46,7 @@ fn long_code_pays_even_if_it_branches_around_the_charges() {
             code.block(Empty).i32_const(1).br_if(0).loop_(Empty).end().end();
         }
     });
-    assert!(output.unwrap().steps >= 2_000 / 16);
+    assert!(output.unwrap().steps >= idle_fuel() + 100);
 }
 
 #[test]

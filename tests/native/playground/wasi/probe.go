@@ -47,6 +47,11 @@ var commands = map[string]func(){
 	"flood":   func() { forever(func() { say("{}") }) },
 	"hoard":   func() { forever(func() { hoard = append(hoard, make([]byte, 100<<20)) }) },
 	"yield":   func() { forever(runtime.Gosched) },
+	"resend": func() {
+		for i := 0; i < 8000; i++ {
+			say("{}")
+		}
+	},
 	"select": func() {
 		timer := time.After(time.Second)
 		for {
