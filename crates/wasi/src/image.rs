@@ -14,7 +14,7 @@ pub struct Image {
 impl Image {
     pub fn of(memory: &dyn Memory, similar: Option<&Image>) -> Self {
         let mut page = vec![0; PAGE_BYTES];
-        let copy = |index| {
+        let copy = |index: usize| {
             memory.read(index * PAGE_BYTES, &mut page);
             let known = similar.and_then(|image| image.pages.get(index)).and_then(Option::as_ref);
             match known {
