@@ -8,8 +8,8 @@ use netsplit_text::{t, thousands};
 /// Each size has a fixed part and a part for each of the program's nodes.
 const MEMO_MB: (u64, u64) = (56, 4);
 const MEMORY_MB: (u64, u64) = (160, 16);
-/// This is two steps at the sandbox's limit.
-const EXCESS_FUEL_MAX: u64 = 400_000_000;
+/// This takes about a second, which allows for start-up and garbage collection.
+const EXCESS_FUEL_MAX: u64 = 1_000_000_000;
 /// Every copy of the world has to copy these.
 const FLIGHTS_MAX: usize = 30_000;
 

@@ -18,6 +18,7 @@ pub struct Node {
     pub message: Value,
     pub lists: BTreeMap<String, Vec<Value>>,
     pub lines: Vec<String>,
+    pub log: Vec<String>,
     pub wake_at: Option<u64>,
     /// What each step claims to have done.
     pub fuel: u64,
@@ -183,8 +184,12 @@ impl<H: Fn(&mut Node, &Value) + Clone + 'static> Process for Fake<H> {
         Ok(Output {
             lines: std::mem::take(&mut node.lines),
             wake_at: node.wake_at,
+<<<<<<< HEAD
             steps: node.fuel,
             has_written: node.has_written,
+=======
+            log: std::mem::take(&mut node.log),
+>>>>>>> base
             ..Output::default()
         })
     }

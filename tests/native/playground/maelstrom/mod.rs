@@ -3,11 +3,13 @@
 mod budget;
 mod failures;
 mod fakes;
+mod live;
 #[cfg(unix)]
 mod native;
 mod overload;
 mod protocol;
 mod rewinding;
+mod stage;
 mod workloads;
 
 use netsplit_checkers::slices::finish;

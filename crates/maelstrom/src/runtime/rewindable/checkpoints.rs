@@ -16,7 +16,7 @@ const TRAILING: usize = 3;
 
 /// The work that it takes to save or load a checkpoint.
 pub fn work(state: &State) -> u64 {
-    (state.usage().memory_bytes / 8).max(500_000)
+    (state.usage().memory_bytes / 2).max(1_000_000)
 }
 
 pub fn can_save(state: &State) -> bool {
