@@ -13,6 +13,8 @@ pub struct Report {
     /// The simulated time from which the plan and the operations count.
     pub origin: Micros,
     pub names: Rc<[String]>,
+    /// Whether the nodes ran in simulated time, rather than as native processes.
+    pub is_repeatable: bool,
     pub operations: Vec<Operation>,
     pub judgement: Judgement,
     /// What is worth knowing, but is no violation.
@@ -78,6 +80,10 @@ impl Operation {
             world.nodes().iter().flat_map(|node| node.disk.exchanges.iter()).filter_map(place).collect();
         all.sort_by_key(|operation| operation.invoked);
         all
+    }
+
+    pub(crate) fn is_write(&self) -> bool {
+        self.exchange.request.is_write()
     }
 
     pub(crate) fn is_served(&self) -> bool {

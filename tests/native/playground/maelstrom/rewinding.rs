@@ -27,7 +27,7 @@ fn chatty() -> Program {
         let text = format!("{:?}{}{body}", node.list(&Value::Null).pop(), node.now);
         let hash = json!(ModuleHash::of(text.as_bytes()));
         node.list(&Value::Null).push(hash.clone());
-        (node.fuel, node.memory_bytes, node.has_written) = (50_000, 2 << 20, kind(body) == "add");
+        (node.fuel, node.memory_bytes, node.has_written) = (150_000, 2 << 20, kind(body) == "add");
         match kind(body) {
             "gossip" => return,
             "timer" => node.send(&node.peers[0].clone(), &json!({ "type": "gossip", "hash": hash })),

@@ -7,10 +7,10 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 /// The work that a step and the start of a process take, apart from the program's own fuel.
-const STEP_WORK: u64 = 30_000;
-const SPAWN_WORK: u64 = 2_000_000;
-/// The fuel that a program can use in every step, indefinitely. It takes about 60 ms.
-const SUSTAINED_FUEL: u64 = 20_000_000;
+const STEP_WORK: u64 = 50_000;
+const SPAWN_WORK: u64 = 5_000_000;
+/// The fuel that a program can use in every step, indefinitely. It takes about 50 ms.
+const SUSTAINED_FUEL: u64 = 50_000_000;
 /// Typical sizes without the text. They are constants so that every machine counts the same.
 const STEP_BYTES: u64 = 240;
 const LINE_BYTES: u64 = 24;

@@ -16,8 +16,8 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// What one call of [`Rewindable::prepare`] can spend. Work is counted in fuel, and a million takes about 3 ms.
-const BATCH_WORK: u64 = 2_000_000;
+/// What one call of [`Rewindable::prepare`] can spend. Work is counted in fuel, and a million takes about 1 ms.
+const BATCH_WORK: u64 = 5_000_000;
 const BATCH_EVENTS: u64 = 32;
 /// The steps between two checkpoints take this many times as long as saving one.
 const CHECKPOINT_SPACING: u64 = 4;
