@@ -11,28 +11,31 @@ const NAME = PREFIX + VERSION;
 // the install fails and the browser retries later.
 addEventListener("install", (event) => event.waitUntil(fetchAll()));
 
-// Exercises, the playground and the log viewer are large, so they are cached only for readers who use them. `word` matches a feature's file
-// names, `address` matches its routes, and `file` is in an older cache if the feature was used before.
+// Exercises, the playground, the log viewer and the sandbox for modules are large, so they are cached only for readers who use them. `word`
+// matches a feature's file names, `borrows` those that it needs from other features, `address` matches its routes, and `file` is in an older
+// cache if the feature was used before.
 const OPTIONAL = [
   { word: "practice", address: /#\/(practice|exam|homework|mark|course\b)/, file: "practice.css" },
   { word: "playground", address: /#\/playground/, file: "playground/playground.css" },
   { word: "own_runs", address: /#\/(code|open)/, file: "own_runs.css" },
+  { word: "programs", borrows: /(_common|_own_runs)\.wasm$/, file: "programs.css" },
 ];
 const isOptional = (path) => OPTIONAL.some(({ word }) => path.includes(word));
+const isNeededBy = (features, path) => features.some(({ word, borrows }) => path.includes(word) || borrows?.test(path));
 
-// Returns the `word` of each optional feature that the reader hasn't used. An address doesn't always reveal this, so a page without a
+// Returns the optional features that the reader has used. An address doesn't always reveal this, so a page without a
 // worker also reports its loaded files (see `claim`).
-async function unusedWords() {
+async function usedFeatures() {
   const open = await clients.matchAll({ type: "window", includeUncontrolled: true });
-  const isUsed = async ({ address, file }) => open.some(({ url }) => address.test(url)) || Boolean(await caches.match(file, { ignoreVary: true }));
+  const isUsed = async ({ address, file }) => open.some(({ url }) => address?.test(url)) || Boolean(await caches.match(file, { ignoreVary: true }));
   const used = await Promise.all(OPTIONAL.map(isUsed));
-  return OPTIONAL.filter((_, index) => !used[index]).map(({ word }) => word);
+  return OPTIONAL.filter((_, index) => used[index]);
 }
 
 async function fetchAll() {
   const cache = await caches.open(NAME);
-  const unused = await unusedWords();
-  const paths = Object.keys(FILES).filter((path) => !unused.some((word) => path.includes(word)));
+  const used = await usedFeatures();
+  const paths = Object.keys(FILES).filter((path) => !isOptional(path) || isNeededBy(used, path));
   const isChapter = (path) => path.startsWith("chapters/");
   try {
     // The chapters come last, so that they never compete with a lab that is still loading.
@@ -97,7 +100,7 @@ addEventListener("message", (event) => {
 
 async function keepOptional(loaded) {
   const used = OPTIONAL.filter(({ file }) => loaded.includes(file));
-  const paths = Object.keys(FILES).filter((path) => used.some(({ word }) => path.includes(word)));
+  const paths = Object.keys(FILES).filter((path) => isNeededBy(used, path));
   await Promise.allSettled(paths.map((path) => kept(path, path)));
 }
 

@@ -2,9 +2,10 @@
 // to another lab or is named here. So a new panel needs no entry, and tests/browser/saved-file.test.mjs notices if a new page needs one.
 
 // Other pages, and the tools that a saved file doesn't offer. It carries its one lesson ready parsed.
-const SITE_ONLY = /^(bench|board|catalogue|courses?|dropped_file|embed|export|find.*|glossary|lessons_.+|markdown|own_runs|practice.*|rules|save|split|systems|talk)$/;
+const SITE_ONLY =
+  /^(bench|board|catalogue|courses?|dropped_file|embed|export|find.*|glossary|lessons_.+|markdown|own_runs|practice.*|programs.*|rules|save|split|systems|talk)$/;
 const LESSONS_ONLY = /^(lessons|print)$/;
-const PROGRAMS_ONLY = /^playground/;
+const PLAYGROUND_ONLY = /^playground/;
 const BUILT_IN_LABS_ONLY = /^(algorithm|crowd|incident.*|words)$/;
 
 // Files are unpacked in order, so the parts that the page waits for come directly after the lab.
@@ -18,7 +19,7 @@ export function contents(site, parts, { labs, language, languages }, hasLesson) 
   const namesOf = (id) => [partOfLab(id), site.folders[id]];
   const [own, all] = [labs, Object.keys(site.folders)].map((ids) => ids.flatMap(namesOf));
   const isProgram = labs.includes("playground");
-  const unwanted = [SITE_ONLY, isProgram ? BUILT_IN_LABS_ONLY : PROGRAMS_ONLY, ...(hasLesson ? [] : [LESSONS_ONLY])];
+  const unwanted = [SITE_ONLY, isProgram ? BUILT_IN_LABS_ONLY : PLAYGROUND_ONLY, ...(hasLesson ? [] : [LESSONS_ONLY])];
   const isWanted = (name) => (all.includes(name) ? own.includes(name) : !unwanted.some((pattern) => pattern.test(name)));
 
   const translation = new RegExp(`^(${languages.join("|")})_`);

@@ -1,6 +1,6 @@
 // Tests that modules load only when needed, and that a failed load is reported and can be retried.
 import { assert, pageTest } from "./support/lib.mjs";
-import { breakIt, button, dialog, eventually, lab, state } from "./support/lab.mjs";
+import { breakIt, button, dialog, eventually, go, lab, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Returns the names of the modules fetched in addition to the main one.
@@ -31,6 +31,17 @@ pageTest("a lab loads no other lab, and dialogs load on demand", { route: "#/spl
   await button(page, "Share this moment").click();
   await dialog(page, "Share this moment").waitFor();
   assert.ok((await loaded(page)).includes("dialogs"));
+});
+
+pageTest("a lab, the playground, a log and Your code load nothing of the sandbox for modules", { route: "#/raft", fresh: true }, async ({ page, url }) => {
+  await breakIt(page);
+  for (const route of ["#/playground", "#/open?from=own_runs/course.log", "#/code"]) await go(page, url(route));
+  const files = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+  assert.doesNotMatch(files.join("\n"), /programs/);
+  // A file's name doesn't show what was merged into it. These words are the host's and the validator's.
+  for (const file of files.filter((name) => name.endsWith(".wasm"))) {
+    assert.ok(!/path_filestat_set_times|magic header not detected/.test(await (await fetch(file)).text()), `${file} contains the sandbox`);
+  }
 });
 
 pageTest("the glossary loads its own module and no lab", { route: "#/glossary", fresh: true }, async ({ page }) => {

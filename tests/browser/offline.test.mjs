@@ -104,14 +104,14 @@ offlineTest(
 );
 
 offlineTest("exercises are cached only after the practice page is visited", {}, async ({ context, page, server, base }) => {
-  const keptForPractice = () =>
-    page.evaluate(async () => {
+  const keptFor = (word) =>
+    page.evaluate(async (word) => {
       const requests = await (await globalThis.caches.open((await globalThis.caches.keys())[0])).keys();
-      return requests.filter(({ url }) => url.includes("practice")).length;
-    });
+      return requests.filter(({ url }) => url.includes(word)).length;
+    }, word);
   await open(page, `${base}#/lessons`);
   await kept(page);
-  assert.equal(await keptForPractice(), 0);
+  for (const word of ["practice", "programs", "own_runs", "playground"]) assert.equal(await keptFor(word), 0, word);
   await page.getByRole("main").getByRole("link", { name: "Practice" }).click();
   await page.getByRole("link", { name: "Start practising" }).waitFor();
   await server.close();

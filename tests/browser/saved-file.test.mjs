@@ -43,7 +43,11 @@ async function assertHarmless(page, html) {
 pageTest("a saved moment runs from a disk as on the site, and its caption stays text", { ...SAVING, route: "#/raft?seed=7&at=2000" }, async (opened) => {
   const { page } = opened;
   const { digest } = await seek(page, 2_000);
+  const packed = [];
+  page.on("request", (request) => packed.push(request.url()));
   const html = await save(page, HOSTILE);
+  assert.match(packed.join(), /loader\.js/);
+  assert.doesNotMatch(packed.join(), /programs|own_runs|playground/);
   assert.deepEqual(await axe(page, { within: ["dialog"] }), []);
   await openFile(opened, html);
   await eventually("the same digest", async () => (await state(page)).digest === digest);

@@ -232,8 +232,8 @@ fn deterministic_layers_call_no_platform_dependent_float_functions() {
 fn browser_crates_and_yew_are_used_only_in_their_allowed_layers() {
     let sources = sources();
     let layers: BTreeSet<&str> = sources.iter().map(|source| source.layer.as_str()).collect();
-    // On the web, the playground uses browser APIs to run its interpreter.
-    let with_browser = ["", "page", "platform", "playground"];
+    // On the web, the playground and the sandbox use browser APIs to run their modules.
+    let with_browser = ["", "page", "platform", "playground", "wasi"];
     let blind: Vec<&str> = layers.into_iter().filter(|layer| !with_browser.contains(layer)).collect();
     let why = "only `page` and `platform` are compiled for the web alone";
     let banned = ["web_sys", "js_sys", "wasm_bindgen", "gloo_timers", "gloo_events"];

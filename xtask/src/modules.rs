@@ -307,16 +307,21 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
     let is_first = |user: &String| labs.first() == Some(user);
     let mut plan = Plan::default();
     // Users' modules need code from all over the page, which must not change what anybody else downloads.
-    let without_programs =
-        |one: &Shared| one.users.iter().filter(|user| !user.starts_with(PROGRAMS)).cloned().collect::<Vec<_>>();
+    let without_programs = |one: &Shared| {
+        one.users.iter().filter(|user| !user.starts_with(PROGRAMS)).cloned().collect::<Vec<_>>()
+    };
     // They can also cut a chunk in two. A piece of a large chunk mustn't be merged like a small one.
-    let large: BTreeSet<_> = shared.iter().filter(|one| one.size >= SHARED_MIN).map(without_programs).collect();
+    let large: BTreeSet<_> =
+        shared.iter().filter(|one| one.size >= SHARED_MIN).map(without_programs).collect();
     for one in shared {
         let users = without_programs(&one);
         let wanted = users.iter().filter(|user| labs.contains(user)).count();
         let others = users.iter().filter(|user| !user.starts_with(PLAYGROUND)).count();
         let for_exercises = users.iter().filter(|user| *user == PRACTICE).count();
-        let place = if wanted == 0 && users != one.users && let Some(name) = common_file(&users) {
+        let place = if wanted == 0
+            && users != one.users
+            && let Some(name) = common_file(&users)
+        {
             plan.with_programs.entry(name).or_default()
         } else if others == 0 {
             &mut plan.with_playground
@@ -343,7 +348,8 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
 /// Names the file for code that the `programs…` parts share with `users`, if that is one part or only optional
 /// features. The name tells static/sw.js who needs the file.
 fn common_file(users: &[String]) -> Option<String> {
-    let feature = |user: &String| [OWN_RUNS, PLAYGROUND, PRACTICE].into_iter().find(|name| user.starts_with(name));
+    let feature =
+        |user: &String| [OWN_RUNS, PLAYGROUND, PRACTICE].into_iter().find(|name| user.starts_with(name));
     let owners = match (users, users.iter().map(feature).collect::<Option<BTreeSet<_>>>()) {
         ([], _) => PROGRAMS.to_owned(),
         (_, Some(features)) => Vec::from_iter(features).join("_"),
@@ -454,7 +460,8 @@ mod tests {
 
     #[test]
     fn code_for_users_modules_stays_out_of_the_files_that_labs_load() {
-        let others: [&[&str]; 5] = [&["programs_test"], &["own_runs"], &["own_runs", "playground_editor"], &["board"], &["b"]];
+        let others: [&[&str]; 5] =
+            [&["programs_test"], &["own_runs"], &["own_runs", "playground_editor"], &["board"], &["b"]];
         let chunks = others.map(|users| shared("chunk", &[users, &["programs"]].concat(), 9));
         let plan = plan(chunks.to_vec(), &["a", "b", "c", "d"].map(str::to_owned));
         let files = ["board_common", "own_runs_common", "own_runs_playground_common", "programs_common"];

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 /// Far enough to act before the last input is sent.
 const REWIND: Micros = 250 * MS;
+const LOG_LINES: usize = 8;
 
 type View = fn(&(PlayerHandle, Callback<Msg>)) -> Html;
 pub static HALT_ALERT: Lazy<View> = lazy!(programs: View = alert_view);
@@ -25,11 +26,17 @@ fn alert_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Html {
                 <summary>{ t!("{node} can't go on.", node) }</summary>
                 <p>{ message }</p>
                 if let Some(input) = last_input { { excerpt_view(t!("Last input"), &input) } }
-                if !log.is_empty() { { excerpt_view(t!("End of its log"), &log.join("\n")) } }
+                if !log.is_empty() { { excerpt_view(t!("End of its log"), &ending(&log).join("\n")) } }
             </details>
             <button class="btn small" onclick={dispatch.reform(move |_| Msg::SeekTime(earlier))}>{ t!("Rewind") }</button>
         </div>
     }
+}
+
+/// Returns the last lines, or all from just before a stack trace, whose top matters most.
+fn ending(log: &[String]) -> &[String] {
+    let trace = log.iter().position(|line| line.starts_with("goroutine "));
+    &log[trace.map_or(log.len().saturating_sub(LOG_LINES), |line| line.saturating_sub(3))..]
 }
 
 fn excerpt_view(label: &'static str, text: &str) -> Html {

@@ -3,6 +3,7 @@
 
 mod drop;
 mod file_kind;
+pub mod halt;
 mod link;
 mod open;
 pub mod recent;

@@ -32,7 +32,7 @@ function build(name, folder, ...args) {
 export const sampleModule = (name) => build(name, "examples/maelstrom", `./${name}`);
 
 // Returns the path of an echo server that carries out one of the attacks in hostile.go.
-export const hostileModule = (attack) => build(attack, "tests/browser/support", `-ldflags=-X main.attack=${attack}`, "hostile.go");
+export const hostileModule = (attack, ...moreFiles) => build(attack, "tests/browser/support", `-ldflags=-X main.attack=${attack}`, "hostile.go", ...moreFiles);
 
 // Runs in the page.
 export function dropInPage([base64, name]) {

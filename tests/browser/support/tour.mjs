@@ -1,9 +1,11 @@
 // A smoke test for every engine: visits the labs, pages and dialogs, and checks that runs match the native ones. It needs only `open(url)`
 // and `run(script, …values)`, which every driver supports. The other test files go into detail.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { LIMIT, PATIENCE, sample } from "./browser.mjs";
+import { dropInPage, hostileModule, withoutGo } from "./modules.mjs";
 import { native } from "./native.mjs";
 import { MISTAKES, explanations, inStart, samples, wrongExplanations } from "./playground.mjs";
 import { SAVE, onDisk } from "./saved-file.mjs";
@@ -94,6 +96,15 @@ async function drop(text) {
   return complaints.splice(0);
 }
 
+async function halted() {
+  const { until, complaints } = globalThis.tour;
+  const { textContent } = await until("the module's error", () => document.querySelector(".program-halt"));
+  const digest = await until("a digest", () => document.querySelector("[data-lab]").dataset.digest);
+  // The address follows the run after a moment.
+  await new Promise((resolve) => setTimeout(resolve, 1_500));
+  return { text: textContent, digest, link: location.hash, complaints: complaints.splice(0) };
+}
+
 async function follow(link, digest) {
   const { until, shown, loaded, go, complaints } = globalThis.tour;
   const there = go(link);
@@ -170,7 +181,7 @@ async function heard(browser, path) {
 export function tour(engine, launch, missing) {
   let browser, server;
   const hosts = {};
-  const stop = (name, body) => test(`${engine}: ${name}`, { skip: missing, timeout: LIMIT }, body);
+  const stop = (name, body, skip) => test(`${engine}: ${name}`, { skip: missing || skip, timeout: LIMIT }, body);
   const home = async () => {
     if (browser) return;
     // Send no CSP header: in a sandboxed frame, WebKit loads nothing under a header with 'self'. The page's own policy still applies.
@@ -226,6 +237,16 @@ export function tour(engine, launch, missing) {
     await browser.run(visit, ["#/lessons", "[data-lesson]"]);
     assert.deepEqual(await browser.run(drop, "000010 LEAD S0 became leader T1\n000020 LEAD S1 became leader T1\n"), []);
   });
+  const dropsModule = async () => {
+    await home();
+    await browser.run(visit, ["#/lessons", "[data-lesson]"]);
+    const module = hostileModule("recursion");
+    await browser.run(dropInPage, [readFileSync(module).toString("base64"), "echo.wasm"]);
+    const { text, digest, link, complaints } = await browser.run(halted);
+    assert.match(text, /nested too deeply/);
+    assert.deepEqual([digest, complaints], [native("run", link, "--bin", module).digest, []]);
+  };
+  stop("a dropped module runs and overflows its stack as it does natively", dropsModule, withoutGo());
   stop("nine lab dialogs open and close without errors", async () => {
     await home();
     await browser.run(visit, ["#/raft?seed=7", "[data-lab] [data-node]"]);

@@ -432,7 +432,9 @@ impl Playback {
         let is_past = match self.notice {
             Some(Notice::SceneEnd) => self.is_playing() || self.player().cue_here().is_none(),
             Some(Notice::ReadersTurn) => self.is_playing(),
-            Some(Notice::ModuleHalted(_)) => !self.current_players.iter().any(|run| run.get().world().is_stuck()),
+            Some(Notice::ModuleHalted(_)) => {
+                !self.current_players.iter().any(|run| run.get().world().is_stuck())
+            }
             _ => false,
         };
         self.notice.take_if(|_| is_past);

@@ -2,7 +2,7 @@
 
 use super::Node;
 use crate::runtime::Usage;
-use netsplit_sim::{MonitorContext, NodeState, PropertyReport, story};
+use netsplit_sim::{MonitorContext, NodeState, PropertyReport};
 use netsplit_text::{t, thousands};
 
 /// Each size has a fixed part and a part for each of the program's nodes.
@@ -12,10 +12,6 @@ const MEMORY_MB: (u64, u64) = (160, 16);
 const EXCESS_FUEL_MAX: u64 = 1_000_000_000;
 /// Every copy of the world has to copy these.
 const FLIGHTS_MAX: usize = 30_000;
-
-story! {
-    EXCEEDS "program.exceeds" "The run stops at {0}. {1} The last input of {0} was {2}";
-}
 
 fn total(nodes: &[NodeState<Node>], part: fn(Usage) -> u64) -> u64 {
     nodes.iter().filter_map(|node| node.disk.history.usage()).map(part).sum()
@@ -34,8 +30,7 @@ pub fn check(seen: &MonitorContext<Node>, report: &mut PropertyReport) {
         && let Some(message) = excess(seen)
     {
         let error = server.explain(seen.config.name(seen.node), &message.into());
-        let (message, input) = (error.message.as_str(), error.last_input.as_deref().unwrap_or_default());
-        report.halt(EXCEEDS.fill_placeholders([seen.node.into(), message.into(), input.into()]));
+        report.halt(error.halt_reason(seen.node));
     }
 }
 

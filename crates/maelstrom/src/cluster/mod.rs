@@ -8,6 +8,7 @@ mod activity;
 mod client;
 mod command;
 mod config;
+mod halt;
 mod properties;
 mod server;
 mod view;

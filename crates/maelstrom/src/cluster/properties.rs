@@ -8,13 +8,9 @@ use super::{Cluster, Node};
 use crate::monitor::{Monitor, assumptions, properties};
 use netsplit_sim::{
     Assumptions, Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription,
-    PropertyReport, StoryLine, story,
+    PropertyReport, StoryLine,
 };
 >>>>>>> base
-
-story! {
-    FAILED "program.failed" "{0} can't go on. {1}";
-}
 
 impl Properties for Node {
     type Monitors = Monitor;
@@ -60,7 +56,7 @@ impl Properties for Node {
         if let Some(Node::Server(server)) = &seen.nodes[seen.node.index()].state
             && let Some(error) = &server.error
         {
-            report.halt(FAILED.fill_placeholders([seen.node.into(), error.message.as_str().into()]));
+            report.halt(error.halt_reason(seen.node));
         }
     }
 }

@@ -87,7 +87,13 @@ impl Host {
     pub(crate) fn end_step(&mut self, now_us: u64) -> Output {
         let deadline_ns = self.wait.and_then(|wait| wait.deadline_ns);
         let wake_at = deadline_ns.map(|ns| clock::simulated_us(ns).max(now_us.saturating_add(1)));
-        Output { lines: self.stdio.take_output(), log: self.stdio.take_log(), wake_at, steps: self.fuel_used, ..Output::default() }
+        Output {
+            lines: self.stdio.take_output(),
+            log: self.stdio.take_log(),
+            wake_at,
+            steps: self.fuel_used,
+            ..Output::default()
+        }
     }
 
     pub(crate) fn disk(&self) -> Disk {

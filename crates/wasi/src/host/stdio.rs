@@ -48,7 +48,8 @@ impl Stdio {
 
     pub fn write_output(&mut self, bytes: &[u8]) -> Result<(), Fault> {
         self.output_lines += count_newlines(bytes);
-        if self.output_lines > limits::OUTPUT_LINES * self.step_factor() || self.output.len() + bytes.len() > limits::OUTPUT_BYTES * self.step_factor()
+        if self.output_lines > limits::OUTPUT_LINES * self.step_factor()
+            || self.output.len() + bytes.len() > limits::OUTPUT_BYTES * self.step_factor()
         {
             return Err(Fault::Flood);
         }

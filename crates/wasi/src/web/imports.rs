@@ -48,7 +48,8 @@ pub fn all() -> Object {
 fn function(import: &'static Import) -> JsValue {
     // Nearly all calls have this shape: reading the clock, polling, reading and writing.
     if let [I32, _, I32] | [I32, _, I32, I32] = import.parameters {
-        let direct = move |a: i32, b, c: i32, d: i32| call(import, [a.into(), integer(b), c.into(), d.into()]);
+        let direct =
+            move |a: i32, b, c: i32, d: i32| call(import, [a.into(), integer(b), c.into(), d.into()]);
         return Closure::<dyn Fn(_, _, _, _) -> _>::new(direct).into_js_value();
     }
     // A closure can't take any number of arguments, and the page's policy forbids compiling a wrapper.

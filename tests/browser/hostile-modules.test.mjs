@@ -1,0 +1,60 @@
+// Tests that a module can do no more than stop its own run, with an error that explains why.
+import { readFileSync } from "node:fs";
+import { assert, axe } from "./support/lib.mjs";
+import { alert, button, eventually, node, play, select, state, status, tab } from "./support/lab.mjs";
+import { dropModule, hostileModule, moduleTest } from "./support/modules.mjs";
+
+const route = "#/lessons";
+
+// Plays a module until it fails, and returns the text of the alert.
+async function failure(page, module) {
+  await dropModule(page, module, "echo.wasm");
+  await node(page, "n0").waitFor();
+  const text = await alert(page).filter({ hasText: "can't go on" }).innerText();
+  assert.match(text, /^n0 can't go on.+Last input.+"type":"echo".+End of its log/s);
+  return text;
+}
+
+for (const [attack, explanation] of Object.entries({
+  loop: /endless loop.+request 3/s,
+  log: /endless loop.+still here/s,
+  flood: /keeps sending/,
+  memory: /256 MB of memory/,
+  recursion: /nested too deeply/,
+  malformed: /“Hello, world”, which isn't a message/,
+})) {
+  moduleTest(`a module's error is explained: ${attack}`, { route }, async ({ page }) => assert.match(await failure(page, hostileModule(attack)), explanation));
+}
+
+moduleTest("after a panic, the run can be rewound and branched", { route }, async ({ page }) => {
+  assert.match(await failure(page, hostileModule("panic")), /index out of range.+hostile\.go:\d+/s);
+  assert.deepEqual(await axe(page, { within: [".program-halt"], bothThemes: true }), []);
+  const { time } = await state(page);
+  await button(page, "Rewind").click();
+  await eventually("the alert has gone", async () => (await alert(page).count()) === 0);
+  await button(await select(page, "n0"), "Kill").click();
+  await status(page, "n0", "crashed");
+  await play(page);
+  await eventually("the branch gets further", async () => (await state(page)).time > time);
+});
+
+moduleTest("markup in a module's output stays text", { route }, async ({ page }) => {
+  assert.match(await failure(page, hostileModule("markup")), /printed “<img id=injected.+End of its log.+<img/s);
+  for (const name of ["Story", "Inspect"]) {
+    await tab(page, name);
+    assert.equal(await page.locator("#injected").count(), 0, name);
+  }
+});
+
+moduleTest("a damaged module is refused, and the open run is kept", { route }, async ({ page }) => {
+  const module = hostileModule("exit");
+  assert.match(await failure(page, module), /exited with status 3/);
+  const { events } = await state(page);
+  await dropModule(page, readFileSync(module).fill(0xff, 500_000, 500_020), "damaged.wasm");
+  await alert(page).getByText("This WebAssembly module is damaged").waitFor();
+  assert.equal((await state(page)).events, events);
+});
+
+moduleTest("a module that is too large to instantiate synchronously runs, and reaches no network", { route }, async ({ page }) => {
+  assert.match(await failure(page, hostileModule("network", "hostile-network.go")), /dial tcp/);
+});
