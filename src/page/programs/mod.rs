@@ -7,6 +7,7 @@ pub mod halt;
 mod link;
 mod open;
 pub mod recent;
+pub mod test;
 mod title;
 mod toast;
 

@@ -22,11 +22,16 @@ thread_local! {
 /// Loads the styles and the translations.
 pub async fn prepare() -> Result<(), LoadError> {
     let styles = platform::load_style_sheet("programs.css");
-    // The checks share their sentences with the log viewer. Without translations, the lab speaks English.
+    super::test::prepare().await?;
+    learn_texts().await;
+    styles.await.ok_or(LoadError)
+}
+
+/// The checks share their sentences with the log viewer. Without translations, the lab speaks English.
+pub async fn learn_texts() {
     for texts in [&languages::PROGRAMS, &languages::OWN_RUNS] {
         let _ = languages::learn_texts(texts).await;
     }
-    styles.await.ok_or(LoadError)
 }
 
 pub async fn compile(bytes: &[u8]) -> Result<Program, String> {

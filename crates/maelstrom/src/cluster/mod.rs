@@ -1,10 +1,7 @@
 //! A program's nodes, with their clients and services, as a [`Protocol`].
 
-<<<<<<< HEAD
-pub(crate) mod budget;
-=======
 mod activity;
->>>>>>> base
+mod budget;
 mod client;
 mod command;
 mod config;
@@ -16,10 +13,6 @@ mod view;
 pub use client::{Client, Exchange};
 pub use command::{Check, Command, Conditions};
 pub use config::{Cluster, Links, param};
-<<<<<<< HEAD
-pub(crate) use server::{LOST, shorten_log};
-=======
->>>>>>> base
 pub use server::{ProgramError, Server};
 
 use crate::message::Message;
@@ -130,18 +123,14 @@ impl Protocol for Node {
         }
     }
 
-<<<<<<< HEAD
     fn is_write(before: &Durable, after: &Durable) -> bool {
         before.writes != after.writes
     }
 
     fn finish_wipe(new: &mut Durable, old: Durable) {
         new.history = old.history.wiped();
-=======
-    fn finish_wipe(new: &mut Durable, old: Durable) {
         // A client that used an id again would mistake a late reply for that of its new request.
         (new.exchanges, new.last_message_id) = (old.exchanges, old.last_message_id);
->>>>>>> base
     }
 
     fn delay_rules(cluster: &Cluster) -> Vec<DelayRule> {

@@ -1,16 +1,11 @@
 //! What is checked while a cluster runs.
 
-<<<<<<< HEAD
-use super::{Node, budget};
-use netsplit_sim::{MonitorContext, NodeState, Properties, PropertyDescription, PropertyReport, story};
-=======
-use super::{Cluster, Node};
+use super::{Cluster, Node, budget};
 use crate::monitor::{Monitor, assumptions, properties};
 use netsplit_sim::{
     Assumptions, Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription,
     PropertyReport, StoryLine,
 };
->>>>>>> base
 
 impl Properties for Node {
     type Monitors = Monitor;
@@ -18,14 +13,6 @@ impl Properties for Node {
     const PROPERTIES: &'static [PropertyDescription] = properties::ALL;
     const OBSERVES_PAUSES: bool = true;
 
-<<<<<<< HEAD
-    fn steps_taken((): &(), nodes: &[NodeState<Self>]) -> Option<u64> {
-        Some(budget::memo_bytes(nodes))
-    }
-
-    fn check_after_event((): &mut (), seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        budget::check(seen, report);
-=======
     fn is_property_enabled(property: usize, cluster: &Cluster) -> bool {
         properties::is_enabled(property, &cluster.options)
     }
@@ -48,11 +35,15 @@ impl Properties for Node {
         (property == undecided).then(|| reason.fill_placeholders([]))
     }
 
+    fn steps_taken(_: &Monitor, nodes: &[NodeState<Self>]) -> Option<u64> {
+        Some(budget::memo_bytes(nodes))
+    }
+
     fn check_after_event(monitor: &mut Monitor, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        budget::check(seen, report);
         if seen.config.is_monitored {
             monitor.observe(seen, report);
         }
->>>>>>> base
         if let Some(Node::Server(server)) = &seen.nodes[seen.node.index()].state
             && let Some(error) = &server.error
         {

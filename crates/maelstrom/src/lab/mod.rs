@@ -3,6 +3,7 @@
 mod id;
 mod module;
 mod pace;
+mod replay;
 mod settings;
 
 pub use id::{LabId, NODES_MAX};
@@ -13,11 +14,9 @@ use crate::display::sentences::SENTENCES;
 use crate::partitions;
 use netsplit_engine::lab::{Lab, Playhead, UserModule};
 use netsplit_kit::lab::{About, FaultModel, Faults};
-<<<<<<< HEAD
-use netsplit_sim::{Config, Param, SettingError, Sim, When};
-=======
-use netsplit_sim::{NodeSet, Param, SettingError, Sim, StoryTemplate, World, configure_from, network_param};
->>>>>>> base
+use netsplit_sim::{
+    NodeSet, Param, SettingError, Sim, StoryTemplate, When, World, configure_from, network_param,
+};
 use std::any::Any;
 
 /// A [`Test`](crate::Test) takes the place of the engine's search, so only the targets matter.
@@ -51,15 +50,6 @@ impl LabId {
 }
 
 impl UserModule for LabId {
-<<<<<<< HEAD
-    fn prepare(&self, world: &mut dyn Sim, until: When) -> u64 {
-        Module::find(self.module).map_or(u64::MAX, |module| module.runtime().prepare(world, until))
-    }
-
-    fn build(&self, _settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
-        let module = Module::find(self.module).expect("a lab's module stays installed");
-        Ok(Box::new(Cluster::world(&self.options, module.runtime(), seed)))
-=======
     fn build(&self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
         let module = self.installed()?;
         let test = Cluster::world(&self.options, module.runtime(), seed);
@@ -71,7 +61,10 @@ impl UserModule for LabId {
         let settings = [&delays.map(|delay| delay.to_pair()), settings].concat();
         let (cluster, network) = configure_from(test.config().clone(), &settings)?;
         Ok(Box::new(World::<Node>::new(cluster, network, seed)))
->>>>>>> base
+    }
+
+    fn prepare(&self, world: &mut dyn Sim, until: When) -> u64 {
+        Module::find(self.module).map_or(u64::MAX, |module| module.runtime().prepare(world, until))
     }
 
     fn params(&self) -> &'static [Param] {

@@ -184,12 +184,9 @@ impl<H: Fn(&mut Node, &Value) + Clone + 'static> Process for Fake<H> {
         Ok(Output {
             lines: std::mem::take(&mut node.lines),
             wake_at: node.wake_at,
-<<<<<<< HEAD
             steps: node.fuel,
             has_written: node.has_written,
-=======
             log: std::mem::take(&mut node.log),
->>>>>>> base
             ..Output::default()
         })
     }

@@ -9,6 +9,7 @@ mod native;
 mod overload;
 mod protocol;
 mod rewinding;
+mod sessions;
 mod stage;
 mod workloads;
 

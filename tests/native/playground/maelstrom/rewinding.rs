@@ -44,7 +44,7 @@ fn add(server: u16) -> Input {
 /// Opens a lab, and sends a request to each server.
 pub fn open(program: Program) -> Player {
     let module = Module::install("node.wasm".into(), ModuleHash::of(b"node"), program).hash;
-    let lab = LabId { module, options: options(Workload::GCounter) }.open().unwrap();
+    let lab = LabId::new(module, options(Workload::GCounter)).open().unwrap();
     let mut player = Player::new(Setup::new(lab, Vec::new(), 1)).unwrap();
     player.seek_time(10 * MS);
     (0..3).for_each(|server| player.act_without_undo(&add(server)).unwrap());

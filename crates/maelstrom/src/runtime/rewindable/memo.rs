@@ -14,6 +14,8 @@ const SUSTAINED_FUEL: u64 = 50_000_000;
 /// Typical sizes without the text. They are constants so that every machine counts the same.
 const STEP_BYTES: u64 = 240;
 const LINE_BYTES: u64 = 24;
+/// A node shows only the beginning of a line, and Maelstrom's library logs every message in full.
+const LOG_LINE_BYTES_MAX: usize = 400;
 
 /// What a node has cost so far. This depends only on its inputs.
 #[derive(Clone, Copy, Debug, Default)]
@@ -120,7 +122,9 @@ impl State {
 
 /// Frees what no node looks at, and returns the size of the rest.
 fn compact(output: &mut Output) -> u64 {
-    crate::cluster::shorten_log(&mut output.log);
+    for line in &mut output.log {
+        line.truncate(line.floor_char_boundary(LOG_LINE_BYTES_MAX));
+    }
     // A clone has no spare capacity.
     *output = Output::clone(output);
     output.lines.iter().chain(&output.log).map(|line| LINE_BYTES + line.len() as u64).sum()
