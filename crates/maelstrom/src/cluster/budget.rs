@@ -53,7 +53,7 @@ fn excess(seen: &MonitorContext<Node>) -> Option<String> {
         ))
     } else if memo_bytes(seen.nodes) > memo_mb << 20 {
         Some(t!(
-            "The nodes' messages and logs have filled the {size} MB that the page keeps for rewinding.",
+            "The nodes' messages and logs have filled the {size} MB that the page keeps for rewinding. Start a new run.",
             size = memo_mb
         ))
     } else {

@@ -2,7 +2,9 @@
 
 use super::fakes::{Node, program};
 use super::rewinding::open;
+use netsplit_engine::player::Player;
 use netsplit_maelstrom::SECOND;
+use netsplit_maelstrom::cluster::ProgramError;
 use netsplit_sim::{Input, MS, NodeId};
 use serde_json::json;
 
@@ -14,7 +16,7 @@ fn flood(node: &mut Node) {
     node.lines = vec![json!({ "dest": "n0", "body": {} }).to_string(); 11_000];
 }
 
-fn repeating(attack: fn(&mut Node)) -> netsplit_engine::player::Player {
+fn repeating(attack: fn(&mut Node)) -> Player {
     open(program(move |node, _| {
         node.wake_at = Some(node.now + 100 * MS);
         attack(node);
@@ -31,8 +33,8 @@ fn a_greedy_program_halts_the_run_at_a_fixed_instant() {
     ] {
         let mut player = repeating(attack);
         player.seek_time(10 * SECOND);
-        let (end, message) = (player.current_instant(), player.world().stuck_explanation().expect(words));
-        assert!(message.contains(words) && message.contains(r#""dest":"n"#), "{message}");
+        let (end, error) = (player.current_instant(), ProgramError::halting(player.world()).expect(words));
+        assert!(error.message.contains(words) && error.last_input.is_some(), "{error:?}");
         player.seek_time(0);
         assert!(!player.world().is_stuck());
         player.seek_time(10 * SECOND);
