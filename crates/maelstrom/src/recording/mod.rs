@@ -5,7 +5,7 @@ mod verdict;
 use crate::display::sentences::{LOST, SENDS};
 use crate::{FaultKind, Report};
 use netsplit_own_runs::BYTES_MAX;
-use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, Micros, NodeId, Trace};
+use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, Micros, NodeId, Tone, Trace};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,7 +36,7 @@ pub fn recording(report: &Report) -> Option<String> {
         })
     });
     let sections = [
-        section("events", events),
+        section("events", events.chain(last_words(report, trace))),
         section("nodes", nodes.iter().map(|node| json!(name(*node)))),
         section("messages", messages(report, trace)),
         section("story", story(report, trace)),
@@ -79,6 +79,15 @@ fn cause(report: &Report, event: &EventRecord, sent: Option<&Vec<String>>) -> Op
         // A native process prints in an event of its own.
         _ => Some(sent.map_or(json!("output"), |sent| json!({ "output": sent.join(" ") }))),
     }
+}
+
+/// Gives each line in the log of a failed program a row of its own, so that a stack trace stays readable.
+fn last_words(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
+    let at_ms = milliseconds(trace.events.last().map_or(0, |event| event.at));
+    let lines = report.error.iter().flat_map(|error| error.log.iter().map(|line| (&error.node, line)));
+    (trace.events.len() + 1..).zip(lines).map(move |(number, (node, line))| {
+        json!({ "event": number, "at_ms": at_ms, "node": node, "what": { "stderr": line }, "tone": Tone::Bad })
+    })
 }
 
 fn messages(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {

@@ -45,7 +45,8 @@ pub fn findings(report: &Report, last_event: u64) -> impl Iterator<Item = Value>
         .filter(|check| check.status == CheckStatus::Violated && report.judgement.violations.is_empty())
         .map(|check| (format!("{}: {}", check.name, check.detail), String::new()));
     let error = report.error.iter().map(|error| {
-        (t!("{node} can't go on. {why}", node = error.node, why = error.message), error.log.join(" · "))
+        let hint = error.last_input.as_ref().map(|input| t!("Its last input was: {input}", input));
+        (t!("{node} can't go on. {why}", node = error.node, why = error.message), hint.unwrap_or_default())
     });
     let at_the_end =
         move |(message, hint)| json!({ "message": message, "hint": hint, "events": [last_event] });

@@ -59,8 +59,12 @@ fn files_survive_a_kill_and_a_saved_failure_fits_the_next_build() {
 
 #[test]
 fn an_exception_is_reported_with_the_node_its_input_and_its_log() {
-    let error = report(&folder("throws"), "--challenge 1", "throws", 2)["error"].to_string();
+    let folder = folder("throws");
+    let error = report(&folder, "--challenge 1 --record run.json", "throws", 2)["error"].to_string();
     assert!(["\"n0\"", "Hello number 1", "out of echoes"].iter().all(|part| error.contains(part)), "{error}");
+    let recording = std::fs::read_to_string(folder.join("run.json")).expect("the run was recorded");
+    let run = &netsplit_own_runs::read(&recording, None).expect("the format is known").runs[0];
+    assert!(run.events[run.findings[0].at as usize..].iter().any(|it| it.text.contains("out of echoes")));
 }
 
 #[test]
