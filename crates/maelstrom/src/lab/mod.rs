@@ -15,7 +15,7 @@ use crate::partitions;
 use netsplit_engine::lab::{Lab, Playhead, UserModule};
 use netsplit_kit::lab::{About, FaultModel, Faults};
 use netsplit_sim::{
-    NodeSet, Param, SettingError, Sim, StoryTemplate, When, World, configure_from, network_param,
+    NodeSet, Param, SettingError, Sim, StoryTemplate, Violation, When, World, configure_from, network_param,
 };
 use std::any::Any;
 
@@ -73,6 +73,10 @@ impl UserModule for LabId {
 
     fn speed(&self, playhead: &Playhead) -> (f64, f64) {
         pace::speed(&self.options, playhead)
+    }
+
+    fn witnesses(&self, violation: &Violation) -> Vec<u64> {
+        crate::monitor::witnesses(&violation.line)
     }
 
     fn adjust_cut(&self, on_stage: &NodeSet, sides: &mut [NodeSet]) {
