@@ -8,6 +8,7 @@ use crate::bundles::bundle;
 use crate::files::{cannot, entries, make_folder, read, read_text, write};
 use crate::run::{command, output_of, root, run};
 use crate::{Outcome, failed};
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hasher;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -145,6 +146,7 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
         with_tools,
         with_panels,
         afterwards,
+        with_programs,
         mut alone,
     } = plan(shared, &labs());
     merge(work, &[&[(MAIN, IMPORTED)], &names(&with_main)[..]].concat())?;
@@ -156,6 +158,9 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
         (LATER, afterwards),
     ] {
         alone.extend(join(work, name, pieces, &adapter)?);
+    }
+    for (name, pieces) in with_programs {
+        alone.extend(join(work, &name, pieces, &adapter)?);
     }
     for (number, pieces) in bundle(with_few_labs).into_iter().enumerate() {
         alone.extend(join(work, &format!("{LABS}_{number}"), pieces, &adapter)?);
@@ -194,6 +199,9 @@ const TOOLS: &str = "tools";
 
 /// The name of the part with the exercises. They use code from single labs, which the other labs shouldn't download.
 const PRACTICE: &str = "practice";
+
+/// The name prefix of the parts that run a user's WebAssembly module.
+const PROGRAMS: &str = "programs";
 
 /// The file for code that labs other than the first share with the parts that load later.
 const SHARED: &str = "shared";
@@ -288,6 +296,8 @@ struct Plan {
     with_panels: Vec<Shared>,
     /// Chunks that are needed only once a lab is running.
     afterwards: Vec<Shared>,
+    /// Chunks that users' modules share with few other parts, by the name of their file.
+    with_programs: BTreeMap<String, Vec<Shared>>,
     /// Chunks that keep their own files.
     alone: Vec<Shared>,
 }
@@ -296,21 +306,34 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
     let labs: Vec<String> = labs.iter().map(|id| id.replace('-', "_")).collect();
     let is_first = |user: &String| labs.first() == Some(user);
     let mut plan = Plan::default();
+    // Users' modules need code from all over the page, which must not change what anybody else downloads.
+    let without_programs = |one: &Shared| {
+        one.users.iter().filter(|user| !user.starts_with(PROGRAMS)).cloned().collect::<Vec<_>>()
+    };
+    // They can also cut a chunk in two. A piece of a large chunk mustn't be merged like a small one.
+    let large: BTreeSet<_> =
+        shared.iter().filter(|one| one.size >= SHARED_MIN).map(without_programs).collect();
     for one in shared {
-        let wanted = one.users.iter().filter(|user| labs.contains(user)).count();
-        let others = one.users.iter().filter(|user| !user.starts_with(PLAYGROUND)).count();
-        let for_exercises = one.users.iter().filter(|user| *user == PRACTICE).count();
-        let place = if others == 0 {
+        let users = without_programs(&one);
+        let wanted = users.iter().filter(|user| labs.contains(user)).count();
+        let others = users.iter().filter(|user| !user.starts_with(PLAYGROUND)).count();
+        let for_exercises = users.iter().filter(|user| *user == PRACTICE).count();
+        let place = if wanted == 0
+            && users != one.users
+            && let Some(name) = common_file(&users)
+        {
+            plan.with_programs.entry(name).or_default()
+        } else if others == 0 {
             &mut plan.with_playground
-        } else if one.size >= SHARED_MIN && wanted <= labs.len() / 2 {
+        } else if large.contains(&users) && wanted <= labs.len() / 2 {
             &mut plan.alone
-        } else if one.users.iter().any(is_first) {
+        } else if users.iter().any(is_first) {
             &mut plan.with_main
-        } else if wanted + for_exercises == one.users.len() && wanted <= labs.len() / 4 {
+        } else if wanted + for_exercises == users.len() && wanted <= labs.len() / 4 {
             &mut plan.with_few_labs
         } else if wanted == others {
             &mut plan.with_labs
-        } else if wanted == 0 && one.users.len() == 2 && one.users.iter().any(|user| user == OWN_RUNS) {
+        } else if wanted == 0 && users.len() == 2 && users.iter().any(|user| user == OWN_RUNS) {
             &mut plan.with_tools
         } else if wanted > 0 {
             &mut plan.with_panels
@@ -320,6 +343,20 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
         place.push(one);
     }
     plan
+}
+
+/// Names the file for code that the `programs…` parts share with `users`, if that is one part or only optional
+/// features. The name tells static/sw.js who needs the file.
+fn common_file(users: &[String]) -> Option<String> {
+    let feature =
+        |user: &String| [OWN_RUNS, PLAYGROUND, PRACTICE].into_iter().find(|name| user.starts_with(name));
+    let owners = match (users, users.iter().map(feature).collect::<Option<BTreeSet<_>>>()) {
+        ([], _) => PROGRAMS.to_owned(),
+        (_, Some(features)) => Vec::from_iter(features).join("_"),
+        ([part], None) => part.clone(),
+        (_, None) => return None,
+    };
+    Some(format!("{owners}_common"))
 }
 
 /// Generates the functions that load the parts, to be appended to static/modules.js.
@@ -422,6 +459,17 @@ mod tests {
     }
 
     #[test]
+    fn code_for_users_modules_stays_out_of_the_files_that_labs_load() {
+        let others: [&[&str]; 5] =
+            [&["programs_test"], &["own_runs"], &["own_runs", "playground_editor"], &["board"], &["b"]];
+        let chunks = others.map(|users| shared("chunk", &[users, &["programs"]].concat(), 9));
+        let plan = plan(chunks.to_vec(), &["a", "b", "c", "d"].map(str::to_owned));
+        let files = ["board_common", "own_runs_common", "own_runs_playground_common", "programs_common"];
+        assert_eq!(Vec::from_iter(plan.with_programs.keys()), files);
+        assert_eq!(plan.with_few_labs, chunks[4..]);
+    }
+
+    #[test]
     fn what_is_shared_is_where_it_is_needed_first() {
         let script = "/* desk, raft */\nconst __chunk_1 = makeLoad(() => {\n}\n, []);\n/* desk, talk */\nconst __chunk_2 = x";
         let found = users(script).unwrap_or_else(|_| panic!("it says what is shared"));
@@ -437,7 +485,7 @@ mod tests {
             shared("chunk_2", &["c", "d"], 9),
             shared("chunk_3", &["c", "desk"], 9),
             shared("chunk_4", &["a_b", "c", "d"], large),
-            shared("chunk_5", &["c", "d"], large),
+            shared("chunk_5", &["c", "e"], large),
         ];
         let own = shared("chunk_6", &["playground", "playground_editor"], 9);
         let checker = shared("chunk_7", &["board", "own_runs"], 9);
@@ -455,6 +503,7 @@ mod tests {
             with_tools: vec![checker],
             with_panels: vec![talk],
             afterwards: vec![header, transport],
+            with_programs: BTreeMap::new(),
             alone: vec![two.clone()],
         };
         assert_eq!(plan, wanted);

@@ -69,18 +69,14 @@ fn slow_tier() -> Outcome<String> {
     tools::wasm_target()?;
     // Much of the published build uses only one core, so the native steps run beside it.
     in_parallel(slow_native, build_pages)?;
-    step_with_last_line("browser tests", browser_tests(Browsers::All)?)
+    step_with_last_line("browser tests", with_go(browser_tests(Browsers::All)?)?)
 }
 
 /// The order matters: the last tests leave a command-line tool with Wasmtime, which the browser tests need.
 fn slow_native() -> Outcome {
     lints()?;
     step("slow native tests", without_wasmtime(&["--test", "all", "--test", "labs", "--", "--ignored"]))?;
-    let mut playground = with_wasmtime(&["--", "--include-ignored"]);
-    if tools::go()? {
-        playground.env("NETSPLIT_REQUIRE_GO", "1");
-    }
-    step("the playground's tests", playground)?;
+    step("the playground's tests", with_go(with_wasmtime(&["--", "--include-ignored"]))?)?;
     let mut second_opinion = cargo(&["test", "--locked", "--features", "second-opinion"]);
     second_opinion.args(["--test", "stateright", "--test", "automerge"]);
     step("second opinion", second_opinion)?;
@@ -161,6 +157,14 @@ fn with_wasmtime(options: &[&str]) -> Command {
     cargo(&[&["test", "--locked", "--test", "playground"], options].concat())
 }
 
+/// Installs Go if possible, and then forbids `tests` to skip what needs it.
+fn with_go(mut tests: Command) -> Outcome<Command> {
+    if tools::go()? {
+        tests.env("NETSPLIT_REQUIRE_GO", "1");
+    }
+    Ok(tests)
+}
+
 /// Builds and runs the native tests. Calls `on_built` as soon as the command-line tool is ready.
 fn native(on_built: impl FnOnce()) -> Outcome {
     step("building the native tests", without_wasmtime(&["--no-run"]))?;
@@ -180,7 +184,7 @@ fn build_pages() -> Outcome {
 fn browser(engine: &str) -> Outcome<String> {
     step("building the command-line tool", with_wasmtime(&["--no-run"]))?;
     build_pages()?;
-    let mut run = browser_tests(Browsers::All)?;
+    let mut run = with_go(browser_tests(Browsers::All)?)?;
     run.env("ENGINE", engine);
     step_with_last_line("browser tests", run)
 }

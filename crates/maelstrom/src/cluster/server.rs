@@ -159,8 +159,9 @@ impl Server {
     }
 
     fn try_apply(&mut self, input: &ProcessInput, cx: &mut Context<Node>) -> Result<(), Crash> {
-        let output = cx.config.runtime().apply(cx.me, cx.disk.history, input)?;
-        cx.disk.history = cx.disk.history.then(input);
+        let output = cx.config.runtime().apply(cx.me, &mut cx.disk.history, input)?;
+        cx.disk.history.push(input);
+        cx.disk.writes += u64::from(output.has_written);
         match output.wake_at {
             Some(at) => {
                 let delay = at.saturating_sub(cx.now).saturating_add(cx.random(1, TIMER_JITTER));
