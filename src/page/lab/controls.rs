@@ -7,6 +7,7 @@ use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
 use super::sentence::Sentence;
 use super::status::run_status_view;
 use super::{Event, LabPage, goal};
+use crate::page::programs::halt::HALT_ALERT;
 use crate::page::run::actions::{ActionsProps, actions_view, tool_hint_view};
 use crate::page::run::by_hand::by_hand_view;
 use crate::page::run::dialogs::{Props as Asked, active_dialog_view};
@@ -17,6 +18,7 @@ use crate::page::run::playback_bar::playback_controls_view;
 use crate::page::run::status_line::{Voice, status_line_view};
 use crate::page::run::warnings::warnings_view;
 use crate::page::run::why::answer_view;
+use crate::page::widgets::lazy_view::lazy_view;
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, lazy};
@@ -83,7 +85,7 @@ impl LabPage {
         };
         let notices = match tool_hint_view(&self.playback, &self.dispatch) {
             Some(hint) => html! { <div class="banner-place">{ hint }</div> },
-            None => notice_banner_view(other, &self.dispatch, &close),
+            None => self.halt_alert().unwrap_or_else(|| notice_banner_view(other, &self.dispatch, &close)),
         };
         ControlSlots {
             actions: with_tools(&actions),
@@ -129,6 +131,14 @@ impl LabPage {
         let has_room = self.playback.notice.is_none() && !player.world().holds_messages();
         let is_due = self.active_lesson.is_none() && player.undo_description().is_none();
         (has_room && is_due).then(|| html! { <p class="kill-hint">{ hint }</p> })
+    }
+
+    /// Explains why a user's module has halted the run at the instant shown.
+    fn halt_alert(&self) -> Option<Html> {
+        self.player().lab().module()?;
+        self.player().world().halt_reason()?;
+        let props = (self.playback.current_player(Side::Left).clone(), self.dispatch.clone());
+        Some(html! { <>{ lazy_view("halt", props, &HALT_ALERT) }</> })
     }
 
     fn has_all_controls(&self) -> bool {

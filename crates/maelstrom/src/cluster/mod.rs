@@ -1,9 +1,11 @@
 //! A program's nodes, with their clients and services, as a [`Protocol`].
 
 mod activity;
+mod budget;
 mod client;
 mod command;
 mod config;
+mod halt;
 mod properties;
 mod server;
 mod view;
@@ -46,6 +48,8 @@ pub enum Timer {
 pub struct Durable {
     /// A server's inputs, which also determine its files.
     history: History,
+    /// The number of steps in which a server has changed its files.
+    writes: u64,
     /// A hash of a server's output, so that the digest covers it.
     output_hash: u64,
     /// The number of messages between this server and other servers or services, each counted at one end.
@@ -119,7 +123,12 @@ impl Protocol for Node {
         }
     }
 
+    fn is_write(before: &Durable, after: &Durable) -> bool {
+        before.writes != after.writes
+    }
+
     fn finish_wipe(new: &mut Durable, old: Durable) {
+        new.history = old.history.wiped();
         // A client that used an id again would mistake a late reply for that of its new request.
         (new.exchanges, new.last_message_id) = (old.exchanges, old.last_message_id);
     }

@@ -15,7 +15,7 @@ use crate::partitions;
 use netsplit_engine::lab::{Lab, Playhead, UserModule};
 use netsplit_kit::lab::{About, FaultModel, Faults};
 use netsplit_sim::{
-    NodeSet, Param, SettingError, Sim, StoryTemplate, Violation, World, configure_from, network_param,
+    NodeSet, Param, SettingError, Sim, StoryTemplate, Violation, When, World, configure_from, network_param,
 };
 use std::any::Any;
 
@@ -61,6 +61,10 @@ impl UserModule for LabId {
         let settings = [&delays.map(|delay| delay.to_pair()), settings].concat();
         let (cluster, network) = configure_from(test.config().clone(), &settings)?;
         Ok(Box::new(World::<Node>::new(cluster, network, seed)))
+    }
+
+    fn prepare(&self, world: &mut dyn Sim, until: When) -> u64 {
+        Module::find(self.module).map_or(u64::MAX, |module| module.runtime().prepare(world, until))
     }
 
     fn params(&self) -> &'static [Param] {

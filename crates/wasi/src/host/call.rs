@@ -2,6 +2,7 @@
 
 use crate::engine::Memory;
 use crate::errno::{Errno, Result};
+use crate::limits;
 
 /// `path_open` has the most parameters.
 pub type Arguments = [u64; 9];
@@ -10,6 +11,10 @@ pub type Arguments = [u64; 9];
 const RECORDS_MAX: u64 = 1_024;
 /// Handling an item of a list takes about as long as copying this many bytes.
 const ITEM_BYTES: u64 = 64;
+const CALL_FUEL: u64 = 1_000;
+const BYTE_FUEL: u64 = 2;
+/// The host copies what it is given, and a page never gets that memory back. No file or stream could take this much.
+const BYTES_MAX: u64 = limits::FUEL as u64 / BYTE_FUEL;
 
 pub struct Call<'a> {
     pub arguments: Arguments,
@@ -22,8 +27,8 @@ impl<'a> Call<'a> {
         Call { arguments, memory, bytes_handled: 0 }
     }
 
-    pub fn bytes_handled(&self) -> u64 {
-        self.bytes_handled
+    pub fn fuel(&self) -> u64 {
+        CALL_FUEL + BYTE_FUEL * self.bytes_handled
     }
 
     /// Counts work that doesn't touch the module's memory.
@@ -101,6 +106,6 @@ impl<'a> Call<'a> {
             return Err(Errno::BadAddress);
         }
         self.charge_bytes(length);
-        Ok(())
+        if self.bytes_handled > BYTES_MAX { Err(Errno::Invalid) } else { Ok(()) }
     }
 }

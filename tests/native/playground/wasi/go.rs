@@ -5,17 +5,21 @@ use netsplit_wasi::{Environment, Executable, Fault, Process};
 use std::process::Command;
 use std::sync::{Arc, LazyLock};
 
-static PROBE: LazyLock<Option<Arc<dyn Executable + Send + Sync>>> = LazyLock::new(|| {
-    let module = concat!(env!("CARGO_TARGET_TMPDIR"), "/probe.wasm");
+static PROBE: LazyLock<Option<Arc<dyn Executable + Send + Sync>>> =
+    LazyLock::new(|| build("tests/native/playground/wasi", "probe.go"));
+
+/// Compiles and loads a file or package in `folder`. Returns `None` without Go.
+pub fn build(folder: &str, source: &str) -> Option<Arc<dyn Executable + Send + Sync>> {
+    let module = format!("{}/{source}.wasm", env!("CARGO_TARGET_TMPDIR"));
     let mut go = Command::new("go");
-    go.args(["build", "-o", module, "tests/native/playground/wasi/probe.go"]);
+    go.current_dir(folder).args(["build", "-buildvcs=false", "-o", &module, source]);
     let Ok(status) = go.env("GOOS", "wasip1").env("GOARCH", "wasm").status() else {
         assert!(std::env::var_os("NETSPLIT_REQUIRE_GO").is_none(), "Go isn't installed");
         return None;
     };
-    assert!(status.success(), "the probe needs Go 1.21 or later");
+    assert!(status.success(), "{source} needs Go 1.21 or later");
     Some(load(&std::fs::read(module).unwrap()).unwrap())
-});
+}
 
 fn spawn(seed: u64) -> Option<Box<dyn Process>> {
     Some(PROBE.as_ref()?.spawn(Environment { seed, ..Environment::default() }).unwrap())
@@ -52,14 +56,17 @@ fn the_seed_decides_random_numbers_and_the_exact_time() {
 }
 
 #[test]
-fn a_fork_does_exactly_what_the_original_does() {
-    let (Some(mut original), Some(mut fork)) = (spawn(1), spawn(1)) else { return };
+fn a_restored_process_does_exactly_what_the_original_does() {
+    let (Some(mut original), Some(mut copy)) = (spawn(1), spawn(2)) else { return };
     let commands = ["sleep", "collect", "random", "append", "time"].into_iter().cycle();
+    let mut snapshot = original.snapshot(None);
     for (now_us, command) in (0..10_000_000).step_by(300_000).zip(commands) {
-        let mut parent = fork;
-        fork = parent.fork().unwrap();
-        parent.step(now_us, Some("append")).unwrap();
-        assert_eq!(fork.step(now_us, Some(command)).unwrap(), original.step(now_us, Some(command)).unwrap());
+        snapshot = original.snapshot(Some(&*snapshot));
+        copy.step(now_us, Some("append")).unwrap();
+        copy.restore(&*snapshot).unwrap();
+        let output = copy.step(now_us, Some(command)).unwrap();
+        assert_eq!(output, original.step(now_us, Some(command)).unwrap());
+        assert_eq!((output.has_written, copy.memory_bytes()), (command == "append", original.memory_bytes()));
     }
 }
 
@@ -91,7 +98,8 @@ fn busy_waiting_holds_up_neither_input_nor_timers() {
             assert_eq!(process.step(0, Some(command)).unwrap().wake_at, Some(10_000));
         }
         assert_eq!(ask(&mut *process, "deep"), "1000");
-        let mut fork = process.fork().unwrap();
+        let mut fork = spawn(2).unwrap();
+        fork.restore(&*process.snapshot(None)).unwrap();
         let mut lines = fork.step(0, Some("collect")).unwrap().lines;
         lines.extend((1..=101).flat_map(|slice| fork.step(slice * 10_000, None).unwrap().lines));
         assert_eq!(lines, ["1", "awake"]);
@@ -106,7 +114,7 @@ fn each_runaway_gets_its_own_fault() {
         ("hoard", Fault::OutOfMemory),
         ("recurse", Fault::StackOverflow),
         ("fill", Fault::DiskFull),
-        ("exit", Fault::Exit { status: 3, log: vec!["bye".to_owned()] }),
+        ("exit", Fault::Exit { status: 3, last_log_line: "bye".to_owned() }),
     ] {
         let Some(fault) = fault(command) else { return };
         assert_eq!(fault, expected, "{command}");
@@ -114,8 +122,19 @@ fn each_runaway_gets_its_own_fault() {
 }
 
 #[test]
+fn a_program_under_load_can_take_larger_steps() {
+    let Some(mut process) = spawn(1) else { return };
+    assert_eq!(fault("resend"), Some(Fault::Flood));
+    for _ in 0..1_000 {
+        ask(&mut *process, "time");
+    }
+    assert_eq!(process.step(0, Some("resend")).unwrap().lines.len(), 8_000);
+}
+
+#[test]
 fn a_panic_is_reported_in_the_step_that_caused_it() {
-    let Some(fault) = fault("panic") else { return };
+    let Some(mut process) = spawn(1) else { return };
+    let fault = process.step(0, Some("panic")).unwrap_err();
     assert!(fault.to_string().contains("index out of range [3]"), "{fault}");
-    assert!(fault.log().iter().any(|line| line.contains("probe.go:")) && !fault.might_run_natively());
+    assert!(process.final_log().iter().any(|line| line.contains("probe.go:")) && !fault.might_run_natively());
 }
