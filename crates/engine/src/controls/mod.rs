@@ -427,11 +427,14 @@ impl Playback {
         reached
     }
 
-    /// Clears the notice about a scripted pause once that pause is over.
+    /// Clears the notice about a scripted pause or a halt once that is over.
     fn drop_past_cue(&mut self) {
         let is_past = match self.notice {
             Some(Notice::SceneEnd) => self.is_playing() || self.player().cue_here().is_none(),
             Some(Notice::ReadersTurn) => self.is_playing(),
+            Some(Notice::ModuleHalted(_)) => {
+                !self.current_players.iter().any(|run| run.get().world().is_stuck())
+            }
             _ => false,
         };
         self.notice.take_if(|_| is_past);

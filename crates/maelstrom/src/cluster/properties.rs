@@ -1,15 +1,11 @@
 //! What is checked while a cluster runs.
 
-use super::{Cluster, Node};
+use super::{Cluster, Node, budget};
 use crate::monitor::{Monitor, assumptions, properties};
 use netsplit_sim::{
     Assumptions, Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription,
-    PropertyReport, StoryLine, story,
+    PropertyReport, StoryLine,
 };
-
-story! {
-    FAILED "program.failed" "{0} can't go on. {1}";
-}
 
 impl Properties for Node {
     type Monitors = Monitor;
@@ -39,14 +35,19 @@ impl Properties for Node {
         (property == undecided).then(|| reason.fill_placeholders([]))
     }
 
+    fn steps_taken(_: &Monitor, nodes: &[NodeState<Self>]) -> Option<u64> {
+        Some(budget::memo_bytes(nodes))
+    }
+
     fn check_after_event(monitor: &mut Monitor, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        budget::check(seen, report);
         if seen.config.is_monitored {
             monitor.observe(seen, report);
         }
         if let Some(Node::Server(server)) = &seen.nodes[seen.node.index()].state
             && let Some(error) = &server.error
         {
-            report.halt(FAILED.fill_placeholders([seen.node.into(), error.message.as_str().into()]));
+            report.halt(error.halt_reason(seen.node));
         }
     }
 }
