@@ -39,7 +39,7 @@ fn ending(log: &[String]) -> &[String] {
     &log[trace.map_or(log.len().saturating_sub(LOG_LINES), |line| line.saturating_sub(3))..]
 }
 
-fn excerpt_view(label: &'static str, text: &str) -> Html {
+pub(super) fn excerpt_view(label: &'static str, text: &str) -> Html {
     html! {
         <figure>
             <figcaption>{ label }</figcaption>

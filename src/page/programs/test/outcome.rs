@@ -2,6 +2,7 @@
 
 use super::Event;
 use super::job::Outcome;
+use crate::page::programs::halt::excerpt_view;
 use crate::page::run::panels::fold_view;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::seconds;
@@ -85,14 +86,10 @@ fn error_view(error: &ProgramError) -> Html {
     html! {
         <>
             <p><b>{ &error.node }</b>{ ": " }{ &error.message }</p>
-            if let Some(input) = &error.last_input { { listing(t!("Last input"), input) } }
-            if !error.log.is_empty() { { listing(t!("End of its log"), &error.log.join("\n")) } }
+            if let Some(input) = &error.last_input { { excerpt_view(t!("Last input"), input) } }
+            if !error.log.is_empty() { { excerpt_view(t!("End of its log"), &error.log.join("\n")) } }
         </>
     }
-}
-
-fn listing(caption: &'static str, text: &str) -> Html {
-    html! { <figure><figcaption class="hint">{ caption }</figcaption><pre tabindex="0">{ text }</pre></figure> }
 }
 
 fn actions_view(outcome: &Outcome, plans: &Plans, send: &Callback<Event>) -> Html {
@@ -141,10 +138,10 @@ fn details_view(summary: &Summary, command: Option<String>) -> Html {
         <div class="test-details">
             if !summary.checks.is_empty() { <ul class="test-details">{ for summary.checks.iter().map(check) }</ul> }
             <figure>
-                <figcaption class="hint">{ t!("The last run") }</figcaption>
+                <figcaption>{ t!("The last run") }</figcaption>
                 <ul class="test-figures">{ for summary.figures().into_iter().map(|line| html! { <li>{ line }</li> }) }</ul>
             </figure>
-            if let Some(command) = command { { listing(t!("The same test on the command line"), &command) } }
+            if let Some(command) = command { { excerpt_view(t!("The same test on the command line"), &command) } }
         </div>
     }
 }
