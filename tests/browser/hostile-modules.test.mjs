@@ -1,7 +1,7 @@
 // Tests that a module can do no more than stop its own run, with an error that explains why.
 import { readFileSync } from "node:fs";
 import { assert, axe } from "./support/lib.mjs";
-import { alert, button, eventually, node, play, select, state, status, tab } from "./support/lab.mjs";
+import { alert, button, eventually, node, play, realTime, select, state, status, tab } from "./support/lab.mjs";
 import { dropModule, hostileModule, moduleTest } from "./support/modules.mjs";
 
 const route = "#/lessons";
@@ -10,6 +10,7 @@ const route = "#/lessons";
 async function failure(page, module) {
   await dropModule(page, module, "echo.wasm");
   await node(page, "n0").waitFor();
+  await realTime(page);
   const text = await alert(page).filter({ hasText: "can't go on" }).innerText();
   assert.match(text, /^n0 can't go on.+Last input.+"type":"echo".+End of its log/s);
   return text;

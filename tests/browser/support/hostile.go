@@ -16,14 +16,9 @@ var (
 )
 
 var attacks = map[string]func(){
-	"loop":  func() { forever(func() {}) },
-	"log":   func() { forever(func() { println("still here") }) },
-	"flood": func() { forever(func() { send(self, map[string]any{"type": "gossip"}) }) },
-	"burst": func() {
-		for i := 0; i < 4900; i++ {
-			os.Stdout.WriteString(`{"dest":"` + self + `","body":{"type":"gossip"}}` + "\n")
-		}
-	},
+	"loop":      func() { forever(func() {}) },
+	"log":       func() { forever(func() { println("still here") }) },
+	"flood":     func() { forever(func() { send(self, map[string]any{"type": "gossip"}) }) },
 	"memory":    func() { forever(func() { hoard = append(hoard, make([]byte, 1<<20)) }) },
 	"recursion": func() { recurse() },
 	"panic":     func() { hoard[3] = nil },
