@@ -30,6 +30,7 @@ for (const [attack, explanation] of Object.entries({
 moduleTest("after a panic, the run can be rewound and branched", { route }, async ({ page }) => {
   assert.match(await failure(page, hostileModule("panic")), /index out of range.+hostile\.go:\d+/s);
   assert.deepEqual(await axe(page, { within: [".program-halt"], bothThemes: true }), []);
+  assert.equal(await page.locator("[data-verdict=holds]").count(), 0);
   const { time } = await state(page);
   await button(page, "Rewind").click();
   await eventually("the alert has gone", async () => (await alert(page).count()) === 0);

@@ -30,7 +30,7 @@ pub fn check(seen: &MonitorContext<Node>, report: &mut PropertyReport) {
         && let Some(message) = excess(seen)
     {
         let error = server.explain(seen.config.name(seen.node), &message.into());
-        report.halt(error.halt_reason(seen.node));
+        error.halt(seen.node, report);
     }
 }
 

@@ -1,6 +1,7 @@
 //! A node that runs the program: it turns messages into lines of input, and lines of output into messages.
 
 use super::activity::Activity;
+use super::halt::FAILED;
 use super::{Kind, Node, Timer};
 use crate::display::sentences::LOST;
 use crate::json::Fields;
@@ -154,7 +155,9 @@ impl Server {
         if self.error.is_none()
             && let Err(crash) = self.try_apply(input, cx)
         {
-            self.error = Some(self.explain(cx.config.name(cx.me), &crash).into());
+            let error = self.explain(cx.config.name(cx.me), &crash);
+            narrate!(cx, FAILED, error.message.as_str());
+            self.error = Some(error.into());
         }
     }
 
