@@ -70,6 +70,8 @@ pub(super) fn replay_inputs_until(
     loop {
         // An input can itself count as an event, and any input right after it belongs to the same instant.
         let until = until.max(world.when());
+        // If such an input has passed the event limit, the clock must still not skip the next input.
+        let until = When { events: until.events.max(world.when().events), ..until };
         let next = inputs.get(*seen).filter(|next| next.when <= until && next.when.events <= until.events);
         let goal = next.map_or(until, |next| next.when);
         while world.run(goal, trace.as_deref_mut()) == RunOutcome::Violated {}
