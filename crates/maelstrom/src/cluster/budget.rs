@@ -1,7 +1,7 @@
 //! Halts a run that can be rewound before it outgrows a browser's tab. A test keeps no memo, and has no such limits.
 
 use super::Node;
-use crate::runtime::Usage;
+use crate::runtime::{Usage, too_much_memory};
 use netsplit_sim::{MonitorContext, NodeState, PropertyReport};
 use netsplit_text::{t, thousands};
 
@@ -40,10 +40,7 @@ fn excess(seen: &MonitorContext<Node>) -> Option<String> {
     // The hint spares nearly every event the counting.
     let can_be_flooded = seen.in_flight().size_hint().1.is_none_or(|most| most > FLIGHTS_MAX);
     if total(seen.nodes, |usage| usage.memory_bytes) > memory_mb << 20 {
-        Some(t!(
-            "Together, the nodes use more than {size} MB for memory and files, which is too much for the page.",
-            size = memory_mb
-        ))
+        Some(too_much_memory(memory_mb))
     } else if total(seen.nodes, |usage| usage.excess_fuel) > EXCESS_FUEL_MAX {
         Some(t!("The program computes for so long after each input that the page would freeze.").to_owned())
     } else if can_be_flooded && seen.in_flight().nth(FLIGHTS_MAX).is_some() {

@@ -12,6 +12,7 @@ pub use rewindable::Rewindable;
 pub(crate) use rewindable::Usage;
 
 use netsplit_sim::{Health, Micros, NodeId};
+use netsplit_text::t;
 use netsplit_wasi::{Environment, Executable, Fault, Process, Snapshot};
 use serde::Serialize;
 use std::rc::Rc;
@@ -101,6 +102,13 @@ impl From<Fault> for Crash {
     fn from(fault: Fault) -> Self {
         fault.to_string().into()
     }
+}
+
+pub(crate) fn too_much_memory(limit_mb: u64) -> String {
+    t!(
+        "Together, the nodes use more than {size} MB for memory and files, which is too much for the page.",
+        size = limit_mb
+    )
 }
 
 /// A deterministic executable and its command-line arguments.

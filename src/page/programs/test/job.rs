@@ -11,6 +11,9 @@ use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;
 
+/// A worker shares the memory of its tab.
+const MEMORY_MB_MAX: u64 = 1_000;
+
 #[derive(Serialize, Deserialize)]
 pub enum Update {
     Progress(Progress),
@@ -89,7 +92,7 @@ impl Job {
 
 impl Host for Job {
     fn test(&self, _: bool) -> Result<Test, String> {
-        Ok(Test::new(Rc::new(Forward::new(self.program.clone()))))
+        Ok(Test::new(Rc::new(Forward::new(self.program.clone()).with_memory_limit(MEMORY_MB_MAX))))
     }
 
     fn seconds(&self) -> f64 {

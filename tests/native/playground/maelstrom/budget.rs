@@ -2,11 +2,14 @@
 
 use super::fakes::{Node, program};
 use super::rewinding::open;
+use netsplit_checkers::slices::finish;
 use netsplit_engine::player::Player;
-use netsplit_maelstrom::SECOND;
 use netsplit_maelstrom::cluster::ProgramError;
+use netsplit_maelstrom::runtime::Forward;
+use netsplit_maelstrom::{Plan, SECOND, Test, Workload};
 use netsplit_sim::{Input, MS, NodeId};
 use serde_json::json;
+use std::rc::Rc;
 
 fn write_a_megabyte(node: &mut Node) {
     node.lines.push(format!(r#"{{"dest":"nobody","body":"{}"}}"#, "x".repeat(1 << 20)));
@@ -40,6 +43,13 @@ fn a_greedy_program_halts_the_run_at_a_fixed_instant() {
         player.seek_time(10 * SECOND);
         assert_eq!(player.current_instant(), end);
     }
+}
+
+#[test]
+fn a_test_can_limit_the_memory_of_all_nodes_together() {
+    let runtime = Forward::new(program(|node, _| node.memory_bytes = 40 << 20)).with_memory_limit(100);
+    let plan = Plan::generate(super::options(Workload::Echo), 1).unwrap();
+    assert!(finish(Test::new(Rc::new(runtime)).run(&plan)).error.unwrap().message.contains("100 MB"));
 }
 
 #[test]
