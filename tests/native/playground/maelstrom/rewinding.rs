@@ -163,7 +163,7 @@ fn a_stalled_disk_blocks_a_program_only_when_it_writes() {
     let mut player = open(chatty());
     for (at, input, is_blocked) in [(SECOND, Input::Stall(NodeId(0)), false), (2 * SECOND, add(0), true)] {
         seek(&mut player, at);
-        player.act(&input).unwrap();
+        player.act_without_undo(&input).unwrap();
         seek(&mut player, at + SECOND);
         assert_eq!(player.frame().nodes[0].is_blocked, is_blocked);
     }
