@@ -10,6 +10,8 @@ use serde_json::Value;
 
 /// A reply is overdue after this time, plus some round trips.
 const REPLY_TIME: Micros = 500 * MS;
+/// Some programs acknowledge a write only with their next batch.
+const REPLY_TIME_WITHOUT_FAULTS: Micros = 3 * SECOND;
 const REPLY_DELAYS: u64 = 10;
 /// Programs commonly gossip as rarely as every five seconds.
 const LAG_WITHOUT_FAULTS: Micros = 6 * SECOND;
@@ -21,7 +23,7 @@ pub enum Evidence<'a> {
     /// The server is down or paused, or none of its clients can reach it.
     Unreachable,
     Starting,
-    /// This request failed or is overdue.
+    /// This request failed, is overdue, or was answered late.
     Failing(&'a Operation),
     /// This request is overdue, but the faults have ended since it was sent.
     HeldUp(&'a Operation),
@@ -43,12 +45,18 @@ impl<'a> Evidence<'a> {
         let is_new = |operation: &Operation| operation.invoked.at > changed_at;
         let latest = || [true, false].into_iter().filter_map(|is_write| ledger.latest(server, is_write));
         let has_served = latest().any(|it| is_new(it) && it.is_served());
-        let usual = REPLY_TIME + REPLY_DELAYS * world.network.config.delay_max;
+        let is_slow = |it: &Operation| {
+            let usual = if is_calm && is_new(it) { REPLY_TIME_WITHOUT_FAULTS } else { REPLY_TIME };
+            let took = it.ended.at.min(world.now) - it.invoked.at;
+            took > usual + REPLY_DELAYS * world.network.config.delay_max && !world.network.held
+        };
         let mut pending = ledger.pending().filter(|it| it.server == server && world.is_up(it.client));
-        let overdue = pending.find(|it| world.now > it.invoked.at + usual && !world.network.held);
+        let overdue = pending.find(|it| is_slow(it));
         // A further fault doesn't make a failing node look better.
         let still_counts = |it: &&Operation| is_new(it) || !(is_calm || has_served);
-        if let Some(failure) = latest().filter(|it| !it.is_served()).chain(overdue).find(still_counts) {
+        if let Some(failure) =
+            latest().filter(|it| !it.is_served() || is_slow(it)).chain(overdue).find(still_counts)
+        {
             return Evidence::Failing(failure);
         }
         let first_write = ledger.since(changed_at).filter(|it| it.is_write() && it.is_served()).last();

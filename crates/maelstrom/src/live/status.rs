@@ -47,6 +47,7 @@ fn outage(world: &World, state: ServiceState, headline: &str, evidence: String, 
 fn unavailable(world: &World, servers: &Servers) -> Option<Status> {
     let ledger = &world.monitors.ledger;
     let is_blocked = servers.iter().all(|(server, evidence)| match evidence {
+        Evidence::Failing(late) if late.is_served() => false,
         // A node that refuses writes can still serve reads.
         Evidence::Failing(failure) => ledger
             .latest(*server, !failure.is_write())
@@ -113,7 +114,7 @@ fn untested(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
     let (headline, detail) = match world.last_change_at {
         _ if !is_calm => (faults::describe(world), t!("The next replies will show what still works.")),
         Some(_) => (
-            t!("There is no fault now.").to_owned(),
+            t!("No fault is in place.").to_owned(),
             t!("The next replies will show whether every node works."),
         ),
         None => (t!("Ready.").to_owned(), t!("Every node has started. No client has had a reply yet.")),
@@ -139,7 +140,7 @@ fn available(world: &World, servers: &Servers) -> Status {
 fn side_note(nodes: NodeSet, servers: &Servers) -> Option<SideNote> {
     let own: Vec<_> = servers.iter().copied().filter(|(server, _)| nodes.contains(*server)).collect();
     let (is_working, text) = if any(&own, |it| matches!(it, Evidence::Failing(_))) {
-        (false, t!("requests fail"))
+        (false, t!("requests stall or fail"))
     } else if any(&own, |it| matches!(it, Evidence::Behind(_))) {
         (false, t!("answers, but misses writes"))
     } else if any(&own, |it| matches!(it, Evidence::Serving)) {

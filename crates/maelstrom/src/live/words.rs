@@ -54,7 +54,8 @@ pub fn failing(world: &World, servers: &Servers) -> Option<String> {
     let is_alike = |other: &Operation| match (&first.exchange.reply, &other.exchange.reply) {
         (Reply::Error { code, .. }, Reply::Error { code: same, .. }) => code == same,
         (Reply::Malformed { .. }, Reply::Malformed { .. }) => other.exchange.request.kind() == request,
-        (one, other) => one == other,
+        (Reply::Ok(_) | Reply::TimedOut, Reply::Ok(_) | Reply::TimedOut) => true,
+        _ => false,
     };
     let (count, nodes) =
         counted(world, those(servers, |it| matches!(it, Evidence::Failing(it) if is_alike(it))))?;
@@ -66,7 +67,7 @@ pub fn failing(world: &World, servers: &Servers) -> Option<String> {
             tn!(count, "{nodes} answers with an error.", "{nodes} answer with an error.", nodes)
         }
         Reply::Malformed { .. } => t!("Replies to “{request}” from {nodes} are malformed.", request, nodes),
-        _ => tn!(count, "{nodes} leaves its client waiting.", "{nodes} leave their clients waiting.", nodes),
+        _ => tn!(count, "{nodes} keeps its client waiting.", "{nodes} keep their clients waiting.", nodes),
     })
 }
 

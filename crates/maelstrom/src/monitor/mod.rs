@@ -230,7 +230,8 @@ impl Monitor {
             let witnesses =
                 violation.operations.iter().filter_map(|it| self.ledger.operations.get(*it as usize));
             let told = witnesses.clone().rev().take(WITNESSES_TOLD).flat_map(|it| [it.invoked, it.ended]);
-            let mut line = StoryLine::from(violation.message);
+            // In the status, another sentence follows.
+            let mut line = StoryLine::from(format!("{}.", violation.message.trim_end_matches('.')));
             line.args.extend(told.filter_map(|when| when.events.try_into().ok()).map(Value::Int));
             let nodes: NodeSet = witnesses.flat_map(|it| [it.server, it.client]).collect();
             let property = properties::violated_by(violation.kind, options);

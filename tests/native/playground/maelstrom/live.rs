@@ -121,7 +121,7 @@ fn slow_gossip_causes_no_flicker_and_recovers_from_a_partition() {
 fn a_kill_shows_immediately_and_lost_memory_is_a_broken_assumption() {
     let mut reader = Reader::opens(central(GCounter), options(GCounter));
     reader.does(&Input::Crash(NodeId(0))).sees(Partial, "n0 is down. c1 has no node");
-    reader.waits(2 * SECOND).sees(Blocked, "n1 and n2 leave their clients waiting. Restart n0.");
+    reader.waits(2 * SECOND).sees(Blocked, "n1 and n2 keep their clients waiting. Restart n0.");
     reader.learns("Because you killed n0.");
     reader.does(&Input::Restart(NodeId(0))).waits(SECOND).sees(Partial, "returned 0 instead of 3");
     reader
@@ -138,7 +138,7 @@ fn a_partition_costs_availability_or_freshness() {
         ..totally_available(TxnRwRegister)
     };
     let mut reader = Reader::opens(central(TxnRwRegister), weak.clone());
-    reader.does(&isolate_n2()).waits(SECOND).sees(Partial, "n2 leaves its client waiting.");
+    reader.does(&isolate_n2()).waits(SECOND).sees(Partial, "n2 keeps its client waiting.");
     reader.waits(6 * SECOND).sees(Violated, "Total availability").learns("Because you split the network.");
     Reader::opens(isolated(TxnRwRegister), weak)
         .does(&isolate_n2())
