@@ -14,13 +14,17 @@ type Handler = fn(&mut Host, &mut Call) -> Result;
 
 /// A function of WASI preview 1.
 pub struct Import {
-    name: &'static str,
-    parameters: &'static [ValType],
+    pub(crate) name: &'static str,
+    pub(crate) parameters: &'static [ValType],
     results: &'static [ValType],
     pub(super) handler: Handler,
 }
 
 impl Import {
+    pub fn all() -> &'static [Import] {
+        IMPORTS
+    }
+
     /// Finds a function. This succeeds for every import of a rewritten module.
     pub fn named(name: &str) -> Option<&'static Import> {
         IMPORTS.iter().find(|import| import.name == name)

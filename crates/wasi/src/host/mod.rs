@@ -29,12 +29,13 @@ pub struct Host {
     random: Pcg32,
     clock: Clock,
     wait: Option<poll::Wait>,
-    stdio: Stdio,
-    disk: Disk,
+    pub(crate) stdio: Stdio,
+    pub(crate) disk: Disk,
     descriptors: Descriptors,
-    calls_in_step: u32,
-    bytes_in_step: u64,
-    fault: Option<Fault>,
+    /// What the calls in this step have cost.
+    fuel_used: u64,
+    /// Why the host has ended the process.
+    pub(crate) fault: Option<Fault>,
 }
 
 impl Default for Host {
@@ -53,8 +54,7 @@ impl Host {
             stdio: Stdio::default(),
             disk: environment.disk,
             descriptors: Descriptors::default(),
-            calls_in_step: 0,
-            bytes_in_step: 0,
+            fuel_used: 0,
             fault: None,
         }
     }
@@ -68,30 +68,32 @@ impl Host {
     ) -> Option<i32> {
         let mut call = Call::new(import.widen(arguments), memory);
         let result = (import.handler)(self, &mut call);
-        self.calls_in_step += 1;
-        self.bytes_in_step += call.bytes_handled();
+        self.fuel_used += call.fuel();
         if result == Err(Errno::NoSpace) {
             // A program that ignored the error would lose data, and be blamed for our limit.
             self.fault = Some(Fault::DiskFull);
-        } else if self.calls_in_step > limits::HOST_CALLS || self.bytes_in_step > limits::HOST_BYTES as u64 {
-            self.fault.get_or_insert(Fault::EndlessLoop);
+        } else if self.fuel_used > limits::FUEL as u64 * self.stdio.step_factor() as u64 {
+            self.fault.get_or_insert(self.stdio.explain_long_step());
         }
         self.fault.is_none().then(|| result.map_or_else(|errno| errno as i32, |()| 0))
     }
 
     pub(crate) fn begin_step(&mut self, now_us: u64, line: Option<&str>) -> Result<(), Fault> {
-        (self.calls_in_step, self.bytes_in_step) = (0, 0);
+        self.fuel_used = 0;
         self.clock.advance(now_us, self.random.next_u64());
         line.map_or(Ok(()), |line| self.stdio.deliver(line))
     }
 
-    pub(crate) fn end_step(&mut self, now_us: u64) -> Result<Output, Fault> {
-        if let Some(fault) = self.fault.take() {
-            return Err(fault);
-        }
+    pub(crate) fn end_step(&mut self, now_us: u64) -> Output {
         let deadline_ns = self.wait.and_then(|wait| wait.deadline_ns);
         let wake_at = deadline_ns.map(|ns| clock::simulated_us(ns).max(now_us.saturating_add(1)));
-        Ok(Output { lines: self.stdio.take_output(), log: self.stdio.take_log(), wake_at, steps: 0 })
+        Output {
+            lines: self.stdio.take_output(),
+            log: self.stdio.take_log(),
+            wake_at,
+            steps: self.fuel_used,
+            ..Output::default()
+        }
     }
 
     pub(crate) fn disk(&self) -> Disk {

@@ -1,10 +1,12 @@
 //! Tests for programs that speak Maelstrom's protocol, and for `netsplit test`.
 
+mod budget;
 mod failures;
 mod fakes;
 mod live;
 #[cfg(unix)]
 mod native;
+mod opening;
 mod overload;
 mod protocol;
 mod rewinding;
