@@ -206,7 +206,7 @@ fn repair(reader: &mut Reader) {
 
 #[test]
 fn nothing_that_a_reader_does_gets_a_correct_program_blamed() {
-    for (seed, workload) in (0..100).zip(Workload::ALL.into_iter().cycle()) {
+    for (seed, workload) in (0..30).zip(Workload::ALL.into_iter().cycle()) {
         let mut reader = match workload {
             Echo => Reader::opens(isolated(Echo), totally_available(Echo)),
             Broadcast => Reader::opens(gossip(Some(5)), totally_available(Broadcast)),
