@@ -163,7 +163,10 @@ impl Player {
         // The rest of a test would judge the program as if the reader had done nothing.
         if branch.setup.lab.module().is_some() && self.partner.is_none() {
             branch.inputs.truncate(place);
-            return branch.start_work(now);
+            if branch.work.is_some() || self.cues != Cues::None {
+                branch.start_work(now);
+            }
+            return;
         }
         let is_guided = self.cues == Cues::None && self.partner.is_none();
         if is_guided || branch.setup.goal.is_some() || matches!(input, Input::Set { .. }) {
