@@ -96,13 +96,16 @@ async function drop(text) {
   return complaints.splice(0);
 }
 
+// Waits for a module's error, and rewinds, because the command line prints no digest for a halted run.
 async function halted() {
-  const { until, complaints } = globalThis.tour;
-  const { textContent } = await until("the module's error", () => document.querySelector(".program-halt"));
-  const digest = await until("a digest", () => document.querySelector("[data-lab]").dataset.digest);
+  const { until, button, complaints } = globalThis.tour;
+  const alert = await until("the module's error", () => document.querySelector(".program-halt"));
+  const text = alert.textContent;
+  button("Rewind").click();
+  const digest = await until("a digest", () => !alert.isConnected && document.querySelector("[data-lab]").dataset.digest);
   // The address follows the run after a moment.
   await new Promise((resolve) => setTimeout(resolve, 1_500));
-  return { text: textContent, digest, link: location.hash, complaints: complaints.splice(0) };
+  return { text, digest, link: location.hash, complaints: complaints.splice(0) };
 }
 
 async function follow(link, digest) {
@@ -246,7 +249,7 @@ export function tour(engine, launch, missing) {
     assert.match(text, /nested too deeply/);
     assert.deepEqual([digest, complaints], [native("run", link, "--bin", module).digest, []]);
   };
-  stop("a dropped module runs and overflows its stack as it does natively", dropsModule, withoutGo());
+  stop("a dropped module runs as it does natively, and its endless recursion is stopped", dropsModule, withoutGo());
   stop("nine lab dialogs open and close without errors", async () => {
     await home();
     await browser.run(visit, ["#/raft?seed=7", "[data-lab] [data-node]"]);
