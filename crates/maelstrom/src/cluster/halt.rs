@@ -1,7 +1,7 @@
 //! Carries a [`ProgramError`] in the reason for a halt, which is all that the page sees of it.
 
-use super::ProgramError;
-use netsplit_sim::{NodeId, Sim, StoryLine, Value, story};
+use super::{Node, ProgramError};
+use netsplit_sim::{NodeId, Properties, PropertyReport, Sim, Value, story};
 
 story! {
     FAILED "program.failed" "{0} can't go on. {1}";
@@ -9,11 +9,15 @@ story! {
 
 impl ProgramError {
     /// The last input and the log follow the sentence's own arguments.
-    pub(crate) fn halt_reason(&self, node: NodeId) -> StoryLine {
+    pub(crate) fn halt(&self, node: NodeId, report: &mut PropertyReport) {
         let mut reason = FAILED.fill_placeholders([node.into(), self.message.as_str().into()]);
         reason.args.push(self.last_input.clone().map_or(Value::None, Value::Text));
         reason.args.extend(self.log.iter().cloned().map(Value::Text));
-        reason
+        report.halt(reason);
+        // A run that was cut short has earned no tick.
+        for property in 0..Node::PROPERTIES.len() {
+            report.mark_undecided(property);
+        }
     }
 
     /// Returns the error that has halted `world`, if any.

@@ -47,7 +47,7 @@ impl Properties for Node {
         if let Some(Node::Server(server)) = &seen.nodes[seen.node.index()].state
             && let Some(error) = &server.error
         {
-            report.halt(error.halt_reason(seen.node));
+            error.halt(seen.node, report);
         }
     }
 }
