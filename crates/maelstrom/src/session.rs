@@ -113,7 +113,7 @@ impl Session {
         summary.explain(&report);
         if summary.repeatable && summary.failure.is_some() {
             host.on_failure(&summary, &report);
-            report = self.shrink_and_record(&host.test(true)?, report, host).await;
+            report = Box::pin(self.shrink_and_record(&host.test(true)?, report, host)).await;
             summary.explain(&report);
         }
         Ok((summary, report))

@@ -18,7 +18,7 @@ pub mod limits;
 mod process;
 mod rewrite;
 mod sandbox;
-#[cfg(target_family = "wasm")]
+#[cfg(feature = "web")]
 pub mod web;
 
 pub use disk::Disk;

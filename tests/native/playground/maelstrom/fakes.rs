@@ -187,7 +187,6 @@ impl<H: Fn(&mut Node, &Value) + Clone + 'static> Process for Fake<H> {
             steps: node.fuel,
             has_written: node.has_written,
             log: std::mem::take(&mut node.log),
-            ..Output::default()
         })
     }
 
