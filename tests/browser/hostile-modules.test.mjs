@@ -19,13 +19,49 @@ async function failure(page, module) {
 for (const [attack, explanation] of Object.entries({
   loop: /endless loop.+request 3/s,
   log: /endless loop.+still here/s,
-  flood: /keeps sending/,
+  slow: /over a second.+netsplit test.+request 3/s,
+  // A busy machine can run out of time first.
+  flood: /keeps sending|over a second/,
   memory: /256 MB of memory/,
   recursion: /nested too deeply/,
   malformed: /“Hello, world”, which isn't a message/,
 })) {
   moduleTest(`a module's error is explained: ${attack}`, { route }, async ({ page }) => assert.match(await failure(page, hostileModule(attack)), explanation));
 }
+
+// Makes the page's clock jump the next `count` times that a module has used up a portion of fuel.
+const stall = (page, count) =>
+  page.evaluate((count) => {
+    const [read, fuel] = [performance.now.bind(performance), Object.getOwnPropertyDescriptor(WebAssembly.Global.prototype, "value")];
+    globalThis.stalls = 0;
+    performance.now = () => read() + 5000 * stalls;
+    Object.defineProperty(WebAssembly.Global.prototype, "value", {
+      get() {
+        const value = fuel.get.call(this);
+        if (value < 0 && stalls < count) globalThis.stalls++;
+        return value;
+      },
+    });
+  }, count);
+
+moduleTest("a module isn't blamed when the machine stalls", { route }, async ({ page }) => {
+  await dropModule(page, hostileModule("busy"), "echo.wasm");
+  await node(page, "n0").waitFor();
+  await stall(page, 10);
+  await realTime(page);
+  assert.match(await alert(page).filter({ hasText: "can't go on" }).innerText(), /exited with status 3/);
+  assert.equal(await page.evaluate("stalls"), 10);
+});
+
+moduleTest("a module that hangs at its start runs once for the probes and once on the stage", { route }, async ({ page }) => {
+  await page.evaluate(() => {
+    globalThis.starts = 0;
+    WebAssembly.Instance = new Proxy(WebAssembly.Instance, { construct: (Instance, args) => ++globalThis.starts && new Instance(...args) });
+  });
+  await dropModule(page, hostileModule("slow-start"));
+  await alert(page).getByText("over a second").waitFor();
+  assert.equal(await page.evaluate("starts"), 2);
+});
 
 moduleTest("after a panic, the run can be rewound and branched", { route }, async ({ page }) => {
   assert.match(await failure(page, hostileModule("panic")), /index out of range.+hostile\.go:\d+/s);

@@ -103,7 +103,7 @@ impl Instance {
 }
 
 impl engine::Instance for Instance {
-    fn run(&mut self, host: &mut Host, globals: &mut Globals) -> Ending {
+    fn run(&mut self, host: &mut Host, globals: &mut Globals, _: bool) -> Ending {
         for (global, &value) in self.globals.iter().zip(&*globals) {
             let value = match global.get(&mut self.store) {
                 current if integer(&current) == value => continue,

@@ -28,8 +28,8 @@ pub trait Module {
 /// An instance, whose only lasting state is its memory.
 pub trait Instance {
     /// Sets the globals, calls [`ENTRY`] with every import going to [`Host::call`], and reads the globals back, even
-    /// after a trap.
-    fn run(&mut self, host: &mut Host, globals: &mut Globals) -> Ending;
+    /// after a trap. An engine that blocks a page can give up on the call if it `can_time_out`.
+    fn run(&mut self, host: &mut Host, globals: &mut Globals, can_time_out: bool) -> Ending;
 
     fn memory(&mut self) -> Box<dyn Memory + '_>;
 
@@ -50,6 +50,7 @@ pub enum Ending {
     Trapped,
     /// The engine's own stack ran out before the module's count did.
     StackOverflow,
+    TimedOut,
 }
 
 /// An instance's memory. The host checks the bounds before it reads or writes.

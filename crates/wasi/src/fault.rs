@@ -25,6 +25,10 @@ pub enum Fault {
     Engine { why: String },
     /// A step used up its fuel.
     EndlessLoop,
+    /// A step blocked the page for too long. This depends on the machine.
+    TimedOut,
+    /// The page has used up the instances of a large module that it created in advance.
+    TooManyStarts,
     /// A step wrote too much to standard output.
     Flood,
     /// Too much input is waiting to be read.
@@ -47,7 +51,11 @@ impl Fault {
     /// Whether the sandbox could be the cause. If so, the message offers native mode.
     pub fn might_run_natively(&self) -> bool {
         match self {
-            Fault::NotWebAssembly | Fault::Broken { .. } | Fault::BuiltForJavaScript => false,
+            Fault::NotWebAssembly
+            | Fault::Broken { .. }
+            | Fault::BuiltForJavaScript
+            | Fault::TimedOut
+            | Fault::TooManyStarts => false,
             Fault::Panic { message } => mentions_missing_resource(message),
             Fault::Exit { last_log_line, .. } => mentions_missing_resource(last_log_line),
             _ => true,
@@ -82,6 +90,16 @@ impl Fault {
             Fault::EndlessLoop => t!(
                 "The program ran for too long without waiting. Look for an endless loop. If a loop waits for \
                  another goroutine, let it sleep."
+            )
+            .into(),
+            Fault::TimedOut => t!(
+                "The program ran for over a second without waiting, so the page stopped it. Look for an endless \
+                 loop. If it needs that long, run it with “netsplit test”."
+            )
+            .into(),
+            Fault::TooManyStarts => t!(
+                "This browser can't start so many nodes of such a large module at once. Use fewer nodes, or run \
+                 it with “netsplit test”."
             )
             .into(),
             Fault::Flood => {

@@ -1,4 +1,4 @@
-//! How much a module can use. No limit depends on the engine or on real time.
+//! How much a module can use. None of these limits depends on the engine or on real time.
 
 pub(crate) const MB: usize = 1 << 20;
 

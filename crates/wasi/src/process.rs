@@ -33,6 +33,14 @@ pub trait Process {
     /// A fault ends the process, and every later step returns the same fault.
     fn step(&mut self, now_us: u64, line: Option<&str>) -> Result<Output, Fault>;
 
+    /// Takes a [step](Process::step) that is known to succeed, so it never fails with [`Fault::TimedOut`].
+    ///
+    /// # Errors
+    /// Fails if the engine has run out of resources.
+    fn repeat_step(&mut self, now_us: u64, line: Option<&str>) -> Result<Output, Fault> {
+        self.step(now_us, line)
+    }
+
     /// After a fault, the lines that best explain it, from the log of the step that failed.
     fn final_log(&self) -> Vec<String> {
         Vec::new()
@@ -50,7 +58,7 @@ pub trait Process {
     /// Fails if the engine has run out of resources.
     fn restore(&mut self, snapshot: &dyn Snapshot) -> Result<(), Fault>;
 
-    /// The size of the process's memory and files.
+    /// The size of the process's memory, files and buffers.
     fn memory_bytes(&self) -> u64;
 }
 

@@ -45,7 +45,7 @@ struct Saved {
 
 impl Snapshot for Saved {
     fn bytes(&self) -> u64 {
-        self.image.own_bytes() + self.host.disk.bytes as u64
+        self.image.own_bytes() + self.host.bytes()
     }
 }
 
@@ -54,14 +54,18 @@ impl Sandboxed {
         self.globals[index as usize]
     }
 
-    fn run(&mut self, now_us: u64, line: Option<&str>) -> Result<Output, Fault> {
+    fn run(&mut self, now_us: u64, line: Option<&str>, can_time_out: bool) -> Result<Output, Fault> {
+        if let Some(fault) = &self.fault {
+            return Err(fault.clone());
+        }
+        let writes = self.host.disk.writes;
         self.host.begin_step(now_us, line)?;
         let factor = self.host.stdio.step_factor() as i64;
         let (fuel, polls) = (limits::FUEL * factor, if self.busy_waits { 0 } else { BUSY_POLLS * factor });
         for (index, value) in [(FUEL, fuel), (STACK, limits::STACK_BYTES), (POLLS, polls)] {
             self.globals[index as usize] = value;
         }
-        let ending = self.instance.run(&mut self.host, &mut self.globals);
+        let ending = self.instance.run(&mut self.host, &mut self.globals, can_time_out);
         if let Some(fault) = self.host.fault.take().or_else(|| self.diagnose(ending)) {
             return Err(fault);
         }
@@ -71,6 +75,7 @@ impl Sandboxed {
             output.wake_at = Some(now_us.saturating_add(TIME_SLICE_US));
         }
         output.steps += fuel.abs_diff(self.global(FUEL));
+        output.has_written = self.host.disk.writes > writes;
         Ok(output)
     }
 
@@ -78,6 +83,7 @@ impl Sandboxed {
         Some(match ending {
             Ending::Returned if self.global(SUSPENDED) != 0 => return None,
             Ending::Returned => self.host.stdio.explain_exit(0),
+            Ending::TimedOut => Fault::TimedOut,
             Ending::StackOverflow => Fault::StackOverflow,
             Ending::Trapped if self.global(STACK) < 0 => Fault::StackOverflow,
             Ending::Trapped if self.global(OUT_OF_MEMORY) != 0 => Fault::OutOfMemory,
@@ -89,12 +95,11 @@ impl Sandboxed {
 
 impl Process for Sandboxed {
     fn step(&mut self, now_us: u64, line: Option<&str>) -> Result<Output, Fault> {
-        if let Some(fault) = &self.fault {
-            return Err(fault.clone());
-        }
-        let writes = self.host.disk.writes;
-        let output = self.run(now_us, line).inspect_err(|fault| self.fault = Some(fault.clone()))?;
-        Ok(Output { has_written: self.host.disk.writes > writes, ..output })
+        self.run(now_us, line, true).inspect_err(|fault| self.fault = Some(fault.clone()))
+    }
+
+    fn repeat_step(&mut self, now_us: u64, line: Option<&str>) -> Result<Output, Fault> {
+        self.run(now_us, line, false).inspect_err(|fault| self.fault = Some(fault.clone()))
     }
 
     fn final_log(&self) -> Vec<String> {
@@ -126,6 +131,6 @@ impl Process for Sandboxed {
     }
 
     fn memory_bytes(&self) -> u64 {
-        self.instance.memory_bytes() + self.host.disk.bytes as u64
+        self.instance.memory_bytes() + self.host.bytes()
     }
 }

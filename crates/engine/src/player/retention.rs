@@ -303,7 +303,10 @@ impl Player {
     /// Shrinks the inactive branches so that their combined details don't exceed the limit for the active
     /// branch, and their worlds fit into their share of the memory. The newest branches keep the most.
     pub(super) fn shrink_inactive_branches(&mut self) {
-        let (mut events, mut bytes) = (DETAILED_EVENTS_MAX, INACTIVE_BRANCHES_BYTES);
+        let (mut events, mut bytes) = match self.current_branch().setup.lab.module() {
+            Some(_) => (DETAILED_MODULE_EVENTS_MAX / 2, INACTIVE_BRANCHES_BYTES / 2),
+            None => (DETAILED_EVENTS_MAX, INACTIVE_BRANCHES_BYTES),
+        };
         for number in (0..self.branches.len()).rev().filter(|number| *number != self.active) {
             let memo_bytes = self.branches[number].memo_bytes_beyond(&self.branches[self.active]);
             let branch = &mut self.branches[number];

@@ -9,7 +9,7 @@ use netsplit_sim::{Context, Micros, NodeId, Value, narrate};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-const LINES_KEPT: usize = 8;
+pub(super) const LINES_KEPT: usize = 8;
 const LINE_LETTERS_MAX: usize = 300;
 const FINGERPRINTS_KEPT: usize = 128;
 const TOLD_LETTERS_MAX: usize = 48;
@@ -78,7 +78,7 @@ impl Activity {
 }
 
 /// Strips the timestamp of Go's logger, and leaves out the line that Maelstrom's libraries log for every message.
-fn authors_words(line: &str) -> Option<&str> {
+pub(super) fn authors_words(line: &str) -> Option<&str> {
     let consists_of = |word: &str, marks: &str| {
         word.len() >= 8
             && word.contains(&marks[..1])

@@ -1,6 +1,6 @@
 //! A node that runs the program: it turns messages into lines of input, and lines of output into messages.
 
-use super::activity::Activity;
+use super::activity::{self, Activity};
 use super::halt::FAILED;
 use super::{Kind, Node, Timer};
 use crate::display::sentences::LOST;
@@ -194,6 +194,15 @@ impl Server {
             self.enter_next_phase(cx);
         }
         Ok(())
+    }
+
+    /// Reduces the log of a step to the lines that a node looks at.
+    pub(crate) fn drop_unseen_lines(log: &mut Vec<String>) {
+        let last = log.split_off(log.len().saturating_sub(LOG_LINES_KEPT));
+        log.retain(|line| activity::authors_words(line).is_some());
+        let own = last.iter().filter_map(|line| activity::authors_words(line)).count();
+        log.drain(..log.len().saturating_sub(activity::LINES_KEPT.saturating_sub(own)));
+        log.extend(last);
     }
 
     fn is_acknowledgement(&self, body: &str) -> Result<bool, String> {

@@ -152,7 +152,7 @@ fn requests(workload: Workload) -> (Request, Option<Request>) {
 }
 
 fn weigh_crash(error: &ProgramError, has_started: bool) -> Evidence {
-    let limits = [Fault::EndlessLoop, Fault::OutOfMemory, Fault::Flood];
+    let limits = [Fault::EndlessLoop, Fault::TimedOut, Fault::OutOfMemory, Fault::Flood];
     let mut last_words = error.log.iter().chain([&error.message]);
     if limits.iter().any(|limit| error.message == limit.to_string()) {
         Evidence::Exhausted

@@ -141,6 +141,16 @@ impl Instance {
         }
     }
 
+    /// Applies an input that has succeeded before, however long it takes now.
+    fn repeat(&mut self, program: &Program, input: &ProcessInput, is_first: bool) -> Result<Output, Crash> {
+        match (input, &mut self.process) {
+            (ProcessInput::Step { now, line }, Some(process)) if !is_first => {
+                Ok(process.repeat_step(*now, line.as_deref())?)
+            }
+            _ => self.apply(program, input, is_first),
+        }
+    }
+
     fn restore(&mut self, program: &Program, snapshot: &dyn Snapshot) -> Result<(), Fault> {
         let process =
             self.process.take().map_or_else(|| program.executable.spawn(Environment::default()), Ok)?;

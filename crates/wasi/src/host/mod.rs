@@ -96,6 +96,10 @@ impl Host {
         }
     }
 
+    pub(crate) fn bytes(&self) -> u64 {
+        (self.disk.bytes + self.stdio.buffered_bytes()) as u64
+    }
+
     pub(crate) fn disk(&self) -> Disk {
         let mut disk = self.disk.clone();
         disk.free_orphans([]);

@@ -38,6 +38,10 @@ impl Stdio {
         limits::step_factor(self.inputs)
     }
 
+    pub fn buffered_bytes(&self) -> usize {
+        self.input.len() + self.output.len()
+    }
+
     pub fn unread(&mut self) -> &[u8] {
         self.input.make_contiguous()
     }

@@ -2,7 +2,7 @@
 
 use super::go::{self, Runtime};
 use super::jumps::Jumps;
-use super::meter::{self, BULK_BYTES_FREE, Meter};
+use super::meter::{self, BULK_BYTES_FREE, Exhaustion, Meter};
 use wasm_encoder::{BlockType, Function, Ieee32, Ieee64, InstructionSink, ValType};
 use wasmparser::{
     FuncToValidate, FuncType, FuncValidatorAllocations, FunctionBody, Operator, Result, ValidatorResources,
@@ -21,6 +21,7 @@ pub fn rewrite(
     body: &FunctionBody,
     signature: &FuncType,
     runtime: &Runtime,
+    exhaustion: Exhaustion,
 ) -> Result<Function> {
     let index = function.index;
     let mut validator = function.into_validator(FuncValidatorAllocations::default());
@@ -42,7 +43,7 @@ pub fn rewrite(
         if matches!(operator, Operator::MemoryCopy { .. } | Operator::MemoryFill { .. })
             && !after_small_constant
         {
-            meter::charge_for_bytes(&mut InstructionSink::new(&mut code), scratch.i32);
+            meter::charge_for_bytes(&mut InstructionSink::new(&mut code), scratch.i32, exhaustion);
         }
         let shortcut = jumps.shortcut(&operator, validator.control_stack_height());
         let branch = if matches!(operator, Operator::Return) { Some(return_label) } else { shortcut };
@@ -50,7 +51,7 @@ pub fn rewrite(
             operator = Operator::Br { relative_depth };
         }
         if let fuel @ 1.. = meter.due_before(&operator) {
-            meter::charge(&mut InstructionSink::new(&mut code), fuel);
+            meter::charge(&mut InstructionSink::new(&mut code), fuel, exhaustion);
         }
         if let Some(label) = branch {
             InstructionSink::new(&mut code).br(label);
@@ -59,7 +60,7 @@ pub fn rewrite(
         }
         let code = &mut InstructionSink::new(&mut code);
         match operator {
-            Operator::MemoryGrow { .. } => meter::check_growth(code, scratch.i32),
+            Operator::MemoryGrow { .. } => meter::check_growth(code, scratch.i32, exhaustion),
             Operator::Call { function_index } if runtime.can_suspend(index, function_index) => {
                 go::suspend_if_asked(code, scratch.i32, return_label);
             }
@@ -68,7 +69,7 @@ pub fn rewrite(
         after_small_constant = matches!(operator, Operator::I32Const { value: 0..=BULK_BYTES_FREE });
     }
     operators.finish()?;
-    in_frame(code, body, signature, meter::frame_bytes(locals + operands_max), meter.settle())
+    in_frame(code, body, signature, meter::frame_bytes(locals + operands_max), meter.settle(), exhaustion)
 }
 
 /// Turns the body into a block, so that every way out of it gives the frame back.
@@ -78,6 +79,7 @@ fn in_frame(
     signature: &FuncType,
     frame_bytes: i32,
     fuel: i32,
+    exhaustion: Exhaustion,
 ) -> Result<Function> {
     let locals =
         body.get_locals_reader()?.into_iter().map(|group| group.map(|(count, ty)| (count, number_type(ty))));
@@ -85,7 +87,7 @@ fn in_frame(
     let mut function = Function::new(locals.chain(scratch).collect::<Result<Vec<_>>>()?);
     let result =
         signature.results().first().map_or(BlockType::Empty, |&ty| BlockType::Result(number_type(ty)));
-    meter::enter_frame(&mut function.instructions(), frame_bytes, fuel);
+    meter::enter_frame(&mut function.instructions(), frame_bytes, fuel, exhaustion);
     function.instructions().block(result);
     function.raw(code);
     meter::leave_frame(&mut function.instructions(), frame_bytes);

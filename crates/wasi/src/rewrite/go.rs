@@ -25,7 +25,7 @@ const WRAPPER_BYTES_MAX: usize = 128;
 pub struct Runtime {
     pub entry: u32,
     dispatch_loop: u32,
-    poll_import: u32,
+    pub poll_import: u32,
     poll_wrapper: u32,
     preemption: Option<Preemption>,
     skipped: BTreeSet<u32>,

@@ -1,7 +1,7 @@
 //! The code that counts fuel, stack and memory, and where fuel must be charged.
 
 use crate::globals::{FUEL, OUT_OF_MEMORY, STACK};
-use wasm_encoder::{BlockType, InstructionSink};
+use wasm_encoder::{BlockType, Function, InstructionSink};
 use wasmparser::Operator;
 
 /// A unit of fuel pays for this many simple instructions.
@@ -107,15 +107,45 @@ fn weight(operator: &Operator) -> u32 {
     }
 }
 
-pub fn charge(code: &mut InstructionSink, fuel: i32) {
+/// What the code does when its fuel or its stack has run out.
+#[derive(Clone, Copy)]
+pub enum Exhaustion {
+    Trap,
+    /// Calls the [`refuel_function`], which has this index.
+    Refuel(u32),
+}
+
+impl Exhaustion {
+    fn if_negative(self, code: &mut InstructionSink) {
+        code.i32_const(0).i32_lt_s().if_(BlockType::Empty);
+        match self {
+            Exhaustion::Trap => code.unreachable().end(),
+            Exhaustion::Refuel(function) => code.call(function).end(),
+        };
+    }
+}
+
+/// Asks the engine for more fuel, and traps if it gets none. It borrows `poll_oneoff`, because a new import would
+/// renumber all functions.
+pub fn refuel_function(poll_import: u32) -> Function {
+    let mut function = Function::new([]);
+    let code = &mut function.instructions();
+    Exhaustion::Trap.if_negative(code.global_get(STACK));
+    code.i32_const(0).i32_const(0).i32_const(0).i32_const(0).call(poll_import).drop();
+    Exhaustion::Trap.if_negative(code.global_get(FUEL));
+    code.end();
+    function
+}
+
+pub fn charge(code: &mut InstructionSink, fuel: i32, exhaustion: Exhaustion) {
     add(code, FUEL, -fuel);
-    trap_if_negative(code.global_get(FUEL));
+    exhaustion.if_negative(code.global_get(FUEL));
 }
 
 /// Charges for the length that is on top of the stack.
-pub fn charge_for_bytes(code: &mut InstructionSink, scratch: u32) {
+pub fn charge_for_bytes(code: &mut InstructionSink, scratch: u32, exhaustion: Exhaustion) {
     code.local_tee(scratch).global_get(FUEL).local_get(scratch).i32_const(BULK_SHIFT).i32_shr_u();
-    trap_if_negative(code.i32_sub().global_set(FUEL).global_get(FUEL));
+    exhaustion.if_negative(code.i32_sub().global_set(FUEL).global_get(FUEL));
 }
 
 /// Estimates the native stack frame of a function with this many locals and operands.
@@ -124,10 +154,10 @@ pub fn frame_bytes(values: u32) -> i32 {
 }
 
 /// Also charges, in advance, the `fuel` that the function can owe when it returns.
-pub fn enter_frame(code: &mut InstructionSink, bytes: i32, fuel: i32) {
+pub fn enter_frame(code: &mut InstructionSink, bytes: i32, fuel: i32, exhaustion: Exhaustion) {
     add(code, FUEL, -1 - fuel - bytes / 512);
     add(code, STACK, -bytes);
-    trap_if_negative(code.global_get(FUEL).global_get(STACK).i32_or());
+    exhaustion.if_negative(code.global_get(FUEL).global_get(STACK).i32_or());
 }
 
 pub fn leave_frame(code: &mut InstructionSink, bytes: i32) {
@@ -135,17 +165,13 @@ pub fn leave_frame(code: &mut InstructionSink, bytes: i32) {
 }
 
 /// Traps if `memory.grow` failed. A program that carried on could notice how much memory the machine has.
-pub fn check_growth(code: &mut InstructionSink, scratch: u32) {
+pub fn check_growth(code: &mut InstructionSink, scratch: u32, exhaustion: Exhaustion) {
     code.local_tee(scratch).local_get(scratch).i32_const(-1).i32_eq().if_(BlockType::Empty);
     code.i32_const(1).global_set(OUT_OF_MEMORY).unreachable().end();
     // Even growing by nothing calls into the engine.
-    charge(code, 1_000);
+    charge(code, 1_000, exhaustion);
 }
 
 pub fn add(code: &mut InstructionSink, global: u32, amount: i32) {
     code.global_get(global).i32_const(amount).i32_add().global_set(global);
-}
-
-fn trap_if_negative(code: &mut InstructionSink) {
-    code.i32_const(0).i32_lt_s().if_(BlockType::Empty).unreachable().end();
 }

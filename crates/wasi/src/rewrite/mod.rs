@@ -9,10 +9,11 @@ mod preemption;
 
 use crate::{Fault, engine, globals, limits};
 use go::Runtime;
+use meter::Exhaustion;
 use outline::Outline;
 use wasm_encoder::{
-    CodeSection, ConstExpr, ExportKind, ExportSection, GlobalSection, GlobalType, MemorySection, MemoryType,
-    Module, RawSection, ValType,
+    CodeSection, ConstExpr, ExportKind, ExportSection, FunctionSection, GlobalSection, GlobalType,
+    MemorySection, MemoryType, Module, RawSection, ValType,
 };
 use wasmparser::{Parser, Payload, ValidPayload, Validator, WasmFeatures};
 
@@ -25,7 +26,7 @@ const PAGES_MAX: u64 = limits::MEMORY_BYTES as u64 >> 16;
 /// # Errors
 /// Fails unless `bytes` are a valid module that Go built for wasip1, within the [`limits`].
 pub fn rewrite(bytes: &[u8]) -> Result<Vec<u8>, Fault> {
-    let mut rewriter = Rewriter::new(bytes)?;
+    let mut rewriter = Rewriter::new(bytes, false)?;
     rewriter.advance(usize::MAX)?;
     Ok(rewriter.finish())
 }
@@ -36,14 +37,16 @@ pub struct Rewriter<'a> {
     payloads: Box<dyn Iterator<Item = wasmparser::Result<Payload<'a>>> + 'a>,
     outline: Outline<'a>,
     runtime: Runtime,
-    /// Validating the original proves that its code can't refer to the globals, locals and labels that we add.
+    exhaustion: Exhaustion,
+    /// Validating the original proves that its code can't refer to the function, globals, locals and labels that we add.
     validator: Validator,
     module: Module,
     code: CodeSection,
 }
 
 impl<'a> Rewriter<'a> {
-    pub fn new(bytes: &'a [u8]) -> Result<Self, Fault> {
+    /// If the module `can_refuel`, it calls `poll_oneoff` when its fuel is negative, and goes on if that adds enough.
+    pub fn new(bytes: &'a [u8], can_refuel: bool) -> Result<Self, Fault> {
         if !bytes.starts_with(b"\0asm") {
             return Err(Fault::NotWebAssembly);
         }
@@ -54,10 +57,12 @@ impl<'a> Rewriter<'a> {
             return Err(Fault::OtherShape);
         }
         let outline = Outline::read(bytes)?;
+        let functions = (outline.imports.len() + outline.bodies.len()) as u32;
         Ok(Rewriter {
             bytes,
             payloads: Box::new(Parser::new(0).parse_all(bytes)),
             runtime: Runtime::recognise(&outline)?,
+            exhaustion: if can_refuel { Exhaustion::Refuel(functions) } else { Exhaustion::Trap },
             outline,
             validator: Validator::new_with_features(FEATURES),
             module: Module::new(),
@@ -83,14 +88,15 @@ impl<'a> Rewriter<'a> {
         let Rewriter { outline, runtime, module, code, .. } = self;
         if let ValidPayload::Func(function, body) = self.validator.payload(payload)? {
             let signature = &outline.types[function.ty as usize];
-            code.function(&function::rewrite(function, &body, signature, runtime)?);
+            code.function(&function::rewrite(function, &body, signature, runtime, self.exhaustion)?);
             if code.len() as usize == outline.bodies.len() {
-                module.section(code);
+                module.section(code.function(&meter::refuel_function(runtime.poll_import)));
             }
         }
         let Some((id, range)) = payload.as_section() else { return Ok(()) };
         match payload {
             Payload::CustomSection(_) | Payload::CodeSectionStart { .. } => module,
+            Payload::FunctionSection(_) => module.section(&function_section(outline, runtime.entry)),
             Payload::MemorySection(_) => module.section(&memory_section(outline.memory_pages[0])),
             Payload::GlobalSection(_) => module.section(&global_section()),
             Payload::ExportSection(_) => module.section(&export_section(runtime.entry)),
@@ -98,6 +104,15 @@ impl<'a> Rewriter<'a> {
         };
         Ok(())
     }
+}
+
+/// Appends the function that refuels, which has the same type as `entry`.
+fn function_section(outline: &Outline, entry: u32) -> FunctionSection {
+    let (mut section, types) = (FunctionSection::new(), &outline.body_types);
+    for &ty in types.iter().chain(types.get(entry as usize - outline.imports.len())) {
+        section.function(ty);
+    }
+    section
 }
 
 fn memory_section(minimum: u64) -> MemorySection {

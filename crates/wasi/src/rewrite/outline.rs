@@ -14,7 +14,7 @@ pub struct Outline<'a> {
     pub types: Vec<FuncType>,
     pub imports: Vec<&'a str>,
     /// The index of each body's type.
-    body_types: Vec<u32>,
+    pub body_types: Vec<u32>,
     pub bodies: Vec<FunctionBody<'a>>,
     pub globals: Vec<Global<'a>>,
     pub memory_pages: Vec<u64>,

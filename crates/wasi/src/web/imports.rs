@@ -1,6 +1,7 @@
 //! Passes a module's calls on to the host of the step that is running.
 
 use super::js::{integer, object};
+use super::watchdog::Watchdog;
 use crate::engine::{Host, IMPORT_MODULE, Import};
 use js_sys::{Array, Object, Proxy, Reflect, Uint8Array, WebAssembly};
 use std::cell::Cell;
@@ -18,11 +19,17 @@ pub struct Context {
     host: Host,
     memory: WebAssembly::Memory,
     view: Uint8Array,
+    pub watchdog: Option<Watchdog>,
 }
 
 impl Context {
     pub fn new(memory: &WebAssembly::Memory) -> Self {
-        Context { host: Host::default(), memory: memory.clone(), view: Uint8Array::new(&memory.buffer()) }
+        Context {
+            host: Host::default(),
+            memory: memory.clone(),
+            view: Uint8Array::new(&memory.buffer()),
+            watchdog: None,
+        }
     }
 
     /// Lends `host` to the imports during `step`. Both are lost if the engine's stack overflows inside an import.
@@ -65,7 +72,9 @@ fn call(import: &Import, arguments: impl IntoIterator<Item = i64>) -> Result<i32
     if context.view.length() == 0 {
         context.view = Uint8Array::new(&context.memory.buffer());
     }
-    let result = context.host.call(import, arguments, &mut context.view);
+    let wants_fuel =
+        import.name == "poll_oneoff" && context.watchdog.as_mut().is_some_and(Watchdog::refuel_if_empty);
+    let result = if wants_fuel { Some(0) } else { context.host.call(import, arguments, &mut context.view) };
     RUNNING.set(Some(context));
     result.ok_or(JsValue::NULL)
 }

@@ -3,12 +3,15 @@
 use super::compiled::Compiled;
 use super::imports::Context;
 use super::js::{get, integer};
+use super::watchdog::Watchdog;
 use crate::engine::{self, Ending, Globals, Host, Memory};
 use crate::{Fault, globals};
 use js_sys::{Function, Uint8Array, WebAssembly};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_encoder::ValType;
+
+const FUEL: usize = globals::FUEL as usize;
 
 impl engine::Module for Rc<Compiled> {
     fn instantiate(&self) -> Result<Box<dyn engine::Instance>, Fault> {
@@ -26,7 +29,7 @@ struct Instance {
 }
 
 impl Instance {
-    fn new(compiled: &Rc<Compiled>) -> Result<Self, JsValue> {
+    fn new(compiled: &Rc<Compiled>) -> Result<Self, Fault> {
         let exports = compiled.new_exports()?;
         Ok(Instance {
             compiled: compiled.clone(),
@@ -52,20 +55,28 @@ impl Instance {
 }
 
 impl engine::Instance for Instance {
-    fn run(&mut self, host: &mut Host, values: &mut Globals) -> Ending {
+    fn run(&mut self, host: &mut Host, values: &mut Globals, can_time_out: bool) -> Ending {
+        let mut context = self.context.take().unwrap_or_else(|| Box::new(Context::new(&self.memory)));
+        if can_time_out && let Some(clock) = &self.compiled.clock {
+            let watchdog = Watchdog::new(clock.clone(), self.globals[FUEL].0.clone());
+            values[FUEL] = context.watchdog.insert(watchdog).ration(values[FUEL]);
+        }
         for (((global, current), value), ty) in self.globals.iter().zip(*values).zip(globals::TYPES) {
             if *current != value {
                 global.set_value(&if ty == ValType::I32 { (value as i32).into() } else { value.into() });
             }
         }
         let mut ending = Ending::Trapped;
-        let context = self.context.take().unwrap_or_else(|| Box::new(Context::new(&self.memory)));
         self.context = context.lend(host, || ending = self.call_entry());
-        for ((global, current), value) in self.globals.iter_mut().zip(values) {
+        for ((global, current), value) in self.globals.iter_mut().zip(&mut *values) {
             *current = integer(global.value());
             *value = *current;
         }
-        ending
+        let Some(watchdog) = self.context.as_mut().and_then(|context| context.watchdog.take()) else {
+            return ending;
+        };
+        values[FUEL] += watchdog.reserve;
+        if watchdog.has_expired() { Ending::TimedOut } else { ending }
     }
 
     fn memory(&mut self) -> Box<dyn Memory + '_> {

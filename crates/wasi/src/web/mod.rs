@@ -4,6 +4,7 @@ mod compiled;
 mod imports;
 mod instance;
 mod js;
+mod watchdog;
 
 use crate::rewrite::Rewriter;
 use crate::{Executable, Fault, Sandbox};
@@ -18,10 +19,12 @@ const SLICE_BYTES: usize = 128 << 10;
 /// # Errors
 /// Fails if the sandbox can't run the module.
 pub async fn load(bytes: &[u8]) -> Result<Arc<dyn Executable>, Fault> {
-    let mut rewriter = Rewriter::new(bytes)?;
+    // A worker blocks nothing, so its steps are never timed.
+    let clock = web_sys::window().and_then(|window| window.performance());
+    let mut rewriter = Rewriter::new(bytes, clock.is_some())?;
     while rewriter.advance(SLICE_BYTES)? {
         js::next_task().await?;
     }
-    let executable: Box<dyn Executable> = Box::new(Sandbox(Compiled::new(&rewriter.finish()).await?));
+    let executable: Box<dyn Executable> = Box::new(Sandbox(Compiled::new(&rewriter.finish(), clock).await?));
     Ok(executable.into())
 }

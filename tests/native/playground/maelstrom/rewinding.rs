@@ -168,3 +168,15 @@ fn a_stalled_disk_blocks_a_program_only_when_it_writes() {
         assert_eq!(player.frame().nodes[0].is_blocked, is_blocked);
     }
 }
+
+#[test]
+fn of_a_flood_of_logs_only_the_lines_that_are_shown_are_kept() {
+    let mut player = open(program(|node, _| {
+        let line = |number| format!("{}{number:>300}", if number < 100 { "own" } else { "Sent {" });
+        node.log = (0..200).map(line).collect();
+        node.wake_at = Some(node.now + 20 * MS);
+    }));
+    seek(&mut player, SECOND);
+    let bytes = player.world().steps_taken().unwrap() / player.current_instant().events;
+    assert!((3_000..5_000).contains(&bytes), "{bytes} bytes for each event");
+}

@@ -36,7 +36,8 @@ fn an_import_needs_the_right_module_name_and_type() {
 fn a_module_cannot_refer_to_what_rewriting_adds() {
     let refuel = GO.build(|code| _ = code.i32_const(1).global_set(8));
     let skip_epilogue = GO.build(|code| _ = code.br(1));
-    for module in [refuel, skip_epilogue] {
+    let ask_for_fuel = GO.build(|code| _ = code.call(6));
+    for module in [refuel, ask_for_fuel, skip_epilogue] {
         assert!(matches!(rewrite(&module), Err(Fault::Broken { .. })));
     }
 }

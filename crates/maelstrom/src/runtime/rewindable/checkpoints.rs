@@ -6,7 +6,7 @@ use netsplit_wasi::{Process, Snapshot};
 use std::rc::{Rc, Weak};
 
 /// The memory for all snapshots: a fixed part, and a part for each node.
-const SHARED_BYTES: u64 = 24 << 20;
+const SHARED_BYTES: u64 = 12 << 20;
 const NODE_BYTES: u64 = 6 << 20;
 /// Copying a larger process would take longer than a time slice.
 const PROCESS_BYTES_MAX: u64 = 48 << 20;

@@ -1,6 +1,7 @@
 //! The tree of all the steps that processes have taken. A world owns the path to each of its nodes' states, so a
 //! branch is freed along with its last world.
 
+use crate::cluster::Server;
 use crate::runtime::{Crash, Output, ProcessInput};
 use netsplit_wasi::Snapshot;
 use std::cell::RefCell;
@@ -33,7 +34,7 @@ pub struct Step {
     pub input: ProcessInput,
     /// Whether the node starts with an empty disk, so that earlier steps don't matter.
     pub is_first: bool,
-    output: Result<Output, Crash>,
+    pub output: Result<Output, Crash>,
     usage: Usage,
 }
 
@@ -125,6 +126,7 @@ fn compact(output: &mut Output) -> u64 {
     for line in &mut output.log {
         line.truncate(line.floor_char_boundary(LOG_LINE_BYTES_MAX));
     }
+    Server::drop_unseen_lines(&mut output.log);
     // A clone has no spare capacity.
     *output = Output::clone(output);
     output.lines.iter().chain(&output.log).map(|line| LINE_BYTES + line.len() as u64).sum()

@@ -133,9 +133,10 @@ impl Rewindable {
         for state in path.into_iter().rev() {
             self.check_allowance()?;
             let Some(step) = state.last_step() else { continue };
+            step.output.as_ref().map_err(Crash::clone)?;
             // The process is in no known state if the machine fails it now.
             live.state = self.root.clone();
-            live.instance.apply(&self.program, &step.input, step.is_first)?;
+            live.instance.repeat(&self.program, &step.input, step.is_first)?;
             self.arrive(live, state.clone());
         }
         Ok(())
