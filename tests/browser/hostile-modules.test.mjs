@@ -34,11 +34,11 @@ const stall = (page, count) =>
   page.evaluate((count) => {
     const [read, fuel] = [performance.now.bind(performance), Object.getOwnPropertyDescriptor(WebAssembly.Global.prototype, "value")];
     globalThis.stalls = 0;
-    performance.now = () => read() + 5000 * stalls;
+    performance.now = () => read() + 5000 * globalThis.stalls;
     Object.defineProperty(WebAssembly.Global.prototype, "value", {
       get() {
         const value = fuel.get.call(this);
-        if (value < 0 && stalls < count) globalThis.stalls++;
+        if (value < 0 && globalThis.stalls < count) globalThis.stalls++;
         return value;
       },
     });
