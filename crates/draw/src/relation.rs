@@ -170,8 +170,13 @@ pub fn ordered_yet_concurrent(trace: &Trace, edge: u64) -> Option<(u64, u64)> {
 }
 
 /// Returns the clock label to draw beside an event, if clocks are displayed.
-pub fn label(event: &EventRecord, face: Option<LogicalClockDisplay>) -> Option<String> {
-    face.filter(|_| counts(event)).map(|face| event.displayed_logical_clock().display_text(face))
+pub fn label(event: &EventRecord, face: Option<LogicalClockDisplay>, offstage: &[usize]) -> Option<String> {
+    let (face, clock) = (face.filter(|_| counts(event))?, event.displayed_logical_clock());
+    let shown = clock.vector.iter().enumerate().filter(|(node, _)| !offstage.contains(node));
+    Some(
+        LogicalClock { lamport: clock.lamport, vector: shown.map(|(_, entry)| *entry).collect() }
+            .display_text(face),
+    )
 }
 
 #[cfg(test)]

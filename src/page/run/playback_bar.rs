@@ -260,7 +260,11 @@ pub fn rewound_notice_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> H
         player.is_rewound().then(|| (player.recording_end().at - player.current_instant().at) as f64 / 1e6);
     let back = dispatch.reform(|_: MouseEvent| Msg::SeekToEnd);
     let ago = |seconds: f64| {
-        let time = format!("{} s", shown(seconds, if seconds < 0.1 { 3 } else { 1 }));
+        let time = if seconds < 0.001 {
+            format!("{} ms", shown(seconds * 1e3, 2))
+        } else {
+            format!("{} s", shown(seconds, if seconds < 0.1 { 3 } else { 1 }))
+        };
         let said = t!("{time} ago", time);
         // On narrow screens, show only the duration and hide the words around it.
         let (before, after) = said.split_once(&time).unwrap_or_default();

@@ -35,7 +35,18 @@ fn plan<'a>(
     detail: Detail,
 ) -> ChunkContext<'a> {
     let (trace, edge, names) = (player.trace(), player.recording_end(), player.node_names());
-    ChunkContext { trace, edge, scale: SCALE, lanes, highlighter, query: "", names, detail, face: None }
+    ChunkContext {
+        trace,
+        edge,
+        scale: SCALE,
+        lanes,
+        highlighter,
+        query: "",
+        offstage: &[],
+        names,
+        detail,
+        face: None,
+    }
 }
 
 fn pieces(plan: &ChunkContext) -> Vec<Scene> {

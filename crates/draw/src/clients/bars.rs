@@ -141,7 +141,7 @@ pub fn answer_text(operation: &Operation) -> String {
         Some((_, Outcome::Ok(None))) => t!("ok").to_owned(),
         Some((_, Outcome::Ok(Some(value)))) => format!("→ {}", tr_as(Some("outcome"), value)),
         Some((_, Outcome::Fail(why))) => t!("failed: {why}", why = tr(why)),
-        Some((_, Outcome::Unknown)) => t!("no reply: might have taken effect").to_owned(),
+        Some((_, Outcome::Unknown)) => t!("unknown: might have taken effect").to_owned(),
     }
 }
 

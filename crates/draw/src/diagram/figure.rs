@@ -108,6 +108,7 @@ fn pieces(player: &Player, area: &Area) -> Html {
         lanes: &area.lanes,
         highlighter: &Highlighter::new(&Focus::All, trace, end),
         query: "",
+        offstage: &[],
         names: player.node_titles(),
         detail: detail(end - first, room(trace, first, end) * area.scale),
         face: player.world().clock_display().filter(|face| *face != LogicalClockDisplay::Hidden),

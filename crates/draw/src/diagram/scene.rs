@@ -116,6 +116,8 @@ pub struct ChunkContext<'a> {
     pub detail: Detail,
     /// The kind of logical clock to show beside each event, if any.
     pub face: Option<LogicalClockDisplay>,
+    /// The nodes that take no part in the run, whose entries the vector clocks leave out.
+    pub offstage: &'a [usize],
 }
 
 /// Returns the events between the times `from` and `until` (µs) as a half-open range of event numbers. Events
@@ -239,7 +241,10 @@ impl ChunkContext<'_> {
         let mut ends = vec![[f64::NEG_INFINITY; 2]; self.names.len()];
         let events = self.trace.events.iter_from(first as usize - 1).take((end - first) as usize);
         for event in events {
-            let (Some(y), Some(text)) = (self.lanes.y(event.node), label(event, self.face)) else { continue };
+            let (Some(y), Some(text)) = (self.lanes.y(event.node), label(event, self.face, self.offstage))
+            else {
+                continue;
+            };
             let x = self.x(chunk, event.at as f64);
             let half = clock_width(&text) / 2.0;
             let x = x.min(edge - half);

@@ -39,7 +39,7 @@ pub struct ClockRows<'a> {
     layout: &'a Layout,
     /// How many entries a row shows. Where room is short, the clients at the end are left out.
     pub entries: usize,
-    /// The width that each node's entry needs, in px.
+    /// The width that the entry of each node on the stage needs, in px.
     widths: Vec<f64>,
     /// The largest of those widths.
     entry_width: f64,
@@ -51,12 +51,12 @@ impl<'a> ClockRows<'a> {
         let nodes = player.node_names().len();
         let own = |node: usize| player.world().vector_clock(node.into()).get(node).copied();
         let width = |node| Font::SmallBold.width(&own(node).unwrap_or(0).to_string()) + 4.0;
-        let widths: Vec<f64> = (0..nodes).map(width).collect();
+        let widths: Vec<f64> = player.nodes_on_stage().iter().map(|node| width(node.index())).collect();
         let entry_width = widths.iter().copied().fold(0.0, f64::max);
         let room = layout.spots.iter().take(nodes).map(|spot| spot.body.width).fold(0.0, f64::max);
         let servers = server_entries(picture, nodes);
         let is_short = nodes as f64 * entry_width.max(ROOMY_ENTRY) > room - 16.0;
-        let entries = if is_short { servers } else { nodes };
+        let entries = if is_short || widths.len() < nodes { servers } else { nodes };
         ClockRows { player, layout, entries, widths, entry_width, is_crowd: servers > ROWS_MAX }
     }
 
@@ -130,7 +130,7 @@ impl<'a> ClockRows<'a> {
     /// Draws a whole clock as a block that is tied to its card and covers no card or chart. Returns its place,
     /// if there is one.
     pub fn draw_beside(&self, out: &mut Shapes, node: NodeId, body: Rect, taken: &[Rect]) -> Option<Rect> {
-        let (layout, count) = (self.layout, self.player.node_names().len());
+        let (layout, count) = (self.layout, self.widths.len());
         let lines = count.div_ceil(COLUMNS_MAX.1);
         let columns = count.div_ceil(lines);
         let size = (columns as f64 * self.entry_width.max(HEIGHT), lines as f64 * HEIGHT);
@@ -157,7 +157,7 @@ impl<'a> ClockRows<'a> {
 
     /// Draws all entries of the selected node's clock, whatever they cover. Returns their place.
     pub fn draw_in_full(&self, out: &mut Shapes, node: NodeId, card: &CardDrawing) -> Rect {
-        let (count, step) = (self.player.node_names().len(), self.entry_width.max(ROOMY_ENTRY));
+        let (count, step) = (self.widths.len(), self.entry_width.max(ROOMY_ENTRY));
         let columns = count.min(COLUMNS_MAX.0).min((self.layout.size.0 / step) as usize).max(1);
         let (width, height) = (columns as f64 * step, count.div_ceil(columns) as f64 * HEIGHT);
         let top = card.text_bounds().map(|text| text.bottom()).fold(card.body.bottom() - INSET, f64::max);
@@ -183,8 +183,10 @@ impl<'a> ClockRows<'a> {
         let before = recent.filter(|event| event.node == node).nth(1);
         let mut row = Shapes::default();
         row.rect(place.widened(1.0), 4.0, ("hollow", ""));
-        for (nth, entry) in player.world().vector_clock(node).iter().take(count).enumerate() {
-            let (line, column) = (nth / columns, nth % columns);
+        let entries = player.world().vector_clock(node).iter().enumerate();
+        let shown = entries.filter(|(nth, _)| player.is_on_stage((*nth).into()));
+        for (position, (nth, entry)) in shown.take(count).enumerate() {
+            let (line, column) = (position / columns, position % columns);
             let widths = &self.widths[line * columns..count.min((line + 1) * columns)];
             let spare = (place.width - widths.iter().sum::<f64>()) / widths.len() as f64;
             let left: f64 = widths[..column].iter().map(|width| width + spare).sum();
@@ -196,7 +198,7 @@ impl<'a> ClockRows<'a> {
             row.text(&entry.to_string(), (cell.middle(), Align::Middle), Font::SmallBold, (ink, ""));
         }
         let name = player.node_names()[node.index()].clone();
-        let is_whole = count == player.node_names().len();
+        let is_whole = count == self.widths.len();
         out.group(
             vec![
                 ("class", "grey-clock".to_owned()),

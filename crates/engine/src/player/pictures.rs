@@ -55,11 +55,14 @@ impl Player {
         picture.is_none_or(|it| it.cards.get(node.index()).is_some_and(|card| card.width != OFFSTAGE_WIDTH))
     }
 
+    pub fn nodes_on_stage(&self) -> NodeSet {
+        (0..self.node_names().len()).map(NodeId::from).filter(|node| self.is_on_stage(*node)).collect()
+    }
+
     /// See [`UserModule::adjust_cut`](crate::lab::UserModule::adjust_cut).
     pub fn adjust_cut(&self, sides: &mut [NodeSet]) {
         if let Some(module) = self.lab().module() {
-            let nodes = (0..self.node_names().len()).map(NodeId::from);
-            module.adjust_cut(&nodes.filter(|node| self.is_on_stage(*node)).collect(), sides);
+            module.adjust_cut(&self.nodes_on_stage(), sides);
         }
     }
 

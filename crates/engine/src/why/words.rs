@@ -4,7 +4,7 @@ use super::actions::Action;
 use super::blame::Blame;
 use super::case::Case;
 use super::outcome::Outcome;
-use netsplit_sim::{FormattedMs, Input, MS, MessageId, NodeId, NodeSet, names_in_words};
+use netsplit_sim::{CardForm, FormattedMs, Input, MS, MessageId, NodeId, NodeSet, names_in_words};
 use netsplit_text::{t, tn, tr};
 use std::mem::discriminant;
 
@@ -228,6 +228,15 @@ fn command_label<'a>(case: &Case, name: &'a str) -> &'a str {
     commands.iter().find(|command| command.name == name).map_or(name, |command| tr(command.label))
 }
 
+/// A module's clients stay with their nodes, and mustn't be counted as nodes.
+fn side_in_words(case: &Case, side: &NodeSet) -> String {
+    let picture = case.setup.lab.module().and_then(|_| case.snapshots[0].0.picture()).unwrap_or_default();
+    let is_node =
+        |node: &NodeId| picture.cards.get(node.index()).is_some_and(|card| card.form != CardForm::Person);
+    let nodes: NodeSet = side.iter().filter(is_node).collect();
+    nodes_in_words(case, if nodes.is_empty() { side } else { &nodes })
+}
+
 /// Describes an action as a step.
 pub fn action_sentence(case: &Case, action: &Action) -> String {
     let name = |node: &NodeId| &case.names[node.index()];
@@ -239,7 +248,7 @@ pub fn action_sentence(case: &Case, action: &Action) -> String {
         (Input::Heal(_) | Input::HealAll, true) => t!("You heal the partition.").to_owned(),
         (Input::Cut { sides, one_way: false }, true) if sides.len() == 2 => {
             let small = usize::from(sides[1].len() < sides[0].len());
-            let [nodes, others] = [small, 1 - small].map(|side| nodes_in_words(case, &sides[side]));
+            let [nodes, others] = [small, 1 - small].map(|side| side_in_words(case, &sides[side]));
             t!("You cut {nodes} off from {others}.", nodes, others)
         }
         (Input::Command { node, command }, _) => {

@@ -21,6 +21,8 @@ pub struct Activity {
     /// The latest lines that the program's author logged.
     pub log: VecDeque<Rc<str>>,
     pub last_reply: Option<Message>,
+    /// The receiver of `last_reply`.
+    pub last_client: Option<NodeId>,
     /// Whether the node is handling a timer or a routine message.
     pub(super) is_in_routine: bool,
     fingerprints: VecDeque<u32>,
@@ -47,6 +49,7 @@ impl Activity {
         match cx.config.kind(dest) {
             Kind::Client => {
                 self.last_reply = Some(message.clone());
+                self.last_client = Some(dest);
                 return;
             }
             Kind::Service(_) => cx.config.note_use_of(dest),

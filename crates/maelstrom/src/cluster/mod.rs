@@ -59,7 +59,7 @@ pub struct Durable {
     /// A client's finished requests. The servers' hashes already cover them.
     #[serde(skip)]
     pub(crate) exchanges: SharedVec<Rc<Exchange>>,
-    last_message_id: u64,
+    pub(crate) last_message_id: u64,
     /// The latest check that a service was given, with the time on its clock.
     #[serde(skip)]
     pub(crate) check: Option<(Micros, Check)>,

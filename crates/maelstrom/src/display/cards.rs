@@ -91,6 +91,9 @@ pub fn client(world: &PictureContext<Node>, node: NodeId) -> Card {
 fn outcome(Exchange { request: asked, reply, .. }: &Exchange) -> Bubble {
     let request = gist::of_request(asked);
     let text = match (reply, gist::of_result(asked, reply)) {
+        (Reply::Ok(id), _) if *asked == Request::Generate => {
+            format!("{request} → {}", gist::of_id(&id.to_string()))
+        }
         // These results repeat the request.
         (_, Some(result)) if matches!(asked, Request::Echo { .. } | Request::Txn { .. }) => result,
         (_, Some(result)) => format!("{request} → {result}"),

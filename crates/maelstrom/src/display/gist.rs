@@ -7,6 +7,7 @@ use netsplit_text::{t, tn};
 use serde_json::Value;
 
 const VALUE_LETTERS_MAX: usize = 80;
+const ID_END_LETTERS: usize = 6;
 const FIELDS_MAX: usize = 8;
 /// A longer list is only counted.
 const LISTED_MAX: usize = 5;
@@ -19,6 +20,7 @@ pub fn of_message(message: &Message, letters: usize) -> String {
     let mut contents: Vec<_> = fields.iter().filter(|(name, _)| is_content(*name)).take(FIELDS_MAX).collect();
     contents.sort_by_key(|(name, _)| *name != "key");
     let contents = match contents[..] {
+        [("id", id)] if kind == "generate_ok" => of_id(id),
         [(_, value)] => of_json(value),
         [("code", code), ("text", text)] => format!("{}: {}", of_json(code), of_json(text)),
         [("key", key), ("value", value)] => format!("{}←{}", of_json(key), of_json(value)),
@@ -32,6 +34,16 @@ pub fn of_message(message: &Message, letters: usize) -> String {
 
 pub fn of_json(text: &str) -> String {
     printable(text, VALUE_LETTERS_MAX).replace("\\\"", "").replace('"', "")
+}
+
+/// Leaves out the middle of a long ID, because IDs tend to differ at one end.
+pub fn of_id(json: &str) -> String {
+    let id = json.trim_matches('"');
+    let starts = || id.char_indices().map(|(at, _)| at);
+    match (starts().nth(ID_END_LETTERS), starts().nth_back(ID_END_LETTERS - 1)) {
+        (Some(head), Some(tail)) if head + 1 < tail => of_json(&format!("{}…{}", &id[..head], &id[tail..])),
+        _ => of_json(id),
+    }
 }
 
 pub fn of_value(value: &Value) -> String {

@@ -2,7 +2,7 @@
 
 use super::gist;
 use crate::cluster::{Exchange, Node, Server};
-use crate::{Request, Workload};
+use crate::{Reply, Request, Workload};
 use netsplit_sim::{Card, Cell, CellState, Micros, NodeId, Part, PictureContext, Row, Tone};
 use netsplit_text::{t, tn};
 use serde_json::Value;
@@ -35,6 +35,17 @@ fn latest_read<'a>(
     (ended >= world.true_time(node, server.activity.started_at)).then_some((began, result))
 }
 
+/// Returns the start of a read and its reply, if the node has sent that but the client doesn't have it yet.
+fn read_in_flight(world: &PictureContext<Node>, server: &Server) -> Option<(Micros, Reply)> {
+    let (message, receiver) =
+        (server.activity.last_reply.as_ref()?, world.node(server.activity.last_client?));
+    let Node::Client(client) = receiver.state? else { return None };
+    let read = client.pending.as_ref().filter(|it| it.request == Request::Read)?;
+    let (began, fields) = (world.operations().get(read.number as usize)?.invoked, message.fields());
+    (fields.get("in_reply_to") == Some(receiver.disk.last_message_id))
+        .then(|| (began, Reply::read(world.config.options.workload, &read.request, &fields, &message.body)))
+}
+
 impl Writes {
     pub fn of(world: &PictureContext<Node>) -> Self {
         let exchanges = world.nodes.iter().flat_map(|node| node.disk.exchanges.iter());
@@ -63,7 +74,9 @@ impl Writes {
         server: Option<&Server>,
         card: &mut Card,
     ) {
-        let read = server.and_then(|server| latest_read(world, node, server));
+        let in_flight = server.and_then(|server| read_in_flight(world, server));
+        let read = in_flight.as_ref().and_then(|(began, reply)| Some((*began, reply.result()?)));
+        let read = read.or_else(|| latest_read(world, node, server?));
         let is_set = matches!(world.config.options.workload, Workload::Broadcast | Workload::GSet);
         let (part, difference) = if is_set { self.set(read) } else { self.counter(read) };
         card.parts.push(part);

@@ -114,8 +114,8 @@ fn untested(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
     let (headline, detail) = match world.last_change_at {
         _ if !is_calm => (faults::describe(world), t!("The next replies will show what still works.")),
         Some(_) => (
-            t!("No fault is in place.").to_owned(),
-            t!("The next replies will show whether every node works."),
+            t!("Not confirmed yet.").to_owned(),
+            t!("No fault remains. The next replies will show whether every node works."),
         ),
         None => (t!("Ready.").to_owned(), t!("Every node has started. No client has had a reply yet.")),
     };

@@ -42,8 +42,13 @@ pub fn cut_off(world: &World) -> Option<String> {
     let parties = || world.config.servers().chain(services.iter());
     let worst = parties().max_by_key(|node| lost(*node).count())?;
     let (_, senders) = counted(world, lost(worst))?;
-    let receivers = names(world, parties().filter(|node| lost(*node).eq(lost(worst))));
-    Some(t!("Messages from {senders} to {receivers} are lost.", senders, receivers))
+    let alike = || parties().filter(|node| lost(*node).eq(lost(worst)));
+    let receivers = names(world, alike());
+    Some(if alike().all(|node| lost(worst).all(|sender| world.network.blocks(node, sender))) {
+        t!("{receivers} can't exchange messages with {senders}.", receivers, senders)
+    } else {
+        t!("Messages from {senders} to {receivers} are lost.", senders, receivers)
+    })
 }
 
 /// Describes the first failure, and names all servers that fail in the same way.
@@ -103,8 +108,13 @@ pub fn behind(world: &World, servers: &Servers) -> Option<String> {
         }
     };
     let others = those(servers, |it| matches!(it, Evidence::Behind(_))).count() as u64 - count;
-    let rest = (others > 0)
-        .then(|| tn!(others, "{n} more node isn't up to date.", "{n} more nodes aren't up to date."));
+    let rest = (others > 0).then(|| {
+        tn!(
+            others,
+            "Reads are also out of date at {n} other node.",
+            "Reads are also out of date at {n} other nodes."
+        )
+    });
     Some(sentences(&[&example, &rest.unwrap_or_default()]))
 }
 

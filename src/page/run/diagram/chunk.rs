@@ -46,6 +46,9 @@ pub fn VisibleDiagramChunks(props: &ChunksProps) -> Html {
     let span = (chunk_span(props.first, props.scale).0, chunk_span(props.last, props.scale).1);
     let (first, end) = events_between(trace, edge, span.0, span.1);
     let highlighter = Highlighter::new(&props.focus, trace, end);
+    let offstage: Vec<usize> = (0..player.node_names().len())
+        .filter(|node| props.shows_vector_clocks && !player.is_on_stage((*node).into()))
+        .collect();
     let plan = ChunkContext {
         trace,
         edge,
@@ -53,6 +56,7 @@ pub fn VisibleDiagramChunks(props: &ChunksProps) -> Html {
         lanes: &props.lanes,
         highlighter: &highlighter,
         query: &props.query,
+        offstage: &offstage,
         names: player.node_titles(),
         detail: detail(
             ((end - first) as f64 * props.lanes.share()) as u64,

@@ -22,6 +22,8 @@ const PLAYHEAD_MAX: f64 = 0.85;
 /// Tracks the pointers that are currently pressed.
 #[derive(Default)]
 pub struct PointerState {
+    /// The automatic zoom, which stays as it is while the reader moves the view.
+    pub exchange_zoom: f64,
     /// The id and latest x coordinate of each pressed pointer.
     down: Vec<(i32, f64)>,
     /// The x coordinate of the first press, and the time at the window's left edge when that press began, in

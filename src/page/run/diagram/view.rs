@@ -12,7 +12,8 @@ use netsplit_draw::diagram::causal::Focus;
 use netsplit_draw::diagram::hit::Pick;
 use netsplit_draw::diagram::layers::{self, Layers};
 use netsplit_draw::diagram::piece;
-use netsplit_draw::diagram::scale::{BOTTOM, Lanes, TOP, View, Window, first_scale, gutter};
+use netsplit_draw::diagram::scale::{BOTTOM, Lanes, PLAYHEAD, TOP, View, Window, first_scale, gutter};
+use netsplit_draw::diagram::scene::{events_between, room};
 use netsplit_draw::numbers::px;
 use netsplit_draw::stage::text::Font;
 use netsplit_engine::controls::{Msg, Playback, PlayerHandle, Selection};
@@ -85,6 +86,19 @@ impl DiagramProps {
         }
     }
 
+    /// Returns the factor by which to spread a module's latest exchange, which is often far shorter than the
+    /// silence around it. `span` is the time that would otherwise fit into the view.
+    fn zoom_for_exchange(&self, span: f64) -> f64 {
+        let (player, latest) = (self.player.get(), self.followed_time(0.0));
+        if player.lab().module().is_none() {
+            return 1.0;
+        }
+        let (from, until) = ((latest - span) as u64, latest as u64 + 1);
+        let (first, end) = events_between(player.trace(), player.current_instant(), from, until);
+        let share = room(player.trace(), first, end) / span;
+        [12.0, 4.0, 2.0].into_iter().find(|zoom| zoom * share <= PLAYHEAD - RUN_OUT).unwrap_or(1.0)
+    }
+
     /// Returns how much of the drawing's top and bottom margins a strip leaves out, in pixels. The first
     /// lane's clocks need some of the top margin.
     fn cropped(&self) -> (f64, f64) {
@@ -130,7 +144,7 @@ fn flight_max(player: &PlayerHandle) -> f64 {
 pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let id = use_memo((), |()| AttrValue::from(format!("st{}", own_number())));
     let view = use_state_eq(|| View::Follow);
-    let zoom = use_state_eq(|| 1.0_f64);
+    let zoom = use_state_eq(|| None::<f64>);
     let hover = use_state_eq(|| None::<Pick>);
     let sending = use_state_eq(|| None::<MessageDrag>);
     let hidden = use_state_eq(Rc::<SortedSet<u16>>::default);
@@ -142,7 +156,6 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let base = use_memo((branch, props.player.ignoring_revision()), |_| {
         first_scale(props.player.get().world().network_config())
     });
-    let base = *base * props.zoom_for_clocks();
     let has_toolbar = props.tools && !props.is_slim();
     let height = props.size.1 + props.cropped().0 + props.cropped().1 - if has_toolbar { ROW } else { 0.0 };
     let swarm = nodes > SWARM_THRESHOLD;
@@ -165,12 +178,17 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let gutter = gutter.max(if lanes.named_every() > 1 { KIND_GUTTER } else { 0.0 });
     let width = (props.size.0 - gutter).max(50.0);
     let running = props.player.get().is_playing();
-    let scale = base * *zoom;
+    // Once the reader has moved or zoomed the view, the scale is theirs.
+    if *view == View::Follow && zoom.is_none() {
+        state.borrow_mut().exchange_zoom = props.zoom_for_exchange(width / *base);
+    }
+    let base = *base * props.zoom_for_clocks().max(state.borrow().exchange_zoom);
+    let scale = base * zoom.unwrap_or(1.0);
     let window = Window::new(*view, props.followed_time(width / scale), scale, width, running);
 
     let rescale = {
         let zoom = zoom.clone();
-        Callback::from(move |scale: f64| zoom.set(scale / base))
+        Callback::from(move |scale: f64| zoom.set(Some(scale / base)))
     };
     let pointer = DiagramPointerHandler {
         player: props.player.clone(),
@@ -213,10 +231,7 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     };
     let by_button = use_callback((), move |factor: f64, ()| {
         if let Some(pointer) = &*latest.borrow() {
-            pointer.zoom_to(
-                pointer.window.scale * factor,
-                pointer.window.width * netsplit_draw::diagram::scale::PLAYHEAD,
-            );
+            pointer.zoom_to(pointer.window.scale * factor, pointer.window.width * PLAYHEAD);
         }
     });
     let selected = match props.selection {

@@ -143,7 +143,11 @@ fn deadline(kind: PropertyKind) -> Html {
     match kind {
         PropertyKind::Safety => Html::default(),
         PropertyKind::Eventually(after) => {
-            let time = netsplit_sim::FormattedMs(after);
+            let time = if after >= 1_000_000 && after % 1_000_000 == 0 {
+                format!("{} s", after / 1_000_000)
+            } else {
+                netsplit_sim::FormattedMs(after).to_string()
+            };
             html! { <p class="hint">{ t!("Must hold no later than {time} after the last fault has \
             ended.", time) }</p> }
         }

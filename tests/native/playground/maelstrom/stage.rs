@@ -54,6 +54,24 @@ fn a_card_marks_the_value_that_its_last_read_lacked() {
 }
 
 #[test]
+fn a_card_shows_a_read_as_soon_as_the_node_answers_it() {
+    let mut player = player(gossip(None));
+    player.seek_time(30 * SECOND + 150);
+    let cards = &player.picture().expect("a cluster has a picture").cards;
+    assert!(cards[usize::from(CLIENTS[1])].bubble.as_ref().is_some_and(|it| it.text == "read …"));
+    assert!(matches!(&cards[1].parts[0], Part::Cells { cells, .. } if cells.len() == 1));
+}
+
+#[test]
+fn a_card_shows_both_ends_of_a_long_id() {
+    let player = played(program(|node, _| {
+        node.send(&json!("c1"), &json!({ "type": "generate_ok", "id": "n0-é1798761600250042" }));
+    }));
+    let cards = &player.picture().expect("a cluster has a picture").cards;
+    assert!(matches!(&cards[0].parts[1], Part::Note(note) if note.text == "generate_ok n0-é17…250042"));
+}
+
+#[test]
 fn the_story_has_the_authors_lines_and_hostile_text_stays_harmless() {
     let player = played(program(|node, body| {
         node.log = ["Received {c1 n0}", "got {0}\u{1b}<b>", "Sent {}"]

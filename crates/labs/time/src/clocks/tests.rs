@@ -309,6 +309,7 @@ fn no_label_in_the_diagram_extends_into_the_next_chunk() {
         lanes: &Lanes::new(3, &netsplit_sim::SortedSet::default(), 226.0),
         highlighter: &Highlighter::Off,
         query: "",
+        offstage: &[],
         names: player.node_names(),
         detail: Detail::Full,
         face: player.world().clock_display(),
