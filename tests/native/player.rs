@@ -415,3 +415,24 @@ fn a_run_with_2000_nodes_can_be_rewound_and_partitioned() {
     player.act(&Input::Cut { sides: vec![half(0..900), half(900..2_000)], one_way: false }).expect("it fits");
     assert_eq!(player.undo_description(), Some("split 900 nodes | 1100 nodes"));
 }
+
+#[test]
+fn a_replay_that_stops_at_a_command_does_not_delay_the_next_input() {
+    let mut player = player(4);
+    player.seek_time(500 * MS);
+    let events = player.current_instant().events;
+    for value in ["5", "6"] {
+        let command = CommandCall::new("write", &[("to", "n3"), ("key", "x"), ("value", value)]);
+        player.act(&Input::Command { node: NodeId(5), command }).expect("c1 can write");
+    }
+    player.act(&Input::Crash(N1)).expect("n1 is there");
+    player.act(&Input::Restart(N1)).expect("n1 is there");
+    player.seek_time(510 * MS);
+    let (end, digest) = (player.current_instant(), player.digest());
+    // Seeking to the head would only copy it.
+    player.seek_time(520 * MS);
+    for when in [When::default(), When { events, ..end }, end] {
+        player.seek(when);
+    }
+    assert_eq!(player.digest(), digest);
+}

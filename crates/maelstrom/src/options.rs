@@ -111,6 +111,7 @@ impl Options {
             ("latency", seconds(self.latency_us) * 1e3, 0.0, 10_000.0),
             ("nemesis-interval", seconds(self.nemesis_interval_us), 0.1, 3_600.0),
             ("availability", self.availability.unwrap_or(0.0), 0.0, 1.0),
+            ("consistency-models", self.consistency_models.len() as f64, 1.0, 6.0),
             ("key-count", self.key_count.into(), 1.0, 1_000.0),
             ("max-txn-length", self.max_txn_length.into(), 1.0, 100.0),
             ("max-writes-per-key", self.max_writes_per_key.into(), 1.0, REQUESTS_MAX),

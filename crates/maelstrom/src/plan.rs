@@ -1,6 +1,6 @@
 //! The inputs of a test. A plan says nothing about the program, so a saved one also fits the next build.
 
-use crate::workload::Generator;
+use crate::workload::{Generator, repeats_a_write};
 use crate::{Fault, Options, Request, SECOND};
 use netsplit_sim::{DelayDistribution, Micros, NodeId, RandomStream};
 use netsplit_text::t;
@@ -78,11 +78,12 @@ impl Plan {
         let fits = |timed: &TimedRequest| {
             timed.client < options.concurrency
                 && timed.at_us <= options.time_limit_us
-                && Request::from_call(options.workload, &timed.request.to_call()).is_ok()
+                && Request::from_call(options.workload, &timed.request.to_call())
+                    .is_ok_and(|sent| sent == timed.request)
         };
         let is_valid = requests.iter().all(fits)
-            && faults.iter().all(|fault| fault.is_valid(options))
-            && !options.consistency_models.is_empty();
+            && !repeats_a_write(requests.iter().map(|timed| &timed.request))
+            && faults.iter().all(|fault| fault.is_valid(options));
         if is_valid { Ok(plan) } else { Err(PlanError::Inconsistent) }
     }
 

@@ -191,7 +191,7 @@ fn to_text(ran: &Ran) -> String {
         let _ = writeln!(out, "\n{}\n  {}", t!("broken assumptions"), assumptions.join("\n  "));
     }
     let _ = writeln!(out, "\n{}", t!("properties"));
-    let verdicts = ran.world.verdicts();
+    let verdicts = ran.lab.verdicts(&*ran.world);
     if verdicts.is_empty() {
         let _ = writeln!(out, "  {}", t!("none with these settings"));
     }
@@ -279,7 +279,7 @@ fn to_json(ran: &Ran, why: Option<&Explanation>) -> String {
             "text": line.line.plain_text(names),
         })
     };
-    let verdicts = world.verdicts().into_iter().map(|verdict| verdict_json(&verdict, names));
+    let verdicts = ran.lab.verdicts(&*ran.world).into_iter().map(|verdict| verdict_json(&verdict, names));
     let settings = ran.lab.params().map(|param| {
         let value = world.setting(param.key).unwrap_or(param.default);
         (param.key.to_owned(), json!(param.format_plain(value)))

@@ -80,10 +80,7 @@ impl RunController for SingleRun {
     fn act(&self, _: Side, input: &Input) -> Result<Option<Notice>, String> {
         let mut player = self.0.get_mut();
         let first = player.current_branch_index();
-        let mut input = input.clone();
-        if let Input::Cut { sides, .. } = &mut input {
-            player.adjust_cut(sides);
-        }
+        let input = player.adjusted(input);
         let acted = player.act(&input).map_err(|why| why.to_string())?;
         Ok((acted == ActOutcome::Branched).then_some(Notice::Branched(first)))
     }

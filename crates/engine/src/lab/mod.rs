@@ -10,7 +10,8 @@ pub use program::{Compression, PLAYGROUND_ID, UserProgram};
 
 use netsplit_kit::lab::{About, Challenge, Faults, Scene};
 use netsplit_sim::{
-    ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, Setting, SettingError, Sim, When,
+    ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, PropertyStatus, Setting,
+    SettingError, Sim, Verdict, When,
 };
 use netsplit_text::t;
 use std::fmt;
@@ -97,6 +98,20 @@ impl Lab {
             Some(module) => module.prepare(world, until),
             None => world.when().events + 1,
         }
+    }
+
+    /// Returns the verdicts to show. A module's property gets no tick while it [awaits](Verdict::awaited) evidence.
+    pub fn verdicts(&self, world: &dyn Sim) -> Vec<Verdict> {
+        let mut verdicts = world.verdicts();
+        for verdict in &mut verdicts {
+            if self.module().is_some()
+                && verdict.standing == PropertyStatus::Holds
+                && verdict.awaited.is_some()
+            {
+                verdict.standing = PropertyStatus::Unknown;
+            }
+        }
+        verdicts
     }
 
     /// Whether the lab comes with Netsplit, and so has a chapter and pseudocode.

@@ -216,6 +216,7 @@ impl PlayerPair {
     /// # Errors
     /// Fails if the input is invalid on both sides. Both runs are then left unchanged.
     pub fn act(&self, from: Side, input: &Input) -> Result<(ActOutcome, [InputOutcome; 2]), TranslateError> {
+        let input = &self.player(from).adjusted(input);
         let inputs = Side::BOTH.map(|side| self.translate_input(from, side, input));
         if let [Err(left), Err(right)] = &inputs {
             return Err(if from == Side::Left { left } else { right }.clone());

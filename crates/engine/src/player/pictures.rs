@@ -2,7 +2,7 @@
 //! lines along which the reader has cut the network.
 
 use super::{Player, retention};
-use netsplit_sim::{MS, NodeId, NodeSet, Picture, Sim, When};
+use netsplit_sim::{Input, MS, NodeId, NodeSet, Picture, Sim, When};
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
@@ -61,6 +61,15 @@ impl Player {
             let nodes = (0..self.node_names().len()).map(NodeId::from);
             module.adjust_cut(&nodes.filter(|node| self.is_on_stage(*node)).collect(), sides);
         }
+    }
+
+    /// Returns the input that the reader means; see [`Player::adjust_cut`].
+    pub(crate) fn adjusted(&self, input: &Input) -> Input {
+        let mut input = input.clone();
+        if let Input::Cut { sides, .. } = &mut input {
+            self.adjust_cut(sides);
+        }
+        input
     }
 
     /// Returns the picture as it was one message delay ago. The stage highlights what has changed since, which

@@ -161,9 +161,9 @@ impl Player {
         let (place, now) = (self.inputs_at_playhead, self.current_instant().at);
         let branch = &mut self.branches[self.active];
         // The rest of a test would judge the program as if the reader had done nothing.
-        if branch.setup.lab.module().is_some() && self.partner.is_none() {
+        if branch.setup.lab.module().is_some() {
             branch.inputs.truncate(place);
-            if branch.work.is_some() || self.cues != Cues::None {
+            if branch.work.is_some() || self.cues != Cues::None || self.partner.is_some() {
                 branch.start_work(now);
             }
             return;

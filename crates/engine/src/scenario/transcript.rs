@@ -45,7 +45,7 @@ pub fn print(lab: &Lab, trace: &Trace, world: &dyn Sim) -> String {
     for line in assumptions {
         writer.say(&line.plain_text(names));
     }
-    writer.verdicts(&world.verdicts());
+    writer.verdicts(&lab.verdicts(world));
     writer.out
 }
 

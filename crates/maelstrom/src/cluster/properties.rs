@@ -31,8 +31,7 @@ impl Properties for Node {
     }
 
     fn describe_wait(property: usize, monitor: &Monitor) -> Option<StoryLine> {
-        let (undecided, reason) = monitor.undecided?;
-        (property == undecided).then(|| reason.fill_placeholders([]))
+        monitor.doubt(property)
     }
 
     fn steps_taken(_: &Monitor, nodes: &[NodeState<Self>]) -> Option<u64> {

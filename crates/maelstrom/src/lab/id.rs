@@ -43,9 +43,8 @@ impl LabId {
         all.append(&mut serde_json::from_str(parts.next().unwrap_or("{}")).ok()?);
         let id =
             LabId { module, options: serde_json::from_str(&Value::Object(all).to_string()).ok()?, preset };
-        let is_valid = id.options.validate().is_ok() && !id.options.consistency_models.is_empty();
         // Labs are looked up by their ids, so each has only one spelling.
-        (is_valid && id.to_string() == text).then_some(id)
+        (id.options.validate().is_ok() && id.to_string() == text).then_some(id)
     }
 
     /// Returns the challenge that has exactly these options.

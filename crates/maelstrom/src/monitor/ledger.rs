@@ -3,7 +3,7 @@
 use crate::Operation;
 use crate::cluster::Node;
 use netsplit_sim::{Health, Micros, MonitorContext, NodeId, SharedMap, SharedVec, When};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Default)]
 pub struct Ledger {
@@ -15,6 +15,8 @@ pub struct Ledger {
     latest: BTreeMap<(NodeId, bool), u32>,
     /// When each server last became ready. A server that is down, paused or starting has no entry.
     ready_since: BTreeMap<NodeId, Micros>,
+    /// The servers that are running, but aren't ready.
+    pub(super) starting: BTreeSet<NodeId>,
     /// The operations that went unserved while their server was down, paused or starting.
     excused: SharedMap<u32, ()>,
 }
@@ -22,11 +24,13 @@ pub struct Ledger {
 impl Ledger {
     pub(super) fn observe_server(&mut self, seen: &MonitorContext<Node>) {
         let node = &seen.nodes[seen.node.index()];
+        self.starting.remove(&seen.node);
         if node.health == Health::Up && matches!(&node.state, Some(Node::Server(server)) if server.is_ready())
         {
             self.ready_since.entry(seen.node).or_insert(seen.when.at);
         } else {
             self.ready_since.remove(&seen.node);
+            self.starting.extend((node.health == Health::Up).then_some(seen.node));
         }
     }
 
@@ -64,6 +68,12 @@ impl Ledger {
     /// Returns a server's latest finished write, or its latest other operation.
     pub fn latest(&self, server: NodeId, is_write: bool) -> Option<&Operation> {
         self.operations.get(*self.latest.get(&(server, is_write))? as usize)
+    }
+
+    /// Returns those of the [latest](Ledger::latest) operations that a running server didn't serve.
+    pub(super) fn latest_failures(&self) -> impl Iterator<Item = &Operation> {
+        let latest = self.latest.values().filter_map(|number| self.operations.get(*number as usize));
+        latest.filter(|operation| !operation.is_served() && !self.is_excused(operation))
     }
 
     pub fn writes(&self) -> impl DoubleEndedIterator<Item = &Operation> {

@@ -10,6 +10,7 @@ pub use deadlines::CHECK_INTERVAL;
 pub use lag::{Difference, Lag};
 
 use crate::cluster::{Check, Conditions, Kind, Node};
+use crate::workload::repeats_a_write;
 use crate::{Operation, Request, Workload, checks};
 use deadlines::Deadlines;
 use ledger::Ledger;
@@ -18,7 +19,7 @@ use netsplit_own_runs::{CheckStatus, Judgement};
 use netsplit_sim::{
     ArityCheckedTemplate, Micros, MonitorContext, NodeId, NodeSet, PropertyReport, StoryLine, Value, story,
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::pin::pin;
 
 /// The history is judged again when it has grown by one part in this many, so the total effort stays linear.
@@ -48,7 +49,11 @@ pub struct Monitor {
     /// Whether the workload's main property is violated.
     is_violated: bool,
     /// The property that is no longer checked, and why.
-    pub(crate) undecided: Option<(usize, &'static ArityCheckedTemplate<0>)>,
+    undecided: Option<(usize, &'static ArityCheckedTemplate<0>)>,
+    /// Why the checker had no verdict when it last judged the history.
+    inconclusive: Option<String>,
+    /// Judging a whole test has no time limit, so a link must not be able to repeat it.
+    has_test_ended: bool,
     /// The length of the history at which it is judged again.
     next_length: usize,
     /// The longest lag that has ended since the latest check, which shows whether a repair ended it.
@@ -75,15 +80,9 @@ impl Monitor {
         has_deadline && !self.lags.is_empty() && !self.is_violated
     }
 
-    /// Returns the time since which the reads haven't shown that the nodes agree.
+    /// Returns the time since which some node has been behind.
     pub(crate) fn unconverged_since(&self) -> Option<Micros> {
-        let was_served =
-            |is_write| self.ledger.operations.iter().any(|it| it.is_write() == is_write && it.is_served());
-        if was_served(true) && was_served(false) {
-            self.lags.values().map(|lag| lag.since).min()
-        } else {
-            Some(0)
-        }
+        self.lags.values().map(|lag| lag.since).min()
     }
 
     fn on_operation(&mut self, operation: &Operation, seen: &Seen, report: &mut PropertyReport) {
@@ -125,7 +124,7 @@ impl Monitor {
         if history.len() > OPERATIONS_MAX {
             return Err(&TOO_LONG);
         }
-        if repeats_a_write(&history) {
+        if repeats_a_write(history.iter().map(|operation| &operation.exchange.request)) {
             return Err(&AMBIGUOUS);
         }
         let mut work = pin!(checks::judge(options, &history, &seen.config.names, &|it| !it.is_served()));
@@ -136,6 +135,8 @@ impl Monitor {
         {
             return Err(&TOO_LONG);
         }
+        let unknown = judgement.checks.iter().find(|it| it.status == CheckStatus::Unknown);
+        self.inconclusive = unknown.map(|check| check.detail.clone());
         // A test forgives a skipped message if one of its last polls finds it.
         if options.workload == Workload::Kafka && self.deadlines.checked_at.is_none() {
             judgement.violations.retain(|violation| violation.kind != "lost-message");
@@ -196,8 +197,13 @@ impl Monitor {
     }
 
     fn judge_test(&mut self, final_from: Micros, seen: &Seen, report: &mut PropertyReport) {
-        let (options, names, history) =
-            (&seen.config.options, &seen.config.names, self.history(final_from, seen));
+        if std::mem::replace(&mut self.has_test_ended, true) {
+            return;
+        }
+        let (options, names) = (&seen.config.options, &seen.config.names);
+        // Whatever a link says, a read is final only if the nodes have had time to converge.
+        let last_write = self.ledger.writes().next_back().map_or(0, |write| write.invoked.at);
+        let history = self.history(final_from.max(last_write + options.recovery_us()), seen);
         let is_excused = |it: &Operation| {
             self.ledger
                 .operations
@@ -247,13 +253,4 @@ pub fn witnesses(line: &StoryLine) -> Vec<u64> {
         .iter()
         .filter_map(|it| if let Value::Int(event) = it { Some(event.unsigned_abs()) } else { None })
         .collect()
-}
-
-/// The checker for transactions tells writes apart by their values. Only a typed request can repeat one.
-fn repeats_a_write(history: &[Operation]) -> bool {
-    let mut written = BTreeSet::new();
-    history.iter().any(|operation| {
-        matches!(&operation.exchange.request, Request::Txn { txn }
-            if txn.iter().any(|step| step.2.is_some() && !written.insert(step)))
-    })
 }

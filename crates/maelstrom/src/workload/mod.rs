@@ -11,6 +11,7 @@ pub use reply::Reply;
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -127,4 +128,13 @@ impl Request {
         fields.as_object_mut()?.remove("type");
         Some(fields)
     }
+}
+
+/// The checker for transactions tells writes apart by their values. Only a handwritten request can repeat one.
+pub(crate) fn repeats_a_write<'a>(mut requests: impl Iterator<Item = &'a Request>) -> bool {
+    let mut written = BTreeSet::new();
+    requests.any(|request| {
+        matches!(request, Request::Txn { txn }
+            if txn.iter().any(|step| step.2.is_some() && !written.insert(step)))
+    })
 }

@@ -70,6 +70,7 @@ fn plans(args: &Args) -> Result<Plans, String> {
 
 fn link(subject: &Subject, summary: &Summary, report: &Report) -> Option<String> {
     let module = subject.hash().filter(|_| summary.failure.is_some())?;
+    summary.options.check_size_for_page().ok()?;
     let scenario = LabId::new(module, summary.options.clone()).scenario(report)?;
     Some(route::address(&scenario)).filter(|link| link.len() <= LINK_LETTERS_MAX)
 }

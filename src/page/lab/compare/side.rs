@@ -189,8 +189,8 @@ fn count(mine: &Row, theirs: &Row) -> Html {
 
 /// Renders each property's verdict, highlighting verdicts that differ from the other side's.
 fn verdicts(own: &Player, other: &Player) -> Html {
-    let theirs = other.world().verdicts();
-    let mine = own.world().verdicts();
+    let theirs = other.lab().verdicts(other.world());
+    let mine = own.lab().verdicts(own.world());
     let law = |verdict: &netsplit_sim::Verdict| {
         let name = verdict.property.label.id();
         let (mark, class) = verdict_symbol_and_css_class(verdict);

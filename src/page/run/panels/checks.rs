@@ -39,7 +39,7 @@ const SHOWN: usize = 3;
 /// Renders the properties, with the violated ones first.
 pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Html {
     let player = player.get();
-    let verdicts = player.world().verdicts();
+    let verdicts = player.lab().verdicts(player.world());
     let (mut sorted, rest): (Vec<&Verdict>, Vec<&Verdict>) =
         verdicts.iter().partition(|verdict| verdict.standing == PropertyStatus::Violated);
     let count = sorted.len().max(SHOWN).min(verdicts.len());

@@ -74,6 +74,23 @@ fn a_damaged_plan_is_refused() {
 }
 
 #[test]
+fn a_plan_is_refused_if_no_test_could_send_its_requests() {
+    use netsplit_maelstrom::Request::{Add, Poll, ReadKey, Txn};
+    for (workload, request) in [
+        (Workload::GCounter, Add { delta: i64::MIN }),
+        (Workload::Broadcast, ReadKey { key: 1 }),
+        (Workload::Kafka, Poll { keys: Vec::new() }),
+        (Workload::TxnListAppend, Txn { txn: vec![("append".to_owned(), 1, Some(900)); 2] }),
+    ] {
+        let mut plan =
+            Plan::generate(Options { key_count: 20, ..options(workload) }, 1).expect("it is valid");
+        assert!(Plan::from_json(&plan.to_json()).is_ok(), "{workload}");
+        plan.requests[0].request = request;
+        assert!(Plan::from_json(&plan.to_json()).is_err(), "{workload}");
+    }
+}
+
+#[test]
 fn a_recording_opens_with_its_messages_and_verdict() {
     let text = recording(&lost_value()).expect("the run was recorded");
     let log = netsplit_own_runs::read(&text, None).expect("the format is known");

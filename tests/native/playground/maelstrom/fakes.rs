@@ -24,6 +24,7 @@ pub struct Node {
     pub fuel: u64,
     pub has_written: bool,
     pub memory_bytes: u64,
+    is_mute: bool,
 }
 
 impl Snapshot for Node {
@@ -115,6 +116,13 @@ pub fn program(handler: impl Fn(&mut Node, &Value) + Clone + 'static) -> Program
     Program { executable: Arc::new(Fake { node: Node::default(), handler }), arguments: Vec::new() }
 }
 
+/// Never answers `init`.
+pub fn mute() -> Program {
+    let fake =
+        Fake { node: Node { is_mute: true, ..Node::default() }, handler: |_: &mut Node, _: &Value| {} };
+    Program { executable: Arc::new(fake), arguments: Vec::new() }
+}
+
 /// A right solution for every workload: n0 does all the work.
 pub fn central(workload: Workload) -> Program {
     program(move |node, body| {
@@ -178,6 +186,7 @@ impl<H: Fn(&mut Node, &Value) + Clone + 'static> Process for Fake<H> {
         }
         node.neighbours.extend(body["topology"][&node.id].as_array().into_iter().flatten().cloned());
         match kind(&body) {
+            "init" if node.is_mute => {}
             "init" | "topology" => node.reply(json!({})),
             _ => (self.handler)(node, &body),
         }

@@ -1,11 +1,12 @@
 //! A program's lab in free play: its work, properties and status, and what *Why?* answers.
 
-use super::fakes::{central, gossip, isolated, program};
+use super::fakes::{central, gossip, isolated, kind, mute, program};
 use super::options;
 use netsplit_engine::controls::Question;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::why::explain;
-use netsplit_maelstrom::Workload::{Broadcast, Echo, GCounter, Kafka, TxnListAppend, TxnRwRegister};
+use netsplit_maelstrom::Workload::{Broadcast, Echo, GCounter, Kafka, LinKv, TxnListAppend, TxnRwRegister};
+use netsplit_maelstrom::cluster::{Check, Command, Conditions};
 use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
 use netsplit_maelstrom::runtime::Program;
 use netsplit_maelstrom::{ConsistencyModel, Options, SECOND, Workload};
@@ -42,6 +43,11 @@ impl Reader {
     fn does(&mut self, input: &Input) -> &mut Self {
         self.0.act(input).expect("the input is valid");
         self
+    }
+
+    fn ticks(&self) -> Vec<&'static str> {
+        let verdicts = self.0.lab().verdicts(self.0.world()).into_iter();
+        verdicts.filter(|it| it.standing == PropertyStatus::Holds).map(|it| it.property.label.id()).collect()
     }
 
     fn types(&mut self, line: &str) -> bool {
@@ -81,7 +87,7 @@ fn the_ongoing_work_tells_right_from_wrong() {
     for workload in Workload::ALL {
         let mut reader = Reader::opens(central(workload), options(workload));
         reader.waits(30 * SECOND).sees(Working, "Every node serves");
-        assert!(reader.0.world().verdicts().iter().all(|it| it.standing == PropertyStatus::Holds));
+        assert_eq!(reader.ticks().len(), 2, "{workload}");
         let wrong = if workload == Echo {
             program(|node, _| node.reply(json!({ "echo": 1 })))
         } else {
@@ -150,6 +156,44 @@ fn a_partition_costs_availability_or_freshness() {
 fn a_program_for_another_workload_gets_a_hint() {
     let refusing = program(|node, _| node.reply(json!({ "code": 10 })));
     Reader::opens(refusing, options(Kafka)).sees(Blocked, "error 10. No request has succeeded yet.");
+}
+
+#[test]
+fn a_program_that_never_answers_init_is_blocked_and_gets_no_tick() {
+    let mut reader = Reader::opens(mute(), totally_available(LinKv));
+    assert!(reader.waits(2 * SECOND).sees(Blocked, "“init”").ticks().is_empty());
+}
+
+#[test]
+fn a_tick_takes_evidence() {
+    let refusing = |workload, refused: &'static str, by: &'static str| {
+        program(move |node, body| {
+            if kind(body) == refused && node.id == by {
+                node.reply(json!({ "code": 11 }));
+            } else if node.id == "n0" {
+                let reply = node.execute(workload, body);
+                node.reply(reply);
+            } else {
+                node.forward("n0");
+            }
+        })
+    };
+    let forgetful = program(|node, _| node.reply(json!({ "offset": node.now, "msgs": {} })));
+    for (program, options) in [
+        (refusing(LinKv, "write", "n0"), options(LinKv)),
+        (refusing(LinKv, "read", "n0"), Options { availability: Some(0.9), ..options(LinKv) }),
+        (refusing(Broadcast, "read", "n2"), options(Broadcast)),
+        (forgetful, options(Kafka)),
+    ] {
+        assert_eq!(Reader::opens(program, options).waits(30 * SECOND).ticks(), ["Reply format"]);
+    }
+}
+
+#[test]
+fn a_link_cannot_declare_an_early_read_final() {
+    let slow = Options { latency_us: 2 * SECOND, ..options(Broadcast) };
+    let end = Command::Check(Check { conditions: Conditions::Final, since: 0 }).at(NodeId(6));
+    assert_eq!(Reader::opens(gossip(Some(5)), slow).does(&end).0.world().violation_count(), 0);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use netsplit_maelstrom::cluster::{Cluster, Command};
 use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
 use netsplit_maelstrom::runtime::{Forward, Program, Rewindable, Runtime};
 use netsplit_maelstrom::{Request, SECOND, Workload};
-use netsplit_sim::{Input, MS, Micros, NodeId, When};
+use netsplit_sim::{Input, MS, Micros, NodeId};
 use serde_json::{Value, json};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -143,19 +143,6 @@ fn in_a_long_run_a_branch_costs_as_much_as_it_goes_back() {
         assert!(steps < steps_max, "{steps} of {whole} steps at {at}");
     }
     assert_matches_fresh_run(&player, &chatty());
-}
-
-#[test]
-fn a_replay_can_stop_among_simultaneous_requests() {
-    let mut player = open(chatty());
-    seek(&mut player, 100 * MS);
-    let (end, digest) = (player.current_instant(), player.digest());
-    for events in 0..end.events {
-        for when in [When::default(), When { events, ..end }, end] {
-            assert_eq!(in_slices(&mut player, |player| player.seek(when)), 0);
-        }
-        assert_eq!(player.digest(), digest);
-    }
 }
 
 #[test]

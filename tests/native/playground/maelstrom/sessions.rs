@@ -3,13 +3,14 @@
 use super::fakes::{central, gossip, isolated, program};
 use super::{options, run, test};
 use netsplit_checkers::slices::finish;
-use netsplit_engine::player::Player;
-use netsplit_engine::scenario::payload;
+use netsplit_engine::player::{Player, PlayerPair, Side};
+use netsplit_engine::scenario::{Scenario, payload};
 use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
 use netsplit_maelstrom::runtime::Program;
 use netsplit_maelstrom::{
     Host, Nemesis, Options, Plans, Progress, Report, Session, Summary, Test, Verdict, Workload,
 };
+use netsplit_sim::{Input, NodeId, When};
 use std::cell::Cell;
 
 /// Its clock advances by ten seconds with each test.
@@ -108,4 +109,25 @@ fn options_are_written_as_the_shortest_command_line() {
     ] {
         assert_eq!(options.arguments().as_deref(), Some(arguments));
     }
+}
+
+#[test]
+fn acting_in_a_comparison_ends_the_test_that_it_replays() {
+    let options = Options { nemeses: vec![Nemesis::Partition], ..options(Workload::Broadcast) };
+    let (_, failure) = search(gossip(None), options.clone());
+    let fixed = Module::install("fixed".to_owned(), ModuleHash::of(b"fixed"), gossip(Some(1))).hash;
+    let id = LabId::new(fixed, options);
+    let (test, lab) = (id.scenario(&failure).expect("it is short"), id.open().expect("it is installed"));
+    let shown = When::after_all_events_at(failure.origin + failure.plan.faults[0].until_us - 1);
+    let runs = [(); 2].map(|()| Scenario { shown, ..test.replayed_in(lab) });
+    let (pair, _) = PlayerPair::from_scenarios([lab; 2], &runs).expect("both are valid");
+    // This cancels the test's heal, so its final reads would be unfair.
+    pair.act(Side::Left, &Input::Pause(NodeId(3))).expect("the node exists");
+    pair.seek_both_to_time(test.shown.at + 1);
+    assert_eq!(pair.player(Side::Left).world().violation_count(), 0);
+
+    let sides = vec![vec![NodeId(0)].into(), (1..13).map(NodeId).collect()];
+    pair.act(Side::Left, &Input::Cut { sides, one_way: false }).expect("the nodes exist");
+    let frame = pair.player(Side::Right).frame();
+    assert_eq!(frame.cuts.last().map(|cut| cut.sides[0].len()), Some(3), "n0 keeps its two clients");
 }

@@ -74,7 +74,7 @@ fn quiet(player: &Player) -> &'static str {
 
 /// Lists the status of each property, one per line.
 fn summary(player: &Player) -> Html {
-    let verdicts = player.world().verdicts();
+    let verdicts = player.lab().verdicts(player.world());
     if verdicts.is_empty() {
         return Html::default();
     }

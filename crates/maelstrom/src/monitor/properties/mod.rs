@@ -1,5 +1,7 @@
 //! What each workload guarantees, in the words of *What it guarantees*.
 
+mod doubts;
+
 use crate::{Options, SECOND, Workload};
 use netsplit_sim::properties;
 
