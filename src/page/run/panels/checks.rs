@@ -39,7 +39,7 @@ const SHOWN: usize = 3;
 /// Renders the properties, with the violated ones first.
 pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Html {
     let player = player.get();
-    let verdicts = player.world().verdicts();
+    let verdicts = player.lab().verdicts(player.world());
     let (mut sorted, rest): (Vec<&Verdict>, Vec<&Verdict>) =
         verdicts.iter().partition(|verdict| verdict.standing == PropertyStatus::Violated);
     let count = sorted.len().max(SHOWN).min(verdicts.len());
@@ -143,7 +143,11 @@ fn deadline(kind: PropertyKind) -> Html {
     match kind {
         PropertyKind::Safety => Html::default(),
         PropertyKind::Eventually(after) => {
-            let time = netsplit_sim::FormattedMs(after);
+            let time = if after >= 1_000_000 && after % 1_000_000 == 0 {
+                format!("{} s", after / 1_000_000)
+            } else {
+                netsplit_sim::FormattedMs(after).to_string()
+            };
             html! { <p class="hint">{ t!("Must hold no later than {time} after the last fault has \
             ended.", time) }</p> }
         }
