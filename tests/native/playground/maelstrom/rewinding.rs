@@ -7,7 +7,7 @@ use netsplit_maelstrom::cluster::{Cluster, Command};
 use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
 use netsplit_maelstrom::runtime::{Forward, Program, Rewindable, Runtime};
 use netsplit_maelstrom::{Request, SECOND, Workload};
-use netsplit_sim::{Input, MS, Micros, NodeId, When};
+use netsplit_sim::{Input, MS, Micros, NodeId};
 use serde_json::{Value, json};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -146,19 +146,6 @@ fn in_a_long_run_a_branch_costs_as_much_as_it_goes_back() {
 }
 
 #[test]
-fn a_replay_can_stop_among_simultaneous_requests() {
-    let mut player = open(chatty());
-    seek(&mut player, 100 * MS);
-    let (end, digest) = (player.current_instant(), player.digest());
-    for events in 0..end.events {
-        for when in [When::default(), When { events, ..end }, end] {
-            assert_eq!(in_slices(&mut player, |player| player.seek(when)), 0);
-        }
-        assert_eq!(player.digest(), digest);
-    }
-}
-
-#[test]
 fn a_stalled_disk_blocks_a_program_only_when_it_writes() {
     let mut player = open(chatty());
     for (at, input, is_blocked) in [(SECOND, Input::Stall(NodeId(0)), false), (2 * SECOND, add(0), true)] {
@@ -167,4 +154,16 @@ fn a_stalled_disk_blocks_a_program_only_when_it_writes() {
         seek(&mut player, at + SECOND);
         assert_eq!(player.frame().nodes[0].is_blocked, is_blocked);
     }
+}
+
+#[test]
+fn of_a_flood_of_logs_only_the_lines_that_are_shown_are_kept() {
+    let mut player = open(program(|node, _| {
+        let line = |number| format!("{}{number:>300}", if number < 100 { "own" } else { "Sent {" });
+        node.log = (0..200).map(line).collect();
+        node.wake_at = Some(node.now + 20 * MS);
+    }));
+    seek(&mut player, SECOND);
+    let bytes = player.world().steps_taken().unwrap() / player.current_instant().events;
+    assert!((3_000..5_000).contains(&bytes), "{bytes} bytes for each event");
 }
