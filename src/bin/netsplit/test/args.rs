@@ -46,6 +46,9 @@ pub struct Args {
     /// Show what the nodes write to standard error.
     #[arg(long)]
     pub log_stderr: bool,
+    /// Maelstrom's options for logging messages, which are refused with advice.
+    #[arg(long, alias = "log-net-recv", hide = true)]
+    pub log_net_send: bool,
     /// Print the result as JSON.
     #[arg(long)]
     pub json: bool,

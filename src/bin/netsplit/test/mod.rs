@@ -28,6 +28,21 @@ use subject::Subject;
 const LINK_LETTERS_MAX: usize = 1_000;
 
 pub fn test(args: &Args) -> Result<(String, ExitCode), String> {
+    match run(args) {
+        Err(why) if args.json => {
+            crate::say::complain(format_args!("netsplit: {why}"));
+            Ok((output::refusal_json(&why), ExitCode::from(2)))
+        }
+        result => result,
+    }
+}
+
+fn run(args: &Args) -> Result<(String, ExitCode), String> {
+    if args.log_net_send {
+        return Err("--log-net-send and --log-net-recv aren't supported. To see the messages, add \
+                    `--record run.json`, and open that file in the browser or with `netsplit open`"
+            .to_owned());
+    }
     let session = Session {
         runs: args.runs,
         shrink_seconds: args.shrink_time,

@@ -2,7 +2,7 @@
 
 use super::Args;
 use netsplit_maelstrom::cluster::ProgramError;
-use netsplit_maelstrom::{CheckResult, Failure, SECOND, Summary, shell_word};
+use netsplit_maelstrom::{CheckResult, Failure, SECOND, Summary, Verdict, shell_word};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -12,6 +12,12 @@ pub struct Output {
     pub link: Option<String>,
     pub saved: Option<String>,
     pub recording: Option<String>,
+}
+
+/// The report of a test that couldn't be run. Its `error` has the same fields as a node's.
+pub fn refusal_json(message: &str) -> String {
+    let error = serde_json::json!({ "node": null, "message": message, "last_input": null, "log": [] });
+    crate::progress::json_report(serde_json::json!({ "verdict": Verdict::Error, "error": error }))
 }
 
 impl Output {

@@ -107,3 +107,17 @@ fn not_even_a_paused_daemon_outlives_the_command() {
         eventually(|| states().chars().all(|state| state == 'Z'));
     }
 }
+
+#[test]
+fn a_test_that_cannot_start_says_why_in_json() {
+    for (options, words) in [("", "missing.wasm"), ("--log-net-send --log-net-recv", "--record")] {
+        let arguments = format!("test -w echo --json --bin missing.wasm {options}");
+        let output = Command::new(env!("CARGO_BIN_EXE_netsplit"))
+            .args(arguments.split_whitespace())
+            .output()
+            .expect("it starts");
+        let report: Value = serde_json::from_slice(&output.stdout).expect("the report is JSON");
+        assert_eq!((output.status.code(), report["verdict"].as_str()), (Some(2), Some("error")));
+        assert!(report["error"]["message"].to_string().contains(words), "{report}");
+    }
+}
