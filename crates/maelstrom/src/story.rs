@@ -1,8 +1,9 @@
 //! Tells how a violation came about.
 
 use crate::display::sentences::{self, LOST, STALE};
-use crate::{Fault, FaultKind, Operation, Report};
-use netsplit_sim::{DeliveryStatus, Micros, NodeId, NodeSet, Trace, names_in_words};
+use crate::{Fault, FaultKind, Operation, Report, Request};
+use netsplit_own_runs::Violation;
+use netsplit_sim::{DeliveryStatus, Micros, NodeId, NodeSet, StoryLine, Trace, names_in_words};
 use netsplit_text::t;
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
@@ -33,8 +34,11 @@ pub fn story(report: &Report) -> Vec<Step> {
 
     let faults = report.plan.faults.iter().flat_map(|fault| tell_fault(fault, &report.names));
     let mut steps: Vec<Step> = faults.filter(|step| step.at_us <= end).collect();
+    let missing = MissingValue::of(violation, report);
     steps.extend(told.flat_map(|operation| tell_operation(operation, &report.names)));
-    steps.extend(report.trace.iter().flat_map(|trace| details(report, trace, &(start..=end))));
+    steps.extend(
+        report.trace.iter().flat_map(|trace| details(report, trace, &(start..=end), missing.as_ref())),
+    );
     steps.sort_by_key(|step| step.at_us);
     steps.into_iter().map(|step| Step { at_us: report.origin + step.at_us, ..step }).collect()
 }
@@ -85,8 +89,43 @@ fn tell_fault(fault: &Fault, names: &[String]) -> [Step; 2] {
     [Step { at_us: fault.from_us, text: begins }, Step { at_us: fault.until_us, text: ends }]
 }
 
-/// Returns the first lost messages and the last stale answers within `period`.
-fn details(report: &Report, trace: &Trace, period: &RangeInclusive<Micros>) -> Vec<Step> {
+/// An acknowledged value that a node's final read lacks.
+struct MissingValue {
+    digits: String,
+    origin: NodeId,
+    node: NodeId,
+}
+
+impl MissingValue {
+    fn of(violation: &Violation, report: &Report) -> Option<Self> {
+        let mut witnesses = violation.operations.iter().filter_map(|it| report.operations.get(*it as usize));
+        let write = witnesses.clone().find(|it| it.is_write())?;
+        let read = witnesses.find(|it| it.exchange.request == Request::Read)?;
+        let digits = write.exchange.request.written_values().next()?.to_string();
+        Some(MissingValue { digits, origin: write.server, node: read.server })
+    }
+
+    /// Ranks a lost message. One that mentions the value tells the most, and then one that went the value's way.
+    fn relevance(&self, lost: &StoryLine, names: &[String]) -> u8 {
+        if lost
+            .plain_text(names)
+            .split(|letter: char| !letter.is_alphanumeric())
+            .any(|word| word == self.digits)
+        {
+            2
+        } else {
+            lost.named_nodes().eq([self.origin, self.node]).into()
+        }
+    }
+}
+
+/// Returns the most telling lost messages and the last stale answers within `period`.
+fn details(
+    report: &Report,
+    trace: &Trace,
+    period: &RangeInclusive<Micros>,
+    missing: Option<&MissingValue>,
+) -> Vec<Step> {
     let time = |at: Micros| at.checked_sub(report.origin).filter(|at| period.contains(at));
     let narrated = |id: &'static str| {
         let records = trace.story.iter().filter(move |record| record.line.id == id);
@@ -97,7 +136,11 @@ fn details(report: &Report, trace: &Trace, period: &RangeInclusive<Micros>) -> V
         let values = [message.name.from.into(), message.name.to.into(), (&*message.label).into()];
         Some((time(message.sent)?, LOST.fill_placeholders(values)))
     });
-    let lost = undelivered.chain(narrated(LOST.0.id)).take(DETAILS_MAX);
+    let lost: Vec<_> = undelivered.chain(narrated(LOST.0.id)).collect();
+    let relevance =
+        |(_, line): &(Micros, StoryLine)| missing.map(|missing| missing.relevance(line, &report.names));
+    let highest = lost.iter().filter_map(relevance).max();
+    let lost = lost.into_iter().filter(|it| relevance(it) == highest).take(DETAILS_MAX);
     let lines = lost.chain(narrated(STALE.0.id).rev().take(DETAILS_MAX));
     lines.map(|(at_us, line)| Step { at_us, text: line.plain_text(&report.names) }).collect()
 }

@@ -141,6 +141,9 @@ impl Failure {
     /// The sentence that comes before the story.
     pub fn introduction(&self) -> String {
         let (requests, faults) = (count_requests(self.requests), count_faults(self.faults));
+        if self.faults == 0 {
+            return t!("This happens without faults, in a run with {requests}:", requests);
+        }
         t!("This happens in a run with {requests} and {faults}:", requests, faults)
     }
 }

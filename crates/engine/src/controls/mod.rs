@@ -194,6 +194,8 @@ impl Playback {
         // usually comes from a student reloading a failing schedule.
         if player.lab().program().is_some() {
             player.mark_as_injected(&scenario.inputs);
+        } else if let Some(module) = lab.module() {
+            player.mark_as_injected(module.test_inputs(&scenario.inputs));
         }
         player.set_cues(Cues::PaceAndPause);
         player.set_follows_reader(true);

@@ -40,8 +40,11 @@ pub trait UserModule: Any + Sync {
     /// Returns the automatic speed at the playhead, and the time (µs) at which it must be recomputed.
     fn speed(&self, playhead: &Playhead) -> (f64, f64);
 
-    /// Returns the events at which the operations that demonstrate a violation began and ended.
-    fn witnesses(&self, violation: &Violation) -> Vec<u64>;
+    /// Returns the events at which the operations that demonstrate a violation began, were misled and ended.
+    fn witnesses(&self, violation: &Violation, trace: &Trace) -> Vec<u64>;
+
+    /// Returns the inputs of the finished test that a run begins with, if any.
+    fn test_inputs<'a>(&self, inputs: &'a [TimedInput]) -> &'a [TimedInput];
 
     /// Turns the sides that the reader has chosen into those of the partition that they mean.
     fn adjust_cut(&self, on_stage: &NodeSet, sides: &mut [NodeSet]);

@@ -53,7 +53,8 @@ impl Player {
     /// Whether an input came from the reader, and not from a script, a lesson, a comparison or a search.
     pub(crate) fn is_by_reader(&self, timed: &TimedInput) -> bool {
         let lesson = self.protected.and_then(|branch| self.branches.get(branch));
-        let mut others = lesson.into_iter().flat_map(|branch| &branch.inputs).chain(&self.inputs_from_search);
+        let mut others =
+            lesson.into_iter().flat_map(|branch| &branch.inputs).chain(self.search_inputs_at(timed.when.at));
         self.current_branch().origin_of(timed) == Origin::Reader
             // A comparison can come with inputs that belong to no scene. Unlike the reader's, they can't be undone.
             && (self.partner.is_none() || self.undo.iter().any(|undo| undo.cursor == timed.when))

@@ -3,7 +3,7 @@
 
 use super::Player;
 use crate::scenario::Scenario;
-use netsplit_sim::{Config, Input, NetworkConfig, TimedInput};
+use netsplit_sim::{Config, Input, Micros, NetworkConfig, TimedInput};
 
 /// The maximum number of injected faults to remember. Every input is compared with each of them, and a link
 /// can contain thousands.
@@ -16,13 +16,22 @@ fn changed_setting(timed: &TimedInput) -> Option<&str> {
 impl Player {
     /// Marks any slow links and changes to network settings in `inputs` as injected rather than chosen by the reader.
     pub(crate) fn mark_as_injected(&mut self, inputs: &[TimedInput]) {
-        self.inputs_from_search.extend_from_slice(inputs);
+        for timed in inputs {
+            let place = self.inputs_from_search.partition_point(|other| other.when.at <= timed.when.at);
+            self.inputs_from_search.insert(place, timed.clone());
+        }
         let faults = inputs.iter().filter(|timed| {
             matches!(timed.input, Input::Rule(_))
                 || changed_setting(timed).is_some_and(NetworkConfig::has_setting)
         });
         self.injected_faults.extend(faults.cloned());
         self.injected_faults.drain(..self.injected_faults.len().saturating_sub(FAULTS_MAX));
+    }
+
+    /// A test can have thousands of inputs, so they are kept in order of time.
+    pub(super) fn search_inputs_at(&self, at: Micros) -> impl Iterator<Item = &TimedInput> {
+        let first = self.inputs_from_search.partition_point(|timed| timed.when.at < at);
+        self.inputs_from_search[first..].iter().take_while(move |timed| timed.when.at == at)
     }
 
     /// Whether an input was injected. Compares times but not event counts, which change when the code is

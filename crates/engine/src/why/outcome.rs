@@ -185,7 +185,10 @@ impl Subject {
             inputs: player.current_branch().inputs.partition_point(|timed| timed.when <= violation.when),
             event: player.event_behind(violation),
             nodes: violation.nodes.clone().into(),
-            witnesses: player.lab().module().map_or_else(Vec::new, |module| module.witnesses(violation)),
+            witnesses: player
+                .lab()
+                .module()
+                .map_or_else(Vec::new, |module| module.witnesses(violation, player.trace())),
             conclusion: violation.line.plain_text(names),
             headline: None,
             outage: None,

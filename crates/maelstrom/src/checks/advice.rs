@@ -1,8 +1,13 @@
 //! Points to the usual causes of a failure. Nothing here changes a verdict.
 
-use crate::{Operation, Reply};
+use crate::{Operation, Reply, Workload};
 use netsplit_own_runs::Violation;
+use netsplit_sim::{MS, Micros};
 use netsplit_text::t;
+use std::collections::BTreeSet;
+
+/// Equal IDs that are closer in time than this might come from the clock.
+const CLOCK_TICK_MAX: Micros = 10 * MS;
 
 /// No transaction writes 0, but that is what a Go map returns for a missing key.
 pub fn explain_zero(violation: &mut Violation, operations: &[Operation]) {
@@ -15,6 +20,26 @@ pub fn explain_zero(violation: &mut Violation, operations: &[Operation]) {
     }
 }
 
+/// The usual hint blames a race, which is unlikely if the polled node had already acknowledged the message.
+pub fn explain_skip(violation: &mut Violation, operations: &[Operation]) {
+    let mut witnesses = violation.operations.iter().filter_map(|number| operations.get(*number as usize));
+    if violation.kind == "poll-skips"
+        && let Some(send) =
+            witnesses.clone().find(|it| it.exchange.request.kind() == "send" && it.is_served())
+        && witnesses.any(|poll| poll.server == send.server && poll.invoked > send.ended)
+    {
+        violation.hint =
+            t!("The node had already acknowledged that message. Check whether a poll starts exactly at the \
+             requested offset, and leaves no gaps.")
+            .into();
+    }
+}
+
+pub fn wrong_workload(operations: &[Operation], workload: Workload) -> Option<String> {
+    (!operations.is_empty() && !operations.iter().any(Operation::is_served))
+        .then(|| t!("Check whether your program is meant for the {workload} workload.", workload))
+}
+
 /// Quotes the first error that a client got, which often explains why there is no verdict.
 pub fn first_error(operations: &[Operation], names: &[String]) -> Option<String> {
     operations.iter().filter(|operation| !operation.is_served()).find_map(|operation| {
@@ -24,7 +49,7 @@ pub fn first_error(operations: &[Operation], names: &[String]) -> Option<String>
     })
 }
 
-/// Names the causes of duplicate IDs that lie outside the program's own code.
+/// Names the causes of duplicate IDs that are easy to overlook.
 pub fn duplicate_id(violations: &[Violation], operations: &[Operation], is_sandboxed: bool) -> Vec<String> {
     let Some(duplicate) = violations.iter().find(|it| it.kind == "duplicate-id") else { return Vec::new() };
     let id = |number: &u32| operations.get(*number as usize)?.exchange.reply.result()?.as_u64();
@@ -33,7 +58,11 @@ pub fn duplicate_id(violations: &[Violation], operations: &[Operation], is_sandb
         let note = t!("JavaScript and Maelstrom's Go library round numbers this large. Send IDs as strings.");
         notes.push(note.to_owned());
     }
-    if is_sandboxed {
+    if looks_like_chance(duplicate, operations) {
+        notes.push(
+            t!("Fewer than 1% of the IDs repeat. If your IDs are random, they need more bits.").to_owned(),
+        );
+    } else if is_sandboxed {
         let note = t!(
             "In WebAssembly, all nodes have the same process ID. If your IDs depend on it, use the node's name \
              instead, or test a native build."
@@ -41,4 +70,13 @@ pub fn duplicate_id(violations: &[Violation], operations: &[Operation], is_sandb
         notes.push(note.to_owned());
     }
     notes
+}
+
+fn looks_like_chance(duplicate: &Violation, operations: &[Operation]) -> bool {
+    let ids = operations.iter().filter_map(|it| it.exchange.reply.result());
+    let distinct: BTreeSet<String> = ids.clone().map(ToString::to_string).collect();
+    let mut times = duplicate.operations.iter().filter_map(|it| Some(operations.get(*it as usize)?.ended.at));
+    let are_apart =
+        times.next().zip(times.next()).is_some_and(|(one, other)| one.abs_diff(other) > CLOCK_TICK_MAX);
+    are_apart && 100 * distinct.len() > 99 * ids.count()
 }

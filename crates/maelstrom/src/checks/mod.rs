@@ -39,6 +39,7 @@ pub async fn judge(
     }
     for violation in &mut judgement.violations {
         advice::explain_zero(violation, operations);
+        advice::explain_skip(violation, operations);
     }
     if options.workload == Workload::Kafka {
         committed_offsets::judge(operations, names, &mut judgement).await;

@@ -53,6 +53,10 @@ impl Command {
         }
     }
 
+    pub(crate) fn ends_test(input: &Input) -> bool {
+        matches!(input, Input::Work { command, .. } if command.arg("conditions") == json!(Conditions::Final).as_str())
+    }
+
     pub(crate) fn parse(cluster: &Cluster, call: &CommandCall) -> Result<Self, CommandError> {
         let check = || {
             let conditions = serde_json::from_value(call.arg("conditions")?.into()).ok()?;

@@ -9,6 +9,8 @@ use netsplit_sim::{NodeId, StoryLine, Value, story};
 use netsplit_text::t;
 
 const REPLY_LETTERS_MAX: usize = 160;
+/// A longer list is only counted.
+const LISTED_MAX: usize = 10;
 
 story! {
     all SENTENCES;
@@ -94,8 +96,17 @@ pub fn outcome(exchange: &Exchange, client: NodeId, server: NodeId) -> StoryLine
             return GIVES_OFFSET.fill_placeholders([client, server, offset.to_string().into()]);
         }
         Reply::Ok(steps) if kind == "txn" => gist::of_transaction(steps),
+        Reply::Ok(list) if list.as_array().is_some_and(|items| items.len() > LISTED_MAX) => {
+            gist::of_value(list)
+        }
         Reply::Ok(result) => result.to_string(),
-        Reply::Error { body, .. } | Reply::Malformed { body, .. } => body.clone(),
+        Reply::Error { code, body } => {
+            match Fields::parse(body).and_then(|body| body.get::<String>("text")) {
+                Some(text) => format!("{} ({text})", gist::of_error(*code)),
+                None => body.clone(),
+            }
+        }
+        Reply::Malformed { body, .. } => body.clone(),
     };
     ANSWERS.fill_placeholders([client, server, printable(&answer, REPLY_LETTERS_MAX).into()])
 }

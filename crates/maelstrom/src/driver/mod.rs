@@ -111,6 +111,7 @@ impl<'a> Driver<'a> {
         }
         self.notes.extend(advice::duplicate_id(&judgement.violations, &operations, is_sandboxed));
         self.notes.extend(advice::first_error(&operations, world.node_names()));
+        self.notes.extend(advice::wrong_workload(&operations, self.plan.options.workload));
         self.notes.extend(world.nodes().iter().find_map(|node| node.disk.stray.as_ref()).map(|message| {
             t!("A message was ignored, because its dest or in_reply_to matches nothing: {message}", message)
         }));

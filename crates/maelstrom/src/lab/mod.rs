@@ -9,13 +9,14 @@ mod settings;
 pub use id::{LabId, NODES_MAX};
 pub use module::{Module, ModuleHash};
 
-use crate::cluster::{Cluster, Node};
-use crate::display::sentences::SENTENCES;
+use crate::cluster::{Cluster, Command, Node};
+use crate::display::sentences::{SENTENCES, STALE};
 use crate::partitions;
 use netsplit_engine::lab::{Lab, Playhead, UserModule};
 use netsplit_kit::lab::{About, FaultModel, Faults};
 use netsplit_sim::{
-    NodeSet, Param, SettingError, Sim, StoryTemplate, Violation, When, World, configure_from, network_param,
+    NodeSet, Param, SettingError, Sim, StoryTemplate, TimedInput, Trace, Violation, When, World,
+    configure_from, network_param,
 };
 use std::any::Any;
 
@@ -75,8 +76,22 @@ impl UserModule for LabId {
         pace::speed(&self.options, playhead)
     }
 
-    fn witnesses(&self, violation: &Violation) -> Vec<u64> {
-        crate::monitor::witnesses(&violation.line)
+    fn witnesses(&self, violation: &Violation, trace: &Trace) -> Vec<u64> {
+        let mut events = crate::monitor::witnesses(&violation.line);
+        let stale = trace.story.iter().rev().filter(|record| {
+            record.line.id == STALE.0.id
+                && record.line.named_nodes().any(|node| violation.nodes.contains(&node))
+        });
+        let is_during_operation = |event: &u64| {
+            events.chunks(2).any(|span| matches!(span, [began, ended] if (began..ended).contains(&event)))
+        };
+        let misleading = stale.filter_map(|record| record.event).find(is_during_operation);
+        events.extend(misleading);
+        events
+    }
+
+    fn test_inputs<'a>(&self, inputs: &'a [TimedInput]) -> &'a [TimedInput] {
+        &inputs[..inputs.iter().position(|timed| Command::ends_test(&timed.input)).unwrap_or(0)]
     }
 
     fn adjust_cut(&self, on_stage: &NodeSet, sides: &mut [NodeSet]) {

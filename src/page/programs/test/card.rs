@@ -102,10 +102,12 @@ fn state_view(card: &Card, send: &Callback<Event>) -> Html {
         State::Shrinking(_, now) if session.plans.is_saved() => {
             progress_view(*now, t!("The program failed the test."))
         }
-        State::Shrinking(_, now) => progress_view(
-            *now,
-            t!("The test found a violation, and is looking for the shortest run that shows it."),
-        ),
+        State::Shrinking(found, now) => html! {
+            <>
+                { progress_view(*now, t!("The test found a violation, and is looking for the shortest run that shows it.")) }
+                if let Some(failure) = &found.summary.failure { <p role="note">{ &failure.message }</p> }
+            </>
+        },
         State::Ended(outcome) => outcome_view(outcome, &session.plans, card.lab, card.is_copied, send),
         State::Stopped { passed: 0 } => {
             html! { <p role="status">{ t!("You stopped the test before its first verdict.") }</p> }

@@ -38,8 +38,8 @@ pub enum Event {
     /// The running job has news.
     Updated,
     Play,
-    /// Show the failure at this time, or at its end if that comes first.
-    Seek(Micros),
+    /// Show the failure at this time, or else at its violation or crash.
+    Seek(Option<Micros>),
     CopyLink,
     Save,
 }

@@ -9,7 +9,6 @@ use netsplit_draw::numbers::seconds;
 use netsplit_maelstrom::cluster::ProgramError;
 use netsplit_maelstrom::lab::{LabId, Module};
 use netsplit_maelstrom::{CheckResult, Failure, Plan, Plans, Step, Summary, Verdict, shell_word};
-use netsplit_sim::Micros;
 use netsplit_text::{t, tr};
 use yew::{Callback, Html, html};
 
@@ -46,8 +45,8 @@ pub fn outcome_view(
             </p>
             if let Some(error) = &summary.error { { error_view(error) } }
             if let Some(failure) = &summary.failure { { failure_view(failure, outcome.replay.is_some(), send) } }
-            if !is_folded { { details.clone() } }
             { for summary.notes.iter().map(|note| html! { <p role="note">{ note }</p> }) }
+            if !is_folded { { details.clone() } }
             { actions_view(outcome, plans, send) }
             <p class="hint" role="status">if is_copied { { t!("Copied.") } }</p>
             if is_folded { { fold_view(t!("About the whole run").to_owned(), false, details) } }
@@ -68,7 +67,7 @@ fn failure_view(failure: &Failure, can_seek: bool, send: &Callback<Event>) -> Ht
     let step = |step: &Step| {
         let at = step.at_us;
         html! {
-            <li><button type="button" disabled={!can_seek} onclick={send.reform(move |_| Event::Seek(at))}>
+            <li><button type="button" disabled={!can_seek} onclick={send.reform(move |_| Event::Seek(Some(at)))}>
                 <span class="t mono">{ seconds(at) }</span><span>{ &step.text }</span>
             </button></li>
         }
@@ -115,7 +114,7 @@ fn actions_view(outcome: &Outcome, plans: &Plans, send: &Callback<Event>) -> Htm
                 <p class="row">
                     if outcome.replay.is_some() {
                         <button type="button" id="hunt-play" class="btn primary" onclick={send.reform(|_| Event::Play)}>{ t!("Play it") }</button>
-                        { button(t!("Skip to the end"), Event::Seek(Micros::MAX)) }
+                        { button(t!("Skip to the end"), Event::Seek(None)) }
                         { button(t!("Copy link"), Event::CopyLink) }
                     }
                     { button(t!("Save the failure"), Event::Save) }

@@ -32,7 +32,7 @@ pub fn play(outcome: &Outcome, playback: &mut Playback) {
 }
 
 /// Pauses the failure at a step of its story, whichever branch the reader is on.
-pub fn seek(outcome: &Outcome, at: Micros, playback: &mut Playback) {
+pub fn seek(outcome: &Outcome, at: Option<Micros>, playback: &mut Playback) {
     let Some(scenario) = scenario(outcome) else { return };
     let is_replay = |Branch { setup, inputs, .. }: &Branch| {
         (setup.lab.about.id, setup.seed) == (&scenario.lab, scenario.seed)
@@ -43,6 +43,9 @@ pub fn seek(outcome: &Outcome, at: Micros, playback: &mut Playback) {
         Some(branch) => _ = playback.handle_msg(Side::Left, Msg::Branch(branch)),
         None => play(outcome, playback),
     }
-    playback.handle_msg(Side::Left, Msg::Seek(When::after_all_events_at(at).min(scenario.shown)));
+    // A test can go on for long after its violation.
+    let violation = playback.player().current_branch().violations.first().copied();
+    let when = at.map(When::after_all_events_at).or(violation).unwrap_or(scenario.shown);
+    playback.handle_msg(Side::Left, Msg::Seek(when.min(scenario.shown)));
     playback.refresh_after_change();
 }

@@ -56,6 +56,8 @@ fn texts(Props { player, beside, lesson, .. }: &Props, caption: &str) -> Texts {
     let lesson = lesson.as_deref().map(platform::full_address);
     let qr = match &lesson {
         Some(lesson) => qr::of(lesson, None),
+        // The phone that scans the code wouldn't have the module.
+        None if player.lab().module().is_some() => None,
         None => qr::of(&link, start.as_deref()),
     };
     Texts { link, done, lesson, qr, file }

@@ -3,7 +3,8 @@
 use super::fakes::{central, gossip, isolated, program};
 use super::{options, run, test};
 use netsplit_checkers::slices::finish;
-use netsplit_engine::player::{Player, PlayerPair, Side};
+use netsplit_engine::controls::Playback;
+use netsplit_engine::player::{Player, PlayerPair, Side, TimelineMark};
 use netsplit_engine::scenario::{Scenario, payload};
 use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
 use netsplit_maelstrom::runtime::Program;
@@ -130,4 +131,16 @@ fn acting_in_a_comparison_ends_the_test_that_it_replays() {
     pair.act(Side::Left, &Input::Cut { sides, one_way: false }).expect("the nodes exist");
     let frame = pair.player(Side::Right).frame();
     assert_eq!(frame.cuts.last().map(|cut| cut.sides[0].len()), Some(3), "n0 keeps its two clients");
+}
+
+#[test]
+fn the_faults_of_a_reopened_test_are_not_the_readers() {
+    let options = Options { nemeses: vec![Nemesis::Partition], rate: 5.0, ..options(Workload::Broadcast) };
+    let player = replay(gossip(None), &run(gossip(None), options));
+    let scenario = player.to_scenario();
+    let playback = Playback::open(player.lab(), &scenario).expect("the scenario is valid");
+    playback.player_mut().seek(scenario.shown);
+    let marks = playback.player().timeline_marks();
+    assert!(marks.iter().any(|(_, mark)| *mark == TimelineMark::Fault), "{marks:?}");
+    assert!(!marks.iter().any(|(_, mark)| matches!(mark, TimelineMark::Action(_))), "{marks:?}");
 }
