@@ -9,7 +9,7 @@ use netsplit_sim::{Context, Micros, NodeId, Value, narrate};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-const LINES_KEPT: usize = 8;
+pub(super) const LINES_KEPT: usize = 8;
 const LINE_LETTERS_MAX: usize = 300;
 const FINGERPRINTS_KEPT: usize = 128;
 const TOLD_LETTERS_MAX: usize = 48;
@@ -21,6 +21,8 @@ pub struct Activity {
     /// The latest lines that the program's author logged.
     pub log: VecDeque<Rc<str>>,
     pub last_reply: Option<Message>,
+    /// The receiver of `last_reply`.
+    pub last_client: Option<NodeId>,
     /// Whether the node is handling a timer or a routine message.
     pub(super) is_in_routine: bool,
     fingerprints: VecDeque<u32>,
@@ -47,6 +49,7 @@ impl Activity {
         match cx.config.kind(dest) {
             Kind::Client => {
                 self.last_reply = Some(message.clone());
+                self.last_client = Some(dest);
                 return;
             }
             Kind::Service(_) => cx.config.note_use_of(dest),
@@ -78,7 +81,7 @@ impl Activity {
 }
 
 /// Strips the timestamp of Go's logger, and leaves out the line that Maelstrom's libraries log for every message.
-fn authors_words(line: &str) -> Option<&str> {
+pub(super) fn authors_words(line: &str) -> Option<&str> {
     let consists_of = |word: &str, marks: &str| {
         word.len() >= 8
             && word.contains(&marks[..1])
