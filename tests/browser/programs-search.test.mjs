@@ -50,7 +50,7 @@ moduleTest(
 
     await page.reload();
     await press(page, "Try the saved failure");
-    await region(page).getByText("This build still fails").waitFor();
+    await region(page).getByText("The saved failure still occurs").waitFor();
     await dropModule(page, sampleModule("broadcast"), "node-3c.wasm");
     await region(page).getByText("is fixed in this build").waitFor();
     await press(page, "Close the search");

@@ -69,7 +69,7 @@ impl Fault {
             }
             Fault::Broken { why } => t!("This WebAssembly module is damaged: {why}. Build it again.", why),
             Fault::TooLarge => t!(
-                "This module is too large. The sandbox takes up to {size} MB, with {count} functions of up to \
+                "This module is too large. The sandbox allows up to {size} MB, with {count} functions of up to \
                  {piece} MB each.",
                 piece = limits::PIECE_BYTES / MB,
                 size = limits::MODULE_BYTES / MB,
@@ -98,7 +98,7 @@ impl Fault {
             )
             .into(),
             Fault::TooManyStarts => t!(
-                "This browser can't start so many nodes of such a large module at once. Use fewer nodes, or run \
+                "This module is too large for your browser to start on so many nodes. Use fewer nodes, or run \
                  it with “netsplit test”."
             )
             .into(),

@@ -12,7 +12,7 @@ use serde::Serialize;
 
 story! {
     BUSY "program.busy" "{0} can't send another request while it waits for a reply.";
-    NOTHING_TO_COMMIT "program.nothing-to-commit" "{0} has no offset to commit, because it hasn't polled a message of these keys.";
+    NOTHING_TO_COMMIT "program.nothing-to-commit" "{0} has no offset to commit, because it hasn't polled any messages for these keys.";
 }
 
 #[derive(Clone, Debug, Default, Serialize)]

@@ -79,7 +79,7 @@ fn diverged(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
     } else if !world.monitors.awaits_convergence() {
         (t!("Not converged."), "")
     } else {
-        (t!("Not converged yet."), t!("New writes wait until your program repairs that."))
+        (t!("Not converged yet."), t!("New writes wait until the nodes converge."))
     };
     Some(outage(world, ServiceState::Partial, headline, words::behind(world, servers)?, note))
 }

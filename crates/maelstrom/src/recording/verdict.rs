@@ -13,7 +13,7 @@ pub fn title(report: &Report) -> String {
         Verdict::Pass => t!("The {workload} test passed with seed {seed}.", workload, seed),
         Verdict::Violation => t!("The {workload} test failed with seed {seed}.", workload, seed),
         Verdict::Inconclusive | Verdict::Error => {
-            t!("The {workload} test has no verdict with seed {seed}.", workload, seed)
+            t!("The {workload} test was inconclusive with seed {seed}.", workload, seed)
         }
     };
     if report.is_repeatable {

@@ -86,7 +86,7 @@ const SEND: CommandSpec = CommandSpec {
 const POLL: CommandSpec = CommandSpec {
     name: "poll",
     label: msg!("Poll"),
-    about: "The client asks its node for the next messages of these keys.",
+    about: "The client asks its node for the next messages for these keys.",
     arguments: &[KEYS],
     ..READ
 };

@@ -16,7 +16,7 @@ use yew::{Callback, Html, html};
 pub fn headline(summary: &Summary, is_saved: bool) -> String {
     match summary.verdict {
         Verdict::Pass if is_saved => t!("The saved failure is fixed in this build.").to_owned(),
-        Verdict::Violation if is_saved => t!("This build still fails on the saved failure.").to_owned(),
+        Verdict::Violation if is_saved => t!("The saved failure still occurs in this build.").to_owned(),
         Verdict::Violation if summary.failure.is_none() => t!("The program missed a target.").to_owned(),
         _ => summary.conclusion(),
     }

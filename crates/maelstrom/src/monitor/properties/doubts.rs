@@ -11,7 +11,7 @@ story! {
     NO_READ "program.no-read" "No read has succeeded yet.";
     NOT_STARTED "program.not-started" "{0} hasn't finished starting.";
     NOT_SERVED "program.not-served" "{0} didn't serve a recent request.";
-    NEEDS_TEST "program.needs-test" "Only a whole test can show this. Use “Try to break it”.";
+    NEEDS_TEST "program.needs-test" "Only a full test can show this. Use “Try to break it”.";
 }
 
 impl Monitor {
