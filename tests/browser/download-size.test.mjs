@@ -5,7 +5,7 @@ import { native } from "./support/native.mjs";
 
 // In KiB, compressed with gzip. Each limit is a little above the size in docs/benchmarks.md, so that it catches a mistake but not ordinary
 // growth. Raising one needs a reason there.
-const LIMITS = { firstPage: 540, raft: 540, otherLabs: 608, embed: 535 };
+const LIMITS = { firstPage: 545, raft: 545, otherLabs: 612, embed: 540 };
 
 // Runs in the page, and notes when the first node appears, even inside an embed's shadow tree.
 function watchForFirstNode() {

@@ -187,7 +187,9 @@ fn protocol_independent_layers_name_no_protocol() {
     for source in sources().iter().filter(|source| PROTOCOL_BLIND.contains(&source.layer.as_str())) {
         for (index, line) in source.text.lines().enumerate() {
             let number = index + 1;
-            let named = protocols.iter().find(|name| tidy_support::names(line, name));
+            // Fly.io's challenges have nothing to do with our gossip lab.
+            let line = line.replace("Gossip Glomers", "");
+            let named = protocols.iter().find(|name| tidy_support::names(&line, name));
             if let Some(name) = named.filter(|_| !source.excused(number)) {
                 complaints.push(format!("{}:{number}: names `{name}`: {why}", source.path));
             }

@@ -17,7 +17,7 @@ pub fn build(folder: &str, source: &str) -> Option<Arc<dyn Executable + Send + S
         assert!(std::env::var_os("NETSPLIT_REQUIRE_GO").is_none(), "Go isn't installed");
         return None;
     };
-    assert!(status.success(), "{source} needs Go 1.21 or later");
+    assert!(status.success(), "{source} needs Go 1.23 or later");
     Some(load(&std::fs::read(module).unwrap()).unwrap())
 }
 

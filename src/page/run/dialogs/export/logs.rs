@@ -44,7 +44,8 @@ fn about(needs_module: bool) -> Html {
     );
     let [name, href] = SHIVIZ;
     let shiviz = html! { <a {href} target="_blank" rel="noreferrer">{ name }</a> };
-    let command = html! { <code>{ COMMAND }if needs_module { { " --bin MODULE" } }</code> };
+    let module_option = needs_module.then_some(" --bin MODULE");
+    let command = html! { <code>{ COMMAND }{ module_option }</code> };
     sentence_with_links_view(said, &[("shiviz", shiviz), ("command", command)])
 }
 
