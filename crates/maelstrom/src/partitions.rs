@@ -6,6 +6,9 @@ use crate::cluster::{Kind, Node};
 use netsplit_sim::{LiveContext, NodeId, NodeSet, Split};
 use netsplit_text::t;
 
+/// The story calls a larger side “8 nodes”, so it must not include clients.
+const NAMED_MAX: usize = 7;
+
 pub fn suggestions(world: &LiveContext<Node>) -> Vec<Split> {
     let count = world.config.options.node_count;
     let mut splits = vec![world.isolation_of(NodeId(0))];
@@ -35,5 +38,13 @@ pub fn adjust(options: &Options, on_stage: &NodeSet, sides: &mut [NodeSet]) {
     };
     for (index, side) in sides.iter_mut().enumerate() {
         *side = on_stage.iter().filter(|node| place(*node) == Some(index)).collect();
+    }
+    if sides.iter().any(|side| side.len() > NAMED_MAX) {
+        // A client on no side still reaches its node, as in a test.
+        let follows_server =
+            |node| options.kind(node) == Kind::Client && place(node) == place(options.server_of(node));
+        for side in sides {
+            *side = side.iter().filter(|node| !follows_server(*node)).collect();
+        }
     }
 }

@@ -9,7 +9,8 @@ use yew::prelude::*;
 
 /// Far enough to act before the last input is sent.
 const REWIND: Micros = 250 * MS;
-const LOG_LINES: usize = 8;
+/// Lines wrap, and the last one, which usually names the error, must stay in sight.
+const LOG_LINES: usize = 4;
 
 type View = fn(&(PlayerHandle, Callback<Msg>)) -> Html;
 pub static HALT_ALERT: Lazy<View> = lazy!(programs: View = alert_view);

@@ -14,19 +14,20 @@ const ENTRIES_MAX: usize = 40;
 pub fn message_fields(message: &Message) -> Vec<InspectorField> {
     vec![InspectorField {
         name: msg!("body"),
-        value: printable(&message.body, MESSAGE_LETTERS_MAX).into(),
+        value: spaced(&printable(&message.body, MESSAGE_LETTERS_MAX)).into(),
         disk: false,
     }]
 }
 
 pub fn fill_node_view(node: &NodeContext<Node>, out: &mut NodeView) {
     let shown = |text: &str| printable(text, FIELD_LETTERS_MAX);
+    let json = |text: &str| spaced(&shown(text));
     match node.state {
         Some(Node::Server(server)) => {
-            out.add_memory_field(msg!("last input"), server.last_input.as_deref().map(shown));
+            out.add_memory_field(msg!("last input"), server.last_input.as_deref().map(json));
             out.add_memory_field(
                 msg!("last reply"),
-                server.activity.last_reply.as_ref().map(|it| shown(&it.body)),
+                server.activity.last_reply.as_ref().map(|it| json(&it.body)),
             );
             out.add_memory_field(
                 msg!("recent log"),
@@ -38,7 +39,7 @@ pub fn fill_node_view(node: &NodeContext<Node>, out: &mut NodeView) {
             let listed = entries
                 .iter()
                 .take(ENTRIES_MAX)
-                .map(|(key, value)| format!("{}: {}", shown(key), shown(value)));
+                .map(|(key, value)| format!("{}: {}", shown(key), json(value)));
             let more = (entries.len() > ENTRIES_MAX).then(|| "…".to_owned());
             out.add_disk_field(msg!("contents"), lines(listed.chain(more)));
         }
@@ -53,6 +54,20 @@ pub fn fill_node_view(node: &NodeContext<Node>, out: &mut NodeView) {
         }
         None => {}
     }
+}
+
+/// Puts a space after JSON's commas and colons, so that lines wrap there and not inside words.
+fn spaced(json: &str) -> String {
+    let (mut out, mut is_quoted, mut is_escaped) = (String::new(), false, false);
+    for letter in json.chars() {
+        if !is_quoted && letter != ' ' && out.ends_with([',', ':']) {
+            out.push(' ');
+        }
+        out.push(letter);
+        is_quoted ^= letter == '"' && !is_escaped;
+        is_escaped = letter == '\\' && !is_escaped;
+    }
+    out
 }
 
 fn lines(lines: impl Iterator<Item = String>) -> Value {

@@ -28,7 +28,7 @@ pub fn status(world: &World) -> Status {
     });
     Status {
         unserved: affected.chain(words::stranded_clients(world)).collect(),
-        sides: world.sides().into_iter().filter_map(|side| side_note(side, &servers)).collect(),
+        sides: world.sides().into_iter().filter_map(|side| side_note(world, side, &servers)).collect(),
         ..status
     }
 }
@@ -111,16 +111,18 @@ fn untested(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
     {
         return None;
     }
-    let (headline, detail) = match world.last_change_at {
-        _ if !is_calm => (faults::describe(world), t!("The next replies will show what still works.")),
-        Some(_) => (
-            t!("Not confirmed yet.").to_owned(),
-            t!("No fault remains. The next replies will show whether every node works."),
-        ),
-        None => (t!("Ready.").to_owned(), t!("Every node has started. No client has had a reply yet.")),
+    if is_calm && world.last_change_at.is_none() {
+        let detail = t!("Every node has started. No client has had a reply yet.");
+        return Some(Status::new(ServiceState::Unknown, t!("Ready."), detail));
+    }
+    let outlook = if is_calm {
+        t!("No fault remains. The next replies will show whether every node works.")
+    } else {
+        t!("The next replies will show what still works.")
     };
-    let detail = sentences(&[&words::cut_off(world).unwrap_or_default(), detail]);
-    Some(Status::new(ServiceState::Unknown, headline, detail))
+    let detail = sentences(&[&faults::describe(world), &words::cut_off(world).unwrap_or_default(), outlook]);
+    let evidence = t!("Too few replies have arrived since then to judge every node.").to_owned();
+    Some(Status { evidence, ..Status::new(ServiceState::Unknown, t!("Not confirmed yet."), detail) })
 }
 
 fn available(world: &World, servers: &Servers) -> Status {
@@ -137,13 +139,19 @@ fn available(world: &World, servers: &Servers) -> Status {
     Status { evidence, ..Status::new(ServiceState::Working, t!("Available."), detail) }
 }
 
-fn side_note(nodes: NodeSet, servers: &Servers) -> Option<SideNote> {
+fn side_note(world: &World, nodes: NodeSet, servers: &Servers) -> Option<SideNote> {
     let own: Vec<_> = servers.iter().copied().filter(|(server, _)| nodes.contains(*server)).collect();
     let (is_working, text) = if any(&own, |it| matches!(it, Evidence::Failing(_))) {
         (false, t!("requests stall or fail"))
     } else if any(&own, |it| matches!(it, Evidence::Behind(_))) {
         (false, t!("answers, but misses writes"))
     } else if any(&own, |it| matches!(it, Evidence::Serving)) {
+        // It's too early to blame the partition for a lag, but the cards already show it.
+        if those(&own, |it| !matches!(it, Evidence::Unreachable))
+            .any(|it| world.monitors.lags.contains_key(&it))
+        {
+            return None;
+        }
         (true, t!("serves requests"))
     } else if own.is_empty() || any(&own, |it| !matches!(it, Evidence::Unreachable)) {
         return None;

@@ -6,9 +6,9 @@ use crate::{CHALLENGES, Nemesis, Options, SECOND};
 use netsplit_sim::{Assumptions, NodeId, story};
 
 story! {
-    RESTARTED "program.restarted" "{0} lost its memory in a crash. The challenges don't ask a program to survive that.";
+    RESTARTED "program.restarted" "{0} lost its memory in a crash, which no challenge tests.";
     WIPED "program.wiped" "{0} lost its disk. No test asks a program to survive that.";
-    PARTITIONED "program.partitioned" "This challenge doesn't ask a program to survive a partition.";
+    PARTITIONED "program.partitioned" "This challenge doesn't test partitions.";
     DROPPED "program.dropped" "A message was lost without a partition, which never happens in the challenges.";
     DUPLICATED "program.duplicated" "A message was duplicated, which never happens in a test.";
     DELAYED "program.delayed" "A message was held up for much longer than in the challenges.";

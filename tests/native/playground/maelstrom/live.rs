@@ -103,6 +103,7 @@ fn a_broadcast_that_never_retries_stays_behind_after_a_partition() {
     // This pause does no harm, and must not be blamed.
     reader.does(&Input::Pause(NodeId(0))).does(&Input::Resume(NodeId(0))).waits(SECOND);
     reader.does(&isolate_n2()).sees(Unknown, "partitioned. n2 can't exchange messages with n0 and n1.");
+    reader.sees(Unknown, "Not confirmed yet.");
     reader.waits(SECOND / 2).sees(Partial, "the acknowledged value").learns("Because you split the network.");
     reader.does(&Input::HealAll).sees(Partial, "Not converged yet.");
     reader.waits(19 * SECOND).sees(Partial, "Not converged yet.").learns("Because you split the network.");

@@ -135,6 +135,23 @@ fn a_partition_keeps_clients_with_their_nodes_and_spares_the_services() {
 }
 
 #[test]
+fn a_large_partition_counts_no_clients_as_nodes() {
+    let module = Module::install("fake".to_owned(), ModuleHash::of(b"large"), gossip(None)).hash;
+    let lab = LabId::new(module, Options { node_count: 5, concurrency: 5, ..options() })
+        .open()
+        .expect("the module is installed");
+    let player = Player::from_recording(Setup::new(lab, Vec::new(), 1), Vec::new(), When::default())
+        .expect("there are no settings");
+    // Node 9 is a client, which the reader can still cut off.
+    for (node, sizes) in [(0, [1, 4]), (9, [1, 5])] {
+        let mut sides: [NodeSet; 2] =
+            [vec![NodeId(node)].into(), (0..14).filter(|other| *other != node).map(NodeId).collect()];
+        player.adjust_cut(&mut sides);
+        assert_eq!(sides.map(|side| side.len()), sizes);
+    }
+}
+
+#[test]
 fn the_default_settings_give_the_world_of_a_test() {
     let lab = player(gossip(None)).lab();
     let defaults: Vec<_> = lab.params().map(|param| (param.key.to_owned(), param.default)).collect();
