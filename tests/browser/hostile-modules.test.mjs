@@ -16,41 +16,41 @@ async function failure(page, module) {
   return text;
 }
 
+// A busy machine can run out of time before it reaches another limit. The native tests check each limit exactly.
 for (const [attack, explanation] of Object.entries({
-  loop: /endless loop.+request 3/s,
-  log: /endless loop.+still here/s,
-  slow: /over a second.+netsplit test.+request 3/s,
-  // A busy machine can run out of time first.
+  loop: /(endless loop|over a second).+request 3/s,
+  log: /(endless loop|over a second).+still here/s,
   flood: /keeps sending|over a second/,
-  memory: /256 MB of memory/,
+  memory: /256 MB of memory|over a second/,
   recursion: /nested too deeply/,
   malformed: /“Hello, world”, which isn't a message/,
 })) {
   moduleTest(`a module's error is explained: ${attack}`, { route }, async ({ page }) => assert.match(await failure(page, hostileModule(attack)), explanation));
 }
 
-// Makes the page's clock jump the next `count` times that a module has used up a portion of fuel.
-const stall = (page, count) =>
-  page.evaluate((count) => {
+// Makes every tenth portion of fuel seem to take two seconds, however fast this machine is.
+const addStalls = (page) =>
+  page.evaluate(() => {
     const [read, fuel] = [performance.now.bind(performance), Object.getOwnPropertyDescriptor(WebAssembly.Global.prototype, "value")];
-    globalThis.stalls = 0;
-    performance.now = () => read() + 5000 * globalThis.stalls;
+    let portions = 0;
+    performance.now = () => read() + 2000 * Math.floor(portions / 10);
     Object.defineProperty(WebAssembly.Global.prototype, "value", {
       get() {
         const value = fuel.get.call(this);
-        if (value < 0 && globalThis.stalls < count) globalThis.stalls++;
+        if (value < 0) portions++;
         return value;
       },
     });
-  }, count);
+  });
 
-moduleTest("a module isn't blamed when the machine stalls", { route }, async ({ page }) => {
-  await dropModule(page, hostileModule("busy"), "echo.wasm");
-  await node(page, "n0").waitFor();
-  await stall(page, 10);
-  await realTime(page);
-  assert.match(await alert(page).filter({ hasText: "can't go on" }).innerText(), /exited with status 3/);
-  assert.equal(await page.evaluate("stalls"), 10);
+moduleTest("a slow step is stopped before its fuel runs out", { route }, async ({ page }) => {
+  await addStalls(page);
+  assert.match(await failure(page, hostileModule("loop")), /over a second.+netsplit test.+request 3/s);
+});
+
+moduleTest("a module isn't blamed for a few stalls of the machine", { route }, async ({ page }) => {
+  await addStalls(page);
+  assert.match(await failure(page, hostileModule("busy")), /exited with status 3/);
 });
 
 moduleTest("a module that hangs at its start runs once for the probes and once on the stage", { route }, async ({ page }) => {
@@ -58,6 +58,7 @@ moduleTest("a module that hangs at its start runs once for the probes and once o
     globalThis.starts = 0;
     WebAssembly.Instance = new Proxy(WebAssembly.Instance, { construct: (Instance, args) => ++globalThis.starts && new Instance(...args) });
   });
+  await addStalls(page);
   await dropModule(page, hostileModule("slow-start"));
   await alert(page).getByText("over a second").waitFor();
   assert.equal(await page.evaluate("starts"), 2);

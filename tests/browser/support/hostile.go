@@ -21,7 +21,6 @@ var attacks = map[string]func(){
 	"flood":     func() { forever(func() { send(self, map[string]any{"type": "gossip"}) }) },
 	"memory":    func() { forever(func() { hoard = append(hoard, make([]byte, 1<<20)) }) },
 	"recursion": func() { recurse() },
-	"slow":      missCache,
 	"panic":     func() { hoard[3] = nil },
 	"exit":      func() { os.Exit(3) },
 	"malformed": func() { fmt.Println("Hello, world") },
@@ -39,7 +38,7 @@ var attacks = map[string]func(){
 
 func main() {
 	if attack == "slow-start" {
-		missCache()
+		forever(func() {})
 	}
 	requests := 0
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
@@ -70,18 +69,6 @@ func send(dest string, body map[string]any) {
 func forever(action func()) {
 	for {
 		action()
-	}
-}
-
-// Each read depends on the one before, and is far from it, so this takes much time and little fuel.
-func missCache() {
-	const size = 1 << 25
-	table := new([size]uint32)
-	for i := 0; i < size; i += 1024 {
-		table[i] = 0
-	}
-	for i := uint32(0); table[i] == 0; {
-		i = (i*1664525 + 1013904223 + table[i]) % size
 	}
 }
 
