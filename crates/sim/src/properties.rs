@@ -223,6 +223,7 @@ pub trait Properties: Protocol {
     }
     /// Returns the number of interpreter steps that the run has taken so far, for a protocol whose events can
     /// be very slow. Such a protocol must [halt](PropertyReport::halt) the run after a fixed number of steps.
+    /// A WebAssembly module is replayed from a memo, so it counts the bytes of that memo instead.
     fn steps_taken(_monitors: &Self::Monitors, _nodes: &[NodeState<Self>]) -> Option<u64> {
         None
     }

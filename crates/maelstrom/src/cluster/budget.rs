@@ -42,7 +42,7 @@ fn excess(seen: &MonitorContext<Node>) -> Option<String> {
     if total(seen.nodes, |usage| usage.memory_bytes) > memory_mb << 20 {
         Some(too_much_memory(memory_mb))
     } else if total(seen.nodes, |usage| usage.excess_fuel) > EXCESS_FUEL_MAX {
-        Some(t!("The program computes for so long after each input that the page would freeze.").to_owned())
+        Some(t!("The program needs too much time for each input, which would freeze the page.").to_owned())
     } else if can_be_flooded && seen.in_flight().nth(FLIGHTS_MAX).is_some() {
         Some(t!(
             "More than {count} messages are waiting to be delivered, which is too many for the page.",

@@ -32,7 +32,7 @@ fn a_greedy_program_halts_the_run_at_a_fixed_instant() {
         (write_a_megabyte as fn(&mut Node), "for rewinding"),
         (flood, "waiting to be delivered"),
         (|node| node.memory_bytes += 10 << 20, "memory and files"),
-        (|node| node.fuel = 100_000_000, "computes for so long"),
+        (|node| node.fuel = 100_000_000, "too much time"),
     ] {
         let mut player = repeating(attack);
         player.seek_time(10 * SECOND);
