@@ -34,7 +34,7 @@ moduleTest(
     const digest = await digestOf(page, "violation");
     const expected = await sameTest(page, naive, "--output", file);
     assert.equal(digest, expected.digest);
-    await axe(page);
+    assert.deepEqual(await axe(page), []);
 
     const download = page.waitForEvent("download");
     await press(page, "Save the failure");

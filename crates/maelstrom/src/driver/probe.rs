@@ -94,7 +94,7 @@ async fn probe(program: &Program, workload: Workload, challenge: Option<Preset>)
         Err(error) => weigh_crash(&error, simulation.operation_count() > 0),
     };
     if let (Evidence::ReadBack, None, Some(preset)) = (evidence, challenge, Preset::single_node(workload))
-        && stays_alone(&mut simulation).await
+        && stays_alone(&mut simulation, workload).await
     {
         return (evidence, Detection { preset, reason: Reason::AnswersAlone });
     }
@@ -172,7 +172,9 @@ async fn ask(simulation: &mut Simulation<'_>, request: &Request) -> Result<Reply
 }
 
 /// Whether the nodes talk only to clients, even after the longest wait.
-async fn stays_alone(simulation: &mut Simulation<'_>) -> bool {
+async fn stays_alone(simulation: &mut Simulation<'_>, workload: Workload) -> bool {
+    // The first node might own the key, or be the leader, so the second one gets a write too.
+    simulation.request(1, &requests(workload).0);
     let talks = |simulation: &Simulation| simulation.world.nodes().iter().any(|node| node.disk.messages > 0);
     let deadline = simulation.now() + WAIT_US_MAX;
     matches!(wait(simulation, talks).await, Ok(false)) && simulation.now() >= deadline

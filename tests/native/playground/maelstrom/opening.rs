@@ -24,6 +24,14 @@ fn a_program_gets_the_challenge_that_it_serves() {
         "send" => node.lines.push("not a message".to_owned()),
         _ => node.reply(json!({ "code": 10 })),
     });
+    let log_with_leader = fakes::program(|node, body| match kind(body) {
+        "send" | "poll" if node.id != "n0" => node.forward("n0"),
+        "send" | "poll" => {
+            let reply = node.execute(Workload::Kafka, body);
+            node.reply(reply);
+        }
+        _ => node.reply(json!({ "code": 10 })),
+    });
     let cases = [
         (fakes::gossip(None), "node.wasm", "3c", Reason::Answers),
         (fakes::gossip(None), "Challenge3D-2.wasm", "3d", Reason::Answers),
@@ -40,6 +48,7 @@ fn a_program_gets_the_challenge_that_it_serves() {
             Reason::Answers,
         ),
         (serving(Workload::TxnListAppend, &["txn"], 10), "node.wasm", "txn-list-append", Reason::Answers),
+        (log_with_leader, "node.wasm", "5b", Reason::Answers),
         (broken_log, "node.wasm", "5b", Reason::Guess),
         (fakes::program(|_, _| {}), "node.wasm", "3c", Reason::Guess),
         (fakes::program(|_, _| {}), "6c.wasm", "6c", Reason::Guess),
