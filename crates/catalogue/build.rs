@@ -186,7 +186,8 @@ fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>, rule_texts: &BTr
         if texts.is_empty() || texts.iter().any(String::is_empty) {
             continue;
         }
-        let (id, key) = (message.msgid(), netsplit_text::key(message.msgctxt(), message.msgid()));
+        let id = message.msgid();
+        let key = netsplit_text::key(message.msgctxt(), message.msgid());
         if let Some(other) = known.insert(key, id) {
             panic!("{}: {other:?} and {id:?} have the same key: reword one of them", file.display());
         }

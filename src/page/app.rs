@@ -126,11 +126,13 @@ impl Component for App {
 
 /// Loads the page for the current URL, and sends `Event::Opened` when it is ready.
 fn open(visit: u32, link: &Scope<App>) {
-    let (hash, link) = (platform::follow_bookmark().unwrap_or_else(platform::hash), link.clone());
+    let hash = platform::follow_bookmark().unwrap_or_else(platform::hash);
+    let link = link.clone();
     if hash.contains("watch=on")
         && let Ok(Route::Lesson { which: LessonSource::From { path, watch: true }, .. }) = route::parse(&hash)
     {
-        let (link, named) = (link.clone(), path.clone());
+        let link = link.clone();
+        let named = path.clone();
         poll_lesson_file_for_change(
             path,
             move || platform::hash().contains(&named),

@@ -19,7 +19,8 @@ pub fn resuming_address(plain: &str) -> String {
 
 /// Replaces the current address with its bookmark, if the reader is coming back, and returns the bookmark.
 pub fn follow_bookmark() -> Option<String> {
-    let (history, hash) = (window().history().ok()?, hash());
+    let history = window().history().ok()?;
+    let hash = hash();
     let entry = history.state().ok()?;
     let address = match hash.strip_suffix(RESUME).and_then(|rest| rest.strip_suffix(['?', '&'])) {
         Some(plain) => kept(&storage_key(plain)).unwrap_or_else(|| plain.to_owned()),

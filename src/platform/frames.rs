@@ -21,7 +21,8 @@ impl FrameLoop {
     pub fn new(mut each: impl FnMut(f64) + 'static) -> Self {
         let callback: Rc<RefCell<Option<Callback>>> = Rc::default();
         let next = Rc::new(Cell::new(Some(0)));
-        let (again, asked) = (Rc::downgrade(&callback), next.clone());
+        let again = Rc::downgrade(&callback);
+        let asked = next.clone();
         let mut last = None;
         let run = move |now: f64| {
             let passed = last.map_or(0.0, |last| (now - last) / 1_000.0);

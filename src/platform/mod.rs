@@ -191,7 +191,8 @@ pub fn days_since(date: &str) -> i64 {
 
 /// Formats the day that is `days` after a date such as `2027-01-11`, as in `18 Jan`.
 pub fn day_and_month(date: &str, days: u32, language: &str) -> String {
-    let (day, options) = (midnight(date), js_sys::Object::new());
+    let day = midnight(date);
+    let options = js_sys::Object::new();
     day.set_date(day.get_date() + days);
     for (name, value) in [("day", "numeric"), ("month", "short")] {
         let _ = js_sys::Reflect::set(&options, &name.into(), &value.into());

@@ -30,7 +30,8 @@ pub async fn png(svg: &str, size: (f64, f64)) -> Result<Blob, JsValue> {
 /// Fails if the browser can't render the image.
 pub async fn pixels(svg: &str, size: (f64, f64)) -> Result<(Vec<u8>, (u16, u16)), JsValue> {
     let canvas = painted(svg, size).await?;
-    let (width, height) = (canvas.width(), canvas.height());
+    let width = canvas.width();
+    let height = canvas.height();
     let data = brush(&canvas)?.get_image_data(0.0, 0.0, f64::from(width), f64::from(height))?;
     Ok((data.data().0, (width as u16, height as u16)))
 }

@@ -34,7 +34,8 @@ const LOADED: &str = "loaded";
 /// Adds the element, or returns the existing one. Loading starts immediately, so that several files can
 /// download in parallel.
 fn add(tag: &str, attributes: [(&str, &str); 2]) -> Option<Element> {
-    let (document, (key, path)) = (window().document()?, attributes[0]);
+    let document = window().document()?;
+    let (key, path) = attributes[0];
     if let Some(known) = document.query_selector(&format!("{tag}[{key}='{path}']")).ok()? {
         return Some(known);
     }

@@ -85,7 +85,9 @@ pub fn every_variant_is_about_a_screen_long_and_together_they_show_every_line(la
     }
     let mut printed = BTreeSet::new();
     for variant in &algorithm.variants {
-        let (mut unfolded, mut is_in_fold, mut ids) = (0, false, BTreeSet::new());
+        let mut unfolded = 0;
+        let mut is_in_fold = false;
+        let mut ids = BTreeSet::new();
         for (index, line) in algorithm.shown(&|key| variant.setting(key)) {
             if let LineKind::Heading { is_folded } = line.kind {
                 is_in_fold = is_folded;

@@ -7,9 +7,11 @@ use std::{env, fs};
 
 fn main() {
     println!("cargo::rerun-if-changed={}", root().join(REGISTRY).display());
-    let (mut modules, mut plans) = (BTreeMap::<_, String>::new(), String::new());
+    let mut modules = BTreeMap::<_, String>::new();
+    let mut plans = String::new();
     for lab in labs() {
-        let (id, name) = (&lab.id, lab.id.replace('-', "_"));
+        let id = &lab.id;
+        let name = lab.id.replace('-', "_");
         let (tests, plan) = if lab.is_shared() {
             (format!("mod {name} {{ common_tests!({id:?}); }}"), format!("{}_PLAN", name.to_uppercase()))
         } else {

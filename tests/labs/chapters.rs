@@ -65,7 +65,8 @@ pub fn the_chapter_links_to_its_papers_including_those_of_the_pseudocode(lab: &'
 
 /// Also records the links to the runs, because the chapters are built without the labs.
 pub fn three_questions_are_answered_by_their_runs(lab: &'static Lab) {
-    let (questions, mut links) = (chapter_of(lab).questions, String::new());
+    let questions = chapter_of(lab).questions;
+    let mut links = String::new();
     assert_eq!(questions.len(), 3);
     for question in questions {
         let run = recipe::read(lab, &question.run).unwrap_or_else(|why| panic!("{why}"));

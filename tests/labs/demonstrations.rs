@@ -70,7 +70,8 @@ fn perform(action: &str, player: &mut Player) -> Result<(), String> {
 
 /// Trouble must have a cause, because every demonstration starts from a system that works.
 fn ask_why(player: &Player) -> Result<(), &'static str> {
-    let (status, answer) = (player.status(), explain(player, Question::Status).ok_or("Why? has no answer")?);
+    let status = player.status();
+    let answer = explain(player, Question::Status).ok_or("Why? has no answer")?;
     let sides: Vec<&str> = status.sides.iter().map(|side| side.text.as_str()).collect();
     println!(
         "      sentence: {}\n      sides: {sides:?}\n      why: {}",

@@ -12,7 +12,8 @@ pub const N1: NodeId = NodeId(0);
 
 /// Three Raft servers that have elected n1, whose disk has just stalled.
 pub fn stalled_leader() -> (Box<dyn Sim>, Trace) {
-    let (mut raft, mut trace) = (world(lab("raft"), &[("servers", 3), ("clients", 1)], 1), Trace::default());
+    let mut raft = world(lab("raft"), &[("servers", 3), ("clients", 1)], 1);
+    let mut trace = Trace::default();
     run(&mut *raft, MS, &mut trace);
     apply(&mut *raft, &run_command(N1, "timeout-now", &[]), &mut trace);
     run(&mut *raft, 200 * MS, &mut trace);
@@ -39,7 +40,8 @@ fn a_node_with_a_stalled_disk_runs_until_it_writes_and_finishes_the_write_after_
     let n1 = raft.frame().nodes.remove(0);
     assert_eq!((n1.health, n1.glyph.role.id(), n1.is_disk_stalled), (Health::Up, "leader", true));
 
-    let (before, sent) = (disk_of_n1(&*raft), raft.message_count());
+    let before = disk_of_n1(&*raft);
+    let sent = raft.message_count();
     apply(&mut *raft, &write_at_n1(), &mut trace);
     assert!(raft.frame().nodes[0].is_blocked);
     assert_eq!((disk_of_n1(&*raft), raft.message_count()), (before.clone(), sent));
@@ -52,7 +54,8 @@ fn a_node_with_a_stalled_disk_runs_until_it_writes_and_finishes_the_write_after_
 /// The other nodes can't tell a stalled disk from a pause.
 pub fn a_lab_that_tolerates_pauses_is_safe_when_disks_stall(lab: &'static Lab) {
     on_all_cores(effort(12, 500), |seed| {
-        let (mut world, model) = (world(lab, &[], seed), &lab.about.fault_model);
+        let mut world = world(lab, &[], seed);
+        let model = &lab.about.fault_model;
         let tolerated = lab.tolerated_faults(&*world);
         let faults = Faults { stall: tolerated.pause, ..tolerated };
         let plan = Plan::of(&*world, model.targets, faults, model.length, model.gap);
@@ -65,7 +68,8 @@ pub fn a_lab_that_tolerates_pauses_is_safe_when_disks_stall(lab: &'static Lab) {
 /// A wipe breaks most protocols' assumptions, so properties can be violated, but the run must go on.
 pub fn the_lab_keeps_running_and_can_be_drawn_whichever_disks_fail(lab: &'static Lab) {
     on_all_cores(effort(12, 500), |seed| {
-        let (mut world, model) = (world(lab, &[], seed), &lab.about.fault_model);
+        let mut world = world(lab, &[], seed);
+        let model = &lab.about.fault_model;
         let faults = Faults { wipe: true, stall: true, ..Faults::ALL };
         let plan = Plan::of(&*world, model.targets, faults, model.length, model.gap);
         let struck = if seed % 2 == 0 { plan.struck.clone() } else { plan.cast.all().collect() };

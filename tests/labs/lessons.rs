@@ -164,7 +164,8 @@ fn course(id: &str) -> (Vec<(usize, u64)>, Vec<bool>) {
 /// Plays a lesson frame by frame until it waits for the reader. Returns the longest stretch without new text,
 /// in seconds.
 fn watch(guide: &mut Guide, player: &mut Player, place: &str) -> f64 {
-    let (mut silence, mut longest) = (0.0, 0.0_f64);
+    let mut silence = 0.0;
+    let mut longest = 0.0_f64;
     while matches!(guide.state(), State::Moving(_)) || guide.task_progress() == Some(TaskProgress::Showing) {
         let shown = guide.texts_shown();
         assert!(shown > 0, "{place} shows only its heading");

@@ -98,7 +98,8 @@ fn is_silence_explained(player: &mut Player) -> bool {
 
 pub fn left_alone_the_lab_stays_busy_or_says_why_it_does_not(lab: &'static Lab) {
     let mut player = after_opening(lab);
-    let (time, start) = (a_while(&player), player.current_instant().at);
+    let time = a_while(&player);
+    let start = player.current_instant().at;
     wait(&mut player, effort(10, 100) * time);
     let is_explained = is_silence_explained(&mut player);
     println!("after {} ms alone: {}", (player.current_instant().at - start) / MS, player.status().text());
@@ -148,7 +149,8 @@ pub fn why_blames_the_fault_that_changed_the_status_and_no_harmless_action(lab: 
     }
     let time = a_while(&start);
     wait(&mut start, time);
-    let (mut wrong, mut asked) = (Vec::new(), 0);
+    let mut wrong = Vec::new();
+    let mut asked = 0;
     for fault in faults_to_plant(&start) {
         let mut player = start.clone_with_current_branch_only();
         let harmless = drift(NodeId(0), 1);

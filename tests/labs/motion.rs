@@ -44,15 +44,19 @@ fn collect(shapes: &[Shape], message: u64, opacity: f64, out: &mut BTreeMap<u64,
 
 /// Draws `frames` consecutive frames, `step` µs apart.
 fn measure(player: &mut Player, size: (f64, f64), (start, step, frames): (u64, u64, u64)) -> Motion {
-    let (layout, mut motion) = (layout(player, size), Motion::default());
+    let layout = layout(player, size);
+    let mut motion = Motion::default();
     let mut last = BTreeMap::<u64, (Point, Labels)>::new();
     for frame in 0..frames {
         player.seek_time(start + frame * step);
-        let ((drawing, _), mut labels) = (draw(player, &layout, &Highlights::default()), BTreeMap::new());
+        let (drawing, _) = draw(player, &layout, &Highlights::default());
+        let mut labels = BTreeMap::new();
         collect(&drawing.messages.0, 0, 1.0, &mut labels);
-        let (mut is_busy, mut is_named) = (false, false);
+        let mut is_busy = false;
+        let mut is_named = false;
         for (flight, _) in drawing.flights.iter().filter(|(flight, _)| !flight.message_dot.gone) {
-            let (at, now) = (flight.message_dot.at, labels.remove(&flight.number).unwrap_or_default());
+            let at = flight.message_dot.at;
+            let now = labels.remove(&flight.number).unwrap_or_default();
             is_busy |= !flight.face.routine;
             is_named |= !flight.face.routine && now.values().any(|label| label.1 >= 0.5);
             let Some((was_at, before)) = last.insert(flight.number, (at, now.clone())) else { continue };

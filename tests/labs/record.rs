@@ -128,7 +128,8 @@ impl Record<'_> {
                 DeliveryStatus::Lost(why) => format!("  ({why:?})"),
                 DeliveryStatus::Flying | DeliveryStatus::Arrived(_) => String::new(),
             };
-            let (what, to) = (said(message) + &lost, self.names[message.name.to.index()].as_str());
+            let what = said(message) + &lost;
+            let to = self.names[message.name.to.index()].as_str();
             match groups.iter_mut().find(|(known, _)| *known == what) {
                 Some((_, receivers)) => receivers.push(to),
                 None => groups.push((what, vec![to])),
@@ -155,7 +156,8 @@ impl Record<'_> {
 
 /// Formats a message as its kind followed by the rest of its label. Rejections are marked with a cross.
 fn said(message: &MessageRecord) -> String {
-    let (kind, label) = (message.style.kind.id(), message.label.replace(WORDS, ""));
+    let kind = message.style.kind.id();
+    let label = message.label.replace(WORDS, "");
     let label = label.trim_start_matches(kind).trim();
     let cross = if message.style.form == MessageRole::Rejection { "✗" } else { "" };
     [kind, label, cross].into_iter().filter(|piece| !piece.is_empty()).collect::<Vec<_>>().join(" ")

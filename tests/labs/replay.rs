@@ -22,7 +22,8 @@ pub fn replay_file(text: &str) -> Played {
 }
 
 fn replay_scenario(scenario: &Scenario) -> Played {
-    let (lab, mut trace) = (lab(&scenario.lab), Trace::default());
+    let lab = lab(&scenario.lab);
+    let mut trace = Trace::default();
     let mut world = lab.build(&scenario.settings, scenario.seed).expect("the settings are valid");
     scenario.play(&mut *world, Some(&mut trace));
     Played { scene: &lab.about.scenes[0], world, trace }

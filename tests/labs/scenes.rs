@@ -73,7 +73,9 @@ pub fn the_lab_shows_a_non_routine_message_within_three_seconds(lab: &'static La
 
 /// With `--nocapture`, this prints how long each lab takes to reach its subject.
 pub fn the_lab_opens_on_its_subject(lab: &'static Lab) {
-    let (id, subject, playback) = (lab.about.id, lab.about.opening.subject, opened(lab));
+    let id = lab.about.id;
+    let subject = lab.about.opening.subject;
+    let playback = opened(lab);
     let mut player = playback.player_mut();
     let first = player.story_line_count_at_playhead();
     let told = |player: &Player| {
@@ -131,7 +133,8 @@ pub fn every_scene_reaches_its_key_moment_within_ten_seconds(lab: &'static Lab) 
         });
         // The page can open a scene earlier, to show its fault. Holding the picture must not make it late.
         if plain > POINT || held > unheld.max(POINT) {
-            let (id, point) = (scene.id, scene.point.name());
+            let id = scene.id;
+            let point = scene.point.name();
             late.push(format!(
                 "{} {id}: {point} after {plain:.1} s, or {held:.1} s on the page",
                 lab.about.id

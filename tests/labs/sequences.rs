@@ -121,14 +121,16 @@ impl Viewer {
     /// Performs an undoable action. Returns false if it was refused.
     fn change(&mut self, msg: Msg) -> bool {
         let player = self.playback.player();
-        let (branch, branches) = (player.current_branch_index(), player.branches().len());
+        let branch = player.current_branch_index();
+        let branches = player.branches().len();
         drop(player);
         let before = (branch, branches, self.here(), self.settings());
         self.ask(msg);
         if self.refused() {
             return false;
         }
-        let (now, (when, _)) = (self.playback.player().current_branch_index(), before.2);
+        let now = self.playback.player().current_branch_index();
+        let (when, _) = before.2;
         if now == branch {
             self.seen[now].retain(|(seen, _)| *seen < when);
         } else {
@@ -211,7 +213,8 @@ impl Viewer {
                 }
             }
             Step::Reopen(form) => {
-                let (seen, settings) = (self.here(), self.settings());
+                let seen = self.here();
+                let settings = self.settings();
                 let opened = self.opened(form)?;
                 *self = Viewer::new(opened);
                 prop_assert_eq!((self.here(), self.settings()), (seen, settings), "opened as {:?}", form);
@@ -281,7 +284,8 @@ impl Viewer {
 
     /// Checks the invariants that must hold after every step, and records the instant shown.
     fn look(&mut self) -> Outcome {
-        let (player, seen) = (self.playback.player(), self.here());
+        let player = self.playback.player();
+        let seen = self.here();
         let applied = player.trace().inputs.iter().map(|mark| &mark.input);
         let given = player.current_branch().inputs.iter().map(|stamped| &stamped.input);
         prop_assert!(applied.zip(given).all(|(applied, given)| applied == given), "inputs come in order");
@@ -294,8 +298,10 @@ impl Viewer {
 
     /// Checks the features that build on the current run: its start address, a comparison and a search.
     fn use_it(&self) -> Outcome {
-        let (player, (when, digest)) = (self.playback.player(), self.here());
-        let (scenario, lab) = (player.to_scenario(), player.lab());
+        let player = self.playback.player();
+        let (when, digest) = self.here();
+        let scenario = player.to_scenario();
+        let lab = player.lab();
         let start = route::start_address(&scenario).and_then(|address| route::parse(&address));
         let Ok(Route::Lab(start)) = start else { return Err(TestCaseError::fail(format!("{start:?}"))) };
         if inputs(&start) == inputs(&scenario) {
@@ -342,7 +348,8 @@ fn value(param: &Param, number: u64) -> i64 {
 
 /// Returns a fault or a user command, chosen by `number`.
 fn fault(player: &Player, number: u64) -> Input {
-    let (world, attack) = (player.world(), &player.lab().about.fault_model);
+    let world = player.world();
+    let attack = &player.lab().about.fault_model;
     let mut rng = RandomStream::new(number, NodeId(0));
     let flying = player.messages_in_flight(0);
     if let Some((_, message)) = pick(&flying, number / 8).filter(|_| number.is_multiple_of(4)) {
@@ -382,7 +389,8 @@ pub fn random_sequences_of_user_actions_can_be_undone_and_shared(lab: &'static L
         .iter()
         .position(|other| other.about.id == lab.about.id)
         .expect("it is listed");
-    let (failure_persistence, max_shrink_iters) = (None, 4_000);
+    let failure_persistence = None;
+    let max_shrink_iters = 4_000;
     let config = ProptestConfig { cases, failure_persistence, max_shrink_iters, ..ProptestConfig::default() };
     // A fixed seed gives the same sequences on every machine.
     let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[number as u8; 32]);

@@ -212,7 +212,8 @@ fn disagreement(lab: &Lab, world: &dyn Sim) -> Option<(String, String)> {
     if world.setting("preset") > Some(0) {
         return None;
     }
-    let (model, operations) = (lab.about.judged?, world.client_operations());
+    let model = lab.about.judged?;
+    let operations = world.client_operations();
     let history = History::of_run(operations, model).ok().filter(|_| operations.len() <= OPERATIONS_MAX)?;
     let standing = |verdict| match verdict {
         GuaranteeVerdict::Holds => PropertyStatus::Holds,
@@ -221,7 +222,8 @@ fn disagreement(lab: &Lab, world: &dyn Sim) -> Option<(String, String)> {
     };
     let session = |guarantee| standing(sessions::judge_one(&history, guarantee, STEPS_MAX));
     world.verdicts().into_iter().find_map(|verdict| {
-        let (name, online) = (verdict.property.label.id(), verdict.standing);
+        let name = verdict.property.label.id();
+        let online = verdict.standing;
         // A monitor sees the servers' actual order of writes, so it can report a violation that the offline
         // checker explains with a different order.
         let (offline, is_exact) = match (lab.about.id, name) {

@@ -87,7 +87,8 @@ fn raft(settings: &[(&str, i64)]) -> Player {
 }
 
 pub fn the_layout_does_not_shift_during_a_scene(lab: &'static Lab) {
-    let (mut wrong, light) = (BTreeSet::new(), Highlights::default());
+    let mut wrong = BTreeSet::new();
+    let light = Highlights::default();
     for (scene, mut player) in drawn_scenes(lab) {
         let first = request(&player, SIZES[0], &light);
         for step in 1..=40 {
@@ -105,7 +106,8 @@ pub fn no_text_overlaps_other_text_or_leaves_the_stage(lab: &'static Lab) {
     for (nth, (scene, mut player)) in drawn_scenes(lab).enumerate() {
         let light = Highlights { vector_clocks: nth % 4 == 3, ..Highlights::default() };
         let size = SIZES[(nth + 2) % 3];
-        let (layout, steps) = (request(&player, size, &light).arrange(), effort(5, 60));
+        let layout = request(&player, size, &light).arrange();
+        let steps = effort(5, 60);
         for step in 1..=steps {
             player.seek_time(scene.opens + scene.until.saturating_sub(scene.opens) * step / (steps + 1));
             let place = format!("{} {} on {size:?}", lab.about.id, scene.id);
@@ -119,7 +121,8 @@ pub fn no_text_overlaps_other_text_or_leaves_the_stage(lab: &'static Lab) {
 
 /// Describes each text that overlaps another or leaves the stage.
 fn misplaced_texts(player: &Player, layout: &Layout, light: &Highlights) -> Vec<String> {
-    let (texts, mut wrong) = (texts(&draw(player, layout, light)), Vec::new());
+    let texts = texts(&draw(player, layout, light));
+    let mut wrong = Vec::new();
     for (nth, (text, bounds)) in texts.iter().enumerate() {
         let hit = texts[..nth].iter().find(|(_, other)| bounds.inflated(-1.0).overlaps(other));
         wrong.extend(hit.map(|(other, _)| format!("`{text}` overlaps `{other}`")));
@@ -134,9 +137,10 @@ fn misplaced_texts(player: &Player, layout: &Layout, light: &Highlights) -> Vec<
 pub fn text_and_cards_keep_their_places_under_faults_with_and_without_vector_clocks(lab: &'static Lab) {
     let mut wrong = BTreeSet::new();
     for seed in first_seed()..first_seed() + effort(3, 30) {
-        let (mut player, mut dice) =
-            (at_opening(lab), Dice(lab.about.id.bytes().map(u64::from).sum::<u64>() << 32 ^ seed));
-        let (size, time) = (SIZES[seed as usize % 3], a_while(&player));
+        let mut player = at_opening(lab);
+        let mut dice = Dice(lab.about.id.bytes().map(u64::from).sum::<u64>() << 32 ^ seed);
+        let size = SIZES[seed as usize % 3];
+        let time = a_while(&player);
         let first = request(&player, size, &Highlights::default());
         let layout = first.arrange();
         for step in 0..5 {
@@ -182,7 +186,8 @@ fn count_clocks(drawing: &Drawing) -> usize {
 }
 
 pub fn vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone(lab: &'static Lab) {
-    let (player, light) = (opening(lab), Highlights { vector_clocks: true, ..Highlights::default() });
+    let player = opening(lab);
+    let light = Highlights { vector_clocks: true, ..Highlights::default() };
     if player.world().clock_display().is_some() || player.frame().is_swarm() {
         return;
     }
@@ -191,7 +196,9 @@ pub fn vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone(lab: &'s
     };
     // The key to the clocks and a warning take some of the stage's height.
     for size in [SIZES[1], (390.0, 445.0)] {
-        let (picture, layout, cuts) = (staged(&player), layout(&player, size), Cuts::default());
+        let picture = staged(&player);
+        let layout = layout(&player, size);
+        let cuts = Cuts::default();
         assert_eq!(request(&player, size, &light).arrange(), layout);
         let [with, without] = [&light, &Highlights::default()].map(|light| draw(&player, &layout, light).0);
         assert_eq!(state(&with), state(&without));
@@ -217,7 +224,8 @@ pub fn vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone(lab: &'s
 
 #[test]
 fn every_server_shows_its_clock_at_every_size() {
-    let (player, light) = (raft(&[]), Highlights { vector_clocks: true, ..Highlights::default() });
+    let player = raft(&[]);
+    let light = Highlights { vector_clocks: true, ..Highlights::default() };
     for size in SIZES {
         assert!(count_clocks(&draw(&player, &layout(&player, size), &light).0) >= 5, "{size:?}");
     }
@@ -252,7 +260,8 @@ fn the_button_that_heals_a_cut_between_lanes_is_on_the_cut() {
 #[test]
 fn lanes_are_divided_where_the_stroke_is() {
     let player = opening(labs::find("pbft").expect("a lab"));
-    let (layout, nodes) = (layout(&player, SIZES[0]), player.node_names().len());
+    let layout = layout(&player, SIZES[0]);
+    let nodes = player.node_names().len();
     let [first, second] = [0, 1].map(|node| Point::new(layout.size.0 * 0.7, layout.spots[node].middle().y));
     let sides = |points: &[Point]| {
         lane_cuts::divide(&Stroke::through(points.to_vec()), &layout, nodes).expect("long enough").sides
@@ -322,7 +331,8 @@ pub fn every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone(l
 
 pub fn links_join_only_kinds_of_node_that_exchange_messages(lab: &'static Lab) {
     let mut wrong = Vec::new();
-    let (mut drawn, mut used) = (BTreeSet::new(), BTreeSet::new());
+    let mut drawn = BTreeSet::new();
+    let mut used = BTreeSet::new();
     for (scene, mut player) in drawn_scenes(lab) {
         let frame = player.frame();
         let kinds = |a: u16, b: u16| {
@@ -371,8 +381,10 @@ fn cards_lose_detail_as_they_multiply_but_never_overlap() {
 
 #[test]
 fn a_selected_node_shows_its_whole_card_even_in_a_crowd() {
-    let (player, light) = (raft(&[("servers", 31)]), Highlights::default());
-    let (picture, layout) = (staged(&player), layout(&player, SIZES[2]));
+    let player = raft(&[("servers", 31)]);
+    let light = Highlights::default();
+    let picture = staged(&player);
+    let layout = layout(&player, SIZES[2]);
     let attention = Attention { node: Some(NodeId(8)), ..Attention::default() };
     let stage = Stage {
         player: &player,
@@ -442,8 +454,8 @@ fn a_cuts_line_crosses_every_link_between_its_sides_however_the_nodes_are_divide
 pub fn the_button_that_heals_a_partition_covers_no_card_on_a_phone(lab: &'static Lab) {
     let mut wrong = Vec::new();
     let mut player = opening(lab);
-    let (nodes, layouts) =
-        (player.node_names().len(), [PHONE_EMBED, PHONE_LESSON].map(|size| layout(&player, size)));
+    let nodes = player.node_names().len();
+    let layouts = [PHONE_EMBED, PHONE_LESSON].map(|size| layout(&player, size));
     for alone in (0..nodes).step_by(nodes.div_ceil(effort(3, 12))) {
         let side = |is_alone| {
             (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect::<NodeSet>()
@@ -462,7 +474,8 @@ pub fn the_button_that_heals_a_partition_covers_no_card_on_a_phone(lab: &'static
 
 pub fn a_cut_around_one_card_is_one_line(lab: &'static Lab) {
     let mut player = opening(lab);
-    let (nodes, layouts) = (player.node_names().len(), SIZES.map(|size| layout(&player, size)));
+    let nodes = player.node_names().len();
+    let layouts = SIZES.map(|size| layout(&player, size));
     for alone in (0..nodes).step_by(nodes.div_ceil(effort(4, 12))) {
         let side =
             |is_alone| (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect();
@@ -490,7 +503,8 @@ fn a_sides_note_stands_near_its_card() {
 #[test]
 fn the_copies_of_a_broadcast_are_named_and_keep_off_their_arrowheads() {
     let mut player = raft(&[]);
-    let (layout, mut most_named) = (layout(&player, SIZES[0]), 0);
+    let layout = layout(&player, SIZES[0]);
+    let mut most_named = 0;
     for ms in 150..300 {
         player.seek_time(ms * MS);
         let (drawing, _) = draw(&player, &layout, &Highlights::default());
@@ -535,7 +549,8 @@ pub fn an_instant_looks_the_same_whether_it_was_played_or_sought(lab: &'static L
     let Some((scene, mut played)) = drawn_scenes(lab).next() else {
         return;
     };
-    let (layout, light) = (layout(&played, SIZES[0]), Highlights::default());
+    let layout = layout(&played, SIZES[0]);
+    let light = Highlights::default();
     let mut look = |step: u64| {
         played.seek_time(scene.until * step / 24);
         let (drawing, _) = draw(&played, &layout, &light);

@@ -37,7 +37,8 @@ impl StatusTrial {
     /// Judges the status at the end of 60 random runs, or of as many as `NETSPLIT_SCHEDULES` says.
     pub fn check(&self, lab: &Lab) {
         let runs = schedules_or(effort(60, 1_000));
-        let (mut states, mut complaints) = (Vec::new(), Vec::new());
+        let mut states = Vec::new();
+        let mut complaints = Vec::new();
         for seed in 0..runs {
             let mut dice = Dice(seed);
             let (world, faults) = self.random_run(lab, seed, &mut dice);
@@ -222,7 +223,8 @@ pub fn work_for(world: &mut dyn Sim, time: Micros) {
 pub fn ask_every_client(world: &mut dyn Sim, request: fn(NodeId) -> Input, horizon: Micros) -> Experience {
     let running =
         world.frame().nodes.into_iter().filter(|node| node.kind == "client" && node.health == Health::Up);
-    let (clients, since): (Vec<NodeId>, _) = (running.map(|node| node.id).collect(), world.when().at);
+    let clients: Vec<NodeId> = running.map(|node| node.id).collect();
+    let since: _ = world.when().at;
     for client in &clients {
         apply(world, &request(*client));
     }

@@ -9,7 +9,8 @@ use netsplit_test_support::strings::strings;
 fn says(text: &str, term: &str) -> bool {
     let is_letter = |letter: Option<char>| letter.is_some_and(char::is_alphanumeric);
     text.match_indices(term).any(|(start, _)| {
-        let (before, after) = (&text[..start], &text[start + term.len()..]);
+        let before = &text[..start];
+        let after = &text[start + term.len()..];
         let after = after.strip_prefix('s').unwrap_or(after);
         !is_letter(before.chars().next_back()) && !is_letter(after.chars().next())
     })
@@ -34,6 +35,7 @@ pub fn the_lab_uses_the_standard_terms_of_its_topic(lab: &'static Lab) {
 pub fn the_labs_terms_and_papers_are_listed(lab: &'static Lab) {
     let folder = folder_of(lab.about.id);
     assert!(folder.path.join("vocabulary.txt").exists(), "list the terms of an exam in vocabulary.txt");
-    let (papers, link) = ("crates/labs/README.md", format!("/src/{})", folder.name));
+    let papers = "crates/labs/README.md";
+    let link = format!("/src/{})", folder.name);
     assert!(golden_files::text(papers).contains(&link), "add the lab's papers to {papers}");
 }

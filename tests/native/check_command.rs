@@ -31,8 +31,8 @@ fn link() -> String {
 
 #[test]
 fn good_files_and_links_pass() {
-    let (file, links) =
-        (written("good.json", GOOD), written("links.txt", &format!("{}\n\n#/raft?seed=7\n", link())));
+    let file = written("good.json", GOOD);
+    let links = written("links.txt", &format!("{}\n\n#/raft?seed=7\n", link()));
     let (code, out, errors) = check(&[&file, &links, &link()]);
     assert_eq!((code, errors.as_str()), (Some(0), ""));
     let lines: Vec<&str> = out.lines().collect();

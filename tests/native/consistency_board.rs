@@ -61,9 +61,10 @@ fn history(board: &Board) -> History {
             };
             let answer = bar.to.map(|_| answer);
             // A bar that ends at a tick precedes a bar that starts at the same tick.
-            let (invoked, completed) =
-                (2 * u64::from(bar.from) + 1, bar.to.map_or(u64::MAX, |to| 2 * u64::from(to)));
-            let (number, process) = (place as u32, bar.client as u32);
+            let invoked = 2 * u64::from(bar.from) + 1;
+            let completed = bar.to.map_or(u64::MAX, |to| 2 * u64::from(to));
+            let number = place as u32;
+            let process = bar.client as u32;
             history.operations.push(Op { number, process, key, call, answer, invoked, completed });
         }
     }
@@ -74,7 +75,8 @@ fn history(board: &Board) -> History {
 fn singles() -> impl Strategy<Value = Board> {
     let step = (0..3_usize, 1..4_u32, 1..5_u32, 0..2_usize, any::<bool>(), 0..6_usize);
     prop::collection::vec(step, 1..9).prop_map(|steps| {
-        let (mut at, mut bars) = ([0_u32; 3], Vec::new());
+        let mut at = [0_u32; 3];
+        let mut bars = Vec::new();
         let written: Vec<(usize, usize)> = steps
             .iter()
             .enumerate()
@@ -82,7 +84,8 @@ fn singles() -> impl Strategy<Value = Board> {
             .map(|(value, step)| (step.3, value + 1))
             .collect();
         for (place, (client, wait, length, key, writes, which)) in steps.into_iter().enumerate() {
-            let (from, name) = (at[client] + wait - 1, ["x", "y"][key]);
+            let from = at[client] + wait - 1;
+            let name = ["x", "y"][key];
             at[client] = from + length;
             let values: Vec<usize> =
                 written.iter().filter(|(on, _)| *on == key).map(|(_, value)| *value).collect();
@@ -102,7 +105,8 @@ fn transactions() -> impl Strategy<Value = Board> {
     let step = (0..2_usize, any::<bool>(), 0..3_usize);
     let bar = (0..3_usize, 1..3_u32, 1..5_u32, prop::collection::vec(step, 1..4));
     prop::collection::vec(bar, 1..5).prop_map(|bars| {
-        let (mut at, mut texts) = ([0_u32; 3], Vec::new());
+        let mut at = [0_u32; 3];
+        let mut texts = Vec::new();
         for (client, wait, length, steps) in bars {
             let from = at[client] + wait - 1;
             at[client] = from + length;

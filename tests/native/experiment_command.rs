@@ -28,7 +28,9 @@ fn split_votes_and_election_times_match_the_published_figures() {
     assert_eq!((&split["name"], &split["axis"]), (&"split-vote".into(), &"latency".into()));
     assert_eq!((&split["seed"], &split["trials"]), (&7.into(), &20_000.into()));
     for (point, published) in split["series"].as_array().expect("points").iter().zip([0.052, 0.181]) {
-        let (p, low, high) = (number(&point["p"]), number(&point["ci_low"]), number(&point["ci_high"]));
+        let p = number(&point["p"]);
+        let low = number(&point["ci_low"]);
+        let high = number(&point["ci_high"]);
         assert!(low < p && p < high && high - low < 0.012, "{point}");
         assert!((number(&point["published"]["p"]) - published).abs() <= 0.000_5, "{point}");
         let error = (published * (1.0 - published) / 20_000.0_f64).sqrt();
@@ -38,7 +40,8 @@ fn split_votes_and_election_times_match_the_published_figures() {
     let wide = "election-time --servers 5 --up 5 --timeout-min 300 --timeout-max 600 --delay-min 30 --delay-max 40 \
         --trials 4000 --json";
     let point = &json(wide)["series"][0];
-    let (mean, error) = (number(&point["mean_ms"]), number(&point["mean_error_ms"]));
+    let mean = number(&point["mean_ms"]);
+    let error = number(&point["mean_error_ms"]);
     assert_eq!((number(&point["published"]["mean_ms"]), &point["failures"]), (429.9, &0.into()));
     assert!((mean / 429.9 - 1.0).abs() <= 0.015 && error < 2.0, "{point}");
     let quantiles = ["p5", "p25", "p75", "p95", "p99", "p100"].map(|at| number(&point["quantiles_ms"][at]));

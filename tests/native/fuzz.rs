@@ -55,7 +55,8 @@ fn seconds() -> Duration {
 
 /// Runs `body` on the corpus, then on mutations of the corpus until time runs out.
 fn fuzz(target: &str, body: fn(&[u8])) {
-    let (examples, regressions) = (examples(target), regressions(target));
+    let examples = examples(target);
+    let regressions = regressions(target);
     assert!(examples.len() >= 5, "{target}: {} examples", examples.len());
     // Other tests play every scenario, so a sample of the examples is enough.
     let stride = effort(examples.len().div_ceil(EXAMPLES), 1);
@@ -63,7 +64,8 @@ fn fuzz(target: &str, body: fn(&[u8])) {
         body(data);
     }
     let corpus = [examples, regressions].concat();
-    let (began, mut tried) = (Instant::now(), 0);
+    let began = Instant::now();
+    let mut tried = 0;
     while began.elapsed() < seconds() {
         let data = mutated(&corpus, &mut RandomStream::new(tried, NodeId(0)));
         if catch_unwind(AssertUnwindSafe(|| body(&data))).is_err() {
@@ -131,7 +133,8 @@ fn mutate(data: &mut Vec<u8>, corpus: &[Vec<u8>], rng: &mut RandomStream) {
         }
         5 => {
             let other = pick(corpus, rng);
-            let (from, to) = (piece(other, rng), piece(data, rng));
+            let from = piece(other, rng);
+            let to = piece(data, rng);
             data.splice(to, other[from].to_vec());
         }
         6 => {

@@ -116,8 +116,10 @@ impl Growing {
         let number = self.made;
         self.made += 1;
         self.open[process] = Some(number);
-        let (invoked, completed) = (self.now, u64::MAX);
-        let (process, call) = (process as u32, call.clone());
+        let invoked = self.now;
+        let completed = u64::MAX;
+        let process = process as u32;
+        let call = call.clone();
         self.monitor.invoke(self.history.model, "x", number, NodeId(process as u16), call.clone());
         self.history.operations.push(Op { number, process, key: 0, call, answer: None, invoked, completed });
     }
@@ -134,7 +136,8 @@ impl Growing {
             End::Unknown => self.monitor.give_up(NodeId(process as u16), Some(number)),
             End::Answer(answer) => {
                 let op = &mut self.history.operations[place];
-                (op.answer, op.completed) = (Some(answer.clone()), self.now);
+                op.answer = Some(answer.clone());
+                op.completed = self.now;
                 self.monitor.answer("x", number, answer)
             }
         };
@@ -258,8 +261,10 @@ fn grow(
 /// Checks every history of up to `operations` operations. Returns how many histories were checked and how
 /// many were not linearizable.
 fn exhaust(model: Model, operations: u32, processes: usize) -> (u64, u64) {
-    let (world, start) = (World::of(model), Growing::new(model));
-    let (mut all, mut bad) = (0, 0);
+    let world = World::of(model);
+    let start = Growing::new(model);
+    let mut all = 0;
+    let mut bad = 0;
     grow(&world, &start, operations, processes, &mut |growing| {
         let good = growing.compare();
         all += 1;
@@ -304,7 +309,9 @@ fn checkers_match_brute_force_on_all_small_counter_and_mutex_histories() {
 #[test]
 fn the_sequential_checker_matches_brute_force_on_all_small_histories() {
     for model in [Model::Register, Model::Queue] {
-        let (mut all, mut bad, mut apart) = (0, 0, 0);
+        let mut all = 0;
+        let mut bad = 0;
+        let mut apart = 0;
         grow(&World::of(model), &Growing::new(model), 3, 3, &mut |growing| {
             let expected = sequentially_consistent(&growing.history);
             let judged = sequential::judge(&growing.history, LIMIT);
@@ -354,7 +361,8 @@ proptest! {
         ]),
         moves in prop::collection::vec((0_usize..4, any::<prop::sample::Index>()), 0..14),
     ) {
-        let (world, mut growing) = (World::of(model), Growing::new(model));
+        let world = World::of(model);
+        let mut growing = Growing::new(model);
         for (process, choice) in moves {
             match growing.open.get(process).copied().flatten() {
                 None => growing.invoke(process, choice.get(&world.calls)),

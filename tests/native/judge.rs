@@ -22,7 +22,9 @@ pub fn lines(events: &[&str]) -> String {
     let line = |event: &&str| {
         let mut words = event.split(' ');
         let mut word = || words.next();
-        let (process, kind, f) = (word(), word(), word());
+        let process = word();
+        let kind = word();
+        let f = word();
         let (key, value) = match word() {
             Some(word) => match word.split_once(':') {
                 Some((key, value)) => (Some(key), Some(value)),
@@ -49,8 +51,8 @@ fn verdicts(model: Model, events: &[&str]) -> String {
         () if judged.iter().any(|judged| matches!(judged, Judged::Not { .. })) => 'n',
         () => '?',
     };
-    let (alone, together) =
-        (linearizability::judge(&file.history, LIMIT), sequential::judge(&file.history, LIMIT));
+    let alone = linearizability::judge(&file.history, LIMIT);
+    let together = sequential::judge(&file.history, LIMIT);
     [letter(&alone), letter(&[together])].iter().collect()
 }
 
@@ -373,7 +375,8 @@ proptest! {
     /// the same state twice.
     #[test]
     fn items_behave_like_a_btree_set(steps in prop::collection::vec((any::<bool>(), 0_u8..30), 0..60)) {
-        let (mut items, mut set) = (Items::default(), BTreeSet::new());
+        let mut items = Items::default();
+        let mut set = BTreeSet::new();
         for (add, item) in steps {
             items = if add { items.with(item) } else { items.without(&item) };
             if add { set.insert(item) } else { set.remove(&item) };
@@ -405,7 +408,8 @@ proptest! {
         ]);
         let mut all: Vec<&str> = good.lines().collect();
         for (one, other) in swaps {
-            let (one, other) = (one.index(all.len()), other.index(all.len()));
+            let one = one.index(all.len());
+            let other = other.index(all.len());
             all.swap(one, other);
         }
         let mut bytes = all.join("\n").into_bytes();

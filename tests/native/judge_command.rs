@@ -31,7 +31,8 @@ fn the_documented_examples_print_the_documented_output() {
     let blocks = |fence: &str| -> Vec<&str> {
         doc.split(fence).skip(1).map(|rest| rest.split_once("```").unwrap().0).collect()
     };
-    let (histories, verdicts) = (blocks("```json\n"), blocks("```text\n"));
+    let histories = blocks("```json\n");
+    let verdicts = blocks("```text\n");
     assert_eq!((histories.len(), verdicts.len()), (2, 2));
     for ((model, history), verdict) in ["kv", "transactions"].into_iter().zip(histories).zip(verdicts) {
         let path = file(&format!("{model}.jsonl"), history);
@@ -132,7 +133,8 @@ fn large_sets_queues_and_strings_can_be_checked() {
         for (number, (call, answer)) in
             (0..).zip(calls.into_iter().map(|call| (call, Answer::Done)).chain([last]))
         {
-            let (invoked, answer) = (2 * u64::from(number), Some(answer));
+            let invoked = 2 * u64::from(number);
+            let answer = Some(answer);
             history.operations.push(Op {
                 number,
                 process: 0,

@@ -66,7 +66,8 @@ fn watching_and_skipping_reach_the_same_states() {
 fn returning_to_the_lesson_discards_the_readers_action() {
     let (mut guide, mut player) = begin();
     watch(&mut guide, &mut player);
-    let (rested, digest) = (player.current_instant(), player.digest());
+    let rested = player.current_instant();
+    let digest = player.digest();
     let leader = guide.focus()[0];
     player.act(&Input::Crash(leader)).expect("a leader can be killed");
     assert_eq!(guide.off_script(&player), Some(OffScript::Branch));
@@ -122,7 +123,8 @@ fn picking_a_node_as_the_answer_gives_immediate_feedback() {
         assert_eq!(guide.state(), &State::Asking);
         let old = guide.focus()[0];
         let next = {
-            let (mut guide, mut player) = (guide.clone(), player.clone_with_current_branch_only());
+            let mut guide = guide.clone();
+            let mut player = player.clone_with_current_branch_only();
             guide.press(&mut player);
             guide.press(&mut player);
             let leads =
@@ -254,7 +256,8 @@ fn a_term_must_occur_in_a_step() {
 fn long_waits_are_skipped_in_slices_with_the_same_result() {
     let text = LESSON.replace("do kill", "wait 60 s\ndo kill").replace("wait 500 ms", "wait 100 s");
     let play = |(mut guide, mut player): (Guide, Player)| {
-        let (mut rests, mut longest) = (Vec::new(), 0);
+        let mut rests = Vec::new();
+        let mut longest = 0;
         while *guide.state() != State::Over {
             let before = player.current_instant().events;
             guide.press(&mut player);
@@ -292,8 +295,9 @@ fn a_handout_that_is_made_in_slices_has_the_same_sheets() {
     let whole: Vec<_> =
         handout::sheets(lesson.clone(), &mut other, digest).into_iter().map(contents).collect();
     start_slice(hasty);
-    let (mut maker, mut sliced, mut longest) =
-        (handout::SheetMaker::new(Rc::new(lesson), &mut player), Vec::new(), 0);
+    let mut maker = handout::SheetMaker::new(Rc::new(lesson), &mut player);
+    let mut sliced = Vec::new();
+    let mut longest = 0;
     while !maker.is_finished() {
         let before = player.current_instant().events;
         sliced.extend(maker.next(&mut player, digest).map(contents));

@@ -119,7 +119,8 @@ fn undoing_the_only_action_reopens_the_task() {
 #[test]
 fn the_solution_never_lands_on_the_lessons_own_branch() {
     let (mut guide, mut player) = at_task();
-    let (start, digest) = (player.current_instant(), player.digest());
+    let start = player.current_instant();
+    let digest = player.digest();
     player.switch_branch(0);
     player.seek(start);
     guide.press(&mut player);

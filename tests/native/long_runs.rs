@@ -37,7 +37,8 @@ fn long_run(kept: u64) -> Player {
 /// Formats everything visible at the current instant: recent events, the story, messages in flight and
 /// statistics.
 fn seen(player: &Player) -> String {
-    let (trace, when) = (player.trace(), player.current_instant());
+    let trace = player.trace();
+    let when = player.current_instant();
     let events = (when.events.saturating_sub(2_000)..=when.events).map(|n| trace.event(n));
     let told = trace
         .story_lines(
@@ -51,7 +52,8 @@ fn seen(player: &Player) -> String {
 
 #[test]
 fn seeking_restores_discarded_trace_details_exactly() {
-    let (mut thin, mut whole) = (long_run(KEPT), long_run(u64::MAX));
+    let mut thin = long_run(KEPT);
+    let mut whole = long_run(u64::MAX);
     assert!(thin.current_instant().events > 30_000, "{}", thin.current_instant());
     assert!(
         thin.current_branch().whole_run_trace().details_start_time() > Some(60 * SECOND),
@@ -73,7 +75,8 @@ fn seeking_restores_discarded_trace_details_exactly() {
 
 #[test]
 fn playback_through_discarded_history_matches_a_full_recording() {
-    let (mut thin, mut whole) = (long_run(KEPT), long_run(u64::MAX));
+    let mut thin = long_run(KEPT);
+    let mut whole = long_run(u64::MAX);
     for player in [&mut thin, &mut whole] {
         player.seek_time(10 * SECOND);
         player.set_pace(SpeedMode::Fixed(2.0));
@@ -94,7 +97,8 @@ fn playback_through_discarded_history_matches_a_full_recording() {
 
 #[test]
 fn stepping_through_discarded_history_matches_a_full_recording() {
-    let (mut thin, mut whole) = (long_run(KEPT), long_run(u64::MAX));
+    let mut thin = long_run(KEPT);
+    let mut whole = long_run(u64::MAX);
     for step in [StepSize::Event, StepSize::Story, StepSize::Milestone, StepSize::Mark] {
         for player in [&mut thin, &mut whole] {
             player.seek_time(30 * SECOND);
@@ -114,7 +118,8 @@ fn stepping_through_discarded_history_matches_a_full_recording() {
 
 #[test]
 fn actions_undo_and_links_work_in_discarded_history() {
-    let (mut thin, mut whole) = (long_run(KEPT), long_run(u64::MAX));
+    let mut thin = long_run(KEPT);
+    let mut whole = long_run(u64::MAX);
     let mut links = Vec::new();
     for player in [&mut thin, &mut whole] {
         player.seek_time(25 * SECOND);

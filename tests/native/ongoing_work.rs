@@ -116,7 +116,8 @@ fn work_adds_little_to_a_link() {
         let interval = player.world().work_interval().expect("the lab has work");
         player.seek_time(200 * interval);
         let scenario = player.to_scenario();
-        let (payload, count) = (link::encode(&scenario), scenario.inputs.len());
+        let payload = link::encode(&scenario);
+        let count = scenario.inputs.len();
         assert_eq!(link::decode(&payload).expect("the link is valid"), scenario);
         // At this rate, a run's 10,000 requests fit into a link.
         assert!(

@@ -71,7 +71,8 @@ fn acting_in_the_past_creates_a_branch_and_keeps_the_original() {
     play(&mut player, 900);
     player.act(&Input::Crash(N1)).expect("n1 is there");
     play(&mut player, 900);
-    let (first_end, first_digest) = (player.current_instant(), player.world().digest());
+    let first_end = player.current_instant();
+    let first_digest = player.world().digest();
     player.seek_time(400 * MS);
     assert!(player.is_rewound());
     assert_eq!(player.act(&Input::Crash(N2)), Ok(ActOutcome::Branched));
@@ -93,7 +94,8 @@ fn acting_in_the_past_creates_a_branch_and_keeps_the_original() {
 fn undo_restores_the_time_and_state_from_before_the_action() {
     let mut player = player(6);
     play(&mut player, 700);
-    let (when, digest) = (player.current_instant(), player.world().digest());
+    let when = player.current_instant();
+    let digest = player.world().digest();
     player.act(&Input::Crash(N1)).expect("n1 is there");
     assert_ne!(player.world().digest(), digest);
     play(&mut player, 700);
@@ -193,7 +195,8 @@ fn settings_changed_one_after_the_other_can_be_shared() {
     player.act(&set("delay_max", 100_000)).expect("the longest delay can be 100 ms");
     player.act(&set("delay_min", 50_000)).expect("then the shortest can be 50 ms");
     play(&mut player, 300);
-    let (scenario, digest) = (player.to_scenario(), player.digest());
+    let scenario = player.to_scenario();
+    let digest = player.digest();
     let (opened, faithful) = resolve::player(&scenario).expect("what was played can be opened");
     assert!(faithful && opened.digest() == digest);
 
@@ -337,7 +340,8 @@ fn traffic_totals_match_a_message_by_message_count() {
     let setup = Setup::new(labs::all()[0], lossy, 3);
     let mut player = Player::new(setup).expect("valid settings");
     let check = |player: &Player| {
-        let (at, sent) = (player.current_instant().at, player.world().message_count());
+        let at = player.current_instant().at;
+        let sent = player.world().message_count();
         let counted = player.trace().traffic_totals_at(sent, at);
         let messages = || player.trace().messages.iter().take(sent as usize);
         let lost =
@@ -375,7 +379,8 @@ fn swarm(nodes: i64) -> Player {
 /// After a slow tick, later ticks simulate less time, but the run itself is unchanged.
 #[test]
 fn a_slow_machine_shows_the_same_run_more_slowly() {
-    let (mut slow, mut quick) = (swarm(2_000), swarm(2_000));
+    let mut slow = swarm(2_000);
+    let mut quick = swarm(2_000);
     slow.set_pace(SpeedMode::Fixed(0.0));
     slow.set_playing(true);
     let mut capped = 0;
@@ -386,7 +391,8 @@ fn a_slow_machine_shows_the_same_run_more_slowly() {
         assert!(slow.speed() <= 1.0);
     }
     let when = slow.current_instant();
-    let (passed, wanted) = (when.at - 150 * MS, 200 * 16 * MS);
+    let passed = when.at - 150 * MS;
+    let wanted = 200 * 16 * MS;
     assert!(capped > 60 && passed > 0 && passed * 10 < wanted * 7, "{capped} ticks, {passed} µs");
     quick.seek(when);
     assert_eq!(slow.world().digest(), quick.world().digest());
@@ -428,7 +434,8 @@ fn a_replay_that_stops_at_a_command_does_not_delay_the_next_input() {
     player.act(&Input::Crash(N1)).expect("n1 is there");
     player.act(&Input::Restart(N1)).expect("n1 is there");
     player.seek_time(510 * MS);
-    let (end, digest) = (player.current_instant(), player.digest());
+    let end = player.current_instant();
+    let digest = player.digest();
     // Seeking to the head would only copy it.
     player.seek_time(520 * MS);
     for when in [When::default(), When { events, ..end }, end] {

@@ -106,7 +106,8 @@ fn a_stage_figure_is_self_contained_and_has_a_title_and_description() {
 
 #[test]
 fn themes_differ_in_their_colours_alone() {
-    let (light, dark) = (split(&[]), split(&["--theme", "dark"]));
+    let light = split(&[]);
+    let dark = split(&["--theme", "dark"]);
     assert_ne!(light, dark);
     assert_eq!(without_colours(&light), without_colours(&dark));
     let shared = colours(&light).into_iter().filter(|colour| colours(&dark).contains(colour));
@@ -126,22 +127,26 @@ fn without_colours(svg: &str) -> String {
 #[test]
 fn every_text_anchor_lies_inside_the_figure_and_every_server_is_named() {
     for (servers, width, height) in [("3", 240, 240), ("5", 390, 520), ("7", 1280, 720), ("31", 960, 640)] {
-        let (w, h) = (width.to_string(), height.to_string());
+        let w = width.to_string();
+        let h = height.to_string();
         let set = format!("servers={servers}");
         let svg = figure(&["raft", "--set", &set, "--at", "1.0s", "--width", &w, "--height", &h]);
         let document = roxmltree::Document::parse(&svg).expect("well formed");
         let mut names = 0;
         for text in document.descendants().filter(|node| node.has_tag_name("text")) {
-            let (mut x, mut y) = (number(&text, "x"), number(&text, "y"));
+            let mut x = number(&text, "x");
+            let mut y = number(&text, "y");
             for moved in text.ancestors().filter_map(|node| node.attribute("transform")) {
                 if let Some(scale) = moved.strip_prefix("scale(").and_then(|rest| rest.strip_suffix(')')) {
                     let scale = scale.parse::<f64>().expect("a number");
-                    (x, y) = (x * scale, y * scale);
+                    x = x * scale;
+                    y = y * scale;
                 }
                 let Some(inside) = moved.strip_prefix("translate(") else { continue };
                 let (dx, dy) =
                     inside.split_once(')').and_then(|(at, _)| at.split_once(' ')).expect("two numbers");
-                (x, y) = (x + dx.parse::<f64>().expect("a number"), y + dy.parse::<f64>().expect("a number"));
+                x = x + dx.parse::<f64>().expect("a number");
+                y = y + dy.parse::<f64>().expect("a number");
             }
             let fits = (0.0..=f64::from(width)).contains(&x) && (0.0..=f64::from(height)).contains(&y);
             assert!(fits, "{servers} servers: {:?} at {x} {y}", text.text());
@@ -207,8 +212,8 @@ fn a_diagram_is_self_contained_in_both_themes() {
 #[test]
 fn a_diagram_draws_more_events_for_a_longer_span_and_omits_the_future() {
     let circles = |args: &[&str]| diagram(args).matches("<circle").count();
-    let (early, all) =
-        (circles(&["--from", "0s", "--until", "200ms"]), circles(&["--from", "0s", "--until", "400ms"]));
+    let early = circles(&["--from", "0s", "--until", "200ms"]);
+    let all = circles(&["--from", "0s", "--until", "400ms"]);
     assert!(early > 5 && all > early, "{early} {all}");
     // A span in the future has no circles except the playhead and the newest event, which is always drawn.
     assert!(circles(&["--from", "4s", "--until", "5s"]) <= 2);

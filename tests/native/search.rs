@@ -167,7 +167,8 @@ fn a_schedule_does_not_depend_on_what_was_played_before_it() {
         let attempt = search.attempt(run);
         (run, attempt.events, attempt.failure)
     };
-    let (runs, whole) = (1_010..1_080, search());
+    let runs = 1_010..1_080;
+    let whole = search();
     let in_order: Vec<_> = runs.clone().map(|run| result(&whole, run)).collect();
     let mut sharded = Vec::new();
     for index in 0..3 {

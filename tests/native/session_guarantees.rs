@@ -172,7 +172,8 @@ fn compare_sessions(history: &History, found: &mut [u64; 5]) {
 
 /// Checks every sequence of `operations` operations by up to three processes.
 fn exhaust_sessions(operations: usize, keys: usize) {
-    let (mut found, mut all) = ([0; 5], 0);
+    let mut found = [0; 5];
+    let mut all = 0;
     let kinds = operations + 1;
     let choices = 3 * keys * kinds;
     for code in 0..choices.pow(operations as u32) {

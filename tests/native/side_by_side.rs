@@ -42,7 +42,8 @@ fn play(pair: &PlayerPair, ms: u64) {
 
 /// Asserts that both sides agree on the time, branch, playback state and undo state.
 fn in_step(pair: &PlayerPair) {
-    let (left, right) = (pair.player(Side::Left), pair.player(Side::Right));
+    let left = pair.player(Side::Left);
+    let right = pair.player(Side::Right);
     assert_eq!(left.current_instant().at, right.current_instant().at);
     assert_eq!(
         (left.current_branch_index(), left.branches().len()),
@@ -70,7 +71,8 @@ fn the_nth_message_between_two_nodes_has_the_same_delay_on_both_sides() {
     let pair = pair("#/compare?left=raft&seed=5&right.prevote=on&rate=5");
     play(&pair, 2_000);
     assert_ne!(digests(&pair)[0], digests(&pair)[1], "the settings make a difference");
-    let (left, right) = (delays(&pair.player(Side::Left)), delays(&pair.player(Side::Right)));
+    let left = delays(&pair.player(Side::Left));
+    let right = delays(&pair.player(Side::Right));
     let shared = left.iter().filter_map(|(from, to, nth, delay)| {
         let same = right.iter().find(|other| (other.0, other.1, other.2) == (*from, *to, *nth))?;
         Some((*delay, same.3))
@@ -337,7 +339,8 @@ fn dependent_setting_changes_carry_over_to_the_other_side_in_order() {
     let mut player = resolve::player(&run).expect("it fits its lab").0;
     player.act(&set("delay_max", 100_000)).expect("the longest delay can be 100 ms");
     player.act(&set("delay_min", 50_000)).expect("then the shortest can be 50 ms");
-    let (lab, run) = (player.lab(), player.to_scenario());
+    let lab = player.lab();
+    let run = player.to_scenario();
     let (made, left_out) = counterpart(lab, &run, lab, &[("prevote".into(), 1)]).expect("it can be");
     assert_eq!((left_out, made.inputs.len()), (0, 2));
     // 60 ms is valid with the current maximum delay, but not with the initial one.
@@ -418,8 +421,8 @@ fn three_phase_commit_costs_more_messages_and_latency_than_two_phase() {
     let [two, three] = Side::BOTH.map(|side| pair.player(side).run_stats());
     assert_eq!((two.traffic.messages, three.traffic.messages), (3 * 2, 5 * 2));
     assert_eq!((two.answered, three.answered), (1, 1));
-    let (two, three) =
-        (two.mean_latency_us.expect("it was answered"), three.mean_latency_us.expect("it was answered"));
+    let two = two.mean_latency_us.expect("it was answered");
+    let three = three.mean_latency_us.expect("it was answered");
     assert!(two > 0 && three > two + 20 * MS, "{two} µs, {three} µs");
 }
 

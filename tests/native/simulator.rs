@@ -144,7 +144,8 @@ fn a_single_message_can_be_dropped_duplicated_or_delayed() {
 #[test]
 fn dropping_one_message_does_not_change_the_others() {
     let network = NetworkConfig { delay_max: 60 * MS, ..NetworkConfig::default() };
-    let (mut plain, mut dropped) = (letters(network.clone()), letters(network));
+    let mut plain = letters(network.clone());
+    let mut dropped = letters(network);
     run(&mut plain, 101);
     run(&mut dropped, 101);
     act(&mut dropped, Input::Drop(MessageId { from: N1, to: N2, nth: 1, copy: 0 }));
@@ -312,10 +313,9 @@ fn a_fork_with_a_truncated_trace_matches_an_uninterrupted_run() {
     assert_eq!((trace.events.len(), trace.messages.len(), trace.story.len()), kept);
     let mut again = fork.clone();
     again.run(When::after_all_events_at(2_000 * MS), Some(&mut trace));
-    let (mut straight, mut written) = (
-        letters(NetworkConfig { delay_max: 200 * MS, loss: 500, duplicate: 500, ..NetworkConfig::default() }),
-        Trace::default(),
-    );
+    let mut straight =
+        letters(NetworkConfig { delay_max: 200 * MS, loss: 500, duplicate: 500, ..NetworkConfig::default() });
+    let mut written = Trace::default();
     straight.run(When::after_all_events_at(2_000 * MS), Some(&mut written));
     assert_eq!(again.digest(), straight.digest());
     let messages = |trace: &Trace| trace.messages.iter().map(|m| format!("{m:?}")).collect::<Vec<_>>();
@@ -339,7 +339,8 @@ fn a_run_in_which_time_no_longer_passes_is_stopped() {
     assert!(words.contains("100 ms"), "{words}");
 
     // The run stops at the same point even when it is traced and advanced in small steps.
-    let (mut pieces, mut trace) = (new(), Trace::default());
+    let mut pieces = new();
+    let mut trace = Trace::default();
     while pieces.run(When { at: 1_000 * MS, events: pieces.when().events + 777 }, Some(&mut trace))
         != RunOutcome::Stuck
     {}

@@ -102,7 +102,8 @@ fn each_layer_imports_only_the_layers_it_is_allowed_to() {
         for (number, used) in source.uses() {
             let fine = used == source.layer || allowed.contains(&used.as_str());
             if !fine && !source.excused(number) {
-                let (path, layer) = (&source.path, &source.layer);
+                let path = &source.path;
+                let layer = &source.layer;
                 let listed =
                     if allowed.is_empty() { "no other layer".to_owned() } else { allowed.join(", ") };
                 complaints
@@ -115,7 +116,8 @@ fn each_layer_imports_only_the_layers_it_is_allowed_to() {
 
 /// Returns a package and everything that it or its tests depend on, with all features.
 fn with_dependencies<'a>(lock_file: &'a str, package: &'a str) -> BTreeSet<&'a str> {
-    let (mut found, mut waiting) = (BTreeSet::new(), vec![package]);
+    let mut found = BTreeSet::new();
+    let mut waiting = vec![package];
     while let Some(name) = waiting.pop() {
         if found.insert(name) {
             let heading = format!("name = \"{name}\"");

@@ -104,7 +104,8 @@ fn export_file_names_give_the_lab_the_seed_or_scene_and_the_time() {
 fn every_scene_and_challenge_has_a_short_address() {
     let mut seen = 0;
     for lab in netsplit_catalogue::labs::all() {
-        let (id, about) = (lab.about.id, lab.about);
+        let id = lab.about.id;
+        let about = lab.about;
         let scenes = about.scenes.iter().map(|scene| format!("#/{id}?scenario={}", scene.id));
         let challenges =
             about.challenges.iter().map(|challenge| format!("#/{id}?challenge={}", challenge.id));
@@ -149,7 +150,8 @@ fn the_documentation_shows_a_real_log() {
     let lab = find_lab(&scenario.lab).expect("it exists");
     let log = text_export::shiviz(&text_export::play_scenario(lab, &scenario).expect("it fits its lab"))
         .expect("few nodes");
-    let (written, shown): (Vec<&str>, Vec<&str>) = (log.lines().collect(), example.lines().collect());
+    let written: Vec<&str> = log.lines().collect();
+    let shown: Vec<&str> = example.lines().collect();
     // Locate the example by its clocks, because the event text may have been reworded.
     let is_shown = |lines: &&[&str]| lines.iter().skip(1).step_by(2).eq(shown.iter().skip(1).step_by(2));
     let real = written.windows(shown.len()).find(is_shown).expect("the log has these clocks");

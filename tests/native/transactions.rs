@@ -345,7 +345,8 @@ fn plan(transactions: std::ops::RangeInclusive<usize>) -> impl Strategy<Value = 
 fn history(plan: &Plan, mut reads: impl FnMut(usize, usize, u32) -> Vec<u32>) -> History {
     let mut value = 0;
     let transactions = plan.iter().enumerate().map(|(number, (end, steps))| {
-        let (number, lasts) = (number as u64, u64::from(*end / 3));
+        let number = number as u64;
+        let lasts = u64::from(*end / 3);
         let end = match end {
             0 => End::Aborted,
             1 => End::Unknown,
@@ -516,7 +517,8 @@ proptest! {
         let mut history = history(&plan, |_, _, _| Vec::new());
         let mut lists = [Vec::new(), Vec::new()];
         for (place, transaction) in history.transactions.iter_mut().enumerate() {
-            (transaction.invoked, transaction.process) = (2 * place as u64, place as u32 % 3);
+            transaction.invoked = 2 * place as u64;
+            transaction.process = place as u32 % 3;
             transaction.completed = transaction.completed.min(2 * place as u64 + 1).max(if transaction.end == End::Unknown { u64::MAX } else { 0 });
             if transaction.end == End::Aborted { continue }
             for step in &mut transaction.steps {

@@ -69,7 +69,9 @@ impl Theirs {
     }
 
     fn change(&mut self, action: &UserAction) -> Result<(), automerge::AutomergeError> {
-        let (length, guests, document) = (self.length(), self.shown().1, &mut self.document);
+        let length = self.length();
+        let guests = self.shown().1;
+        let document = &mut self.document;
         match action {
             UserAction::Type(at, text) => document.splice_text(&self.text, at % (length + 1), 0, text),
             UserAction::Delete(at, letters) => {

@@ -17,7 +17,8 @@ pub fn text(path: impl AsRef<Path>) -> String {
 /// Compares `now` with the golden file at `path` and describes the first difference, if any. With
 /// `UPDATE_GOLDEN` set, overwrites the file instead.
 pub fn difference(path: impl AsRef<Path>, now: &str) -> Option<String> {
-    let (file, path) = (root().join(&path), path.as_ref().display());
+    let file = root().join(&path);
+    let path = path.as_ref().display();
     if is_updating() {
         let made = file.parent().map_or(Ok(()), std::fs::create_dir_all);
         made.and_then(|()| std::fs::write(&file, now))

@@ -195,7 +195,8 @@ pub fn scripted(
     inputs: &[(u64, Input)],
     until_ms: u64,
 ) -> Played {
-    let (mut world, mut trace) = (world(lab, settings, seed), Trace::default());
+    let mut world = world(lab, settings, seed);
+    let mut trace = Trace::default();
     for (at_ms, input) in inputs {
         run(&mut *world, at_ms * 1000, &mut trace);
         world.apply_input(input, Some(&mut trace)).expect("the input is valid");
@@ -247,7 +248,8 @@ pub fn schedules_hold(
     setup: impl Fn(u64) -> (Box<dyn Sim>, Vec<(Micros, Input)>) + Sync,
     stuck: impl Fn(&dyn Sim) -> Option<String> + Sync,
 ) {
-    let (runs, failures) = (schedules(), Mutex::new(Vec::new()));
+    let runs = schedules();
+    let failures = Mutex::new(Vec::new());
     let events = AtomicU64::new(0);
     on_all_cores(runs, |seed| {
         let (mut world, inputs) = setup(seed);

@@ -15,7 +15,8 @@ pub fn listings(algorithm: &Algorithm) -> String {
     }
     html += &listing(&main, &[]);
     for variant in algorithm.variants.iter().skip(1) {
-        let (title, listing) = (escaped(variant.title), listing(&sections(algorithm, Some(variant)), &main));
+        let title = escaped(variant.title);
+        let listing = listing(&sections(algorithm, Some(variant)), &main);
         html += &format!("<details class=\"variant\"><summary>{title}</summary>\n{listing}</details>\n");
     }
     html

@@ -87,8 +87,8 @@ impl Book {
         let entry =
             |chapter: &Chapter| format!("<li>{}<p>{}</p></li>", link(chapter, ""), escaped(&chapter.about));
         let section = |chapters: &[Chapter]| {
-            let (topic, entries) =
-                (&chapters[0].topic, chapters.iter().map(entry).collect::<Vec<_>>().join("\n"));
+            let topic = &chapters[0].topic;
+            let entries = chapters.iter().map(entry).collect::<Vec<_>>().join("\n");
             format!(
                 "<h2 id=\"{}\">{}</h2>\n<ul class=\"contents\">\n{entries}\n</ul>",
                 anchor(topic),
@@ -105,7 +105,8 @@ impl Book {
     }
 
     fn figure(&self, chapter: &Chapter, figure: &Figure, number: usize, still: &str) -> String {
-        let (lab, scenario) = (escaped(&chapter.lab), escaped(&figure.scenario));
+        let lab = escaped(&chapter.lab);
+        let scenario = escaped(&figure.scenario);
         // The still is inline, because its layout was measured for the page's font, which an <img> can't use.
         // All stills use the same ids, so each gets a prefix.
         let still = still

@@ -25,7 +25,8 @@ const STYLES: [&str; 5] = [
 
 /// Writes the chapters into the page's folder. Without `has_live_labs`, the figures are stills.
 pub fn write_into(page: &Path, has_live_labs: bool) -> Outcome {
-    let (source, folder) = (root().join("static").join(FOLDER), page.join(FOLDER));
+    let source = root().join("static").join(FOLDER);
+    let folder = page.join(FOLDER);
     let lessons = lessons()?;
     let files = labs().into_iter().map(|lab| lab.chapter()).filter(|file| file.exists());
     let mut chapters = files.map(|file| chapter(&file)).collect::<Outcome<Vec<_>>>()?;

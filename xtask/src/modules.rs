@@ -480,13 +480,11 @@ mod tests {
         assert!(between.contains("(memory 27))") && between.contains("(table 4257 funcref))"), "{between}");
 
         let large = SHARED_MIN;
-        let [first, labs, talk, most, two] = [
-            shared("chunk_1", &["a_b", "desk"], 9),
-            shared("chunk_2", &["c", "d"], 9),
-            shared("chunk_3", &["c", "desk"], 9),
-            shared("chunk_4", &["a_b", "c", "d"], large),
-            shared("chunk_5", &["c", "e"], large),
-        ];
+        let first = shared("chunk_1", &["a_b", "desk"], 9);
+        let labs = shared("chunk_2", &["c", "d"], 9);
+        let talk = shared("chunk_3", &["c", "desk"], 9);
+        let most = shared("chunk_4", &["a_b", "c", "d"], large);
+        let two = shared("chunk_5", &["c", "e"], large);
         let own = shared("chunk_6", &["playground", "playground_editor"], 9);
         let checker = shared("chunk_7", &["board", "own_runs"], 9);
         let header = shared("chunk_8", &["catalogue", "desk"], 9);

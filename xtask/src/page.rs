@@ -104,7 +104,9 @@ fn shrink(folder: &Path) -> Outcome {
 /// Copies the files that the page references into the page's folder. Returns the rewritten HTML and the name
 /// of the joined style sheet.
 fn put_files(page: &str, folder: &Path, modules: &Modules) -> Outcome<(String, String)> {
-    let (mut text, mut styles, mut first) = (String::new(), Vec::new(), None);
+    let mut text = String::new();
+    let mut styles = Vec::new();
+    let mut first = None;
     // The comments are for us, and every visitor would download them.
     for line in page.lines().filter(|line| !(line.trim_start().starts_with("<!--") && line.ends_with("-->")))
     {
@@ -155,7 +157,9 @@ const PRELOAD_MEDIA: &str = "(pointer: fine), (max-aspect-ratio: 2/3) and (min-w
 /// Returns the tags that pass the module names to static/boot.js and preload the first files. An embedded
 /// frame on a phone preloads only what boot.js imports, because it shows a still image until it is tapped.
 fn names(modules: &Modules) -> String {
-    let (name, loader, labs) = (&modules.name, modules.loader(), modules.labs.join(" "));
+    let name = &modules.name;
+    let loader = modules.loader();
+    let labs = modules.labs.join(" ");
     let split = if modules.is_split { preloaded(&loader, "all") } else { String::new() };
     let script = preloaded(&format!("./{name}.js"), PRELOAD_MEDIA);
     format!(

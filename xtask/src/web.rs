@@ -101,7 +101,8 @@ pub fn lesson(file: &str, args: &[&str]) -> Outcome {
 }
 
 fn serve_options(args: &[&str]) -> Outcome<(u16, bool)> {
-    let (mut port, mut release) = (PORT, false);
+    let mut port = PORT;
+    let mut release = false;
     let mut rest = args.iter();
     while let Some(arg) = rest.next() {
         match *arg {

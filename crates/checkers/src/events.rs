@@ -82,9 +82,11 @@ impl Reader {
         let f = function(word(event, "f")?);
         let call = call(self.file.history.model, f, event.get("value"))?;
         let key = key(event)?.unwrap_or_default();
-        let (number, process) = (line, self.processes.begin(name, self.drafts.len(), line)?);
+        let number = line;
+        let process = self.processes.begin(name, self.drafts.len(), line)?;
         let place = self.file.history.key(&key);
-        let (invoked, completed) = (line.into(), u64::MAX);
+        let invoked = line.into();
+        let completed = u64::MAX;
         let op = Op { number, process, key: place, call, answer: None, invoked, completed };
         self.drafts.push(Draft { op, f: f.to_owned(), key, void: false });
         Ok(())
@@ -131,7 +133,8 @@ impl Draft {
         if event.get("f").is_some_and(|f| !f.is_null()) {
             let f = function(word(event, "f")?);
             if f != self.f {
-                let (found, wanted) = (format!("`{f}`"), format!("`{}`", self.f));
+                let found = format!("`{f}`");
+                let wanted = format!("`{}`", self.f);
                 return Err(Reason::Other { field: "f", process, line, found, wanted });
             }
         }
@@ -250,7 +253,9 @@ fn ended(process: &str, operation: &Operation) -> String {
 }
 
 fn event(process: &str, kind: &str, operation: &Operation, value: Option<&str>, at: Micros) -> String {
-    let (f, key, time) = (operation.f, &operation.key, at.saturating_mul(1_000));
+    let f = operation.f;
+    let key = &operation.key;
+    let time = at.saturating_mul(1_000);
     let value = if f == Operation::CAS { json!([operation.expected, value]) } else { json!(value) };
     let event = json!({ "process": process, "type": kind, "f": f, "key": key, "value": value, "time": time });
     format!("{event}\n")

@@ -60,7 +60,8 @@ impl History {
         if let Some(place) = self.places.get(name) {
             return *place;
         }
-        let (place, name) = (self.keys.len(), Rc::<str>::from(name));
+        let place = self.keys.len();
+        let name = Rc::<str>::from(name);
         self.places.insert(name.clone(), place);
         self.keys.push(name);
         place
@@ -85,7 +86,8 @@ impl History {
                     Ended::Unknown => (None, u64::MAX),
                 },
             };
-            let (key, process) = (history.key(&operation.key), operation.client.0.into());
+            let key = history.key(&operation.key);
+            let process = operation.client.0.into();
             let invoked = 3 * began + 1;
             history.operations.push(Op { number, process, key, call, answer, invoked, completed });
         }

@@ -59,10 +59,12 @@ pub async fn judge_in_slices(history: &History, limit: u64) -> Vec<Judged> {
         pause().await;
     }
     let mut judged: Vec<Option<Judged>> = vec![None; searches.len()];
-    let (mut left, mut share) = (limit, SHARE);
+    let mut left = limit;
+    let mut share = SHARE;
     loop {
         for (search, judged) in searches.iter_mut().zip(&mut judged).filter(|(_, judged)| judged.is_none()) {
-            let (before, until) = (search.looked, search.looked.saturating_add(share.min(left)));
+            let before = search.looked;
+            let until = search.looked.saturating_add(share.min(left));
             loop {
                 *judged = search.run(SLICE.min(until - search.looked));
                 pause().await;
@@ -148,7 +150,8 @@ const HEAD: u32 = 0;
 
 impl<'a> Search<'a> {
     fn new(operations: &'a [Op], places: Vec<usize>, state: State) -> Self {
-        let (mut must, mut may) = (0, 0);
+        let mut must = 0;
+        let mut may = 0;
         let candidate = |place: usize| {
             let op: &Op = &operations[place];
             let count: &mut usize = if op.answer.is_some() { &mut must } else { &mut may };
@@ -160,9 +163,11 @@ impl<'a> Search<'a> {
         let list = link(&mut ops);
         let at = list[HEAD as usize].after;
         let here = Configuration { must: Bits::default(), may: Bits::default(), state };
-        let (best, best_order) = ((0, 0), Vec::new());
+        let best = (0, 0);
+        let best_order = Vec::new();
         let seen = SeenConfigurations::default();
-        let (chosen, looked) = (Vec::new(), 0);
+        let chosen = Vec::new();
+        let looked = 0;
         let mut search =
             Search { list, ops, missing: must, here, chosen, seen, looked, at, must: true, best, best_order };
         search.look_around();
@@ -173,7 +178,8 @@ impl<'a> Search<'a> {
     /// Restarts the scan at the head of the list. Completed operations are tried first, in call order, then
     /// those with unknown outcomes.
     fn begin(&mut self) {
-        (self.at, self.must) = (self.list[HEAD as usize].after, true);
+        self.at = self.list[HEAD as usize].after;
+        self.must = true;
     }
 
     /// Resumes the search for at most `most` more configurations. Returns `None` if there is still no
@@ -193,12 +199,14 @@ impl<'a> Search<'a> {
                     self.at = entry.after;
                 }
             } else if self.must {
-                (self.at, self.must) = (self.list[HEAD as usize].after, false);
+                self.at = self.list[HEAD as usize].after;
+                self.must = false;
             } else {
                 self.remember(self.at);
                 let Some(op) = self.take_back() else { return Some(self.impossible()) };
                 let candidate = &self.ops[op as usize];
-                (self.at, self.must) = (self.list[candidate.call as usize].after, candidate.must());
+                self.at = self.list[candidate.call as usize].after;
+                self.must = candidate.must();
             }
         }
         Some(Judged::Linearizable(self.places(self.chosen.iter().map(|choice| choice.op))))

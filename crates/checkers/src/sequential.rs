@@ -27,7 +27,8 @@ pub fn judge(history: &History, limit: u64) -> Judged {
 /// If every key has a linearization, merges those linearizations into one order (Herlihy and Wing 1990,
 /// Theorem 1).
 fn linearized(history: &History, limit: u64) -> Option<Judged> {
-    let (mut places, mut instants) = (Vec::new(), Vec::new());
+    let mut places = Vec::new();
+    let mut instants = Vec::new();
     for judged in linearizability::judge(history, limit) {
         let Judged::Linearizable(order) = judged else { return None };
         let spans: Vec<_> = order
@@ -79,8 +80,10 @@ struct Search<'a> {
 
 impl<'a> Search<'a> {
     fn new(history: &'a History) -> Self {
-        let (mut known, mut processes) = (SortedMap::default(), Vec::<Process>::new());
-        let (mut loose, mut lanes) = (Vec::new(), Vec::new());
+        let mut known = SortedMap::default();
+        let mut processes = Vec::<Process>::new();
+        let mut loose = Vec::new();
+        let mut lanes = Vec::new();
         for (place, op) in history.operations.iter().enumerate() {
             let process = known.get(&op.process).copied().unwrap_or(processes.len());
             if process == processes.len() {
@@ -98,19 +101,23 @@ impl<'a> Search<'a> {
         let state = vec![history.model.initial(); history.keys.len()];
         let here = Configuration { must: Bits::default(), may: Bits::default(), state };
         let missing = history.operations.len() - loose.len();
-        let (placed, best, unplaced) = (Vec::new(), Vec::new(), Vec::new());
+        let placed = Vec::new();
+        let best = Vec::new();
+        let unplaced = Vec::new();
         Search { history, processes, loose, lanes, here, placed, missing, best, unplaced }
     }
 
     fn run(mut self, limit: u64) -> Judged {
-        let (mut seen, mut looked) = (SeenConfigurations::default(), 0);
+        let mut seen = SeenConfigurations::default();
+        let mut looked = 0;
         self.settle();
         let mut forks = vec![self.fork()];
         while self.missing > 0 {
             let Some(fork) = forks.last_mut() else {
                 return Judged::Not { prefix: self.best, unplaced: self.unplaced };
             };
-            let (placed, option) = (fork.placed, fork.options.pop());
+            let placed = fork.placed;
+            let option = fork.options.pop();
             while self.placed.len() > placed {
                 self.take_back();
             }

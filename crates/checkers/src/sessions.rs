@@ -327,7 +327,8 @@ struct Sight<'a> {
 impl<'a> Sight<'a> {
     fn new(history: &'a History, reads: &'a Reads, under: &[Guarantee]) -> Self {
         let all = history.operations.len();
-        let (sees, before) = (vec![Vec::new(); all], vec![Vec::new(); all]);
+        let sees = vec![Vec::new(); all];
+        let before = vec![Vec::new(); all];
         let mut sight = Sight { history, reads, sees, before };
         // The latest read and the latest write of each session.
         let mut sessions: SortedMap<u32, (Option<usize>, Option<usize>)> = SortedMap::default();
@@ -336,7 +337,8 @@ impl<'a> Sight<'a> {
             let (last_read, last_write) = *newest;
             sight.add(place, last_read, last_write, under);
             if op.answer.is_some() {
-                let (reads, writes) = (read(op).is_some(), written(op).is_some());
+                let reads = read(op).is_some();
+                let writes = written(op).is_some();
                 *newest = (
                     if reads { Some(place) } else { last_read },
                     if writes { Some(place) } else { last_write },
@@ -355,7 +357,8 @@ impl<'a> Sight<'a> {
         under: &[Guarantee],
     ) {
         let op = &self.history.operations[place];
-        let (is_read, is_write) = (read(op).is_some(), written(op).is_some());
+        let is_read = read(op).is_some();
+        let is_write = written(op).is_some();
         let follow = under.contains(&WritesFollowReads);
         if let Source::Write(writer) = self.reads.from[place] {
             self.sees[place].push(writer);
@@ -444,7 +447,8 @@ impl<'a> Sight<'a> {
                 }
             }
         }
-        let (mut found, mut at) = (Vec::new(), on_it);
+        let mut found = Vec::new();
+        let mut at = on_it;
         while let Some((place, because)) = came_from[at] {
             found.extend([place, because]);
             at = place;

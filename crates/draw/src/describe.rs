@@ -61,7 +61,8 @@ const FAULTS_MAX: usize = 8;
 /// those events are listed too. A pause or a partition isn't an event, but it's usually what a student has to
 /// understand.
 pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
-    let (trace, names) = (player.trace(), player.node_titles());
+    let trace = player.trace();
+    let names = player.node_titles();
     let of_event = |&event: &u64| {
         let mut told = told(trace, event, names);
         if player.lab().program().is_some() {
@@ -131,7 +132,8 @@ pub fn lamport(trace: &Trace, n: u64) -> String {
 /// Returns a message's two-line caption. The first line gives its label and link, and the second gives its
 /// send time and delivery status.
 pub fn message_caption(message: &MessageRecord, names: &[String]) -> [String; 2] {
-    let (from, to) = (name(names, message.name.from), name(names, message.name.to));
+    let from = name(names, message.name.from);
+    let to = name(names, message.name.to);
     let sent = milliseconds(message.sent);
     [
         format!("{} {from}→{to}", message.label),

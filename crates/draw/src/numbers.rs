@@ -35,7 +35,8 @@ pub fn translate(x: f64, y: f64) -> String {
 /// Formats a coordinate for an SVG attribute, rounded to a tenth of a pixel.
 pub fn px(value: f64) -> String {
     let tenths = libm::round(value * 10.0) as i64;
-    let (whole, rest) = (tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);
+    let whole = tenths.unsigned_abs() / 10;
+    let rest = tenths.unsigned_abs() % 10;
     let sign = if tenths < 0 { "-" } else { "" };
     if rest == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{rest}") }
 }

@@ -53,7 +53,8 @@ mod tests {
 
     #[test]
     fn a_link_that_is_too_long_falls_back_to_the_start_link() {
-        let (short, long) = ("https://x.example/#/m/AAAA", "x".repeat(LINK_MAX + 1));
+        let short = "https://x.example/#/m/AAAA";
+        let long = "x".repeat(LINK_MAX + 1);
         let code = of(short, Some("start")).unwrap();
         assert_eq!((code.link.as_str(), code.of_start), (short, false));
         assert_eq!(code.side, 25 + 8, "version 2 is 25 squares wide");

@@ -91,7 +91,8 @@ impl Relation {
 
     /// Explains what can and cannot be concluded from the Lamport clocks.
     pub fn lamport(&self) -> String {
-        let [a, b] = [self.clocks[0].lamport, self.clocks[1].lamport];
+        let a = self.clocks[0].lamport;
+        let b = self.clocks[1].lamport;
         let (low, high, first) = if a <= b { ("a", "b", a) } else { ("b", "a", b) };
         let clocks = if a == b {
             format!("C(a) = C(b) = {a}")
@@ -171,7 +172,8 @@ pub fn ordered_yet_concurrent(trace: &Trace, edge: u64) -> Option<(u64, u64)> {
 
 /// Returns the clock label to draw beside an event, if clocks are displayed.
 pub fn label(event: &EventRecord, face: Option<LogicalClockDisplay>, offstage: &[usize]) -> Option<String> {
-    let (face, clock) = (face.filter(|_| counts(event))?, event.displayed_logical_clock());
+    let face = face.filter(|_| counts(event))?;
+    let clock = event.displayed_logical_clock();
     let shown = clock.vector.iter().enumerate().filter(|(node, _)| !offstage.contains(node));
     Some(
         LogicalClock { lamport: clock.lamport, vector: shown.map(|(_, entry)| *entry).collect() }

@@ -170,7 +170,8 @@ fn block(node: &BlockTreeNode, Point { x, y }: Point, view: &View, (place, broke
     };
     let is_picked = view.picked == Some(place);
     let class = class!("logs-cell", hue, stands, broken.then_some("broken"), is_picked.then_some("picked"));
-    let (width, height) = (SIZE.0 * view.scale, SIZE.1 * view.scale);
+    let width = SIZE.0 * view.scale;
+    let height = SIZE.1 * view.scale;
     let onclick = view.pick.reform(move |_: MouseEvent| place);
     let words = told(node, view.names);
     html! {

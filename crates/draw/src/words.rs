@@ -19,7 +19,8 @@ pub enum Piece<'a> {
 pub fn split_at_terms<'a>(text: &'a str, glossary: &[(&str, &str)]) -> Vec<Piece<'a>> {
     let forms: Vec<Vec<&str>> = glossary.iter().map(|(word, _)| forms(word).collect()).collect();
     let mut pieces = Vec::new();
-    let (mut plain, mut at) = (0, 0);
+    let mut plain = 0;
+    let mut at = 0;
     let mut inside = false;
     while let Some(letter) = text[at..].chars().next() {
         if !inside && let Some((length, word)) = longest(&text[at..], &forms) {
@@ -84,7 +85,8 @@ fn part_of_word(letter: char) -> bool {
 
 /// Returns whether `text` contains `part`, ignoring ASCII case.
 pub fn contains(text: &str, part: &str) -> bool {
-    let (text, part) = (text.as_bytes(), part.as_bytes());
+    let text = text.as_bytes();
+    let part = part.as_bytes();
     text.windows(part.len().max(1)).any(|window| window.eq_ignore_ascii_case(part))
 }
 
@@ -93,7 +95,10 @@ pub fn contains(text: &str, part: &str) -> bool {
 pub fn split_at_formulas(text: &str) -> impl Iterator<Item = (&str, bool)> {
     let words: Vec<&str> = text.split(' ').collect();
     let is_operator = |i: usize| words.get(i).is_some_and(|word| OPERATORS.contains(word));
-    let (mut parts, mut plain, mut start, mut at) = (Vec::new(), 0, None, 0);
+    let mut parts = Vec::new();
+    let mut plain = 0;
+    let mut start = None;
+    let mut at = 0;
     for (i, word) in words.iter().enumerate() {
         let end = at + word.len();
         if is_operator(i + 1) {

@@ -19,11 +19,13 @@ pub fn json(player: &Player, verdicts: &[Verdict]) -> String {
     let mut trace: Value =
         serde_json::from_str(&netsplit_draw::text_export::json(player)).expect("a trace is JSON");
     // The page has no lab to name or to link to.
-    (trace["lab"], trace["link"]) = ("".into(), Value::Null);
+    trace["lab"] = "".into();
+    trace["link"] = Value::Null;
     let check = |Verdict { property, standing, .. }: &Verdict| json!({ "name": property.label.text(), "status": standing, "detail": property.about });
     let finding = |verdict: &Verdict| {
         let violation = verdict.violation.as_ref()?;
-        let (name, why) = (verdict.property.label.text(), violation.line.plain_text(player.node_names()));
+        let name = verdict.property.label.text();
+        let why = violation.line.plain_text(player.node_names());
         Some(
             json!({ "message": format!("{name} is violated: {why}"), "hint": "", "events": [violation.when.events] }),
         )

@@ -26,7 +26,8 @@ impl Run {
 
     fn play(lab: &'static Lab, scenario: Scenario) -> Result<Self, ScenarioError> {
         scenario.check(lab)?;
-        let (mut world, mut trace) = (lab.build(&scenario.settings, scenario.seed)?, Trace::default());
+        let mut world = lab.build(&scenario.settings, scenario.seed)?;
+        let mut trace = Trace::default();
         scenario.play(&mut *world, Some(&mut trace));
         Ok(Run { lab, scenario, world, trace })
     }

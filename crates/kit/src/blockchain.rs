@@ -123,10 +123,13 @@ impl<B: Block> Chain<B> {
 
     /// Returns the latest block that two chains have in common.
     pub fn common_ancestor(&self, one: Hash, other: Hash) -> &Entry<B> {
-        let (mut one, mut other) = (self.place(one).unwrap_or(0), self.place(other).unwrap_or(0));
+        let mut one = self.place(one).unwrap_or(0);
+        let mut other = self.place(other).unwrap_or(0);
         while one != other {
-            let (a, b) = (self.entry(one), self.entry(other));
-            let (high, low) = (a.block.height(), b.block.height());
+            let a = self.entry(one);
+            let b = self.entry(other);
+            let high = a.block.height();
+            let low = b.block.height();
             if high >= low {
                 one = a.parent;
             }

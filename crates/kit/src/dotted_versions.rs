@@ -253,7 +253,8 @@ mod tests {
     }
 
     fn version(value: &str, at: (u16, u32), past: &[(u16, u32)]) -> Siblings {
-        let (dot, past) = (dot(at.0, at.1), history(past));
+        let dot = dot(at.0, at.1);
+        let past = history(past);
         Siblings::one(Rc::new(Version { value: value.into(), dot, past, stamp: u64::from(at.1) }))
     }
 
@@ -288,7 +289,8 @@ mod tests {
     /// first.
     #[test]
     fn a_write_does_not_overwrite_a_version_that_it_has_not_seen() {
-        let (first, second) = (version("1", (0, 1), &[]), version("2", (0, 2), &[]));
+        let first = version("1", (0, 1), &[]);
+        let second = version("2", (0, 2), &[]);
         let third = version("3", (1, 1), &[(0, 2)]);
         assert_eq!(third.history().vector().display_text(&["n1".into(), "n2".into()]), "n1→#2  n2→1");
         assert_eq!(merged(&[&first, &second, &third]).text().as_deref(), Some("1 | 3"));
@@ -305,7 +307,8 @@ mod tests {
         #[test]
         fn a_version_set_behaves_like_a_set_of_dots(one in prop::collection::vec((0_u16..3, 1_u32..9), 0..12), two in prop::collection::vec((0_u16..3, 1_u32..9), 0..12)) {
             let sets = [&one, &two].map(|dots| dots.iter().copied().collect::<BTreeSet<_>>());
-            let (left, right) = (history(&one), history(&two));
+            let left = history(&one);
+            let right = history(&two);
             prop_assert_eq!(left.covers(&right), sets[0].is_superset(&sets[1]));
             let mut joined = left.clone();
             joined.join(&right);

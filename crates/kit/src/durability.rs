@@ -109,7 +109,8 @@ impl<T: Durable> DurabilityMonitor<T> {
     /// Stops watching items that are allowed to disappear, because they were overwritten, deleted or consumed.
     pub fn release(&mut self, is_obsolete: impl Fn(&T) -> bool) {
         let Some(first) = self.items().position(&is_obsolete) else { return };
-        let (rest, settled): (Vec<_>, _) = (self.items.iter_from(first).cloned().collect(), self.settled);
+        let rest: Vec<_> = self.items.iter_from(first).cloned().collect();
+        let settled: _ = self.settled;
         self.items.truncate(first);
         for (index, item) in (first..).zip(rest) {
             if is_obsolete(&item) {

@@ -16,7 +16,8 @@ pub fn eventually<S: Sim + ?Sized>(
     horizon: Micros,
     mut is_done: impl FnMut(&S) -> bool,
 ) -> bool {
-    let (at, last_event) = (future.when().at.saturating_add(horizon), future.when().events + EVENTS_MAX);
+    let at = future.when().at.saturating_add(horizon);
+    let last_event = future.when().events + EVENTS_MAX;
     while !is_done(future) {
         let here = future.when();
         let next = When { at, events: here.events + EVENTS_BETWEEN_CHECKS };

@@ -120,7 +120,8 @@ impl<C: Clone + Serialize> Log<C> {
     /// The highest index up to which both logs are the same.
     pub fn common_prefix(&self, other: &Log<C>) -> u64 {
         let same = |index| self.fingerprint(index) == other.fingerprint(index);
-        let (mut low, mut high) = (0, self.last_index().min(other.last_index()));
+        let mut low = 0;
+        let mut high = self.last_index().min(other.last_index());
         if same(high) {
             return high;
         }
@@ -180,7 +181,8 @@ mod tests {
         assert_eq!([0, 1, 2, 3].map(|index| log.term(index)), [None, None, Some(1), Some(4)]);
         assert_eq!([2, 3].map(|index| log.get(index).is_some()), [false, true]);
         assert_eq!((log.from(1).count(), log.from(4).count()), (2, 1));
-        let (old, new) = (postcard::to_allocvec(&whole).unwrap(), postcard::to_allocvec(&log).unwrap());
+        let old = postcard::to_allocvec(&whole).unwrap();
+        let new = postcard::to_allocvec(&log).unwrap();
         assert!(new.len() < old.len(), "it is no part of the state");
         assert_eq!(log.common_prefix(&whole), 4, "judges still compare all of it");
         assert_eq!(log.recorded(1), whole.get(1));
@@ -195,7 +197,8 @@ mod tests {
 
     #[test]
     fn prefixes_are_compared_by_fingerprint() {
-        let (one, two) = (log(&[1, 1, 4, 4, 5]), log(&[1, 1, 4, 6]));
+        let one = log(&[1, 1, 4, 4, 5]);
+        let two = log(&[1, 1, 4, 6]);
         assert_eq!(one.common_prefix(&two), 3);
         assert_eq!(two.common_prefix(&one), 3);
         assert_eq!(one.common_prefix(&one), 5);

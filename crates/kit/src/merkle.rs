@@ -48,7 +48,8 @@ impl Tree {
             *hash = hash.wrapping_add(XxHash64::oneshot(fingerprint, key.as_bytes()));
         }
         for place in (1..LEAVES).rev() {
-            let (left, right) = (hashes[2 * place], hashes[2 * place + 1]);
+            let left = hashes[2 * place];
+            let right = hashes[2 * place + 1];
             hashes[place] = if left | right == 0 { 0 } else { XxHash64::oneshot(left, &right.to_le_bytes()) };
         }
         Tree(hashes)

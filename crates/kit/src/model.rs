@@ -354,7 +354,8 @@ mod tests {
 
     #[test]
     fn a_queue_keeps_order_and_a_set_keeps_one_of_each() {
-        let (one, two) = (Call::Enqueue(int(1)), Call::Enqueue(int(2)));
+        let one = Call::Enqueue(int(1));
+        let two = Call::Enqueue(int(2));
         let answers = play(Model::Queue, &[two, one, Call::Dequeue, Call::Dequeue, Call::Dequeue]);
         assert_eq!(answers[2..], [value(int(2)), value(int(1)), value(Datum::Null)]);
         let put = |value| Call::Insert(int(value));

@@ -29,7 +29,8 @@ pub fn can_talk<P: ProtocolView>(world: &LiveContext<P>, a: NodeId, b: NodeId) -
 pub fn components(mut nodes: Vec<NodeId>, is_link: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<Vec<NodeId>> {
     let mut components = Vec::new();
     while !nodes.is_empty() {
-        let (mut component, mut visited) = (vec![nodes.remove(0)], 0);
+        let mut component = vec![nodes.remove(0)];
+        let mut visited = 0;
         while let Some(&node) = component.get(visited) {
             component.extend(nodes.extract_if(.., |other| is_link(node, *other) || is_link(*other, node)));
             visited += 1;

@@ -62,7 +62,8 @@ impl NonceSearch {
     pub fn with(&self, number: u64) -> Hash {
         // Write the digits right to left into a buffer that is large enough for any `u64`.
         let mut digits = [0; 20];
-        let (mut first, mut rest) = (digits.len(), number);
+        let mut first = digits.len();
+        let mut rest = number;
         loop {
             first -= 1;
             digits[first] = b'0' + (rest % 10) as u8;

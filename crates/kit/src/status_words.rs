@@ -24,7 +24,8 @@ pub fn names<P: ProtocolView>(world: &LiveContext<P>, nodes: impl IntoIterator<I
 pub fn outages<P: ProtocolView>(world: &LiveContext<P>, nodes: impl IntoIterator<Item = NodeId>) -> String {
     let out: Vec<NodeId> = nodes.into_iter().filter(|node| !is_responsive(world, *node)).collect();
     let are_all = |health| out.iter().all(|node| world.nodes[node.index()].health == health);
-    let (count, nodes) = (out.len() as u64, names(world, out.clone()));
+    let count = out.len() as u64;
+    let nodes = names(world, out.clone());
     if count == 0 {
         String::new()
     } else if are_all(Health::Crashed) {

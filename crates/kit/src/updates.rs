@@ -32,7 +32,8 @@ impl LogDisplay<'_> {
     /// Returns the cells for the entries from index `first` onwards.
     fn cells(self, first: u64) -> Vec<LogCell> {
         let cell = |(index, entry): (u64, &Entry<Update>)| {
-            let (epoch, value) = ((self.number)(index, entry), entry.command.to_string());
+            let epoch = (self.number)(index, entry);
+            let value = entry.command.to_string();
             LogCell { index, mark: "", epoch, value, committed: index <= self.answered }
         };
         (first..).zip(self.log.from(first)).map(cell).collect()

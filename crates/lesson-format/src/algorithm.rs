@@ -105,7 +105,8 @@ impl<'a> Algorithm<'a> {
 
     fn read_row(&mut self, row: &'a str) -> Result<(), &'static str> {
         let (text, notes) = row.split_once(" @ ").unwrap_or((row, ""));
-        let (text, notes) = (text.trim_end(), notes.split_ascii_whitespace());
+        let text = text.trim_end();
+        let notes = notes.split_ascii_whitespace();
         if let Some(recipe) = row.strip_prefix("example: ") {
             self.examples.push(recipe);
         } else if let Some(title) = text.strip_prefix("source: ") {
@@ -214,8 +215,10 @@ pub enum Presence {
 
 /// Splits a line's text, which can be a translation, at its markup.
 pub fn spans(text: &str) -> Vec<Span<'_>> {
-    let (mut spans, mut presence) = (Vec::new(), Presence::Always);
-    let (mut start, mut place) = (0, 0);
+    let mut spans = Vec::new();
+    let mut presence = Presence::Always;
+    let mut start = 0;
+    let mut place = 0;
     while place < text.len() {
         let toggled = |marked| if presence == marked { Presence::Always } else { marked };
         let (length, value, next) = match text.as_bytes()[place..] {
@@ -228,7 +231,9 @@ pub fn spans(text: &str) -> Vec<Span<'_>> {
             }
         };
         spans.push(Span { words: &text[start..place], presence, value });
-        (start, place, presence) = (place + length, place + length, next);
+        start = place + length;
+        place = place + length;
+        presence = next;
     }
     spans.push(Span { words: &text[start..], presence, value: None });
     spans.retain(|span| !span.words.is_empty() || span.value.is_some());

@@ -57,7 +57,8 @@ const QUESTION: &str = "four lines, which begin with `question`, `answer`, `run`
 /// # Errors
 /// Returns every mistake in the text, in order of position.
 pub fn read_chapter(text: &str) -> Result<Chapter, Vec<Problem>> {
-    let (mut placed, mut questions) = (Vec::new(), Vec::new());
+    let mut placed = Vec::new();
+    let mut questions = Vec::new();
     let (mut lesson, mut problems) = Reader::read(text, &mut |block, line, _, problems| {
         let place = SourcePos { line, column: 1 };
         let read = if block.starts_with("question") {

@@ -96,7 +96,8 @@ fn choice(rest: &str, line: &str) -> Result<Choice, ProblemKind> {
         _ => return Err(form()),
     };
     let (text, feedback) = rest.split_once('|').ok_or_else(form)?;
-    let (text, feedback) = (prose::line(text)?, prose::line(feedback)?);
+    let text = prose::line(text)?;
+    let feedback = prose::line(feedback)?;
     if text.is_empty() || feedback.is_empty() {
         return Err(form());
     }
@@ -234,7 +235,8 @@ fn pace(text: &str) -> Option<Action> {
     }
     let text = text.trim_end_matches(['×', 'x']);
     let (over, under) = text.split_once('/').unwrap_or((text, "1"));
-    let (over, under) = (over.parse().ok()?, under.parse().ok()?);
+    let over = over.parse().ok()?;
+    let under = under.parse().ok()?;
     let fine = (1..=100).contains(&over) && (1..=1_000).contains(&under);
     fine.then_some(Action::Pace(Pace::Fixed(over, under)))
 }

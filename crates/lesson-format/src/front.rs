@@ -44,7 +44,8 @@ fn set(name: &str, value: &str, place: SourcePos, lesson: &mut Lesson) -> Result
         "rule" => (lesson.rule, lesson.places[3]) = (Some(value.to_owned()), place),
         "terms" => {
             let terms = value.split(';').map(str::trim).filter(|term| !term.is_empty());
-            (lesson.terms, lesson.places[4]) = (terms.map(str::to_owned).collect(), place);
+            lesson.terms = terms.map(str::to_owned).collect();
+            lesson.places[4] = place;
         }
         _ => return Err(ProblemKind::FrontName(name.to_owned(), NAMES.join(", "))),
     }

@@ -72,7 +72,8 @@ impl Heading {
     /// Builds the table of contents entry for `lesson`.
     pub fn of(id: &str, lesson: &Lesson) -> Self {
         let Lesson { title, topic, about, lab, needs, steps, .. } = lesson.clone();
-        let (steps, minutes) = (steps.len() as u32, lesson.minutes());
+        let steps = steps.len() as u32;
+        let minutes = lesson.minutes();
         Heading { id: id.to_owned(), title, topic, about, lab, needs, steps, minutes }
     }
 }

@@ -51,7 +51,8 @@ fn set(text: &str, style: &Style, line: &mut Vec<Inline>) -> Result<(), ProblemK
 
 /// Parses the inline Markdown in a directive's text.
 pub fn line(text: &str) -> Result<Vec<Inline>, ProblemKind> {
-    let (mut style, mut line) = (Style::default(), Vec::new());
+    let mut style = Style::default();
+    let mut line = Vec::new();
     for event in Parser::new(text.trim()) {
         let paragraph = matches!(event, Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph));
         if !paragraph && !add(&event, &mut style, &mut line)? {

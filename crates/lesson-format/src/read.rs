@@ -159,7 +159,8 @@ impl<'t> Reader<'t> {
             Tag::CodeBlock(_) if self.inside == Inside::Nothing => Inside::Code,
             _ => return Ok(false),
         };
-        (self.inside, self.place) = (inside, self.place(start));
+        self.place = self.place(start);
+        self.inside = inside;
         if self.inside == Inside::Title && self.summary.is_some() {
             self.inside = Inside::Skipped(1);
             return Err(ProblemKind::ThirdTitle);

@@ -126,8 +126,8 @@ fn in_move(one: &Move, player: &Player) -> Vec<Finding> {
         }
         _ => return Vec::new(),
     };
-    let (format, nodes) =
-        (InputFormat { lab: player.lab(), nodes: player.node_names() }, player.node_names());
+    let format = InputFormat { lab: player.lab(), nodes: player.node_names() };
+    let nodes = player.node_names();
     let unreadable = phrases.iter().filter_map(|phrase| format.parse(&example(phrase, nodes)).err());
     let errors = unreadable.map(|why| why.to_string()).chain(errors).map(|why| (why, false));
     let warnings = phrases.iter().filter_map(|phrase| named(phrase, nodes)).map(|why| (why, true));

@@ -83,7 +83,8 @@ pub fn parse_embed_command(line: &str, player: &Player) -> Result<Msg, ParseErro
 fn read_input(line: &str, player: &Player) -> Result<Input, ParseError> {
     let read = line::read(line, player);
     let Some(program) = player.lab().program() else { return Ok(read?) };
-    let (commands, nodes) = (player.world().commands(), player.node_names());
+    let commands = player.world().commands();
+    let nodes = player.node_names();
     // The program might spell a role in capitals and then change its case in `look`.
     let could_be_role = |name: &str| {
         let is_node = nodes.iter().any(|node| node.eq_ignore_ascii_case(name));

@@ -321,10 +321,15 @@ impl Guide {
             State::Resting => {
                 self.leave_task(player);
                 let current = &mut self.current;
-                (current.step, current.made) = (current.step + 1, 0);
+                current.step = current.step + 1;
+                current.made = 0;
                 current.earlier = current.said.pop();
-                (current.said, current.question, current.answer) = (Vec::new(), None, None);
-                (current.outcome, current.preview, current.paced) = (None, None, None);
+                current.said = Vec::new();
+                current.question = None;
+                current.answer = None;
+                current.outcome = None;
+                current.preview = None;
+                current.paced = None;
                 self.begun.push((self.current.clone(), player.checkpoint()));
                 self.begin_step(player);
             }
@@ -385,7 +390,8 @@ impl Guide {
 
     /// Clones the guide and the player, so that the next moves can be tried without affecting the originals.
     pub(super) fn trial(&self, player: &Player) -> (Guide, Player) {
-        let (mut guide, mut trial) = (self.clone(), player.clone_with_current_branch_only());
+        let mut guide = self.clone();
+        let mut trial = player.clone_with_current_branch_only();
         guide.current.branch = trial.current_branch_index();
         trial.set_pace(player.pace());
         guide.go_on(&mut trial);
@@ -400,8 +406,8 @@ impl Guide {
     /// Executes moves until the step has to wait, gets stuck or ends.
     pub(super) fn advance(&mut self, player: &mut Player) {
         let lesson = self.lesson.clone();
-        (self.current.at, self.current.told) =
-            (player.current_instant(), player.story_line_count_at_playhead());
+        self.current.at = player.current_instant();
+        self.current.told = player.story_line_count_at_playhead();
         while let Some(next) = lesson.steps[self.current.step].moves.get(self.current.made) {
             self.current.made += 1;
             match self.make(&next.what, player) {

@@ -42,7 +42,8 @@ pub struct Answer<F> {
 
 /// Returns one sheet per step, with figures rendered by `draw`. Stops early if the lesson gets stuck.
 pub fn sheets<F>(lesson: Lesson, player: &mut Player, draw: impl Fn(&Guide, &Player) -> F) -> Vec<Sheet<F>> {
-    let (mut maker, mut sheets) = (SheetMaker::new(Rc::new(lesson), player), Vec::new());
+    let mut maker = SheetMaker::new(Rc::new(lesson), player);
+    let mut sheets = Vec::new();
     while !maker.is_finished() {
         sheets.extend(maker.next(player, &draw));
     }
@@ -100,7 +101,8 @@ impl<F> SheetMaker<F> {
 fn sheet<F>(guide: &Guide, player: &Player, asking: Option<F>, end: F, stuck: Option<Said>) -> Sheet<F> {
     let heading = guide.lesson().steps[guide.step()].heading.clone();
     let (before, after) = guide.around_question();
-    let (mut said, after) = (before.to_vec(), after.iter().cloned().chain(stuck));
+    let mut said = before.to_vec();
+    let after = after.iter().cloned().chain(stuck);
     let Some((question, figure)) = guide.question().zip(asking) else {
         said.extend(after);
         return Sheet { heading, said, figure: end, asked: None };

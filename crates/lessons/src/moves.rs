@@ -38,7 +38,8 @@ impl Guide {
     /// Executes a move. Returns the new state if the lesson has to wait, or `None` if the next move can
     /// follow immediately.
     pub(super) fn make(&mut self, what: &Action, player: &mut Player) -> Result<Option<State>, ActionError> {
-        let (now, since) = (player.current_instant().at, self.current.told);
+        let now = player.current_instant().at;
+        let since = self.current.told;
         match what {
             Action::Say(block) => {
                 let said = said::block(block, &player.frame(), Some(player), &self.current.called);
@@ -113,10 +114,13 @@ impl Guide {
         player.seek(When::after_all_events_at(0));
         player.make_branch_read_only();
         let current = &mut self.current;
-        (current.branch, current.told) =
-            (player.current_branch_index(), player.story_line_count_at_playhead());
-        (current.called, current.focus, current.hidden) = (Vec::new(), Vec::new(), Vec::new());
-        (current.named, current.rings) = (Vec::new(), Vec::new());
+        current.branch = player.current_branch_index();
+        current.told = player.story_line_count_at_playhead();
+        current.called = Vec::new();
+        current.focus = Vec::new();
+        current.hidden = Vec::new();
+        current.named = Vec::new();
+        current.rings = Vec::new();
         player.set_node_labels(&[]);
         Ok(())
     }

@@ -96,7 +96,8 @@ impl Guide {
     /// Returns whether the answer was correct, along with the feedback for that answer. A reader who skipped
     /// the question or picked the wrong node is shown the correct answer.
     pub fn feedback(&self, player: &Player) -> Option<(bool, Vec<Speech>)> {
-        let (question, answer) = (self.question()?, self.answer()?);
+        let question = self.question()?;
+        let answer = self.answer()?;
         let outcome = self.revealed_outcome()?;
         let (right, words) = match (&question.answers, answer) {
             (Answers::Choose(choices), Answer::Choice(place)) => {

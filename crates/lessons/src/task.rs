@@ -163,10 +163,12 @@ impl Guide {
     }
 
     pub(super) fn follow_task(&mut self, player: &mut Player) {
-        let (is_at_goal, within) = (self.is_at_goal(player), self.task().map_or(0, |task| task.within));
+        let is_at_goal = self.is_at_goal(player);
+        let within = self.task().map_or(0, |task| task.within);
         let Some(attempt) = &mut self.current.attempt else { return };
         let actions = attempt.actions(player);
-        let (before, seen) = (attempt.progress, std::mem::replace(&mut attempt.actions_seen, actions.len()));
+        let before = attempt.progress;
+        let seen = std::mem::replace(&mut attempt.actions_seen, actions.len());
         let has_acted = actions.len() != seen;
         // A violation pauses the run, but it can lie on the way to the goal.
         let is_held_up = self.is_on_way_to_goal()

@@ -16,10 +16,14 @@ pub fn print(lesson: Lesson, mut player: Player) -> String {
     player.use_short_names();
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     let mut out = format!("{}\n", guide.lesson().title);
-    let (mut step, mut said, mut answered) = (usize::MAX, 0, false);
+    let mut step = usize::MAX;
+    let mut said = 0;
+    let mut answered = false;
     loop {
         if guide.step() != step {
-            (step, said, answered) = (guide.step(), 0, false);
+            step = guide.step();
+            said = 0;
+            answered = false;
             // Writing to a string cannot fail.
             let _ = writeln!(out, "\n{}. {}", step + 1, guide.heading().unwrap_or_default());
         }

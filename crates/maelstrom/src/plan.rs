@@ -54,9 +54,11 @@ impl Plan {
         let faults = nemeses
             .flat_map(|nemesis| nemesis.schedule(&options, &mut stream(2 + *nemesis as u16)))
             .collect();
-        let (mut random, mut generator) = (stream(0), Generator::new(&options, stream(1)));
+        let mut random = stream(0);
+        let mut generator = Generator::new(&options, stream(1));
         let gap = DelayDistribution::Exponential { mean: (SECOND as f64 / options.rate) as Micros };
-        let (mut requests, mut at_us) = (Vec::new(), 0);
+        let mut requests = Vec::new();
+        let mut at_us = 0;
         while at_us < options.time_limit_us {
             let client = random.random_in_range(0, u64::from(options.concurrency) - 1) as u16;
             requests.push(TimedRequest { at_us, client, request: generator.request() });

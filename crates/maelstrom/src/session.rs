@@ -120,9 +120,11 @@ impl Session {
     }
 
     async fn search(&self, host: &dyn Host) -> Result<(Summary, Report), String> {
-        let (began, mut runs) = (host.seconds(), 0);
+        let began = host.seconds();
+        let mut runs = 0;
         loop {
-            let (plan, test) = (self.plans.nth(runs).map_err(|why| why.to_string())?, host.test(false)?);
+            let plan = self.plans.nth(runs).map_err(|why| why.to_string())?;
+            let test = host.test(false)?;
             // A native run can't be repeated later to record it.
             let report = play(&test, &plan, self.is_recorded || !test.is_repeatable(), host).await;
             let report = report.ok_or(t!("the test ended without a verdict"))?;
@@ -137,7 +139,8 @@ impl Session {
 
     async fn shrink_and_record(&self, test: &Test, mut failure: Report, host: &dyn Host) -> Report {
         let budget = if self.plans.is_saved() { 0 } else { self.shrink_seconds.into() };
-        let (began, seed) = (host.seconds(), failure.plan.seed);
+        let began = host.seconds();
+        let seed = failure.plan.seed;
         let progress = || {
             let seconds = (host.seconds() - began) as u64;
             (seconds < budget).then_some(Progress {
@@ -175,7 +178,8 @@ async fn watch<T>(
     progress: impl Fn() -> Option<Progress>,
     host: &dyn Host,
 ) -> Option<T> {
-    let (mut work, mut reported) = (pin!(work), None);
+    let mut work = pin!(work);
+    let mut reported = None;
     while !host.is_interrupted() {
         let now = progress()?;
         if reported.replace(now) != Some(now) {

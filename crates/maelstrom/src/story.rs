@@ -44,7 +44,9 @@ pub fn story(report: &Report) -> Vec<Step> {
 }
 
 fn tell_operation(operation: &Operation, names: &[String]) -> [Step; 2] {
-    let (exchange, client, server) = (&operation.exchange, operation.client, operation.server);
+    let exchange = &operation.exchange;
+    let client = operation.client;
+    let server = operation.server;
     let sent = if operation.is_final {
         t!(
             "{client} sends its final read to {node}.",

@@ -140,7 +140,8 @@ impl Summary {
 impl Failure {
     /// The sentence that comes before the story.
     pub fn introduction(&self) -> String {
-        let (requests, faults) = (count_requests(self.requests), count_faults(self.faults));
+        let requests = count_requests(self.requests);
+        let faults = count_faults(self.faults);
         if self.faults == 0 {
             return t!("This happens without faults, in a run with {requests}:", requests);
         }

@@ -18,7 +18,8 @@ impl Topology {
     pub fn neighbours(self, node: u16, node_count: u16) -> impl Iterator<Item = u16> {
         let width = node_count.saturating_sub(1).isqrt() + 1;
         (0..node_count).filter(move |other| {
-            let (low, high) = (node.min(*other), node.max(*other));
+            let low = node.min(*other);
+            let high = node.max(*other);
             match self {
                 _ if low == high => false,
                 Topology::Grid => high - low == width || (high - low == 1 && high % width != 0),

@@ -78,7 +78,8 @@ impl Stretch {
     /// twice as long as the run.
     #[must_use]
     pub fn zoomed(self, factor: f64, fixed: f64, run: &Run) -> Self {
-        let (length, whole) = (self.until - self.from, Stretch::whole(run));
+        let length = self.until - self.from;
+        let whole = Stretch::whole(run);
         let share = within(length / factor, 100.0, 2.0 * (whole.until - whole.from)) / length;
         Stretch { from: fixed - (fixed - self.from) * share, until: fixed + (self.until - fixed) * share }
     }
@@ -180,7 +181,8 @@ impl Diagram<'_> {
             self.geometry.events(self.run, x - radius, x + radius).filter(|event| self.is_drawn(*event));
         let near = near.filter_map(|index| {
             let event = self.run.event(index);
-            let (across, down) = (self.geometry.x(event.at) - x, self.geometry.y(event.lane)? - y);
+            let across = self.geometry.x(event.at) - x;
+            let down = self.geometry.y(event.lane)? - y;
             (down.abs() <= radius.min(self.geometry.lanes.gap / 2.0))
                 .then(|| ((across.abs() * 10.0) as u32, index))
         });
@@ -192,7 +194,8 @@ impl Diagram<'_> {
     }
 
     fn lane(&self, lane: u16, y: f64, labels: &[String]) -> Html {
-        let (name, Geometry { window, gutter, .. }) = (self.run.lane(lane), self.geometry);
+        let name = self.run.lane(lane);
+        let Geometry { window, gutter, .. } = self.geometry;
         html! {
             <g data-lane={name.to_owned()}>
                 { layers::lane(y, (*gutter, gutter + window.width), None, None) }
@@ -214,7 +217,8 @@ impl Diagram<'_> {
             } else {
                 self.run.axis.label(at)
             };
-            let (middle, half) = (self.geometry.x(at), 3.6 * label.len() as f64);
+            let middle = self.geometry.x(at);
+            let half = 3.6 * label.len() as f64;
             let label = (middle >= half && middle + half <= window.width).then_some(label);
             tick(nth, middle, label, lanes)
         })
@@ -223,7 +227,8 @@ impl Diagram<'_> {
     /// Splits the visible part of a lane into x ranges over which `key` returns the same value for the lane's
     /// state. If the value changes several times within a pixel, only the last change counts.
     fn stretches<K: PartialEq>(&self, lane: u16, key: impl Fn(&NodeState) -> K) -> Vec<(f64, f64, K)> {
-        let (geometry, changes) = (self.geometry, &self.run.states[usize::from(lane)]);
+        let geometry = self.geometry;
+        let changes = &self.run.states[usize::from(lane)];
         let end = geometry.x(self.run.extent().1).min(geometry.window.width);
         let x = |event: u32| geometry.x(self.run.event(event).at);
         let first = changes.partition_point(|(event, _)| x(*event) <= 0.0).saturating_sub(1);

@@ -17,7 +17,8 @@ const OWN_DIAGRAM: [&str; 3] = [DIAGRAM[0], DIAGRAM[1], include_str!("../../../s
 /// # Errors
 /// Fails if the span is empty, or if a stage is requested and the run has none.
 pub fn own_run_svg(run: &Run, title: &str, event: u32, how: &FigureOptions) -> Result<SvgFile, FigureError> {
-    let (mut parts, mut about) = (Vec::new(), Vec::new());
+    let mut parts = Vec::new();
+    let mut about = Vec::new();
     if how.what != FigureContent::Diagram {
         if !stage::has_stage(run) {
             return Err(FigureError::NoStage);

@@ -53,8 +53,9 @@ pub fn dots(diagram: &Diagram) -> Html {
     let mut last = vec![(i32::MIN, true); run.lanes.len()];
     for index in events {
         let event = run.event(index);
-        let (x, light, last) =
-            (geometry.x(event.at), emphasis(diagram, index), &mut last[usize::from(event.lane)]);
+        let x = geometry.x(event.at);
+        let light = emphasis(diagram, index);
+        let last = &mut last[usize::from(event.lane)];
         let mark = ((x / 2.0) as i32, light == Emphasis::Dim);
         if mark.0 == last.0 && (mark.1 || !last.1) {
             continue;
@@ -99,10 +100,8 @@ pub fn arrows(diagram: &Diagram) -> Html {
         let lean = if run.spans.is_empty() { LEAN } else { 0.0 };
         let [first, last] =
             [arrow.first_event(), arrow.last_event()].map(|event| geometry.x(run.event(event).at));
-        let (x0, x1) = (
-            if arrow.sent.is_some() { first } else { first - lean },
-            if arrow.received.is_some() { last } else { last + lean },
-        );
+        let x0 = if arrow.sent.is_some() { first } else { first - lean };
+        let x1 = if arrow.received.is_some() { last } else { last + lean };
         let is_half = run.spans.is_empty() && arrow.sent.zip(arrow.received).is_none();
         write_arrow(
             paths.get_or_insert_default((light, is_half)),
@@ -175,7 +174,8 @@ pub fn bar_at(diagram: &Diagram, (x, y): (f64, f64)) -> Option<u32> {
 
 pub fn bars(diagram: &Diagram) -> Html {
     let mut paths: SortedMap<(&str, &str), String> = SortedMap::default();
-    let (mut labels, mut ends) = (Vec::new(), SortedMap::<(u16, u8), i32>::default());
+    let mut labels = Vec::new();
+    let mut ends = SortedMap::<(u16, u8), i32>::default();
     for (span, [left, top, width, height]) in placed_bars(diagram) {
         let state = match emphasis(diagram, span.event) {
             _ if diagram.ringed.contains(&span.event) => "ringed",
@@ -218,7 +218,8 @@ pub fn rings(diagram: &Diagram) -> Html {
     let Diagram { run, geometry, .. } = diagram;
     let ring = |index: u32, class: &'static str| {
         let event = run.event(index);
-        let (x, y) = (geometry.x(event.at), geometry.y(event.lane)?);
+        let x = geometry.x(event.at);
+        let y = geometry.y(event.lane)?;
         (-9.0..geometry.window.width + 9.0)
             .contains(&x)
             .then(|| html! { <circle {class} cx={px(x)} cy={px(y)} r="8" /> })

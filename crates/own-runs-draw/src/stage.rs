@@ -80,7 +80,8 @@ pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Html {
     let picture = Picture::ring(frame.nodes.iter().zip(&names).map(node_card).collect());
     let layout =
         LayoutRequest::new(&picture, Viewport { size, insets: (8.0, 8.0), big: false }, &[]).arrange();
-    let (now, mut lines) = (run.event(event).at, Shapes::default());
+    let now = run.event(event).at;
+    let mut lines = Shapes::default();
     for link in &picture.links {
         let ends = [link.ends.0.0, link.ends.1.0];
         let is_cut = ends.iter().any(|lane| run.state(*lane, event).is_disconnected)

@@ -22,7 +22,8 @@ pub fn waterfall(run: &Run, event: u32) -> Option<(SpanWaterfall, Vec<&Span>)> {
         children.remove(&parent).unwrap_or_default().into_iter().rev().map(move |place| (place, level))
     };
     let mut pending: Vec<(u32, u32)> = below(None, 0).collect();
-    let (mut bars, mut spans) = (Vec::new(), Vec::new());
+    let mut bars = Vec::new();
+    let mut spans = Vec::new();
     while let Some((place, level)) = pending.pop().filter(|_| bars.len() < BARS_MAX) {
         let span = &run.spans[place as usize];
         let tone = match span.outcome {
@@ -30,7 +31,8 @@ pub fn waterfall(run: &Run, event: u32) -> Option<(SpanWaterfall, Vec<&Span>)> {
             _ if span.event == event => Tone::Lead,
             _ => Tone::Follow,
         };
-        let (from, to) = (run.event(span.event).at as i64, span.until as i64);
+        let from = run.event(span.event).at as i64;
+        let to = span.until as i64;
         bars.push(WaterfallBar {
             node: NodeId::from(bars.len()),
             level: level.min(LEVEL_MAX),

@@ -71,7 +71,8 @@ impl Builder {
     /// Adds an event and returns its index. Threads can print slightly out of order, so an event is never
     /// placed before the previous one.
     pub fn event(&mut self, line: u32, at: Micros, lane: u16, topic: &str, text: &str) -> u32 {
-        let (at, topic) = (at.min(TIME_MAX).max(self.now()), self.topic(topic));
+        let at = at.min(TIME_MAX).max(self.now());
+        let topic = self.topic(topic);
         let text = printable(text, TEXT_MAX).into();
         self.run.events.push(Event { line, at, lane, topic, text, is_unread: false });
         self.run.events.len() as u32 - 1
@@ -159,7 +160,8 @@ fn assign_rows(run: &mut Run) {
         let event = &run.events[span.event as usize];
         let ends = &mut ends[usize::from(event.lane)];
         let row = ends.iter().position(|end| *end <= event.at).unwrap_or(ROWS_MAX - 1);
-        (span.row, ends[row]) = (row as u8, span.until);
+        span.row = row as u8;
+        ends[row] = span.until;
     }
 }
 

@@ -17,9 +17,11 @@ pub struct Cone {
 impl Cone {
     /// Computes the cone of `event` by following the arrows whose send and receive events are both known.
     pub fn of(run: &Run, event: u32) -> Self {
-        let (mut past, mut future) = (vec![None; run.lanes.len()], vec![u32::MAX; run.lanes.len()]);
+        let mut past = vec![None; run.lanes.len()];
+        let mut future = vec![u32::MAX; run.lanes.len()];
         let lane = usize::from(run.event(event).lane);
-        (past[lane], future[lane]) = (Some(event), event);
+        past[lane] = Some(event);
+        future[lane] = event;
         // Arrows are sorted by arrival and point forwards, so one pass in each direction finds every path.
         let arrows = run.arrows.iter().filter_map(|arrow| {
             Some((usize::from(arrow.from), arrow.sent?, usize::from(arrow.to), arrow.received?))

@@ -142,16 +142,19 @@ fn usual_entries(text: &str, header: u32, text_comes_first: bool) -> impl Iterat
 fn split_at_clock(line: &str) -> Option<[&str; 4]> {
     line.rmatch_indices('{').take(4).find_map(|(open, _)| {
         let close = open + line[open..].find('}')? + 1;
-        let (before, clock) = (&line[..open], &line[open..close]);
+        let before = &line[..open];
+        let clock = &line[open..close];
         let stem = before.trim_end_matches([' ', '\t', ':', '=', ',', '"', '|']);
-        let (mut node, mut lead) = ("", "");
+        let mut node = "";
+        let mut lead = "";
         for count in counts(clock) {
             let (name, _) = count?;
             let rest = stem.strip_suffix(name).or_else(|| stem.strip_suffix(']')?.strip_suffix(name));
             if let Some(rest) =
                 rest.filter(|rest| name.len() > node.len() && !rest.ends_with(char::is_alphanumeric))
             {
-                (node, lead) = (name, rest);
+                node = name;
+                lead = rest;
             }
         }
         (!node.is_empty()).then(|| [lead.trim_end_matches('[').trim(), node, clock, line[close..].trim()])
@@ -215,13 +218,16 @@ async fn executions<'a>(
     delimiter: Option<&regex_lite::Regex>,
     progress: &Progress,
 ) -> Result<Log, ImportError> {
-    let (mut runs, mut current, mut unread) = (Vec::new(), Execution::default(), Vec::new());
+    let mut runs = Vec::new();
+    let mut current = Execution::default();
+    let mut unread = Vec::new();
     for entry in entries {
         progress.reach(entry.line(), 0..70).await;
         match entry {
             Entry::Event { line, node, clock, text, topic } => match current.clock(clock)? {
                 Some(counts) => {
-                    let (lane, text) = (current.builder.lane(node)?, [text[0], text[1], "·", clock]);
+                    let lane = current.builder.lane(node)?;
+                    let text = [text[0], text[1], "·", clock];
                     current.events.push(Stamped {
                         line,
                         lane,
@@ -415,7 +421,8 @@ struct Links {
 
 impl Links {
     async fn of(events: &[Stamped<'_>], lanes: usize) -> Self {
-        let (mut links, mut by_lane) = (Links::default(), vec![Vec::<usize>::new(); lanes]);
+        let mut links = Links::default();
+        let mut by_lane = vec![Vec::<usize>::new(); lanes];
         for (place, event) in events.iter().enumerate() {
             pause_sometimes(place).await;
             let previous = by_lane[usize::from(event.lane)].last().copied();

@@ -29,7 +29,9 @@ pub fn element<'a, T: serde::Deserialize<'a>>(raw: &'a RawValue) -> Option<T> {
 /// Returns the brackets in JSON or EDN source with their offsets, skipping strings and comments. Strings
 /// never extend past the end of a line, so that a missing quotation mark doesn't affect later lines.
 pub fn brackets(text: &str) -> impl Iterator<Item = (usize, u8)> {
-    let (mut in_string, mut in_comment, mut escaped) = (false, false, false);
+    let mut in_string = false;
+    let mut in_comment = false;
+    let mut escaped = false;
     text.bytes().enumerate().filter(move |(_, byte)| {
         match (std::mem::take(&mut escaped), byte) {
             (_, b'\n') => (in_string, in_comment) = (false, false),

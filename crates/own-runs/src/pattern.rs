@@ -83,9 +83,11 @@ impl Pattern {
     /// Splits `text` into entries, yielding each entry's line number, its first line and, if the expression
     /// matches, its fields.
     pub fn entries<'a>(&self, text: &'a str) -> impl Iterator<Item = (u32, &'a str, Option<Fields<'a>>)> {
-        let (mut rest, mut number) = (text, 1);
+        let mut rest = text;
+        let mut number = 1;
         std::iter::from_fn(move || {
-            let (first, line) = (number, rest.lines().next()?);
+            let first = number;
+            let line = rest.lines().next()?;
             let found = self.match_at_start(rest);
             for _ in 0..found.map_or(1, |(_, lines)| lines) {
                 rest = rest.split_once('\n').map_or("", |(_, after)| after);
@@ -135,7 +137,8 @@ pub(super) fn compile(source: &str) -> Result<Regex, PatternError> {
 /// treats as literals (braces that aren't quantifiers, and `[` inside a class), and makes line breaks match
 /// Windows line endings too.
 fn translated(source: &str) -> String {
-    let (mut out, mut in_class) = (String::new(), false);
+    let mut out = String::new();
+    let mut in_class = false;
     let mut letters = source.char_indices();
     while let Some((at, letter)) = letters.next() {
         match letter {

@@ -54,7 +54,8 @@ impl Run {
     /// Returns a message that gives the valid range of lines.
     pub fn event_in_line(&self, typed: &str) -> Result<u32, String> {
         let lines = self.events.iter().map(|event| event.line);
-        let (first, last) = (lines.clone().min().unwrap_or(0), lines.clone().max().unwrap_or(0));
+        let first = lines.clone().min().unwrap_or(0);
+        let last = lines.clone().max().unwrap_or(0);
         let wanted = typed.trim().parse().ok().filter(|line| (first..=last).contains(line));
         let nearest = wanted.and_then(|wanted| {
             lines.zip(0..).filter(|(line, _)| *line <= wanted).min_by_key(|(line, _)| wanted - line)

@@ -190,7 +190,8 @@ fn read_setting((name, default, unit, about): Setting) -> Result<Param, Mistake>
     };
     // A switch that defaults to on is treated as a rule that the user can turn off.
     let rule = unit == Unit::Switch && default == 1;
-    let (key, about) = (&*name.leak(), shortened(&about, 200).leak());
+    let key = &*name.leak();
+    let about = shortened(&about, 200).leak();
     Ok(Param { key, label: key, about, unit, min: 0, max, default, live: rule, rule })
 }
 

@@ -12,7 +12,8 @@ use netsplit_text::{marked, msg, t};
 
 /// Returns the table of measurements, unless the program has neither operations nor measurements of its own.
 pub fn panel(nodes: &[NodeState<Node>], monitors: &Monitors, config: &ProgramConfig) -> Option<Panel> {
-    let (manifest, has_clients) = (&config.program.manifest, config.program.about.judged.is_some());
+    let manifest = &config.program.manifest;
+    let has_clients = config.program.about.judged.is_some();
     let has_operations = has_clients || !manifest.commands.is_empty();
     if !has_operations && manifest.measurements.is_empty() {
         return None;

@@ -15,7 +15,9 @@ pub fn unassigned_names(source: &str) -> String {
     if source.contains("Object.assign") {
         return String::new();
     }
-    let (mut read, mut assigned, mut start) = (Vec::new(), Vec::new(), 0);
+    let mut read = Vec::new();
+    let mut assigned = Vec::new();
+    let mut start = 0;
     for (end, _) in
         source.bytes().enumerate().filter(|(_, byte)| !byte.is_ascii_alphanumeric() && *byte != b'_')
     {
@@ -23,7 +25,9 @@ pub fn unassigned_names(source: &str) -> String {
         if first == end {
             continue;
         }
-        let (before, name, after) = (&source[..first], &source[first..end], source[end..].trim_ascii_start());
+        let before = &source[..first];
+        let name = &source[first..end];
+        let after = source[end..].trim_ascii_start();
         let is_set = after.starts_with('=') && !after.starts_with("==")
             || ASSIGNMENTS.iter().any(|operator| after.starts_with(operator));
         let is_member = before.ends_with('.') && !after.starts_with('(');

@@ -135,7 +135,9 @@ impl Mistake {
     pub fn explanation(&self) -> String {
         let details =
             [0, 1, 2].map(|index| shortened(self.details.get(index).map_or("", String::as_str), 200));
-        let [a, b, c] = [&*details[0], &*details[1], &*details[2]];
+        let a = &*details[0];
+        let b = &*details[1];
+        let c = &*details[2];
         let explained = in_exports(&self.code, a, b).or_else(|| in_handler(&self.code, a, b, c));
         explained
             .or_else(|| in_operation(&self.code, a))
@@ -207,7 +209,8 @@ fn suspect_calls(line: &str) -> Vec<&str> {
 }
 
 fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<String> {
-    let (name, found) = (first, first);
+    let name = first;
+    let found = first;
     Some(match code {
         "no-node" => t!(
             "`node.send` needs a node, but `{name}` doesn't exist. The nodes are: {known}.",

@@ -214,7 +214,8 @@ impl Protocol for Node {
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context<Self>) {
-        let (data, event) = (self.timers.fire(timer), Event::on(timer.handler, cx.config));
+        let data = self.timers.fire(timer);
+        let event = Event::on(timer.handler, cx.config);
         self.run(&Event { payload: data.as_deref().unwrap_or(event.payload), ..event }, cx);
     }
 

@@ -132,7 +132,8 @@ impl Properties for Node {
 
     /// A program assumes that only the faults in its `faults` happen.
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &ProgramConfig) {
-        let (faults, servers) = (config.program.faults, config.program.about.fault_model.targets);
+        let faults = config.program.faults;
+        let servers = config.program.about.fault_model.targets;
         if !faults.wipe {
             run.assume_disks_survive(ALL_ROLES);
         }

@@ -97,7 +97,8 @@ impl Address {
         let (path, query) = rest.split_once('?').unwrap_or((rest, ""));
         let id = path.trim_matches('/');
         if !id.is_empty() {
-            let (kind, query) = (plan::parse_kind(id)?, Query::parse(query, &["level", "seed", "kinds"])?);
+            let kind = plan::parse_kind(id)?;
+            let query = Query::parse(query, &["level", "seed", "kinds"])?;
             let level = query.level()?.unwrap_or(Level::Recognise);
             return Ok(Address::Exercise { kind, level, seed: query.seed()?, among: query.selection()? });
         }

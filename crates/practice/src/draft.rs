@@ -79,7 +79,8 @@ impl Draft {
     /// Moves the dragged item to `position`, clamped to the allowed range.
     pub fn drag_to(&mut self, form: &Form, position: i64) {
         if let Form::Drag(drag) = form {
-            let (first, last) = (i64::from(*drag.range.start()), i64::from(*drag.range.end()));
+            let first = i64::from(*drag.range.start());
+            let last = i64::from(*drag.range.end());
             self.answer = vec![position.max(first).min(last) as u32];
         }
     }

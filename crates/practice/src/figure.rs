@@ -218,7 +218,8 @@ impl SpaceTime {
             t!("The events on {process}, in order: {events}.", process, events)
         };
         let message = |(from, to): &(usize, usize)| {
-            let (from, to) = (&self.events[*from].name, &self.events[*to].name);
+            let from = &self.events[*from].name;
+            let to = &self.events[*to].name;
             t!("A message sent at {from} is received at {to}.", from, to)
         };
         self.lanes.iter().enumerate().map(lane).chain(self.messages.iter().map(message)).collect()
@@ -232,7 +233,8 @@ impl History {
     }
 
     fn describe(&self, bar: &Bar) -> String {
-        let (Bar { name, label, start, end, .. }, client) = (bar, &self.clients[bar.client]);
+        let Bar { name, label, start, end, .. } = bar;
+        let client = &self.clients[bar.client];
         t!(
             "Operation {name} ({label}) by {client} runs from time {start} to {end}.",
             name,

@@ -117,7 +117,9 @@ impl Form {
             ),
             Form::Order(_) => Box::new((0..self.answer_count()).map(move |nth| permutation(count, nth))),
             Form::Numbers { labels, range } => {
-                let (low, base, length) = (*range.start(), range.clone().count() as u64, labels.len() as u32);
+                let low = *range.start();
+                let base = range.clone().count() as u64;
+                let length = labels.len() as u32;
                 let digit = move |nth: u64, place: u32| low + (nth / base.pow(place) % base) as u32;
                 let digits = move |nth| (0..length).rev().map(|place| digit(nth, place)).collect();
                 Box::new((0..self.answer_count()).map(digits))

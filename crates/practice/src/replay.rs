@@ -68,7 +68,8 @@ pub fn replay(
     adjustable: &[String],
     payload: &str,
 ) -> Result<usize, RunError> {
-    let (lab, theirs) = (resolve::check(start)?, link::decode(payload)?);
+    let lab = resolve::check(start)?;
+    let theirs = link::decode(payload)?;
     let actions = actions_after(lab, start, &theirs).ok_or(RunError::OtherStart)?;
     let run = Scenario { inputs: [&start.inputs, actions].concat(), ..start.clone() };
     resolve::check(&run)?;

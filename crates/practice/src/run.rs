@@ -104,7 +104,8 @@ pub fn link_to(lab: &Lab, scenario: &Scenario, caption: &str) -> String {
 
 /// Builds the link to a moment. Including the digest makes the link open paused.
 fn address(scenario: &Scenario, moment: &dyn Sim, caption: &str) -> String {
-    let (shown, digest) = (moment.when(), Some(moment.digest() as u32));
+    let shown = moment.when();
+    let digest = Some(moment.digest() as u32);
     route::address(&Scenario { shown, digest, caption: shortened(caption), ..scenario.clone() })
 }
 

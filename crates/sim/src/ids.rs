@@ -171,7 +171,8 @@ impl fmt::Display for FormattedClockOffset {
 /// `14.25`.
 pub fn format_decimal(value: i64, places: u32) -> String {
     let scale = 10_u64.pow(places);
-    let (whole, rest) = (value.unsigned_abs() / scale, value.unsigned_abs() % scale);
+    let whole = value.unsigned_abs() / scale;
+    let rest = value.unsigned_abs() % scale;
     let sign = if value < 0 { "-" } else { "" };
     if rest == 0 {
         return format!("{sign}{whole}");

@@ -252,7 +252,8 @@ mod tests {
 
     #[test]
     fn a_typed_line_is_a_command_with_its_arguments_in_order() {
-        let (write, begin) = (command("write", &[ROW, VALUE]), command("begin", &[]));
+        let write = command("write", &[ROW, VALUE]);
+        let begin = command("begin", &[]);
         let typed = |line: &str| CommandCall::parse(line, &[&write, &begin]);
         let wanted = |value| Ok(CommandCall::new("write", &[("row", "alice"), ("value", value)]));
         assert_eq!(typed("write alice 50"), wanted("50"));

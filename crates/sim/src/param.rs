@@ -172,7 +172,8 @@ impl Param {
                 choices.iter().map(|label| choice_name_to_id(label.id())).collect::<Vec<_>>().join(", ")
             }
             unit => {
-                let (least, most) = (self.format_localized(self.min), self.format_localized(self.max));
+                let least = self.format_localized(self.min);
+                let most = self.format_localized(self.max);
                 t!("{least} to {most}{unit}", least, most, unit = unit.suffix())
             }
         }

@@ -273,7 +273,8 @@ impl<P: Protocol> Context<'_, P> {
     /// Records the start of a client operation and returns its number, to be passed to
     /// [`Context::end_operation`].
     pub fn begin_operation(&mut self, f: &'static str, key: &str, value: Option<&str>) -> u32 {
-        let (key, value) = (key.to_owned(), value.map(str::to_owned));
+        let key = key.to_owned();
+        let value = value.map(str::to_owned);
         let client = self.me;
         self.out.outbox.invoked.push(Operation {
             client,

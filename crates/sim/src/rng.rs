@@ -231,10 +231,11 @@ mod tests {
             mean: 602,
         };
         // The mean of a Pareto distribution is min · α / (α − 1).
-        let (pareto, exponential) = (235.0 * 10.0 / 9.0, 602.0);
+        let pareto = 235.0 * 10.0 / 9.0;
+        let exponential = 602.0;
         for share in [0.0, 0.38, 0.9122, 1.0] {
-            let (found, wanted) =
-                (mean(mixture((share * 100_000.0) as u32)), share * pareto + (1.0 - share) * exponential);
+            let found = mean(mixture((share * 100_000.0) as u32));
+            let wanted = share * pareto + (1.0 - share) * exponential;
             assert!((found / wanted - 1.0).abs() < 0.02, "{share}: {found} against {wanted}");
         }
         assert!(mixture(100_000).is_within_limits() && !mixture(100_001).is_within_limits());

@@ -124,7 +124,8 @@ mod tests {
     proptest! {
         #[test]
         fn a_shared_map_and_its_forks_behave_like_a_btree_map(keys in prop::collection::vec((any::<bool>(), 0_u32..2_000), 0..1_500)) {
-            let (mut map, mut tree) = (SharedMap::default(), BTreeMap::new());
+            let mut map = SharedMap::default();
+            let mut tree = BTreeMap::new();
             let mut forks = Vec::new();
             for (counts, key) in keys {
                 if counts {

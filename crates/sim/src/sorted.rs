@@ -172,7 +172,8 @@ mod tests {
     proptest! {
         #[test]
         fn a_sorted_map_behaves_like_a_btree_map(steps in prop::collection::vec((0_u8..3, 0_u16..20, 0_u32..9), 0..60)) {
-            let (mut map, mut tree) = (SortedMap::default(), BTreeMap::new());
+            let mut map = SortedMap::default();
+            let mut tree = BTreeMap::new();
             for (what, key, value) in steps {
                 match what {
                     0 => { map.insert(key, value); tree.insert(key, value); }

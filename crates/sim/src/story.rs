@@ -32,7 +32,8 @@ impl<const N: usize> ArityCheckedTemplate<N> {
 /// ten.
 pub const fn placeholder_count(text: &str) -> usize {
     let bytes = text.as_bytes();
-    let (mut place, mut count) = (0, 0);
+    let mut place = 0;
+    let mut count = 0;
     while place + 2 < bytes.len() {
         if bytes[place] == b'{' {
             assert!(bytes[place + 1].is_ascii_digit() && bytes[place + 2] == b'}', "a hole has one digit");

@@ -268,7 +268,8 @@ impl Trace {
     /// Copies the inputs and the earlier milestones from the trace of the whole run. Inputs and milestones
     /// are never pruned.
     pub fn copy_earlier_milestones_and_inputs(&mut self, whole: &Trace) {
-        (self.inputs, self.looks) = (whole.inputs.clone(), self.forgotten.looks.clone());
+        self.inputs = whole.inputs.clone();
+        self.looks = self.forgotten.looks.clone();
         let before = whole.story_lines(0..self.story.first_kept_index());
         let lasting = before.filter(|(_, line)| line.survives_pruning());
         self.forgotten.lines = lasting.map(|(place, line)| (place, line.clone())).collect();
@@ -310,7 +311,8 @@ impl Trace {
         self.messages.forget_before(before);
         let sum = &mut self.forgotten.traffic;
         for block in self.blocks.drain(..(self.messages.first_kept_index() - first) / BLOCK) {
-            (sum.bytes, sum.lost) = (sum.bytes + block.bytes, sum.lost + block.lost);
+            sum.bytes = sum.bytes + block.bytes;
+            sum.lost = sum.lost + block.lost;
         }
         let begin = self.events.get(self.events.first_kept_index()).map_or(0, |event| event.at);
         let losses = &mut self.forgotten.late_losses;
@@ -430,7 +432,8 @@ impl Trace {
         sum.lost += self.forgotten.late_losses.iter().filter(|lost| **lost <= at).count() as u64;
         for (first, known) in self.blocks_before(end) {
             if first + BLOCK <= end && known.latest <= at {
-                (sum.bytes, sum.lost) = (sum.bytes + known.bytes, sum.lost + known.lost);
+                sum.bytes = sum.bytes + known.bytes;
+                sum.lost = sum.lost + known.lost;
                 continue;
             }
             for message in self.messages.iter_from(first).take(BLOCK.min(end - first)) {
@@ -491,7 +494,9 @@ impl Trace {
             block.latest = block.latest.max(ends);
             block.lost = block.lost + lost(fate) - lost(message.fate);
         }
-        (message.due, message.ends, message.fate) = (due, ends, fate);
+        message.due = due;
+        message.ends = ends;
+        message.fate = fate;
     }
 
     /// Records a node's appearance if it has changed.
@@ -506,7 +511,8 @@ impl Trace {
         let kept = self.messages.len() - self.messages.first_kept_index();
         self.blocks.truncate(kept.div_ceil(BLOCK));
         let Some(block) = self.blocks.last_mut() else { return };
-        (block.bytes, block.lost) = (0, 0);
+        block.bytes = 0;
+        block.lost = 0;
         for message in self.messages.iter_from(self.messages.first_kept_index() + (kept - 1) / BLOCK * BLOCK)
         {
             block.bytes += u64::from(message.bytes);
@@ -572,7 +578,8 @@ fn thin_out_milestones(lines: &SharedVec<(usize, StoryRecord)>) -> SharedVec<(us
 /// Binary-searches `0..len` for the first index where `later` holds, returning `len` if there is none. If
 /// `later` holds for an index, it must hold for all subsequent indices.
 pub fn first_index_where(len: usize, later: impl Fn(usize) -> bool) -> usize {
-    let (mut low, mut high) = (0, len);
+    let mut low = 0;
+    let mut high = len;
     while low < high {
         let middle = usize::midpoint(low, high);
         if later(middle) { high = middle } else { low = middle + 1 }

@@ -75,7 +75,8 @@ mod tests {
 
     #[test]
     fn a_new_wording_keeps_the_id() {
-        let (old, new) = (label!("client answered"), label!("client answered" => "client has its answer"));
+        let old = label!("client answered");
+        let new = label!("client answered" => "client has its answer");
         assert_eq!(old, new);
         assert_eq!([old, new].map(Label::text), ["client answered", "client has its answer"]);
         assert_eq!([old, new].map(Label::id), ["client answered"; 2]);

@@ -287,7 +287,8 @@ mod tests {
         static FRENCH: Catalogue = Catalogue { code: "fr", ..GERMAN };
         speak(&GERMAN);
         let part = |text, said| written(&[(None, text, &[said])]);
-        let (one, other) = (part("Play", "Abspielen"), part("Pause", "Anhalten"));
+        let one = part("Play", "Abspielen");
+        let other = part("Pause", "Anhalten");
         for part in [one, other, one] {
             learn(part);
         }

@@ -15,7 +15,8 @@ fn number(written: Number) -> usize {
 
 /// Encodes a catalogue part. `messages` maps each key to its translation, with one string per plural form.
 pub fn write_part(messages: &BTreeMap<u32, Vec<String>>) -> Vec<u8> {
-    let (mut begins, mut all) = (Vec::new(), String::new());
+    let mut begins = Vec::new();
+    let mut all = String::new();
     for texts in messages.values() {
         begins.push(all.len() as u32);
         all.push_str(&texts.join("\0"));

@@ -71,7 +71,8 @@ impl Disk {
         if size > (limits::DISK_BYTES - others) as u64 {
             return Err(Errno::NoSpace);
         }
-        let (contents, size) = (Arc::make_mut(contents), size as usize);
+        let contents = Arc::make_mut(contents);
+        let size = size as usize;
         contents.resize(size, 0);
         contents.shrink_to(2 * size);
         self.bytes = others + size;

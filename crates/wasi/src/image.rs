@@ -36,7 +36,8 @@ impl Image {
 
     /// Overwrites a memory of the same size.
     pub fn write_to(&self, memory: &mut dyn Memory) {
-        let (mut present, blank) = (vec![0; PAGE_BYTES], vec![0; PAGE_BYTES]);
+        let mut present = vec![0; PAGE_BYTES];
+        let blank = vec![0; PAGE_BYTES];
         for (address, page) in (0..).step_by(PAGE_BYTES).zip(&self.pages) {
             if let Some(page) = page {
                 memory.write(address, page);

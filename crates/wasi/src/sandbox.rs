@@ -61,7 +61,8 @@ impl Sandboxed {
         let writes = self.host.disk.writes;
         self.host.begin_step(now_us, line)?;
         let factor = self.host.stdio.step_factor() as i64;
-        let (fuel, polls) = (limits::FUEL * factor, if self.busy_waits { 0 } else { BUSY_POLLS * factor });
+        let fuel = limits::FUEL * factor;
+        let polls = if self.busy_waits { 0 } else { BUSY_POLLS * factor };
         for (index, value) in [(FUEL, fuel), (STACK, limits::STACK_BYTES), (POLLS, polls)] {
             self.globals[index as usize] = value;
         }
@@ -125,8 +126,10 @@ impl Process for Sandboxed {
         let Saved { image, host, globals, busy_waits, fault } = snapshot.downcast();
         self.instance.resize(image.memory_bytes())?;
         image.write_to(&mut *self.instance.memory());
-        (self.host, self.globals, self.busy_waits, self.fault) =
-            (host.clone(), *globals, *busy_waits, fault.clone());
+        self.host = host.clone();
+        self.globals = *globals;
+        self.busy_waits = *busy_waits;
+        self.fault = fault.clone();
         Ok(())
     }
 

@@ -78,7 +78,8 @@ impl History {
 
     /// By induction, it is enough that an index and a term determine an entry and its predecessor.
     fn check_log_matching(&mut self, id: u64, server: &Server) -> Option<String> {
-        let (checked, log) = (self.logs.entry(id).or_default(), &server.store.log);
+        let checked = self.logs.entry(id).or_default();
+        let log = &server.store.log;
         let unchanged = checked.iter().zip(log).take_while(|(old, new)| old == new).count();
         if unchanged < checked.len().min(log.len()) {
             COVERAGE.with_borrow_mut(|coverage| coverage.log_conflicts += 1);

@@ -38,7 +38,9 @@ impl Store {
     /// Writes what a `Ready` asks for. New entries replace the log from their first index onwards.
     pub fn write(&mut self, hard_state: Option<&HardState>, entries: &[Entry]) {
         if let Some(state) = hard_state {
-            (self.term, self.vote, self.commit) = (state.term, state.vote, state.commit);
+            self.term = state.term;
+            self.vote = state.vote;
+            self.commit = state.commit;
         }
         if let Some(first) = entries.first() {
             self.log.retain(|entry| entry.index < first.index);

@@ -62,7 +62,8 @@ const UNTIL_MAX: Micros = 7 * 24 * 3_600_000 * MS;
 impl Which {
     /// The path of the log to read, if the argument names a log rather than a lab, a scenario or a protocol.
     pub fn log_file(&self) -> Option<&Path> {
-        let (name, path) = (&self.source.what, Path::new(&self.source.what));
+        let name = &self.source.what;
+        let path = Path::new(&self.source.what);
         let is_scenario = || {
             crate::open::text(path).is_ok_and(|text| {
                 text.contains("\"version\"") && text.contains("\"lab\"") && !text.contains("\"lamport\"")

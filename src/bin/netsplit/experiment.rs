@@ -81,7 +81,8 @@ fn find(name: &str) -> Result<&'static Experiment, String> {
 /// Parses options of the form `--key value` or `--key=value`.
 fn read(experiment: &'static Experiment, settings: &[String]) -> Result<Asked, String> {
     let mut plan = Plan::new(experiment);
-    let (mut jobs, mut json) = (std::thread::available_parallelism().map_or(1, usize::from), false);
+    let mut jobs = std::thread::available_parallelism().map_or(1, usize::from);
+    let mut json = false;
     let mut words = settings.iter();
     while let Some(word) = words.next() {
         let option = word.strip_prefix("--").ok_or_else(|| {
@@ -348,7 +349,8 @@ fn listed(settings: &[String]) -> Result<String, String> {
 }
 
 fn details(experiment: &'static Experiment) -> String {
-    let (about, plan) = (experiment.about, Plan::new(experiment));
+    let about = experiment.about;
+    let plan = Plan::new(experiment);
     let option = |param: &'static netsplit_sim::Param| {
         let default = setting(&plan, param);
         let about = format!("({}) {}", param.describe_range(), tr(param.about));
@@ -359,7 +361,8 @@ fn details(experiment: &'static Experiment) -> String {
 }
 
 fn details_json(experiment: &'static Experiment) -> Value {
-    let (about, plan) = (experiment.about, Plan::new(experiment));
+    let about = experiment.about;
+    let plan = Plan::new(experiment);
     let param = |param: &'static netsplit_sim::Param| {
         json!({
             "key": param.key, "label": param.label, "about": param.about, "unit": param.unit.suffix().trim(),

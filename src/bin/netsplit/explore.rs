@@ -177,8 +177,11 @@ fn tried(question: &SearchQuestion, runs_max: u64, seconds: Option<f64>, args: &
     let cores = std::thread::available_parallelism().map_or(1, usize::from) as u64;
     let jobs = args.jobs.unwrap_or(cores).max(1);
     let (index, of) = args.shard;
-    let (runs, events, stuck) = (AtomicU64::new(0), AtomicU64::new(0), AtomicU64::new(0));
-    let (lowest, late) = (AtomicU64::new(u64::MAX), AtomicBool::new(false));
+    let runs = AtomicU64::new(0);
+    let events = AtomicU64::new(0);
+    let stuck = AtomicU64::new(0);
+    let lowest = AtomicU64::new(u64::MAX);
+    let late = AtomicBool::new(false);
     progress::begin_counted("searching", "schedules", Some(runs_max.div_ceil(of)));
     let start = Watch::now();
     let limit = seconds.map(Duration::from_secs_f64);
@@ -213,7 +216,9 @@ fn tried(question: &SearchQuestion, runs_max: u64, seconds: Option<f64>, args: &
         let found = threads.into_iter().filter_map(|thread| thread.join().expect("a search does not panic"));
         found.min_by_key(|failure| failure.run)
     });
-    let (runs, events, stuck) = (runs.into_inner(), events.into_inner(), stuck.into_inner());
+    let runs = runs.into_inner();
+    let events = events.into_inner();
+    let stuck = stuck.into_inner();
     Tried {
         runs,
         stuck,

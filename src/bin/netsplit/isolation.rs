@@ -141,7 +141,8 @@ fn to_text(shown: &dyn Display, file: &File, report: &Report) -> String {
         strongest.map_or(t!("no level: even read uncommitted forbids this"), |level| tr(level.name()));
     out += &field(t!("at most"), strongest);
     for anomaly in &judged.anomalies {
-        let (name, title) = (anomaly.phenomenon.name(), tr(anomaly.phenomenon.title()));
+        let name = anomaly.phenomenon.name();
+        let title = tr(anomaly.phenomenon.title());
         let name = if name == anomaly.phenomenon.title() { String::new() } else { format!(" ({name})") };
         let _ = writeln!(out, "\n{title}{name}\n  {}", anomaly.describe());
         for number in concerned(anomaly) {

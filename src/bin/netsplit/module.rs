@@ -20,7 +20,8 @@ pub fn compile(path: &Path, bytes: &[u8], arguments: &[String]) -> Result<Progra
 /// Makes the lab with this id available, if `path` is the build that the id names.
 pub fn register_lab(id: &str, path: &Path) -> Result<(), String> {
     let id = LabId::parse(id).ok_or("this run doesn't name a valid module and workload")?;
-    let (name, bytes) = (path.display().to_string(), read(path)?);
+    let name = path.display().to_string();
+    let bytes = read(path)?;
     let hash = ModuleHash::of(&bytes);
     if hash != id.module {
         return Err(format!(

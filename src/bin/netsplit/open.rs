@@ -145,7 +145,8 @@ fn search(args: &Args, runs: &[(usize, &Run)]) -> Result<String, String> {
     check_names("--topic", &args.topic, runs.iter().flat_map(|(_, run)| &run.topics).collect())?;
     let time =
         |option, text: &Option<String>| text.as_deref().map(|text| parse_time(option, text)).transpose();
-    let (from, until) = (time("--from", &args.from)?, time("--until", &args.until)?);
+    let from = time("--from", &args.from)?;
+    let until = time("--until", &args.until)?;
     let others = |all: &[String], wanted: &[String]| -> Vec<u16> {
         (0..)
             .zip(all)
@@ -202,12 +203,14 @@ fn check_names(option: &str, wanted: &[String], mut known: Vec<&String>) -> Resu
 
 fn line(run: &Run, event: u32, letters: usize) -> String {
     let event = run.event(event);
-    let (lane, text) = (run.lane(event.lane), shortened(&event.text, letters));
+    let lane = run.lane(event.lane);
+    let text = shortened(&event.text, letters);
     format!("    {} {:<6} {:>12}  {lane:<4} {text}\n", t!("line"), event.line, run.axis.label(event.at))
 }
 
 fn to_text(path: &Path, log: &Log, runs: &[(usize, &Run)]) -> String {
-    let (lines, unread) = (count(log.lines as usize, noun!("line")), log.unread_lines());
+    let lines = count(log.lines as usize, noun!("line"));
+    let unread = log.unread_lines();
     let mut out = field(t!("file"), path.display()) + &field(t!("format"), log.format.name());
     let all = count(log.runs.len(), noun!("run"));
     out += &field(
@@ -246,7 +249,8 @@ fn run_text(log: &Log, number: usize, run: &Run) -> String {
     counts.extend((run.spans.len() > notes).then(|| count(run.spans.len() - notes, span)));
     counts.extend((notes > 0).then(|| count(notes, noun!("note"))));
     let (from, until) = run.extent();
-    let (from, until) = (run.axis.label(from), run.axis.label(until));
+    let from = run.axis.label(from);
+    let until = run.axis.label(until);
     out +=
         &field(t!("events"), t!("{counts}, from {from} to {until}", counts = counts.join(", "), from, until));
     if !run.topics.is_empty() {

@@ -138,7 +138,8 @@ fn tick() {
 impl Task {
     /// Describes the progress so far, as in `searching: 1200 of 100000 schedules (1%) after 3 s`.
     fn describe(&self) -> String {
-        let (activity, seconds) = (&self.activity, self.began.elapsed().as_secs());
+        let activity = &self.activity;
+        let seconds = self.began.elapsed().as_secs();
         let done = DONE.load(Ordering::Relaxed);
         match self.count {
             Some((unit, Some(total))) if total > 0 => {

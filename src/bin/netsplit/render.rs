@@ -157,7 +157,8 @@ fn options(args: &Args, usual: FigureContent) -> Result<FigureOptions, String> {
         FigureContent::Diagram => export::FigureContent::Diagram,
         FigureContent::Both => export::FigureContent::Both,
     };
-    let (size, dark) = ((f64::from(args.width), f64::from(args.height)), args.theme == Theme::Dark);
+    let size = (f64::from(args.width), f64::from(args.height));
+    let dark = args.theme == Theme::Dark;
     Ok(FigureOptions { what, size, scale: args.scale, dark, big: args.big, span: span(args)? })
 }
 

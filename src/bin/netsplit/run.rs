@@ -144,7 +144,8 @@ fn ran(mut scenario: Scenario) -> Result<Ran, String> {
     // An interrupted run hasn't reached the moment that the recorded digest belongs to.
     let faithful =
         progress::is_interrupted() || scenario.digest.is_none_or(|recorded| recorded == digest as u32);
-    (scenario.shown, scenario.digest) = (world.when(), Some(digest as u32));
+    scenario.shown = world.when();
+    scenario.digest = Some(digest as u32);
     Ok(Ran { lab, scenario, world, outline, faithful })
 }
 
@@ -169,12 +170,14 @@ fn play_in_slices(scenario: &Scenario, world: &mut dyn Sim, trace: &mut Trace) {
 }
 
 fn to_text(ran: &Ran) -> String {
-    let (when, names) = (ran.world.when(), ran.world.node_names());
+    let when = ran.world.when();
+    let names = ran.world.node_names();
     let mut out =
         field(t!("lab"), t!("{lab} (seed {seed})", lab = short_id(&ran.scenario), seed = ran.scenario.seed));
     out += &field(t!("time"), FormattedMs(when.at));
     out += &field(t!("events"), when.events);
-    let (count, bytes) = (ran.world.message_count(), ran.outline.total_message_bytes());
+    let count = ran.world.message_count();
+    let bytes = ran.outline.total_message_bytes();
     out += &field(t!("messages"), t!("{count} ({bytes} bytes)", count, bytes));
     out += &field(t!("digest"), format!("{:016x}", ran.world.digest()));
     if !ran.faithful {
@@ -200,7 +203,8 @@ fn to_text(ran: &Ran) -> String {
     for verdict in verdicts {
         let _ = writeln!(out, "  {:<width$}  {}", verdict.property.label.text(), describe_status(&verdict));
         if let Some(violation) = &verdict.violation {
-            let (time, number) = (FormattedMs(violation.when.at), violation.when.events);
+            let time = FormattedMs(violation.when.at);
+            let number = violation.when.events;
             let line = violation.line.plain_text(names);
             let _ =
                 writeln!(out, "    {}", t!("at {time} (after event {number}): {line}", time, number, line));
@@ -272,7 +276,9 @@ fn verdict_json(verdict: &Verdict, names: &[String]) -> serde_json::Value {
 }
 
 fn to_json(ran: &Ran, why: Option<&Explanation>) -> String {
-    let (when, names, world) = (ran.world.when(), ran.world.node_names(), &ran.world);
+    let when = ran.world.when();
+    let names = ran.world.node_names();
+    let world = &ran.world;
     let milestone = |line: &StoryRecord| {
         json!({
             "at_ms": ms(line.when.at), "after": line.when.events, "name": line.line.milestone,

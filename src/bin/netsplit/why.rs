@@ -66,7 +66,8 @@ fn question(player: &Player, what: &str) -> Result<Question, String> {
     if is_meant("status") {
         return Ok(Question::Status);
     }
-    let (lab, verdicts) = (player.lab(), player.world().verdicts());
+    let lab = player.lab();
+    let verdicts = player.world().verdicts();
     let verdict = verdicts.iter().find(|verdict| has_name(verdict.property.label));
     if let Some(verdict) = verdict.filter(|verdict| verdict.standing == PropertyStatus::Violated) {
         return Ok(Question::Property(verdict.property.label.id()));

@@ -34,7 +34,8 @@ impl TopicPage {
 pub fn topic_bar_view(lab: &str, current: TopicPage) -> Html {
     let title = labs::cards().find(|card| card.id == lab).map_or("", |card| tr(card.title));
     let link = |page: TopicPage, name: &'static str| {
-        let (plain, is_current) = (page.address(lab), page == current);
+        let plain = page.address(lab);
+        let is_current = page == current;
         // From an exercise, *Practice* leads up to the topic's list.
         let leads_up = is_current && page == TopicPage::Practice;
         let href = if leads_up { plain } else { platform::resuming_address(&plain) };

@@ -112,7 +112,8 @@ impl Component for HomePageDemo {
         let Some(element) = self.stage.cast::<web_sys::Element>().filter(|_| self.observers.is_none()) else {
             return;
         };
-        let (size, sight) = (ctx.link().clone(), ctx.link().clone());
+        let size = ctx.link().clone();
+        let sight = ctx.link().clone();
         let sized =
             SizeObserver::new(&element, move |width, height| size.send_message(Event::Size(width, height)));
         let seen = VisibilityObserver::new(&element, move |seen| sight.send_message(Event::Seen(seen)));
@@ -160,8 +161,8 @@ impl Component for HomePageDemo {
             return html! { <p class="hint loading" role="status">{ t!("Loading…") }</p> };
         };
         let player = run.playback.player();
-        let (slow, open) =
-            (run.playback.player_at_last_panel_refresh(Side::Left).clone(), ctx.link().callback(Event::Open));
+        let slow = run.playback.player_at_last_panel_refresh(Side::Left).clone();
+        let open = ctx.link().callback(Event::Open);
         let links = links(&slow, &open);
         html! {
             <section class="hero" aria-label={t!("Try it")} data-lab={demo_lab().id} data-time={format_decimal(player.current_instant().at as i64, 3)}
@@ -269,7 +270,8 @@ impl Run {
     fn handle_event(&mut self, event: Event) {
         let input = match event {
             Event::Play(wanted) => {
-                (self.wanted, self.touched) = (wanted, true);
+                self.wanted = wanted;
+                self.touched = true;
                 return;
             }
             Event::Do(Msg::Act(input)) => input,
@@ -288,7 +290,8 @@ fn sentence(player: &Player) -> Html {
 
 /// Renders the link that opens the lab at the current moment.
 fn links(player: &PlayerHandle, open: &Callback<MouseEvent>) -> Html {
-    let (player, open) = (player.clone(), open.clone());
+    let player = player.clone();
+    let open = open.clone();
     memo_view_by_version((player.revision(), 1), move || {
         let here = route::address(&player.get().to_scenario());
         html! { <a class="btn" href={here} onclick={open.clone()}>{ t!("Open the lab") }</a> }

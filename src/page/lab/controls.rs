@@ -164,8 +164,8 @@ impl LabPage {
     }
 
     fn goal_line(&self, ctx: &Context<Self>) -> Html {
-        let (player, away) =
-            (self.playback.player_at_last_panel_refresh(Side::Left).clone(), self.playback.is_caption_hidden);
+        let player = self.playback.player_at_last_panel_refresh(Side::Left).clone();
+        let away = self.playback.is_caption_hidden;
         let close = ctx.link().callback(|()| Event::CloseCaption);
         // An embed has no panel for an incident's card. Its author's own words come first.
         let is_untold = self.place.is_embedded()

@@ -13,7 +13,8 @@ impl LabPage {
             active_lesson.handle_msg(turn, &mut self.playback.player_mut());
             // A tool whose button has gone must not stay armed.
             if had_tools && !active_lesson.has_tools() {
-                (self.playback.tool, self.playback.selection) = (self.playback.default_tool, None);
+                self.playback.tool = self.playback.default_tool;
+                self.playback.selection = None;
             }
             self.playback.notice = None;
         }

@@ -132,7 +132,8 @@ impl Component for LabPage {
         start_slice(platform::now);
         let (mut playback, active_lesson) = open_run(&ctx.props().route);
         let tool = place.initial_tool(&playback.player(), active_lesson.is_some());
-        (playback.tool, playback.default_tool) = (tool, tool);
+        playback.tool = tool;
+        playback.default_tool = tool;
         if let HostMode::Embedded(embedding) = &place {
             embedding.apply_to(&mut playback);
         } else {

@@ -34,7 +34,8 @@ impl LabPage {
     pub(super) fn defer_command_until_role_exists(&mut self, command: HostCommand, role: &RoleNotHeld) {
         if let Some(same) = self.pending_commands.iter_mut().find(|other| other.command.line == command.line)
         {
-            let (first, second) = (same.command.answer.clone(), command.answer);
+            let first = same.command.answer.clone();
+            let second = command.answer;
             same.command.answer = Callback::from(move |why: Option<String>| {
                 first.emit(why.clone());
                 second.emit(why);

@@ -19,7 +19,8 @@ pub fn run_status_view((handle, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
             repairs.iter().any(|input| matches!(input, Input::Set { key, .. } if key == setting));
         is_injected.then(|| html! { <span class="chip injected">{ name }{ " " }<b>{ value }</b></span> })
     };
-    let (least, most) = (value("delay_min"), value("delay_max"));
+    let least = value("delay_min");
+    let most = value("delay_max");
     let delay = if least == most { format!("{most} ms") } else { format!("{least}–{most} ms") };
     let here = player.current_instant();
     html! {

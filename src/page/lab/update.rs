@@ -169,7 +169,8 @@ impl LabPage {
         {
             return None;
         }
-        let (player, selection) = (self.playback.current_player(Side::Left), self.playback.selection);
+        let player = self.playback.current_player(Side::Left);
+        let selection = self.playback.selection;
         let room = self.panels.as_ref().is_some_and(|panels| panels.is_presenting());
         keys::msg_for_key_event(event, player, selection, self.active_lesson.is_some(), room)
             .filter(|msg| !self.place.leaves_key_to_host(&event.key(), msg))

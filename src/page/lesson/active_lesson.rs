@@ -332,8 +332,11 @@ impl ActiveLesson for GuidedLesson {
     }
 
     fn card_view(&self, player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
-        let (player, dispatch) = (player.clone(), dispatch.clone());
-        let (guide, refused, id) = (self.guide.clone(), self.refused.clone(), self.id().to_owned());
+        let player = player.clone();
+        let dispatch = dispatch.clone();
+        let guide = self.guide.clone();
+        let refused = self.refused.clone();
+        let id = self.id().to_owned();
         let print = route::handout_address(&self.which);
         let strayed = guide.off_script(&player.get()).is_some();
         let is_skipping = self.is_skipping();
@@ -341,7 +344,8 @@ impl ActiveLesson for GuidedLesson {
             let player = player.get();
             let next = if *guide.state() == State::Over { next(&id) } else { None };
             let next = next.as_ref().map(|(id, title)| (*id, &**title));
-            let (refused, print) = (refused.as_deref(), print.clone());
+            let refused = refused.as_deref();
+            let print = print.clone();
             let stands = LessonCardProps {
                 id: &id,
                 guide: &guide,

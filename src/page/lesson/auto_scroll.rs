@@ -34,7 +34,8 @@ pub fn ScrollToNewestText(props: &Props) -> Html {
 /// Scrolls to the top of the text or of the feedback, then further if needed to reveal the newest text. If
 /// the newest text doesn't fit, its beginning is shown.
 fn scroll(place: &Element) -> Option<()> {
-    let (text, newest) = (place.parent_element()?, place.previous_element_sibling()?);
+    let text = place.parent_element()?;
+    let newest = place.previous_element_sibling()?;
     let origin = text.get_bounding_client_rect().top() - f64::from(text.scroll_top());
     let top = |element: &Element| element.get_bounding_client_rect().top() - origin - MARGIN;
     let feedback = text.query_selector(".feedback").ok()?.as_ref().map_or(0.0, top);

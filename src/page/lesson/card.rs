@@ -77,7 +77,8 @@ pub fn lesson_card_view(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> H
 
 /// Renders the text and question that the current step has revealed so far.
 fn step(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
-    let (guide, glossary) = (lesson.guide, lesson.glossary());
+    let guide = lesson.guide;
+    let glossary = lesson.glossary();
     let heading = html! { <h2>{ guide.heading().unwrap_or(&guide.lesson().title).to_owned() }</h2> };
     if *guide.state() == State::Tasked {
         return html! { <>{ heading }{ task::open_task_view(guide, lesson.player, glossary) }</> };
@@ -133,7 +134,8 @@ fn dots(step: usize, steps: usize) -> Html {
 
 /// Renders a question. Once it is answered, both the reader's answer and the correct answer stay marked.
 fn ask(question: &Question, lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
-    let (guide, player) = (lesson.guide, lesson.player);
+    let guide = lesson.guide;
+    let player = lesson.player;
     let open = *guide.state() == State::Asking && lesson.stray().is_none();
     let text = inline_text_view(&guide.asked(&question.text, player), lesson.glossary());
     let Answers::Choose(choices) = &question.answers else {
@@ -166,7 +168,8 @@ pub fn answer_letter(place: usize) -> char {
 /// Renders one answer button. After the reader answers, the chosen and correct options are marked with both a
 /// symbol and text.
 fn option(i: usize, choice: &Choice, open: bool, lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
-    let (guide, player) = (lesson.guide, lesson.player);
+    let guide = lesson.guide;
+    let player = lesson.player;
     let chosen = guide.answer() == Some(&Answer::Choice(i));
     let is_revealed = guide.answer().is_some() && !guide.is_answer_untested();
     let mark = (is_revealed && (chosen || choice.right)).then_some(choice.right);

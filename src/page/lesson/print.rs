@@ -142,12 +142,14 @@ impl Component for Pages {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let (link, has_work) = (ctx.link().clone(), !self.is_stopped && !self.maker.is_finished());
+        let link = ctx.link().clone();
+        let has_work = !self.is_stopped && !self.maker.is_finished();
         self.next_slice = has_work.then(|| Timeout::new(0, move || link.send_message(Event::Work)));
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (Pages { lesson, sheets, .. }, is_finished) = (self, self.maker.is_finished());
+        let Pages { lesson, sheets, .. } = self;
+        let is_finished = self.maker.is_finished();
         let link = route::lesson_source_address(&ctx.props().which.0, 0);
         let address = platform::full_address(&link);
         let (model, summary) = lesson.summary.as_ref().and_then(|parts| parts.split_last()).unzip();
@@ -186,8 +188,9 @@ impl Pages {
 
     /// Says how far the handout has come. This is printed too, so that nobody takes a part for the whole.
     fn progress(&self, ctx: &Context<Self>) -> Html {
-        let (done, steps, time) =
-            (self.sheets.len(), self.lesson.steps.len(), self.player.current_instant().at);
+        let done = self.sheets.len();
+        let steps = self.lesson.steps.len();
+        let time = self.player.current_instant().at;
         let label = t!("The handout isn't finished yet.");
         html! {
             <p class="unfinished">

@@ -9,7 +9,8 @@ use netsplit_sim::NodeId;
 
 /// Collects the lesson's current status for the notes window.
 pub fn lesson_status_for_notes_window(guide: &Guide, player: &Player) -> LessonStatus {
-    let (lesson, step) = (guide.lesson(), guide.step());
+    let lesson = guide.lesson();
+    let step = guide.step();
     let question = guide.question().map(|question| &question.text);
     let (before, after) = guide.around_question();
     let coming = guide.next_section().map(|section| (section.heading.clone(), lines(section).join(" ")));

@@ -66,7 +66,8 @@ fn Summaries(props: &Props) -> Html {
     let is_chosen = |topic: &Topic| wanted.contains(&topic.id);
     let choice = |topic: &Topic| {
         let toggled = all.iter().filter(|other| is_chosen(other) != (other.id == topic.id));
-        let (toggled, set) = (toggled.map(|other| other.id.clone()).collect::<Vec<_>>(), wanted.setter());
+        let toggled = toggled.map(|other| other.id.clone()).collect::<Vec<_>>();
+        let set = wanted.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
             platform::set_address(&route::summaries_address(&toggled));
             set.set(toggled.clone());

@@ -41,12 +41,14 @@ type Press = Rc<Cell<Option<(f64, Stretch, bool)>>>;
 
 #[component]
 pub fn DiagramPanel(props: &Props) -> Html {
-    let (place, press) = (use_node_ref(), use_memo((), |()| Cell::new(None)));
+    let place = use_node_ref();
+    let press = use_memo((), |()| Cell::new(None));
     let surface = Surface { part: props.part.clone(), size: use_size(&place), svg: use_node_ref() };
     use_effect_with((place.clone(), surface.clone()), |(place, surface)| {
         // Yew's wheel listeners can't be used, because they are passive and so can't stop the browser from
         // zooming too.
-        let (surface, options) = (surface.clone(), EventListenerOptions::enable_prevent_default());
+        let surface = surface.clone();
+        let options = EventListenerOptions::enable_prevent_default();
         let listener = place.cast::<Element>().map(|element| {
             EventListener::new_with_options(&element, "wheel", options, move |event| {
                 surface.wheel(event.unchecked_ref());
@@ -55,7 +57,8 @@ pub fn DiagramPanel(props: &Props) -> Html {
         move || drop(listener)
     });
     let on = |handle: fn(&Surface, &Press, &PointerEvent)| {
-        let (surface, press) = (surface.clone(), press.clone());
+        let surface = surface.clone();
+        let press = press.clone();
         move |event: PointerEvent| handle(&surface, &press, &event)
     };
     let zoom = |factor: f64| {
@@ -91,9 +94,11 @@ impl Surface {
     }
 
     fn with_diagram<T>(&self, read: impl FnOnce(&Diagram) -> T) -> T {
-        let (run, view, geometry) =
-            (self.part.opened.run(), self.part.opened.view.borrow(), &self.geometry());
-        let (visibility, cone) = (&view.visibility, view.cone.as_ref());
+        let run = self.part.opened.run();
+        let view = self.part.opened.view.borrow();
+        let geometry = &self.geometry();
+        let visibility = &view.visibility;
+        let cone = view.cone.as_ref();
         read(&Diagram {
             run,
             geometry,
@@ -137,7 +142,8 @@ impl Surface {
 
     /// Sets the diagram's tooltip to the text of the event under the pointer.
     fn hover(&self, event: &PointerEvent) {
-        let (point, run) = (self.point(event), self.part.opened.run());
+        let point = self.point(event);
+        let run = self.part.opened.run();
         let text = self
             .with_diagram(|diagram| diagram.event_at(point, REACH / 2.0))
             .map_or("", |event| &run.event(event).text);
@@ -178,7 +184,8 @@ impl Surface {
     }
 
     fn zoom_at_selection(&self, factor: f64) {
-        let (run, stretch) = (self.part.opened.run(), self.stretch());
+        let run = self.part.opened.run();
+        let stretch = self.stretch();
         let at = run.event(self.part.opened.view.borrow().selected).at as f64;
         let fixed = if (stretch.from..=stretch.until).contains(&at) {
             at

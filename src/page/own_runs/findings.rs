@@ -11,7 +11,8 @@ use yew::prelude::*;
 const LINES_MAX: usize = 16;
 
 pub fn findings_view(part: &PartProps) -> Html {
-    let (log, run) = (&part.opened.log, part.opened.run());
+    let log = &part.opened.log;
+    let run = part.opened.run();
     let mut checks: Vec<&Check> = run.checks.iter().collect();
     checks.sort_by_key(|check| check.status != CheckStatus::Violated);
     html! {
@@ -32,7 +33,9 @@ pub fn findings_view(part: &PartProps) -> Html {
 
 /// Renders links to related pages, such as the lab and the consistency board.
 pub fn links_view(part: &PartProps) -> Html {
-    let (log, run, view) = (&part.opened.log, part.opened.run(), part.opened.view.borrow());
+    let log = &part.opened.log;
+    let run = part.opened.run();
+    let view = part.opened.view.borrow();
     let ours = (log.format == Format::Course)
         .then(|| counterpart(run, view.finding(run).map_or(view.selected, |finding| finding.at)));
     let board = if run.findings.is_empty() {
@@ -65,7 +68,8 @@ pub fn links_view(part: &PartProps) -> Html {
 }
 
 fn finding_view(part: &PartProps, index: usize, finding: &Finding) -> Html {
-    let (run, is_shown) = (part.opened.run(), part.opened.view.borrow().finding == Some(index));
+    let run = part.opened.run();
+    let is_shown = part.opened.view.borrow().finding == Some(index);
     let mut events = finding.events.clone();
     events.dedup_by_key(|event| run.event(*event).line);
     let line = |event: &u32| line_button(part, *event);

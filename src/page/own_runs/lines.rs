@@ -32,11 +32,14 @@ pub fn step_of_key(event: &KeyboardEvent) -> Option<Action> {
 
 #[component]
 pub fn LineList(part: &PartProps) -> Html {
-    let (place, top) = (use_node_ref(), use_state_eq(|| 0_usize));
+    let place = use_node_ref();
+    let top = use_state_eq(|| 0_usize);
     let rows = use_size(&place).1 as usize / ROW;
     let view = part.opened.view.borrow();
     use_effect_with((part.version, rows), {
-        let (place, top, selected) = (place.clone(), top.clone(), view.place());
+        let place = place.clone();
+        let top = top.clone();
+        let selected = view.place();
         move |_| {
             let Some(list) = place.cast::<Element>().filter(|_| rows > 0) else { return };
             let first = (list.scroll_top().max(0) as usize).div_ceil(ROW);
@@ -65,8 +68,10 @@ pub fn LineList(part: &PartProps) -> Html {
 }
 
 fn row(part: &PartProps, place: usize) -> Html {
-    let (run, view) = (part.opened.run(), part.opened.view.borrow());
-    let (index, event) = (view.listed[place], run.event(view.listed[place]));
+    let run = part.opened.run();
+    let view = part.opened.view.borrow();
+    let index = view.listed[place];
+    let event = run.event(view.listed[place]);
     let class = class!(
         run.spans.is_empty().then(|| topic_class(event.topic)),
         event.is_unread.then_some("unread"),

@@ -61,7 +61,9 @@ pub fn NodePicker(props: &Props) -> Html {
 fn line_view(props: &Props, line: ExampleLine) -> Html {
     let line = Rc::new(line);
     let choose = |word: Option<usize>| {
-        let (text, opened, line) = (props.text.clone(), props.opened.clone(), line.clone());
+        let text = props.text.clone();
+        let opened = props.opened.clone();
+        let line = line.clone();
         props.send.reform(move |_| match word {
             Some(word) if !opened.as_ref().is_some_and(|opened| line.is_familiar(word, &opened.log)) => {
                 Event::Picked(expression_for(&text, &line, word))

@@ -135,7 +135,8 @@ impl Component for OwnRunsPage {
             let value = query::value(&ctx.props().query, name)?;
             Some(query::decoded(value).into_owned())
         };
-        let (pattern, from) = (parameter("regex").unwrap_or_default(), parameter("from"));
+        let pattern = parameter("regex").unwrap_or_default();
+        let from = parameter("from");
         let is_overview = platform::hash().starts_with(OVERVIEW);
         let kept = KEPT.with_borrow(Clone::clone).filter(|kept| !is_overview && kept.source.from == from);
         let mut page = OwnRunsPage {
@@ -169,7 +170,9 @@ impl Component for OwnRunsPage {
         let mut hints =
             parsing.or(self.reading.as_ref().map(|reading| &reading.hints)).cloned().unwrap_or_default();
         if !matches!(event, Event::Advanced(_) | Event::Toggle(_)) {
-            (self.is_loading, self.task, self.percent) = (matches!(event, Event::Chosen(_)), None, None);
+            self.is_loading = matches!(event, Event::Chosen(_));
+            self.task = None;
+            self.percent = None;
         }
         match event {
             Event::Chosen(file) => {
@@ -190,7 +193,8 @@ impl Component for OwnRunsPage {
             Event::Stop => {}
             Event::Toggle(form) => self.form = (self.form != Some(form)).then_some(form),
             Event::Close => {
-                (self.pattern, self.reading) = (self.pattern_for_next_file(), None);
+                self.pattern = self.pattern_for_next_file();
+                self.reading = None;
                 KEPT.set(None);
             }
         }
@@ -295,7 +299,8 @@ impl OwnRunsPage {
 
     /// Starts to parse a file. Whatever is open stays open until that is done.
     fn read(&mut self, ctx: &Context<Self>, source: Rc<Source>, hints: Hints) {
-        let (task, link) = (Rc::downgrade(self.task.insert(Rc::new(hints.clone()))), ctx.link().clone());
+        let task = Rc::downgrade(self.task.insert(Rc::new(hints.clone())));
+        let link = ctx.link().clone();
         self.is_loading = true;
         wasm_bindgen_futures::spawn_local(async move {
             if let Some(log) = parse(&source.text, &hints, &task, &link).await {
@@ -322,7 +327,8 @@ async fn parse(
     let progress = Progress::default();
     let mut reader =
         std::pin::pin!(netsplit_own_runs::read_corrected(text, pattern.as_ref(), corrections, &progress));
-    let (mut shown, mut result) = (None, None);
+    let mut shown = None;
+    let mut result = None;
     loop {
         // Loading the file before the first slice, and drawing it after the last, each need a turn of their own.
         TimeoutFuture::new(0).await;

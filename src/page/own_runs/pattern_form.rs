@@ -30,7 +30,8 @@ pub fn PatternForm(props: &Props) -> Html {
     let is_copied = use_state(|| false);
     let pattern = (!typed.is_empty()).then(|| Pattern::new(&typed)).transpose();
     let oninput = {
-        let (typed, is_copied) = (typed.clone(), is_copied.clone());
+        let typed = typed.clone();
+        let is_copied = is_copied.clone();
         move |event: InputEvent| {
             typed.set(event.target_unchecked_into::<HtmlInputElement>().value());
             is_copied.set(false);
@@ -44,7 +45,8 @@ pub fn PatternForm(props: &Props) -> Html {
         }
     });
     let copy = {
-        let (link, is_copied) = (platform::full_address(&address(&typed, None)), is_copied.clone());
+        let link = platform::full_address(&address(&typed, None));
+        let is_copied = is_copied.clone();
         move |_| {
             let is_copied = is_copied.clone();
             platform::copy_then(&link, move || is_copied.set(true));

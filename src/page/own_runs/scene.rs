@@ -17,7 +17,8 @@ const STAGE_HEIGHT: f64 = 250.0;
 pub fn ScenePanel(part: &PartProps) -> Html {
     let place = use_node_ref();
     let (width, _) = use_size(&place);
-    let (run, selected) = (part.opened.run(), part.opened.view.borrow().selected);
+    let run = part.opened.run();
+    let selected = part.opened.view.borrow().selected;
     let scene = if width < 1.0 {
         Html::default()
     } else if part.opened.log.format.has_traces() {
@@ -39,7 +40,8 @@ pub fn ScenePanel(part: &PartProps) -> Html {
 }
 
 fn trace_view(part: &PartProps, width: f64) -> Html {
-    let (run, view) = (part.opened.run(), part.opened.view.borrow());
+    let run = part.opened.run();
+    let view = part.opened.view.borrow();
     let Some((waterfall, spans)) = waterfall(run, view.selected) else {
         return Html::default();
     };

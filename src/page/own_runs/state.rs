@@ -111,7 +111,8 @@ impl View {
     }
 
     pub fn apply(&mut self, log: &Log, action: Action) {
-        let (run, query) = (&log.runs[self.run], self.query.clone());
+        let run = &log.runs[self.run];
+        let query = self.query.clone();
         match action {
             Action::Show(stretch) => {
                 self.stretch = stretch;
@@ -158,7 +159,8 @@ impl View {
     }
 
     fn select(&mut self, run: &Run, event: u32) {
-        (self.selected, self.has_chosen) = (event, true);
+        self.selected = event;
+        self.has_chosen = true;
         self.stretch = self.stretch.including(run.event(event).at);
     }
 

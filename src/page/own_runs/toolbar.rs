@@ -22,7 +22,8 @@ const PLAY_STEP: u32 = 250;
 const LANE_SWITCHES_MAX: usize = 24;
 
 pub fn file_bar((part, send, shown_form): &(PartProps, Callback<Event>, Option<Form>)) -> Html {
-    let (opened, log) = (&part.opened, &part.opened.log);
+    let opened = &part.opened;
+    let log = &part.opened.log;
     let shown = opened.view.borrow().run;
     let choose = part.act.reform(|event: web_sys::Event| {
         Action::ShowRun(event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize)
@@ -37,7 +38,8 @@ pub fn file_bar((part, send, shown_form): &(PartProps, Callback<Event>, Option<F
         html! { <button class="btn" aria-expanded={(*shown_form == Some(form)).to_string()} {onclick}>{ label }</button> }
     };
     let examples: Vec<String> = log.node_examples.iter().map(|name| t!("“{name}”", name)).collect();
-    let (lines, unread) = (u64::from(log.lines), opened.unread_lines);
+    let lines = u64::from(log.lines);
+    let unread = opened.unread_lines;
     html! {
         <div class="own-file">
             <h1>{ &opened.name }</h1>
@@ -65,7 +67,8 @@ pub fn file_bar((part, send, shown_form): &(PartProps, Callback<Event>, Option<F
 }
 
 pub fn switches(part: &PartProps) -> Html {
-    let (run, view) = (part.opened.run(), part.opened.view.borrow());
+    let run = part.opened.run();
+    let view = part.opened.view.borrow();
     let switch = |name: &str, colour: Option<&str>, is_off: bool, action: Action| {
         let onclick = part.act.reform(move |_| action.clone());
         html! { <button class={class!("own-switch", colour)} aria-pressed={(!is_off).to_string()} {onclick}>{ name }</button> }
@@ -92,7 +95,9 @@ pub fn switches(part: &PartProps) -> Html {
 
 #[component]
 pub fn LineControls(part: &PartProps) -> Html {
-    let (run, view, act) = (part.opened.run(), part.opened.view.borrow(), &part.act);
+    let run = part.opened.run();
+    let view = part.opened.view.borrow();
+    let act = &part.act;
     let wants_to_play = use_state_eq(|| false);
     let is_playing = *wants_to_play && view.listed.last().is_some_and(|last| *last > view.selected);
     use_effect_with((is_playing, act.clone()), {

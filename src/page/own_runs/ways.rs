@@ -51,7 +51,8 @@ fn guide_link() -> Html {
 
 #[component]
 pub fn RecentModules() -> Html {
-    let (modules, redraw) = (recent::all(), use_force_update());
+    let modules = recent::all();
+    let redraw = use_force_update();
     let forget = move |_| {
         recent::forget_all();
         platform::focus_first(&[".own-drop input"]);

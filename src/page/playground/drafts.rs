@@ -75,7 +75,8 @@ impl Draft {
         let open = platform::kept(OPEN).and_then(|number| read(number.parse().ok()?));
         open.filter(|draft| draft.running == program.source && draft.exercise == exercise).unwrap_or_else(
             || {
-                let (running, text) = (program.source.to_owned(), program.source.to_owned());
+                let running = program.source.to_owned();
+                let text = program.source.to_owned();
                 Draft {
                     number: None,
                     stored: None,

@@ -71,10 +71,8 @@ async fn fetch_code(query: String) -> Result<String, String> {
 /// # Errors
 /// Fails if either can't be downloaded.
 pub async fn load_editor() -> Result<(), LoadError> {
-    let (styles, script) = (
-        platform::load_style_sheet("playground/playground.css"),
-        platform::load_script("playground/editor.js"),
-    );
+    let styles = platform::load_style_sheet("playground/playground.css");
+    let script = platform::load_script("playground/editor.js");
     styles.await.and(script.await).ok_or(LoadError)?;
     WORKBENCH.load().await.map(drop)
 }

@@ -112,7 +112,8 @@ fn my_code_view(current: &Draft, act: &Callback<Action>, dispatch: &Callback<Msg
             </li>
         }
     };
-    let (exercise, dispatch) = (current.exercise.clone(), dispatch.clone());
+    let exercise = current.exercise.clone();
+    let dispatch = dispatch.clone();
     let onchange =
         Callback::from(move |event: Event| spawn_local(open_file(event, exercise.clone(), dispatch.clone())));
     let all = drafts::all();

@@ -132,7 +132,8 @@ impl Component for Workbench {
                 if platform::confirm(t!("Delete this code from the browser? This can't be undone.")) {
                     drafts::delete(number);
                     if self.draft.number == Some(number) {
-                        (self.draft.number, self.is_saved) = (None, None);
+                        self.draft.number = None;
+                        self.is_saved = None;
                     }
                 }
             }
@@ -209,7 +210,8 @@ fn closes_menu(event: &web_sys::Event) -> bool {
 impl Workbench {
     /// Replays the run with the editor's code, provided that the code loads.
     fn run_draft(&mut self, ctx: &Context<Self>) {
-        (self.pause, self.are_marks_stale) = (None, true);
+        self.pause = None;
+        self.are_marks_stale = true;
         let WorkbenchProps { player, dispatch, .. } = ctx.props();
         let Some(lab) = labs::find(&program_id(&self.draft.text, Some(&self.draft.exercise))) else { return };
         self.load_mistake = Program::of(lab).and_then(|program| program.load_mistake.as_ref());

@@ -118,7 +118,8 @@ async fn open_module(name: &str, bytes: Rc<[u8]>) -> Result<(), String> {
 
 /// Returns where a new module leads, and what to tell the reader about that.
 fn destination(name: &str, detected: &LabId, detection: Detection) -> (String, Option<String>) {
-    let (hash, workload) = (detected.module, detected.options.workload);
+    let hash = detected.module;
+    let workload = detected.options.workload;
     // The module that a link asks for belongs to that link, whatever it serves.
     if ON_STAGE.with_borrow(Option::is_none) && current_lab().is_some_and(|id| id.module == hash) {
         return (platform::hash(), None);

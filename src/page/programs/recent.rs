@@ -20,7 +20,8 @@ pub struct Recent {
 pub fn all() -> Vec<Recent> {
     let read = |line: &str| {
         let mut fields = line.split('\t').map(str::to_owned);
-        let (hash, address) = (fields.next()?, fields.next().filter(|address| address.starts_with('#'))?);
+        let hash = fields.next()?;
+        let address = fields.next().filter(|address| address.starts_with('#'))?;
         Some(Recent { hash, address, about: fields.next()?, name: fields.next()? })
     };
     platform::stored(KEY).unwrap_or_default().lines().filter_map(read).collect()

@@ -86,7 +86,8 @@ impl Component for Toast {
                 let link = ctx.link().clone();
                 self.timeout = (kind == Kind::Note)
                     .then(|| Timeout::new(NOTE_MS, move || link.send_message(Event::Hide)));
-                (self.shown, self.address) = (Some((kind, text)), platform::hash());
+                self.shown = Some((kind, text));
+                self.address = platform::hash();
             }
             Event::Navigated if self.address == platform::hash() => {}
             Event::Hide | Event::Navigated => self.shown = None,

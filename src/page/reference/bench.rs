@@ -101,7 +101,8 @@ impl Component for BenchmarkPage {
         let link = ctx.link().clone();
         match event {
             Event::Start => {
-                (self.running, self.figures) = (true, Vec::new());
+                self.running = true;
+                self.figures = Vec::new();
                 spawn_local(async move {
                     let _ = measure(&link).await;
                 });
@@ -182,7 +183,8 @@ fn trials() -> impl Iterator<Item = (String, Rc<Route>, Option<&'static Lab>)> {
             seed: 1,
             ..Scenario::default()
         };
-        let (title, size) = (tr(lab.about.title), tr(name));
+        let title = tr(lab.about.title);
+        let size = tr(name);
         let name = if busy {
             t!("{lab}, {size}, while searching", lab = title, size)
         } else {
@@ -222,7 +224,8 @@ impl BenchmarkPage {
         else {
             return false;
         };
-        let (number, now) = (search.lab, platform::now());
+        let number = search.lab;
+        let now = platform::now();
         let Some(JobProgress::SearchProgress(tried)) = told.update.map(|update| update.reply) else {
             self.searched(number, None, link);
             return true;
@@ -235,7 +238,8 @@ impl BenchmarkPage {
         if span < SEARCH_MEASUREMENT_MS {
             return false;
         }
-        let (runs, events) = ((tried.runs - first.runs) as f64, (tried.events - first.events) as f64);
+        let runs = (tried.runs - first.runs) as f64;
+        let events = (tried.events - first.events) as f64;
         self.searched(number, Some((runs / span * 1_000.0, events / span * 1_000.0)), link);
         true
     }
@@ -245,7 +249,8 @@ impl BenchmarkPage {
         let value = rates.map_or_else(
             || t!("search failed").to_owned(),
             |(runs, events)| {
-                let (short, long) = ((events / 200.0) as u64, (events / runs) as u64);
+                let short = (events / 200.0) as u64;
+                let long = (events / runs) as u64;
                 t!(
                     "{short} with 200 events, {long} with {events}",
                     short = thousands(short),
@@ -310,7 +315,8 @@ async fn measure(link: &Scope<BenchmarkPage>) -> Option<()> {
             let Ok(mut player) = Player::new(Setup::new(lab, owned(settings), 1)) else { continue };
             record(&mut player, link).await?;
             let (median, worst) = seeks(&mut player, link).await?;
-            let (events, load) = (player.recording_end().events, tr(load));
+            let events = player.recording_end().events;
+            let load = tr(load);
             tell(
                 t!(
                     "{lab}, {load}: time to jump within {events} events, median and maximum",
@@ -353,7 +359,8 @@ fn fork_and_digest(lab: &'static Lab) -> (f64, f64) {
     let Ok(mut world) = lab.build(&[], 1) else { return (0.0, 0.0) };
     world.run(When { at: u64::MAX, events: 5_000 }, None);
     let time = |each: &mut dyn FnMut()| {
-        let (start, mut rounds) = (platform::now(), 0.0);
+        let start = platform::now();
+        let mut rounds = 0.0;
         while platform::now() - start < SPAN / 2.0 {
             (0..100).for_each(|_| each());
             rounds += 100.0;
@@ -382,7 +389,8 @@ async fn record(player: &mut Player, link: &Scope<BenchmarkPage>) -> Option<()> 
 
 /// Seeks to instants spread across the run, and returns the median and worst seek times in ms.
 async fn seeks(player: &mut Player, link: &Scope<BenchmarkPage>) -> Option<(f64, f64)> {
-    let (end, begun) = (player.recording_end(), platform::now());
+    let end = player.recording_end();
+    let begun = platform::now();
     let mut times = Vec::new();
     for i in 0..41 {
         let place = i * 7_919 % 41;

@@ -65,7 +65,8 @@ pub fn msg_for_key_event(
         return None;
     }
     let control = event.ctrl_key() || event.meta_key();
-    let (alt, shift) = (event.alt_key(), event.shift_key());
+    let alt = event.alt_key();
+    let shift = event.shift_key();
     msg_for_key(&KeyPress { key: &key, code: &event.code(), alt, shift, control }, player, selection).map(
         |msg| match (&*key, lesson) {
             // Presentation clickers step through a lesson. Some send arrow keys instead of Page Up and Page

@@ -23,9 +23,11 @@ pub struct MainButtonProps {
 pub fn MainButton(props: &MainButtonProps) -> Html {
     // This text sets the width, so that the buttons don't move whenever the value changes.
     let widest = use_mut_ref(String::new);
-    let (player, node) = (props.player.get(), props.node);
+    let player = props.player.get();
+    let node = props.node;
     let Some(command) = primary_protocol_command(player.world()) else { return Html::default() };
-    let (name, small) = (tr(command.label), props.is_small.then_some("small"));
+    let name = tr(command.label);
+    let small = props.is_small.then_some("small");
     let details = move || Msg::Dialog(Some(Dialog::Command(command.name, node)));
     let work = main_work(&player, node);
     let label = work.as_ref().map_or(name, |work| &work.label).to_owned();

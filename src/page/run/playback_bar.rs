@@ -16,7 +16,8 @@ use yew::prelude::*;
 /// Renders the playback controls for one or more synchronised runs. The controls reflect the state of the
 /// first run.
 pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> Html {
-    let (runs, time) = (playback.players_for_controls(), playback.playhead_time_us());
+    let runs = playback.players_for_controls();
+    let time = playback.playhead_time_us();
     let player = runs[0].get();
     let running = player.is_playing();
     let has_vectors = playback.shows_vector_clocks
@@ -152,7 +153,8 @@ fn TimeSlider(props: &RailProps) -> Html {
         })
     };
     let up = {
-        let (resting, seek) = (resting.clone(), props.seek.clone());
+        let resting = resting.clone();
+        let seek = props.seek.clone();
         Callback::from(move |event: PointerEvent| {
             if resting.borrow_mut().take().is_some() {
                 seek.emit(asked(event.target_unchecked_into()));
@@ -161,7 +163,8 @@ fn TimeSlider(props: &RailProps) -> Html {
     };
     // The touch turned into a page scroll. Restore the slider's value, because the browser won't.
     let cancel = {
-        let (resting, ms) = (resting.clone(), props.ms);
+        let resting = resting.clone();
+        let ms = props.ms;
         Callback::from(move |event: PointerEvent| {
             if resting.borrow_mut().take().is_some() {
                 event.target_unchecked_into::<HtmlInputElement>().set_value_as_number(ms);
@@ -184,7 +187,8 @@ fn TimeSlider(props: &RailProps) -> Html {
 
 /// Renders the speed slider, *By hand* and, once the reader has moved the slider, the button that returns to automatic speed.
 pub fn speed_control_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (pace, shown) = (player.pace(), pace_words(player));
+    let pace = player.pace();
+    let shown = pace_words(player);
     let exponent = match pace {
         SpeedMode::Automatic => -1.9,
         SpeedMode::Fixed(exponent) => exponent,

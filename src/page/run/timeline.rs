@@ -47,9 +47,11 @@ fn stretch_labels(stretch: &Stretch, is_last: bool) -> Vec<String> {
 
 /// Renders the stretches of each run on a track that spans `scale` µs. Two runs share the track, without labels.
 pub fn stretches_view((runs, scale): &(Vec<Vec<Stretch>>, Micros)) -> Html {
-    let (share, height) = (|time: Micros| time as f64 / *scale as f64, 1.0 / runs.len() as f64);
+    let share = |time: Micros| time as f64 / *scale as f64;
+    let height = 1.0 / runs.len() as f64;
     let view = |row: usize, stretch: &Stretch| {
-        let (from, width) = (share(stretch.from), share(stretch.until - stretch.from));
+        let from = share(stretch.from);
+        let width = share(stretch.until - stretch.from);
         let texts = if runs.len() == 1 {
             stretch_labels(stretch, runs[row].last() == Some(stretch))
         } else {
@@ -71,7 +73,8 @@ pub fn stretches_view((runs, scale): &(Vec<Vec<Stretch>>, Micros)) -> Html {
 
 /// Renders a run's marks on a track that spans `scale` µs. Where labels would collide, the newer one wins.
 pub fn marks_view(player: &Player, scale: Micros, has_labels: bool) -> Html {
-    let (mut shapes, mut labelled) = (Vec::new(), Vec::<(f64, f64)>::new());
+    let mut shapes = Vec::new();
+    let mut labelled = Vec::<(f64, f64)>::new();
     for (at, mark) in player.timeline_marks() {
         let share = at as f64 / scale as f64;
         let (class, bottom) = match mark {
@@ -84,7 +87,8 @@ pub fn marks_view(player: &Player, scale: Micros, has_labels: bool) -> Html {
             html! { <line class={class} x1={percent(share)} x2={percent(share)} y1="-3" y2={bottom} /> },
         );
         if has_labels && let TimelineMark::Action(Some(text)) = mark {
-            let (middle, width) = (share.clamp(0.1, 0.9), label_width(text));
+            let middle = share.clamp(0.1, 0.9);
+            let width = label_width(text);
             let needs =
                 labelled.iter().map(|(other, its_width)| width.midpoint(*its_width) / (other - middle).abs());
             // The gap beside the track lets a label stick out a little.

@@ -65,7 +65,8 @@ impl Component for AnswerPanel {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (player, question) = (ctx.props().player.get(), ctx.props().question);
+        let player = ctx.props().player.get();
+        let question = ctx.props().question;
         let inquiry = Inquiry::new(&player, question);
         // A program says little about itself, so its author is better served by the events and their messages.
         let event = match (&inquiry, question) {
@@ -96,7 +97,8 @@ impl Component for AnswerPanel {
             let progress = Some(inquiry.progress()).filter(|progress| is_noticeable && progress.replay > 0);
             return std::mem::replace(&mut self.progress, progress) != progress;
         };
-        (self.inquiry, self.progress) = (None, None);
+        self.inquiry = None;
+        self.progress = None;
         let shown = std::mem::replace(&mut self.answer, answer).steps;
         if shown.is_empty() {
             self.report_steps(ctx);
@@ -118,7 +120,8 @@ impl Component for AnswerPanel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (Props { now, dispatch, .. }, answer) = (ctx.props(), &self.answer);
+        let Props { now, dispatch, .. } = ctx.props();
+        let answer = &self.answer;
         let opener = self.opener.clone();
         let close = dispatch.reform(move |()| {
             if let Some(opener) = &opener {
@@ -192,7 +195,9 @@ fn events_behind(player: &Player, event: u64) -> Vec<Step> {
 }
 
 fn step_view(step: &Step, is_now: bool, dispatch: &Callback<Msg>) -> Html {
-    let (when, event, dispatch) = (step.when, step.event, dispatch.clone());
+    let when = step.when;
+    let event = step.event;
+    let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some(event) = event {
             dispatch.emit(Msg::Select(Some(Selection::Event(event))));
@@ -216,8 +221,8 @@ fn step_view(step: &Step, is_now: bool, dispatch: &Callback<Msg>) -> Html {
 /// Scrolls the list, but not the page around it, until its current row is in view.
 fn keep_current_step_in_view(panel: &Element) -> Option<()> {
     let list = panel.query_selector(".say").ok()??;
-    let (row, view) =
-        (list.query_selector(".now").ok()??.get_bounding_client_rect(), list.get_bounding_client_rect());
+    let row = list.query_selector(".now").ok()??.get_bounding_client_rect();
+    let view = list.get_bounding_client_rect();
     let distance = (row.bottom() - view.bottom()).max(0.0).min(row.top() - view.top());
     list.set_scroll_top(list.scroll_top() + distance.ceil() as i32);
     Some(())

@@ -20,10 +20,12 @@ pub struct MenuProps {
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
     let is_open = use_state_eq(|| false);
-    let (root, button) = (use_node_ref(), use_node_ref());
+    let root = use_node_ref();
+    let button = use_node_ref();
     // The focus returns to the button, because the focused entry is about to disappear.
     let close = {
-        let (is_open, button) = (is_open.setter(), button.clone());
+        let is_open = is_open.setter();
+        let button = button.clone();
         Callback::from(move |()| {
             is_open.set(false);
             if let Some(button) = button.cast::<HtmlElement>() {
@@ -36,7 +38,8 @@ pub fn Menu(props: &MenuProps) -> Html {
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
     let onkeydown = {
-        let (close, is_open) = (close.clone(), *is_open);
+        let close = close.clone();
+        let is_open = *is_open;
         Callback::from(move |event: KeyboardEvent| {
             if is_open && event.key() == "Escape" {
                 event.prevent_default();
@@ -45,7 +48,8 @@ pub fn Menu(props: &MenuProps) -> Html {
         })
     };
     let onfocusout = {
-        let (root, is_open) = (root.clone(), is_open.setter());
+        let root = root.clone();
+        let is_open = is_open.setter();
         Callback::from(move |event: FocusEvent| {
             let next = event.related_target().and_then(|next| next.dyn_into::<Node>().ok());
             if next.zip(root.get()).is_some_and(|(next, root)| !root.contains(Some(&next))) {

@@ -82,9 +82,11 @@ fn Word(props: &WordProps) -> Html {
     let id = use_memo((), |()| own_id());
     let shown = use_state_eq(Shown::default);
     let open = shown.hovered || shown.focused;
-    let (word, tip) = (use_node_ref(), use_node_ref());
+    let word = use_node_ref();
+    let tip = use_node_ref();
     {
-        let (word, tip) = (word.clone(), tip.clone());
+        let word = word.clone();
+        let tip = tip.clone();
         use_effect_with(open, move |open| {
             if let (true, Some(word), Some(tip)) = (*open, word.cast(), tip.cast()) {
                 place_beside(&tip, &word);
@@ -129,14 +131,16 @@ fn Word(props: &WordProps) -> Html {
 fn place_beside(tip: &HtmlElement, word: &HtmlElement) {
     let Some(window) = web_sys::window() else { return };
     let size = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|v| v.as_f64()).unwrap_or(800.0);
-    let (width, height) = (size(window.inner_width()), size(window.inner_height()));
+    let width = size(window.inner_width());
+    let height = size(window.inner_height());
     let set = |left: f64, top: f64| {
         // The property names and values are well formed, so these calls can't fail.
         let _ = tip.style().set_property("left", &format!("{}px", fixed(left, 0)));
         let _ = tip.style().set_property("top", &format!("{}px", fixed(top, 0)));
     };
     set(0.0, 0.0);
-    let (anchor, own) = (word.get_bounding_client_rect(), tip.get_bounding_client_rect());
+    let anchor = word.get_bounding_client_rect();
+    let own = tip.get_bounding_client_rect();
     let left = anchor.left().min(width - own.width() - 8.0).max(8.0);
     let below = anchor.bottom() + own.height() + 8.0 < height;
     let top = if below { anchor.bottom() } else { anchor.top() - own.height() };

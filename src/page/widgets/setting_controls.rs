@@ -19,7 +19,8 @@ pub fn read_and_reset_input(event: &Event, holds: &str) -> String {
 /// Renders a slider for a numeric parameter that has a small range and can be changed during a run. Changes
 /// take effect immediately.
 pub fn setting_slider_view(param: &'static Param, value: i64, change: &Callback<String>) -> Html {
-    let (id, hint) = (format!("set-{}", param.key), format!("set-hint-{}", param.key));
+    let id = format!("set-{}", param.key);
+    let hint = format!("set-hint-{}", param.key);
     let holds = value.to_string();
     let shown = holds.clone();
     let onchange = change.reform(move |event: Event| read_and_reset_input(&event, &holds));

@@ -30,7 +30,8 @@ pub fn first_told(run: &Run, id: &str) -> Option<Micros> {
 
 /// Whatever was promised is lost if all the nodes that could store it are later wiped in one instant.
 pub fn total_loss(run: &Run, promised_at: Option<Micros>, roles: &[&str]) -> Option<Ruling> {
-    let (cast, promised_at) = (Participants::of(&*run.world), promised_at?);
+    let cast = Participants::of(&*run.world);
+    let promised_at = promised_at?;
     let wipes: BTreeSet<_> =
         run.told("world.wiped").map(|told| (told.when.at, argument(run, told, 0))).collect();
     let is_total = |at: Micros| {

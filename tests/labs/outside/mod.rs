@@ -33,7 +33,9 @@ type Complaint = (String, String);
 pub fn on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violation_has_a_cause(
     lab: &'static Lab,
 ) {
-    let (id, judge, broken) = (lab.about.id, judge_of(lab), AtomicU64::new(0));
+    let id = lab.about.id;
+    let judge = judge_of(lab);
+    let broken = AtomicU64::new(0);
     let mut report = try_schedules(lab, schedules(), Schedule::hostile, |schedule| {
         let run = schedule.play(judge.reads_trace.then(Trace::default));
         crate::live::assert_answers(lab, &*run.world);

@@ -149,7 +149,8 @@ impl Schedule {
     }
 
     fn plan(&self, allowed: fn(Faults) -> Faults, rng: &mut RandomStream) -> Plan {
-        let (world, model) = (self.world(), &self.lab.about.fault_model);
+        let world = self.world();
+        let model = &self.lab.about.fault_model;
         let faults = some_of(allowed(self.lab.tolerated_faults(&*world)), rng);
         let gap = (model.gap / 2) << rng.random_in_range(0, 3);
         let chatter = Probability(rng.random_in_range(200_000, 800_000) as u32);
@@ -163,7 +164,8 @@ impl Schedule {
     /// Wipes or crashes all or most nodes in one instant, which single faults would hardly ever do.
     fn strike_together(&mut self, plan: &Plan, rng: &mut RandomStream) {
         let at = rng.random_in_range(plan.length / 4, plan.length);
-        let (fault, is_total) = (if one_in(4, rng) { Input::Crash } else { Input::Wipe }, one_in(2, rng));
+        let fault = if one_in(4, rng) { Input::Crash } else { Input::Wipe };
+        let is_total = one_in(2, rng);
         for node in plan.struck.iter() {
             if is_total || !one_in(3, rng) {
                 let back = (at + rng.random_in_range(1, 100) * MS).min(plan.length);

@@ -57,7 +57,8 @@ struct Job {
 impl Job {
     /// Returns the balances after the job, unless its client would have seen something else.
     fn apply(&self, before: Balances) -> Option<Balances> {
-        let (euros, own) = (self.euros, before[self.account]);
+        let euros = self.euros;
+        let own = before[self.account];
         let changes = match self.sentence {
             "spanner.deposits" | "optimistic.deposits" => Some((euros, 0)),
             "spanner.transfers" => Some((-euros.min(own), euros.min(own))),
@@ -65,7 +66,8 @@ impl Job {
             "optimistic.withdraws" if euros <= before[0] + before[1] => Some((-euros, 0)),
             _ => None,
         };
-        let (mut after, (here, there)) = (before, changes.unwrap_or_default());
+        let mut after = before;
+        let (here, there) = changes.unwrap_or_default();
         after[self.account] += here;
         after[1 - self.account] += there;
         let fits = self.has_written.unwrap_or(true) == changes.is_some()
@@ -77,7 +79,9 @@ impl Job {
 /// Returns the jobs, and the order in which they began (`true`) and ended (`false`).
 fn jobs(run: &Run) -> (Vec<Job>, Vec<(usize, bool)>) {
     let clients = Participants::of(&*run.world).with("client");
-    let (mut jobs, mut timeline, mut open) = (Vec::<Job>::new(), Vec::new(), BTreeMap::new());
+    let mut jobs = Vec::<Job>::new();
+    let mut timeline = Vec::new();
+    let mut open = BTreeMap::new();
     for StoryRecord { node, line, .. } in run.trace.story.iter() {
         let Some(client) = node.filter(|node| clients.contains(node)) else { continue };
         let text = |index: usize| line.args[index].display_text(&[]);
@@ -109,7 +113,8 @@ pub fn strict_serializability(
     properties: &'static [&'static str],
 ) -> Vec<Ruling> {
     let (jobs, timeline) = jobs(run);
-    let (mut stack, mut visited) = (vec![(0, Vec::new(), opening)], BTreeSet::new());
+    let mut stack = vec![(0, Vec::new(), opening)];
+    let mut visited = BTreeSet::new();
     while let Some(state) = stack.pop() {
         if !visited.insert(state.clone()) {
             continue;

@@ -34,7 +34,9 @@ fn plan<'a>(
     highlighter: &'a Highlighter,
     detail: Detail,
 ) -> ChunkContext<'a> {
-    let (trace, edge, names) = (player.trace(), player.recording_end(), player.node_names());
+    let trace = player.trace();
+    let edge = player.recording_end();
+    let names = player.node_names();
     ChunkContext {
         trace,
         edge,
@@ -183,13 +185,16 @@ fn a_crash_tints_its_lane_and_is_marked() {
 #[test]
 fn a_search_wraps_around_in_both_directions() {
     let player = run();
-    let (trace, names, edge) = (player.trace(), player.node_names(), player.recording_end().events);
+    let trace = player.trace();
+    let names = player.node_names();
+    let edge = player.recording_end().events;
     let of_first = |n: &u64| trace.event(*n).unwrap().node == NodeId(0);
     let query = names[0].as_str();
     let find =
         |from, forward| netsplit_draw::diagram::find::next(trace, names, query, from, edge, forward).unwrap();
     let fits = |n: &u64| netsplit_draw::diagram::find::matches(trace, trace.event(*n).unwrap(), names, query);
-    let (first, last) = ((1..=edge).find(fits).unwrap(), (1..=edge).rfind(fits).unwrap());
+    let first = (1..=edge).find(fits).unwrap();
+    let last = (1..=edge).rfind(fits).unwrap();
     assert!((1..=edge).any(|n| of_first(&n)) && first < last);
     assert_eq!((find(0, true), find(last, true)), (first, first));
     assert_eq!((find(edge + 1, false), find(first, false)), (last, last));

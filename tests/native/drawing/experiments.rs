@@ -47,7 +47,8 @@ fn has_as_many_cells_as_heads(plan: &Plan, rows: &[Row]) {
 
 fn shows_everything(plan: &Plan, rows: &[Row], place: usize) {
     let chart = picture(plan, rows, place);
-    let (x, y) = (&chart.x, &chart.y);
+    let x = &chart.x;
+    let y = &chart.y;
     let seen = |(at, up): (f64, f64)| (x.low..=x.high).contains(&at) && (y.low..=y.high).contains(&up);
     let id = plan.experiment.about.id;
     assert!(x.high.is_finite() && y.high >= y.low, "{id}: {x:?} {y:?}");

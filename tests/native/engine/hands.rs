@@ -19,7 +19,8 @@ fn open(id: &str, settings: &[(&str, i64)]) -> Playback {
 fn ask(playback: &mut Playback, msg: Msg) {
     playback.handle_msg(Side::Left, msg);
     playback.refresh_after_change();
-    let (lab, notice) = (playback.player().lab().about.id, &playback.notice);
+    let lab = playback.player().lab().about.id;
+    let notice = &playback.notice;
     assert!(!matches!(notice, Some(Notice::Error(_))), "{lab}: {notice:?}");
 }
 
@@ -78,7 +79,8 @@ fn by_hand_a_delivery_takes_no_time_and_leaving_can_be_shared_and_undone() {
     let before = playback.player().current_instant();
     let (message, _) = next_by_hand(&playback.player(), None).unwrap();
     ask(&mut playback, Msg::Act(Input::Deliver(message)));
-    let (after, waiting) = (playback.player().current_instant(), held(&playback));
+    let after = playback.player().current_instant();
+    let waiting = held(&playback);
     assert!(after.at == before.at && after.events > before.events && waiting > 0);
 
     ask(&mut playback, Msg::TogglePlay);

@@ -42,7 +42,8 @@ fn assert_consequence(player: &mut Player, action: &Input, milestones: &[&str]) 
 
 #[test]
 fn a_process_is_said_to_enter_the_critical_section_only_while_it_is_inside() {
-    let (playback, mut frames) = (opened("mutual-exclusion"), 0);
+    let playback = opened("mutual-exclusion");
+    let mut frames = 0;
     watch(&mut playback.player_mut(), 30.0, |player| {
         if says(player, "entered") {
             assert_eq!(player.nodes_in_sentence(), with_role(player, "printing"));
@@ -56,7 +57,9 @@ fn a_process_is_said_to_enter_the_critical_section_only_while_it_is_inside() {
 #[test]
 fn the_nodes_in_a_sentence_still_look_as_they_did_when_it_happened() {
     for id in ["raft", "paxos", "pbft", "mutual-exclusion", "two-phase-commit"] {
-        let (playback, past, mut frames) = (opened(id), opened(id), 0);
+        let playback = opened(id);
+        let past = opened(id);
+        let mut frames = 0;
         watch(&mut playback.player_mut(), 20.0, |player| {
             let Some(told) = player.sentence().filter(|told| told.event.is_some()) else { return false };
             past.player_mut().seek(told.when);

@@ -88,7 +88,8 @@ impl Cluster {
 fn a_planted_cause_is_found_among_harmless_actions() {
     for lab in ["raft", "multi-paxos", "zab"] {
         let is_missed = |seed: &u64| {
-            let (mut run, dice) = (Cluster::new(lab, *seed), scramble_bits(*seed));
+            let mut run = Cluster::new(lab, *seed);
+            let dice = scramble_bits(*seed);
             run.disturb_a_follower(dice);
             run.disturb_a_follower(dice >> 8);
             let [leader, ..] = run.servers();
@@ -324,7 +325,8 @@ fn a_deposit_that_happens_anyway_is_no_step_towards_an_outage() {
 fn the_steps_of_one_event_keep_their_order() {
     let mut run = Cluster::new("raft", 1);
     run.act(&run.cut_off(&[run.servers()[1], run.servers()[2], ANN]), 2_000);
-    let (steps, names) = (run.why(Question::Status).steps, run.player.node_titles());
+    let steps = run.why(Question::Status).steps;
+    let names = run.player.node_titles();
     let places = steps.iter().filter(|step| step.event.is_some()).map(|step| {
         run.player
             .trace()

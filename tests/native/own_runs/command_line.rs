@@ -51,7 +51,8 @@ fn every_example_is_recognised_and_drawn() {
 
 #[test]
 fn an_exported_trace_gives_the_same_picture_again() {
-    let (trace, run) = (temporary("own-trace.json"), ["raft", "--scenario", "leader-dies"]);
+    let trace = temporary("own-trace.json");
+    let run = ["raft", "--scenario", "leader-dies"];
     netsplit(&[&["run", "--until", "900ms", "--trace", &trace], &run[..]].concat());
     let (_, original, _) = netsplit(&[&["render", "--at", "900ms", "--show", "both"], &run[..]].concat());
     assert!(original.starts_with("<svg"));

@@ -33,7 +33,8 @@ fn a_correction_covers_the_lines_that_start_like_its_example() {
 #[test]
 fn the_most_similar_correction_counts_and_then_the_latest() {
     let lines = ["S0 -> S1 sent", "S0 -> S1 received", "S2 -> S0 sent", "S2 -> S0 received"];
-    let (sent, received) = (click(lines[0], Some("S0")), click(lines[1], Some("S1")));
+    let sent = click(lines[0], Some("S0"));
+    let received = click(lines[1], Some("S1"));
     assert_eq!(lanes(&lines, &[sent.clone(), received.clone()]), ["S0", "S1", "S2", "S0"]);
     assert_eq!(lanes(&lines, &[sent, received, click(lines[1], Some("S0"))]), ["S0", "S0", "S2", "S2"]);
 }
@@ -57,7 +58,8 @@ fn clients_and_groups_keep_their_lanes() {
 
 #[test]
 fn corrections_refine_an_expression_and_its_names() {
-    let (text, pattern) = ("ann asks bob\nbob asks cy\ncy waits\n", Pattern::new(r"^(?<node>\w+)").unwrap());
+    let text = "ann asks bob\nbob asks cy\ncy waits\n";
+    let pattern = Pattern::new(r"^(?<node>\w+)").unwrap();
     let run = corrected(text, Some(&pattern), &[click("ann asks bob", Some("bob"))]);
     assert_eq!(run.events.iter().map(|event| run.lane(event.lane)).collect::<Vec<_>>(), ["bob", "cy", "cy"]);
 }
@@ -71,6 +73,7 @@ fn moved_lines_are_no_evidence() {
 
 #[test]
 fn only_a_new_kind_of_name_needs_an_expression() {
-    let (log, line) = (read(START), ExampleLine::new(1, "east 7 node2"));
+    let log = read(START);
+    let line = ExampleLine::new(1, "east 7 node2");
     assert_eq!([0, 1, 2].map(|word| line.is_familiar(word, &log)), [false, true, true]);
 }

@@ -50,7 +50,8 @@ fn columns_can_come_in_any_order() {
         "\u{1b}[32m000908 VOTE S1 T2 became leader\u{1b}[0m\r",
     ] {
         let run = run(line);
-        let (event, glyph) = (run.event(0), run.state(0, 0).glyph);
+        let event = run.event(0);
+        let glyph = run.state(0, 0).glyph;
         assert_eq!((event.at, run.lane(0), &*run.topics[0]), (90_800, "S1", "VOTE"), "{line}");
         assert_eq!((glyph.role.id(), glyph.epoch.map(|epoch| epoch.number)), ("leader", Some(2)), "{line}");
     }
@@ -284,10 +285,8 @@ fn a_vote_from_an_earlier_term_explains_two_leaders() {
 fn a_log_that_shrinks_without_a_conflict_explains_different_commands() {
     let with = |grown: &str, between: &str, shrunk: &str| {
         let [grown, between, shrunk] = [grown, between, shrunk].map(|words| format!("LOG2 S1 {words}"));
-        let (start, end) = (
-            ["TERM S1 became follower T2", "LOG2 S1 lastLogIndex=5"],
-            ["APLY S0 applied index=5 command=1", "APLY S1 applied index=5 command=2"],
-        );
+        let start = ["TERM S1 became follower T2", "LOG2 S1 lastLogIndex=5"];
+        let end = ["APLY S0 applied index=5 command=1", "APLY S1 applied index=5 command=2"];
         cause(&[&start[..], &[&grown, &between, &shrunk], &end].concat())
     };
     assert_eq!(with("last index now 7", "idle", "lastLogIndex 7 -> 4"), Some(5));

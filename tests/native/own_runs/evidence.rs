@@ -60,7 +60,8 @@ fn a_log_that_prints_its_first_line_again_might_hold_two_tests() {
 
 #[test]
 fn the_testers_verdict_outweighs_a_single_sign() {
-    let (leaders, passed) = ("S0 became leader T1\nS1 became leader T1\n", "  ... Passed\n");
+    let leaders = "S0 became leader T1\nS1 became leader T1\n";
+    let passed = "  ... Passed\n";
     assert_asks(&run(&format!("{leaders}{passed}")), "The test passed");
     let votes = "S2 voted for S0 in T1\nS2 voted for S1 in T1\n";
     assert_eq!(
@@ -180,7 +181,8 @@ fn last_applied_might_be_the_index_before_the_command() {
 
 #[test]
 fn a_line_that_takes_back_its_keywords_is_only_a_question() {
-    let (leader, command) = ("S0 became leader in term 2", "S0 applies index 2 command 7");
+    let leader = "S0 became leader in term 2";
+    let command = "S0 applies index 2 command 7";
     for (first, second) in [
         (leader, "S1 term 2 won election: false"),
         (leader, "S1 term 2 isLeader 0"),

@@ -134,12 +134,15 @@ fn an_unknown_model_gets_porcupines_own_result() {
 /// Generates a history of three clients on a register with few values. About one read in thirty returns a
 /// random value.
 fn random_history(seed: u64) -> Vec<String> {
-    let (mut random, mut register, mut lines) =
-        (RandomStream::new(seed, NodeId(0)), "nil".to_owned(), Vec::new());
+    let mut random = RandomStream::new(seed, NodeId(0));
+    let mut register = "nil".to_owned();
+    let mut lines = Vec::new();
     let mut replies: [Option<String>; 3] = Default::default();
     for _ in 0..120 {
         let mut draw = |most| random.random_in_range(0, most);
-        let (client, old, new) = (draw(2) as usize, (draw(3) + 1).to_string(), (draw(3) + 1).to_string());
+        let client = draw(2) as usize;
+        let old = (draw(3) + 1).to_string();
+        let new = (draw(3) + 1).to_string();
         if let Some(reply) = replies[client].take() {
             lines.push(reply);
             continue;

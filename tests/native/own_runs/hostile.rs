@@ -64,10 +64,12 @@ fn randomly_damaged_files_cause_no_panic() {
     for name in EXAMPLES.map(|(_, _, name)| name).into_iter().chain(others) {
         let whole = file(name).into_bytes();
         for seed in 0..effort(60, 3_000) {
-            let (mut random, mut bytes) = (RandomStream::new(seed, NodeId(0)), whole.clone());
+            let mut random = RandomStream::new(seed, NodeId(0));
+            let mut bytes = whole.clone();
             let mut draw = |most: usize| random.random_in_range(0, most as u64) as usize;
             for _ in 0..=draw(12) {
-                let (at, piece) = (draw(bytes.len()), PIECES[draw(PIECES.len() - 1)]);
+                let at = draw(bytes.len());
+                let piece = PIECES[draw(PIECES.len() - 1)];
                 let end =
                     if draw(30) == 0 { bytes.len() } else { (at + draw(1) * draw(30)).min(bytes.len()) };
                 bytes.splice(at..end, piece.bytes());
@@ -127,7 +129,8 @@ fn unreadable_files_are_refused_with_the_right_error() {
 #[test]
 fn long_files_are_read_in_slices_with_growing_progress() {
     for line in ["000001 INFO S0 waits\n", "0 :invoke :read nil\n", "a {\"a\":1} waits\n"] {
-        let (text, progress) = (line.repeat(5_000), netsplit_own_runs::Progress::default());
+        let text = line.repeat(5_000);
+        let progress = netsplit_own_runs::Progress::default();
         let mut reader = std::pin::pin!(netsplit_own_runs::read_in_slices(&text, None, &progress));
         let mut percents = Vec::new();
         while netsplit_own_runs::advance(reader.as_mut()).is_none() {

@@ -286,7 +286,8 @@ fn a_requests_id_is_no_node() {
 
 #[test]
 fn etcds_members_are_read_after_any_loggers_columns() {
-    let (one, two) = ("1a00000000000001", "2b00000000000002");
+    let one = "1a00000000000001";
+    let two = "2b00000000000002";
     for start in ["Mar 01 10:00:01 host-7 store[88]: ", "2025/03/01 10:00:01 store.go:12: [info] "] {
         let said = [
             format!("{one} became leader at term 2"),
@@ -383,7 +384,8 @@ fn wrapped_lines_stay_in_their_nodes_column() {
 fn etcds_members_are_read_from_text_and_json() {
     let text = run(&file("cases/etcd-style.log"));
     assert_eq!(roles(&text), [("leader", Some(2)), ("follower", Some(2))]);
-    let (one, two) = ("1a00000000000001", "2b00000000000002");
+    let one = "1a00000000000001";
+    let two = "2b00000000000002";
     let lines = [
         ("03-01T00:00:00.001", format!("{one} became candidate at term 2")),
         (

@@ -73,7 +73,8 @@ fn truncated_json_is_read_as_far_as_it_goes() {
 #[test]
 fn an_imported_netsplit_trace_keeps_its_nodes_messages_crash_and_link() {
     let text = file("netsplit.json");
-    let (log, json) = (read(&text), serde_json::from_str::<serde_json::Value>(&text).unwrap());
+    let log = read(&text);
+    let json = serde_json::from_str::<serde_json::Value>(&text).unwrap();
     let run = &log.runs[0];
     assert_eq!(json["nodes"], json!(run.nodes()));
     assert_eq!(json["messages"].as_array().unwrap().len(), run.arrows.len());
@@ -110,7 +111,8 @@ fn a_span_that_follows_from_its_parent_can_end_later() {
 
 #[test]
 fn both_versions_of_zipkins_json_split_a_shared_span_into_client_and_server() {
-    let (till, stock) = (json!({ "serviceName": "till" }), json!({ "serviceName": "stock" }));
+    let till = json!({ "serviceName": "till" });
+    let stock = json!({ "serviceName": "stock" });
     let second = json!([
         { "traceId": "a", "id": "1", "kind": "CLIENT", "timestamp": 50_000, "duration": 40_000, "localEndpoint": till },
         { "traceId": "a", "id": "1", "kind": "SERVER", "timestamp": 20_000, "duration": 20_000, "localEndpoint": stock },

@@ -20,7 +20,8 @@ fn file(name: &str, text: &str) -> String {
 #[test]
 fn exit_codes_distinguish_correct_wrong_and_unparsable_solutions() {
     let start = file("start.js", &netsplit(&["playground", "count-acks"]).1);
-    let (failure, solution) = (file("failure.json", ""), "tests/native/playground/solutions/count-acks.js");
+    let failure = file("failure.json", "");
+    let solution = "tests/native/playground/solutions/count-acks.js";
     let mark = |path: &str| {
         netsplit(&[
             "explore",

@@ -39,7 +39,8 @@ fn an_edit_keeps_the_faults_and_the_current_time() {
 
 #[test]
 fn half_finished_code_does_not_lose_the_run() {
-    let (mut player, mut replayer) = (paused_run(), EditReplayer::default());
+    let mut player = paused_run();
+    let mut replayer = EditReplayer::default();
     let digest = player.digest();
     for (from, to) in [("+= 1", "+= missing"), ("nodes = 3", "nodes = 1"), ("", "")] {
         replayer.replay(&mut player, lab(&COUNTER.replace(from, to))).expect("it fits");
@@ -49,7 +50,8 @@ fn half_finished_code_does_not_lose_the_run() {
 
 #[test]
 fn actions_between_edits_are_replayed() {
-    let (mut player, mut replayer) = (paused_run(), EditReplayer::default());
+    let mut player = paused_run();
+    let mut replayer = EditReplayer::default();
     replayer.replay(&mut player, lab(COUNTER)).expect("it fits");
     player.act(&Input::Crash(NodeId(1))).expect("n2 exists");
     player.seek_time(85 * MS);
@@ -90,7 +92,8 @@ fn a_link_carries_the_code_the_faults_and_the_moment() {
 
 #[test]
 fn an_edit_is_judged_on_the_whole_recording_even_after_rewinding() {
-    let (mut player, mut replayer) = (paused_run(), EditReplayer::default());
+    let mut player = paused_run();
+    let mut replayer = EditReplayer::default();
     player.seek_time(15 * MS);
     for (limit, violated) in [(3, Some("Small")), (9, None)] {
         let source =

@@ -90,7 +90,8 @@ fn the_causes_of_a_violation_show_the_vote_that_was_counted_twice() {
     let failure = first_failure(&search(&source, None), 200).expect("it counts duplicates");
     let run = link::decode(&failure.link).expect("the search wrote it");
     let (player, _) = resolve::player(&run).expect("it fits");
-    let (trace, causes) = (player.trace(), player.causes_to_replay(run.shown.events, 7));
+    let trace = player.trace();
+    let causes = player.causes_to_replay(run.shown.events, 7);
     let receipt = |event: &u64| {
         let record = trace.event(*event)?;
         let EventKind::Deliver(message) = record.kind else { return None };

@@ -60,7 +60,8 @@ fn scripted(source: &str, seed: u64, inputs: &[(u64, Input)], ms: u64) -> Scenar
         when: When::after_all_events_at(at * MS),
         input: input.clone(),
     };
-    let (inputs, shown) = (inputs.iter().map(timed).collect(), When::after_all_events_at(ms * MS));
+    let inputs = inputs.iter().map(timed).collect();
+    let shown = When::after_all_events_at(ms * MS);
     Scenario { seed, inputs, shown, ..scenario(lab(source)) }
 }
 

@@ -104,7 +104,8 @@ fn an_action_cancels_an_unfinished_seek() {
 
 #[test]
 fn edits_in_slices_keep_the_moment_even_if_one_interrupts_another() {
-    let (mut playback, mut replayer) = (Playback::from_player(paused_run()), EditReplayer::default());
+    let mut playback = Playback::from_player(paused_run());
+    let mut replayer = EditReplayer::default();
     playback.handle_msg(Side::Left, Msg::SeekTime(45 * MS));
     let digest = playback.player().digest();
     let fails_late = COUNTER.replace("+= 1", "+= node.count < 3 ? 1 : missing");

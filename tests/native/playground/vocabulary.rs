@@ -95,13 +95,15 @@ function spoil(reply, now) {
 
 #[test]
 fn no_value_in_a_picture_makes_the_stage_fail() {
-    let (light, cuts) = (Highlights::default(), Cuts::default());
+    let light = Highlights::default();
+    let cuts = Cuts::default();
     for (name, source) in examples() {
         let source = source.replace("const spoil = (value) => value;", SPOIL);
         let mut player = player(&source);
         for round in 0..effort(12, 700) {
             player.seek_time((100 * round + 35 + round % 4 * 10) * MS);
-            let (picture, layout) = (staged(&player), request(&player, SIZES[round as usize % 2]).arrange());
+            let picture = staged(&player);
+            let layout = request(&player, SIZES[round as usize % 2]).arrange();
             let stage = Stage {
                 player: &player,
                 picture: &picture,

@@ -117,8 +117,10 @@ proptest! {
     #[test]
     fn whatever_a_teacher_types_survives_the_link(title in "[#*\\\\a-zß-]{0,9}", note in "([#*\\\\a-z<-]{1,3} ){0,2}[a-z#-]") {
         let mut course = Course::read(FILE).expect("it has no mistakes");
-        (course.weeks[1].title, course.weeks[1].note) = (title.clone(), note.clone());
-        (course.title, course.about) = (title, note);
+        course.weeks[1].title = title.clone();
+        course.weeks[1].note = note.clone();
+        course.title = title;
+        course.about = note;
         prop_assert_eq!(opened(&course.editor_address()), Ok(course));
     }
 }

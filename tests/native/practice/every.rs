@@ -75,7 +75,8 @@ fn check(exercise: &Exercise, seed: u64) -> Result<(), String> {
 
 /// Checks that the answer key is well formed, hard to guess and not given away by the figure.
 fn check_key(part: &Part, figures: &[ExerciseFigure]) -> Result<(), String> {
-    let (accepted, possible) = (part.accepted.len() as u64, part.form.answer_count());
+    let accepted = part.accepted.len() as u64;
+    let possible = part.form.answer_count();
     ensure((1..=ACCEPTED_MAX).contains(&accepted) && 2 * accepted <= possible, || {
         format!("{accepted} of {possible} answers are right")
     })?;
@@ -114,7 +115,8 @@ fn check_judge(part: &Part, seed: u64) -> Result<(), String> {
         answers.extend(part.accepted.iter().chain(&near).cloned());
     }
     for answer in answers {
-        let (verdict, is_accepted) = ((part.judge)(&answer), part.accepted.contains(&answer));
+        let verdict = (part.judge)(&answer);
+        let is_accepted = part.accepted.contains(&answer);
         let said = || format!("{:?}: {}\n{}", part.form.describe(&answer), verdict.explanation, verdict.link);
         ensure(verdict.is_right == is_accepted, || {
             format!("the key says {is_accepted}, the run doesn't: {}", said())
@@ -226,7 +228,9 @@ impl Tally {
     }
 
     fn summary(&self) -> String {
-        let (different, count, (part, whole)) = (self.questions.len(), self.count, self.guessing_percent());
+        let different = self.questions.len();
+        let count = self.count;
+        let (part, whole) = self.guessing_percent();
         let most = self.most_accepted;
         format!(
             "{different} different in {count}; a fixed guess solves {part}% of one part and {whole}% of all; \

@@ -78,7 +78,8 @@ fn question_sheets_give_away_neither_solutions_nor_seeds() {
             assert!(solutions.contains(&seed) && !questions.contains(&seed));
             let steps = list(&exercise["parts"]).iter().flat_map(|part| list(&part["marking_points"]));
             let unescaped = |text: &str| text.replace('\\', "").replace("&lt;", "<").replace("&gt;", ">");
-            let (questions, solutions) = (unescaped(&questions), unescaped(&solutions));
+            let questions = unescaped(&questions);
+            let solutions = unescaped(&solutions);
             for step in steps.filter_map(Value::as_str) {
                 assert!(solutions.contains(step) && !questions.contains(step), "{format}: {step}");
             }
@@ -97,7 +98,8 @@ fn markup_in_a_title_is_escaped_in_markdown_html_and_moodle() {
 #[test]
 fn the_moodle_file_has_a_field_for_every_part_and_its_pictures() {
     let plan = "--kinds all --levels 1,2,3";
-    let (xml, exported) = (exam(&format!("{plan} --format moodle")).unwrap(), json(plan));
+    let xml = exam(&format!("{plan} --format moodle")).unwrap();
+    let exported = json(plan);
     let document = roxmltree::Document::parse(&xml).unwrap();
     let questions: Vec<_> =
         document.descendants().filter(|node| node.attribute("type") == Some("cloze")).collect();

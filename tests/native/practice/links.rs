@@ -13,8 +13,8 @@ fn shown(kind: &str, level: Level, seed: u64, answer: &[u32]) -> (Scenario, Box<
     let verdict = exercise.parts[0].mark(&answer.to_vec()).unwrap();
     assert!(!verdict.is_right);
     let Ok(Route::Lab(run)) = route::parse(&verdict.link) else { panic!("{}", verdict.link) };
-    let (mut world, mut trace) =
-        (resolve::check(&run).unwrap().build(&run.settings, run.seed).unwrap(), Trace::default());
+    let mut world = resolve::check(&run).unwrap().build(&run.settings, run.seed).unwrap();
+    let mut trace = Trace::default();
     run.play(&mut *world, Some(&mut trace));
     (*run, world, trace)
 }

@@ -29,7 +29,8 @@ fn decoded(html: &str) -> String {
 impl Field {
     fn parse(text: &str) -> Field {
         let [_, kind, rest] = text.splitn(3, ':').collect::<Vec<_>>()[..] else { panic!("{text}") };
-        let (mut answers, mut characters) = (vec![String::new()], rest.chars());
+        let mut answers = vec![String::new()];
+        let mut characters = rest.chars();
         loop {
             match characters.next().expect("the field is closed") {
                 '}' => break,
@@ -119,7 +120,8 @@ impl Shown {
 
     /// Returns whether the answer earns full marks, for each way of entering it.
     fn enter(&self, form: &Form, answer: &Answer) -> Vec<(String, bool)> {
-        let (field, options) = (&self.fields[0], form.options());
+        let field = &self.fields[0];
+        let options = form.options();
         let each = || self.fields.iter().zip(answer);
         let is_right = match field.kind.as_str() {
             "SHORTANSWER" => {
@@ -256,7 +258,8 @@ fn moodle_gives_full_marks_to_exactly_the_right_answers_of_every_kind() {
 fn made_up(form: Form, accepted: &[&[u32]]) -> Shown {
     let mut exam = exam_of(Item { kind: kinds::ALL[0], level: Level::Apply, points: None }, 1);
     let part = &mut exam.variants[0][0].exercise.parts[0];
-    (part.form, part.accepted) = (form, accepted.iter().map(|answer| answer.to_vec()).collect());
+    part.form = form;
+    part.accepted = accepted.iter().map(|answer| answer.to_vec()).collect();
     let shown = shown_parts(&exam).remove(0).remove(0);
     assert_eq!(shown.fields[0].kind, "SHORTANSWER");
     check(&exam.variants[0][0].exercise.parts[0], Level::Apply, &shown, 1_000);

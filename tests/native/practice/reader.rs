@@ -120,7 +120,8 @@ fn a_failed_exercise_kind_is_suggested_again_for_review() {
 
 #[test]
 fn only_the_first_result_of_an_exercise_counts_and_five_results_are_kept() {
-    let (mut progress, ring) = (Progress::default(), kind("ring"));
+    let mut progress = Progress::default();
+    let ring = kind("ring");
     for (seed, is_solved) in [(1, false), (1, true), (2, true), (2, true)] {
         progress.record(Task { kind: ring, level: Level::Apply, seed }, is_solved);
     }

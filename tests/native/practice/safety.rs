@@ -126,7 +126,8 @@ fn attack(variant: &Variant, schedules: u64) -> Option<String> {
 fn no_run_violates_the_property_of_a_safe_variant() {
     let schedules = std::env::var("SCHEDULES").map_or(effort(4, 1_000), |text| text.parse().unwrap());
     check_all(&lab_ids(), |id| {
-        let (safe, broken) = (Variant::safe(lab(id)), Variant::broken(lab(id)));
+        let safe = Variant::safe(lab(id));
+        let broken = Variant::broken(lab(id));
         let mut complaints: Vec<String> =
             safe.iter().filter_map(|variant| attack(variant, schedules)).collect();
         // The runs that break the lab's other variants are the likeliest to break these ones too.
@@ -206,8 +207,10 @@ fn first(inputs: &[Input]) -> impl FnOnce(&mut Scenario) {
 
 #[test]
 fn the_judge_refuses_runs_that_cheat() {
-    let (raft, pbft) = (without("raft", "vote_log_check"), without("pbft", "proofs"));
-    let (bully, client) = (without("elections", "retry"), NodeId(3));
+    let raft = without("raft", "vote_log_check");
+    let pbft = without("pbft", "proofs");
+    let bully = without("elections", "retry");
+    let client = NodeId(3);
     let skew = Input::Skew { node: NodeId(0), offset: 101 * MS as i64, drift: 0 };
     for (why, expected) in [
         (refusal(&raft, |run| run.lab = "zab".to_owned()), "another lab"),
@@ -268,7 +271,8 @@ fn an_answer_with_a_run_survives_saving_and_reaches_every_export() {
     attempt.submit(Claim::from_link(&format!("https://example.org/{run}")).unwrap().answer());
     assert_eq!(Attempt::resume(exercise.clone(), &attempt.saved()).reached().count(), 2);
 
-    let (site, xml) = ("https://example.org/", moodle(&exam, "https://example.org/"));
+    let site = "https://example.org/";
+    let xml = moodle(&exam, "https://example.org/");
     roxmltree::Document::parse(&xml).unwrap();
     assert_eq!(["type=\"essay\"", "type=\"cloze\""].map(|kind| xml.matches(kind).count()), [4, 4]);
     for text in [xml, json(&plan, &exam, site), html(&exam, &[Sheets::Solutions], site)] {

@@ -55,7 +55,8 @@ pub fn transcript(kind: &Kind, seed: u64) -> String {
         let exercise = kind.exercise(level, seed).expect("every seed has an exercise");
         let _ = writeln!(out, "\n## {}: {about}\n{}", level.name(), question(&exercise));
         for (number, part) in (1..).zip(&exercise.parts) {
-            let (right, ways) = (part.model_answer(), part.accepted.len());
+            let right = part.model_answer();
+            let ways = part.accepted.len();
             let _ = writeln!(
                 out,
                 "\n{number}. {} ({} points, {ways} accepted)",

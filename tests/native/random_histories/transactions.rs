@@ -52,7 +52,8 @@ pub fn history(seed: u64, transactions: u32, clients: u64, isolation: Isolation)
     // The appends to each list, as (commit time, value).
     let mut lists: Vec<Vec<(u64, u32)>> = vec![Vec::new(); keys as usize];
     for place in sorted_indices(times.iter().map(|(_, commit)| *commit)) {
-        let ((begun, commit), transaction) = (times[place], &mut all[place]);
+        let (begun, commit) = times[place];
+        let transaction = &mut all[place];
         let newer = |key: u32| lists[key as usize].last().is_some_and(|(at, _)| *at > begun);
         let late = transaction.steps.iter().any(|step| matches!(step, Step::Write(key, _) if newer(*key)));
         if isolation == Isolation::Snapshot && late {

@@ -10,7 +10,8 @@ pub type Tokens = BTreeMap<String, [f64; 3]>;
 /// one.
 pub fn themes() -> [(&'static str, Tokens); 2] {
     let sheet = without_comments(&read("crates/draw/styles/style.css"));
-    let (mut light, mut dark) = (Tokens::new(), Tokens::new());
+    let mut light = Tokens::new();
+    let mut dark = Tokens::new();
     for block in blocks(&sheet).into_iter().filter(|block| block.media.is_empty()) {
         if block.selector.contains("data-theme=dark") {
             dark.extend(colours(&block.body, 1));
@@ -36,7 +37,8 @@ pub fn system_dark() -> Tokens {
 
 /// Returns the WCAG 2.2 contrast ratio of two tokens, or `None` if either is missing.
 pub fn contrast(tokens: &Tokens, front: &str, back: &str) -> Option<f64> {
-    let (front, back) = (luminance(*tokens.get(front)?), luminance(*tokens.get(back)?));
+    let front = luminance(*tokens.get(front)?);
+    let back = luminance(*tokens.get(back)?);
     Some((front.max(back) + 0.05) / (front.min(back) + 0.05))
 }
 

@@ -22,7 +22,9 @@ pub fn without_comments(text: &str) -> String {
 pub fn comments(text: &str) -> Vec<(usize, String)> {
     let mut comments: Vec<(usize, String)> = Vec::new();
     // `next` is the line on which the previous comment would continue.
-    let (mut rest, mut line, mut next) = (text, 1, 0);
+    let mut rest = text;
+    let mut line = 1;
+    let mut next = 0;
     while let Some(first) = rest.chars().next() {
         let (length, is_comment) = token(rest, first);
         let (taken, left) = rest.split_at(length);
@@ -87,7 +89,9 @@ pub fn first_segments(rest: &str) -> Vec<String> {
     let Some(group) = rest.strip_prefix('{') else {
         return vec![name(rest)];
     };
-    let (mut depth, mut starts, mut names) = (0, true, Vec::new());
+    let mut depth = 0;
+    let mut starts = true;
+    let mut names = Vec::new();
     for (at, letter) in group.char_indices() {
         match letter {
             '{' => depth += 1,

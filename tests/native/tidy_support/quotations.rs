@@ -38,7 +38,8 @@ fn without_code(comment: &str) -> String {
     let mut rest = comment;
     while let Some((before, after)) = rest.split_once('`') {
         let more = after.len() - after.trim_start_matches('`').len();
-        let (fence, code) = ("`".repeat(more + 1), &after[more..]);
+        let fence = "`".repeat(more + 1);
+        let code = &after[more..];
         out.push_str(before);
         rest = code.split_once(&fence).map_or(code, |(_, after)| after);
     }

@@ -85,7 +85,8 @@ fn our_paxos_has_the_states_of_lamports_specification() {
     };
     let config =
         paxos_lab::Config { proposers: 2, acceptors: 3, learners: 0, ..paxos_lab::Config::default() };
-    let (offers, promises) = (|_: &paxos_lab::Config| Vec::new(), agreement as fn() -> _);
+    let offers = |_: &paxos_lab::Config| Vec::new();
+    let promises = agreement as fn() -> _;
     let model = Model { config, crashes: 0, commands: 0, offers, within, promises, counted: true };
     let checker = model.checker().spawn_dfs().join();
     checker.assert_properties();
@@ -140,7 +141,8 @@ fn raft(bounds: Bounds, rules: &Config) -> Model<Raft> {
         let order = || UserCommand::Request { to: None, op: Op::write("x", "1") };
         (0..config.servers).map(|id| (NodeId(id as u16), order())).collect()
     };
-    let (crashes, commands) = (bounds.crashes, bounds.writes);
+    let crashes = bounds.crashes;
+    let commands = bounds.writes;
     Model { config, crashes, commands, offers, within: bounds.within, promises: figure_3, counted: true }
 }
 

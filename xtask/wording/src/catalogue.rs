@@ -88,10 +88,8 @@ fn review(message: &Message, known: &dyn MessageView) -> (MessageFlags, String) 
         let texts: Vec<&str> = [text].into_iter().chain(plural).collect();
         format!("{PREVIOUS}{}", texts.join(" | "))
     };
-    let (was, is) = (
-        english(known.msgid(), known.msgid_plural().ok()),
-        english(&message.text, message.plural.as_deref()),
-    );
+    let was = english(known.msgid(), known.msgid_plural().ok());
+    let is = english(&message.text, message.plural.as_deref());
     let mut flags = known.flags().clone();
     let mut comments: Vec<&str> = known.translator_comments().lines().collect();
     if comments.contains(&is.as_str()) {

@@ -102,7 +102,8 @@ pub fn reword(sources: &[Source], changes: &[Change]) -> Result<Reworded, Vec<St
 
 /// Validates a change on its own, without looking at the source.
 fn check(Change { old, new }: &Change) -> Result<(), String> {
-    let (had, has) = (holes(old), holes(new));
+    let had = holes(old);
+    let has = holes(new);
     if old == new {
         Err(format!("{old:?} is to stay as it is"))
     } else if !new.contains(char::is_alphabetic) {

@@ -38,7 +38,8 @@ pub fn messages(sources: &[Source]) -> Vec<Message> {
     let mut messages: Vec<Message> = Vec::new();
     let mut known: BTreeMap<_, usize> = BTreeMap::new();
     for Occurrence { context, text: Literal { text, .. }, plural, file } in occurrences(sources) {
-        let (plural, file) = (plural.map(|plural| plural.text), &sources[file].path);
+        let plural = plural.map(|plural| plural.text);
+        let file = &sources[file].path;
         let place = *known.entry((context.clone(), text.clone())).or_insert(messages.len());
         match messages.get_mut(place) {
             Some(message) => {

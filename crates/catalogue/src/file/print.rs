@@ -44,7 +44,9 @@ pub fn write(scenario: &Scenario) -> Result<String, ScenarioError> {
             Aim::Violate(name) => ("violate", name),
             Aim::Reach(name) => ("reach", name),
         };
-        let (name, par, given) = (quoted(name), goal.par, goal.given);
+        let name = quoted(name);
+        let par = goal.par;
+        let given = goal.given;
         format!("\"goal\": {{ \"{kind}\": {name}, \"par\": {par}, \"given\": {given} }}")
     }));
     Ok(format!("{{\n  {}\n}}\n", parts.join(",\n  ")))

@@ -37,7 +37,8 @@ pub fn find(query: &str, all: &[SearchEntry]) -> Vec<usize> {
         query.iter().all(|part| words.iter().any(|word| word.starts_with(part)))
     };
     let rank = |sought: &SearchEntry| {
-        let (title, also) = (plain(&sought.title), plain(&sought.also));
+        let title = plain(&sought.title);
+        let also = plain(&sought.also);
         match () {
             () if title.starts_with(&query.join(" ")) => Some(0),
             () if has(&title) => Some(1),

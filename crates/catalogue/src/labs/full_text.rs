@@ -31,7 +31,9 @@ fn each_word(phrase: &str) -> Vec<String> {
 pub fn read(index: &str) -> Vec<Section> {
     let section = |line: &str| {
         let mut fields = line.split('\t').map(str::to_owned);
-        let (address, title, text) = (fields.next()?, fields.next()?, fields.next()?);
+        let address = fields.next()?;
+        let title = fields.next()?;
+        let text = fields.next()?;
         Some(Section { title_words: words(&title), text_words: words(&text), address, title, text })
     };
     index.lines().filter_map(section).collect()

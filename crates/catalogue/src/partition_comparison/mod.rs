@@ -229,7 +229,9 @@ fn borne(history: &SharedVec<Operation>) -> PartitionResult {
         Some((_, Outcome::Ok(Some(found)))) => Some(found.clone()),
         _ => None,
     });
-    let (alone, others, value) = (written(ONE), written(TWO), last.next_back().unwrap_or_default());
+    let alone = written(ONE);
+    let others = written(TWO);
+    let value = last.next_back().unwrap_or_default();
     let both = matches!((alone, others), (Answer::Done(_), Answer::Done(_)));
     let missing = [ONE, TWO].into_iter().find(|written| !value.contains(written));
     let left = match (both, missing) {

@@ -19,7 +19,8 @@ pub fn address(scenario: &Scenario) -> String {
 pub fn start_address(scenario: &Scenario) -> Result<String, RouteError> {
     let lab = find_lab(&scenario.lab)?;
     if !lab.is_built_in() {
-        let (settings, seed) = (scenario.settings.clone(), scenario.seed);
+        let settings = scenario.settings.clone();
+        let seed = scenario.seed;
         return Ok(address(&Scenario { settings, seed, ..fresh(lab) }));
     }
     let (begun, named) = match scenario.scene.as_deref() {

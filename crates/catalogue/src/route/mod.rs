@@ -313,7 +313,8 @@ fn shown_in(payload: &str) -> Result<Scenario, RouteError> {
 
 /// Checks that both scenarios are valid and that their labs can be compared.
 fn compared(sides: [Scenario; 2]) -> Result<[Scenario; 2], RouteError> {
-    let [left, right] = [resolve::check(&sides[0])?, resolve::check(&sides[1])?];
+    let left = resolve::check(&sides[0])?;
+    let right = resolve::check(&sides[1])?;
     if !labs::card_of(left).is_comparable(labs::card_of(right)) {
         return Err(RouteError::Family(left.about.id.to_owned(), right.about.id.to_owned()));
     }

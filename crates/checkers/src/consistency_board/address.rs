@@ -72,7 +72,8 @@ pub fn write(board: &Board) -> String {
         let _ = write!(text, "{between}{}:{}-", name(&board.clients[bar.client]), bar.from);
         let _ = bar.to.map_or(Ok(()), |to| write!(text, "{to}"));
         for (place, step) in bar.steps.iter().enumerate() {
-            let (between, sign) = (if place > 0 { ',' } else { ':' }, if step.writes() { '=' } else { '?' });
+            let between = if place > 0 { ',' } else { ':' };
+            let sign = if step.writes() { '=' } else { '?' };
             let value = step.value().map_or_else(String::new, |value| name(value));
             let _ = write!(text, "{between}{}{sign}{value}", name(step.key()));
         }
@@ -130,7 +131,8 @@ fn span(text: &str) -> Option<(u32, Option<u32>)> {
 
 fn step(text: &str) -> Option<Step> {
     let place = text.find(['=', '?'])?;
-    let (key, value) = (name(&text[..place])?, &text[place + 1..]);
+    let key = name(&text[..place])?;
+    let value = &text[place + 1..];
     match (text.as_bytes()[place], value) {
         (b'=', value) => Some(Step::Write(key, name(value)?)),
         (_, "") => Some(Step::Read(key, None)),

@@ -44,14 +44,18 @@ impl Board {
         let free = near.into_iter().find(|from| self.is_free(client, (*from, from + length), Some(place)));
         let Some(from) = free else { return false };
         let bar = &mut self.bars[place];
-        (bar.client, bar.from, bar.to) = (client, from, bar.to.map(|_| from + length));
+        bar.client = client;
+        bar.from = from;
+        bar.to = bar.to.map(|_| from + length);
         true
     }
 
     /// Moves the start or end of a bar to `tick`, or as close to it as possible.
     pub fn stretch(&mut self, place: usize, end: bool, tick: u32) {
         let bar = &self.bars[place];
-        let (client, mut from, mut to) = (bar.client, bar.from, bar.end());
+        let client = bar.client;
+        let mut from = bar.from;
+        let mut to = bar.end();
         let goal = if end { tick.max(from + 1) } else { tick.min(to - 1) };
         // Move one tick at a time, so that the bar stops at the first obstacle.
         while (if end { to } else { from }) != goal {
@@ -60,10 +64,12 @@ impl Board {
             if !self.is_free(client, (next_from, next_to), Some(place)) {
                 break;
             }
-            (from, to) = (next_from, next_to);
+            from = next_from;
+            to = next_to;
         }
         let bar = &mut self.bars[place];
-        (bar.from, bar.to) = (from, Some(to));
+        bar.from = from;
+        bar.to = Some(to);
     }
 
     /// Returns the distinct values written to `key`, in bar order.

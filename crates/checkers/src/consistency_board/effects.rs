@@ -115,7 +115,8 @@ impl Finder<'_> {
     }
 
     fn step(&mut self, bar: usize, step: usize) {
-        let (effect, board) = (self.effect(Spot { bar, step: Some(step) }, false), self.board);
+        let effect = self.effect(Spot { bar, step: Some(step) }, false);
+        let board = self.board;
         let step = &board.bars[bar].steps[step];
         let key = self.key(step);
         match step {
@@ -158,7 +159,8 @@ impl Finder<'_> {
         let bar = |effect: usize| &self.board.bars[self.all[effect].spot.bar];
         let begun = |writer: &usize| !bar(reader).is_before(bar(*writer));
         let known: Vec<usize> = writers.iter().copied().filter(begun).collect();
-        let (earlier, later) = (self.all[writers[0]].spot, self.all[reader].spot);
+        let earlier = self.all[writers[0]].spot;
+        let later = self.all[reader].spot;
         if known.is_empty() {
             Err(Reason { earlier, later, why: OrderReason::Afterwards })
         } else {
@@ -200,9 +202,10 @@ impl Effects {
             return (earlier != later && earlier == BEGINNING)
                 .then_some((Tie::Before, OrderReason::Beginning));
         }
-        let (one, other) = (&self.all[earlier], &self.all[later]);
-        let (first, second): (&BoardOperation, &BoardOperation) =
-            (&board.bars[one.spot.bar], &board.bars[other.spot.bar]);
+        let one = &self.all[earlier];
+        let other = &self.all[later];
+        let first: &BoardOperation = &board.bars[one.spot.bar];
+        let second: &BoardOperation = &board.bars[other.spot.bar];
         if one.spot.bar == other.spot.bar {
             let halves = other.commits && !one.commits;
             if halves {

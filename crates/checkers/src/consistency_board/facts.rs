@@ -158,7 +158,8 @@ impl<'a> Facts<'a> {
 
     /// Infers the constraints that a read places on the other writes to its key.
     fn look(&mut self, look: usize) -> Result<(), Contradiction> {
-        let (reader, key) = (self.effects.looks[look].reader, self.effects.looks[look].key);
+        let reader = self.effects.looks[look].reader;
+        let key = self.effects.looks[look].key;
         let [from] = self.effects.looks[look].from[..] else { return Ok(()) };
         for place in 0..self.effects.writers[key].len() {
             let other = self.effects.writers[key][place];
@@ -299,7 +300,8 @@ impl<'a> Facts<'a> {
                 }
             }
         }
-        let (mut way, mut at) = (Vec::new(), to);
+        let mut way = Vec::new();
+        let mut at = to;
         while let Some((before, by)) = came[at].filter(|_| at != from) {
             way.push((before, at, by));
             at = before;

@@ -167,7 +167,8 @@ fn said_step(step: &serde_json::Value) -> Option<Step> {
         let value = step.get(place).filter(|value| !value.is_null())?.to_string();
         Some(Rc::<str>::from(plain(&value)))
     };
-    let (f, key) = (text(0)?, text(1)?);
+    let f = text(0)?;
+    let key = text(1)?;
     if f.trim_start_matches(':') == "w" {
         Some(Step::Write(key, text(2)?))
     } else {

@@ -95,7 +95,8 @@ fn by(board: &Board, rules: Rules, limit: u32) -> Judged {
         Err(reason) => return Judged::Forbidden(vec![reason]),
     };
     // The backtracking stack: each guess, with the facts that were known before it.
-    let (mut tried, mut count) = (Vec::new(), 0);
+    let mut tried = Vec::new();
+    let mut count = 0;
     let mut outcome: Result<(), Contradiction> = Ok(());
     loop {
         if let Err(circle) = outcome.and_then(|()| now.infer()) {

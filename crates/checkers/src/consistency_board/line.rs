@@ -25,7 +25,8 @@ impl<'a> OrderSearch<'a> {
     /// Searches greedily for an order of all effects that explains every read, always taking the earliest
     /// effect that can come next. Returns `None` at a dead end, even though a valid order might exist.
     pub fn of(facts: &'a Facts) -> Option<Vec<usize>> {
-        let (effects, size) = (&facts.effects, facts.effects.all.len());
+        let effects = &facts.effects;
+        let size = facts.effects.all.len();
         let mut line = OrderSearch {
             effects,
             looks: vec![Vec::new(); size],

@@ -26,7 +26,8 @@ pub fn smallest_forbidden_part(board: &Board, model: Consistency, limit: u32) ->
     let mut reasons = forbidden(&part)?;
     let mentioned = mentioned(&reasons);
     if let Some(found) = forbidden(&mentioned) {
-        (part, reasons) = (mentioned, found);
+        part = mentioned;
+        reasons = found;
     }
     let mut share = part.len() / 2;
     while share > 0 {
@@ -44,7 +45,8 @@ pub fn smallest_forbidden_part(board: &Board, model: Consistency, limit: u32) ->
     let place =
         |spot: Spot| if spot == Spot::BEGINNING { spot } else { Spot { bar: part[spot.bar], ..spot } };
     for reason in &mut reasons {
-        (reason.earlier, reason.later) = (place(reason.earlier), place(reason.later));
+        reason.earlier = place(reason.earlier);
+        reason.later = place(reason.later);
         if let OrderReason::Overwritten(reader) = &mut reason.why {
             *reader = place(*reader);
         }

@@ -78,7 +78,8 @@ impl<'a> Events<'a> {
         let commit = usize::from(snapshots);
         for (round, edge) in judged.graph.edges().enumerate() {
             pause_sometimes(round).await;
-            let (from, to) = (first[edge.from as usize], first[edge.to as usize]);
+            let from = first[edge.from as usize];
+            let to = first[edge.to as usize];
             match edge.how {
                 Dependency::ReadWrite => events.link(from, to + commit),
                 _ => events.link(from + commit, to),
@@ -90,7 +91,8 @@ impl<'a> Events<'a> {
     /// Builds a single event from a transaction's external reads and final writes.
     fn whole(&self, number: u32, transaction: &'a Transaction, placed: &BTreeSet<u32>) -> Event<'a> {
         let version = |value: &u32| self.keys + *value as usize;
-        let (mut reads, mut writes) = (BTreeMap::new(), BTreeMap::<usize, Write>::new());
+        let mut reads = BTreeMap::new();
+        let mut writes = BTreeMap::<usize, Write>::new();
         for step in &transaction.steps {
             match step {
                 Step::Read(key, seen) => {
@@ -100,7 +102,8 @@ impl<'a> Events<'a> {
                     }
                 }
                 Step::Write(key, value) => {
-                    let (key, version) = (*key as usize, version(value));
+                    let key = *key as usize;
+                    let version = version(value);
                     let reads_first = reads.contains_key(&key);
                     let has_its_place = reads_first || placed.contains(value);
                     writes.entry(key).or_insert(Write { key, version, reads_first, has_its_place }).version =
@@ -108,15 +111,18 @@ impl<'a> Events<'a> {
                 }
             }
         }
-        let (reads, writes) = (reads.into_values().collect(), writes.into_values().collect());
+        let reads = reads.into_values().collect();
+        let writes = writes.into_values().collect();
         Event { number, transaction, part: Part::Whole, reads, writes, before: Vec::new(), after: Vec::new() }
     }
 
     /// Adds a transaction as a snapshot, which takes the locks, and a commit, which releases them.
     fn push_halves(&mut self, whole: Event<'a>) {
-        let (mut locks, mut writes) = (Vec::new(), Vec::new());
+        let mut locks = Vec::new();
+        let mut writes = Vec::new();
         for write in &whole.writes {
-            let (key, version) = (self.keys / 2 + write.key, self.readers.len());
+            let key = self.keys / 2 + write.key;
+            let version = self.readers.len();
             self.readers.push(Vec::new());
             locks.push(Write { key, version, reads_first: false, ..*write });
             writes.push(Write { reads_first: false, has_its_place: true, ..*write });

@@ -92,7 +92,8 @@ impl Reader {
             }
         }
         let process = self.processes.begin(name, self.file.said.len(), line)?;
-        let (invoked, completed) = (line.into(), u64::MAX);
+        let invoked = line.into();
+        let completed = u64::MAX;
         let transaction = Transaction { process, end: End::Unknown, invoked, completed, steps };
         self.file.history.transactions.push(transaction);
         self.file.said.push((event.get("value").cloned().unwrap_or_default(), line, None));
@@ -109,14 +110,18 @@ impl Reader {
         let place = self.processes.end(name)?;
         let answered =
             if kind == EventType::Ok { Some(self.steps(line, event.get("value"), true)?) } else { None };
-        let (transaction, said) = (&mut self.file.history.transactions[place], &mut self.file.said[place]);
+        let transaction = &mut self.file.history.transactions[place];
+        let said = &mut self.file.said[place];
         if let Some(steps) = answered {
             let value = event.get("value").cloned().unwrap_or_default();
             if !same(&steps, &transaction.steps) {
-                let (found, wanted, process) = (short(&value), short(&said.0), name.to_owned());
+                let found = short(&value);
+                let wanted = short(&said.0);
+                let process = name.to_owned();
                 return Err(Reason::Other { field: "value", process, line: said.1, found, wanted });
             }
-            (transaction.steps, said.0) = (steps, value);
+            transaction.steps = steps;
+            said.0 = value;
         } else {
             transaction.steps.retain(|step| matches!(step, Step::Write(..)));
         }

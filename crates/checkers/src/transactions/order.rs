@@ -197,7 +197,8 @@ impl<'a> Search<'a> {
     /// Takes every event that can come next and can't block any other event.
     async fn settle(&mut self) {
         loop {
-            let (taken, mut from) = (self.taken.len(), 0);
+            let taken = self.taken.len();
+            let mut from = 0;
             while let Some(event) = self.next(from) {
                 let harmless = |write: &Write| {
                     write.has_its_place
@@ -222,7 +223,8 @@ impl<'a> Search<'a> {
         let Events { all, readers, .. } = self.events;
         let rivals = &self.writers_left[write.key];
         let mut open: Vec<usize> = readers[write.version].iter().copied().take(DEADLOCK_REACH).collect();
-        let (mut met, mut next) = (BTreeSet::new(), 0);
+        let mut met = BTreeSet::new();
+        let mut next = 0;
         while !rivals.is_empty() && next < open.len().min(DEADLOCK_REACH) {
             let event = open[next];
             next += 1;

@@ -11,8 +11,10 @@ pub fn explains(history: &History, order: &[&Event], real_time: bool) -> bool {
     let mut store = vec![Vec::new(); history.keys.len()];
     // The 1-based position in the order at which each key was last written, and at which each transaction
     // took its snapshot.
-    let (mut written, mut snapshots) = (vec![0; store.len()], vec![0; history.transactions.len() + 1]);
-    let (mut committed, mut last_begun) = (0, 0);
+    let mut written = vec![0; store.len()];
+    let mut snapshots = vec![0; history.transactions.len() + 1];
+    let mut committed = 0;
+    let mut last_begun = 0;
     for (place, Event { number, transaction, part, .. }) in (1_usize..).zip(order) {
         if transaction.end == End::Aborted || real_time && transaction.completed < last_begun {
             return false;

@@ -12,7 +12,8 @@ use netsplit_kit::transactions::{Anomaly, Dependency, Edge, Graph, Phenomenon};
 /// same client, it is reported as process order.
 pub async fn time_cycle(history: &History, graph: &Graph) -> Option<Anomaly> {
     let count = history.transactions.len() + 1;
-    let (mut after, mut before) = (vec![Vec::new(); count], vec![Vec::new(); count]);
+    let mut after = vec![Vec::new(); count];
+    let mut before = vec![Vec::new(); count];
     for edge in graph.edges() {
         after[edge.from as usize].push(edge);
         before[edge.to as usize].push(edge.from as usize);
@@ -33,7 +34,8 @@ pub async fn time_cycle(history: &History, graph: &Graph) -> Option<Anomaly> {
         }
     }
     let way = best?;
-    let (from, to) = (way.last()?.to, way.first()?.from);
+    let from = way.last()?.to;
+    let to = way.first()?.from;
     let process = |number: u32| history.transactions[number as usize - 1].process;
     let (phenomenon, how) = if process(from) == process(to) {
         (Phenomenon::Process, Dependency::Process)
@@ -84,7 +86,9 @@ impl<'a> Search<'a> {
         // The breadth-first queue. Each entry holds the path length, the last edge and the position of the
         // parent entry.
         let mut reached: Vec<(usize, &Edge, usize)> = Vec::new();
-        let (mut number, mut edges, mut next) = (self.start, 0, 0);
+        let mut number = self.start;
+        let mut edges = 0;
+        let mut next = 0;
         while edges < self.most {
             for edge in &self.after[number] {
                 let to = edge.to as usize;
@@ -97,7 +101,9 @@ impl<'a> Search<'a> {
                 }
             }
             let (far, edge, _) = reached.get(next)?;
-            (number, edges, next) = (edge.to as usize, *far, next + 1);
+            number = edge.to as usize;
+            edges = *far;
+            next = next + 1;
         }
         None
     }

@@ -75,7 +75,8 @@ impl Versions {
             pause_sometimes(round).await;
             // The value that the transaction read from each register before writing to it, and the registers
             // that it wrote.
-            let (mut read, mut wrote) = (BTreeMap::new(), BTreeSet::new());
+            let mut read = BTreeMap::new();
+            let mut wrote = BTreeSet::new();
             for step in &history.transactions[*number as usize - 1].steps {
                 match step {
                     Step::Read(key, seen) if !wrote.contains(key) => {
@@ -148,7 +149,9 @@ impl Sources {
     /// Returns the values written to `key` by the nearest transactions that transaction `number` read from,
     /// directly or transitively.
     fn earlier_values(&self, number: u32, key: u32) -> Vec<u32> {
-        let (mut met, mut next, mut values) = (vec![number], 0, Vec::new());
+        let mut met = vec![number];
+        let mut next = 0;
+        let mut values = Vec::new();
         while let Some(reader) = met.get(next).copied() {
             next += 1;
             if let Some(value) = self.left.get(&(reader, key)).filter(|_| reader != number) {

@@ -27,7 +27,8 @@ impl Scale {
         let log = axis.low > 0.0 && axis.high / axis.low >= LOG_FROM;
         let ticks =
             if log { log_ticks(axis.low, axis.high, room) } else { even_ticks(axis.low, axis.high, room) };
-        let (low, high) = (ticks[0], ticks[ticks.len() - 1]);
+        let low = ticks[0];
+        let high = ticks[ticks.len() - 1];
         Scale { low, high, log, from, to, ticks }
     }
 
@@ -55,7 +56,8 @@ fn round_step(least: f64) -> f64 {
 fn even_ticks(low: f64, high: f64, room: f64) -> Vec<f64> {
     let span = if high > low { high - low } else { high.abs().max(1.0) };
     let step = round_step(span / room);
-    let (first, last) = (libm::floor(low / step + 1e-9), libm::ceil((low + span) / step - 1e-9));
+    let first = libm::floor(low / step + 1e-9);
+    let last = libm::ceil((low + span) / step - 1e-9);
     (0..=(last - first) as u32).map(|i| (first + f64::from(i)) * step).collect()
 }
 

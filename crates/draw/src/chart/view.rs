@@ -60,8 +60,12 @@ fn class_of(look: usize) -> String {
 
 impl Scales {
     fn axes(&self, chart: &Chart) -> Shapes {
-        let (top, right, bottom, left) = (MARGIN.0, self.size.0 - MARGIN.1, self.size.1 - MARGIN.2, MARGIN.3);
-        let (mut out, at) = (Shapes::default(), Point::new);
+        let top = MARGIN.0;
+        let right = self.size.0 - MARGIN.1;
+        let bottom = self.size.1 - MARGIN.2;
+        let left = MARGIN.3;
+        let mut out = Shapes::default();
+        let at = Point::new;
         for &tick in &self.x.ticks {
             let x = self.x.at(tick);
             out.line(at(x, top), at(x, bottom), ("grid", ""));

@@ -60,7 +60,8 @@ pub fn chart(history: &SharedVec<Operation>, now: Micros, width: f64) -> History
         let mut rows: Vec<f64> = Vec::new();
         let begin = chart.bars.len();
         for (number, operation) in own {
-            let (left, right) = (x(operation.invoked), x(end(operation)));
+            let left = x(operation.invoked);
+            let right = x(end(operation));
             let row = rows.iter().position(|free| *free <= left + 0.5).unwrap_or(rows.len());
             let y = top + HEAD + row as f64 * ROW;
             let bar_width = (right - left).max(3.0);

@@ -148,7 +148,8 @@ mod tests {
             .collect::<SharedVec<Operation>>()
         };
         let model = Model::KeyValue;
-        let (fresh, stale) = (run("2"), run("1"));
+        let fresh = run("2");
+        let stale = run("1");
         let judged = judgement(&fresh, model).expect("it is short");
         assert_eq!(judged.verdict.standing, PropertyStatus::Holds);
         assert_eq!(places(&fresh, &judged.verdict.points), [Some(1), Some(2), Some(3)]);

@@ -64,7 +64,8 @@ pub fn sentences(board: &Board, part: &ForbiddenPart) -> Vec<String> {
 }
 
 fn sentence(board: &Board, reason: &Reason, called: &dyn Fn(Spot) -> String, last: bool) -> String {
-    let (earlier, later) = (called(reason.earlier), called(reason.later));
+    let earlier = called(reason.earlier);
+    let later = called(reason.later);
     match reason.why {
         OrderReason::Beginning => String::new(),
         OrderReason::Own => {

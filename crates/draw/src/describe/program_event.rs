@@ -11,7 +11,8 @@ const EXCHANGE_MAX: usize = 16;
 
 /// Adds to the sentences that the story has about `event`. `listed` has all the events in the list.
 pub fn complete(told: &mut Vec<String>, player: &Player, event: u64, listed: &[u64]) {
-    let (trace, names) = (player.trace(), player.node_titles());
+    let trace = player.trace();
+    let names = player.node_titles();
     let mut operations = Vec::new();
     for operation in player.recorded_operations().iter() {
         let client = name(names, operation.client);
@@ -23,7 +24,8 @@ pub fn complete(told: &mut Vec<String>, player: &Player, event: u64, listed: &[u
         return;
     };
     told.extend(operations);
-    let (node, sender) = (name(names, message.name.to), name(names, message.name.from));
+    let node = name(names, message.name.to);
+    let sender = name(names, message.name.from);
     if !told.iter().any(|sentence| sentence.contains(&*message.label)) {
         told.insert(0, t!("{node} receives {message} from {sender}.", node, message = message.label, sender));
     }
@@ -78,7 +80,8 @@ fn shown(value: Option<&String>) -> &str {
 }
 
 fn invocation(operation: &Operation, client: &str) -> String {
-    let (key, value) = (&operation.key, shown(operation.value.as_ref()));
+    let key = &operation.key;
+    let value = shown(operation.value.as_ref());
     match operation.f {
         "read" => t!("{client} starts to read {key}.", client, key),
         Operation::CAS => {
@@ -96,7 +99,8 @@ fn invocation(operation: &Operation, client: &str) -> String {
 }
 
 fn response(operation: &Operation, client: &str) -> String {
-    let (key, value) = (&operation.key, shown(operation.value.as_ref()));
+    let key = &operation.key;
+    let value = shown(operation.value.as_ref());
     match &operation.ended {
         Some((_, Outcome::Ok(found))) if operation.f == "read" => {
             t!("{client} has read {key}={value}.", client, key, value = shown(found.as_ref()))

@@ -48,7 +48,9 @@ pub fn tints(player: &Player, edge: When, area: &Area) -> Html {
 
 /// Draws a tinted stretch of the lane at `y`, using the [`patterns`] whose ids start with `id`.
 pub fn tinted_stretch(tint: Tint, (left, right): (f64, f64), (y, height): (f64, f64), id: &str) -> Html {
-    let (class, x, width) = (tint_class(tint), px(left), px(right - left));
+    let class = tint_class(tint);
+    let x = px(left);
+    let width = px(right - left);
     let edge = format!("M{x} {}h{width}", px(y));
     html! {
         <g class={class!("st-tint", class)}>
@@ -116,7 +118,8 @@ pub fn some_ticks(area: &Area, numbers: RangeInclusive<u64>) -> Html {
 
 /// Draws the `nth` tick of the time axis.
 pub fn tick(nth: u64, x: f64, label: Option<String>, lanes: &Lanes) -> Html {
-    let (x, bottom) = (px(x), lanes.height() - BOTTOM);
+    let x = px(x);
+    let bottom = lanes.height() - BOTTOM;
     html! {
         <g key={nth.to_string()}>
             <path class="st-tick" d={format!("M{x} {}V{}", px(TOP), px(bottom + 4.0))} />

@@ -33,7 +33,8 @@ const TOLD_MAX: usize = 12;
 
 /// Describes the diagram in text: its nodes, time and event count, followed by the latest lines of the story.
 pub fn about(player: &Player) -> String {
-    let (when, trace) = (player.current_instant(), player.trace());
+    let when = player.current_instant();
+    let trace = player.trace();
     let end = trace.story_index_after(when);
     let told = trace.story_lines(end.saturating_sub(TOLD_MAX)..end);
     let told = told.map(|(_, line)| {
@@ -98,7 +99,8 @@ fn window(player: &Player, width: f64, span: Option<(Micros, Micros)>) -> Window
 }
 
 fn pieces(player: &Player, area: &Area) -> Html {
-    let (trace, edge) = (player.trace(), player.current_instant());
+    let trace = player.trace();
+    let edge = player.current_instant();
     let span = area.span();
     let (first, end) = events_between(trace, edge, span.0, span.1);
     let plan = ChunkContext {

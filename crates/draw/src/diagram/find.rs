@@ -37,7 +37,8 @@ pub fn next(
 ) -> Option<u64> {
     let fits = |n: &u64| trace.event(*n).is_some_and(|event| matches(trace, event, names, query));
     let edge = edge.min(trace.events.len() as u64);
-    let (first, from) = (trace.events.first_kept_index() as u64 + 1, from.min(edge + 1));
+    let first = trace.events.first_kept_index() as u64 + 1;
+    let from = from.min(edge + 1);
     if forward {
         (from + 1..=edge).chain(first..=from.min(edge)).find(fits)
     } else {

@@ -46,7 +46,8 @@ fn event_near(
     for n in first..end.min(first + LOOK_MAX) {
         let Some(event) = trace.event(n) else { break };
         let Some(lane) = lanes.y(event.node) else { continue };
-        let (dx, dy) = (window.x(event.at as f64) - x, lane - y);
+        let dx = window.x(event.at as f64) - x;
+        let dy = lane - y;
         if dx * dx + dy * dy <= best.0 {
             best = (dx * dx + dy * dy, Some(Pick::Event(n)));
         }
@@ -73,7 +74,8 @@ fn message_near(
             continue;
         }
         let Some([t0, y0, t1, y1]) = message_endpoints(trace, lanes, message) else { continue };
-        let (from, to) = (Point::new(window.x(t0), y0), Point::new(window.x(t1), y1));
+        let from = Point::new(window.x(t0), y0);
+        let to = Point::new(window.x(t1), y1);
         let distance = distance_to_segment(Point::new(x, y), from, to);
         if distance <= best.0 {
             best = (distance, Some(Pick::Message(number)));

@@ -151,7 +151,8 @@ pub fn detail(events: u64, room: f64) -> Detail {
 /// Returns the time and y coordinate of each end of a message's line. A lost or held message stops short
 /// of the receiver's lane.
 pub fn message_endpoints(trace: &Trace, lanes: &Lanes, message: &MessageRecord) -> Option<[f64; 4]> {
-    let (from, to) = (lanes.y(message.name.from)?, lanes.y(message.name.to)?);
+    let from = lanes.y(message.name.from)?;
+    let to = lanes.y(message.name.to)?;
     let start = message.sent as f64;
     let end = match message.fate {
         DeliveryStatus::Arrived(n) => trace.event(n).map_or(message.ends, |event| event.at),
@@ -309,7 +310,8 @@ impl ChunkContext<'_> {
         for message in sent {
             let Some([t0, y0, t1, y1]) = message_endpoints(self.trace, self.lanes, message) else { continue };
             let lost = matches!(message.fate, DeliveryStatus::Lost(_));
-            let (x0, x1) = (self.x(chunk, t0), self.x(chunk, t1));
+            let x0 = self.x(chunk, t0);
+            let x1 = self.x(chunk, t1);
             let light = self.highlighter.message(message, self.trace);
             let stroke = Stroke { routine: message.style.routine, lost, light };
             scene.lines.get_or_insert_default(stroke).push([x0, y0, x1, y1]);

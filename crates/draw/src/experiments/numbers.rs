@@ -76,7 +76,8 @@ pub fn rows(plan: &Plan, tallies: &[Vec<Tally>]) -> Vec<Row> {
 }
 
 fn row(plan: &Plan, point: i64, tallies: &[Tally]) -> Row {
-    let (x, measures) = (value(plan, point), plan.measures());
+    let x = value(plan, point);
+    let measures = plan.measures();
     let each = measures.iter().zip(tallies).enumerate();
     let drawn: Vec<Drawn> = each
         .map(|(place, (measure, tally))| drawn(measure.kind, tally, x, plan.published(point, place)))

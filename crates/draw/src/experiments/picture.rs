@@ -18,13 +18,15 @@ pub fn picture(plan: &Plan, rows: &[Row], place: usize) -> Chart {
 }
 
 fn title(name: &str, unit: &str) -> String {
-    let (name, unit) = (tr(name), tr(unit).trim());
+    let name = tr(name);
+    let unit = tr(unit).trim();
     if unit.is_empty() { name.to_owned() } else { format!("{name}, {unit}") }
 }
 
 /// Plots shares or means against the experiment's axis.
 fn points(plan: &Plan, rows: &[Row], place: usize, kind: Kind) -> Chart {
-    let (about, axis) = (plan.experiment.about, plan.axis());
+    let about = plan.experiment.about;
+    let axis = plan.axis();
     let unit = if kind == Kind::Shares { "%" } else { kind.unit() };
     let (line, top) = published_line(plan, place);
     let drawn = || rows.iter().filter_map(|row| Some((row, row.drawn[place].point?)));
@@ -105,7 +107,8 @@ fn times(look: usize, row: &Row, place: usize) -> impl Iterator<Item = Item> {
 /// Samples the published curve from the start of the axis to the last point, and returns the samples and
 /// their maximum. Shares are given as percentages.
 fn published_line(plan: &Plan, place: usize) -> (Vec<(f64, f64)>, f64) {
-    let (least, last) = (plan.axis().min, plan.points().last().copied().unwrap_or(0));
+    let least = plan.axis().min;
+    let last = plan.points().last().copied().unwrap_or(0);
     let mut line: Vec<(f64, f64)> = Vec::new();
     // Skip impossible values, such as zero nodes, which have no published result.
     for point in (0..=LINE).map(|i| last * i / LINE).filter(|point| *point >= least) {

@@ -29,7 +29,8 @@ pub struct FigureForm {
 impl FigureForm {
     /// Creates a form with the default values.
     pub fn new(dark: bool) -> Self {
-        let (from, until) = (String::new(), String::new());
+        let from = String::new();
+        let until = String::new();
         FigureForm { what: FigureContent::Stage, png: true, scale: "2".to_owned(), dark, from, until }
     }
 
@@ -53,7 +54,8 @@ impl FigureForm {
 
     /// Parses the time span that the diagram shows, in µs.
     fn span(&self) -> Result<Option<(Micros, Micros)>, String> {
-        let (from, until) = (self.from.trim(), self.until.trim());
+        let from = self.from.trim();
+        let until = self.until.trim();
         if self.what == FigureContent::Stage || (from.is_empty() && until.is_empty()) {
             return Ok(None);
         }
@@ -88,7 +90,8 @@ mod tests {
             assert!(scale(wrong).unwrap_err().contains("from 0.5 to 8"), "{wrong}");
         }
         let span = |from: &str, until: &str| {
-            let (from, until) = (from.to_owned(), until.to_owned());
+            let from = from.to_owned();
+            let until = until.to_owned();
             FigureForm { what: FigureContent::Diagram, from, until, ..ask.clone() }.how().map(|how| how.span)
         };
         assert_eq!(span("", ""), Ok(None));

@@ -124,7 +124,8 @@ pub fn animation_frame(player: &Player, how: &FigureOptions) -> Result<SvgFile, 
 
 /// Stacks the parts vertically into one SVG with a title and a description.
 pub fn assembled(parts: &[Part], how: &FigureOptions, title: &str, about: &str) -> SvgFile {
-    let (width, height) = (how.size.0, parts.iter().map(|part| part.height).sum());
+    let width = how.size.0;
+    let height = parts.iter().map(|part| part.height).sum();
     let size = |length: f64| fixed(length * how.scale, if how.scale == 1.0 { 0 } else { 2 });
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" version=\"1.1\" width=\"{}\" height=\"{}\" \
@@ -179,7 +180,8 @@ fn about(player: &Player, how: &FigureOptions) -> String {
 }
 
 fn title(player: &Player) -> String {
-    let (lab, branch) = (tr(player.lab().about.title), &player.current_branch().name);
+    let lab = tr(player.lab().about.title);
+    let branch = &player.current_branch().name;
     t!("{lab}: {branch}, at {time}", lab, branch, time = FormattedMs(player.current_instant().at))
 }
 
@@ -192,7 +194,9 @@ pub fn picture(
     about: &str,
 ) -> String {
     let body = written(&Part { class, sheets, ground: "--panel", drawing, height }, false, (width, 0.0));
-    let (width, height, about) = (px(width), px(height), escaped(about));
+    let width = px(width);
+    let height = px(height);
+    let about = escaped(about);
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" version=\"1.1\" width=\"{width}\" height=\"{height}\" \
          viewBox=\"0 0 {width} {height}\" role=\"img\">\n<desc>{about}</desc>\n{body}</svg>\n"

@@ -19,7 +19,8 @@ pub fn band(status: &Status, width: f64) -> Part {
         ServiceState::Blocked | ServiceState::Violated => "tone-bad",
         ServiceState::Unknown => "tone-idle",
     };
-    let (middle, mut shapes) = (Point::new(width / 2.0, HEIGHT / 2.0), Shapes::default());
+    let middle = Point::new(width / 2.0, HEIGHT / 2.0);
+    let mut shapes = Shapes::default();
     shapes.rect(Rect::around(middle, width, HEIGHT), 0.0, ("soft", tone));
     let lines = Font::Large.two_lines(&status.text(), FILL * width);
     shapes.lines(&lines, middle, Font::Large, ("toned", tone));

@@ -11,7 +11,8 @@ use yew::virtual_dom::VNode;
 
 /// Renders the stage at the instant shown. `size` is in px, and `insets` are the top and bottom margins.
 pub fn still(player: &Player, size: (f64, f64), insets: (f64, f64)) -> String {
-    let (width, height) = (px(size.0), px(size.1));
+    let width = px(size.0);
+    let height = px(size.1);
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"drawing\" viewBox=\"0 0 {width} {height}\">\n"
     );

@@ -16,7 +16,8 @@ pub struct Curve([Point; 3]);
 impl Curve {
     /// Creates the curve from one node to another, trimmed to exclude the parts under the nodes.
     pub fn between(from: &Vertex, to: &Vertex) -> Self {
-        let (start, end) = (from.middle, to.middle);
+        let start = from.middle;
+        let end = to.middle;
         let way = end - start;
         // Bend to the left of the direction of travel, which is outwards for a clockwise arrow.
         let bend = way.unit().turned() * (14.0 + way.length() * 0.08);

@@ -59,7 +59,8 @@ pub fn graph(graph: &DependencyGraph) -> Html {
 
 /// Summarises the graph in a sentence, for screen readers.
 fn spoken(graph: &DependencyGraph) -> String {
-    let (things, arrows) = (graph.nodes.len(), graph.edges.len());
+    let things = graph.nodes.len();
+    let arrows = graph.edges.len();
     t!(
         "{title}: a graph with {things} items and {arrows} arrows. The arrows are listed below.",
         title = tr(graph.title),
@@ -85,7 +86,8 @@ fn arrows<'a>(graph: &'a DependencyGraph, ring: &Ring) -> Vec<Arrow<'a>> {
             }
             continue;
         }
-        let (from, to) = (ring.vertex(edge.ends.0), ring.vertex(edge.ends.1));
+        let from = ring.vertex(edge.ends.0);
+        let to = ring.vertex(edge.ends.1);
         if let (Some(from), Some(to)) = (from, to)
             && edge.ends.0 != edge.ends.1
         {
@@ -97,7 +99,8 @@ fn arrows<'a>(graph: &'a DependencyGraph, ring: &Ring) -> Vec<Arrow<'a>> {
 
 fn line(out: &mut Shapes, Arrow { edge, labels, curve }: &Arrow<'_>) {
     let mut shapes = Shapes::titled(labels.join(", "));
-    let (end, size) = (curve.at(1.0), if edge.lit { 11.0 } else { 7.0 });
+    let end = curve.at(1.0);
+    let size = if edge.lit { 11.0 } else { 7.0 };
     shapes.path(curve.path(), ("line", ""));
     shapes.arrowhead(end, end + curve.towards(1.0), (size + 1.0, size * 0.45), ("head", ""));
     let mut attributes = vec![("class", class!("graph-edge", edge.lit.then_some("lit")).to_string())];

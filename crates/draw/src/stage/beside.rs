@@ -39,10 +39,8 @@ impl Anchor {
 
     /// Returns the candidate positions right next to the anchor.
     fn near(&self, width: f64, height: f64) -> [Rect; 8] {
-        let (across, down) = (
-            f64::midpoint(self.around.width, width) + MARGIN,
-            f64::midpoint(self.around.height, height) + MARGIN,
-        );
+        let across = f64::midpoint(self.around.width, width) + MARGIN;
+        let down = f64::midpoint(self.around.height, height) + MARGIN;
         let half = width / 2.0 - 20.0;
         let ways = [
             (0.0, down),
@@ -78,7 +76,8 @@ mod tests {
 
     #[test]
     fn the_action_bar_takes_the_nearest_free_place() {
-        let (room, at) = (Rect::new(0.0, 0.0, 800.0, 600.0), Point::new(400.0, 300.0));
+        let room = Rect::new(0.0, 0.0, 800.0, 600.0);
+        let at = Point::new(400.0, 300.0);
         let walls = Rc::new(vec![Rect::new(0.0, 0.0, 800.0, 500.0)]);
         let place = Anchor { around: Rect::around(at, 80.0, 80.0), room, walls }.place(270.0, 42.0);
         assert!((500.0..510.0).contains(&place.at.y) && (place.middle().x - at.x).abs() < 8.0, "{place:?}");
@@ -86,7 +85,8 @@ mod tests {
 
     #[test]
     fn the_tether_spans_the_gap_between_the_bar_and_the_card() {
-        let (room, card) = (Rect::new(0.0, 0.0, 800.0, 600.0), Rect::new(100.0, 100.0, 80.0, 40.0));
+        let room = Rect::new(0.0, 0.0, 800.0, 600.0);
+        let card = Rect::new(100.0, 100.0, 80.0, 40.0);
         let anchor = Anchor { around: card.inflated(20.0), room, walls: Rc::new(vec![card]) };
         let ends = anchor.tether(&Rect::new(50.0, 300.0, 270.0, 42.0));
         assert_eq!(ends, (Point::new(140.0, 300.0), Point::new(140.0, 140.0)));

@@ -93,7 +93,8 @@ impl<'a> ClockRows<'a> {
         };
         let width = width_of(self.entries);
         let place = |top: f64, columns: usize| {
-            let (width, height) = (width_of(columns), self.entries.div_ceil(columns) as f64 * HEIGHT);
+            let width = width_of(columns);
+            let height = self.entries.div_ceil(columns) as f64 * HEIGHT;
             let place = Rect::new(spot.middle().x - width / 2.0, top, width, height);
             (place.widened(2.0).pushed_inside(self.layout.size, 0.0).widened(-2.0), columns)
         };
@@ -130,7 +131,8 @@ impl<'a> ClockRows<'a> {
     /// Draws a whole clock as a block that is tied to its card and covers no card or chart. Returns its place,
     /// if there is one.
     pub fn draw_beside(&self, out: &mut Shapes, node: NodeId, body: Rect, taken: &[Rect]) -> Option<Rect> {
-        let (layout, count) = (self.layout, self.widths.len());
+        let layout = self.layout;
+        let count = self.widths.len();
         let lines = count.div_ceil(COLUMNS_MAX.1);
         let columns = count.div_ceil(lines);
         let size = (columns as f64 * self.entry_width.max(HEIGHT), lines as f64 * HEIGHT);
@@ -157,9 +159,11 @@ impl<'a> ClockRows<'a> {
 
     /// Draws all entries of the selected node's clock, whatever they cover. Returns their place.
     pub fn draw_in_full(&self, out: &mut Shapes, node: NodeId, card: &CardDrawing) -> Rect {
-        let (count, step) = (self.widths.len(), self.entry_width.max(ROOMY_ENTRY));
+        let count = self.widths.len();
+        let step = self.entry_width.max(ROOMY_ENTRY);
         let columns = count.min(COLUMNS_MAX.0).min((self.layout.size.0 / step) as usize).max(1);
-        let (width, height) = (columns as f64 * step, count.div_ceil(columns) as f64 * HEIGHT);
+        let width = columns as f64 * step;
+        let height = count.div_ceil(columns) as f64 * HEIGHT;
         let top = card.text_bounds().map(|text| text.bottom()).fold(card.body.bottom() - INSET, f64::max);
         let place = Rect::new(card.body.middle().x - width / 2.0, top, width, height)
             .pushed_inside(self.layout.size, 0.0);
@@ -176,7 +180,8 @@ impl<'a> ClockRows<'a> {
     /// Draws the first `count` entries. The node's own is filled, and those that its latest event has changed
     /// are outlined.
     fn cells(&self, out: &mut Shapes, node: NodeId, place: Rect, (count, columns): (usize, usize)) {
-        let (player, last) = (self.player, self.player.current_instant().events);
+        let player = self.player;
+        let last = self.player.current_instant().events;
         let recent = (last.saturating_sub(EVENTS_SEARCHED) + 1..=last)
             .rev()
             .filter_map(|nth| player.trace().event(nth));
@@ -186,7 +191,8 @@ impl<'a> ClockRows<'a> {
         let entries = player.world().vector_clock(node).iter().enumerate();
         let shown = entries.filter(|(nth, _)| player.is_on_stage((*nth).into()));
         for (position, (nth, entry)) in shown.take(count).enumerate() {
-            let (line, column) = (position / columns, position % columns);
+            let line = position / columns;
+            let column = position % columns;
             let widths = &self.widths[line * columns..count.min((line + 1) * columns)];
             let spare = (place.width - widths.iter().sum::<f64>()) / widths.len() as f64;
             let left: f64 = widths[..column].iter().map(|width| width + spare).sum();

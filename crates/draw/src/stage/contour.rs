@@ -11,7 +11,8 @@ const CLEARANCE: f64 = 20.0;
 /// Returns the lines that separate each side's cards from those of the other sides. A closed line ends with its
 /// first point.
 pub fn borders(sides: &[Vec<Rect>], field: Rect) -> Vec<Vec<Point>> {
-    let (mut lines, cards) = (Vec::new(), sides.concat());
+    let mut lines = Vec::new();
+    let cards = sides.concat();
     for (i, one) in sides.iter().enumerate() {
         for (j, other) in sides.iter().enumerate().skip(i + 1) {
             // In places, a third side might lie between these two.
@@ -33,7 +34,9 @@ pub fn borders(sides: &[Vec<Rect>], field: Rect) -> Vec<Vec<Point>> {
 fn pulled_taut(line: &[Point], cards: &[Rect]) -> Vec<Point> {
     let pass = |line: Vec<Point>, _| {
         let steps = |piece: &[Point]| {
-            let (from, to, count) = (piece[1], piece[0], (piece[0].distance(piece[1]) / GRID) as u32 + 1);
+            let from = piece[1];
+            let to = piece[0];
+            let count = (piece[0].distance(piece[1]) / GRID) as u32 + 1;
             (0..count).map(move |nth| from.towards(to, f64::from(nth) / f64::from(count)))
         };
         let reversed: Vec<Point> = line.windows(2).rev().flat_map(steps).chain([line[0]]).collect();
@@ -46,13 +49,15 @@ fn pulled_taut(line: &[Point], cards: &[Rect]) -> Vec<Point> {
 /// as far from the cards as the line did.
 fn straightened(line: &[Point], cards: &[Rect]) -> Vec<Point> {
     let can_skip = |stretch: &[Point]| {
-        let (from, to) = (stretch[0], stretch[stretch.len() - 1]);
+        let from = stretch[0];
+        let to = stretch[stretch.len() - 1];
         let least = stretch.iter().map(|at| 0.85 * distance(cards, *at)).fold(CLEARANCE, f64::min);
         let steps = (from.distance(to) / GRID) as u32 + 1;
         (0..=steps).all(|nth| distance(cards, from.towards(to, f64::from(nth) / f64::from(steps))) >= least)
             && !cards.iter().any(|card| inside_polygon(card.middle(), stretch))
     };
-    let (mut kept, mut at) = (vec![line[0]], 0);
+    let mut kept = vec![line[0]];
+    let mut at = 0;
     while at + 1 < line.len() {
         at = (at + 2..line.len()).rev().step_by(2).find(|to| can_skip(&line[at..=*to])).unwrap_or(at + 1);
         kept.push(line[at]);
@@ -101,7 +106,8 @@ fn contour(field: Rect, value: impl Fn(Point) -> f64) -> Vec<Vec<Point>> {
     let mut joints: SortedMap<Edge, Joint> = SortedMap::default();
     let point = |(x, y, down): Edge| {
         let (x2, y2) = if down { (x, y + 1) } else { (x + 1, y) };
-        let (a, b) = (at(x, y), at(x2, y2));
+        let a = at(x, y);
+        let b = at(x2, y2);
         place(x, y).towards(place(x2, y2), (a / (a - b)).clamp(0.0, 1.0))
     };
     for (x, y) in (0..rows).flat_map(|y| (0..columns).map(move |x| (x, y))) {
@@ -134,7 +140,9 @@ fn chains(mut joints: SortedMap<Edge, Joint>) -> Vec<Vec<Point>> {
     loop {
         let end = joints.iter().find(|(_, joint)| joint.to.len() == 1);
         let Some(start) = end.or_else(|| joints.iter().next()).map(|(edge, _)| *edge) else { return lines };
-        let (mut line, mut next, mut first) = (Vec::new(), Some(start), None);
+        let mut line = Vec::new();
+        let mut next = Some(start);
+        let mut first = None;
         while let Some(joint) = next.and_then(|edge| joints.remove(&edge)) {
             line.push(joint.at);
             first = first.or(Some(joint.at));

@@ -62,7 +62,8 @@ impl Stroke {
     /// too short.
     pub fn divide(&self, size: (f64, f64), nodes: &[Point]) -> Option<DrawnCut> {
         let drawn = length(&self.points);
-        let (first, last) = (*self.points.first()?, *self.points.last()?);
+        let first = *self.points.first()?;
+        let last = *self.points.last()?;
         if drawn < SHORTEST {
             return None;
         }
@@ -71,7 +72,8 @@ impl Stroke {
         let (line, region) = if closed {
             (self.points.clone(), self.points.clone())
         } else {
-            let (mut line, stage) = (self.extended(size), Rect::new(0.0, 0.0, size.0, size.1));
+            let mut line = self.extended(size);
+            let stage = Rect::new(0.0, 0.0, size.0, size.1);
             let region = clipped(&around_outside(&line, size), &stage);
             for (end, point) in [(0, first), (line.len() - 1, last)] {
                 line[end] = stage.exit(point, (line[end] - point).unit());

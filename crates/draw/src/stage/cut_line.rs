@@ -47,7 +47,8 @@ impl CutLine {
         } else if let Some((drawn, side)) = line.drawn(layout, strokes) {
             let mut points = drawn.line;
             points.extend(points.first().copied().filter(|_| drawn.closed));
-            (line.lines, line.region) = (vec![points], Some((drawn.region, side)));
+            line.lines = vec![points];
+            line.region = Some((drawn.region, side));
         } else {
             line.lines = tidy_cut::between(&cards(|spot| spot.room), layout, nodes);
             if let [only] = &line.lines[..] {
@@ -91,7 +92,8 @@ impl CutLine {
     /// Returns the fraction of its way at which a route first crosses the cut.
     pub fn crossing(&self, route: &Route) -> Option<f64> {
         Route::shares().zip(Route::shares().skip(1)).find_map(|(from, to)| {
-            let (a, b) = (route.at(from), route.at(to));
+            let a = route.at(from);
+            let b = route.at(to);
             let pieces = self.lines.iter().flat_map(|line| line.windows(2));
             let first =
                 pieces.filter_map(|piece| crossing(a, b, piece[0], piece[1])).min_by(f64::total_cmp)?;

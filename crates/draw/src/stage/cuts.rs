@@ -117,7 +117,8 @@ impl Cuts {
     /// Draws the lines over the groups and figures in `backdrop`, sparing their words.
     pub fn draw_lines(&self, backdrop: &mut Shapes) {
         for line in &self.lines {
-            let (mut gaps, history) = (gaps::for_text(backdrop), self.history.filter(|_| !line.single));
+            let mut gaps = gaps::for_text(backdrop);
+            let history = self.history.filter(|_| !line.single);
             gaps.extend(history.map(|lanes| lanes.inflated(1.0)));
             // A single link's zigzag is so short that a gap could swallow it.
             gaps.retain(|_| !line.single);
@@ -154,7 +155,8 @@ fn tint(out: &mut Shapes, line: &CutLine, layout: &Layout) {
 
 /// Tints a region in the colour of one side, and the rest of the stage in that of the other.
 pub fn tint_sides(out: &mut Shapes, region: &[Point], side: usize, stage: Rect) {
-    let (region, mut both) = (path(region, true), Shapes::default());
+    let region = path(region, true);
+    let mut both = Shapes::default();
     both.path(path(&stage.corners(), true) + &region, ("tint", side_class(1 - side)));
     both.path(region, ("tint", side_class(side)));
     out.group(vec![("fill-rule", "evenodd".to_owned())], both);
@@ -193,7 +195,8 @@ fn one_way_arrow(line: &CutLine, share: f64) -> Option<(Point, Point)> {
     let points = line.lines.first().filter(|_| line.cut.one_way)?;
     let way = *points.last()? - points[0];
     let share = if way.x + way.y < 0.0 { 1.0 - share } else { share };
-    let (at, first) = (point_at(points, length(points) * share), line.sides.first()?.first()?.middle());
+    let at = point_at(points, length(points) * share);
+    let first = line.sides.first()?.first()?.middle();
     let across = way.unit().turned();
     Some((at, if (at - first).dot(across) >= 0.0 { across } else { across * -1.0 }))
 }

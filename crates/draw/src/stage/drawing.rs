@@ -177,7 +177,8 @@ pub fn draw_figures(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
 }
 
 fn draw_clocks(stage: &Stage, out: &mut Drawing) {
-    let (rows, selected) = (ClockRows::new(stage.player, stage.picture, stage.layout), stage.attention.node);
+    let rows = ClockRows::new(stage.player, stage.picture, stage.layout);
+    let selected = stage.attention.node;
     let loose = out.backdrop.texts().into_iter().chain(stage.cuts.shapes.texts()).map(Text::bounds);
     let mut taken: Vec<Rect> =
         out.cards.iter().flatten().flat_map(CardDrawing::text_bounds).chain(loose).collect();
@@ -271,7 +272,8 @@ impl Stage<'_> {
 
     fn draw_fitted(&self, figures: Option<DrawFigures>) -> Drawing {
         let Stage { player, picture, layout, light, .. } = *self;
-        let (frame, time) = (player.frame(), player.playhead_time_us());
+        let frame = player.frame();
+        let time = player.playhead_time_us();
         let can_flash = |part: &Part| match part {
             Part::Row(row) => !row.value.is_empty(),
             part => matches!(part, Part::Value(..)),
@@ -335,7 +337,8 @@ impl Stage<'_> {
     }
 
     fn show_waiting_times(&self, cards: &mut [Option<CardDrawing>], frame: &Frame) {
-        let (Stage { player, picture, layout, .. }, grid) = (*self, LogGrid::default());
+        let Stage { player, picture, layout, .. } = *self;
+        let grid = LogGrid::default();
         for (id, spot) in layout.shown() {
             let nth = id.index();
             if let Some(card) =
@@ -352,7 +355,8 @@ impl Stage<'_> {
         let node = self.attention.node.filter(|_| self.layout.detail > Detail::Full)?;
         let card = netsplit_sim::Card { queue: None, ..self.picture.cards.get(node.index())?.clone() };
         let card = with_waiting_time(&card, node, self.player).unwrap_or(card);
-        let (size, grid) = (CardSize::of(&card), LogGrid::of(self.picture));
+        let size = CardSize::of(&card);
+        let grid = LogGrid::of(self.picture);
         let room = size.spot(self.layout.spot(node)?.middle(), Detail::Full, 1.0).room;
         let spot = size.spot(room.pushed_inside(self.layout.size, 4.0).middle(), Detail::Full, 1.0);
         let spot = fitted(&card, spot, Detail::Full);
@@ -386,7 +390,9 @@ impl Stage<'_> {
     }
 
     fn route(&self, number: u64, message: &MessageRecord, cards: &[Option<CardDrawing>]) -> Option<Route> {
-        let (from, to, payload) = (message.name.from, message.name.to, self.payload(number));
+        let from = message.name.from;
+        let to = message.name.to;
+        let payload = self.payload(number);
         if self.light.hides_link((from, to))
             || payload.is_some_and(|payload| payload.content == PayloadContent::Hidden)
         {
@@ -406,7 +412,8 @@ impl Stage<'_> {
             let slot = self.slot(number, node, cards).filter(|_| has_log(to, cards));
             slot.map_or(route.at(share), |slot| slot.middle())
         };
-        let (start, end) = (slot(from, 0.0), slot(to, 1.0));
+        let start = slot(from, 0.0);
+        let end = slot(to, 1.0);
         Some(match route {
             Route::Curve([_, b, c, _]) => Route::Curve([start, b, c, end]),
             // A cell that lingered over a log would seem to be in the wrong slot.

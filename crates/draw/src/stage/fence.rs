@@ -18,7 +18,8 @@ pub fn around(inside: &[Rect], others: &[Rect], stage: Rect) -> Option<Vec<Vec<P
         [Point::new(0.0, 1.0), Point::new(1.0, 0.0)].map(|first| grown(hull, air, first, others, stage));
     let total =
         |lines: &[Vec<Point>]| lines.iter().map(|line| length(line)).sum::<f64>() * lines.len() as f64;
-    let (upright, level) = (upright?, level?);
+    let upright = upright?;
+    let level = level?;
     Some(if total(&level) < total(&upright) { level } else { upright })
 }
 

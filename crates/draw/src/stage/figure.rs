@@ -22,7 +22,8 @@ pub const INSETS: (f64, f64) = (8.0, 8.0);
 
 /// Describes the stage in words, leaving out anything that the lesson hides.
 pub fn about(player: &Player, light: &Highlights) -> String {
-    let (frame, names) = (player.frame(), player.node_names());
+    let frame = player.frame();
+    let names = player.node_names();
     if frame.is_swarm() {
         return format!("{}.", swarm::marks::census(&frame));
     }

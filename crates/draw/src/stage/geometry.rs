@@ -199,7 +199,8 @@ impl Rect {
 
     /// Returns the corners, clockwise from the top left.
     pub fn corners(&self) -> [Point; 4] {
-        let (right, bottom) = (self.right(), self.bottom());
+        let right = self.right();
+        let bottom = self.bottom();
         [self.at, Point::new(right, self.at.y), Point::new(right, bottom), Point::new(self.at.x, bottom)]
     }
 
@@ -262,12 +263,14 @@ pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
 /// Returns where the segment from `a` to `b` crosses the segment from `c` to `d`, as a fraction of the first
 /// segment's length.
 pub fn crossing(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
-    let (one, two) = (b - a, d - c);
+    let one = b - a;
+    let two = d - c;
     let across = one.cross(two);
     if across.abs() < 1e-9 {
         return None;
     }
-    let (share, other) = ((c - a).cross(two) / across, (c - a).cross(one) / across);
+    let share = (c - a).cross(two) / across;
+    let other = (c - a).cross(one) / across;
     ((0.0..=1.0).contains(&share) && (0.0..=1.0).contains(&other)).then_some(share)
 }
 
@@ -307,7 +310,8 @@ pub fn point_at(points: &[Point], at: f64) -> Point {
 pub fn clipped(polygon: &[Point], bounds: &Rect) -> Vec<Point> {
     let corners = bounds.corners();
     let clip = |polygon: Vec<Point>, side: usize| {
-        let (start, way) = (corners[side], corners[(side + 1) % 4] - corners[side]);
+        let start = corners[side];
+        let way = corners[(side + 1) % 4] - corners[side];
         let depth = |point: Point| way.cross(point - start);
         let mut kept = Vec::new();
         for (a, b) in polygon.iter().zip(polygon.iter().cycle().skip(1)) {
@@ -346,10 +350,12 @@ pub fn nearest_place(
 
 /// Returns the first option with the least cost, give or take rounding errors. One without a cost is ruled out.
 pub fn cheapest<T>(options: impl IntoIterator<Item = T>, cost: impl Fn(&T) -> Option<f64>) -> Option<T> {
-    let (mut least, mut best) = (f64::MAX, None);
+    let mut least = f64::MAX;
+    let mut best = None;
     for option in options {
         if let Some(cost) = cost(&option).filter(|cost| *cost < least - 1e-6) {
-            (least, best) = (cost, Some(option));
+            least = cost;
+            best = Some(option);
         }
     }
     best
@@ -384,7 +390,8 @@ mod tests {
 
     #[test]
     fn computes_the_overlap_of_two_rectangles() {
-        let (one, other) = (Rect::new(0.0, 0.0, 10.0, 10.0), Rect::new(6.0, 8.0, 10.0, 10.0));
+        let one = Rect::new(0.0, 0.0, 10.0, 10.0);
+        let other = Rect::new(6.0, 8.0, 10.0, 10.0);
         assert_eq!((one.shared(&other), one.overlaps(&other)), (8.0, true));
         assert_eq!(one.shared(&Rect::new(10.0, 0.0, 5.0, 5.0)), 0.0);
     }

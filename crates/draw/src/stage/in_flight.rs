@@ -70,7 +70,8 @@ impl Flight {
     /// Keeps the message's mark off its sender's card and off its arrowhead.
     pub fn keep_off_the_ends(&mut self) {
         const MARK: f64 = 7.0;
-        let (route, dot) = (self.route, &mut self.message_dot);
+        let route = self.route;
+        let dot = &mut self.message_dot;
         // A blocked message has to reach its cut, and a bus has no arrowheads.
         if self.fate == DeliveryStatus::Lost(LossReason::Cut) || matches!(route, Route::Corners(_)) {
             return;
@@ -84,12 +85,14 @@ impl Flight {
     /// Moves a waiting message up to its cut, so that later ones queue behind it, in their channel's order.
     pub fn queue_up(&mut self) {
         self.last_share *= 0.8;
-        (self.message_dot.share, self.message_dot.at) = (self.last_share, self.route.at(self.last_share));
+        self.message_dot.share = self.last_share;
+        self.message_dot.at = self.route.at(self.last_share);
     }
 
     /// Returns the endpoints of the message's link, lower ID first.
     pub fn link(&self) -> (NodeId, NodeId) {
-        let (from, to) = (self.name.from, self.name.to);
+        let from = self.name.from;
+        let to = self.name.to;
         (from.min(to), from.max(to))
     }
 }
@@ -119,14 +122,16 @@ pub fn flights(
     if player.is_catching_up() {
         return Vec::new();
     }
-    let (time, events) = (player.playhead_time_us(), player.current_instant().events);
+    let time = player.playhead_time_us();
+    let events = player.current_instant().events;
     let factor = if player.is_playing() { player.speed() } else { 0.0 };
     let linger = player.world().network_config().delay_max / 2 + 5_000;
     let flight = |(number, message): (u64, &MessageRecord)| {
         if !is_shown(message, time, events) || is_quick(message, factor) {
             return None;
         }
-        let (name, route) = (message.name, route(number, message)?);
+        let name = message.name;
+        let route = route(number, message)?;
         let blocking = cut_lines.iter().filter(|line| line.cut.blocks(name.from, name.to));
         let is_blocked = message.is_held() || message.fate == DeliveryStatus::Lost(LossReason::Cut);
         let crossing =
@@ -161,7 +166,8 @@ pub fn link_traffic(player: &Player) -> LinkTraffic {
     if factor <= 0.0 {
         return LinkTraffic::default();
     }
-    let (time, events) = (player.playhead_time_us(), player.current_instant().events);
+    let time = player.playhead_time_us();
+    let events = player.current_instant().events;
     let since = (time - factor * 1e6 * WINDOW).max(0.0) as Micros;
     let messages = &player.trace().messages;
     let end = first_index_where(messages.len(), |i| {
@@ -171,7 +177,8 @@ pub fn link_traffic(player: &Player) -> LinkTraffic {
     let start = start.max(end.saturating_sub(COUNTED));
     for message in messages.iter_from(start).take(end - start) {
         if message.sent_by <= events && is_quick(message, factor) {
-            let (from, to) = (message.name.from, message.name.to);
+            let from = message.name.from;
+            let to = message.name.to;
             *counts.get_or_insert_default((from.min(to), from.max(to))) += 1;
         }
     }

@@ -25,7 +25,8 @@ impl Bands {
         };
         let cards: Vec<_> = (0..nodes).map(NodeId::from).filter_map(span).collect();
         let corner = Point::new(layout.size.0, layout.size.1);
-        let (mut all, mut previous_end) = (Vec::<(NodeId, f64, f64)>::new(), f64::MIN);
+        let mut all = Vec::<(NodeId, f64, f64)>::new();
+        let mut previous_end = f64::MIN;
         for nth in sorted_indices(cards.iter().map(|card| card.1 as u64)) {
             let (node, start, end) = cards[nth];
             if start < previous_end {
@@ -64,7 +65,8 @@ impl Bands {
     /// Judges each lane where the stroke is, and not at its distant card. A stroke across some lanes cuts
     /// those off.
     fn divide(&self, stroke: &Stroke, size: (f64, f64)) -> Option<DrawnCut> {
-        let (lanes, points) = (&self.lanes, stroke.points());
+        let lanes = &self.lanes;
+        let points = stroke.points();
         let bounds = points.iter().map(|at| Rect::around(*at, 0.0, 0.0)).reduce(Rect::union)?;
         let place = |lane: &Option<f64>| lanes.point(lanes.along(bounds.middle()), lane.unwrap_or_default());
         let places: Vec<Point> = lanes.places.iter().map(place).collect();

@@ -53,7 +53,8 @@ pub fn draw(
     if super::figures::bus_level(picture, layout).is_some() {
         return Shapes::default();
     }
-    let (links, mut out) = (all(picture, flights, traffic), Shapes::default());
+    let links = all(picture, flights, traffic);
+    let mut out = Shapes::default();
     // Lines would distract from a hash ring or a block tree.
     let has_figure =
         picture.figures.iter().any(|figure| matches!(figure, Figure::BlockTree { .. } | Figure::HashRing(_)));
@@ -70,7 +71,8 @@ pub fn draw(
     let plain = picture.links.iter().filter(|link| !link.is_arrow).count();
     for (nth, link) in links.iter().enumerate() {
         let Some(route) = Route::between(layout, link.ends.0, link.ends.1) else { continue };
-        let (a, b) = (NodeId(link.ends.0.min(link.ends.1).0), NodeId(link.ends.0.max(link.ends.1).0));
+        let a = NodeId(link.ends.0.min(link.ends.1).0);
+        let b = NodeId(link.ends.0.max(link.ends.1).0);
         let back = (link.ends.1, link.ends.0);
         let is_used = moving.iter().any(|(ends, _)| *ends == link.ends || *ends == back);
         let [goes, returns] = [link.ends, back].map(|ends| moving.contains(&(ends, false)));

@@ -44,7 +44,8 @@ impl Highlights {
 
 /// Describes a node for screen readers, giving its name, role, epoch and status.
 pub fn spoken(node: &NodeFrame, name: &str) -> String {
-    let (role, status) = (node.glyph.role.text(), crate::describe::condition(node));
+    let role = node.glyph.role.text();
+    let status = crate::describe::condition(node);
     let epoch =
         node.glyph.epoch.map(|epoch| t!("{word} {number}", word = tr(epoch.word), number = epoch.number));
     let lie = node.fault.map(|lie| tr(lie.label));

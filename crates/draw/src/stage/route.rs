@@ -27,7 +27,8 @@ impl Route {
         if from > to {
             return Route::between(layout, to, from).map(Route::reversed);
         }
-        let (a, b) = (layout.spot(from)?.port, layout.spot(to)?.port);
+        let a = layout.spot(from)?.port;
+        let b = layout.spot(to)?.port;
         if from == to {
             return Some(around(a, a, Point::new(1.0, 0.0), 44.0, 9.0));
         }
@@ -86,7 +87,9 @@ impl Route {
         match *self {
             Route::Straight(a, b) => a.towards(b, share),
             Route::Curve([a, b, c, d]) => {
-                let (ab, bc, cd) = (a.towards(b, share), b.towards(c, share), c.towards(d, share));
+                let ab = a.towards(b, share);
+                let bc = b.towards(c, share);
+                let cd = c.towards(d, share);
                 ab.towards(bc, share).towards(bc.towards(cd, share), share)
             }
             Route::Corners([a, b, ..]) if share < APPROACH => a.towards(b, share / APPROACH),
@@ -122,7 +125,8 @@ fn straight(a: Rect, b: Rect) -> Route {
 fn flowing(a: Rect, b: Rect, axis: Axis) -> Option<Route> {
     let unit = if axis == Axis::Row { Point::new(1.0, 0.0) } else { Point::new(0.0, 1.0) };
     let way = unit * (b.middle() - a.middle()).dot(unit).signum();
-    let (from, to) = (a.exit(a.middle(), way), b.exit(b.middle(), way * -1.0));
+    let from = a.exit(a.middle(), way);
+    let to = b.exit(b.middle(), way * -1.0);
     let gap = (to - from).dot(way);
     (gap > 12.0).then(|| Route::Curve([from, from + way * (gap * 0.55), to - way * (gap * 0.55), to]))
 }
@@ -131,7 +135,8 @@ fn flowing(a: Rect, b: Rect, axis: Axis) -> Option<Route> {
 /// moves its ends apart.
 fn around(a: Rect, b: Rect, way: Point, reach: f64, spread: f64) -> Route {
     let aside = way.turned() * spread;
-    let (from, to) = (a.exit(a.middle(), way) - aside, b.exit(b.middle(), way) + aside);
+    let from = a.exit(a.middle(), way) - aside;
+    let to = b.exit(b.middle(), way) + aside;
     let out = |point: Point| point + way * (from.dot(way).max(to.dot(way)) - point.dot(way) + reach);
     Route::Curve([from, out(from), out(to), to])
 }

@@ -53,7 +53,8 @@ pub enum Align {
 
 impl Text {
     pub fn bounds(&self) -> Rect {
-        let (width, height) = (self.font.width(&self.text), self.font.height());
+        let width = self.font.width(&self.text);
+        let height = self.font.height();
         let left = match self.align {
             Align::Start => 0.0,
             Align::Middle => width / 2.0,
@@ -92,7 +93,8 @@ impl Shapes {
     /// Adds an arrowhead that points away from `from`. `wing` is half its width.
     pub fn arrowhead(&mut self, from: Point, tip: Point, (length, wing): (f64, f64), style: Style) {
         let way = (tip - from).unit();
-        let (base, side) = (tip - way * length, way.turned() * wing);
+        let base = tip - way * length;
+        let side = way.turned() * wing;
         self.path(path(&[tip, base + side, base - side], true), style);
     }
 
@@ -167,7 +169,8 @@ impl Shapes {
 
     /// Renders the shapes as an image of this size in px, which screen readers announce as `name`.
     pub fn image(&self, class: &'static str, size: (f64, f64), name: String) -> Html {
-        let (width, height) = (px(size.0), px(size.1));
+        let width = px(size.0);
+        let height = px(size.1);
         html! { <svg {class} viewBox={format!("0 0 {width} {height}")} {width} {height} role="img" aria-label={name}>{ self.view() }</svg> }
     }
 }
@@ -176,7 +179,8 @@ impl Shape {
     fn view(&self) -> Html {
         let (tag, style, mut attributes) = match self {
             Shape::Rect(rect, radius, style) => {
-                let (width, height) = (px(rect.width.max(0.0)), px(rect.height.max(0.0)));
+                let width = px(rect.width.max(0.0));
+                let height = px(rect.height.max(0.0));
                 let place = [("x", px(rect.at.x)), ("y", px(rect.at.y))];
                 (
                     "rect",

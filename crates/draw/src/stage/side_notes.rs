@@ -48,7 +48,8 @@ pub fn of(player: &Player, picture: &Picture) -> Vec<SideNote> {
     };
     let majority = |side: &NodeSet| {
         let votes = |node: &NodeId| voters.contains(*node) && frame.nodes[node.index()].health == Health::Up;
-        let (count, all) = (side.iter().filter(votes).count(), voters.len());
+        let count = side.iter().filter(votes).count();
+        let all = voters.len();
         let is_working = 2 * count > all;
         let text = if is_working {
             t!("{count} of {all}: a majority", count, all)
@@ -66,7 +67,8 @@ pub fn tint(out: &mut Shapes, notes: &[SideNote], lines: &[CutLine], layout: &La
     let are_all_stuck = notes.len() > 1 && notes.iter().all(|note| !note.is_working);
     let plain = notes.iter().max_by_key(|note| note.nodes.len()).filter(|_| are_all_stuck);
     let tinted = notes.iter().filter(|note| !note.is_working && Some(*note) != plain);
-    let (stuck, field): (NodeSet, _) = (tinted.flat_map(|note| note.nodes.iter()).collect(), field(layout));
+    let stuck: NodeSet = tinted.flat_map(|note| note.nodes.iter()).collect();
+    let field: _ = field(layout);
     let mut areas = Shapes::default();
     if let Some(bands) = Bands::of(layout, nodes).filter(|_| !stuck.is_empty()) {
         areas.path(path(&clipped(&bands.region(&stuck), &field), true), ("", ""));
@@ -123,7 +125,8 @@ impl Surroundings<'_> {
             }
         }
         let (_, place, font, rows) = cheapest(options, |option| Some(option.0))?;
-        let (mut shapes, tone) = (Shapes::default(), if note.is_working { "tone-good" } else { "tone-bad" });
+        let mut shapes = Shapes::default();
+        let tone = if note.is_working { "tone-good" } else { "tone-bad" };
         shapes.rect(place, 6.0, ("soft", tone));
         if let Some(words) = heading {
             let at = place.at + Point::new(place.width / 2.0, 2.0 + head.y / 2.0);
@@ -179,10 +182,12 @@ impl Surroundings<'_> {
 
 /// Returns places of this size along the four edges of a card, each with a cost for being off centre.
 fn places_around(card: Rect, size: Point) -> Vec<(Rect, f64)> {
-    let (reach, mut places) = ((Point::new(card.width, card.height) + size) * 0.5, Vec::new());
+    let reach = (Point::new(card.width, card.height) + size) * 0.5;
+    let mut places = Vec::new();
     for gap in GAPS {
         for shift in [0.0_f64, -0.2, 0.2, -0.4, 0.4, -0.7, 0.7] {
-            let (beyond, along) = (reach + Point::new(gap, gap), reach * shift);
+            let beyond = reach + Point::new(gap, gap);
+            let along = reach * shift;
             for (x, y) in
                 [(along.x, -beyond.y), (along.x, beyond.y), (beyond.x, along.y), (-beyond.x, along.y)]
             {

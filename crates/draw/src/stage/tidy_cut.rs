@@ -89,7 +89,8 @@ fn straight(first: &[Rect], second: &[Rect], field: Rect) -> Vec<Lines> {
         (across, reach(first, 1.0), -reach(second, -1.0))
     };
     let line = |((across, low, high), share): ((Point, f64, f64), f64)| {
-        let (a, b) = (first.first()?.middle(), second.first()?.middle());
+        let a = first.first()?.middle();
+        let b = second.first()?.middle();
         let at = a.towards(b, (low + (high - low) * share - a.dot(across)) / (b - a).dot(across));
         (high - low >= 2.0)
             .then(|| vec![[1.0, -1.0].map(|sign| field.exit(at, across.turned() * sign)).to_vec()])

@@ -6,7 +6,9 @@ use serde_json::{Value, json};
 
 /// Serialises the run's events, messages and story up to the instant shown.
 pub fn json(player: &Player) -> String {
-    let (trace, names, when) = (player.trace(), player.node_names(), player.current_instant());
+    let trace = player.trace();
+    let names = player.node_names();
+    let when = player.current_instant();
     let ms = |at: Micros| at as f64 / 1_000.0;
     let name = |node: NodeId| names[node.index()].as_str();
     let events = trace.events.iter().take(when.events as usize).enumerate().map(|(i, event)| {

@@ -24,7 +24,8 @@ pub struct NoVectorClocks;
 /// # Errors
 /// Fails if the run has no vector clocks.
 pub fn shiviz(player: &Player) -> Result<String, NoVectorClocks> {
-    let (trace, when) = (player.trace(), player.current_instant());
+    let trace = player.trace();
+    let when = player.current_instant();
     let hosts: Vec<String> = player.node_names().iter().map(|name| host(name)).collect();
     if hosts.len() > SWARM_THRESHOLD {
         return Err(NoVectorClocks);

@@ -23,7 +23,8 @@ pub fn describe_achievement(player: &Player) -> Option<String> {
     Some(match &goal.aim {
         Aim::Violate(name) => describe_broken_property(player, name, actions),
         Aim::Reach(name) => {
-            let (milestone, lab) = (player.lab().milestone_name(name), tr(player.lab().about.title));
+            let milestone = player.lab().milestone_name(name);
+            let lab = tr(player.lab().about.title);
             t!("Reached “{milestone}” in {actions} ({lab})", milestone, lab, actions = count(actions))
         }
     })

@@ -15,7 +15,8 @@ fn is_cut_off(frame: &Frame, message: MessageId) -> bool {
 /// Returns the message that the reader can deliver next: the selected one, or else the oldest. The flag is set
 /// if it is the selected one.
 pub fn next_by_hand(player: &Player, selection: Option<Selection>) -> Option<(MessageId, bool)> {
-    let (world, frame) = (player.world(), player.frame());
+    let world = player.world();
+    let frame = player.frame();
     let flights = world.holds_messages().then(|| player.messages_in_flight(0))?;
     let can_arrive = |(name, _): &(MessageId, bool)| {
         frame.nodes[name.to.index()].health != Health::Paused
@@ -74,7 +75,8 @@ impl Playback {
     fn release_held_messages(&self) {
         self.for_each_player(|player| {
             if !player.world().holds_messages() {
-                let (mut held, frame) = (player.world().held_messages(), player.frame());
+                let mut held = player.world().held_messages();
+                let frame = player.frame();
                 held.retain(|message| !is_cut_off(&frame, *message));
                 player.deliver_with_last_action(&held);
             }

@@ -79,8 +79,10 @@ impl EmbedHostReporter {
         error: Option<&str>,
         tell: &dyn Fn(EmbedHostEvent<'_>),
     ) {
-        let (now, running) = (player.current_instant(), player.is_playing());
-        let (story, end) = (&player.trace().story, player.story_line_count_at_playhead());
+        let now = player.current_instant();
+        let running = player.is_playing();
+        let story = &player.trace().story;
+        let end = player.story_line_count_at_playhead();
         let start = self.lines.min(player.trace().story_index_after(self.when));
         self.lines = end;
         for i in start.max(end.saturating_sub(LINES_MAX))..end {
@@ -97,7 +99,8 @@ impl EmbedHostReporter {
         }
         self.emit_new_status(player, tell);
         if (now, running) != (self.when, self.running) {
-            (self.when, self.running) = (now, running);
+            self.when = now;
+            self.running = running;
             tell(EmbedHostEvent::Time(player));
         }
         if self.error.as_deref() != error {

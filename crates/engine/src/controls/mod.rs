@@ -269,7 +269,9 @@ impl Playback {
 
     /// Makes the current pause the reader's own.
     fn cancel_resuming(&mut self) {
-        (self.step_replay, self.is_paused_by_question, self.is_paused_by_violation) = (None, false, false);
+        self.step_replay = None;
+        self.is_paused_by_question = false;
+        self.is_paused_by_violation = false;
     }
 
     fn for_each_player(&self, act: impl Fn(&mut Player)) {
@@ -365,7 +367,8 @@ impl Playback {
     /// Updates the player handles used by the throttled panels.
     fn update_throttled(&mut self) {
         self.throttled.clone_from(&self.current_players);
-        (self.throttled_at, self.throttled_age) = (self.player().current_instant().at, 0.0);
+        self.throttled_at = self.player().current_instant().at;
+        self.throttled_age = 0.0;
     }
 
     /// Shows a notice that explains why a side has stopped.
@@ -449,8 +452,8 @@ impl Playback {
             return false;
         }
         self.goal = now;
-        let (done, missed) =
-            (Notice::for_reached_goal(&self.player()), Notice::for_missed_goal(&self.player()));
+        let done = Notice::for_reached_goal(&self.player());
+        let missed = Notice::for_missed_goal(&self.player());
         let reached = done.is_some();
         if let Some(Notice::GoalReached { text, .. }) = &done {
             self.set_playing(false);
@@ -546,7 +549,9 @@ impl Playback {
     }
 
     fn select(&mut self, side: Side, selection: Option<Selection>) {
-        (self.side, self.selection, self.dismissed) = (side, selection, None);
+        self.side = side;
+        self.selection = selection;
+        self.dismissed = None;
         if selection.is_none() {
             self.put_tool_away();
         }
@@ -560,7 +565,8 @@ impl Playback {
     }
 
     fn pick_up_tool(&mut self, tool: Tool) {
-        (self.tool, self.is_tool_unused) = (tool, true);
+        self.tool = tool;
+        self.is_tool_unused = true;
         self.notice.take_if(|notice| notice.is_error());
     }
 
@@ -630,8 +636,10 @@ impl Playback {
     /// Resets the selection, highlight and notice when switching to another run.
     fn clear_selection(&mut self) {
         self.close_question();
-        (self.selection, self.notice) = (None, None);
-        (self.is_caption_hidden, self.has_chosen_by_hand) = (false, false);
+        self.selection = None;
+        self.notice = None;
+        self.is_caption_hidden = false;
+        self.has_chosen_by_hand = false;
     }
 
     /// Plays a recorded run as a new branch called `name`, starting shortly before its end but not before

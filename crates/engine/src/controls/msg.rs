@@ -198,7 +198,8 @@ pub enum Msg {
 /// Returns the lab's main command. This is the first command in the list that is issued by clients, or else
 /// the command bound to the drag gesture or to the E key, or else the first command.
 pub fn primary_protocol_command(world: &dyn Sim) -> Option<&'static CommandSpec> {
-    let (commands, gestures) = (world.commands(), world.command_gestures());
+    let commands = world.commands();
+    let gestures = world.command_gestures();
     let bound = || commands.iter().find(|command| Some(command.name) == gestures.drag.or(gestures.key));
     let by_clients = commands.iter().find(|command| command.issuer != CommandIssuer::User);
     by_clients.or_else(bound).or(commands.first()).copied()

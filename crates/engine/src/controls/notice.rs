@@ -148,7 +148,8 @@ impl Notice {
             describe_causes(player.lab(), &causes[..causes.len().min(CAUSES_MAX)], player.node_titles())
         };
         if let Some(verdict) = player.missed_deadline() {
-            let (label, event) = (verdict.property.label, player.current_instant().events);
+            let label = verdict.property.label;
+            let event = player.current_instant().events;
             let missing =
                 verdict.awaited.map(|line| line.plain_text(player.node_titles())).unwrap_or_default();
             let text =

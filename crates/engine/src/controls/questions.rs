@@ -34,7 +34,9 @@ impl Playback {
 
     /// Closes the answer, and resumes playback if only the question had paused it.
     pub fn close_question(&mut self) {
-        (self.question, self.step_replay, self.highlight) = (None, None, Rc::default());
+        self.question = None;
+        self.step_replay = None;
+        self.highlight = Rc::default();
         if self.is_paused_by_question {
             self.set_playing(true);
         }
@@ -61,13 +63,14 @@ impl Playback {
         self.step_replay = None;
         self.for_each_player(|player| player.set_playing(false));
         let serial = self.current_player(side).get().change_counter();
-        (self.question, self.is_paused_by_question) =
-            (Some(OpenQuestion { question, side, serial }), was_playing);
+        self.question = Some(OpenQuestion { question, side, serial });
+        self.is_paused_by_question = was_playing;
     }
 
     pub(super) fn ask_and_replay(&mut self, side: Side, event: u64) {
         self.ask(side, Question::Event(event));
-        (self.step_replay, self.is_paused_by_question) = (Some(StepReplay::default()), false);
+        self.step_replay = Some(StepReplay::default());
+        self.is_paused_by_question = false;
     }
 
     pub(super) fn show_steps(&mut self, steps: Vec<(When, Option<u64>)>) {
@@ -96,7 +99,8 @@ impl Playback {
             return AdvanceOutcome::TimePassed;
         };
         self.runs.seek(side, when);
-        (self.side, self.selection) = (side, event.map(Selection::Event));
+        self.side = side;
+        self.selection = event.map(Selection::Event);
         AdvanceOutcome::Jumped
     }
 }

@@ -32,7 +32,8 @@ pub fn main_work_refusal(player: &Player) -> Option<String> {
 
 /// Fills in the main command as its dialog would, for a lab that supplies no work of its own.
 fn general_work(player: &Player, selected: Option<NodeId>) -> Option<Work> {
-    let (command, frame) = (primary_protocol_command(player.world())?, player.frame());
+    let command = primary_protocol_command(player.world())?;
+    let frame = player.frame();
     // In a command that is about another node, the choice of that node is the point.
     let is_node = |it: &ArgumentSpec| matches!(it.kind, ArgumentKind::Node | ArgumentKind::NodeOfRole(_));
     if command.issuer == CommandIssuer::User && command.arguments.iter().any(is_node) {

@@ -49,7 +49,8 @@ fn size_change(player: &Player, key: &'static str, step: i64, live: Option<Input
     if let Some(input) = live {
         return offer(1, t!("The run carries on without restarting.").to_owned(), Some(Msg::Act(input)));
     }
-    let (param, value) = (player.lab().param(key).ok()?, player.world().setting(key)? + step);
+    let param = player.lab().param(key).ok()?;
+    let value = player.world().setting(key)? + step;
     let setting = tr(param.label);
     if param.check_range(value).is_err() {
         return offer(1, t!("“{setting}” must be {range}.", setting, range = param.describe_range()), None);

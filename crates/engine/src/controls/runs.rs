@@ -105,7 +105,8 @@ impl RunController for SingleRun {
 
 /// Returns the setup and inputs of the new run requested by `asked`, if any.
 fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>)> {
-    let (lab, setup) = (player.lab(), &player.current_branch().setup);
+    let lab = player.lab();
+    let setup = &player.current_branch().setup;
     // A scene's script wouldn't work with a different seed or different settings.
     let another = |settings, seed| Some((Setup::new(lab, settings, seed), Vec::new()));
     match asked {

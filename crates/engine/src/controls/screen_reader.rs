@@ -8,7 +8,8 @@ use netsplit_text::{clock, shown, t};
 /// one, or else the latest milestone and the number of other lines. Returns `None` if there was no violation
 /// or milestone.
 pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
-    let (story, names) = (&player.trace().story, player.node_titles());
+    let story = &player.trace().story;
+    let names = player.node_titles();
     let end = player.trace().story_index_after(player.current_instant());
     let from =
         since.checked_sub(1).and_then(|last| story.get(last)).map_or(When::default(), |line| line.when);

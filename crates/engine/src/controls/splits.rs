@@ -7,7 +7,8 @@ use netsplit_text::t;
 
 /// Returns the label of each suggestion, and the inputs that put it in place of the present partition.
 pub fn suggested_splits(player: &Player) -> Vec<(String, Vec<Input>)> {
-    let (own, frame) = (player.world().splits(), player.frame());
+    let own = player.world().splits();
+    let frame = player.frame();
     let with_inputs = |Split { label, side }| {
         let rest: NodeSet =
             frame.nodes.iter().map(|node| node.id).filter(|node| !side.contains(*node)).collect();
@@ -22,7 +23,8 @@ pub fn suggested_splits(player: &Player) -> Vec<(String, Vec<Input>)> {
 /// Suggests cutting off the most prominent node, and a whole site or else half of the peers. The labels only
 /// name nodes, because what a partition means depends on the protocol.
 fn general_splits(player: &Player) -> Vec<Split> {
-    let (frame, titles) = (player.frame(), player.node_titles());
+    let frame = player.frame();
+    let titles = player.node_titles();
     let running = || frame.nodes.iter().filter(|node| node.health != Health::Crashed);
     let peer = running().find(|node| node.place != StagePosition::Side);
     let Some(key) = newest_leader(running()).or(peer).or_else(|| running().next()) else { return Vec::new() };

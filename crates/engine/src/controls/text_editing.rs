@@ -140,7 +140,8 @@ mod tests {
     /// The user can type faster than the page re-renders.
     #[test]
     fn typing_before_a_redraw_does_not_repeat_the_previous_edit() {
-        let (old, node) = (letters("abc"), NodeId(0));
+        let old = letters("abc");
+        let node = NodeId(0);
         let (_, deleted) = diff_to_edit_commands(&old, &old, "axc", 2);
         // The document now contains this user's `x` and another user's `y`. This user then types `e` in the
         // field.

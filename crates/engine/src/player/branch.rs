@@ -179,9 +179,12 @@ impl Branch {
     pub(super) fn restart(&mut self) {
         if let Ok(fresh) = Branch::new(self.setup.clone(), self.inputs.clone()) {
             let old = std::mem::replace(self, fresh);
-            (self.name, self.parent, self.work) = (old.name, old.parent, old.work);
+            self.name = old.name;
+            self.parent = old.parent;
+            self.work = old.work;
             self.returns_to = old.returns_to;
-            (self.recording_end, self.cursor) = (old.recording_end, old.cursor);
+            self.recording_end = old.recording_end;
+            self.cursor = old.cursor;
             self.status_log = old.status_log;
         }
     }
@@ -238,7 +241,9 @@ impl Branch {
         self.violations.retain(|violation| *violation <= when);
         self.status_log = self.status_log.before(when.at);
         self.violating_inputs.retain(|place| *place < seen);
-        (self.head, self.head_inputs, self.cursor) = (world, seen, when);
+        self.head_inputs = seen;
+        self.head = world;
+        self.cursor = when;
         self.latest_inputs.take_if(|(_, after)| *after != when);
         self.rerecord_pruned_details();
         if let Some(replayed) = self.replayed.take() {
@@ -270,7 +275,8 @@ impl Branch {
     /// Runs the head until `until`, recording the trace and applying inputs as they fall due. A slow run
     /// stops early when the time slice ends, but only after making some progress.
     pub(super) fn simulate_until(&mut self, until: When) {
-        let (is_slow, mut events) = (self.has_slow_events(), self.head.when().events);
+        let is_slow = self.has_slow_events();
+        let mut events = self.head.when().events;
         let mut is_waiting = false;
         self.is_interrupted = false;
         loop {
@@ -292,7 +298,8 @@ impl Branch {
             let goal = When { events: goal.events.min(until.events), ..goal };
             if is_slow {
                 let ready = self.setup.lab.prepare_slow_events(&mut *self.head, goal);
-                (pause, is_waiting) = (pause.min(ready), ready == events);
+                pause = pause.min(ready);
+                is_waiting = ready == events;
             }
             let piece = When { at: goal.at, events: goal.events.min(pause) };
             let stop = self.head.run(piece, Some(&mut self.recorded));
@@ -376,7 +383,8 @@ impl Branch {
     }
 
     fn snapshot(&mut self) {
-        let (world, trace) = (Rc::from(self.head.fork()), self.recorded.empty_continuation());
+        let world = Rc::from(self.head.fork());
+        let trace = self.recorded.empty_continuation();
         let reached_from = self.start_of_inputs_ending_at(self.head.when());
         self.snapshots.push(Snapshot { world, inputs: self.head_inputs, reached_from, trace });
         while self.snapshots.len() > SNAPSHOTS_MAX || self.are_snapshots_too_large() {

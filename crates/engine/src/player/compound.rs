@@ -18,7 +18,8 @@ impl Player {
         if messages.is_empty() {
             return;
         }
-        let (when, place) = (self.current_instant(), self.inputs_at_playhead);
+        let when = self.current_instant();
+        let place = self.inputs_at_playhead;
         self.truncate_branch();
         let inputs = &mut self.branches[self.active].inputs;
         let mut later = inputs.split_off(place);

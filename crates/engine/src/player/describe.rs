@@ -57,7 +57,8 @@ pub fn describe_input(input: &Input, names: &[String]) -> String {
             t!("message {from}→{to} duplicated", from, to)
         }
         Input::Postpone(message, by) => {
-            let ((from, to), by) = (ends(message), marked(format_decimal(*by as i64, 3)));
+            let (from, to) = ends(message);
+            let by = marked(format_decimal(*by as i64, 3));
             t!("message {from}→{to} delayed by {by} ms", from, to, by)
         }
         Input::Deliver(message) => {

@@ -58,11 +58,13 @@ impl EditReplayer {
         };
         let whole = Scenario { shown: When::after_all_events_at(until), ..wanted.clone() };
         let (mut replayed, _) = Player::from_scenario(lab, &whole.replayed_in(lab))?;
-        (replayed.pace, replayed.cues, replayed.revision) =
-            (player.pace, player.cues, player.revision + replayed.revision);
+        replayed.pace = player.pace;
+        replayed.cues = player.cues;
+        replayed.revision = player.revision + replayed.revision;
         replayed.injected_faults = std::mem::take(&mut player.injected_faults);
         replayed.set_playing(was_playing);
-        let (finished, at) = (Rc::new(Cell::new(None)), wanted.shown.at);
+        let finished = Rc::new(Cell::new(None));
+        let at = wanted.shown.at;
         let result = finished.clone();
         replayed.after_catching_up(When::after_all_events_at(at), move |player| {
             let outcome = outcome_so_far(player);
@@ -103,11 +105,13 @@ fn is_same_run(a: &Scenario, b: &Scenario) -> bool {
 impl Player {
     /// The world just after event `n`, before any action that follows it.
     pub fn world_after_event(&self, n: u64) -> Option<Box<dyn Sim>> {
-        let (branch, after) = (self.current_branch(), self.instant_after_event(n)?);
+        let branch = self.current_branch();
+        let after = self.instant_after_event(n)?;
         let before = When { events: n - 1, ..after };
         let earlier = &branch.inputs[..branch.inputs.partition_point(|timed| timed.when <= before)];
         let snapshot = branch.last_snapshot(|snapshot| snapshot.world.when() <= before);
-        let (mut world, mut seen) = (snapshot.world.fork(), snapshot.inputs);
+        let mut world = snapshot.world.fork();
+        let mut seen = snapshot.inputs;
         replay_inputs_until(&mut *world, &mut seen, earlier, after, None);
         Some(world)
     }

@@ -68,7 +68,8 @@ impl Player {
         ) {
             // The reader wants to watch these at the usual pace, unless a consequence is still to come.
             self.hurry.is_stale |= self.hurries_past(self.current_instant().at);
-            (self.hurry.overdue, self.hurry.status) = (None, None);
+            self.hurry.overdue = None;
+            self.hurry.status = None;
             // There is nothing to watch yet if a request has to queue behind an overdue one.
             if input.command().is_none_or(|(client, _)| self.waiting_since(client).is_none()) {
                 self.hurry.acted_at_seconds = self.hurry.seconds;
@@ -116,7 +117,8 @@ impl Player {
         if self.hurry.seconds as u64 == before as u64 {
             return;
         }
-        let (watched, now) = (self.hurry.seconds - self.hurry.acted_at_seconds, self.playhead_time_us());
+        let watched = self.hurry.seconds - self.hurry.acted_at_seconds;
+        let now = self.playhead_time_us();
         let is_hurrying =
             self.hurries_past(now as Micros) || self.hurry.overdue.is_some_and(|(_, goal)| now < goal);
         if self.hurry.change.is_some() && watched >= WAITING_SECONDS && !is_hurrying && self.can_hurry() {
@@ -134,7 +136,8 @@ impl Player {
 
     /// Returns the time by which the clients that the status counts as served are rid of their overdue requests.
     fn end_of_overdue_requests(&mut self) -> Option<Micros> {
-        let (world, here) = (self.world(), self.current_instant());
+        let world = self.world();
+        let here = self.current_instant();
         let usual = USUAL_DELAYS * world.network_config().delay_max;
         let latest = world.client_operations().iter().rev().take(REQUESTS_SEARCHED);
         let overdue = latest.filter(|it| it.ended.is_none() && it.invoked + usual < here.at);
@@ -195,7 +198,8 @@ impl Player {
     /// Returns the time of the milestone that ends the lab's recovery, or else of the first unusual one.
     /// After a repair, the times of the first steps of the recovery come before it.
     fn find_stops(&mut self) -> Option<Vec<Micros>> {
-        let (here, status) = (self.current_instant(), self.world().status());
+        let here = self.current_instant();
+        let status = self.world().status();
         let state = status.as_ref().map(|status| status.state);
         self.hurry.change = state.map(|state| (here, state));
         let mean_delays = match state {
@@ -254,7 +258,8 @@ impl Player {
 
     /// Returns the lines with the same milestone between the previous fault and the action, latest first.
     fn precedents(&self, told: &StoryRecord) -> impl Iterator<Item = &StoryRecord> {
-        let (count, now) = (self.story_line_count_at_playhead(), self.current_instant().at);
+        let count = self.story_line_count_at_playhead();
+        let now = self.current_instant().at;
         let earlier = self.trace().story_lines(count.saturating_sub(ROUTINE_LINES)..count).rev();
         let earlier = earlier.map(|(_, it)| it).take_while(move |it| it.event.is_some() || it.when.at == now);
         earlier.filter(|it| it.line.milestone == told.line.milestone)
@@ -280,7 +285,8 @@ impl Player {
         is_wanted: &dyn Fn(Status) -> bool,
     ) -> Option<usize> {
         let branch = self.current_branch();
-        let (mut world, mut seen) = (self.world().fork(), self.inputs_at_playhead);
+        let mut world = self.world().fork();
+        let mut seen = self.inputs_at_playhead;
         milestones.iter().take(STATUS_CHECKS_MAX).position(|told| {
             retention::replay_inputs_until(
                 &mut *world,

@@ -41,7 +41,8 @@ impl Player {
         if !self.follows_reader || self.key_moment.is_some() {
             return;
         }
-        let (now, at) = (self.current_instant().at, self.key_moment_time());
+        let now = self.current_instant().at;
+        let at = self.key_moment_time();
         let speed_at = |time| self.cued_speed_at(time);
         let frames = pace::frames_at(speed_at, now, at).take((KEY_MOMENT_SECONDS / pace::FRAME) as usize + 1);
         let spare_seconds = KEY_MOMENT_SECONDS - frames.count() as f64 * pace::FRAME;
@@ -53,8 +54,9 @@ impl Player {
 
     /// Returns the time by which the scene has made its point and the lab's opening has shown its subject.
     fn key_moment_time(&self) -> Micros {
-        let (branch, scene, opening) =
-            (self.current_branch(), self.untouched_scene(), &self.lab().about.opening);
+        let branch = self.current_branch();
+        let scene = self.untouched_scene();
+        let opening = &self.lab().about.opening;
         let first = self.trace().story_index_after(branch.setup.initial_playhead_position(&branch.inputs));
         let end = scene.map_or(branch.last_recorded_instant().at, |scene| scene.until);
         let time_of = |name: &str| {

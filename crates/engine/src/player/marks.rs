@@ -36,7 +36,8 @@ fn action_label(input: &Input) -> Option<&'static str> {
 impl Player {
     /// Returns the marks of the recording with their times. Actions are listed newest first.
     pub fn timeline_marks(&self) -> Vec<(Micros, TimelineMark)> {
-        let (branch, end) = (self.current_branch(), self.recording_end());
+        let branch = self.current_branch();
+        let end = self.recording_end();
         let trace = branch.whole_run_trace();
         let lines = trace.story_lines(0..trace.story_index_after(end)).rev();
         let milestones: Vec<_> = lines

@@ -65,7 +65,9 @@ impl Branch {
             && !self.has_slow_replays()
             && let Ok(placeholder) = self.setup.lab.build(&[], 0)
         {
-            (self.head, self.snapshots, self.recorded) = (placeholder, Vec::new(), Trace::default());
+            self.head = placeholder;
+            self.snapshots = Vec::new();
+            self.recorded = Trace::default();
         }
         room
     }

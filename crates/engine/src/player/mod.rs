@@ -201,7 +201,9 @@ impl Player {
     pub fn clone_with_current_branch_only(&self) -> Self {
         let current = self.current_branch();
         let mut branch = current.fork_at(self.world(), self.inputs_at_playhead, current.name.clone(), 0);
-        (branch.setup, branch.inputs, branch.parent) = (current.setup.clone(), current.inputs.clone(), None);
+        branch.setup = current.setup.clone();
+        branch.inputs = current.inputs.clone();
+        branch.parent = None;
         branch.work = current.work;
         let mut player = Player::with_branch(self.world().fork(), branch);
         player.inputs_at_playhead = self.inputs_at_playhead;
@@ -240,7 +242,8 @@ impl Player {
     /// Returns the digest of the world at the playhead. The result is cached, because hashing a swarm takes
     /// longer than a frame.
     pub fn digest(&self) -> u64 {
-        let (revision, when) = (self.revision, self.current_instant());
+        let revision = self.revision;
+        let when = self.current_instant();
         let known = self.digest.get().filter(|(at, then, _)| (*at, *then) == (revision, when));
         let digest = known.map_or_else(|| self.world_at_playhead.digest(), |(.., digest)| digest);
         self.digest.set(Some((revision, when, digest)));
@@ -411,7 +414,8 @@ impl Player {
     /// Fails if the input is invalid. The player is then left unchanged.
     pub fn act_without_undo(&mut self, input: &Input) -> Result<(), RejectedInput> {
         self.lab().check(&*self.world_at_playhead, input)?;
-        let (when, place) = (self.current_instant(), self.inputs_at_playhead);
+        let when = self.current_instant();
+        let place = self.inputs_at_playhead;
         self.truncate_branch();
         self.branches[self.active].insert_input(place, TimedInput { when, input: input.clone() });
         self.apply_due_inputs();
@@ -420,7 +424,8 @@ impl Player {
     }
 
     fn truncate_branch(&mut self) {
-        let (place, shown) = (self.inputs_at_playhead, self.world_at_playhead.fork());
+        let place = self.inputs_at_playhead;
+        let shown = self.world_at_playhead.fork();
         let branch = &mut self.branches[self.active];
         let later = branch.inputs[place..].to_vec();
         branch.truncate(shown, place, later);
@@ -430,7 +435,8 @@ impl Player {
     /// Returns whether the input had any effect.
     fn apply_change(&mut self, action: &str, input: Option<&Input>, branching: bool) -> bool {
         self.catch_up = None;
-        let (cursor, place) = (self.current_instant(), self.inputs_at_playhead);
+        let cursor = self.current_instant();
+        let place = self.inputs_at_playhead;
         let undo = Undo {
             branch: self.active,
             before: (!branching).then(|| self.checkpoint()),
@@ -516,7 +522,9 @@ impl Player {
         let gets_work = self.keeps_new_runs_busy || setup.scene.is_some() || !inputs.is_empty();
         let branch = Branch::new(setup, inputs)?;
         let action = t!("new run started").to_owned();
-        let (branch_before, cursor, branches) = (self.active, self.current_instant(), self.branches.len());
+        let branch_before = self.active;
+        let cursor = self.current_instant();
+        let branches = self.branches.len();
         self.push_undo(Undo { branch: branch_before, before: None, cursor, branches, action });
         let begins = match self.cues {
             Cues::None => branch.setup.initial_playhead_position(&branch.inputs),
@@ -565,8 +573,8 @@ impl Player {
     /// counts as a snapshot too.
     fn return_to_snapshot(&mut self, when: When, worth: impl Fn(When) -> bool) {
         let branch = self.current_branch();
-        let (snapshot, head) =
-            (branch.last_snapshot(|snapshot| snapshot.reached_from <= when), branch.head.when());
+        let snapshot = branch.last_snapshot(|snapshot| snapshot.reached_from <= when);
+        let head = branch.head.when();
         let (world, inputs) = if head.at <= when.at && head.events <= when.events {
             (&*branch.head, branch.head_inputs)
         } else {
@@ -580,7 +588,8 @@ impl Player {
     /// Puts `world`, which has received `inputs` inputs, at the playhead. Returns the world that was there.
     fn show_world(&mut self, world: Box<dyn Sim>, inputs: usize) -> Box<dyn Sim> {
         // Reset the frame too: it belongs to the old world, even if no events need to be run from here.
-        (self.inputs_at_playhead, self.frame) = (inputs, Rc::default());
+        self.inputs_at_playhead = inputs;
+        self.frame = Rc::default();
         self.pictures.forget_past();
         self.status.forget();
         std::mem::replace(&mut self.world_at_playhead, world)

@@ -136,7 +136,8 @@ impl Player {
 
     /// Returns the first instant up to `target` at which playback must pause, and the reason.
     pub(super) fn next_auto_pause(&mut self, target: f64) -> Option<(When, StopReason)> {
-        let (here, budget) = (self.current_instant(), self.tick_limit(target));
+        let here = self.current_instant();
+        let budget = self.tick_limit(target);
         self.branches[self.active].record_until(budget);
         let violation = self.current_branch().violations.iter().find(|violation| **violation > here).copied();
         let stops = [
@@ -223,7 +224,8 @@ impl Player {
     }
 
     fn is_lookahead_exhausted(&self) -> bool {
-        let (here, head) = (self.current_instant(), self.current_branch().last_recorded_instant());
+        let here = self.current_instant();
+        let head = self.current_branch().last_recorded_instant();
         head.at >= here.at + STEP_LOOKAHEAD_US_AND_EVENTS.0
             || head.events >= here.events + STEP_LOOKAHEAD_US_AND_EVENTS.1
             || self.current_branch().is_stuck()
@@ -232,7 +234,8 @@ impl Player {
     /// Runs the head a little further in search of a stopping point. Returns `false` if the lookahead or the
     /// time slice is exhausted.
     pub(super) fn extend_recording_for_step(&mut self) -> bool {
-        let (here, head) = (self.current_instant(), self.current_branch().last_recorded_instant());
+        let here = self.current_instant();
+        let head = self.current_branch().last_recorded_instant();
         let branch = self.current_branch();
         let is_out_of_time = branch.is_interrupted && (head > here || branch.waits > 0) && is_slice_over();
         if is_out_of_time || self.is_lookahead_exhausted() {
@@ -322,7 +325,8 @@ impl Player {
     /// Moves the playhead to `when`, restoring a snapshot to go backwards. If the head hasn't reached `when`,
     /// it is advanced first.
     pub(super) fn move_playhead_to(&mut self, when: When) {
-        let (branch, here) = (self.current_branch(), self.current_instant());
+        let branch = self.current_branch();
+        let here = self.current_instant();
         let is_far = when < here || when > branch.last_recorded_instant();
         let is_costly =
             branch.has_sparse_snapshots() || branch.has_slow_events() && branch.lacks_details_at(when);
@@ -358,8 +362,10 @@ impl Player {
     }
 
     fn forget_pacing(&mut self) {
-        (self.speed, self.key_moment) = (0.0, None);
-        (self.narration, self.hurry) = (Narration::default(), Hurry::default());
+        self.speed = 0.0;
+        self.key_moment = None;
+        self.narration = Narration::default();
+        self.hurry = Hurry::default();
     }
 
     /// Runs a built-in lab towards `when` until the time slice ends. Returns whether it has arrived.
@@ -401,7 +407,8 @@ impl Player {
         if !branch.has_slow_events() {
             self.replay(when);
         } else if goes_to_head {
-            (self.world_at_playhead, self.inputs_at_playhead) = (branch.head.fork(), branch.head_inputs);
+            self.world_at_playhead = branch.head.fork();
+            self.inputs_at_playhead = branch.head_inputs;
         } else {
             let here = self.current_instant();
             self.return_to_snapshot(when, |snapshot| snapshot > here);
@@ -421,7 +428,8 @@ impl Player {
         self.replay(when);
         let edge = self.current_instant();
         let branch = &mut self.branches[self.active];
-        (branch.recording_end, branch.cursor) = (edge, edge);
+        branch.recording_end = edge;
+        branch.cursor = edge;
     }
 
     /// Replays the displayed world up to `when` without recording a trace.

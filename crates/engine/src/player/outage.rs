@@ -52,7 +52,8 @@ impl Player {
         stretches.retain(|stretch| stretch.from <= self.current_instant().at);
         let mut periods = stretches.chunk_by(|one, next| is_healthy(one.state) == is_healthy(next.state));
         let outage = periods.nth_back(1)?;
-        let (from, until) = (outage.first()?.from, outage.last()?.until);
+        let from = outage.first()?.from;
+        let until = outage.last()?.until;
         let has = |state| outage.iter().any(|stretch| stretch.state == state);
         let is_certain = (has(ServiceState::Blocked) || has(ServiceState::Partial))
             && !has(ServiceState::Unknown)

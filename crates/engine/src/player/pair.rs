@@ -68,7 +68,8 @@ impl PlayerPair {
         labs: [&'static Lab; 2],
         [left, right]: &[Scenario; 2],
     ) -> Result<(Self, bool), ScenarioError> {
-        let (left, right) = (Player::from_scenario(labs[0], left)?, Player::from_scenario(labs[1], right)?);
+        let left = Player::from_scenario(labs[0], left)?;
+        let right = Player::from_scenario(labs[1], right)?;
         let faithful = left.1 && right.1;
         let pair = PlayerPair { sides: [left.0, right.0].map(|player| Rc::new(RefCell::new(player))) };
         pair.for_both(|player| player.partner = Some(Partner::default()));
@@ -224,7 +225,8 @@ impl PlayerPair {
         let branching = Side::BOTH.iter().any(|side| self.player(*side).is_rewound());
         let effect = |side: Side| {
             let work_interval = self.player(side.other()).world().work_interval();
-            let (found, mut player) = (&inputs[side as usize], self.player_mut(side));
+            let found = &inputs[side as usize];
+            let mut player = self.player_mut(side);
             player.partner = Some(Partner { work_interval });
             let name = describe_input(found.as_ref().unwrap_or(input), player.node_names());
             match (player.apply_change(&name, found.as_ref().ok(), branching), found) {
@@ -244,7 +246,8 @@ impl PlayerPair {
 
     /// Translates an input from side `from` to `side` and validates it there.
     fn translate_input(&self, from: Side, side: Side, input: &Input) -> Result<Input, TranslateError> {
-        let (there, here) = (self.player(from), self.player(side));
+        let there = self.player(from);
+        let here = self.player(side);
         let input = Translation::new(names(&there), names(&here)).translate(input)?;
         here.lab().check(here.world(), &input)?;
         Ok(input)

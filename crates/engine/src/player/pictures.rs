@@ -78,7 +78,8 @@ impl Player {
     /// Returns the picture as it was one message delay ago. The stage highlights what has changed since, which
     /// makes a highlight depend on the instant alone and not on how the reader got there.
     pub fn earlier_picture(&self) -> Option<Rc<Picture>> {
-        let (branch, now) = (self.current_branch(), self.current_instant());
+        let branch = self.current_branch();
+        let now = self.current_instant();
         if branch.has_slow_replays() {
             return None;
         }

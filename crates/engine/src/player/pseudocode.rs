@@ -18,15 +18,18 @@ impl Player {
     pub fn executions(&self, first: u64, until: When) -> Vec<Execution> {
         let branch = self.current_branch();
         let snapshot = branch.last_snapshot(|snapshot| snapshot.world.when().events < first.max(1));
-        let (mut world, mut seen) = (snapshot.world.fork(), snapshot.inputs);
-        let (inputs, mut trace) = (&branch.inputs[..self.inputs_at_playhead], Trace::of_pseudocode(first));
+        let mut world = snapshot.world.fork();
+        let mut seen = snapshot.inputs;
+        let inputs = &branch.inputs[..self.inputs_at_playhead];
+        let mut trace = Trace::of_pseudocode(first);
         replay_inputs_until(&mut *world, &mut seen, inputs, until, Some(&mut trace));
         trace.executions
     }
 
     /// Returns what one event ran, even if that is no line at all.
     pub fn execution_of(&self, event: u64) -> Option<Execution> {
-        let (when, node) = (self.instant_after_event(event)?, self.trace().event(event)?.node);
+        let when = self.instant_after_event(event)?;
+        let node = self.trace().event(event)?.node;
         let found = self.executions(event, when).into_iter().find(|it| it.when == when);
         found.or(Some(Execution { when, node, lines: Vec::new() }))
     }
@@ -65,13 +68,15 @@ impl Player {
     /// the world as it is shortly afterwards.
     pub fn next_execution(&mut self, is_wanted: &dyn Fn(&Execution, &dyn Sim) -> bool) -> Option<When> {
         let here = self.current_instant();
-        let (mut world, mut seen) = (self.world().fork(), self.inputs_at_playhead);
+        let mut world = self.world().fork();
+        let mut seen = self.inputs_at_playhead;
         let branch = &mut self.branches[self.active];
         while world.when().events < here.events + SEARCH_EVENTS {
             let until = When { at: here.at + SEARCH_TIME, events: world.when().events + EVENTS_PER_LOOK };
             // Only the head adds the ongoing work.
             branch.record_until(until);
-            let (inputs, mut trace) = (&branch.inputs[..branch.head_inputs], Trace::of_pseudocode(0));
+            let inputs = &branch.inputs[..branch.head_inputs];
+            let mut trace = Trace::of_pseudocode(0);
             replay_inputs_until(&mut *world, &mut seen, inputs, until, Some(&mut trace));
             let found = trace.executions.iter().find(|execution| is_wanted(execution, &*world));
             if found.is_some() || world.when().events < until.events {

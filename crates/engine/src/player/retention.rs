@@ -89,7 +89,8 @@ fn has_details_around(trace: &Trace, events: u64) -> bool {
 
 /// Prunes the oldest details when there are too many, but keeps those needed to draw the instant shown.
 fn prune_trace(trace: &mut Trace, kept: u64, shown: When) {
-    let (first, len) = (trace.events.first_kept_index() as u64, trace.events.len() as u64);
+    let first = trace.events.first_kept_index() as u64;
+    let len = trace.events.len() as u64;
     if len - first > kept.saturating_add(kept / 4) {
         trace.prune_before_event(
             (len - kept).min(shown.events.saturating_sub(DETAILED_EVENTS_BEFORE_PLAYHEAD)),
@@ -123,7 +124,8 @@ impl Branch {
         if self.replayed.is_none() || until > self.head.when() {
             self.simulate_until(until);
         }
-        let (until, stretch) = (until.min(self.head.when()), self.events_between_prunings());
+        let until = until.min(self.head.when());
+        let stretch = self.events_between_prunings();
         while let Some(replayed) = &mut self.replayed {
             let pause = replayed.world.when().events.saturating_add(stretch);
             let piece = When { events: until.events.min(pause), ..until };
@@ -272,7 +274,8 @@ impl Player {
                 })
             }
             DistantReplay::Arrived { world, inputs, mut section } => {
-                let (shown, head) = (world.when(), branch.head.when());
+                let shown = world.when();
+                let head = branch.head.when();
                 let end =
                     When { events: head.events.min(shown.events + DETAILED_EVENTS_AFTER_PLAYHEAD), ..head };
                 let is_recorded =
@@ -310,7 +313,8 @@ impl Player {
         for number in (0..self.branches.len()).rev().filter(|number| *number != self.active) {
             let memo_bytes = self.branches[number].memo_bytes_beyond(&self.branches[self.active]);
             let branch = &mut self.branches[number];
-            (events, bytes) = (branch.shrink(events), branch.free_worlds_beyond(bytes, memo_bytes));
+            events = branch.shrink(events);
+            bytes = branch.free_worlds_beyond(bytes, memo_bytes);
             // The worlds in the undo history would keep the memo alive.
             if branch.is_freed() && branch.has_slow_events() {
                 let last = self.undo.iter().rposition(|undo| undo.branch == number && undo.before.is_some());

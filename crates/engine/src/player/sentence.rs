@@ -38,7 +38,9 @@ pub(super) struct Narration {
 type MilestoneKind = (Label, Option<NodeId>);
 
 fn milestone_kind(trace: &Trace, told: &StoryRecord) -> Option<MilestoneKind> {
-    let (milestone, changes, event) = (told.line.milestone?, &trace.appearances, told.when.events);
+    let milestone = told.line.milestone?;
+    let changes = &trace.appearances;
+    let event = told.when.events;
     let first = first_index_where(changes.len(), |i| changes.get(i).is_some_and(|it| it.events >= event));
     // Among many nodes, there would be no end to such news.
     let change = changes.get(first).filter(|it| it.events == event && it.node.index() < TOLD_APART_MAX);
@@ -128,7 +130,8 @@ impl Player {
         // What becomes of the reader's request is worth reading, even if it is only queued or refused.
         let own = self.latest_story_line().filter(|told| told.inputs == self.inputs_at_playhead as u64);
         if let Some(seconds) = own.map(reading_seconds) {
-            (self.narration.is_important, self.narration.unread_seconds) = (true, seconds);
+            self.narration.is_important = true;
+            self.narration.unread_seconds = seconds;
         }
         self.narrate(0.0);
     }
@@ -147,8 +150,9 @@ impl Player {
         self.narration.unread_seconds -= seconds;
         let important = self.important_line(first_new, count);
         let Some((index, told)) = important.or_else(|| self.ordinary_line(count)) else { return };
-        let (is_important, unread_seconds, kind) =
-            (important.is_some(), reading_seconds(told), milestone_kind(self.trace(), told));
+        let is_important = important.is_some();
+        let unread_seconds = reading_seconds(told);
+        let kind = milestone_kind(self.trace(), told);
         match kind {
             Some(kind) if is_important => self.narration.familiar.push(kind),
             None if is_important => self.narration.familiar.clear(),
@@ -158,7 +162,9 @@ impl Player {
         let is_glance = !is_important && self.lab().module().is_some();
         let unread_seconds = if is_glance { GLANCE_SECONDS } else { unread_seconds };
         let it = &mut self.narration;
-        (it.index, it.is_important, it.unread_seconds) = (Some(index), is_important, unread_seconds);
+        it.index = Some(index);
+        it.is_important = is_important;
+        it.unread_seconds = unread_seconds;
         self.revision += 1;
     }
 
@@ -198,7 +204,8 @@ impl Player {
     /// Returns how far towards the time `target` (µs) a tick of `seconds` can go. It stops at the next important
     /// line, and spreads the time for which an important sentence stays over the seconds needed to read it.
     pub(super) fn hold_for_reading(&mut self, target: f64, seconds: f64) -> f64 {
-        let (now, next) = (self.playhead_time_us(), self.next_important_instant());
+        let now = self.playhead_time_us();
+        let next = self.next_important_instant();
         let stop = next.filter(|next| self.can_hold_at(next.at));
         let mut held = stop.map_or(target, |stop| target.min(stop.at as f64));
         let Narration { index, unread_seconds, is_important, .. } = self.narration;

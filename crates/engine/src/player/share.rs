@@ -57,7 +57,8 @@ impl Player {
 
     /// The last instant that two branches share.
     fn fork_point(&self, a: usize, b: usize) -> Option<When> {
-        let (early, late) = (a.min(b), a.max(b));
+        let early = a.min(b);
+        let late = a.max(b);
         if early == late {
             return Some(When { at: u64::MAX, events: u64::MAX });
         }

@@ -123,7 +123,8 @@ impl Player {
             let branch = &mut self.branches[self.active];
             // Back-to-back commands can take the head past the target.
             branch.simulate_until(catch_up.target.max(branch.head.when()));
-            let (head, is_interrupted) = (branch.head.when(), branch.is_interrupted);
+            let head = branch.head.when();
+            let is_interrupted = branch.is_interrupted;
             self.run_to(head);
             !is_interrupted
         } else {

@@ -25,8 +25,10 @@ pub struct RunStats {
 impl Player {
     /// Returns the statistics of the current run up to the instant shown.
     pub fn run_stats(&self) -> RunStats {
-        let (world, now) = (self.world(), self.current_instant().at);
-        let (mut ended, mut counts) = (world.pruned_operations().ended_stats(), RunStats::default());
+        let world = self.world();
+        let now = self.current_instant().at;
+        let mut ended = world.pruned_operations().ended_stats();
+        let mut counts = RunStats::default();
         for operation in
             world.pruned_operations().pending_operations().chain(world.client_operations().iter())
         {

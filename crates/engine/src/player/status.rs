@@ -97,7 +97,8 @@ impl Player {
     }
 
     fn is_outdated(&self, entry: &Entry) -> bool {
-        let (now, branch) = (self.current_instant(), self.current_branch());
+        let now = self.current_instant();
+        let branch = self.current_branch();
         if (entry.when, entry.inputs) == (now, self.inputs_at_playhead) {
             return false;
         }
@@ -122,7 +123,8 @@ impl Player {
     }
 
     fn new_status_report(&self) -> StatusReport {
-        let (world, branch) = (self.world(), self.current_branch());
+        let world = self.world();
+        let branch = self.current_branch();
         let service = Rc::new(service_status(world));
         let violation = ViolationSummary::of(self.lab(), world);
         let is_news = |violation: &ViolationSummary| {

@@ -69,7 +69,8 @@ impl StatusLog {
             self.changed_by = None;
         }
         self.changed_by.take_if(|by| *by <= at);
-        (self.sampled_at, self.known_until) = (Some(at), self.known_until.max(at));
+        self.sampled_at = Some(at);
+        self.known_until = self.known_until.max(at);
     }
 }
 
@@ -118,7 +119,8 @@ impl Branch {
         replay_inputs_until(&mut *world, &mut seen, &self.inputs[..self.head_inputs], until, None);
         world.prune_operations(self.client_operations_max());
         if world.when().events < pause {
-            let (state, precision) = (service_status(&*world).state, self.sample_precision());
+            let state = service_status(&*world).state;
+            let precision = self.sample_precision();
             self.status_log.add(at, state, precision);
         }
         self.status_log.replay = Some((world, seen));
@@ -132,7 +134,8 @@ impl Player {
             self.branches[self.active].status_log.free_replay();
             return false;
         }
-        let (branch, end) = (self.current_branch(), self.recording_end().at);
+        let branch = self.current_branch();
+        let end = self.recording_end().at;
         if branch.status_log.sampled_at >= Some(end) || branch.head.when().at < end {
             return false;
         }
@@ -151,7 +154,8 @@ impl Player {
 
     /// Whether a visible part of the timeline has no colour yet, in a run that is cheap enough to catch up with.
     pub(crate) fn is_status_log_behind(&self) -> bool {
-        let (branch, end) = (self.current_branch(), self.recording_end().at);
+        let branch = self.current_branch();
+        let end = self.recording_end().at;
         branch.sample_precision() < Micros::MAX && branch.status_log.known_until < end - end / SAMPLES_PER_RUN
     }
 

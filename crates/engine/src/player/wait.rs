@@ -57,7 +57,8 @@ impl Player {
     /// end of the time slice and return `false`.
     pub fn skip_to_wait_end(&mut self, is_sliced: bool) -> bool {
         let Some(until) = self.wait.as_ref().map(|wait| wait.until) else { return true };
-        (self.catch_up, self.fraction) = (None, 0.0);
+        self.catch_up = None;
+        self.fraction = 0.0;
         let has_ended = loop {
             let here = self.current_instant();
             let piece = When { at: until, events: here.events + EVENTS_BETWEEN_CHECKS };

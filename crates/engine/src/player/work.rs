@@ -158,7 +158,8 @@ impl Player {
     /// Ends the script's faults and repairs, because they would be mistaken for effects of the reader's `input`.
     /// Somebody who changes a setting wants to see what that does to the scene, so the script then continues.
     pub(super) fn hand_over(&mut self, input: &Input) {
-        let (place, now) = (self.inputs_at_playhead, self.current_instant().at);
+        let place = self.inputs_at_playhead;
+        let now = self.current_instant().at;
         let branch = &mut self.branches[self.active];
         // The rest of a test would judge the program as if the reader had done nothing.
         if branch.setup.lab.module().is_some() {

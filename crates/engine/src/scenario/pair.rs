@@ -93,7 +93,8 @@ pub fn counterpart(
         run.inputs.iter().filter(|stamped| !undoes(&stamped.input)).cloned().collect();
     let asked = inputs.len();
     let scene = run.scene.clone().filter(|_| run.lab == lab.about.id);
-    let (lab_id, seed) = (lab.about.id.to_owned(), run.seed);
+    let lab_id = lab.about.id.to_owned();
+    let seed = run.seed;
     let inputs = fitting(here, &Scenario { inputs, ..run.clone() }, lab, &settings)?;
     let left_out = asked - inputs.len();
     Ok((Scenario { lab: lab_id, settings, seed, scene, inputs, ..Scenario::default() }, left_out))
@@ -107,7 +108,8 @@ fn fitting(
     lab: &'static Lab,
     settings: &Settings,
 ) -> Result<Vec<TimedInput>, ScenarioError> {
-    let (world, mut other) = (here.build(&run.settings, run.seed)?, DryRun::new(lab, settings, run.seed)?);
+    let world = here.build(&run.settings, run.seed)?;
+    let mut other = DryRun::new(lab, settings, run.seed)?;
     let nodes = other.world().node_names().to_vec();
     let from = InputFormat { lab: here, nodes: world.node_names() };
     let translation = Translation::new(from, InputFormat { lab, nodes: &nodes });
@@ -142,7 +144,8 @@ pub fn restart_both(
             Some(seed) => Scenario { seed, scene: None, settings, ..run },
         }
     };
-    let (mut left, mut right) = (start(left), start(right));
+    let mut left = start(left);
+    let mut right = start(right);
     left.inputs = preset::script(left_lab, left.scene.as_deref(), &left.settings, left.seed);
     right.inputs = fitting(left_lab, &left, right_lab, &right.settings)?;
     Ok([left, right])

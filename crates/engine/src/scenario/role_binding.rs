@@ -97,7 +97,8 @@ impl RoleFinder<'_> {
     /// mapping. On timeout, the run is rolled back, so no time is lost.
     fn find(&mut self, at: Micros, meant: &[usize]) {
         let wanted = parts(&*self.own);
-        let (before, late) = (self.other.fork(), self.late);
+        let before = self.other.fork();
+        let late = self.late;
         while self.late <= late + PATIENCE {
             if let Some(cast) = recast(&self.cast, meant, &wanted, &parts(&*self.other)) {
                 self.cast = cast;
@@ -106,7 +107,8 @@ impl RoleFinder<'_> {
             self.late += LOOK;
             run(&mut *self.other, at + self.late);
         }
-        (self.other, self.late) = (before, late);
+        self.other = before;
+        self.late = late;
     }
 }
 
@@ -151,8 +153,9 @@ mod tests {
 
     #[test]
     fn recasting_never_reuses_a_node_that_already_has_a_role() {
-        let [leads, follows, down] =
-            [("leader", Health::Up), ("follower", Health::Up), ("follower", Health::Crashed)];
+        let leads = ("leader", Health::Up);
+        let follows = ("follower", Health::Up);
+        let down = ("follower", Health::Crashed);
         let wanted = [leads, follows, follows];
         assert_eq!(recast(&[0, 1, 2], &[0], &wanted, &[follows, follows, leads]), Some(vec![2, 1, 0]));
         assert_eq!(recast(&[0, 1, 2], &[0], &wanted, &[down, follows, follows]), None);

@@ -288,7 +288,8 @@ impl InputFormat<'_> {
     fn parse_skew(&self, line: &str, rest: &str) -> Result<Input, TextError> {
         let form = msg!("`skew n1 offset=5 drift=200`, in ms and ppm");
         let (node, pairs) = rest.split_once(' ').unwrap_or((rest, ""));
-        let (mut offset, mut drift) = (0, 0);
+        let mut offset = 0;
+        let mut drift = 0;
         for (key, value) in words(line, pairs.trim_start(), form)? {
             match key.as_str() {
                 "offset" => {
@@ -312,7 +313,8 @@ impl InputFormat<'_> {
         let time = |key| get(key).map(|value| ms(line, value, form)).transpose();
         let set = |key| get(key).map_or_else(|| Ok(NodeSet::default()), |names| self.set(names));
         // `shape` and `share` have three decimal places, so they can be parsed like times.
-        let (shape, share) = (time("shape")?, time("share")?);
+        let shape = time("shape")?;
+        let share = time("share")?;
         let delay = match (time("mean")?, time("min")?, time("max")?, shape, share) {
             (Some(mean), None, None, None, None) => DelayDistribution::Exponential { mean },
             (None, Some(min), Some(max), None, None) if min <= max => DelayDistribution::Uniform { min, max },

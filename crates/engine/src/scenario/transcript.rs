@@ -16,7 +16,8 @@ pub fn print(lab: &Lab, trace: &Trace, world: &dyn Sim) -> String {
     let mut writer =
         Writer { inputs: InputFormat { lab, nodes: names }, trace, names, routine: 0, out: String::new() };
     writer.head(t!("boot"));
-    let (mut mark, mut line) = (0, 0);
+    let mut mark = 0;
+    let mut line = 0;
     for done in 0..=trace.events.len() as u64 {
         while let Some(next) = trace.inputs.get(mark).filter(|next| next.when.events == done) {
             mark += 1;

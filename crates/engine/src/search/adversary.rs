@@ -219,7 +219,8 @@ impl Adversary {
         rng: &mut RandomStream,
         mut on_change: impl FnMut(&Adversary),
     ) -> (Candidate, Outcome) {
-        let (length, tick) = (self.schedule.length, (plan.gap / LOOKS_PER_GAP).max(1));
+        let length = self.schedule.length;
+        let tick = (plan.gap / LOOKS_PER_GAP).max(1);
         loop {
             let events = self.trial.world.when().events;
             if !self.trial.run_until(self.now) {
@@ -355,7 +356,8 @@ impl Adversary {
             }
             (Some(victim), Some(Strike::Pause)) => inputs.extend(injector.pause(victim)),
             (Some(victim), Some(Strike::Lag)) => {
-                let (one, all) = (NodeSet::from(vec![victim]), NodeSet::default());
+                let one = NodeSet::from(vec![victim]);
+                let all = NodeSet::default();
                 let (from, to) = if one_in(3, injector.rng) { (one, all) } else { (all, one) };
                 inputs.push(injector.slow_links(from, to));
             }

@@ -145,7 +145,9 @@ impl SearchBase {
     /// Starts a trial without applying its inputs. Returns `None` if its settings are invalid.
     pub fn begin(&self, candidate: &Candidate) -> Option<Trial> {
         let world = self.world(candidate)?;
-        let (begin, known, events_before) = (self.start_time(), world.violation_count(), world.when().events);
+        let begin = self.start_time();
+        let known = world.violation_count();
+        let events_before = world.when().events;
         Some(Trial { world, begin, known, events_before, applied: Vec::new() })
     }
 
@@ -261,7 +263,8 @@ impl SearchBase {
 
     /// Returns the link payload for a scenario that replays a trial and opens at its end.
     pub fn link(&self, trial: &Candidate, outcome: &Outcome) -> String {
-        let (begin, shown) = (self.start_time(), outcome.world.when());
+        let begin = self.start_time();
+        let shown = outcome.world.when();
         let timed = |((at, input), applied): (&(Micros, Input), &When)| {
             // An input at the same time as the violation must precede the violating event, so keep its exact
             // instant rather than just its time.
@@ -278,7 +281,8 @@ impl SearchBase {
             ..Scenario::default()
         };
         if let Some(moment) = &self.moment {
-            (scenario.seed, scenario.scene) = (moment.seed, moment.scene.clone());
+            scenario.seed = moment.seed;
+            scenario.scene = moment.scene.clone();
             scenario.inputs.clone_from(&moment.inputs);
             let reseed = TimedInput { when: moment.world.when(), input: Input::Reseed(trial.seed) };
             scenario.inputs.push(reseed);

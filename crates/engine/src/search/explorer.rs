@@ -231,7 +231,8 @@ impl Search {
             let mut rng = RandomStream::new(self.schedule_seed(member), NodeId(u16::MAX - 1));
             let choice = rng.random_in_range(0, u32::MAX.into());
             let inputs = self.with_opening(Vec::new(), plan, choice, &mut rng);
-            let (seed, length) = (self.run_seed(member), self.length(member));
+            let seed = self.run_seed(member);
+            let length = self.length(member);
             let opening = Candidate { settings: settings.clone(), seed, inputs, length };
             let played = family.play_next(&self.ground, plan, opening, &mut rng);
             if member == run {

@@ -137,7 +137,8 @@ impl Plan {
     pub fn draw(&self, rng: &mut RandomStream) -> Vec<(Micros, Input)> {
         let active = &mut ActiveFaults::new(self, rng);
         let mut injector = Injector { plan: self, rng, active };
-        let (mut at, mut inputs) = (0, injector.drifts());
+        let mut at = 0;
+        let mut inputs = injector.drifts();
         if self.is_harsh && self.faults.network && injector.rng.random_in_range(0, 1) == 0 {
             inputs.push((0, injector.slow_down()));
         }
@@ -204,7 +205,8 @@ impl Plan {
     pub(super) fn draw_stragglers(&self, rng: &mut RandomStream) -> Vec<(Micros, Input)> {
         let mut inputs = self.draw(rng);
         let mut injector = Injector { plan: self, rng, active: &mut ActiveFaults::default() };
-        let (usual, per_cent) = (self.usual[2].max(1) as u64, injector.rng.random_in_range(20, 60));
+        let usual = self.usual[2].max(1) as u64;
+        let per_cent = injector.rng.random_in_range(20, 60);
         let mut at = 0;
         while at < self.length {
             inputs.push((at, Input::ClearRules));
@@ -450,8 +452,8 @@ impl Injector<'_> {
     }
 
     fn slow_down(&mut self) -> Input {
-        let (usual, factor) =
-            (self.plan.usual[2].max(1) as u64, if self.plan.is_harsh { HARSH_DELAY_FACTOR } else { 10 });
+        let usual = self.plan.usual[2].max(1) as u64;
+        let factor = if self.plan.is_harsh { HARSH_DELAY_FACTOR } else { 10 };
         Input::Set {
             key: "delay_max".to_owned(),
             value: self.rng.random_in_range(usual, factor * usual) as i64,

@@ -144,7 +144,9 @@ impl Shrinker {
             if !self.improved {
                 return false;
             }
-            (self.pass, self.next, self.improved) = (0, 0, false);
+            self.pass = 0;
+            self.next = 0;
+            self.improved = false;
             return true;
         };
         match pass(self, self.next) {
@@ -179,7 +181,9 @@ impl Shrinker {
         }
         let Some(found) = failure(&self.ground, self.run, &candidate, &outcome) else { return false };
         self.names = outcome.world.node_names().to_vec();
-        (self.best, self.size, self.found) = (candidate, size, found);
+        self.best = candidate;
+        self.size = size;
+        self.found = found;
         true
     }
 
@@ -195,7 +199,8 @@ impl Shrinker {
     /// Removes a chunk of inputs: first halves, then quarters, and so on down to single inputs.
     fn without_a_chunk(&self, number: usize) -> Next {
         let count = self.best.inputs.len();
-        let (mut length, mut number) = (count.div_ceil(2), number);
+        let mut length = count.div_ceil(2);
+        let mut number = number;
         while length > 0 {
             let chunks = count.div_ceil(length);
             if number < chunks {
@@ -210,7 +215,8 @@ impl Shrinker {
     /// Removes a pair of inputs, since a fault and its recovery often have to be removed together.
     fn without_two(&self, number: usize) -> Next {
         let count = self.best.inputs.len();
-        let (first, second) = (number / count.max(1), number % count.max(1));
+        let first = number / count.max(1);
+        let second = number % count.max(1);
         if first >= count || count > PAIRS_MAX {
             return Next::End;
         }
@@ -231,7 +237,8 @@ impl Shrinker {
         if !self.can_afford_other_seeds() {
             return Next::End;
         }
-        let (pair, seed) = (number / SEEDS as usize, number as u64 % SEEDS + 1);
+        let pair = number / SEEDS as usize;
+        let seed = number as u64 % SEEDS + 1;
         match self.without_two(pair) {
             Next::Try(trial) => Next::Try(Candidate { seed, ..trial }),
             other => other,
@@ -246,7 +253,8 @@ impl Shrinker {
 
     /// Removes one input and changes the seed. With different random choices, the input might not be needed.
     fn without_one_by_another_seed(&self, number: usize) -> Next {
-        let (place, seed) = (number / SEEDS as usize, number as u64 % SEEDS + 1);
+        let place = number / SEEDS as usize;
+        let seed = number as u64 % SEEDS + 1;
         if place >= self.best.inputs.len() || self.best.inputs.len() > 40 || !self.can_afford_other_seeds() {
             return Next::End;
         }
@@ -289,7 +297,8 @@ impl Shrinker {
         if nodes.iter().any(|node| !self.names.contains(node)) {
             return None;
         }
-        let (old, new) = (InputFormat { lab, nodes: &self.names }, InputFormat { lab, nodes: &nodes });
+        let old = InputFormat { lab, nodes: &self.names };
+        let new = InputFormat { lab, nodes: &nodes };
         let known = |node: &netsplit_sim::NodeId| nodes.contains(&self.names[node.index()]);
         let mut fit = |input: &Input| {
             let input = match input {
@@ -309,7 +318,8 @@ impl Shrinker {
 
     /// Rounds the time of an input up or down.
     fn rounder(&self, number: usize) -> Next {
-        let (place, way) = (number / (2 * GRAINS.len()), number % (2 * GRAINS.len()));
+        let place = number / (2 * GRAINS.len());
+        let way = number % (2 * GRAINS.len());
         let Some((at, _)) = self.best.inputs.get(place) else { return Next::End };
         let grain = GRAINS[way / 2];
         let round = if way % 2 == 0 { at / grain * grain } else { at.div_ceil(grain) * grain };
@@ -318,7 +328,8 @@ impl Shrinker {
 
     /// Moves an input and all later inputs closer to the preceding input.
     fn earlier(&self, number: usize) -> Next {
-        let (place, way) = (number / GRAINS.len(), number % GRAINS.len());
+        let place = number / GRAINS.len();
+        let way = number % GRAINS.len();
         let Some((at, _)) = self.best.inputs.get(place) else { return Next::End };
         let before = place.checked_sub(1).map_or(0, |before| self.best.inputs[before].0);
         let by = (at - before) / 2 / GRAINS[way] * GRAINS[way];
@@ -343,13 +354,15 @@ impl Shrinker {
 
     /// Simplifies an input, for example by removing a clock's offset or making a one-way cut symmetric.
     fn plainer(&self, number: usize) -> Next {
-        let (place, way) = (number / 3, number % 3);
+        let place = number / 3;
+        let way = number % 3;
         let Some((_, input)) = self.best.inputs.get(place) else { return Next::End };
         let plain = match (input, way) {
             (Input::Skew { node, drift, .. }, 0) => Input::Skew { node: *node, offset: 0, drift: *drift },
             (Input::Skew { node, offset, .. }, 1) => Input::Skew { node: *node, offset: *offset, drift: 0 },
             (Input::Skew { node, offset, drift }, _) => {
-                let (offset, drift) = (offset / 10_000 * 10_000, drift / 10_000 * 10_000);
+                let offset = offset / 10_000 * 10_000;
+                let drift = drift / 10_000 * 10_000;
                 Input::Skew { node: *node, offset, drift }
             }
             (Input::Cut { sides, .. }, 0) => Input::Cut { sides: sides.clone(), one_way: false },

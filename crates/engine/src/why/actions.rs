@@ -67,8 +67,10 @@ impl Action {
 
 /// Returns the names of the commands that give the lab work.
 pub fn work_commands(player: &Player) -> Vec<&'static str> {
-    let (world, inputs) = (player.world(), &player.current_branch().inputs);
-    let (button, primary) = (world.work(), primary_protocol_command(world).map(|command| command.name));
+    let world = player.world();
+    let inputs = &player.current_branch().inputs;
+    let button = world.work();
+    let primary = primary_protocol_command(world).map(|command| command.name);
     let is_given_as_work = |name: &str| {
         let ongoing = inputs.iter().map(|timed| &timed.input).filter(|it| matches!(it, Input::Work { .. }));
         let all = ongoing.chain(button.as_ref().map(|work| &work.input));
@@ -89,7 +91,8 @@ pub fn find(
     work: &[&str],
     outcome: &Outcome,
 ) -> Vec<Action> {
-    let (branch, verdicts) = (player.current_branch(), player.world().verdicts());
+    let branch = player.current_branch();
+    let verdicts = player.world().verdicts();
     let is_risky = |key: &str| {
         NetworkConfig::has_setting(key)
             || player.lab().param(key).is_ok_and(|param| param.rule)
@@ -111,11 +114,12 @@ pub fn find(
             _ => {}
         }
         let change = Change::Input(place, timed.input.clone());
-        let (mut action, index) =
-            (Action::new(change, timed.when.at, player.is_by_reader(timed)), actions.len());
+        let mut action = Action::new(change, timed.when.at, player.is_by_reader(timed));
+        let index = actions.len();
         for earlier in actions.iter_mut().filter(|it| !it.is_repair && it.ended_by.is_none()) {
             if ends(&timed.input, earlier, &cuts, start) {
-                (earlier.ended_by, action.is_repair) = (Some(index), true);
+                earlier.ended_by = Some(index);
+                action.is_repair = true;
             }
         }
         actions.push(action);
@@ -188,7 +192,8 @@ fn settings_with_warning(setup: &Setup, start: &dyn Sim, known: &[Action]) -> Op
         (world.node_names() == start.node_names()).then(|| world.setting_warnings())
     };
     let known: Vec<_> = known.iter().flat_map(Action::inputs).collect();
-    let (mut actual, mut instead) = (Settings::new(), Settings::new());
+    let mut actual = Settings::new();
+    let mut instead = Settings::new();
     for (key, value) in &setup.settings {
         let default = vec![(key.clone(), setup.lab.param(key).ok()?.default)];
         if !known.contains(&Input::Set { key: key.clone(), value: *value })

@@ -33,7 +33,8 @@ impl Blame {
 pub async fn find(case: &Case) -> Blame {
     let blame = minimal_causes(case).await;
     let Some(status) = &case.subject.outage else { return blame };
-    let (blamed, mut aggravating) = (blame.sets.concat(), Vec::new());
+    let blamed = blame.sets.concat();
+    let mut aggravating = Vec::new();
     for fault in case.present_faults() {
         if !blamed.contains(&fault) && is_counted(case, status, fault).await {
             aggravating.push(fault);
@@ -202,14 +203,16 @@ impl<'a> Search<'a> {
 
     /// Moves actions from `set` to `left_out` until the outcome needs all that remain.
     async fn shrink(&mut self, set: &mut Vec<usize>, left_out: &mut Vec<usize>) {
-        let (mut next, mut needed) = (0, 0);
+        let mut next = 0;
+        let mut needed = 0;
         while set.len() > needed.max(1) {
             next %= set.len();
             if self.happens_without(left_out, &[set[next]]).await {
                 left_out.push(set.remove(next));
                 needed = 0;
             } else {
-                (next, needed) = (next + 1, needed + 1);
+                next = next + 1;
+                needed = needed + 1;
             }
         }
     }
@@ -218,7 +221,8 @@ impl<'a> Search<'a> {
 /// Whether `action` only set the scene for `trigger`. An old crash decides which node leads now, so killing that node
 /// would be harmless without it. Even so, the old crash isn't why there is an election.
 fn is_background(case: &Case, action: usize, trigger: usize) -> bool {
-    let (earlier, trigger_at) = (&case.actions[action], case.actions[trigger].at);
+    let earlier = &case.actions[action];
+    let trigger_at = case.actions[trigger].at;
     let is_over = earlier.ended_by.is_some_and(|repair| repair < trigger)
         && !matches!(earlier.input(), Some(Input::Wipe(_)));
     let is_protocol_setting = matches!(&earlier.change, Change::Settings { actual, .. }

@@ -33,7 +33,8 @@ pub struct Case {
 
 impl Case {
     pub fn new(player: &Player, subject: Subject) -> Self {
-        let (branch, work) = (player.current_branch(), actions::work_commands(player));
+        let branch = player.current_branch();
+        let work = actions::work_commands(player);
         let (before, after) = branch.inputs.split_at(subject.inputs);
         let is_work = |timed: &&TimedInput| {
             matches!(timed.input, Input::Work { .. })
@@ -79,9 +80,11 @@ impl Case {
     /// Returns the instant of each input, and what a run without these actions does then.
     pub fn inputs_without(&self, left_out: &[usize]) -> Vec<(When, Option<Input>)> {
         let places: Vec<_> = left_out.iter().map(|action| self.actions[*action].place()).collect();
-        let (mut has_diverged, mut is_hold_left_out) = (places.contains(&None), false);
+        let mut has_diverged = places.contains(&None);
+        let mut is_hold_left_out = false;
         // Cuts are numbered as they are made, so leaving one out renumbers the later ones.
-        let (mut cut_ids, mut cuts_made) = (Vec::new(), 0);
+        let mut cut_ids = Vec::new();
+        let mut cuts_made = 0;
         let mut inputs = Vec::new();
         for (place, timed) in self.inputs.iter().enumerate() {
             let is_kept = !places.contains(&Some(place));

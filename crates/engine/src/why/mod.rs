@@ -63,7 +63,8 @@ impl Inquiry {
     /// Returns `None` if the run has no such outcome, or if the story says nothing about the event in question.
     pub fn new(player: &Player, question: Question) -> Option<Self> {
         let case = Case::new(player, outcome::Subject::of(player, question)?);
-        let (title, event) = (case.subject.title.clone(), case.subject.event);
+        let title = case.subject.title.clone();
+        let event = case.subject.event;
         Some(Inquiry { title, event, progress: case.progress.clone(), work: Box::pin(answer(case)) })
     }
 

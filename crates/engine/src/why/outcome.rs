@@ -113,7 +113,8 @@ impl Subject {
     }
 
     fn at_playhead(player: &Player, outcome: Outcome, title: String, conclusion: String) -> Self {
-        let (when, inputs) = (player.current_instant(), player.applied_input_count());
+        let when = player.current_instant();
+        let inputs = player.applied_input_count();
         Subject {
             outcome,
             title,
@@ -129,7 +130,8 @@ impl Subject {
     }
 
     fn latest_violation(player: &Player) -> Option<Self> {
-        let (verdicts, is_halted) = (player.world().verdicts(), player.world().halt_reason().is_some());
+        let verdicts = player.world().verdicts();
+        let is_halted = player.world().halt_reason().is_some();
         let violated =
             verdicts.iter().filter_map(|verdict| Some((verdict.violation.as_ref()?.when, verdict)));
         let (_, latest) = violated.max_by_key(|(when, _)| *when).filter(|_| !is_halted)?;
@@ -154,7 +156,8 @@ impl Subject {
     }
 
     fn waiting(player: &Player, client: NodeId) -> Option<Self> {
-        let (since, name) = (player.waiting_since(client)?, &player.node_titles()[client.index()]);
+        let since = player.waiting_since(client)?;
+        let name = &player.node_titles()[client.index()];
         let status = service_status(player.world());
         let outcome = Outcome::Waiting { client, since, is_stranded: status.unserved.contains(client) };
         let title = t!("Why is {client} still waiting?", client = name);
@@ -170,7 +173,8 @@ impl Subject {
     }
 
     fn violation(player: &Player, verdict: &Verdict) -> Option<Self> {
-        let (label, names) = (verdict.property.label, player.node_titles());
+        let label = verdict.property.label;
+        let names = player.node_titles();
         let title =
             t!("Why is {property} violated?", property = player.lab().property_in_sentence(label.text()));
         let Some(violation) = &verdict.violation else {
@@ -196,7 +200,8 @@ impl Subject {
     }
 
     fn sentence(player: &Player, record: &StoryRecord) -> Self {
-        let (line, text) = (&record.line, record.line.plain_text(player.node_titles()));
+        let line = &record.line;
+        let text = record.line.plain_text(player.node_titles());
         let input = (record.inputs as usize).checked_sub(1).and_then(|last| player.trace().inputs.get(last));
         let is_input = record.event.is_none()
             && line.id.starts_with("world.")

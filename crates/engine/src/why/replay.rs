@@ -31,7 +31,8 @@ pub struct Ending {
 /// Replays the run without the actions `left_out`. A passing outcome counts from the action `since` onwards.
 pub async fn without(case: &Case, left_out: &[usize], since: usize) -> Ending {
     let Some(mut replay) = Replay::new(case, left_out, since) else { return Ending::default() };
-    let (subject, mut ending) = (&case.subject, Ending::default());
+    let subject = &case.subject;
+    let mut ending = Ending::default();
     replay.apply_inputs_before(subject.inputs).await;
     replay.run(When::after_all_events_at(subject.when.at)).await;
     ending.has_outcome = match subject.outcome {
@@ -111,7 +112,8 @@ impl<'a> Replay<'a> {
         };
         case.progress
             .update(|progress| progress.next_replay(world.when().at, case.subject.when.at + case.grace_us));
-        let (inputs, since) = (case.inputs_without(left_out), case.actions[since].place());
+        let inputs = case.inputs_without(left_out);
+        let since = case.actions[since].place();
         Some(Replay { case, world, inputs, done, since, has_seen_outcome: false, story: None })
     }
 

@@ -109,7 +109,8 @@ fn action_step(case: &Case, moments: &[&[&Action]]) -> Step {
 
 /// Says that a stopped node falls silent, unless it was silent already.
 fn silence(case: &Case, action: &Action) -> Option<Step> {
-    let (node, when) = (action.victim()?, instant_of(case, action));
+    let node = action.victim()?;
+    let when = instant_of(case, action);
     let mut recent =
         case.trace.messages.iter().rev().skip_while(|it| it.sent_by > when.events).take(SEARCHED);
     let text = t!("{node} stops sending messages.", node = case.names[node.index()]);
@@ -171,7 +172,8 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<(NodeId, Step)> {
     let receivers: NodeSet =
         lost.iter().map(|it| if it.name.from == sender { it.name.to } else { it.name.from }).collect();
     let has_both_directions = lost.iter().any(|it| it.name.from != sender);
-    let (from, to) = (&case.names[sender.index()], nodes_in_words(case, &receivers));
+    let from = &case.names[sender.index()];
+    let to = nodes_in_words(case, &receivers);
     let is_pruned = case.trace.events.first_kept_index() as u64 > instant_of(case, cause).events;
     let count = if is_pruned { t!("at least {count}", count = lost.len()) } else { lost.len().to_string() };
     let text = match fate {
@@ -255,7 +257,8 @@ type Line<'a> = (usize, &'a StoryRecord);
 
 /// Returns the lines between the causes and the outcome that can be steps, the most telling first.
 async fn candidate_lines<'a>(case: &'a Case, causes: &[&Action], blamed: &[usize]) -> Vec<Line<'a>> {
-    let (subject, trace) = (&case.subject, &case.trace);
+    let subject = &case.subject;
+    let trace = &case.trace;
     let after = |cause: Option<&&Action>| cause.map_or(0, |it| trace.story_index_after(instant_of(case, it)));
     let lines_from = |start| {
         let lines = trace.story_lines(start..trace.story_index_after(subject.when));
@@ -293,7 +296,8 @@ fn keep_to_one_example(case: &Case, example: NodeId, lines: &mut Vec<Line>) {
 
 /// Picks at most `room` of these lines, no two of the same kind, and returns them in the story's order.
 fn story(case: &Case, causes: &[&Action], lines: &[Line], room: usize) -> Vec<Step> {
-    let (subject, trace) = (&case.subject, &case.trace);
+    let subject = &case.subject;
+    let trace = &case.trace;
     let chain: Vec<_> =
         std::iter::successors(subject.event, |event| trace.event(*event)?.cause).take(SEARCHED).collect();
     let is_on_chain = |record: &StoryRecord| record.event.is_some_and(|event| chain.contains(&event));
@@ -315,14 +319,13 @@ fn story(case: &Case, causes: &[&Action], lines: &[Line], room: usize) -> Vec<St
         &|record| is_on_chain(record) && !(is_sentence && record.event == subject.event),
         &|record| !is_sentence && is_involved(record),
     ];
-    let (mut steps, mut kinds) = (Vec::new(), Vec::new());
+    let mut steps = Vec::new();
+    let mut kinds = Vec::new();
     for (index, record) in
         preferences.iter().flat_map(|is_wanted| lines.iter().filter(|(_, record)| is_wanted(record)))
     {
-        let (kind, text) = (
-            (SentenceKind::of(&record.line), record.event == subject.event),
-            record.line.plain_text(&case.names),
-        );
+        let kind = (SentenceKind::of(&record.line), record.event == subject.event);
+        let text = record.line.plain_text(&case.names);
         if steps.len() < room && text != subject.conclusion && !kinds.contains(&kind) {
             kinds.push(kind);
             steps.push((

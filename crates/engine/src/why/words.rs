@@ -150,7 +150,8 @@ fn clauses(case: &Case, set: &[usize]) -> Vec<String> {
 
 /// Like [`clause`], for the actions that readers take most often.
 fn readers_clause(case: &Case, input: &Input, nodes: &NodeSet, count: u64) -> Option<String> {
-    let (nodes, name) = (nodes_in_words(case, nodes), |node: &NodeId| &case.names[node.index()]);
+    let nodes = nodes_in_words(case, nodes);
+    let name = |node: &NodeId| &case.names[node.index()];
     Some(match input {
         Input::Crash(_) => t!("you killed {nodes}", nodes),
         Input::Restart(_) => t!("you restarted {nodes}", nodes),
@@ -176,7 +177,8 @@ fn readers_clause(case: &Case, input: &Input, nodes: &NodeSet, count: u64) -> Op
 
 /// Describes `count` inputs of the same kind as `input`, which together strike `nodes`.
 fn clause(case: &Case, input: &Input, nodes: &NodeSet, count: u64) -> String {
-    let (struck, nodes) = (nodes.len() as u64, nodes_in_words(case, nodes));
+    let struck = nodes.len() as u64;
+    let nodes = nodes_in_words(case, nodes);
     let name = |node: &NodeId| &case.names[node.index()];
     match input {
         Input::Crash(_) => tn!(struck, "{nodes} was killed", "{nodes} were killed", nodes),

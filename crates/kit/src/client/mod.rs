@@ -144,7 +144,8 @@ impl<P: ClientBehaviour> Client<P> {
     pub fn start(cx: &mut Context<P>) -> Self {
         let session = cx.random(1, u32::MAX.into()) as u32;
         set_wake_timer(P::workload(cx.config).rate, P::WORKLOAD, cx);
-        let (requests, memory) = (Requests::default(), P::Memory::default());
+        let requests = Requests::default();
+        let memory = P::Memory::default();
         Client { session, requests, asked: None, memory, made: 0, why: RequestReason::Asks }
     }
 
@@ -181,7 +182,8 @@ impl<P: ClientBehaviour> Client<P> {
     /// Sends the outstanding request to `to` and starts the timeout.
     pub fn ask(&mut self, to: NodeId, cx: &mut Context<P>) {
         P::tell(self, to, cx);
-        (self.asked, self.why) = (Some(to), RequestReason::Asks);
+        self.asked = Some(to);
+        self.why = RequestReason::Asks;
         self.send(cx);
         cx.set_timer(P::PATIENCE, P::workload(cx.config).patience);
     }

@@ -180,7 +180,8 @@ impl Plan {
     /// every point.
     pub fn run(&self, number: u64) -> (usize, Vec<Sample>) {
         let points = self.points.len() as u64;
-        let (place, nth) = ((number % points) as usize, number / points);
+        let place = (number % points) as usize;
+        let nth = number / points;
         // Spread the seeds apart, so that plans with adjacent seeds don't share trials.
         let seed = self.seed.wrapping_mul(0x9e37_79b9_7f4a_7c15).wrapping_add(nth);
         (place, self.experiment.calls.run(&self.at(self.points[place]), seed))

@@ -137,7 +137,8 @@ pub fn wilson(happened: u64, count: u64) -> Option<Interval> {
     if count == 0 {
         return None;
     }
-    let (n, z2) = (count as f64, Z95 * Z95);
+    let n = count as f64;
+    let z2 = Z95 * Z95;
     let p = happened as f64 / n;
     let middle = (p + z2 / (2.0 * n)) / (1.0 + z2 / n);
     let half = Z95 / (1.0 + z2 / n) * libm::sqrt(p * (1.0 - p) / n + z2 / (4.0 * n * n));

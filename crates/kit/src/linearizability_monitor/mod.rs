@@ -91,7 +91,8 @@ impl LinearizabilityMonitor {
     ) {
         let Some(operation) = asked.operation_by_number(number) else { return };
         let (Some((_, outcome)), Some(call)) = (&operation.ended, call_of(model, operation)) else { return };
-        let (key, client) = (&*operation.key, operation.client);
+        let key = &*operation.key;
+        let client = operation.client;
         let finding = match outcome_of(&call, outcome) {
             Ended::Answered(answer) => self.answer(key, number, &answer),
             Ended::Void => self.on_no_effect(key, number),

@@ -67,7 +67,8 @@ impl Object {
             self.configurations.clear();
             return Finding::Unsure;
         };
-        let (mut kept, mut could) = (Vec::new(), Vec::new());
+        let mut kept = Vec::new();
+        let mut could = Vec::new();
         for configuration in &reached {
             let (state, given) = match configuration.answer_of(number) {
                 Some(given) => (configuration.state.clone(), given.clone()),

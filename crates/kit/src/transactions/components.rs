@@ -87,7 +87,8 @@ impl Search {
     fn from(&mut self, state: usize, arrows: &[Rc<Vec<Arrow>>]) {
         let mut way = vec![self.enter(state)];
         while let Some(Step { state, number, next }) = way.last_mut() {
-            let (state, number) = (*state, *number);
+            let state = *state;
+            let number = *number;
             let Some(arrow) = arrows[state / 2].get(*next) else {
                 way.pop();
                 if self.low[state] == number {

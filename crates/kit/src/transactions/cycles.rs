@@ -123,7 +123,8 @@ impl Graph {
     /// Returns the most severe anomaly whose cycle contains `edge`. Call this after each
     /// [`Graph::add_dependency`] to find out whether the new edge closed a cycle.
     pub fn closed_by(&self, edge: &Edge) -> Option<Anomaly> {
-        let (from, to) = (self.place(edge.from)?, self.place(edge.to)?);
+        let from = self.place(edge.from)?;
+        let to = self.place(edge.to)?;
         if from == to || self.arrows[to as usize].is_empty() {
             return None;
         }
@@ -194,13 +195,16 @@ impl<F: Fn(&Arrow) -> bool> Way<'_, F> {
         let used = pattern.step(false, first.how)?;
         let mut reached = vec![Reached { place: ends.1, used, before: 0, by: first }];
         // The path length at the current level, and the index in `reached` at which that level ends.
-        let (mut edges, mut level) = (1, 1);
+        let mut edges = 1;
+        let mut level = 1;
         let mut next = 0;
         while next < reached.len() && edges < self.most {
-            let (place, used) = (reached[next].place, reached[next].used);
+            let place = reached[next].place;
+            let used = reached[next].used;
             for arrow in self.graph.arrows[place as usize].iter() {
                 *looked += 1;
-                let (by, how) = (&arrow.edge, arrow.edge.how);
+                let by = &arrow.edge;
+                let how = arrow.edge.how;
                 if how > pattern.mark || !pattern.allows(first, by) {
                     continue;
                 }
@@ -219,7 +223,8 @@ impl<F: Fn(&Arrow) -> bool> Way<'_, F> {
             }
             next += 1;
             if next == level {
-                (edges, level) = (edges + 1, reached.len());
+                edges = edges + 1;
+                level = reached.len();
             }
         }
         None

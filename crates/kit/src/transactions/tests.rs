@@ -48,7 +48,8 @@ fn defined(cycle: &[&Edge]) -> Phenomenon {
 /// Returns the length of the shortest cycle for each phenomenon, by enumerating all simple cycles.
 fn every_cycle(edges: &[Edge]) -> BTreeMap<Phenomenon, usize> {
     fn on<'a>(edges: &'a [Edge], way: &mut Vec<&'a Edge>, found: &mut BTreeMap<Phenomenon, usize>) {
-        let (start, end) = (way[0].from, way[way.len() - 1].to);
+        let start = way[0].from;
+        let end = way[way.len() - 1].to;
         if start == end {
             let length = found.entry(defined(way)).or_insert(usize::MAX);
             *length = way.len().min(*length);
@@ -88,7 +89,8 @@ proptest! {
 
     #[test]
     fn the_cycle_search_agrees_with_brute_force(edges in some_edges()) {
-        let (found, all) = (graph(&edges).phenomena(), every_cycle(&edges));
+        let found = graph(&edges).phenomena();
+        let all = every_cycle(&edges);
         for Anomaly { phenomenon, cycle } in &found {
             prop_assert!(is_a_cycle(cycle) && cycle.iter().all(|edge| edges.contains(edge)));
             prop_assert_eq!(defined(&cycle.iter().collect::<Vec<_>>()), *phenomenon);

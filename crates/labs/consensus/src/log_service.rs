@@ -93,7 +93,8 @@ pub fn write<P: LogService>(world: &LiveContext<P>, client: NodeId) -> Work {
 
 /// Steers an idle client past crashed servers, which would refuse a real client's connection.
 fn substitute_server<P: LogService>(world: &LiveContext<P>, client: NodeId) -> Option<NodeId> {
-    let (client, members) = (world.node(client).state?.as_client()?, P::members(world));
+    let client = world.node(client).state?.as_client()?;
+    let members = P::members(world);
     let has_crashed = |server: NodeId| world.nodes[server.index()].health == Health::Crashed;
     let is_needed = client.requests.outstanding().is_none()
         && P::prefers(client).map_or_else(|| members.iter().any(has_crashed), has_crashed);
@@ -113,7 +114,8 @@ fn splits<P: LogService>(world: &LiveContext<P>) -> Vec<Split> {
         return members.iter().map(|member| world.isolation_of(*member)).collect();
     }
     let size = (members.len() - 1) / 2;
-    let (first, last) = (&members[..size], &members[members.len() - size..]);
+    let first = &members[..size];
+    let last = &members[members.len() - size..];
     let with = |servers: &[NodeId], client: Option<NodeId>| [servers, client.as_slice()].concat();
     let Some(leader) = newest_leader(world, P::members(world).iter()) else {
         return vec![Split::new(t!("Cut off a minority and a client"), with(first, clients(world).next()))];

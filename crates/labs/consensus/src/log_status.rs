@@ -56,7 +56,8 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
     }
 
     pub fn status(&self) -> Status {
-        let (world, outlook) = (self.world, self.outlook());
+        let world = self.world;
+        let outlook = self.outlook();
         let mut status = match (outlook.state(), self.leader) {
             (Blocked, _) => Status::new(Blocked, t!("Unavailable."), self.obstacle()),
             (_, None) => P::failover(world, self.electable),
@@ -153,7 +154,9 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
     }
 
     fn available(&self, leader: NodeId) -> Status {
-        let (world, count, all) = (self.world, self.reach(leader), self.members.count());
+        let world = self.world;
+        let count = self.reach(leader);
+        let all = self.members.count();
         let lead = P::describe_leader(world, leader, count, all);
         if let Some(client) = clients(world).find(|client| self.is_held_up(*client)) {
             let delay = t!("{client} is still waiting for a reply.", client = world.title(client));
@@ -195,11 +198,9 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
     }
 
     fn partial(&self, leader: NodeId, outlook: &Outlook) -> Status {
-        let (world, served, unserved) = (
-            self.world,
-            names(self.world, outlook.served.iter()),
-            names(self.world, outlook.unserved.iter()),
-        );
+        let world = self.world;
+        let served = names(self.world, outlook.served.iter());
+        let unserved = names(self.world, outlook.unserved.iter());
         let reaches = |server| outlook.unserved.iter().any(|client| world.are_connected(client, server));
         let obstacle = match self.stale_leader().filter(|stale| reaches(*stale)) {
             Some(stale) => t!(
@@ -221,9 +222,11 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
     }
 
     fn obstacle(&self) -> String {
-        let (world, all) = (self.world, self.members.count());
+        let world = self.world;
+        let all = self.members.count();
         let working = self.members.iter().filter(|node| is_responsive(world, *node));
-        let (count, needed) = (working.count() as u64, majority(all));
+        let count = working.count() as u64;
+        let needed = majority(all);
         let is_cut_off = |client| {
             !self.has_hope(client) || self.leader.is_some_and(|leader| !world.are_connected(client, leader))
         };
@@ -245,7 +248,8 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
 
     fn side_note(&self, nodes: NodeSet) -> SideNote {
         let members = nodes.iter().filter(|node| self.members.contains(*node));
-        let (count, all) = (members.map(|node| self.reach(node)).max().unwrap_or(0), self.members.count());
+        let count = members.map(|node| self.reach(node)).max().unwrap_or(0);
+        let all = self.members.count();
         let is_working = count >= majority(all);
         let text = match count {
             0 => t!("no running server").to_owned(),

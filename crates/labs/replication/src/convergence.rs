@@ -60,7 +60,8 @@ pub fn working_replicas<P: Replicated>(world: &LiveContext<P>) -> NodeSet {
 
 /// Returns `replica` and the replicas whose updates can reach it.
 pub fn sources<P: Replicated>(world: &LiveContext<P>, replica: NodeId) -> NodeSet {
-    let (working, mut found) = (working_replicas(world), NodeSet::from(vec![replica]));
+    let working = working_replicas(world);
+    let mut found = NodeSet::from(vec![replica]);
     let passes_on = |via| via == replica || P::relays(world.config);
     while let Some(next) = working.iter().find(|from| {
         !found.contains(*from) && found.iter().any(|via| passes_on(via) && P::feeds(world, *from, via))
@@ -111,7 +112,8 @@ pub fn divergence<P: Replicated>(
     let count = P::lag(world.node(to).disk, world.node(from).disk);
     let heard = sources(world, to);
     let unheard = names(world, among.iter().filter(|other| !heard.contains(*other)));
-    let (from, to) = (world.title(from), world.title(to));
+    let from = world.title(from);
+    let to = world.title(to);
     let cause = t!("{to} can't sync with {from}.", from = unheard, to);
     let can_recover = P::has_anti_entropy(world.config);
     let consequence =

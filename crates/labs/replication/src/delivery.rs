@@ -38,7 +38,8 @@ impl<T: Clone> DeliveryMonitor<T> {
         has: impl Fn(&P::Disk, &T) -> bool,
     ) {
         if seen.is_wipe {
-            (self.delivered, self.before_wipe) = (0, self.updates.len());
+            self.delivered = 0;
+            self.before_wipe = self.updates.len();
         }
         while let Some((_, update)) = self.updates.get(self.delivered) {
             let mut replicas = seen.nodes[..replicas as usize].iter();

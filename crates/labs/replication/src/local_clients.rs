@@ -38,7 +38,8 @@ fn key<'a, P: Replicated>(world: &'a LiveContext<P>) -> &'a str {
 }
 
 fn write<P: Store>(world: &LiveContext<P>, client: NodeId) -> Work {
-    let (key, value) = (key(world), (FIRST_VALUE + world.commands_given).to_string());
+    let key = key(world);
+    let value = (FIRST_VALUE + world.commands_given).to_string();
     let input = run_command(client, "write", &[("key", key), ("value", &value)]);
     let label = match awaited(world, client) {
         None => t!("Write {key} = {value}", key, value),

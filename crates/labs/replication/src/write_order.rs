@@ -36,7 +36,8 @@ impl WriteOrderMonitor {
     /// Records an acknowledged write with its timestamp and dot.
     pub fn on_acknowledged(&mut self, operation: &Operation, rank: (Micros, Dot)) {
         let Some(value) = operation.value.as_deref().filter(|_| !self.is_violated) else { return };
-        let (key, (began, event)) = (Rc::<str>::from(operation.key.as_str()), operation.events);
+        let key = Rc::<str>::from(operation.key.as_str());
+        let (began, event) = operation.events;
         let write = Write { value: value.into(), rank, event };
         let winners = self.winners.get_or_insert_default(key.clone());
         if winners.iter().next_back().is_none_or(|best| best.rank < rank) {

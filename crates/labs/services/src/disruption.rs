@@ -18,7 +18,8 @@ pub fn describe_faults<P: ProtocolView>(world: &LiveContext<P>, links: &[(NodeId
     let network = match cut.clone().next() {
         Some((_, peer)) => {
             let nodes = cut.filter(|(_, other)| other == peer).map(|(node, _)| *node);
-            let (count, nodes) = (nodes.clone().count() as u64, names(world, nodes));
+            let count = nodes.clone().count() as u64;
+            let nodes = names(world, nodes);
             tn!(
                 count,
                 "{nodes} is cut off from {peer}.",

@@ -44,7 +44,8 @@ impl Coverage {
         detail: &str,
         coverage_of: fn(&LiveContext<P>) -> Coverage,
     ) -> Status {
-        let (served, unserved) = (self.served(), self.unserved());
+        let served = self.served();
+        let unserved = self.unserved();
         let remedy = find_remedy(world, world.ids(), &|repaired| {
             let mut then = coverage_of(repaired);
             then.clients.retain(|(client, _)| self.clients.is_empty() || world.is_up(*client));
@@ -124,7 +125,8 @@ pub fn catching_up<P: ProtocolView>(
             world.is_up(*node) && waiting_since(world, *node).is_some_and(|since| is_overdue(*node, since))
         })
         .collect();
-    let (count, clients) = (late.len() as u64, names(world, late));
+    let count = late.len() as u64;
+    let clients = names(world, late);
     let waiting = tn!(
         count,
         "{clients} is still waiting for an earlier request.",

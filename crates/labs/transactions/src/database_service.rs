@@ -40,7 +40,8 @@ pub fn network_fault<P: ProtocolView>(
         .copied()
         .filter(|server| clients.iter().all(|it| are_separated(world, it, *server)))
         .collect();
-    let (count, nodes) = (clients.len() as u64, names(world, clients.iter()));
+    let count = clients.len() as u64;
+    let nodes = names(world, clients.iter());
     if count == 0 && loses_everything(world.network) && P::LINK_KIND == LinkKind::Datagram {
         t!("The network loses every message.").to_owned()
     } else if count == 0 {

@@ -48,7 +48,8 @@ pub fn listing(
     execution: Option<&Execution>,
 ) -> Vec<Section> {
     let setting = settings_of(player.lab(), player.world());
-    let (mut sections, mut switches) = (Vec::new(), Vec::new());
+    let mut sections = Vec::new();
+    let mut switches = Vec::new();
     for (index, line) in algorithm.shown(&setting) {
         if let LineKind::Heading { is_folded } = line.kind {
             sections.push(Section { title: translated(line), is_folded, rows: Vec::new() });
@@ -76,7 +77,8 @@ fn translated(line: &Line<'static>) -> &'static str {
 }
 
 fn words_of(line: &Line<'static>, values: &[String], setting: SettingLookup) -> Vec<Words> {
-    let (is_off, is_struck) = (is_rule_off(line, setting), is_struck_out(line, setting));
+    let is_off = is_rule_off(line, setting);
+    let is_struck = is_struck_out(line, setting);
     let mut all = Vec::new();
     for Span { words, presence, value } in spans(translated(line)) {
         let value = value.and_then(|number| values.get(number)).cloned().map(Words::Value);

@@ -68,7 +68,8 @@ pub fn example_runs(algorithm: &Algorithm, lab: &'static Lab) -> Vec<Scenario> {
 pub fn executions_of(lab: &Lab, run: &Scenario) -> Option<(Vec<Execution>, Box<dyn Sim>)> {
     let world = lab.build(&run.settings, run.seed).ok();
     let mut world = world.filter(|world| world.node_names().len() <= SWARM_THRESHOLD)?;
-    let (shown, mut trace) = (When { events: EXAMPLE_EVENTS_MAX, ..run.shown }, Trace::of_pseudocode(0));
+    let shown = When { events: EXAMPLE_EVENTS_MAX, ..run.shown };
+    let mut trace = Trace::of_pseudocode(0);
     Scenario { shown, ..run.clone() }.play(&mut *world, Some(&mut trace));
     Some((trace.executions, world))
 }

@@ -14,7 +14,8 @@ pub fn explain_zero(violation: &mut Violation, operations: &[Operation]) {
     let ("anomaly", &[number]) = (violation.kind, &violation.operations[..]) else { return };
     let steps = operations.get(number as usize).and_then(|it| it.exchange.reply.result()?.as_array());
     if let Some(read) = steps.into_iter().flatten().find(|step| step[2] == 0) {
-        let (number, key) = (number + 1, &read[1]);
+        let number = number + 1;
+        let key = &read[1];
         violation.message = t!("T{number} read 0 from key {key}, but no transaction wrote 0.", number, key);
         violation.hint = t!("Return null for a key that doesn't exist.").into();
     }
@@ -44,7 +45,8 @@ pub fn wrong_workload(operations: &[Operation], workload: Workload) -> Option<St
 pub fn first_error(operations: &[Operation], names: &[String]) -> Option<String> {
     operations.iter().filter(|operation| !operation.is_served()).find_map(|operation| {
         let Reply::Error { body, .. } = &operation.exchange.reply else { return None };
-        let (node, request) = (&names[operation.server.index()], operation.exchange.request.kind());
+        let node = &names[operation.server.index()];
+        let request = operation.exchange.request.kind();
         Some(t!("The first error was {node}'s reply to {request}: {body}", node, request, body))
     })
 }

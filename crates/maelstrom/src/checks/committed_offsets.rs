@@ -38,7 +38,8 @@ pub async fn judge(operations: &[Operation], names: &[String], judgement: &mut J
 }
 
 async fn logs(operations: &[Operation]) -> BTreeMap<&str, Log> {
-    let (mut logs, mut consumers) = (BTreeMap::<&str, Log>::new(), BTreeMap::<NodeId, Consumer>::new());
+    let mut logs = BTreeMap::<&str, Log>::new();
+    let mut consumers = BTreeMap::<NodeId, Consumer>::new();
     for (round, Operation { client, invoked, exchange, .. }) in operations.iter().enumerate() {
         pause_sometimes(round).await;
         let consumer = consumers.entry(*client).or_default();
@@ -66,7 +67,8 @@ fn skipped_message(listing: &Operation, logs: &BTreeMap<&str, Log>, names: &[Str
     let Request::ListCommittedOffsets { keys } = &listing.exchange.request else { return None };
     let offsets = listing.exchange.reply.result()?;
     keys.iter().find_map(|key| {
-        let (listed, log) = (offsets[key].as_i64()?, logs.get(key.as_str())?);
+        let listed = offsets[key].as_i64()?;
+        let log = logs.get(key.as_str())?;
         let (&skipped, &send) = log.sends.range(log.committed(listing.ended).checked_add(1)?..).next()?;
         (skipped < listed).then(|| Violation {
             kind: "committed-offset-ahead",

@@ -22,7 +22,8 @@ pub fn requirements(options: &Options) -> Vec<Requirement> {
 
 /// Returns `None` for an operation that no checker looks at.
 pub fn convert<'a>(operation: &Operation, names: &'a [String]) -> Option<ClientOperation<'a>> {
-    let (request, reply) = (&operation.exchange.request, &operation.exchange.reply);
+    let request = &operation.exchange.request;
+    let reply = &operation.exchange.reply;
     let result = || reply.result().cloned().unwrap_or_default();
     let unchanged = |value: Value| (value.clone(), value);
     let (argument, result) = match request {

@@ -68,7 +68,8 @@ fn violation(kind: &'static str, operation: &Operation, message: String, hint: &
 pub fn check_replies(operations: &[Operation], names: &[String], judgement: &mut Judgement) {
     let malformed = operations.iter().find_map(|operation| {
         let Reply::Malformed { field, body } = &operation.exchange.reply else { return None };
-        let (node, request) = (&names[operation.server.index()], operation.exchange.request.kind());
+        let node = &names[operation.server.index()];
+        let request = operation.exchange.request.kind();
         let message = t!(
             "In {node}'s reply to {request}, the field “{field}” is missing or wrong: {body}",
             node,
@@ -115,7 +116,8 @@ pub fn check_availability(
     ));
     // A single request is a counterexample only to total availability.
     if let Some(first) = counted.find(|operation| required == 1.0 && !operation.is_served()) {
-        let (node, request) = (&names[first.server.index()], &first.exchange.label);
+        let node = &names[first.server.index()];
+        let request = &first.exchange.label;
         let message = t!("{node} was running, but didn't serve the request {request}.", node, request);
         let hint = t!("A totally available node must answer without waiting for other nodes.");
         judgement.violations.push(violation("unavailable", first, message, hint));
@@ -154,7 +156,8 @@ pub fn targets(options: &Options, statistics: &Statistics) -> Vec<Check> {
             t!("It is {measured} ms, and must be below {target} ms.", measured, target),
         )
     };
-    let (messages, target) = (statistics.messages_per_operation, targets.messages_per_operation);
+    let messages = statistics.messages_per_operation;
+    let target = targets.messages_per_operation;
     let detail = t!(
         "The nodes sent {measured}, and must stay below {target}.",
         measured = marked(format!("{messages:.1}")),

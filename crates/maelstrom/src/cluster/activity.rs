@@ -102,7 +102,8 @@ pub(super) fn authors_words(line: &str) -> Option<&str> {
 fn fingerprint(body: &str) -> u32 {
     let words =
         body.as_bytes().split(|byte| matches!(byte, b'"' | b',' | b':' | b' ' | b'[' | b']' | b'{' | b'}'));
-    let (mut sum, mut is_id) = (0_u32, false);
+    let mut sum = 0_u32;
+    let mut is_id = false;
     for word in words.filter(|word| !word.is_empty()) {
         if !is_id {
             sum = sum.wrapping_add(twox_hash::XxHash64::oneshot(0, word) as u32);

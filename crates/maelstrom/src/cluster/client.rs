@@ -62,7 +62,8 @@ impl Client {
             narrate!(cx, NOTHING_TO_COMMIT);
             return;
         };
-        let (kind, server) = (request.kind(), cx.config.server_of(cx.me));
+        let kind = request.kind();
+        let server = cx.config.server_of(cx.me);
         let label = format!("{kind} {body}").trim_end_matches(" {}").to_owned();
         cx.disk.last_message_id += 1;
         body["type"] = kind.into();

@@ -46,7 +46,8 @@ impl Command {
             Command::Request(request) => Input::Command { node, command: request.to_call() },
             Command::Collect => Input::Command { node, command: CommandCall::new("collect", &[]) },
             Command::Check(check) => {
-                let (conditions, since) = (json!(check.conditions), check.since.to_string());
+                let conditions = json!(check.conditions);
+                let since = check.since.to_string();
                 let args = [("conditions", conditions.as_str().unwrap_or_default()), ("since", &since)];
                 Input::Work { node, command: CommandCall::new("check", &args) }
             }

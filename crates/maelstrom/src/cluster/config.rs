@@ -118,7 +118,8 @@ impl Cluster {
 
     pub(super) fn delay_rules(&self) -> Vec<DelayRule> {
         let clients = || self.clients().collect();
-        let (all, rule) = (NodeSet::default, |from, to, delay| DelayRule { from, to, kind: None, delay });
+        let all = NodeSet::default;
+        let rule = |from, to, delay| DelayRule { from, to, kind: None, delay };
         let nearby = DelayDistribution::Uniform { min: CLIENT_LATENCY, max: CLIENT_LATENCY };
         let mut rules = vec![rule(clients(), all(), nearby), rule(all(), clients(), nearby)];
         if self.options.latency_distribution == LatencyDistribution::Exponential {

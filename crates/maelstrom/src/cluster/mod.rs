@@ -130,7 +130,8 @@ impl Protocol for Node {
     fn finish_wipe(new: &mut Durable, old: Durable) {
         new.history = old.history.wiped();
         // A client that used an id again would mistake a late reply for that of its new request.
-        (new.exchanges, new.last_message_id) = (old.exchanges, old.last_message_id);
+        new.exchanges = old.exchanges;
+        new.last_message_id = old.last_message_id;
     }
 
     fn delay_rules(cluster: &Cluster) -> Vec<DelayRule> {

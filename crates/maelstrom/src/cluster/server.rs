@@ -110,8 +110,10 @@ impl Server {
     }
 
     fn enter_next_phase(&mut self, cx: &mut Context<Node>) {
-        let (cluster, options) = (cx.config, &cx.config.options);
-        let (name, servers) = (|node| cluster.name(NodeId(node)), 0..options.node_count);
+        let cluster = cx.config;
+        let options = &cx.config.options;
+        let name = |node| cluster.name(NodeId(node));
+        let servers = 0..options.node_count;
         let request;
         (self.phase, request) = match self.phase {
             Phase::Spawning => {
@@ -145,7 +147,8 @@ impl Server {
     fn write(&mut self, src: &str, body: &str, cx: &mut Context<Node>) {
         // The protocol doesn't promise an `id`, but Maelstrom sends one, and strict parsers expect it.
         cx.disk.last_message_id += 1;
-        let (id, dest) = (cx.disk.last_message_id, cx.config.name(cx.me));
+        let id = cx.disk.last_message_id;
+        let dest = cx.config.name(cx.me);
         self.last_input =
             Some(format!(r#"{{"id":{id},"src":"{src}","dest":"{dest}","body":{body}}}"#).into());
         self.apply(&ProcessInput::Step { now: cx.now, line: self.last_input.clone() }, cx);
@@ -259,7 +262,8 @@ fn route(
     let src = envelope.src.as_ref().and_then(|name| cx.config.find(name)).unwrap_or(cx.me);
     let mut message = Message { is_part_of_setup, ..Message::new(src, envelope.body.get()) };
     activity.note_message(&mut message, dest, cx);
-    let (receiver, loss) = (cx.config.kind(dest), cx.config.links.peer_loss);
+    let receiver = cx.config.kind(dest);
+    let loss = cx.config.links.peer_loss;
     cx.disk.messages += u64::from(receiver != Kind::Client);
     // The simulator's own loss would also strike clients and services.
     if loss > 0 && receiver == Kind::Server && dest != cx.me && cx.random(1, 10_000) <= loss {

@@ -14,7 +14,8 @@ struct Blocks<'a> {
 }
 
 pub fn arrange(picture: &mut Picture, cluster: &Cluster) {
-    let (count, blank) = (cluster.options.node_count, picture.add_figure(Figure::Note(Note::default())));
+    let count = cluster.options.node_count;
+    let blank = picture.add_figure(Figure::Note(Note::default()));
     let [stacked, abreast] =
         [Axis::Column, Axis::Row].map(|clients_axis| Blocks { cluster, count, clients_axis, blank });
     let half = count.div_ceil(2);
@@ -78,7 +79,8 @@ impl Blocks<'_> {
 
     /// Returns a ring, clockwise from the top, as rows of two nodes that face each other.
     fn wide(&self) -> Block {
-        let (count, has_apex) = (self.count, self.count % 2 == 1);
+        let count = self.count;
+        let has_apex = self.count % 2 == 1;
         let surrounds_services = count > 4 && !self.cluster.used_services().is_empty();
         let facing = |right: u16| {
             let left = (count + u16::from(!has_apex) - right) % count;

@@ -58,7 +58,9 @@ pub fn fill_node_view(node: &NodeContext<Node>, out: &mut NodeView) {
 
 /// Puts a space after JSON's commas and colons, so that lines wrap there and not inside words.
 fn spaced(json: &str) -> String {
-    let (mut out, mut is_quoted, mut is_escaped) = (String::new(), false, false);
+    let mut out = String::new();
+    let mut is_quoted = false;
+    let mut is_escaped = false;
     for letter in json.chars() {
         if !is_quoted && letter != ' ' && out.ends_with([',', ':']) {
             out.push(' ');

@@ -26,7 +26,8 @@ pub fn glyph(node: &NodeContext<Node>) -> Glyph {
 }
 
 pub fn picture(world: &PictureContext<Node>) -> Picture {
-    let (cluster, options) = (world.config, &world.config.options);
+    let cluster = world.config;
+    let options = &world.config.options;
     let writes = reads::Writes::of(world);
     let card = |node| match cluster.kind(node) {
         Kind::Server => cards::server(world, node, &writes),

@@ -37,11 +37,12 @@ fn latest_read<'a>(
 
 /// Returns the start of a read and its reply, if the node has sent that but the client doesn't have it yet.
 fn read_in_flight(world: &PictureContext<Node>, server: &Server) -> Option<(Micros, Reply)> {
-    let (message, receiver) =
-        (server.activity.last_reply.as_ref()?, world.node(server.activity.last_client?));
+    let message = server.activity.last_reply.as_ref()?;
+    let receiver = world.node(server.activity.last_client?);
     let Node::Client(client) = receiver.state? else { return None };
     let read = client.pending.as_ref().filter(|it| it.request == Request::Read)?;
-    let (began, fields) = (world.operations().get(read.number as usize)?.invoked, message.fields());
+    let began = world.operations().get(read.number as usize)?.invoked;
+    let fields = message.fields();
     (fields.get("in_reply_to") == Some(receiver.disk.last_message_id))
         .then(|| (began, Reply::read(world.config.options.workload, &read.request, &fields, &message.body)))
 }

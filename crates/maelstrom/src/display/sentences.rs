@@ -37,7 +37,8 @@ story! {
 }
 
 pub fn request(exchange: &Exchange, client: NodeId, server: NodeId) -> StoryLine {
-    let (client, server) = (client.into(), server.into());
+    let client = client.into();
+    let server = server.into();
     let arguments = gist::of_arguments(&exchange.request).into();
     let number = |number: &u64| Value::from(number.to_string());
     match &exchange.request {
@@ -86,7 +87,9 @@ fn offsets(exchange: &Exchange, phrase: fn(&str, &str) -> String) -> Value {
 }
 
 pub fn outcome(exchange: &Exchange, client: NodeId, server: NodeId) -> StoryLine {
-    let (client, server, kind) = (client.into(), server.into(), exchange.request.kind());
+    let client = client.into();
+    let server = server.into();
+    let kind = exchange.request.kind();
     let answer = match &exchange.reply {
         Reply::TimedOut => return TIMES_OUT.fill_placeholders([client, server]),
         Reply::Ok(result) if result.is_null() && kind != "read" => {

@@ -289,7 +289,8 @@ fn timeline(plan: &Plan) -> Vec<(Micros, Action<'_>)> {
     let mut faults: Vec<&Fault> = plan.faults.iter().collect();
     faults.sort_by_key(|fault| fault.from_us);
     let loss = |percent: u8| Input::Set { key: "peer_loss".to_owned(), value: 100 * i64::from(percent) };
-    let (mut actions, mut cuts) = (Vec::new(), 0);
+    let mut actions = Vec::new();
+    let mut cuts = 0;
     for fault in faults {
         let (begin, end) = match &fault.kind {
             FaultKind::Partition { sides, one_way } => {

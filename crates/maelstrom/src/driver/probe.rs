@@ -66,7 +66,8 @@ enum Evidence {
 pub async fn detect(program: &Program, hints: &[Preset]) -> Detection {
     let mut results: Vec<(Evidence, Detection)> = Vec::new();
     for (index, preset) in hints.iter().copied().chain(ORDER.map(Preset::Workload)).enumerate() {
-        let (workload, is_hinted) = (preset.options().workload, index < hints.len());
+        let workload = preset.options().workload;
+        let is_hinted = index < hints.len();
         if results.iter().any(|(_, tried)| tried.preset.options().workload == workload) {
             continue;
         }
@@ -131,7 +132,8 @@ async fn write_and_read(
 }
 
 fn requests(workload: Workload) -> (Request, Option<Request>) {
-    let (key, value) = (1, VALUE.into());
+    let key = 1;
+    let value = VALUE.into();
     let txn = |function: &str, value| Request::Txn { txn: vec![(function.to_owned(), key, value)] };
     match workload {
         Workload::Echo => (Request::Echo { echo: VALUE.to_string() }, None),

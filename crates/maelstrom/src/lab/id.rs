@@ -101,7 +101,8 @@ fn fields(options: &Options) -> Map<String, Value> {
 
 /// Returns the last part of an id, which is empty if the options are the preset's.
 fn changes(preset: Preset, options: &Options) -> String {
-    let (usual, mut own) = (fields(&preset.options()), fields(options));
+    let usual = fields(&preset.options());
+    let mut own = fields(options);
     own.retain(|name, value| usual.get(name) != Some(value));
     if own.is_empty() { String::new() } else { format!(":{}", Value::Object(own)) }
 }

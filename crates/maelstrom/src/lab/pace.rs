@@ -93,10 +93,14 @@ fn highlights(options: &Options, trace: &Trace, start: Micros, end: Micros) -> V
     let first =
         first_index_where(messages.len(), |index| messages.get(index).is_some_and(|it| it.sent >= start));
     let searched = messages.iter_from(first.saturating_sub(LOOKBACK).max(messages.first_kept_index()));
-    let (mut all, mut hops, mut hop_end) = (Vec::new(), HOP_SECONDS.into_iter(), 0);
-    let (mut broken_links, mut has_shown_loss) = (BTreeSet::new(), false);
+    let mut all = Vec::new();
+    let mut hops = HOP_SECONDS.into_iter();
+    let mut hop_end = 0;
+    let mut broken_links = BTreeSet::new();
+    let mut has_shown_loss = false;
     for message @ MessageRecord { name, sent, due, .. } in searched.take_while(|it| it.sent <= end) {
-        let (link, is_lost) = ((name.from, name.to), matches!(message.fate, DeliveryStatus::Lost(_)));
+        let link = (name.from, name.to);
+        let is_lost = matches!(message.fate, DeliveryStatus::Lost(_));
         // A repeat is worth seeing once as it fails, and again when it gets through.
         let is_news = if is_lost {
             broken_links.insert(link);
@@ -111,7 +115,8 @@ fn highlights(options: &Options, trace: &Trace, start: Micros, end: Micros) -> V
             _ if *sent < hop_end || message.style.routine && !is_news => continue,
             _ => {
                 let Some(seconds) = hops.next() else { continue };
-                (hop_end, has_shown_loss) = (*due, has_shown_loss || is_lost && message.style.routine);
+                hop_end = *due;
+                has_shown_loss = has_shown_loss || is_lost && message.style.routine;
                 (seconds, GAP_SECONDS)
             }
         };

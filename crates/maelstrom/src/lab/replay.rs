@@ -10,7 +10,8 @@ impl LabId {
     pub fn scenario(&self, report: &Report) -> Option<Scenario> {
         let tested = report.plan.options.clone();
         // A run depends on neither of these.
-        let (nemeses, targets) = (self.options.nemeses.clone(), self.options.targets);
+        let nemeses = self.options.nemeses.clone();
+        let targets = self.options.targets;
         let is_same = Options { nemeses, targets, ..tested.clone() } == self.options;
         let lab = if is_same { self.clone() } else { LabId::new(self.module, tested) };
         let scenario = Scenario {

@@ -35,7 +35,8 @@ pub enum Evidence<'a> {
 
 impl<'a> Evidence<'a> {
     pub fn about(world: &World<'a>, server: NodeId, is_calm: bool) -> Self {
-        let (ledger, changed_at) = (&world.monitors.ledger, changed_at(world));
+        let ledger = &world.monitors.ledger;
+        let changed_at = changed_at(world);
         if !world.is_up(server) || client_of(world, server).is_none() {
             return Evidence::Unreachable;
         }

@@ -34,7 +34,8 @@ fn is_slow(world: &World) -> bool {
 }
 
 pub fn conditions(world: &World) -> Conditions {
-    let (cluster, is_out) = (world.config, |node| !is_responsive(world, node));
+    let cluster = world.config;
+    let is_out = |node| !is_responsive(world, node);
     let is_client_out = |client| is_out(client) || is_cut(world, client, cluster.server_of(client));
     if world.config.used_services().iter().any(|it| is_out(it) || is_cut_from_a_server(world, it)) {
         Conditions::ServiceFaults
@@ -69,7 +70,9 @@ pub fn describe(world: &World) -> String {
 
 /// Ends every fault. Only running the program could show whether less is enough.
 pub fn remedy(world: &World) -> Remedy {
-    let (mut texts, mut inputs, stopped) = (Vec::new(), Vec::new(), stopped(world));
+    let mut texts = Vec::new();
+    let mut inputs = Vec::new();
+    let stopped = stopped(world);
     if !world.network.cuts.is_empty() {
         texts.push(t!("Heal the network.").to_owned());
         inputs.push(Input::HealAll);

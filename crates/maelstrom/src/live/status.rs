@@ -126,7 +126,8 @@ fn untested(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
 }
 
 fn available(world: &World, servers: &Servers) -> Status {
-    let (evidence, faults) = (words::serving(world, servers).unwrap_or_default(), faults::describe(world));
+    let evidence = words::serving(world, servers).unwrap_or_default();
+    let faults = faults::describe(world);
     let has_changed = world.last_change_at.is_some();
     let note = if has_changed && has_stale_reads(world) {
         t!("Some reads miss the latest write.")

@@ -31,12 +31,14 @@ pub fn ongoing(world: &World) -> Vec<Input> {
 }
 
 fn requests(world: &World, check: Check) -> Vec<Input> {
-    let (monitor, ledger) = (world.monitors, &world.monitors.ledger);
+    let monitor = world.monitors;
+    let ledger = &world.monitors.ledger;
     // As in a test, requests wait until every node has answered `init`.
     if ledger.operations.is_empty() && world.running(Kind::Server).any(|server| !ledger.is_ready(server)) {
         return Vec::new();
     }
-    let (fresh, last_write) = (fresh_request(world).1, ledger.writes().next_back());
+    let fresh = fresh_request(world).1;
+    let last_write = ledger.writes().next_back();
     let written_at = last_write.map_or(0, |write| write.invoked.at);
     let news_at = written_at.max(check.since);
     // Convergence is only promised once the writes stop, so they wait for a node that is behind.

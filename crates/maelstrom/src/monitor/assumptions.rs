@@ -18,7 +18,9 @@ story! {
 }
 
 pub fn check(run: &mut Assumptions, monitor: &Monitor, cluster: &Cluster) {
-    let (faults, options, services) = (run.faults, &*cluster.options, cluster.used_services());
+    let faults = run.faults;
+    let options = &*cluster.options;
+    let services = cluster.used_services();
     let lacks = |nemesis| !options.nemeses.contains(&nemesis);
     let is_challenge = || CHALLENGES.iter().any(|id| Options::for_challenge(id).as_ref() == Some(options));
     let is_skewed = |node: NodeId| {

@@ -36,13 +36,15 @@ impl Ledger {
 
     /// Returns the operation that has just ended, if any.
     pub(super) fn observe_client(&mut self, seen: &MonitorContext<Node>) -> Option<Operation> {
-        let (client, node) = (seen.node, &seen.nodes[seen.node.index()]);
+        let client = seen.node;
+        let node = &seen.nodes[seen.node.index()];
         let server = seen.config.server_of(client);
         if let Some(Node::Client(state)) = &node.state
             && let Some(exchange) = &state.pending
         {
             if self.pending.insert(client, exchange.number).is_none() {
-                let (invoked, ended) = (seen.when, When::after_all_events_at(Micros::MAX));
+                let invoked = seen.when;
+                let ended = When::after_all_events_at(Micros::MAX);
                 let exchange = exchange.clone().into();
                 self.operations.push(Operation { client, server, invoked, ended, exchange, is_final: false });
             }

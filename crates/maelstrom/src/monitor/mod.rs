@@ -86,7 +86,8 @@ impl Monitor {
     }
 
     fn on_operation(&mut self, operation: &Operation, seen: &Seen, report: &mut PropertyReport) {
-        let (mut judgement, workload) = (Judgement::default(), seen.config.options.workload);
+        let mut judgement = Judgement::default();
+        let workload = seen.config.options.workload;
         checks::check_replies(std::slice::from_ref(operation), &seen.config.names, &mut judgement);
         self.report(judgement, seen, report);
         if operation.exchange.request == Request::Read {
@@ -119,7 +120,8 @@ impl Monitor {
 
     /// Looks only for violations that no later operation can explain away.
     fn judge_prefix(&mut self, seen: &Seen) -> Result<Judgement, &'static ArityCheckedTemplate<0>> {
-        let (options, history) = (&seen.config.options, self.history(Micros::MAX, seen));
+        let options = &seen.config.options;
+        let history = self.history(Micros::MAX, seen);
         self.next_length = history.len() + history.len() / GROWTH_PARTS;
         if history.len() > OPERATIONS_MAX {
             return Err(&TOO_LONG);
@@ -175,7 +177,8 @@ impl Monitor {
         else {
             return;
         };
-        let (names, mut judgement) = (&seen.config.names, Judgement::default());
+        let names = &seen.config.names;
+        let mut judgement = Judgement::default();
         if options.workload == Workload::Echo && !self.is_violated {
             judgement = finish(checks::judge(options, &self.history(Micros::MAX, seen), names, &is_excused));
         }
@@ -185,7 +188,8 @@ impl Monitor {
 
     fn judge_convergence(&mut self, seen: &Seen, report: &mut PropertyReport) {
         let Some(read_at) = self.lags.values().map(|lag| lag.read_at).max() else { return };
-        let (options, last_write) = (&seen.config.options, self.ledger.writes().map(|it| it.ended.at).max());
+        let options = &seen.config.options;
+        let last_write = self.ledger.writes().map(|it| it.ended.at).max();
         if read_at >= self.deadlines.final_reads_from(last_write.unwrap_or(0), options) {
             let history = self.history(read_at, seen);
             let mut judgement =
@@ -200,7 +204,8 @@ impl Monitor {
         if std::mem::replace(&mut self.has_test_ended, true) {
             return;
         }
-        let (options, names) = (&seen.config.options, &seen.config.names);
+        let options = &seen.config.options;
+        let names = &seen.config.names;
         // Whatever a link says, a read is final only if the nodes have had time to converge.
         let last_write = self.ledger.writes().next_back().map_or(0, |write| write.invoked.at);
         let history = self.history(final_from.max(last_write + options.recovery_us()), seen);

@@ -120,7 +120,8 @@ fn story(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
     });
     let mut bytes = 0;
     told.chain(lost).filter_map(move |(at, event, node, line)| {
-        let (node, text) = (node.map(|node| &report.names[node.index()]), line.plain_text(&report.names));
+        let node = node.map(|node| &report.names[node.index()]);
+        let text = line.plain_text(&report.names);
         // The other fields take about 100 bytes.
         bytes += 100 + text.len();
         (bytes <= LOG_BYTES_MAX || event.is_none())
@@ -133,7 +134,8 @@ fn partitions(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
     let end = trace.events.last().filter(|_| report.origin > 0).map_or(0, |event| event.at);
     report.plan.faults.iter().filter_map(move |fault| {
         let FaultKind::Partition { sides, .. } = &fault.kind else { return None };
-        let (from, until) = (report.origin + fault.from_us, report.origin + fault.until_us);
+        let from = report.origin + fault.from_us;
+        let until = report.origin + fault.until_us;
         let sides = sides
             .each_ref()
             .map(|side| side.iter().map(|node| &*report.names[node.index()]).collect::<Value>());

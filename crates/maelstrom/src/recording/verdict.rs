@@ -8,7 +8,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 pub fn title(report: &Report) -> String {
-    let (workload, seed) = (report.plan.options.workload, report.plan.seed);
+    let workload = report.plan.options.workload;
+    let seed = report.plan.seed;
     let verdict = match report.verdict() {
         Verdict::Pass => t!("The {workload} test passed with seed {seed}.", workload, seed),
         Verdict::Violation => t!("The {workload} test failed with seed {seed}.", workload, seed),

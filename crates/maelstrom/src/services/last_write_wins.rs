@@ -32,7 +32,8 @@ impl LastWriteWins {
     }
 
     pub(super) fn apply(&mut self, access: &Access, cx: &mut Context<Node>) -> Response {
-        let (now, replica) = (cx.now, cx.random(0, REPLICAS as u64 - 1) as usize);
+        let now = cx.now;
+        let replica = cx.random(0, REPLICAS as u64 - 1) as usize;
         let writes = self.writes.get(&access.key).map_or(&[][..], Vec::as_slice);
         let winner = |replica: usize| {
             writes.iter().filter(|write| write.arrivals[replica] <= now).max_by_key(|write| write.timestamp)

@@ -40,7 +40,8 @@ impl Service {
         if matches!(response, Response::Written | Response::Swapped)
             && let Some(key) = request.raw("key")
         {
-            let (key, recent) = (Json::from(json::canonical(key)), &mut cx.disk.recent_keys);
+            let key = Json::from(json::canonical(key));
+            let recent = &mut cx.disk.recent_keys;
             recent.retain(|other| *other != key);
             recent.truncate(RECENT_KEYS - 1);
             recent.insert(0, key);

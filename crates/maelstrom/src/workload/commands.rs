@@ -163,7 +163,8 @@ impl Request {
             number.ok_or_else(|| out_of_range(call, name, min as i64, NUMBER_MAX))
         };
         // Many programs can't tell 0 from a missing value.
-        let (key, value) = (|| at_least(0, "key"), |name| at_least(1, name));
+        let key = || at_least(0, "key");
+        let value = |name| at_least(1, name);
         Ok(match (workload, call.name.as_str()) {
             (Workload::Echo, "echo") => Request::Echo { echo: call.text_arg("text", TEXT_MAX)?.to_owned() },
             (Workload::UniqueIds, "generate") => Request::Generate,

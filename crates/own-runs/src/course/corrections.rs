@@ -54,7 +54,8 @@ impl Correction {
         let is_topic =
             |word: &str| word.len() > 2 && word.starts_with(char::is_alphabetic) && is_capitals(word);
         let is_shared = |place: usize| {
-            let (own, other) = (example.word(place)?, line.word(place)?);
+            let own = example.word(place)?;
+            let other = line.word(place)?;
             let are_both = |is_kind: &dyn Fn(&str) -> bool| is_kind(own) && is_kind(other);
             let are_alike = is_alike(own, other)
                 || are_both(&is_topic)
@@ -91,8 +92,10 @@ pub async fn apply(corrections: &[Correction], lines: &mut [Line<'_>]) {
             correction.word.and_then(|word| split.word(word)).map(|name| node(name, line.node(), &names));
         if node.is_none() || node != line.node() {
             // The reader has seen only the example, so these lines are no evidence against the program.
-            let (time, topic) = (line.time(), line.columns.map_or("", |columns| columns.topic));
-            let (is_guess, is_nameless) = (true, node.is_none());
+            let time = line.time();
+            let topic = line.columns.map_or("", |columns| columns.topic);
+            let is_guess = true;
+            let is_nameless = node.is_none();
             line.columns =
                 Some(Columns { time, topic, node, is_guess, is_nameless, words: text, ..Columns::default() });
         }

@@ -140,7 +140,8 @@ impl Evidence {
             let firm = suspicions.iter().filter(|known| known.finding.kind == kind && known.doubt.is_none());
             firm.filter_map(|known| Some(known.claims.first()?.term)).collect()
         };
-        let (two_leaders, two_votes) = (terms(TWO_LEADERS), terms(TWO_VOTES));
+        let two_leaders = terms(TWO_LEADERS);
+        let two_votes = terms(TWO_VOTES);
         let weighed = |Suspicion { finding, claims, doubt }| {
             // The tester looks for leaders only now and then, so it can miss two leaders that other lines confirm.
             let is_confirmed = claims
@@ -209,7 +210,8 @@ impl Evidence {
 
     /// Looks for signs that a new test began between the lines.
     fn other_test(&self, run: &Run, suspicion: &Suspicion, verdict: Verdict) -> Option<String> {
-        let (first, last) = (*suspicion.finding.events.first()?, suspicion.finding.at);
+        let first = *suspicion.finding.events.first()?;
+        let last = suspicion.finding.at;
         let any_between = |events: &Vec<u32>| events.iter().any(|event| (first + 1..=last).contains(event));
         let restarted = self.starts.values().filter(|starts| any_between(starts)).count();
         let limit = if run.axis == Axis::Time { ELECTION_MAX } else { ELECTION_LINES_MAX * Axis::STEP };
@@ -219,8 +221,8 @@ impl Evidence {
         // After a later term has had a leader, going back to an earlier one usually means starting afresh.
         let term = suspicion.claims.first().map(|claim| claim.term);
         let elections = self.elections.iter().filter(|(event, _)| (first..=last).contains(event));
-        let (highest, latest) =
-            (elections.clone().map(|(_, term)| *term).max(), elections.map(|(_, term)| *term).next_back());
+        let highest = elections.clone().map(|(_, term)| *term).max();
+        let latest = elections.map(|(_, term)| *term).next_back();
         let is_overtaken = highest > term.or(latest);
         // Nothing is committed before the first election, so such a line is left over from the test before.
         let is_left_over = term.is_none()

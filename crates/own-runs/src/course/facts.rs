@@ -113,8 +113,10 @@ impl<'a> Facts<'a> {
         let (label, skipped) = label(words);
         let line = Line { words: &words.all[skipped..], own, lanes };
         let is_question = crate::head(words.text, QUESTION_MAX).contains('?');
-        let (change, fault) = (line.becomes().filter(|_| !is_question), line.fault());
-        let (becomes, votes_for) = (change.map(|(role, _)| role), line.votes_for().filter(|_| !is_question));
+        let change = line.becomes().filter(|_| !is_question);
+        let fault = line.fault();
+        let becomes = change.map(|(role, _)| role);
+        let votes_for = line.votes_for().filter(|_| !is_question);
         let is_about_term = becomes.is_some()
             || votes_for.is_some()
             || fault == Some(Fault::Restart)

@@ -65,7 +65,8 @@ struct Tally<'a> {
 
 impl<'a> Field<'a> {
     pub fn infer(lines: &[&'a str]) -> Option<Self> {
-        let (mut tallies, mut objects) = (BTreeMap::<Place, Tally>::new(), BTreeSet::new());
+        let mut tallies = BTreeMap::<Place, Tally>::new();
+        let mut objects = BTreeSet::new();
         for line in lines {
             for value in values(line) {
                 let name = &line[value.range];
@@ -88,7 +89,8 @@ impl<'a> Field<'a> {
             }
             names.retain(|_, reason| *reason > Reason::None);
             sequence.retain(|name| names.contains_key(name));
-            let (count, example) = (sequence.len(), *sequence.first()?);
+            let count = sequence.len();
+            let example = *sequence.first()?;
             sequence.dedup();
             let stem = Some(stem(example)).filter(|first| {
                 names.keys().all(|name| stem(name) == *first && name[first.len()..].parse::<u64>().is_ok())
@@ -102,7 +104,8 @@ impl<'a> Field<'a> {
                 && names.len() <= NODES_MAX
                 && count >= 2 * names.len()
                 && 3 * count >= 2 * lines.len();
-            let (names, is_container) = (names.into_keys().collect(), reason == Reason::Container);
+            let names = names.into_keys().collect();
+            let is_container = reason == Reason::Container;
             is_field.then_some((reason, Field { place, names, stem, is_container, lines: count, example }))
         });
         candidates.rev().max_by_key(|(reason, field)| (*reason, field.lines)).map(|(_, field)| field)
@@ -158,7 +161,8 @@ fn word_end(text: &str, start: usize) -> usize {
 fn values(line: &str) -> impl Iterator<Item = Value<'_>> {
     let text = crate::head(line, LENGTH_MAX);
     let clock = time::clock(text).map_or(0..0, |clock| clock.range);
-    let (mut before, mut position) = (0..0, 0);
+    let mut before = 0..0;
+    let mut position = 0;
     std::iter::from_fn(move || {
         loop {
             let start =
@@ -168,9 +172,12 @@ fn values(line: &str) -> impl Iterator<Item = Value<'_>> {
                 continue;
             }
             let range = start..word_end(text, start);
-            let (key, gap, word) = (&text[before.clone()], &text[before.end..start], &text[range.clone()]);
+            let key = &text[before.clone()];
+            let gap = &text[before.end..start];
+            let word = &text[range.clone()];
             let key_start = before.start;
-            (before, position) = (range.clone(), position + 1);
+            before = range.clone();
+            position = position + 1;
             let is_object = matches!(key, "to" | "from") || gap.contains("->") || gap.contains(['→', '←']);
             let is_assigned = matches!(gap.trim_matches([' ', '"']), "=" | ":");
             let has_digit = word.ends_with(|letter: char| letter.is_ascii_digit());

@@ -233,7 +233,9 @@ impl<'a> Layout<'a> {
         if topic.is_empty() && slot.words_before <= 1 && !columns.is_guess {
             columns.topic = slot.tag;
         }
-        (columns.node, columns.role, columns.term) = (Some(slot.node), slot.role, slot.term);
+        columns.node = Some(slot.node);
+        columns.role = slot.role;
+        columns.term = slot.term;
         if let (Some(group), Node::Server(server)) = (group.filter(|_| self.has_members), slot.node) {
             columns.node = Some(Node::Member { group, server });
         }

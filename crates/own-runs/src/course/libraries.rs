@@ -90,8 +90,10 @@ pub async fn read<'a>(text: &'a str, progress: &Progress) -> Option<Vec<Line<'a>
     while !is_typical(crate::head(unseen.next()?, LENGTH_MAX)) {
         progress.reach(0, 0..0).await;
     }
-    let (mut lines, mut streams) = (Vec::<Line>::new(), BTreeMap::<&str, Stream>::new());
-    let (mut latest, mut nameless) = (None, 0);
+    let mut lines = Vec::<Line>::new();
+    let mut streams = BTreeMap::<&str, Stream>::new();
+    let mut latest = None;
+    let mut nameless = 0;
     for (number, text) in crate::numbered(text) {
         progress.reach(number, 0..40).await;
         let line = crate::head(text, LENGTH_MAX);

@@ -43,7 +43,8 @@ pub struct Messages {
 impl Messages {
     /// Processes a line that mentions a message.
     pub fn observe(&mut self, builder: &mut Builder, event: u32, message: Message, words: &[Word]) {
-        let (own, peer) = (builder.run.event(event).lane, message.peer);
+        let own = builder.run.event(event).lane;
+        let peer = message.peer;
         if message.is_outgoing {
             // Some students print a call only when it has returned, so this line is the arrival of the reply.
             let link = self.link(own, peer);
@@ -104,7 +105,8 @@ impl Messages {
             })
         };
         let fits = |place: &usize| {
-            let (sent, event) = (in_flight[*place].1, sent_by(place));
+            let sent = in_flight[*place].1;
+            let event = sent_by(place);
             let is_same_rpc = line.rpc.zip(sent.rpc).is_none_or(|(one, other)| one == other);
             // Most old messages were lost, so only match one if nothing else explains the line.
             let is_plausible = age(place) < LATE_AFTER

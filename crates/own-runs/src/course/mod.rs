@@ -177,7 +177,8 @@ async fn read_lines<'a>(
 ) -> Result<Log, ImportError> {
     pause().await;
     let has_spread_times = has_crowded_seconds(lines);
-    let (mut runs, mut words) = (Vec::new(), Words::default());
+    let mut runs = Vec::new();
+    let mut words = Words::default();
     let first_time = lines.iter().find_map(Line::time);
     let origin = first_time.map_or(0, Time::origin);
     let mut has_any_failed = false;
@@ -231,8 +232,11 @@ fn split_into_tests<'l, 'a>(lines: &'l [Line<'a>]) -> Vec<&'l [Line<'a>]> {
     // Servers go on printing for a moment after the last test.
     let last_boundary =
         lines.iter().rposition(|line| line.runner.is_some_and(RunnerLine::is_boundary)).unwrap_or(0);
-    let (mut tests, mut start) = (Vec::new(), 0);
-    let (mut has_name, mut has_ended, mut latest) = (false, false, 0);
+    let mut tests = Vec::new();
+    let mut start = 0;
+    let mut has_name = false;
+    let mut has_ended = false;
+    let mut latest = 0;
     for (place, line) in lines.iter().enumerate() {
         let time = line.time().filter(|_| !is_outlier(lines, place)).map(Time::micros);
         let begins = match line.runner {
@@ -245,7 +249,10 @@ fn split_into_tests<'l, 'a>(lines: &'l [Line<'a>]) -> Vec<&'l [Line<'a>]> {
         };
         if begins {
             tests.push(&lines[start..place]);
-            (start, has_name, has_ended, latest) = (place, false, false, 0);
+            start = place;
+            has_name = false;
+            has_ended = false;
+            latest = 0;
         }
         has_name |= matches!(line.runner, Some(RunnerLine::Run(_) | RunnerLine::Title(_)));
         has_ended |=
@@ -344,7 +351,8 @@ impl Reader {
             RunnerLine::Message => self.reason = Some(event),
             RunnerLine::Fatal => (self.reason, self.verdict) = (Some(event), Verdict::Failed),
             RunnerLine::Failed => {
-                (self.reason, self.verdict) = (self.reason.or(Some(event)), Verdict::Failed);
+                self.reason = self.reason.or(Some(event));
+                self.verdict = Verdict::Failed;
             }
             RunnerLine::FailedSummary => self.failed_summary = self.failed_summary.or(Some(event)),
             RunnerLine::End if !self.has_failed() => {
@@ -363,7 +371,8 @@ impl Reader {
     /// The closing `FAIL` is about this test unless the test passed and an earlier one failed.
     fn apply_summary(&mut self, has_earlier_failed: bool) {
         if self.failed_summary.is_some() && !(self.verdict == Verdict::Passed && has_earlier_failed) {
-            (self.reason, self.verdict) = (self.reason.or(self.failed_summary), Verdict::Failed);
+            self.reason = self.reason.or(self.failed_summary);
+            self.verdict = Verdict::Failed;
         }
     }
 
@@ -371,7 +380,8 @@ impl Reader {
         self.builder.run.events.first()?;
         // A port of the tester has no `--- FAIL`, and a panic can follow the report that matters.
         if let Some((_, event)) = self.reports.first() {
-            (self.reason, self.verdict) = (Some(*event), Verdict::Failed);
+            self.reason = Some(*event);
+            self.verdict = Verdict::Failed;
         }
         if let Some(event) = self.reason.filter(|_| self.has_failed()) {
             let said = super::shortened(self.builder.run.event(event).text.trim(), 200);

@@ -88,7 +88,8 @@ impl Monitor {
         let lane = builder.run.event(event).lane;
         let mut state = builder.state(lane);
         let column = column.or(facts.label.and_then(|(_, term)| term));
-        let (before, stated) = (state.glyph.epoch.map(|epoch| epoch.number), column.max(facts.term));
+        let before = state.glyph.epoch.map(|epoch| epoch.number);
+        let stated = column.max(facts.term);
         let term = stated.or(before);
         if let Some(fault) = facts.fault {
             state = self.after_fault(lane, event, state, fault);
@@ -211,8 +212,9 @@ impl Monitor {
         let (other, earlier) =
             *self.votes.entry((builder.run.event(event).lane, term)).or_insert((candidate, event));
         if other != candidate {
-            let (node, first, second) =
-                (node(builder, event), builder.run.lane(other), builder.run.lane(candidate));
+            let node = node(builder, event);
+            let first = builder.run.lane(other);
+            let second = builder.run.lane(candidate);
             let message = t!(
                 "{node} votes twice in term {term}: for {first}, then for {second}.",
                 node,
@@ -264,7 +266,8 @@ impl Monitor {
                 t!("They mention a commit index, but they don't say that the server changed its own.")
             })
         };
-        let (node, now) = (node(builder, event), commit.now);
+        let node = node(builder, event);
+        let now = commit.now;
         let message = t!("The commit index of {node} goes back from {before} to {now}.", node, before, now);
         let hint =
             t!("This is fine if the server restarted without logging it. If it didn't restart, a stale \
@@ -290,7 +293,8 @@ impl Monitor {
         self.other_fields |= !counting;
         if self.other_fields == u8::MAX {
             self.evidence.suspicions.retain(|suspicion| suspicion.finding.kind != DIFFERENT_COMMANDS);
-            (self.apply_lines, self.applied) = (0, BTreeMap::new());
+            self.apply_lines = 0;
+            self.applied = BTreeMap::new();
         } else {
             self.applied(builder, event, index, entry);
         }
@@ -418,7 +422,8 @@ fn testers_result(builder: &Builder, reports: &[(Report, u32)], kind: &str) -> O
     let relevant = reports.iter().filter(|(report, _)| report.kind == kind);
     let (report, event) = relevant.min_by_key(|(report, _)| !report.is_violation)?;
     let event = builder.run.event(*event);
-    let (line, said) = (event.line, printable(event.text.trim(), 200));
+    let line = event.line;
+    let said = printable(event.text.trim(), 200);
     Some(if report.is_violation {
         (CheckStatus::Violated, t!("The tester reports a violation on line {line}: “{said}”.", line, said))
     } else {

@@ -23,7 +23,8 @@ impl<'a> Names<'a> {
     /// Collects the nodes that print lines. `labels` are the words that this log puts before their numbers.
     pub fn of(lines: &[Line<'a>], labels: &[Label]) -> Self {
         let mut names = Names { labels: labels.to_vec(), ..Names::default() };
-        let (mut short, mut all) = (0, 0);
+        let mut short = 0;
+        let mut all = 0;
         for line in lines {
             match line.node() {
                 Some(Node::Server(number)) => {
@@ -61,7 +62,8 @@ impl<'a> Names<'a> {
     /// Returns the node that `text` names at `at`, and where the name ends. `word_end` is the end of the
     /// letters there.
     pub fn node_at(&self, text: &'a str, at: usize, word_end: usize) -> Option<(Node<'a>, usize)> {
-        let (bytes, word) = (text.as_bytes(), &text[at..word_end]);
+        let bytes = text.as_bytes();
+        let word = &text[at..word_end];
         let until = |from: usize, goes_on: fn(&u8) -> bool| {
             from + bytes[from..].iter().take_while(|byte| goes_on(byte)).count()
         };

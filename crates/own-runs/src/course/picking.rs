@@ -67,9 +67,11 @@ pub fn example_lines(text: &str) -> Vec<ExampleLine> {
 
 pub fn words(line: &str) -> Vec<Range<usize>> {
     let clock = time::clock(line).map_or(0..0, |clock| clock.range);
-    let (mut words, mut at) = (Vec::new(), 0);
+    let mut words = Vec::new();
+    let mut at = 0;
     while let Some(skipped) = line[at..].find(|letter: char| letter.is_ascii_alphanumeric()) {
-        let (start, rest) = (at + skipped, &line[at + skipped..]);
+        let start = at + skipped;
+        let rest = &line[at + skipped..];
         let length =
             rest.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(byte)).count();
         at = start + address(rest).unwrap_or(rest[..length].trim_end_matches('-')).len();
@@ -83,7 +85,8 @@ pub fn words(line: &str) -> Vec<Range<usize>> {
 /// The name is found either by the word before it or by its position, whichever suits more lines.
 pub fn expression_for(text: &str, line: &ExampleLine, word: usize) -> String {
     let Range { start, end } = line.words[word];
-    let (before, name) = (&line.text[..start], &line.text[start..end]);
+    let before = &line.text[..start];
+    let name = &line.text[start..end];
     let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
     let (group, wanted) = if address(name).is_some() {
         (r"(?<node>[\da-fA-F][\da-fA-F.:-]{5,}[\da-fA-F])".to_owned(), name)
@@ -96,7 +99,8 @@ pub fn expression_for(text: &str, line: &ExampleLine, word: usize) -> String {
     let label = &label_end[label_end.trim_end_matches(char::is_alphabetic).len()..];
     let signs = &before[label_end.len()..];
     let field_start = before.trim_end_matches(|letter: char| !letter.is_whitespace());
-    let (fields, within) = (field_start.split_whitespace().count(), &before[field_start.len()..]);
+    let fields = field_start.split_whitespace().count();
+    let within = &before[field_start.len()..];
     let by_position = format!(r"^\s*(?:\S+\s+){{{fields}}}{}{group}", generalised(within));
     let by_label = format!("{}{}{group}", generalised(label), generalised(signs));
     let by_signs = format!("{}{group}", generalised(signs));

@@ -67,7 +67,10 @@ impl<'a> Scanner<'a> {
     }
 
     fn skip_column(&mut self, end: usize) -> usize {
-        (self.label, self.tag, self.words, self.head.body) = (None, "", 0, &self.line[end..]);
+        self.label = None;
+        self.tag = "";
+        self.words = 0;
+        self.head.body = &self.line[end..];
         end
     }
 
@@ -79,7 +82,8 @@ impl<'a> Scanner<'a> {
             self.text[at..].chars().next().filter(|sign| !sign.is_ascii() && !sign.is_alphabetic())
         {
             if matches!(sign, '→' | '←') {
-                (self.label, self.object) = (None, 2);
+                self.label = None;
+                self.object = 2;
             }
             return at + sign.len_utf8();
         }
@@ -88,7 +92,8 @@ impl<'a> Scanner<'a> {
                 [b'-' | b'=', b'>', ..] | [b'<', b'-', ..] => (self.label, self.object) = (None, 2),
                 [b']' | b')' | b'}' | b'|', ..] => {
                     self.end_label();
-                    (self.words, self.head.is_fault) = (0, self.head.is_fault && first == b')');
+                    self.words = 0;
+                    self.head.is_fault = self.head.is_fault && first == b')';
                 }
                 // As in `==VOTE== 2 waits`.
                 [sign @ (b'=' | b'*' | b'#' | b'-' | b'>' | b'~' | b'!' | b'+' | b'@'), next, after, ..]
@@ -148,7 +153,8 @@ impl<'a> Scanner<'a> {
             let rest = &self.text[at..];
             at + rest.find(|letter: char| letter.is_ascii() || !letter.is_alphabetic()).unwrap_or(rest.len())
         };
-        let (word, whole) = (&self.text[at..end], self.until(end, u8::is_ascii_digit));
+        let word = &self.text[at..end];
+        let whole = self.until(end, u8::is_ascii_digit);
         // In JSON and similar formats, the sentence starts inside a field.
         if is_any(word, &["msg", "message"])
             && ["\":\"", "=\""].iter().any(|signs| self.text[end..].starts_with(signs))
@@ -186,7 +192,9 @@ impl<'a> Scanner<'a> {
         self.end_label();
         // In `started with ID 2`, the preposition has no node as its object.
         let object = if is_any(word, &["id"]) && is_any(self.tag, &["with"]) { 0 } else { object };
-        (self.label, self.words, self.object) = (Some(at..end), self.words + 1, object);
+        self.label = Some(at..end);
+        self.words = self.words + 1;
+        self.object = object;
         end
     }
 
@@ -208,11 +216,13 @@ impl<'a> Scanner<'a> {
         }
         for (label, digits) in parts(at..labels_end).zip(parts(start..end)) {
             if let Ok(number) = self.text[digits.clone()].parse() {
-                (self.label, self.words) = (Some(label), self.words + 1);
+                self.label = Some(label);
+                self.words = self.words + 1;
                 self.value(Node::Server(number), digits.start..end);
             }
         }
-        (self.label, self.object) = (None, 0);
+        self.label = None;
+        self.object = 0;
         Some(end)
     }
 
@@ -223,7 +233,8 @@ impl<'a> Scanner<'a> {
         }
         // Go prints a struct as `{3 1 true}`, without naming its fields.
         if self.text[..at].ends_with('{') && self.text[digits..].starts_with(' ') {
-            (self.label, self.object) = (None, 0);
+            self.label = None;
+            self.object = 0;
             return self.until(at, |byte| *byte != b'}');
         }
         // Google's loggers print the thread's number before the place in the source code.
@@ -235,7 +246,8 @@ impl<'a> Scanner<'a> {
             return self.skip_column(end);
         }
         if let Some(length) = time::date_length(&self.text[at..]) {
-            (self.label, self.object) = (None, 0);
+            self.label = None;
+            self.object = 0;
             let is_column = self.words == 0 && self.head.slots.is_empty();
             return if is_column { self.skip_column(at + length) } else { at + length };
         }
@@ -244,7 +256,8 @@ impl<'a> Scanner<'a> {
         }
         if let Some(name) = group_member(&self.text[at..]) {
             self.value(Node::Named(name), at..at + name.len());
-            (self.label, self.object) = (None, 0);
+            self.label = None;
+            self.object = 0;
             return at + name.len();
         }
         let mut whole = self.until(at, |byte| byte.is_ascii_digit() || b".:".contains(byte));
@@ -289,7 +302,8 @@ impl<'a> Scanner<'a> {
             self.start_sentence(at..digits);
             self.value(Node::Server(number), at..digits);
         }
-        (self.label, self.object) = (None, 0);
+        self.label = None;
+        self.object = 0;
         if is_whole { digits } else { at + word.len() }
     }
 
@@ -321,7 +335,8 @@ impl<'a> Scanner<'a> {
         }
         self.head.group = self.head.group.or(Some(group));
         self.value(Node::Server(u64::from(server - b'0')), digits.start..digits.end + 2);
-        (self.label, self.object) = (None, 0);
+        self.label = None;
+        self.object = 0;
         Some(digits.end + 2)
     }
 
@@ -375,7 +390,8 @@ impl<'a> Scanner<'a> {
             }
             return;
         };
-        let (word, is_joined) = (&self.text[range.clone()], range.end == digits.start);
+        let word = &self.text[range.clone()];
+        let is_joined = range.end == digits.start;
         // As in `server100 2 waits`.
         let has_member = matches!(self.text.as_bytes()[digits.end..], [b' ', b'0'..=b'9', b' ', ..]);
         let is_group = self.object == 0 && (is_any(word, &GROUP_WORDS) || is_server_word(word) && has_member);
@@ -390,10 +406,12 @@ impl<'a> Scanner<'a> {
             if is_any(word, &["t", "term", "currentterm"]) && self.words == 1 {
                 self.term = self.term.or(number);
             }
-            (self.words, self.tag) = (self.words - 1, "");
+            self.words = self.words - 1;
+            self.tag = "";
             return;
         } else if is_thread(word) {
-            (self.words, self.tag) = (self.words - 1, "");
+            self.words = self.words - 1;
+            self.tag = "";
             return;
         } else if is_any(word, &COUNTING) || is_joined && digits.len() > JOINED_DIGITS_MAX {
             return;
@@ -437,7 +455,9 @@ impl<'a> Scanner<'a> {
         let word = self.label.take().map(|word| &self.text[word]);
         if self.object == 0 && !self.head.is_fault {
             let words_before = self.words - usize::from(word.is_some());
-            let (role, term, tag) = (word.and_then(role), self.term, self.tag);
+            let role = word.and_then(role);
+            let term = self.term;
+            let tag = self.tag;
             let is_detail =
                 words_before > 1 && (label == Label::Address || self.text[range.clone()].contains('='));
             let has_verb = starts_with_verb(&self.text[range.end..]);

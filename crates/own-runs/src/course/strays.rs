@@ -47,7 +47,8 @@ impl Strays {
 /// Returns the nodes' range if most of the sorted `numbers` count up from 0 or 1 without a gap, and the rest are far off.
 fn consecutive(numbers: &[u64]) -> Option<RangeInclusive<u64>> {
     let run = numbers.chunk_by(|low, high| high - low <= 1).next()?;
-    let (last, stray) = (*run.last()?, *numbers.get(run.len())?);
+    let last = *run.last()?;
+    let stray = *numbers.get(run.len())?;
     let is_most = run[0] <= 1 && last > run[0] && 3 * run.len() >= 2 * numbers.len();
     (is_most && stray - last > SILENT_MAX + 1).then_some(0..=last + SILENT_MAX + 1)
 }

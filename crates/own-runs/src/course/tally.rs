@@ -105,7 +105,8 @@ impl<'a> Tally<'a> {
 
 /// Returns whether values creep upwards, as terms and indexes do even while the nodes disagree on them.
 pub fn rises<T: Ord>(values: &[T]) -> bool {
-    let (early, late) = (values.iter().take(values.len() / 4), values.iter().rev().take(values.len() / 4));
+    let early = values.iter().take(values.len() / 4);
+    let late = values.iter().rev().take(values.len() / 4);
     values.len() >= FEW_LINES && early.clone().max() <= late.clone().min() && early.min() < late.max()
 }
 

@@ -132,7 +132,8 @@ pub fn is_thread(word: &str) -> bool {
 pub fn source_end(text: &str, name_end: usize) -> Option<usize> {
     let digits =
         text.get(name_end..)?.strip_prefix([':', ' '])?.bytes().take_while(u8::is_ascii_digit).count();
-    let (name, end) = (&text[..name_end], name_end + 1 + digits);
+    let name = &text[..name_end];
+    let end = name_end + 1 + digits;
     let extensions = ["go", "rs", "py", "c", "cc", "cpp", "h", "java", "scala", "kt", "js", "ts"];
     let is_file = name.rsplit_once('.').is_some_and(|(_, extension)| is_any(extension, &extensions));
     // Log4j prints a class and a line, as in `RaftNode:120 - message`.

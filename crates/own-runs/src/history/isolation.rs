@@ -39,7 +39,8 @@ pub async fn judge(
         let finding = finding(operations, anomaly);
         if required.forbids(anomaly.phenomenon) { builder.report(finding) } else { builder.remark(finding) }
     }
-    let (mut verdicts, mut strongest) = ([CheckStatus::Unknown; Level::ALL.len()], None);
+    let mut verdicts = [CheckStatus::Unknown; Level::ALL.len()];
+    let mut strongest = None;
     for level in Level::ALL.into_iter().rev() {
         if strongest.is_none() || [Level::Serializable, required].contains(&level) {
             verdicts[level as usize] = match judged.verdict_in_slices(level, 20 * LIMIT).await {
@@ -156,7 +157,8 @@ fn finding(operations: &[Operation], anomaly: &Anomaly) -> Finding {
         .flat_map(|edge| [edge.from, edge.to])
         .flat_map(|number| operation(number).events());
     let why = printable(&anomaly.explain(|number| format!("T{}", operation(number).call.line)), 600);
-    let (title, name) = (capital(tr(anomaly.phenomenon.title())), anomaly.phenomenon.name());
+    let title = capital(tr(anomaly.phenomenon.title()));
+    let name = anomaly.phenomenon.name();
     let message =
         if name.starts_with('G') { format!("{title} ({name}): {why}") } else { format!("{title}: {why}") };
     let hint = t!("Transactions are named after their lines: T12 is the one invoked on line 12.");

@@ -26,7 +26,8 @@ pub async fn read(text: &str, progress: &Progress) -> Result<Log, ImportError> {
     if ![":invoke", "\"invoke\""].iter().any(|word| start.contains(word)) {
         return Err(ImportError::Unrecognised);
     }
-    let (mut records, mut unread) = (Vec::new(), Vec::new());
+    let mut records = Vec::new();
+    let mut unread = Vec::new();
     let is_printed =
         start.lines().any(|line| printed(0, line).is_some_and(|record| record.kind == EventType::Invoke));
     if is_printed {
@@ -65,7 +66,10 @@ pub async fn read(text: &str, progress: &Progress) -> Result<Log, ImportError> {
 /// Returns the top-level maps in `text`, and any lines between them that contain words. If a map is still
 /// open when another starts in the same column, it is treated as damaged and ends there.
 async fn maps(text: &str) -> Vec<&str> {
-    let (mut found, mut open, mut depth, mut end) = (Vec::new(), None::<(usize, usize)>, 0_usize, 0);
+    let mut found = Vec::new();
+    let mut open = None::<(usize, usize)>;
+    let mut depth = 0_usize;
+    let mut end = 0;
     let has_words = |line: &&str| {
         line.contains(char::is_alphanumeric)
             && !line.trim_start_matches([' ', '[', '(']).starts_with(['#', ';'])
@@ -87,7 +91,8 @@ async fn maps(text: &str) -> Vec<&str> {
         let column =
             text.as_bytes()[..at].iter().rev().take(40).position(|byte| *byte == b'\n').unwrap_or(at);
         if let Some((start, _)) = open.take_if(|(_, own)| *own == column) {
-            (depth, end) = (0, at);
+            depth = 0;
+            end = at;
             found.push(text[start..at].trim_end());
         }
         if depth == 0 {
@@ -240,6 +245,7 @@ fn split_keys(records: &mut [Record]) {
         return;
     }
     for record in records.iter_mut().filter(|record| is_pair(&record.value)) {
-        (record.key, record.value) = (record.value[0].to_string(), record.value[1].take());
+        record.key = record.value[0].to_string();
+        record.value = record.value[1].take();
     }
 }

@@ -56,8 +56,8 @@ async fn history(operations: &[Operation<'_>]) -> Result<History, String> {
             .map(|(_, end)| events::answer(history.model, &call, Some(&end.value)))
             .transpose()
             .map_err(unfit)?;
-        let (invoked, completed) =
-            (2 * u64::from(operation.after), end.map_or(u64::MAX, |(event, _)| 2 * u64::from(event) + 1));
+        let invoked = 2 * u64::from(operation.after);
+        let completed = end.map_or(u64::MAX, |(event, _)| 2 * u64::from(event) + 1);
         let key = history.key(&record.key);
         history.operations.push(Op { number, process: number, key, call, answer, invoked, completed });
     }
@@ -168,7 +168,8 @@ async fn counterexample(
     let shown = &shown[shown.len().saturating_sub(SHOWN_MAX)..];
     let events = shown.iter().flat_map(|op| operations[op.number as usize].events()).collect();
     let culprit = &operations[history.operations[stuck].number as usize];
-    let (client, operation) = (culprit.client(builder), culprit.label());
+    let client = culprit.client(builder);
+    let operation = culprit.label();
     let message = t!(
         "No valid order of operations explains the result that {client} got: {operation}",
         client,

@@ -91,7 +91,8 @@ impl Shrinker {
 
     /// Returns `core` together with its transitive sources, or `None` if the work budget runs out.
     async fn closure(&mut self, core: &[usize]) -> Option<Vec<usize>> {
-        let (mut whole, mut next) = (core.to_vec(), 0);
+        let mut whole = core.to_vec();
+        let mut next = 0;
         let mut included: std::collections::BTreeSet<usize> = core.iter().copied().collect();
         while let Some(&place) = whole.get(next) {
             pause().await;

@@ -86,11 +86,12 @@ pub async fn read(text: &str, progress: &crate::Progress) -> Result<Log, ImportE
         .into_iter()
         .find(|json| crate::head(json, 200).contains("\"History\"") || json.starts_with("{\"Partitions\""));
     let json = json.ok_or(ImportError::Unrecognised)?;
-    let (line, repaired) = (LineNumbers::new(text).of(json), json::repaired(json));
+    let line = LineNumbers::new(text).of(json);
+    let repaired = json::repaired(json);
     pause().await;
     let data = parse(repaired.as_deref().unwrap_or(json)).unwrap_or_default();
-    let (mut partitions, mut notes) =
-        (data.partitions.unwrap_or_default(), data.annotations.unwrap_or_default());
+    let mut partitions = data.partitions.unwrap_or_default();
+    let mut notes = data.annotations.unwrap_or_default();
     // When the course's tester ends a fault that never began, it leaves an empty note dated 1970.
     notes.retain(|note| !note.note_text().is_empty());
     use_one_scale(

@@ -125,7 +125,8 @@ async fn add_events(
         progress.reach(0, 0..0).await;
         messages.extend(json::element::<Message>(raw).map(|message| (message.number, message)));
     }
-    let (mut told, mut faults) = (BTreeMap::<u64, String>::new(), Vec::new());
+    let mut told = BTreeMap::<u64, String>::new();
+    let mut faults = Vec::new();
     for (line, story) in
         file.story.iter().filter_map(|raw| Some((lines.of(raw.get()), json::element::<Story>(raw)?)))
     {
@@ -135,7 +136,8 @@ async fn add_events(
             None => faults.push((line, story)),
         }
     }
-    let (mut faults, mut indices) = (faults.into_iter().peekable(), BTreeMap::new());
+    let mut faults = faults.into_iter().peekable();
+    let mut indices = BTreeMap::new();
     for raw in &file.events {
         progress.reach(lines.of(raw.get()), 0..100).await;
         let Some(event) = json::element::<Event>(raw) else {

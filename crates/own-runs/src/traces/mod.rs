@@ -88,7 +88,8 @@ impl<'a> Found<'a> {
             return Err(ImportError::Damaged(format, self.text.lines().count() as u32));
         }
         self.spans.sort_by_key(|(_, span)| (span.from, std::cmp::Reverse(span.until)));
-        let (numbers, mut builder) = (self.lines, Builder::default());
+        let numbers = self.lines;
+        let mut builder = Builder::default();
         let (lines, spans): (Vec<_>, Vec<_>) =
             self.spans.into_iter().map(|(raw, span)| (numbers.of(raw), span)).unzip();
         add_spans(&mut builder, &spans, &lines).await?;
@@ -127,14 +128,16 @@ async fn add_spans(builder: &mut Builder, spans: &[ReadSpan], lines: &[u32]) -> 
     pause().await;
     for (place, (span, parent)) in spans.iter().zip(parents(spans)).enumerate() {
         pause_sometimes(place).await;
-        let (name, took) = (&span.name, Axis::Time.label((span.until - span.from).min(TIME_MAX)));
+        let name = &span.name;
+        let took = Axis::Time.label((span.until - span.from).min(TIME_MAX));
         let (topic, outcome) = if span.has_failed { ("error", Outcome::Error) } else { ("ok", Outcome::Ok) };
         let status = [topic, &span.status].join(": ");
         let text = format!("{name} · {took} · {} · {}", status.trim_end_matches([':', ' ']), span.trace);
         let to = lanes[place];
         let event = builder.event(lines[place], span.from - origin, to, topic, &text);
         let trace = *traces.entry(&span.trace).or_insert(event);
-        let (until, label) = ((span.until - origin).min(TIME_MAX), printable(name, 80).into());
+        let until = (span.until - origin).min(TIME_MAX);
+        let label = printable(name, 80).into();
         builder.run.spans.push(Span { event, until, label, row: 0, outcome, parent, trace });
         let caller = parent.map(|parent| lanes[parent as usize]).filter(|lane| *lane != to);
         builder.run.arrows.extend(caller.map(|from| Arrow { from, to, sent: None, received: Some(event) }));

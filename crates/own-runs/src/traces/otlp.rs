@@ -108,7 +108,8 @@ fn span(raw: &RawValue, service: &str) -> Option<ReadSpan> {
             nanos.as_u64().or_else(|| nanos.as_str()?.parse().ok()).or_else(|| Some(nanos.as_f64()? as u64));
         nanos.map(|nanos| nanos / 1_000)
     };
-    let (from, until) = (micros(&raw.start_time_unix_nano)?, micros(&raw.end_time_unix_nano)?);
+    let from = micros(&raw.start_time_unix_nano)?;
+    let until = micros(&raw.end_time_unix_nano)?;
     Some(ReadSpan {
         trace: raw.trace_id.into(),
         id: raw.span_id.into(),

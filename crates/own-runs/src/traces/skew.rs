@@ -44,8 +44,9 @@ pub fn report(builder: &mut Builder, spans: &[ReadSpan]) {
     .to_owned();
     builder.run.checks.push(Check { name: t!("Clocks agree").to_owned(), status, detail });
     for ((caller, callee, is_behind), (offset, parent, child)) in largest {
-        let (caller, callee, offset) =
-            (builder.run.lane(caller), builder.run.lane(callee), Axis::Time.label(offset.min(TIME_MAX)));
+        let caller = builder.run.lane(caller);
+        let callee = builder.run.lane(callee);
+        let offset = Axis::Time.label(offset.min(TIME_MAX));
         let message = if is_behind {
             t!(
                 "Clock skew: a span in {callee} starts before its parent in {caller}, so {callee}'s clock \

@@ -24,7 +24,8 @@ pub fn arrange(picture: &mut Picture, wishes: &Wishes) {
         std::mem::swap(&mut clients, &mut servers);
     }
     let around = around_first_figure(picture, wishes, &servers, &clients);
-    let (mut below, mut figures) = (Vec::new(), Vec::new());
+    let mut below = Vec::new();
+    let mut figures = Vec::new();
     for (nth, figure) in (0..).zip(&picture.figures).skip(around.iter().count()) {
         // A note is only as wide as its column, and arrows take no room at all.
         let is_small = matches!(figure, Figure::Note(_) | Figure::Arrows(_));
@@ -42,7 +43,8 @@ pub fn arrange(picture: &mut Picture, wishes: &Wishes) {
             .then(|| line(Axis::Row, &[&clients[..], &servers].concat()));
         cores.chain(row).collect()
     });
-    let (stacked, abreast) = (Block::column(figures.clone()).tight(), Block::row(figures.clone()).tight());
+    let stacked = Block::column(figures.clone()).tight();
+    let abreast = Block::row(figures.clone()).tight();
     for core in cores {
         let choices = match () {
             () if figures.is_empty() => vec![core],
@@ -80,7 +82,8 @@ fn around_first_figure(
     servers: &[CardId],
     clients: &[CardId],
 ) -> Option<Vec<Block>> {
-    let (figure, all) = (Block::Figure(0), cards(picture).collect::<Vec<_>>());
+    let figure = Block::Figure(0);
+    let all = cards(picture).collect::<Vec<_>>();
     let (nodes, others) = all.split_at(wishes.nodes);
     Some(match picture.figures.first()? {
         Figure::CausalOrder { .. } => lanes(nodes, others).into(),

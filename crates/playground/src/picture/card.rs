@@ -196,7 +196,8 @@ impl Looks<'_> {
     }
 
     fn part(&self, name: &str, look: &Field, world: &World) -> Result<Option<Part>, Mistake> {
-        let (field, lines) = (look.get(name), |usual| self.lines(name).unwrap_or(usual));
+        let field = look.get(name);
+        let lines = |usual| self.lines(name).unwrap_or(usual);
         Ok(Some(match name {
             "badge" => parts::badges(&field),
             "log" => parts::log(&field, &look.get("commit"), &look.get("marks"))?,
@@ -247,7 +248,8 @@ impl Looks<'_> {
             _ => return,
         };
         for note in notes {
-            (note.since, note.until) = (note.since.map(convert), note.until.map(convert));
+            note.since = note.since.map(convert);
+            note.until = note.until.map(convert);
         }
     }
 
@@ -265,7 +267,9 @@ impl Looks<'_> {
 /// A disc shows only its status, so that has to name the node.
 fn make_disc(card: &mut Card) {
     let width = (8 * card.title.chars().count() as u16 + 12).clamp(WIDTHS.0 + 4, 100);
-    (card.form, card.status, card.width) = (CardForm::Disc, card.title.clone(), width);
+    card.form = CardForm::Disc;
+    card.status = card.title.clone();
+    card.width = width;
 }
 
 /// Turns a reading at the node's last event into a dial that keeps running at the rate of its clock.

@@ -63,7 +63,8 @@ pub fn note(field: &Field) -> Result<Note, Mistake> {
     let mut note = styled(field, &["text", "tone", "locked", "since", "until"], TEXT_CHARS_MAX)?;
     if field.has("text") && field.has("since") {
         note.text = format!("{} {STOPWATCH}", note.text);
-        (note.since, note.until) = (Some(field.get("since").time()?), field.get("until").optional_time()?);
+        note.since = Some(field.get("since").time()?);
+        note.until = field.get("until").optional_time()?;
     }
     Ok(note)
 }
@@ -168,9 +169,10 @@ pub fn rows(field: &Field, first: &Field) -> Result<Vec<Part>, Mistake> {
         };
         if value.entries().iter().any(|(name, field)| name == "text" || name == "cells" && field.is_list()) {
             value.check_object(&KNOWN, "")?;
-            (row.value, row.suffix) =
-                (value.get("text").text(TEXT_CHARS_MAX), value.get("suffix").text(CELL_CHARS_MAX));
-            (row.tone, row.cells) = (tone(value)?, cells(&value.get("cells"))?);
+            row.value = value.get("text").text(TEXT_CHARS_MAX);
+            row.suffix = value.get("suffix").text(CELL_CHARS_MAX);
+            row.tone = tone(value)?;
+            row.cells = cells(&value.get("cells"))?;
             row.is_large |= value.has("large");
         } else {
             // In a row, `false` is a value like any other.
@@ -221,7 +223,8 @@ pub fn gauge(field: &Field) -> Result<Part, Mistake> {
     } else {
         field.number(EXAMPLE)?
     };
-    let (filled, label) = ((share.clamp(0.0, 1.0) * 1_000.0) as u32, field.get("label").text(NAME_CHARS_MAX));
+    let filled = (share.clamp(0.0, 1.0) * 1_000.0) as u32;
+    let label = field.get("label").text(NAME_CHARS_MAX);
     Ok(Part::Gauge(Gauge { filled, running, hue: colour(field)?.filter(|hue| *hue > 0), label }))
 }
 
@@ -238,7 +241,8 @@ pub fn table(field: &Field) -> Result<Part, Mistake> {
     let headings = field.get("columns").items(r#"["key", "value"]"#)?;
     let share = (100 / headings.len().clamp(1, COLUMNS_MAX)) as u8;
     let columns = headings.iter().take(COLUMNS_MAX).map(|name| (name.text(NAME_CHARS_MAX), share)).collect();
-    let (mut lines, mut lock) = (vec![Vec::new(); LINES], None);
+    let mut lines = vec![Vec::new(); LINES];
+    let mut lock = None;
     for (line, row) in field.get("rows").present_items(r#"[["x", 1]]"#)?.iter().take(LINES).enumerate() {
         for (column, cell) in row.items(r#"["x", 1]"#)?.iter().take(COLUMNS_MAX).enumerate() {
             lines[line].push(words(cell, NAME_CHARS_MAX)?);

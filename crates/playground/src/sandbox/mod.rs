@@ -94,7 +94,10 @@ pub fn call(source: &'static str, request: Request, environment: Environment) ->
 
 /// Strips indentation and comment lines from a script. Returns the result and its length in bytes.
 const fn without_comments_and_indentation<const N: usize>(mut script: &[u8]) -> ([u8; N], usize) {
-    let (mut kept, mut length, mut is_line_start, mut is_comment) = ([0; N], 0, true, false);
+    let mut kept = [0; N];
+    let mut length = 0;
+    let mut is_line_start = true;
+    let mut is_comment = false;
     while let [byte, rest @ ..] = script {
         is_comment |= is_line_start && matches!(script, [b'/', b'/', ..]);
         is_line_start &= matches!(byte, b' ' | b'\n');
@@ -103,7 +106,8 @@ const fn without_comments_and_indentation<const N: usize>(mut script: &[u8]) -> 
             length += 1;
         }
         if *byte == b'\n' {
-            (is_line_start, is_comment) = (true, false);
+            is_line_start = true;
+            is_comment = false;
         }
         script = rest;
     }
@@ -116,7 +120,8 @@ fn refusal(mistake: Mistake) -> Rc<Reply> {
 
 impl Interpreter {
     fn load(mut instance: Instance, source: &'static str) -> Self {
-        let (names, runtime) = (unassigned_names(source), String::from_utf8_lossy(RUNTIME));
+        let names = unassigned_names(source);
+        let runtime = String::from_utf8_lossy(RUNTIME);
         let text = ["{const unassigned = [", &names, "];", &runtime, "}\0", source, "\0"].concat();
         let reply = exchange(&mut instance, &text, |instance| instance.load(LOAD_STEPS_MAX));
         Interpreter { source, instance, load_mistake: reply.result.err(), cache: Cache::default() }

@@ -33,7 +33,8 @@ impl Course {
     /// # Errors
     /// Fails at the first line that is malformed or names something that doesn't exist.
     pub fn read(text: &str) -> Result<Self, CourseError> {
-        let (mut course, mut section) = (Course::default(), Section::BeforeTitle);
+        let mut course = Course::default();
+        let mut section = Section::BeforeTitle;
         let contents = Contents::load();
         for (line, number) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
             let read = course.read_line(line.trim(), section, &contents);

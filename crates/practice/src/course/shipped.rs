@@ -24,7 +24,8 @@ impl Shipped {
             note: tr(note).to_owned(),
             entries: entries.split(';').filter_map(file::entries).flatten().collect(),
         };
-        let (title, about) = (tr(self.title).to_owned(), tr(self.about).to_owned());
+        let title = tr(self.title).to_owned();
+        let about = tr(self.about).to_owned();
         Course { title, about, starts: None, seed: 1, weeks: self.weeks.iter().map(week).collect() }
     }
 }

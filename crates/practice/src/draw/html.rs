@@ -13,7 +13,8 @@ const PAGE_NUMBERS: &str = include_str!("../../../../static/practice-pages.js");
 /// Renders each kind of sheet in turn, ready to print. `site` is Netsplit's URL, used for links.
 pub fn html(exam: &Exam, sheets: &[Sheets], site: &str) -> String {
     let body = sheets.iter().map(|sheets| markup(&sheets_view(exam, exam.variants.len(), *sheets, site)));
-    let (language, title) = (netsplit_text::spoken().code, escaped(&exam.title));
+    let language = netsplit_text::spoken().code;
+    let title = escaped(&exam.title);
     // tidy-ok: this is a standalone file with no Content-Security-Policy.
     let styles = format!("<style>\n{}</style>", STYLES.concat());
     let script = format!("<script type=\"module\">\n{PAGE_NUMBERS}</script>");
@@ -29,7 +30,8 @@ pub fn markup(node: &Html) -> String {
     match node {
         VNode::VTag(tag) => {
             let attribute = |(name, value): (&str, &str)| format!(" {name}=\"{}\"", escaped(value));
-            let (name, attributes) = (tag.tag(), tag.attributes.iter().map(attribute).collect::<String>());
+            let name = tag.tag();
+            let attributes = tag.attributes.iter().map(attribute).collect::<String>();
             match name {
                 "img" | "br" => format!("<{name}{attributes}>"),
                 _ => {

@@ -102,7 +102,8 @@ fn growth_max(size: usize) -> usize {
 }
 
 fn list(zip: &ZipSliceArchive<Vec<u8>>) -> Result<Vec<Entry>, Refusal> {
-    let (mut records, mut entries) = (zip.entries(), Vec::new());
+    let mut records = zip.entries();
+    let mut entries = Vec::new();
     while let Some(record) = records.next_entry().map_err(|_| Refusal::Archive)? {
         if entries.len() == ENTRIES_MAX {
             return Err(Refusal::Bomb);
@@ -119,10 +120,13 @@ fn list(zip: &ZipSliceArchive<Vec<u8>>) -> Result<Vec<Entry>, Refusal> {
 fn inflated(mut packed: &[u8], declared_size: usize) -> Contents {
     let flags = inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF
         | inflate_flags::TINFL_FLAG_STOP_ON_BLOCK_BOUNDARY;
-    let (mut state, mut bytes, mut length) = (DecompressorOxide::new(), vec![0; declared_size + 1], 0);
+    let mut state = DecompressorOxide::new();
+    let mut bytes = vec![0; declared_size + 1];
+    let mut length = 0;
     for _ in 0..32 + declared_size / 1024 {
         let (status, read, written) = decompress(&mut state, packed, &mut bytes, length, flags);
-        (packed, length) = (&packed[read..], length + written);
+        packed = &packed[read..];
+        length = length + written;
         match status {
             TINFLStatus::BlockBoundary => {}
             TINFLStatus::Done => {

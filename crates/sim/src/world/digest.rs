@@ -29,7 +29,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         for (node, runtime) in self.nodes.iter().enumerate() {
             let node = NodeId::from(node);
             bytes = self.protocol.append_state_bytes(DigestPart::Slot(node), bytes);
-            let (local, drift) = (runtime.skew.local_time(self.now), runtime.skew.drift);
+            let local = runtime.skew.local_time(self.now);
+            let drift = runtime.skew.drift;
             bytes = append_serialized(
                 &NodePart { clock: &runtime.clock, stream: &runtime.stream, local, drift },
                 bytes,

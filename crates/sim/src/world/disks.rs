@@ -108,7 +108,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.events += 1;
         self.record_event(node, EventKind::Blocked, None, trace);
         if let Some(trace) = trace {
-            let (when, inputs, event) = (self.when(), self.inputs, Some(self.events));
+            let when = self.when();
+            let inputs = self.inputs;
+            let event = Some(self.events);
             let line = StoryLine::new(&BLOCKED, vec![node.into()]);
             trace.push_story(StoryRecord { when, inputs, event, node: Some(node), line });
         }

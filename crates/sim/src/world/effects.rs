@@ -60,7 +60,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.apply_each(
             |left| &mut left.invoked,
             |world, mut operation| {
-                (operation.invoked, operation.events.0) = (world.now, world.events);
+                operation.invoked = world.now;
+                operation.events.0 = world.events;
                 world.history.push(operation);
             },
         );
@@ -72,7 +73,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         if let Some(trace) = trace
             && !(told.is_empty() && self.protocol.pending_effects().lines.is_empty())
         {
-            let (when, inputs, event) = (self.when(), self.inputs, Some(self.events));
+            let when = self.when();
+            let inputs = self.inputs;
+            let event = Some(self.events);
             for line in self.protocol.pending_effects().lines.drain(..).chain(told) {
                 trace.push_story(StoryRecord { when, inputs, event, node: Some(node), line });
             }
@@ -176,7 +179,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     /// Records a node's appearance in the trace if it has changed.
     pub(super) fn record_appearance(&self, node: NodeId, trace: &mut OptionalTrace) {
         let Some(trace) = trace.as_deref_mut().and_then(Trace::if_detailed) else { return };
-        let (glyph, health) = (self.protocol.glyph(node), self.protocol.health(node));
+        let glyph = self.protocol.glyph(node);
+        let health = self.protocol.health(node);
         trace.push_appearance(AppearanceChange {
             at: self.now,
             events: self.events,
@@ -214,7 +218,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         let slot = self.nodes[node.index()].timer_slot_mut(place);
         slot.set = Some(set);
         if slot.queued == 0 || slot.queued_due > set.due {
-            (slot.queued, slot.queued_due) = (set.seq, set.due);
+            slot.queued_due = set.due;
+            slot.queued = set.seq;
             self.queue.push(set.due, set.seq, QueuedEvent::Timer(node, place));
         }
     }
@@ -297,10 +302,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                     Some((after, loss)) => (self.now + after, DeliveryStatus::Lost(loss)),
                     None => (due, DeliveryStatus::Flying),
                 };
-                let (face, label) = (
-                    self.protocol.message_style(message),
-                    self.protocol.message_label(message).into_boxed_str(),
-                );
+                let face = self.protocol.message_style(message);
+                let label = self.protocol.message_label(message).into_boxed_str();
                 let sent = self.now;
                 trace.push_message(MessageRecord {
                     name,
@@ -360,7 +363,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     pub(super) fn schedule_delivery(&mut self, slot: u32, due: Micros) {
         let seq = self.queue.next_seq();
         if let Some(flight) = &mut self.flights[slot as usize] {
-            (flight.seq, flight.due) = (seq, due);
+            flight.seq = seq;
+            flight.due = due;
             self.queue.push(due, seq, QueuedEvent::Flight(slot));
         }
     }

@@ -135,7 +135,8 @@ impl<T> Engine<T> {
         names: Vec<String>,
         typed: T,
     ) -> Self {
-        let (node_count, faulty) = (infos.len(), network.config.loss > 0);
+        let node_count = infos.len();
+        let faulty = network.config.loss > 0;
         let mut queue = Queue::default();
         for node in 0..node_count {
             let seq = queue.next_seq();
@@ -264,7 +265,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                     match slot.set {
                         Some(set) if ours && set.seq == key.seq => return Some(key),
                         Some(set) if ours => {
-                            (slot.queued, slot.queued_due) = (set.seq, set.due);
+                            slot.queued_due = set.due;
+                            slot.queued = set.seq;
                             self.queue.pop();
                             self.queue.push(set.due, set.seq, key.due);
                         }
@@ -351,7 +353,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     /// crashed, the message is lost.
     fn arrive(&mut self, slot: u32, key: QueueEntry, trace: &mut OptionalTrace) {
         let Some(flight) = &self.flights[slot as usize] else { return };
-        let (node, call) = (flight.name.to, HandlerCall::Message(flight.name.from, slot));
+        let node = flight.name.to;
+        let call = HandlerCall::Message(flight.name.from, slot);
         match self.health_for(node, call, trace) {
             Health::Paused => self.nodes[node.index()].backlog.push(key),
             Health::Crashed => {

@@ -21,7 +21,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         let numbers = self.flights.iter().map(|flight| flight.as_ref().map_or(0, |flight| flight.number));
         for slot in sorted_indices(numbers) {
             let Some(flight) = &self.flights[slot] else { continue };
-            let (name, number, old) = (flight.name, flight.number, flight.due);
+            let name = flight.name;
+            let number = flight.number;
+            let old = flight.due;
             let free_at = &mut free_at[name.from.index() * count + name.to.index()];
             // A message whose time has passed has reached a paused node, and keeps its place in the backlog.
             if old < self.now && *free_at <= self.now + 1 {

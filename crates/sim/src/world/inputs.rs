@@ -237,7 +237,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                     self.faults.byzantine.insert(*node);
                 }
                 let now = self.protocol.byzantine_fault(*node);
-                let (changed, way) = (before != now, now.map(|fault| tr(fault.label).into()));
+                let changed = before != now;
+                let way = now.map(|fault| tr(fault.label).into());
                 let said = if way.is_some() { &BYZANTINE } else { &HONEST };
                 self.narrate_if_changed(
                     changed,
@@ -408,7 +409,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                     let slot = self.nodes[node.index()].timer_slot_mut(place);
                     let Some(set) = &mut slot.set else { continue };
                     set.seq = seq;
-                    (slot.queued, slot.queued_due) = (seq, self.now);
+                    slot.queued_due = self.now;
+                    slot.queued = seq;
                 }
                 QueuedEvent::Start(_) | QueuedEvent::Disconnect(..) => {}
             }
@@ -479,7 +481,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             runtime.timers.iter().enumerate().filter_map(|(i, a)| Some((i, a.set?))).collect();
         for (place, set) in running {
             let left = old.local_duration(set.due.saturating_sub(now));
-            let (left, whole) = (skew.true_duration(left), skew.true_duration(old.local_duration(set.whole)));
+            let left = skew.true_duration(left);
+            let whole = skew.true_duration(old.local_duration(set.whole));
             let seq = self.queue.next_seq();
             self.arm_timer(node, place as u16, ArmedTimer { due: now + left, whole, seq, by: set.by });
         }
@@ -493,7 +496,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     fn set(&mut self, key: &str, value: i64, trace: &mut OptionalTrace) -> bool {
         self.remember_risks();
-        let (before, held) = (self.setting(key), self.protocol.holds_messages());
+        let before = self.setting(key);
+        let held = self.protocol.holds_messages();
         if self.protocol.set_setting(key, value) {
             self.network.usual = self.protocol.delay_rules();
         } else {
@@ -549,7 +553,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         trace: &mut OptionalTrace,
     ) -> bool {
         let Some(flight) = &self.flights[slot as usize] else { return false };
-        let (number, due) = (flight.number, to(flight.due, self.now));
+        let number = flight.number;
+        let due = to(flight.due, self.now);
         let changed = due != flight.due;
         if changed && due != Micros::MAX {
             self.schedule_delivery(slot, due);

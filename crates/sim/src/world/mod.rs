@@ -50,14 +50,18 @@ impl<P: ProtocolView> std::fmt::Debug for World<P> {
 impl<P: ProtocolView> World<P> {
     /// Creates a world at time 0, before its nodes have booted.
     pub fn new(config: P::Config, network: NetworkConfig, seed: u64) -> Self {
-        let (mut infos, mut kinds, mut names, mut disks) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        let mut infos = Vec::new();
+        let mut kinds = Vec::new();
+        let mut names = Vec::new();
+        let mut disks = Vec::new();
         for spec in P::roster(&config) {
             infos.push(NodeRoleAndPosition { role: spec.role, place: spec.place });
             kinds.push(spec.kind);
             names.push(spec.name);
             disks.push(spec.disk);
         }
-        let (usual, held) = (P::delay_rules(&config), P::holds_messages(&config));
+        let usual = P::delay_rules(&config);
+        let held = P::holds_messages(&config);
         let network = Network { config: network, usual, held, ..Network::default() };
         let clocks: Vec<_> =
             (0..names.len()).map(|node| P::initial_clock_skew(node.into(), &config)).collect();

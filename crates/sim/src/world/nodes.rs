@@ -71,7 +71,8 @@ impl<P: ProtocolView> ProtocolState<P> {
 
     pub(super) fn node_context(&self, me: NodeId) -> NodeContext<'_, P> {
         let slot = self.slot(me);
-        let (kind, config) = (self.kinds[me.index()], &self.config);
+        let kind = self.kinds[me.index()];
+        let config = &self.config;
         NodeContext {
             me,
             kind,
@@ -133,7 +134,8 @@ impl<P: ProtocolView> Callee<'_, P> {
         let command = effects.command.take();
         effects.sends.clear();
         effects.outbox.receivers.clear();
-        (effects.outbox.listening, effects.outbox.next_operation) = (listening, next_operation);
+        effects.outbox.listening = listening;
+        effects.outbox.next_operation = next_operation;
         let mut cx = Context {
             me: self.node,
             now,
@@ -228,7 +230,8 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
     }
 
     fn call_handler(&mut self, node: NodeId, call: HandlerCall, mut local: HandlerCallContext) {
-        let (idle, place) = (std::mem::take(&mut local.idle), node.index());
+        let idle = std::mem::take(&mut local.idle);
+        let place = node.index();
         let message = match call {
             HandlerCall::Message(_, slot) => self.messages[slot as usize].take(),
             _ => None,
@@ -333,7 +336,8 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         report: &mut PropertyReport,
     ) {
         let MonitoredEvent { when, node, own, clock, faulty, faults, occasion, runtimes } = moment;
-        let (slots, config) = (&self.slots, &self.config);
+        let slots = &self.slots;
+        let config = &self.config;
         let seen = MonitorContext {
             when,
             node,

@@ -36,7 +36,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     }
 
     fn distinct_causes(&self, is_wanted: &dyn Fn(&Risk) -> bool) -> Vec<Cause> {
-        let (mut ids, mut causes) = (Vec::new(), Vec::new());
+        let mut ids = Vec::new();
+        let mut causes = Vec::new();
         for risk in self.risks() {
             if is_wanted(&risk) && !ids.contains(&risk.id) {
                 ids.push(risk.id);

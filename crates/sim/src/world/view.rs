@@ -43,7 +43,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     }
 
     fn node_frame(&self, i: usize) -> NodeFrame {
-        let (id, runtime, info) = (NodeId::from(i), &self.nodes[i], &self.infos[i]);
+        let id = NodeId::from(i);
+        let runtime = &self.nodes[i];
+        let info = &self.infos[i];
         NodeFrame {
             id,
             kind: info.role,
@@ -134,7 +136,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     /// See [`Sim::verdicts`].
     fn verdicts(&self) -> Vec<Verdict> {
-        let (all, risks) = (0..self.protocol.properties().len(), self.current_risks());
+        let all = 0..self.protocol.properties().len();
+        let risks = self.current_risks();
         all.filter(|i| self.protocol.is_property_enabled(*i)).map(|i| self.verdict(i, &risks)).collect()
     }
 

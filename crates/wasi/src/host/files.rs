@@ -134,7 +134,9 @@ pub fn free_orphans(host: &mut Host, call: &mut Call) {
 
 /// Describes a file or a directory, or else a stream.
 pub fn filestat(disk: &Disk, inode: Option<Inode>) -> [u64; 8] {
-    let (device, links, time) = (0, 1, clock::START_NS);
+    let device = 0;
+    let links = 1;
+    let time = clock::START_NS;
     let (inode, file_type, size) =
         inode.map_or((0, CHARACTER_DEVICE, 0), |inode| (inode, file_type(disk, inode), size(disk, inode)));
     [device, inode, file_type, links, size, time, time, time]

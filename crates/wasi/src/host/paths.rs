@@ -15,7 +15,8 @@ const RIGHT_TO_WRITE: u64 = 1 << 6;
 pub fn path_open(host: &mut Host, call: &mut Call) -> Result {
     let [fd, _lookup, path, length, open_flags, rights, _inherited, fd_flags, result] = call.arguments;
     let path = resolve(host, call, [fd, path, length])?;
-    let (append, writable) = (fd_flags & files::APPEND != 0, rights & RIGHT_TO_WRITE != 0);
+    let append = fd_flags & files::APPEND != 0;
+    let writable = rights & RIGHT_TO_WRITE != 0;
     let descriptor = match device(&path) {
         Some(device) => device,
         None => match open(&mut host.disk, &path, open_flags)? {
@@ -55,7 +56,8 @@ pub fn path_unlink_file(host: &mut Host, call: &mut Call) -> Result {
 
 pub fn path_rename(host: &mut Host, call: &mut Call) -> Result {
     let [_, _, _, fd, path, length, ..] = call.arguments;
-    let (from, to) = (first_path(host, call)?, resolve(host, call, [fd, path, length])?);
+    let from = first_path(host, call)?;
+    let to = resolve(host, call, [fd, path, length])?;
     call.charge_bytes((host.disk.descendants(&from).count() * limits::PATH_BYTES) as u64);
     host.disk.rename(&from, &to)?;
     files::free_orphans(host, call);

@@ -23,7 +23,8 @@ pub fn poll_oneoff(host: &mut Host, call: &mut Call) -> Result {
     let [subscriptions, events, count, result, ..] = call.arguments;
     let now_ns = host.clock.read();
     let since_ns = host.wait.take().map_or(now_ns, |wait| wait.since_ns);
-    let (mut ready, mut deadlines) = (0, Vec::new());
+    let mut ready = 0;
+    let mut deadlines = Vec::new();
     for [user_data, kind, fd, timeout, _precision, flags] in call.read_records(subscriptions, count)? {
         let kind = kind as u8;
         let is_ready = match kind {

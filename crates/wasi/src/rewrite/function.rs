@@ -29,9 +29,13 @@ pub fn rewrite(
     let locals = validator.len_locals();
     let scratch = Scratch { i32: locals, f32: locals + 1, f64: locals + 2 };
 
-    let (original, base) = (body.as_bytes(), body.range().start);
-    let (mut code, mut meter, mut jumps) = (Vec::new(), Meter::new(), Jumps::default());
-    let (mut operands_max, mut after_small_constant) = (0, false);
+    let original = body.as_bytes();
+    let base = body.range().start;
+    let mut code = Vec::new();
+    let mut meter = Meter::new();
+    let mut jumps = Jumps::default();
+    let mut operands_max = 0;
+    let mut after_small_constant = false;
     runtime.on_entry(&mut InstructionSink::new(&mut code), index);
     let mut operators = body.get_operators_reader()?;
     while !operators.eof() {

@@ -41,7 +41,8 @@ impl Runtime {
     }
 
     fn find(outline: &Outline) -> Option<Self> {
-        let (procedure, go_function) = (FuncType::new([], []), FuncType::new([I32], [I32]));
+        let procedure = FuncType::new([], []);
+        let go_function = FuncType::new([I32], [I32]);
         let body =
             |index, wanted| outline.function(index).filter(|(ty, _)| *ty == wanted).map(|(_, body)| body);
 

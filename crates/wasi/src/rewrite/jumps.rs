@@ -41,7 +41,8 @@ impl Jumps {
             (Seen::Selector(at), Operator::BrTable { targets }) => {
                 let labels = targets.targets().flatten().chain([targets.default()]);
                 self.table = labels.map(|label| depth - label).collect();
-                (self.loop_depth, self.open_depth) = (at, depth);
+                self.loop_depth = at;
+                self.open_depth = depth;
             }
             (_, Operator::I32Const { value }) => self.seen = Seen::Constant(*value),
             (Seen::Constant(value), Operator::LocalSet { local_index: 0 }) => self.seen = Seen::Target(value),

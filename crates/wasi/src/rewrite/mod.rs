@@ -108,7 +108,8 @@ impl<'a> Rewriter<'a> {
 
 /// Appends the function that refuels, which has the same type as `entry`.
 fn function_section(outline: &Outline, entry: u32) -> FunctionSection {
-    let (mut section, types) = (FunctionSection::new(), &outline.body_types);
+    let mut section = FunctionSection::new();
+    let types = &outline.body_types;
     for &ty in types.iter().chain(types.get(entry as usize - outline.imports.len())) {
         section.function(ty);
     }

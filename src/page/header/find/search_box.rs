@@ -14,10 +14,13 @@ use yew::prelude::*;
 /// The search field, with the results below it.
 #[component]
 pub fn SearchBox() -> Html {
-    let (query, chosen, field) = (use_state(query_in_address), use_state(|| 0_usize), use_node_ref());
+    let query = use_state(query_in_address);
+    let chosen = use_state(|| 0_usize);
+    let field = use_node_ref();
     let finder = use_state(|| None::<Result<Finder, LoadError>>);
     {
-        let (field, asked) = (field.clone(), query.clone());
+        let field = field.clone();
+        let asked = query.clone();
         use_effect_with((), move |()| {
             if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| !asked.is_empty()) {
                 field.set_value(&asked);
@@ -42,7 +45,8 @@ pub fn SearchBox() -> Html {
         Callback::from(move |_: FocusEvent| spawn_local(load(finder.clone())))
     });
     let oninput = {
-        let (query, chosen) = (query.setter(), chosen.setter());
+        let query = query.setter();
+        let chosen = chosen.setter();
         Callback::from(move |event: InputEvent| {
             query.set(event.target_unchecked_into::<HtmlInputElement>().value());
             chosen.set(0);
@@ -54,7 +58,10 @@ pub fn SearchBox() -> Html {
     };
     let hrefs: Vec<String> = shown.iter().map(|entry| entry.href.clone()).collect();
     let onkeydown = {
-        let (query, chosen, at, field) = (query.setter(), chosen.setter(), *chosen, field.clone());
+        let query = query.setter();
+        let at = *chosen;
+        let chosen = chosen.setter();
+        let field = field.clone();
         Callback::from(move |event: KeyboardEvent| {
             let last = hrefs.len().saturating_sub(1);
             match event.key().as_str() {

@@ -31,7 +31,8 @@ pub fn entries() -> Vec<(SearchEntry, SearchResult)> {
         entries.push((sought, SearchResult { title: title.to_owned(), about, href }));
     };
     for (card, contents) in labs::cards().zip(labs::contents()) {
-        let (also, both) = (tr(contents.also), contents.also);
+        let also = tr(contents.also);
+        let both = contents.also;
         add(
             tr(card.title),
             card.title,
@@ -87,10 +88,8 @@ pub fn entries() -> Vec<(SearchEntry, SearchResult)> {
 
 /// Returns the title, keywords, description and URL of each page that is neither a lab nor a lesson.
 fn tools() -> [(&'static str, &'static str, &'static str, &'static str); 8] {
-    let (exercises, logs) = (
-        t!("exercises exam quiz worksheet"),
-        "ShiViz GoVector Jepsen Maelstrom Porcupine OpenTelemetry OTLP Jaeger Zipkin 6.824 6.5840",
-    );
+    let exercises = t!("exercises exam quiz worksheet");
+    let logs = "ShiViz GoVector Jepsen Maelstrom Porcupine OpenTelemetry OTLP Jaeger Zipkin 6.824 6.5840";
     [
         (t!("Practice"), exercises, t!("Exercises"), "#/practice"),
         (t!("Make an exam"), exercises, t!("Exercises"), "#/exam"),

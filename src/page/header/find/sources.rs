@@ -83,7 +83,9 @@ fn rules() -> Vec<(SearchEntry, SearchResult)> {
     let mut entries = Vec::new();
     for (card, rules) in labs::cards().zip(labs::rules()) {
         for rule in rules {
-            let (lab, label, about) = (tr(card.title), tr(rule.label), tr(rule.about));
+            let lab = tr(card.title);
+            let label = tr(rule.label);
+            let about = tr(rule.about);
             let sought =
                 SearchEntry { title: format!("{label} {}", rule.label), also: format!("{lab} {about}") };
             let about = format!("{} · {about}", t!("Rule in {lab}", lab));

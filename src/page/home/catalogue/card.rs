@@ -26,7 +26,8 @@ const FIRST: &str = "Foundations";
 
 /// Returns all topics, in registry order.
 pub fn all_topics() -> Vec<Topic> {
-    let (english, lessons) = (lessons::topics(), lessons::contents());
+    let english = lessons::topics();
+    let lessons = lessons::contents();
     let with = |topic: &str, lab: &str| {
         let own = lessons.iter().zip(&english).filter(|(heading, of)| **of == topic && heading.lab == lab);
         own.map(|(heading, _)| heading.clone()).collect::<Vec<_>>()

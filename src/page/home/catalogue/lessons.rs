@@ -26,7 +26,8 @@ fn Lessons() -> Html {
         listed.filter(|(_, (_, exam))| *exam || !*short).map(|(heading, _)| heading).collect();
     let minutes: u32 = shown.iter().map(|heading| heading.minutes).sum();
     let choice = |wanted: bool, label: &'static str| {
-        let (pressed, set) = (*short == wanted, short.setter());
+        let pressed = *short == wanted;
+        let set = short.setter();
         let onclick = Callback::from(move |_: MouseEvent| set.set(wanted));
         html! { <button class="btn" aria-pressed={pressed.to_string()} {onclick}>{ label }</button> }
     };

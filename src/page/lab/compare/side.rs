@@ -75,20 +75,16 @@ impl ComparePage {
 
     /// Renders this side's values for the settings that differ between the two sides.
     fn differing(&self, side: Side) -> Html {
-        let (own, other) = (
-            self.playback.player_at_last_panel_refresh(side).clone(),
-            self.playback.player_at_last_panel_refresh(side.other()).clone(),
-        );
+        let own = self.playback.player_at_last_panel_refresh(side).clone();
+        let other = self.playback.player_at_last_panel_refresh(side.other()).clone();
         let version = self.playback.revision_at_last_panel_refresh();
         memo_view_by_version((version, side as u64), move || differing(&own.get(), &other.get()))
     }
 
     /// Renders the run's statistics, property verdicts and milestones.
     fn facts(&self, side: Side) -> Html {
-        let (own, other) = (
-            self.playback.player_at_last_panel_refresh(side).clone(),
-            self.playback.player_at_last_panel_refresh(side.other()).clone(),
-        );
+        let own = self.playback.player_at_last_panel_refresh(side).clone();
+        let other = self.playback.player_at_last_panel_refresh(side.other()).clone();
         let dispatch = self.dispatch[side as usize].clone();
         let version = self.playback.revision_at_last_panel_refresh();
         // The statistics also depend on the displayed time, which can advance without any events.
@@ -110,8 +106,10 @@ fn differing(own: &Player, other: &Player) -> Html {
 }
 
 fn facts(own: &PlayerHandle, other: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
-    let (own, other) = (own.get(), other.get());
-    let (mine, theirs) = (rows(&own.run_stats()), rows(&other.run_stats()));
+    let own = own.get();
+    let other = other.get();
+    let mine = rows(&own.run_stats());
+    let theirs = rows(&other.run_stats());
     let asked = !own.world().client_operations().is_empty() || !other.world().client_operations().is_empty();
     let counts = mine.iter().zip(&theirs).filter(|(row, _)| asked || !row.of_clients);
     html! {
@@ -208,12 +206,15 @@ fn verdicts(own: &Player, other: &Player) -> Html {
 
 /// Renders the latest milestones, newest first.
 fn milestones(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (trace, names, glossary) = (player.trace(), player.node_titles(), labs::words_of(player.lab()));
+    let trace = player.trace();
+    let names = player.node_titles();
+    let glossary = labs::words_of(player.lab());
     let end = trace.story_index_after(player.current_instant());
     let told = trace.story_lines(0..end).rev();
     let told = told.filter(|(_, line)| line.line.milestone.is_some()).take(MILESTONES);
     let line = |(place, line): (usize, &netsplit_sim::StoryRecord)| {
-        let (when, time) = (line.when, seconds(line.when.at));
+        let when = line.when;
+        let time = seconds(line.when.at);
         let go = dispatch.reform(move |_: MouseEvent| Msg::Seek(when));
         html! {
             <li key={place} class="tale milestone">

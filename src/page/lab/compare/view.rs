@@ -58,10 +58,14 @@ impl ComparePage {
 
     fn header(&self) -> Html {
         let player = self.playback.player_at_last_panel_refresh(Side::Left).clone();
-        let (title, dispatch) = (self.title(), self.dispatch[0].clone());
-        let (notes, version) = (self.shown.notes_button_text(), self.shown.memo_key());
+        let title = self.title();
+        let dispatch = self.dispatch[0].clone();
+        let notes = self.shown.notes_button_text();
+        let version = self.shown.memo_key();
         memo_view_by_version((self.playback.revision_at_last_panel_refresh(), version), move || {
-            let (page, title, buttons) = (RunPage::Comparison, title.clone(), Html::default());
+            let page = RunPage::Comparison;
+            let title = title.clone();
+            let buttons = Html::default();
             run_header_view(
                 RunHeader { page, title, notes, buttons, menu: Html::default() },
                 &player.get(),

@@ -53,7 +53,8 @@ impl LoadedLabPanels {
         playback: &Playback,
         lesson: Option<&dyn ActiveLesson>,
     ) {
-        let (lab, visit) = (playback.player().lab(), ExerciseVisit::of(address));
+        let lab = playback.player().lab();
+        let visit = ExerciseVisit::of(address);
         let lessons = lesson.map(ActiveLesson::topic_lessons);
         let is_homework = visit.as_ref().is_some_and(|visit| visit.exercise.starts_with("#/homework"));
         if is_homework || lab.program().is_some() || lessons.as_ref().is_some_and(Vec::is_empty) {

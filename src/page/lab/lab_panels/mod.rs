@@ -152,7 +152,8 @@ impl LoadedLabPanels {
     }
 
     fn open_tab(&mut self, tab: usize) {
-        (self.tab, self.are_panels_open) = (Some(tab), true);
+        self.tab = Some(tab);
+        self.are_panels_open = true;
     }
 
     /// Brings an incident's card into sight when its scene starts to play.
@@ -173,7 +174,8 @@ impl LabPanels for LoadedLabPanels {
         self.join_topic(address, playback, lesson);
         self.follow_query(address, playback);
         self.tester = test::CREATE.get().and_then(|create| {
-            let (dispatch, close_panels) = (self.dispatch.clone(), self.close_panels.clone());
+            let dispatch = self.dispatch.clone();
+            let close_panels = self.close_panels.clone();
             create(
                 test::Callbacks { send: self.happens.reform(Event::Test), dispatch, close_panels },
                 playback,

@@ -58,10 +58,12 @@ impl LoadedLabPanels {
             Some(lesson) if lesson.has_all_controls() => RunPage::Lesson,
             Some(_) => RunPage::GuidedLesson,
         };
-        let (notes, dispatch, happens) =
-            (self.shown.notes_button_text(), self.dispatch.clone(), self.happens.clone());
+        let notes = self.shown.notes_button_text();
+        let dispatch = self.dispatch.clone();
+        let happens = self.happens.clone();
         let topic = self.topic.clone();
-        let (diagram, panels) = (self.is_diagram_open, self.are_panels_open);
+        let diagram = self.is_diagram_open;
+        let panels = self.are_panels_open;
         let algorithm = panels && self.tab == Some(panels::ALGORITHM);
         let flags = u64::from(algorithm) << 2 | u64::from(diagram) << 1 | u64::from(panels);
         let version = (self.shown.memo_key() << 2 | page as u64) << 3 | flags;

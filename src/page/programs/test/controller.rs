@@ -148,8 +148,11 @@ impl Controller {
         let Some((module, bytes)) = Module::find(hash).zip(open::bytes(hash)) else { return };
         let job = Job::new(self.card.lab.clone(), session.clone(), module.program.clone());
         self.runner = Some(Runner::start(job, &bytes, self.callbacks.send.reform(|()| Event::Updated)));
-        (self.card.session, self.card.state) = (Some(session), State::Searching(None));
-        (self.card.is_copied, self.is_automatic, self.wants_scroll) = (false, false, true);
+        self.card.session = Some(session);
+        self.card.state = State::Searching(None);
+        self.card.is_copied = false;
+        self.is_automatic = false;
+        self.wants_scroll = true;
     }
 
     fn cancel(&mut self, playback: &mut Playback) {
@@ -197,7 +200,9 @@ impl Controller {
             let violation = outcome.summary.failure.as_ref().map_or("", |failure| &failure.message);
             playback.announce_to_screen_reader(format!("{headline} {violation}"));
         }
-        (self.runner, self.card.state, self.wants_scroll) = (None, State::Ended(outcome), true);
+        self.runner = None;
+        self.card.state = State::Ended(outcome);
+        self.wants_scroll = true;
     }
 }
 

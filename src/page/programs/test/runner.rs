@@ -66,7 +66,8 @@ impl Runner {
             );
             return self.deliver(vec![Update::Ended(Err(why.to_owned()))]);
         };
-        let (mut work, runner) = (job.begin(), Rc::downgrade(self));
+        let mut work = job.begin();
+        let runner = Rc::downgrade(self);
         spawn_local(async move {
             loop {
                 TimeoutFuture::new(0).await;

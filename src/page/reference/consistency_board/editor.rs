@@ -28,7 +28,8 @@ impl BoardPage {
         let copied = link.clone();
         // The current URL already encodes the board.
         let copy = Callback::from(move |_: MouseEvent| {
-            let (link, address) = (copied.clone(), platform::full_address(&platform::hash()));
+            let link = copied.clone();
+            let address = platform::full_address(&platform::hash());
             platform::copy_then(&address, move || link.send_message(Event::Copied));
         });
         let opened = link.callback(Event::File);
@@ -100,7 +101,8 @@ impl BoardPage {
     }
 
     fn step(&self, link: &Scope<Self>, bar: usize, place: usize, step: &Step) -> Html {
-        let (key, writes) = (step.key().clone(), step.writes());
+        let key = step.key().clone();
+        let writes = step.writes();
         let with = |to: Step| change(link, move |board| board.bars[bar].steps[place] = to.clone());
         let newest = self.board.written(&key).pop();
         let turn = if writes {
@@ -124,8 +126,8 @@ impl BoardPage {
         });
         let on_value = typed(Board::rewrite);
         let found = |value: Option<Rc<str>>| {
-            let (chosen, name) =
-                (step.value() == value.as_ref(), value.as_ref().map_or(t!("null"), |value| value).to_owned());
+            let chosen = step.value() == value.as_ref();
+            let name = value.as_ref().map_or(t!("null"), |value| value).to_owned();
             html! {
                 <button key={name.clone()} class="btn" aria-pressed={chosen.to_string()} onclick={with(Step::Read(key.clone(), value))}>{ name }</button>
             }

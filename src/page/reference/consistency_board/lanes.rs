@@ -45,7 +45,8 @@ impl BoardPage {
     }
 
     fn bar(&self, chart: &BoardChart, place: usize, link: &Scope<Self>) -> Html {
-        let ((x, y, width), bar) = (chart.bar(&self.board, place), &self.board.bars[place]);
+        let (x, y, width) = chart.bar(&self.board, place);
+        let bar = &self.board.bars[place];
         let part = self.judgements.as_ref().and_then(|judgements| judgements.part.as_ref());
         let blamed = part.is_some_and(|part| part.bars.contains(&place));
         let writes = if bar.steps.iter().all(Step::writes) { "writes" } else { "reads" };

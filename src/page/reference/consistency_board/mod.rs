@@ -167,7 +167,8 @@ impl Component for BoardPage {
             Event::Draws(writes) => self.draws_writes = writes,
             Event::Undo => {
                 let Some(before) = self.before.pop() else { return false };
-                (self.board, self.selected) = (before, None);
+                self.board = before;
+                self.selected = None;
                 self.recheck_and_update_url(ctx);
             }
             Event::Ask(model) => {
@@ -175,7 +176,8 @@ impl Component for BoardPage {
                 self.recheck_and_update_url(ctx);
             }
             Event::Example(place) => {
-                (self.model, self.selected) = (EDGES[place].stronger, None);
+                self.model = EDGES[place].stronger;
+                self.selected = None;
                 self.alter(ctx, example(place));
                 // On a phone, the model hierarchy is far below the bars.
                 if platform::media("(max-width: 900px)") {
@@ -245,7 +247,8 @@ impl BoardPage {
 
     /// Checks the board again, after a short delay if it is large, and updates the URL.
     fn recheck_and_update_url(&mut self, ctx: &Context<Self>) {
-        (self.copied, self.wait) = (false, None);
+        self.copied = false;
+        self.wait = None;
         // Always keep an empty lane to draw in.
         let busy = |client: usize| self.board.bars.iter().any(|bar| bar.client == client);
         if self.board.clients.len() < 2 || busy(self.board.clients.len() - 1) {

@@ -69,7 +69,8 @@ fn heading(text: &str, side: &'static str, x: f64) -> Html {
 
 /// Returns the two endpoints of an edge, in pixels.
 fn ends(edge: &Edge) -> [(f64, f64); 2] {
-    let ((x, y, _), (to_x, to_y, _)) = (place(edge.stronger), place(edge.weaker));
+    let (x, y, _) = place(edge.stronger);
+    let (to_x, to_y, _) = place(edge.weaker);
     [(x, y + HEIGHT / 2.0), (to_x, to_y - HEIGHT / 2.0)]
 }
 
@@ -82,7 +83,8 @@ fn line(edge: &Edge) -> Html {
 /// the list of examples instead.
 fn dot(place: usize, edge: &Edge, link: &Scope<BoardPage>) -> Html {
     let [(x, y), (to_x, to_y)] = ends(edge);
-    let (x, y) = (px(f64::midpoint(x, to_x)), px(f64::midpoint(y, to_y)));
+    let x = px(f64::midpoint(x, to_x));
+    let y = px(f64::midpoint(y, to_y));
     html! {
         <g key={place} class="board-dot" aria-hidden="true" data-edge={place.to_string()} onclick={link.callback(move |_| Event::Example(place))}>
             <title>{ tr(edge.title) }</title>

@@ -34,7 +34,8 @@ impl BoardPage {
         if event.button() != 0 || !event.is_primary() {
             return;
         }
-        let (at, touch) = (self.point(event), event.pointer_type() == "touch");
+        let at = self.point(event);
+        let touch = event.pointer_type() == "touch";
         let hit = self.hit(at, touch);
         let tick = self.chart().tick_at(at.0);
         let from = match hit {
@@ -69,7 +70,9 @@ impl BoardPage {
                 let _ = element.set_pointer_capture(drag.pointer);
             }
         }
-        let (tick, hit, from) = (chart.tick_at(at.0), drag.hit, drag.from);
+        let tick = chart.tick_at(at.0);
+        let hit = drag.hit;
+        let from = drag.from;
         let mut board = drag.before.clone();
         match hit {
             Hit::Bar(place) => {
@@ -127,9 +130,12 @@ impl BoardPage {
     /// Handles a key press on a bar: arrow keys move it, Shift+arrow resizes it and Delete removes it.
     pub(super) fn on_key_down(&mut self, ctx: &Context<Self>, place: usize, event: &KeyboardEvent) -> bool {
         let Some(bar) = self.board.bars.get(place) else { return false };
-        let (client, from, to) = (bar.client, bar.from, bar.end());
+        let client = bar.client;
+        let from = bar.from;
+        let to = bar.end();
         let mut board = self.board.clone();
-        let (left, right) = (event.key() == "ArrowLeft", event.key() == "ArrowRight");
+        let left = event.key() == "ArrowLeft";
+        let right = event.key() == "ArrowRight";
         match event.key().as_str() {
             "ArrowLeft" | "ArrowRight" if event.shift_key() => {
                 board.stretch(place, true, if right { to + 1 } else { to.saturating_sub(1) });

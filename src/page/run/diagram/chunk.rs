@@ -42,7 +42,8 @@ struct Kept {
 pub fn VisibleDiagramChunks(props: &ChunksProps) -> Html {
     let kept = use_mut_ref(Kept::default);
     let player = props.player.get();
-    let (trace, edge) = (player.trace(), player.recording_end());
+    let trace = player.trace();
+    let edge = player.recording_end();
     let span = (chunk_span(props.first, props.scale).0, chunk_span(props.last, props.scale).1);
     let (first, end) = events_between(trace, edge, span.0, span.1);
     let highlighter = Highlighter::new(&props.focus, trace, end);

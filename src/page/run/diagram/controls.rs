@@ -96,8 +96,12 @@ struct FindProps {
 fn Find(props: &FindProps) -> Html {
     let missed = use_state_eq(|| false);
     let step = {
-        let (player, query, from) = (props.player.clone(), props.query.clone(), props.from);
-        let (dispatch, follow, missed) = (props.dispatch.clone(), props.follow.clone(), missed.clone());
+        let player = props.player.clone();
+        let query = props.query.clone();
+        let from = props.from;
+        let dispatch = props.dispatch.clone();
+        let follow = props.follow.clone();
+        let missed = missed.clone();
         move |forward: bool| {
             let found = {
                 let player = player.get();
@@ -122,14 +126,17 @@ fn Find(props: &FindProps) -> Html {
         }
     };
     let oninput = {
-        let (find, missed) = (props.find.clone(), missed.clone());
+        let find = props.find.clone();
+        let missed = missed.clone();
         Callback::from(move |event: InputEvent| {
             missed.set(false);
             find.emit(event.target_unchecked_into::<HtmlInputElement>().value().into());
         })
     };
     let onkeydown = {
-        let (step, find, empty) = (step.clone(), props.find.clone(), props.query.is_empty());
+        let step = step.clone();
+        let find = props.find.clone();
+        let empty = props.query.is_empty();
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
             "Enter" if !empty => {
                 event.prevent_default();

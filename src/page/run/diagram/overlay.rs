@@ -65,7 +65,8 @@ fn message_line(player: &Player, window: Window, lanes: &Lanes, n: u64, class: &
     };
     let edge = (player.recording_end().at as f64).max(t0);
     let share = if t1 > edge { (edge - t0) / (t1 - t0) } else { 1.0 };
-    let (x1, y1) = (window.x(t0 + (t1 - t0) * share), y0 + (y1 - y0) * share);
+    let x1 = window.x(t0 + (t1 - t0) * share);
+    let y1 = y0 + (y1 - y0) * share;
     let path = format!("M{} {}L{} {}", px(window.x(t0)), px(y0), px(x1), px(y1));
     html! { <path class={class!("st-picked", class)} d={path} /> }
 }

@@ -128,7 +128,8 @@ impl DiagramPointerHandler {
         };
         finger.1 = x;
         if let ([(_, a), (_, b)], Some((spread, scale))) = (&state.down[..], state.spread) {
-            let (middle, distance) = (f64::midpoint(*a, *b), (a - b).abs().max(1.0));
+            let middle = f64::midpoint(*a, *b);
+            let distance = (a - b).abs().max(1.0);
             state.dragged = true;
             drop(state);
             return self.zoom_to(scale * distance / spread, middle);
@@ -263,7 +264,8 @@ fn choose(player: &Player, pick: Pick) -> Vec<Msg> {
     let go = match pick {
         Pick::Event(n) => player.instant_after_event(n).map(Msg::Seek),
         Pick::Message(n) => {
-            let (now, message) = (player.current_instant(), player.trace().message(n));
+            let now = player.current_instant();
+            let message = player.trace().message(n);
             let in_air = |m: &netsplit_sim::MessageRecord| m.sent_by <= now.events && m.ends > now.at;
             match message.filter(|message| !in_air(message)) {
                 Some(message) => player.instant_after_event(message.sent_by).map(Msg::Seek),

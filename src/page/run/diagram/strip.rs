@@ -31,7 +31,8 @@ pub fn DiagramStrip(props: &StripProps) -> Html {
         let _ = event.target_unchecked_into::<Element>().set_pointer_capture(event.pointer_id());
     });
     let onpointermove = {
-        let (grip, set_open) = (grip.clone(), props.set_open.clone());
+        let grip = grip.clone();
+        let set_open = props.set_open.clone();
         Callback::from(move |event: PointerEvent| {
             let held = grip.cast::<Element>().filter(|grip| grip.has_pointer_capture(event.pointer_id()));
             let Some(strip) = held.and_then(|grip| grip.parent_element()) else { return };

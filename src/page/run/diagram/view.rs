@@ -89,11 +89,13 @@ impl DiagramProps {
     /// Returns the factor by which to spread a module's latest exchange, which is often far shorter than the
     /// silence around it. `span` is the time that would otherwise fit into the view.
     fn zoom_for_exchange(&self, span: f64) -> f64 {
-        let (player, latest) = (self.player.get(), self.followed_time(0.0));
+        let player = self.player.get();
+        let latest = self.followed_time(0.0);
         if player.lab().module().is_none() {
             return 1.0;
         }
-        let (from, until) = ((latest - span) as u64, latest as u64 + 1);
+        let from = (latest - span) as u64;
+        let until = latest as u64 + 1;
         let (first, end) = events_between(player.trace(), player.current_instant(), from, until);
         let share = room(player.trace(), first, end) / span;
         [12.0, 4.0, 2.0].into_iter().find(|zoom| zoom * share <= PLAYHEAD - RUN_OUT).unwrap_or(1.0)
@@ -150,9 +152,11 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let hidden = use_state_eq(Rc::<SortedSet<u16>>::default);
     let query = use_state_eq(AttrValue::default);
     let state = use_memo((), |()| RefCell::new(PointerState::default()));
-    let (canvas, svg) = (use_node_ref(), use_node_ref());
+    let canvas = use_node_ref();
+    let svg = use_node_ref();
 
-    let (nodes, branch) = (props.player.get().node_names().len(), props.player.get().current_branch_index());
+    let nodes = props.player.get().node_names().len();
+    let branch = props.player.get().current_branch_index();
     let base = use_memo((branch, props.player.ignoring_revision()), |_| {
         first_scale(props.player.get().world().network_config())
     });
@@ -307,7 +311,8 @@ fn no_room(lanes: u64) -> String {
 fn use_pinned(selection: Option<Selection>, player: &PlayerHandle) -> UseStateHandle<Rc<SortedSet<u16>>> {
     let pinned = use_state_eq(Rc::<SortedSet<u16>>::default);
     let order = use_mut_ref(Vec::<u16>::new);
-    let (set, player) = (pinned.clone(), player.clone());
+    let set = pinned.clone();
+    let player = player.clone();
     use_effect_with(selection, move |selection| {
         let mut order = order.borrow_mut();
         order.retain(|node| set.contains(node));
@@ -391,7 +396,8 @@ struct Picture<'a> {
 
 fn picture(picture: &Picture) -> Html {
     let Picture { props, pointer, id, .. } = picture;
-    let (window, lanes) = (pointer.window, &pointer.lanes);
+    let window = pointer.window;
+    let lanes = &pointer.lanes;
     let (first, last) = window.chunks(flight_max(&props.player));
     let player = props.player.get();
     let now = pointer.playhead_x(props.time);
@@ -472,7 +478,8 @@ impl Picture<'_> {
 
 /// Draws the layer above the events: a veil over the future, highlights, the newest event and the playhead.
 fn over(picture: &Picture, player: &Player, now: f64, edge: f64) -> Html {
-    let (window, lanes) = (picture.pointer.window, &picture.pointer.lanes);
+    let window = picture.pointer.window;
+    let lanes = &picture.pointer.lanes;
     let picked = |pick, class| overlay::selection_overlay(player, window, lanes, pick, class);
     let silence = picture.props.time - window.time(now);
     html! {
@@ -507,7 +514,8 @@ fn silence_label(silence: f64, right: f64) -> Html {
 
 /// Draws the tooltips and labels of the selected and hovered items.
 fn captions(picture: &Picture, player: &Player) -> Html {
-    let (window, lanes) = (picture.pointer.window, &picture.pointer.lanes);
+    let window = picture.pointer.window;
+    let lanes = &picture.pointer.lanes;
     let caption = |pick, selected| {
         overlay::selection_tooltip_view(player, window, lanes, pick, selected, picture.props.cropped())
     };

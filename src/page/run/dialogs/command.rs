@@ -85,8 +85,10 @@ pub fn CommandForm(props: &Props) -> Html {
         }
     };
     let submit = {
-        let (handle, dispatch, target, values) =
-            (props.player.clone(), props.dispatch.clone(), target.clone(), values.clone());
+        let handle = props.player.clone();
+        let dispatch = props.dispatch.clone();
+        let target = target.clone();
+        let values = values.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let msg = match command_input(&handle.get(), command, *target, &values) {

@@ -76,7 +76,8 @@ pub fn ComparisonForm(props: &Props) -> Html {
         });
     }
     let choose = {
-        let (chosen, changes) = (chosen.clone(), changes.clone());
+        let chosen = chosen.clone();
+        let changes = changes.clone();
         Callback::from(move |event: Event| {
             let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             chosen.set(usize::try_from(place).unwrap_or_default());
@@ -94,7 +95,8 @@ pub fn ComparisonForm(props: &Props) -> Html {
     let nothing = matches!(other, Other::Same) && !ready;
     let hint = if nothing { t!("Change at least one rule or setting first.") } else { "" };
     let submit = {
-        let (dispatch, changes) = (props.dispatch.clone(), changes.clone());
+        let dispatch = props.dispatch.clone();
+        let changes = changes.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let changed = || changes.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
@@ -134,7 +136,8 @@ fn settings(
         let param: &'static Param = param;
         let usual = player.world().setting(param.key).unwrap_or(param.default);
         let value = changes.get(param.key).copied().unwrap_or(usual);
-        let (changes, dispatch) = (changes.clone(), dispatch.clone());
+        let changes = changes.clone();
+        let dispatch = dispatch.clone();
         let change = Callback::from(move |text: String| match param.parse(&text) {
             Ok(value) => {
                 let mut changed = (*changes).clone();

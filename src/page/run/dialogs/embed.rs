@@ -44,10 +44,13 @@ fn addresses(props: &Props) -> Vec<(&'static str, String)> {
 #[component]
 pub fn EmbedCodeForm(props: &Props) -> Html {
     let addresses = use_memo((), |()| addresses(props));
-    let (what, form) = (use_state(|| 0_usize), use_state(|| 0_usize));
-    let (theme, controls) = (use_state(|| 0_usize), use_state(|| 0_usize));
+    let what = use_state(|| 0_usize);
+    let form = use_state(|| 0_usize);
+    let theme = use_state(|| 0_usize);
+    let controls = use_state(|| 0_usize);
     let pseudocode = use_state(|| 0_usize);
-    let (height, copied) = (use_state(|| None), use_state(|| false));
+    let height = use_state(|| None);
+    let copied = use_state(|| false);
     let title = tr(props.player.get().lab().about.title);
     let look = Look {
         height: height.unwrap_or(default_height(PSEUDOCODE[*pseudocode].0)),
@@ -62,7 +65,9 @@ pub fn EmbedCodeForm(props: &Props) -> Html {
     let at_home = ["//localhost", "//127.0.0.1", "//[::1]"].iter().any(|host| home.contains(host));
     let text = snippet(FORMS[*form].0, &addresses[*what].1, &look, &home);
     let choose = |state: &UseStateHandle<usize>, label: &'static str, options: Vec<&'static str>| {
-        let (state, copied, chosen) = (state.clone(), copied.setter(), **state);
+        let copied = copied.setter();
+        let chosen = **state;
+        let state = state.clone();
         let onchange = Callback::from(move |event: Event| {
             state.set(event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize);
             copied.set(false);
@@ -76,7 +81,8 @@ pub fn EmbedCodeForm(props: &Props) -> Html {
         }
     };
     let resize = {
-        let (height, copied) = (height.clone(), copied.setter());
+        let height = height.clone();
+        let copied = copied.setter();
         Callback::from(move |event: Event| {
             let typed = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
             height.set(typed.is_finite().then(|| (typed as u32).clamp(*HEIGHTS.start(), *HEIGHTS.end())));
@@ -84,7 +90,8 @@ pub fn EmbedCodeForm(props: &Props) -> Html {
         })
     };
     let copy = {
-        let (text, copied) = (text.clone(), copied.setter());
+        let text = text.clone();
+        let copied = copied.setter();
         Callback::from(move |_: MouseEvent| {
             let copied = copied.clone();
             platform::copy_then(&text, move || copied.set(true));

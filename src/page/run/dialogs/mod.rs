@@ -49,7 +49,8 @@ static OPEN: Lazy<fn(&Props) -> Html> = lazy!(dialogs: fn(&Props) -> Html = open
 
 fn open(props: &Props) -> Html {
     let Some(dialog) = &props.open else { return Html::default() };
-    let (player, dispatch) = (props.player.clone(), props.dispatch.clone());
+    let player = props.player.clone();
+    let dispatch = props.dispatch.clone();
     let (title, body) = match dialog.clone() {
         Dialog::Split => {
             (t!("Split the network"), html! { <partition::PartitionForm {player} {dispatch} /> })
@@ -68,7 +69,8 @@ fn open(props: &Props) -> Html {
         }
         Dialog::Compare => (t!("Compare"), html! { <ComparisonForm {player} {dispatch} /> }),
         Dialog::Share => {
-            let (beside, lesson) = (props.beside.clone(), props.lesson.clone());
+            let beside = props.beside.clone();
+            let lesson = props.lesson.clone();
             (
                 t!("Share this moment"),
                 html! { <share::ShareLinkForm {player} {beside} {lesson} {dispatch} /> },

@@ -24,7 +24,8 @@ pub struct Props {
 /// places the second of these nodes next to the ring's first node.
 fn first_guess(frame: &Frame) -> Vec<usize> {
     let ring = frame.nodes.iter().filter(|node| node.place == StagePosition::Ring).count();
-    let (mut rings, mut sides) = (0, 0);
+    let mut rings = 0;
+    let mut sides = 0;
     let mut place = |on_ring: bool| {
         let count = if on_ring { &mut rings } else { &mut sides };
         *count += 1;
@@ -45,7 +46,8 @@ fn sides(groups: &[usize]) -> Vec<NodeSet> {
 /// Renders a slider for the size of the first group, used when there are too many nodes to list. The
 /// remaining nodes form the second group.
 fn share(groups: &UseStateHandle<Vec<usize>>) -> Html {
-    let (all, first) = (groups.len(), groups.iter().filter(|group| **group == 0).count());
+    let all = groups.len();
+    let first = groups.iter().filter(|group| **group == 0).count();
     let oninput = {
         let groups = groups.clone();
         Callback::from(move |event: InputEvent| {

@@ -85,13 +85,15 @@ pub fn ShareLinkForm(props: &Props) -> Html {
     };
     {
         let first = lesson.as_ref().or(done.as_ref()).unwrap_or(link);
-        let (text, copied) = (first.clone(), copied.clone());
+        let text = first.clone();
+        let copied = copied.clone();
         use_effect_with((), move |()| {
             platform::copy_then(&text, move || copied.set(true));
         });
     }
     let type_caption = {
-        let (caption, copied) = (caption.clone(), copied.clone());
+        let caption = caption.clone();
+        let copied = copied.clone();
         Callback::from(move |event: InputEvent| {
             caption.set(event.target_unchecked_into::<HtmlInputElement>().value());
             copied.set(false);

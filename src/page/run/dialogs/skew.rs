@@ -49,8 +49,10 @@ pub fn ClockSkewForm(props: &Props) -> Html {
         })
     };
     let submit = {
-        let (dispatch, node, offset, drift) =
-            (props.dispatch.clone(), props.node, offset.clone(), drift.clone());
+        let dispatch = props.dispatch.clone();
+        let node = props.node;
+        let offset = offset.clone();
+        let drift = drift.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             dispatch.emit(read(node, &offset, &drift).map_or_else(Msg::ShowError, Msg::Act));

@@ -32,7 +32,8 @@ pub struct ExperimentRun {
 impl ExperimentRun {
     /// Starts a run of `plan`, with no trials completed yet.
     pub fn new(plan: Plan) -> Self {
-        let (tallies, now) = (plan.tallies(), platform::now());
+        let tallies = plan.tallies();
+        let now = platform::now();
         let plan = Rc::new(plan);
         ExperimentRun {
             plan,

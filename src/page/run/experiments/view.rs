@@ -96,7 +96,9 @@ impl Component for ExperimentsDialog {
         match event {
             Event::Choose(place) => {
                 if let Some(experiment) = ctx.props().lab.about.experiments.get(place) {
-                    (self.plan, self.run, self.problem) = (Plan::new(experiment), None, None);
+                    self.plan = Plan::new(experiment);
+                    self.run = None;
+                    self.problem = None;
                     self.shown = 0;
                 }
             }
@@ -233,7 +235,9 @@ impl ExperimentsDialog {
 
 /// Describes the progress of a run.
 fn progress(run: &ExperimentRun) -> String {
-    let (total, done, rate) = (run.plan.total(), thousands(run.done), thousands(run.trials_per_second()));
+    let total = run.plan.total();
+    let done = thousands(run.done);
+    let rate = thousands(run.trials_per_second());
     if run.is_cancelled() {
         tn!(
             total,
@@ -286,14 +290,16 @@ fn draw(seen: &Seen) -> Html {
     }
     let height = (seen.width * 0.46).clamp(240.0, 340.0);
     let about = seen.plan.experiment.about;
-    let (experiment, measured) = (tr(about.title), tr(about.measures[seen.shown].label));
+    let experiment = tr(about.title);
+    let measured = tr(about.measures[seen.shown].label);
     let spoken =
         t!("Chart: {experiment}, {measured}. The table below has the numbers.", experiment, measured);
     chart(&picture(&seen.plan, &rows, seen.shown), (seen.width, height), &spoken)
 }
 
 fn table(seen: &Seen) -> Html {
-    let (plan, rows) = (&seen.plan, &seen.rows);
+    let plan = &seen.plan;
+    let rows = &seen.rows;
     // This experiment's results are already shown as a table.
     if plan.is_table() {
         return html! {};

@@ -87,7 +87,8 @@ fn statement_and_source(about: &str) -> (&str, Option<&str>) {
 
 /// Renders a property. The first few are meant to be taken in at a glance, so they aren't `detailed`.
 fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (names, glossary) = (player.node_titles(), labs::words_of(player.lab()));
+    let names = player.node_titles();
+    let glossary = labs::words_of(player.lab());
     // A running playground program is the only kind of protocol that always reports what it is waiting for,
     // so only then does `None` mean that the property currently holds.
     let is_true_now =
@@ -169,7 +170,8 @@ fn violation(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Ht
         return html! { <div class="violation"><p>{ text }</p>{ causes }{ ask }</div> };
     }
     let Some(violation) = &verdict.violation else { return Html::default() };
-    let (when, event) = (violation.when, player.event_behind(violation));
+    let when = violation.when;
+    let event = player.event_behind(violation);
     let onclick = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {

@@ -37,8 +37,9 @@ const TAIL: f64 = 90.0;
 #[component]
 pub fn ClientOperationsPanel(props: &PanelProps) -> Html {
     let player = props.player.get();
-    let (history, names, now) =
-        (player.world().client_operations(), player.node_titles(), player.current_instant().at);
+    let history = player.world().client_operations();
+    let names = player.node_titles();
+    let now = player.current_instant().at;
     let scroll = use_node_ref();
     {
         let scroll = scroll.clone();
@@ -62,7 +63,8 @@ pub fn ClientOperationsPanel(props: &PanelProps) -> Html {
     let words = judged.map(|judged| (judged.verdict.standing, in_words(&judged.verdict, history, client)));
     let promised =
         player.world().verdicts().iter().any(|verdict| verdict.property.label.id() == LINEARIZABILITY);
-    let (open, all) = (history.iter().filter(|operation| operation.ended.is_none()).count(), history.len());
+    let open = history.iter().filter(|operation| operation.ended.is_none()).count();
+    let all = history.len();
     html! {
         <section class="sect" aria-label={t!("Clients")}>
             <div class="ops-head">
@@ -197,7 +199,8 @@ fn picture(
     marks: &Marks,
     dispatch: &Callback<Msg>,
 ) -> Html {
-    let (width, height) = (chart.size.0 + TAIL, chart.size.1 + 18.0);
+    let width = chart.size.0 + TAIL;
+    let height = chart.size.1 + 18.0;
     let bar = |bar: &PlacedBar| {
         let onclick = seek(history.get(bar.number)?, dispatch);
         let unplaced = marks.is_unplaced(bar.number);

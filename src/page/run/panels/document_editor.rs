@@ -54,7 +54,8 @@ pub fn DocumentEditor(props: &Props) -> Html {
     let DocumentReplica { node, letters, undo, redo, first, entries } = &props.sheet;
     let node = *node;
     let act = {
-        let (dispatch, first) = (props.dispatch.clone(), first.clone());
+        let dispatch = props.dispatch.clone();
+        let first = first.clone();
         Callback::from(move |commands: Vec<CommandCall>| {
             let inputs = commands.into_iter().map(|command| Input::Command { node, command });
             dispatch.emit(Msg::ActAll(first.clone().into_iter().chain(inputs).collect()));
@@ -64,14 +65,16 @@ pub fn DocumentEditor(props: &Props) -> Html {
     // `Field::sync_with_document`.
     let redraw = use_force_update();
     let oninput = {
-        let (field, redraw) = (field.clone(), redraw.clone());
+        let field = field.clone();
+        let redraw = redraw.clone();
         Callback::from(move |event: InputEvent| {
             field.borrow_mut().composing = event.is_composing();
             redraw.force_update();
         })
     };
     {
-        let (area, field) = (area.clone(), field.clone());
+        let area = area.clone();
+        let field = field.clone();
         let redraw = redraw.clone();
         use_effect_with((), move |()| {
             let ended = area.cast::<HtmlTextAreaElement>().map(|area| {
@@ -84,7 +87,9 @@ pub fn DocumentEditor(props: &Props) -> Html {
         });
     }
     {
-        let (area, letters, act) = (area.clone(), letters.clone(), act.clone());
+        let area = area.clone();
+        let letters = letters.clone();
+        let act = act.clone();
         use_effect(move || {
             let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
             let commands = field.borrow_mut().sync_with_document(&area, &letters, node);
@@ -96,7 +101,8 @@ pub fn DocumentEditor(props: &Props) -> Html {
         });
     }
     let player = props.player.get();
-    let (who, title) = (name(player.node_names(), node), name(player.node_titles(), node));
+    let who = name(player.node_names(), node);
+    let title = name(player.node_titles(), node);
     let entry = |DocumentField { name, value, presses }: &DocumentField| {
         let press = |(label, command): &(String, CommandCall)| {
             let command = command.clone();

@@ -56,7 +56,8 @@ pub fn protocol_panel_view(props: &ProtocolPanelProps) -> Html {
         Panel::BlockTree(tree) => html! { <BlockTreePanel tree={tree.clone()} names={names.to_vec()} /> },
         Panel::Terminals(screens) => {
             let terminal = |screen: &TerminalScreen| {
-                let (player, dispatch) = (props.player.clone(), props.dispatch.clone());
+                let player = props.player.clone();
+                let dispatch = props.dispatch.clone();
                 html! { <Terminal key={screen.node.0.to_string()} {player} screen={screen.clone()} {dispatch} /> }
             };
             html! { <div class="terminals">{ for screens.iter().map(terminal) }</div> }
@@ -66,7 +67,8 @@ pub fn protocol_panel_view(props: &ProtocolPanelProps) -> Html {
         },
         Panel::Documents(sheets) => {
             let paper = |sheet: &DocumentReplica| {
-                let (player, dispatch) = (props.player.clone(), props.dispatch.clone());
+                let player = props.player.clone();
+                let dispatch = props.dispatch.clone();
                 html! { <DocumentEditor key={sheet.node.0.to_string()} {player} sheet={sheet.clone()} {dispatch} /> }
             };
             html! { <div class="sheets">{ for sheets.iter().map(paper) }</div> }
@@ -136,7 +138,8 @@ fn mark_end(x: f64, text: &str) -> f64 {
 #[component]
 fn Grid(props: &GridProps) -> Html {
     let scroll = use_node_ref();
-    let (first, rows) = (props.grid.0, &props.grid.1);
+    let first = props.grid.0;
+    let rows = &props.grid.1;
     let last = rows.iter().flat_map(|row| {
         let cells = row.cells.last().map(|cell| cell.index);
         cells.into_iter().chain(row.marks.iter().map(|mark| mark.index))
@@ -201,7 +204,8 @@ fn grid_row(row: &LogGridRow, first: u64, marks: &[(usize, f64, String)], top: f
         let x = cell.index.saturating_sub(first) as f64 * COLUMN;
         let class =
             class!("logs-cell", epoch_colour_css_class(cell.epoch), (!cell.committed).then_some("open"));
-        let (index, value) = (cell.index, &cell.value);
+        let index = cell.index;
+        let value = &cell.value;
         let mut shapes = Shapes::titled(if cell.committed {
             t!("{index}: {value}", index, value)
         } else {
@@ -212,7 +216,8 @@ fn grid_row(row: &LogGridRow, first: u64, marks: &[(usize, f64, String)], top: f
         out.group(vec![("class", class.to_string())], shapes);
     }
     for (line, x, text) in marks {
-        let (mut shapes, y) = (Shapes::default(), top + LINES.0 + (*line as f64 + 1.0) * LINES.1 - 3.0);
+        let mut shapes = Shapes::default();
+        let y = top + LINES.0 + (*line as f64 + 1.0) * LINES.1 - 3.0;
         shapes.line(Point::new(*x, top + LINES.0 + 1.0), Point::new(*x, y), ("", ""));
         shapes.label(text, (Point::new(x + 4.0, y), Align::Start), ("", ""));
         out.group(vec![("class", "logs-mark".to_owned())], shapes);

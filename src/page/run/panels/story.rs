@@ -67,7 +67,8 @@ pub fn story_line_views(
     here: usize,
     dispatch: &Callback<Msg>,
 ) -> Vec<Html> {
-    let (names, glossary) = (player.node_titles(), labs::words_of(player.lab()));
+    let names = player.node_titles();
+    let glossary = labs::words_of(player.lab());
     let branch = player.current_branch_index();
     let line = |(i, StoryRecord { when, line, .. }): (usize, &StoryRecord)| {
         let tale = StoryLineProps {
@@ -133,7 +134,8 @@ fn stop(then: Callback<MouseEvent>) -> Callback<MouseEvent> {
 
 /// Renders the *Why?* button for the line of the story with this index. It also shows the line's moment.
 pub fn why_button(index: usize, when: When, dispatch: &Callback<Msg>) -> Html {
-    let (time, dispatch) = (seconds(when.at), dispatch.clone());
+    let time = seconds(when.at);
+    let dispatch = dispatch.clone();
     let onclick = stop(Callback::from(move |_: MouseEvent| {
         dispatch.emit(Msg::Seek(when));
         dispatch.emit(Msg::Why(Question::Sentence(index)));
@@ -147,7 +149,8 @@ fn reveal(list: &NodeRef) {
     let line = list.query_selector(".tale.now").ok().flatten();
     let panel = list.closest(".panel").ok().flatten();
     let (Some(line), Some(panel)) = (line, panel) else { return };
-    let (line, frame) = (line.get_bounding_client_rect(), panel.get_bounding_client_rect());
+    let line = line.get_bounding_client_rect();
+    let frame = panel.get_bounding_client_rect();
     let outside = line.top() < frame.top() || line.bottom() > frame.bottom();
     if outside {
         let middle = line.top() - frame.top() - frame.height() / 3.0;

@@ -90,7 +90,9 @@ impl TabList<'_> {
         let TabList { tabs, selected, flagged, panel, list } = self;
         let place = tabs.iter().position(|(number, _)| *number == selected).unwrap_or(0);
         let onkeydown = {
-            let (open, list, tabs) = (open.clone(), list.clone(), tabs.clone());
+            let open = open.clone();
+            let list = list.clone();
+            let tabs = tabs.clone();
             Callback::from(move |event: KeyboardEvent| {
                 let Some(to) = moved(place, tabs.len(), &event.key()) else { return };
                 event.prevent_default();
@@ -133,7 +135,9 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let shown = props.tab.unwrap_or(if inspects { inspect } else { BREAK_IT }).min(titles.len() - 1);
     let selected = if shown < TABS.len() { shown } else { INSPECT };
     let open_main = {
-        let (dispatch, close, is_open) = (props.dispatch.clone(), props.close.clone(), props.is_open);
+        let dispatch = props.dispatch.clone();
+        let close = props.close.clone();
+        let is_open = props.is_open;
         Callback::from(move |tab: usize| match tab {
             _ if tab == selected && is_open => close.emit(()),
             _ if tab == selected => dispatch.emit(Msg::Tab(shown)),
@@ -143,7 +147,9 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     };
     let violated =
         player.world().verdicts().iter().any(|verdict| verdict.standing == PropertyStatus::Violated);
-    let (flagged, panel, [list, inner]) = (violated.then_some(BREAK_IT), &*id, lists);
+    let flagged = violated.then_some(BREAK_IT);
+    let panel = &*id;
+    let [list, inner] = lists;
     // A program has its own code instead of pseudocode.
     let tabs =
         TABS.into_iter().enumerate().filter(|(tab, _)| *tab != ALGORITHM || player.lab().is_built_in());
@@ -172,7 +178,8 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
 
 /// Renders the contents of tab number `shown`. If that is one of the lab's own panels, `own` holds it.
 fn panel_view(props: &PanelsProps, shown: usize, own: Option<Panel>) -> Html {
-    let (player, dispatch) = (props.player.clone(), props.dispatch.clone());
+    let player = props.player.clone();
+    let dispatch = props.dispatch.clone();
     if let Some(panel) = own {
         return lazy_view(panel.title(), ProtocolPanelProps { player, panel, dispatch }, &EXTRA_PANEL);
     }

@@ -43,11 +43,13 @@ pub fn Terminal(props: &Props) -> Html {
         });
     }
     let send = {
-        let (player, dispatch) = (props.player.clone(), props.dispatch.clone());
+        let player = props.player.clone();
+        let dispatch = props.dispatch.clone();
         Callback::from(move |line: String| dispatch.emit(input(&player, node, &line)))
     };
     let submit = {
-        let (field, send) = (field.clone(), send.clone());
+        let field = field.clone();
+        let send = send.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let Some(field) = field.cast::<HtmlInputElement>() else { return };
@@ -69,7 +71,8 @@ pub fn Terminal(props: &Props) -> Html {
     };
     let player = props.player.get();
     // Like the node on the stage, the terminal is labelled with the id and shows the title.
-    let (who, title) = (name(player.node_names(), node), name(player.node_titles(), node));
+    let who = name(player.node_names(), node);
+    let title = name(player.node_titles(), node);
     html! {
         <section class="terminal" aria-label={t!("Terminal on {who}", who)}>
             <h3>{ title }<span class="hint">{ for status.iter() }</span></h3>

@@ -35,7 +35,8 @@ pub fn BlockTreePanel(props: &Props) -> Html {
     let altered = place.filter(|_| typed.is_some());
     let shown = place.or(newest);
     {
-        let (scroll, reach) = (scroll.clone(), shown.map(|shown| span(&props.tree, shown, *scale)));
+        let scroll = scroll.clone();
+        let reach = shown.map(|shown| span(&props.tree, shown, *scale));
         // Scroll the selected block into view.
         use_effect_with(reach, move |reach| {
             let (Some(scroll), Some((left, right))) = (scroll.cast::<Element>(), *reach) else { return };
@@ -50,14 +51,16 @@ pub fn BlockTreePanel(props: &Props) -> Html {
     let pick = {
         let newest = newest.map(|place| nodes[place].text.clone());
         let texts: Vec<String> = nodes.iter().map(|node| node.text.clone()).collect();
-        let (picked, typed) = (picked.clone(), typed.clone());
+        let picked = picked.clone();
+        let typed = typed.clone();
         Callback::from(move |place: usize| {
             typed.set(None);
             picked.set(texts.get(place).cloned().filter(|text| Some(text) != newest.as_ref()));
         })
     };
     let onkeydown = {
-        let (pick, nodes) = (pick.clone(), nodes.clone());
+        let pick = pick.clone();
+        let nodes = nodes.clone();
         Callback::from(move |event: KeyboardEvent| {
             if let Some(place) = shown.and_then(|shown| node_for_key(&nodes, shown, &event.key())) {
                 event.prevent_default();
@@ -71,7 +74,9 @@ pub fn BlockTreePanel(props: &Props) -> Html {
         Callback::from(move |_: MouseEvent| scale.set(within(*scale * to, SCALES.0, SCALES.1)))
     };
     let all = {
-        let (scale, scroll, whole) = (scale.clone(), scroll.clone(), width(&props.tree, 1.0));
+        let scale = scale.clone();
+        let scroll = scroll.clone();
+        let whole = width(&props.tree, 1.0);
         Callback::from(move |_: MouseEvent| {
             if let Some(scroll) = scroll.cast::<Element>() {
                 scale.set(within(f64::from(scroll.client_width()) / whole, SCALES.0, 1.0));
@@ -129,7 +134,9 @@ fn text(
     let hash = Hash::of(words);
     let is_low = node.limit.is_none_or(|limit| hash.begins_below(limit));
     let oninput = {
-        let (typed, picked, own) = (typed.clone(), picked.clone(), node.text.clone());
+        let typed = typed.clone();
+        let picked = picked.clone();
+        let own = node.text.clone();
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
             picked.set(Some(own.clone()));

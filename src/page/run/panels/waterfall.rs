@@ -83,9 +83,10 @@ pub fn waterfall_view(
     let spoken: Vec<String> =
         bars.iter().map(|bar| t!("{name}: {time}", name = name(bar.node), time = long(bar))).collect();
     let line = |(place, bar): (usize, &WaterfallBar)| {
-        let (top, middle) = (place as f64 * row, (place as f64 + 0.5) * row);
-        let (x, long_px) =
-            (start + (bar.from - first) as f64 * scale, (bar.to - bar.from).max(0) as f64 * scale);
+        let top = place as f64 * row;
+        let middle = (place as f64 + 0.5) * row;
+        let x = start + (bar.from - first) as f64 * scale;
+        let long_px = (bar.to - bar.from).max(0) as f64 * scale;
         let node = bar.node;
         let onclick = pressed.reform(move |_: MouseEvent| node);
         html! {

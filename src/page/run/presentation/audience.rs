@@ -100,8 +100,8 @@ fn join(name: &str, heard: Callback<NotesEvent>) -> Option<Box<dyn NotesWindowCo
 impl Audience {
     /// Returns the run's caption, or the scene's description if there is no caption.
     fn about(&mut self, player: &Player) -> String {
-        let (own, Setup { lab, settings, seed, scene, .. }) =
-            (caption_of_run(player), &player.current_branch().setup);
+        let own = caption_of_run(player);
+        let Setup { lab, settings, seed, scene, .. } = &player.current_branch().setup;
         let scene = scene.filter(|_| !player.current_branch().is_readers_own());
         let Some(scene) = scene.and_then(|id| lab.scene(id)).filter(|_| own.is_empty()) else { return own };
         let told = self.scene.take().filter(|(id, of, _)| (*id, *of) == (scene.id, *seed));
@@ -164,7 +164,8 @@ fn presentation_status(
     lesson: Option<LessonStatus>,
     window: &AudienceWindowState,
 ) -> PresentationStatus {
-    let (frame, names) = (player.frame(), player.node_names());
+    let frame = player.frame();
+    let names = player.node_names();
     let node = |node: &netsplit_sim::NodeFrame| {
         let name = names.get(node.id.index()).cloned().unwrap_or_default();
         let crashed = node.health == Health::Crashed;

@@ -89,7 +89,9 @@ impl Component for SpeakerNotesWindow {
 
     fn create(ctx: &Context<Self>) -> Self {
         platform::set_title(t!("Notes · Netsplit"));
-        let (heard, second, pressed) = (ctx.link().clone(), ctx.link().clone(), ctx.link().clone());
+        let heard = ctx.link().clone();
+        let second = ctx.link().clone();
+        let pressed = ctx.link().clone();
         let channel = Channel::open(&broadcast_channel_name(&ctx.props().name), move |bytes| {
             heard.send_message(Event::Heard(bytes));
         });

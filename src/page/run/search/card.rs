@@ -51,7 +51,8 @@ pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callba
 
 /// Renders the search's progress or its result.
 fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
-    let (run, searched) = (search.searched_scenario(), search.searched_lab().unwrap_or(lab));
+    let run = search.searched_scenario();
+    let searched = search.searched_lab().unwrap_or(lab);
     let subject = run
         .as_ref()
         .map(|run| describe::describe_searched_run(searched, run, search.request()))
@@ -221,7 +222,8 @@ impl Form {
 /// Renders the form for the search parameters.
 fn form(from: &Form) -> Html {
     let Form { wish, busy, found, faults, dispatch } = from;
-    let (busy, found) = (*busy, *found);
+    let busy = *busy;
+    let found = *found;
     let radio = |group: &'static str, label: &'static str, on: bool, wish: SearchRequest| {
         let onchange =
             dispatch.reform(move |_: Event| Msg::Search(SearchCardAction::EditRequest(wish.clone())));

@@ -44,7 +44,8 @@ impl SearchWorkers {
         self.stop();
         let worker = |(part, job): (usize, &Job)| {
             let job = postcard::to_allocvec(job).ok()?;
-            let (told, round) = (self.told.clone(), self.round);
+            let told = self.told.clone();
+            let round = self.round;
             Worker::start(JobKind::Search, &job, move |bytes| {
                 let update = bytes.and_then(|bytes| postcard::from_bytes(&bytes).ok());
                 told.emit(WorkerUpdate { round, part, update });
@@ -58,7 +59,9 @@ impl SearchWorkers {
     /// Stops any current work and starts `job` on the main thread, where it runs one slice at a time.
     pub fn start_on_main_thread(&mut self, job: Job) {
         self.stop();
-        let (here, told, round) = (self.here.clone(), self.told.clone(), self.round);
+        let here = self.here.clone();
+        let told = self.told.clone();
+        let round = self.round;
         spawn_local(async move {
             match BEGIN.load().await {
                 Ok(begin) => *here.borrow_mut() = Some(begin(job)),

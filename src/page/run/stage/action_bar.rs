@@ -74,7 +74,8 @@ fn use_anchored(bar: NodeRef, anchor: Anchor, contents: String, placed: Callback
         set("top", place.at.y);
         let (from, to) = anchor.tether(&place);
         set("--tether-length", from.distance(to));
-        let (way, start) = ((to - from).unit(), from - place.at);
+        let way = (to - from).unit();
+        let start = from - place.at;
         let matrix = [way.x, way.y, -way.y, way.x, start.x, start.y].map(|entry| fixed(entry, 3));
         let _ = style.set_property("--tether", &format!("matrix({})", matrix.join(",")));
         placed.emit(place);

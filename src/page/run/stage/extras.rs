@@ -30,7 +30,8 @@ static EXTRAS: Lazy<Extras> = lazy!(
 /// `is_shown` says that the stage has drawn its nodes.
 #[hook]
 pub fn use_extras(is_shown: bool) -> (Option<Extras>, Option<Html>) {
-    let (failure, attempt) = (use_state(|| None::<LoadError>), use_state(|| 0_u32));
+    let failure = use_state(|| None::<LoadError>);
+    let attempt = use_state(|| 0_u32);
     let report = failure.setter();
     use_effect_with((is_shown, *attempt), move |_| {
         if is_shown && EXTRAS.get().is_none() {

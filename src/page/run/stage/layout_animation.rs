@@ -42,7 +42,8 @@ pub fn use_animated_layout(wanted: &Rc<Layout>, reduced: bool) -> Rc<Layout> {
             Rc::new(Layout::between(from, wanted, eased))
         }
         _ => {
-            (camera.moving, camera.frames) = (None, None);
+            camera.moving = None;
+            camera.frames = None;
             wanted.clone()
         }
     };

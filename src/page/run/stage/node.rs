@@ -68,7 +68,8 @@ pub fn NodeCard(props: &NodeProps) -> Html {
     let description = use_rate_limited_text(words.join(", "), *focused);
     let node = facts.id;
     let on_focus = {
-        let (focused, on_focus) = (focused.clone(), callbacks.focus.clone());
+        let focused = focused.clone();
+        let on_focus = callbacks.focus.clone();
         Callback::from(move |_: FocusEvent| {
             focused.set(true);
             on_focus.emit(node);

@@ -258,7 +258,8 @@ impl PointerContext {
             }
             PointerAction::Sending(sending) => {
                 let to = self.node_at(at, REACH.0).filter(|to| *to != sending.from);
-                (sending.at, sending.to) = (at, to);
+                sending.at = at;
+                sending.to = to;
                 true
             }
             PointerAction::Dragging(node, last) => {
@@ -272,7 +273,8 @@ impl PointerContext {
                 let hovered = self.message_at(at, REACH.0).filter(|_| self.picks_messages());
                 let aimed = self.aim(at, REACH.0);
                 let changed = (hovered, aimed) != (gesture.hovered, gesture.aimed);
-                (gesture.hovered, gesture.aimed) = (hovered, aimed);
+                gesture.hovered = hovered;
+                gesture.aimed = aimed;
                 changed
             }
         }
@@ -392,10 +394,13 @@ pub fn use_pointer_handlers(
         PointerAction::Dragging(..) => (None, None, true),
         _ => (None, None, false),
     };
-    let (hovered, aimed) = (gesture.borrow().hovered, gesture.borrow().aimed);
+    let hovered = gesture.borrow().hovered;
+    let aimed = gesture.borrow().aimed;
     let pointer = |act: fn(&PointerContext, &mut Gesture, &mut NodeDragOffsets, &PointerEvent) -> bool| {
-        let (hit_test, gesture, offsets, update) =
-            (hit_test.clone(), gesture.clone(), offsets.clone(), update.clone());
+        let hit_test = hit_test.clone();
+        let gesture = gesture.clone();
+        let offsets = offsets.clone();
+        let update = update.clone();
         Callback::from(move |event: PointerEvent| {
             if act(&hit_test, &mut gesture.borrow_mut(), &mut offsets.borrow_mut(), &event) {
                 update.force_update();
@@ -403,7 +408,8 @@ pub fn use_pointer_handlers(
         })
     };
     let click = {
-        let (hit_test, gesture) = (hit_test.clone(), gesture.clone());
+        let hit_test = hit_test.clone();
+        let gesture = gesture.clone();
         Callback::from(move |event: MouseEvent| hit_test.click(&mut gesture.borrow_mut(), &event))
     };
     PointerHandlers {
@@ -424,7 +430,8 @@ pub fn use_pointer_handlers(
             true
         }),
         leave: pointer(|_, gesture, _, _| {
-            (gesture.hovered, gesture.aimed) = (None, None);
+            gesture.hovered = None;
+            gesture.aimed = None;
             true
         }),
         click,

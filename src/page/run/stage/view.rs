@@ -86,14 +86,18 @@ fn use_node_callbacks(props: &StageProps, svg: &NodeRef) -> (NodeId, NodeCallbac
 /// The stage that draws each node as a card.
 #[component]
 pub fn SvgStage(props: &StageProps) -> Html {
-    let (svg, offsets, flights) =
-        (use_node_ref(), use_mut_ref(NodeDragOffsets::default), use_mut_ref(Vec::new));
+    let svg = use_node_ref();
+    let offsets = use_mut_ref(NodeDragOffsets::default);
+    let flights = use_mut_ref(Vec::new);
     // The bounds of the selection's action bar, which messages keep their words away from.
     let bar_place = use_state_eq(|| None::<Rect>);
     let placed = use_callback(bar_place.setter(), |place: Rect, bar_place| bar_place.set(Some(place)));
     let (stop, callbacks) = use_node_callbacks(props, &svg);
-    let (player, light, (width, height)) = (&*props.player.get(), &*props.light, props.size);
-    let (frame, names) = (player.frame(), player.node_names());
+    let player = &*props.player.get();
+    let light = &*props.light;
+    let (width, height) = props.size;
+    let frame = player.frame();
+    let names = player.node_names();
     let picture = use_memo((props.player.clone(), props.light.clone()), |_| staged(player));
     let layout = use_layout(&picture, props, &offsets);
     let (extras, failure) = use_extras(width > 0.0);
@@ -112,7 +116,8 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let bar =
         extras.filter(|_| !hands.busy).map(|extras| (extras.action_bar)(props, &drawing, &layout, placed));
     *flights.borrow_mut() = drawing.flights;
-    let (close_up, division) = (drawing.close_up.zip(attention.node), hands.division.as_ref());
+    let close_up = drawing.close_up.zip(attention.node);
+    let division = hands.division.as_ref();
     // Each optional element gets its own group so that its siblings aren't recreated. A touch drag is lost if
     // the element it started on is replaced.
     html! {
@@ -150,7 +155,8 @@ fn cards_view(
     stop: NodeId,
     callbacks: &NodeCallbacks,
 ) -> Html {
-    let (player, light) = (props.player.get(), &props.light);
+    let player = props.player.get();
+    let light = &props.light;
     let frame = player.frame();
     let is_shown = |node: &usize| *node < frame.nodes.len() && cards[*node].is_some();
     let stop = [stop.index()].into_iter().chain(0..cards.len()).find(is_shown);
@@ -186,7 +192,8 @@ fn gesture_shapes(hands: &PointerHandlers, layout: &Layout) -> Shapes {
         out.path(route.path(), ("aimed", ""));
     }
     if let Some(MessageDrag { from, at, to }) = hands.sending {
-        let (from, target) = (layout.spots[from].body, to.map(|to| layout.spots[to].body));
+        let from = layout.spots[from].body;
+        let target = to.map(|to| layout.spots[to].body);
         let end = target
             .map_or(at, |target| target.exit(target.middle(), (from.middle() - target.middle()).unit()));
         out.line(from.exit(from.middle(), (end - from.middle()).unit()), end, ("", ""));

@@ -56,7 +56,8 @@ impl Component for Editor {
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
-        let (course, undo) = (&mut self.course, self.undo.take());
+        let course = &mut self.course;
+        let undo = self.undo.take();
         self.notice = None;
         match msg {
             Msg::Title(title) => course.title = title,
@@ -81,7 +82,8 @@ impl Component for Editor {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (course, link) = (&self.course, ctx.link());
+        let course = &self.course;
+        let link = ctx.link();
         let week_view = |(index, week): (usize, &Week)| {
             html! {
                 <WeekEditor number={index + 1} week={week.clone()} contents={self.contents.clone()}
@@ -133,8 +135,11 @@ impl Component for Editor {
 
 impl Editor {
     fn toolbar_view(&self, ctx: &Context<Self>) -> Html {
-        let (address, text, link) = (self.course.address(), self.course.to_string(), ctx.link());
-        let (full_address, copied) = (platform::full_address(&address), link.callback(|()| Msg::Copied));
+        let address = self.course.address();
+        let text = self.course.to_string();
+        let link = ctx.link();
+        let full_address = platform::full_address(&address);
+        let copied = link.callback(|()| Msg::Copied);
         let copy = move |_| {
             let copied = copied.clone();
             platform::copy_then(&full_address, move || copied.emit(()));

@@ -18,7 +18,8 @@ pub fn remember_opened(address: &str, title: &str) {
 
 /// Replaces the earlier version of a course, which is recognised by its seed.
 pub fn remember_edited(course: &Course, address: &str) {
-    let (seed, stored) = (format!("\t{}", course.seed), platform::stored(EDITED).unwrap_or_default());
+    let seed = format!("\t{}", course.seed);
+    let stored = platform::stored(EDITED).unwrap_or_default();
     let others = stored.lines().filter(|line| !line.ends_with(&seed)).take(EDITED_MAX - 1);
     let own = format!("{address} {}{seed}", course.title.trim());
     platform::store(EDITED, &[own.as_str()].into_iter().chain(others).collect::<Vec<_>>().join("\n"));
@@ -27,8 +28,8 @@ pub fn remember_edited(course: &Course, address: &str) {
 /// Returns whether some version of this course was edited in this browser. The title must match too, because
 /// courses that are written by hand can share a seed.
 pub fn was_edited(course: &Course) -> bool {
-    let (own, stored) =
-        (format!("{}\t{}", course.title, course.seed), platform::stored(EDITED).unwrap_or_default());
+    let own = format!("{}\t{}", course.title, course.seed);
+    let stored = platform::stored(EDITED).unwrap_or_default();
     stored.lines().filter_map(|line| line.split_once(' ')).any(|(_, title_and_seed)| title_and_seed == own)
 }
 
@@ -43,7 +44,8 @@ fn recall(key: &str) -> Vec<(String, String)> {
 
 /// Renders links to the recent courses, if there are any.
 pub fn recent_courses_view() -> Html {
-    let (opened, edited) = (recall(OPENED), recall(EDITED));
+    let opened = recall(OPENED);
+    let edited = recall(EDITED);
     html! {
         if !opened.is_empty() || !edited.is_empty() {
             <p class="course-head">

@@ -58,7 +58,8 @@ pub fn activity_name(activity: Activity) -> &'static str {
 
 #[component]
 pub fn WeekEditor(props: &Props) -> Html {
-    let (number, week) = (props.number, &props.week);
+    let number = props.number;
+    let week = &props.week;
     let typed = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
     let mover = |callback: &Option<Callback<MouseEvent>>, label: &'static str, shape| {
         html! { <button type="button" class="btn ghost" aria-label={label} title={label} disabled={callback.is_none()} onclick={callback.clone()}>{ icon(shape) }</button> }
@@ -111,7 +112,8 @@ fn entry_view(props: &Props, index: usize, entry: &Entry) -> Html {
     } else {
         title
     };
-    let (up, remove) = (t!("Move “{title}” up", title), t!("Remove “{title}”", title));
+    let up = t!("Move “{title}” up", title);
+    let remove = t!("Remove “{title}”", title);
     html! {
         <li data-activity={entry.activity.keyword()}>
             <span class="course-facts">{ activity_name(entry.activity) }</span>
@@ -151,7 +153,9 @@ fn Picker(props: &PickerProps) -> Html {
     let contents = props.contents.0.clone();
     let listed = activity.unwrap_or(Activity::Chapter);
     let value = |event: Event| event.target_unchecked_into::<HtmlSelectElement>().value();
-    let (set_activity, clear, choose) = (activity.setter(), chosen.setter(), chosen.setter());
+    let set_activity = activity.setter();
+    let clear = chosen.setter();
+    let choose = chosen.setter();
     let on_activity = move |event| {
         let keyword = value(event);
         set_activity.set(Activity::ALL.into_iter().find(|activity| activity.keyword() == keyword));
@@ -162,7 +166,9 @@ fn Picker(props: &PickerProps) -> Html {
         html! { <option key={entry.id.clone()} selected={entry.id == *chosen} value={entry.id.clone()}>{ title }</option> }
     };
     let options: Html = contents.choices(listed).into_iter().map(option).collect();
-    let (wanted, id, clear) = (*activity, (*chosen).clone(), chosen.setter());
+    let wanted = *activity;
+    let id = (*chosen).clone();
+    let clear = chosen.setter();
     let add = props.on_add.reform(move |_| {
         clear.set(String::new());
         match wanted {

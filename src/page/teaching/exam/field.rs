@@ -26,7 +26,8 @@ pub fn Field(props: &Props) -> Html {
         Some(area) => area.value().replace('\n', " "),
         None => event.target_unchecked_into::<HtmlInputElement>().value(),
     };
-    let (typing, committed) = (typed.setter(), typed.setter());
+    let typing = typed.setter();
+    let committed = typed.setter();
     let onchange = props.on_commit.reform(move |event: Event| {
         let text = text(&event);
         committed.set(None);

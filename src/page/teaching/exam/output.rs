@@ -38,7 +38,8 @@ pub fn view(
     show: &Callback<Sheets>,
     download: &Callback<Download>,
 ) -> Html {
-    let (made, all) = (exam.variants.len(), plan.variants);
+    let made = exam.variants.len();
+    let all = plan.variants;
     let disabled = made < all as usize;
     let tab = |sheets: Sheets, label: &'static str| {
         html! { <button type="button" class="btn" aria-pressed={(sheets == shown).to_string()} onclick={show.reform(move |_| sheets)}>{ label }</button> }

@@ -21,9 +21,11 @@ pub fn ChallengePicker(props: &Props) -> Html {
     // Setting this also shows the lab that has just loaded.
     let failure = use_state(|| None::<LoadError>);
     let onchange = {
-        let (wanted, failure) = (wanted.setter(), failure.setter());
+        let wanted = wanted.setter();
+        let failure = failure.setter();
         move |event: Event| {
-            let (id, failure) = (event.target_unchecked_into::<HtmlSelectElement>().value(), failure.clone());
+            let id = event.target_unchecked_into::<HtmlSelectElement>().value();
+            let failure = failure.clone();
             wanted.set(id.clone());
             spawn_local(async move { failure.set(labs::load(&id).await.err()) });
         }

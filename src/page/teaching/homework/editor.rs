@@ -46,7 +46,8 @@ impl Component for Editor {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (homework, link) = (&self.homework, ctx.link());
+        let homework = &self.homework;
+        let link = ctx.link();
         let challenges = homework.challenges.iter().enumerate();
         html! {
             <div class="catalogue practice exam homework" data-homework="edit">

@@ -64,7 +64,8 @@ impl Component for ExerciseTask {
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
-        let (form, draft) = (&self.exercise.parts[self.current].form, &mut self.drafts[self.current]);
+        let form = &self.exercise.parts[self.current].form;
+        let draft = &mut self.drafts[self.current];
         self.complaint = None;
         match event {
             Event::Edit(edit) => {
@@ -89,7 +90,8 @@ impl Component for ExerciseTask {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (Exercise { setting, figures, parts }, kind) = (&self.exercise, ctx.props().task.kind);
+        let Exercise { setting, figures, parts } = &self.exercise;
+        let kind = ctx.props().task.kind;
         let (figures, marks) = figures_with_draft(figures, &parts[self.current], &self.drafts[self.current]);
         let is_in_figure =
             figures.iter().flat_map(ExerciseFigure::names).any(|name| marks.options.contains(name));
@@ -121,14 +123,18 @@ fn part_key(task: Task) -> String {
 impl ExerciseTask {
     fn open(&mut self, ctx: &Context<Self>, index: usize) {
         platform::keep(&part_key(ctx.props().task), Some(&index.to_string()));
-        (self.current, self.to_focus) = (index, Some(CURRENT.to_owned()));
+        self.current = index;
+        self.to_focus = Some(CURRENT.to_owned());
     }
 
     fn part_view(&self, ctx: &Context<Self>, index: usize, is_in_figure: bool) -> Html {
-        let (part, answer) = (&self.exercise.parts[index], &ctx.props().answers[index]);
-        let (is_current, heading, letter) =
-            (index == self.current, format!("part-{index}"), part_letter(index));
-        let (link, level) = (ctx.link(), ctx.props().task.level);
+        let part = &self.exercise.parts[index];
+        let answer = &ctx.props().answers[index];
+        let is_current = index == self.current;
+        let heading = format!("part-{index}");
+        let letter = part_letter(index);
+        let link = ctx.link();
+        let level = ctx.props().task.level;
         let standing = if is_current { "open" } else { "closed" };
         let onsubmit = link.callback(|event: SubmitEvent| {
             event.prevent_default();

@@ -45,11 +45,13 @@ impl Component for LmsPage {
         match event {
             Event::Tell(message) => platform::tell_parent(&message.json()),
             Event::Heard(FromLms::Start { student, saved, finished }) => {
-                (self.start, self.is_finished) = (Some((student, HandIn::read(&saved).ok())), finished);
+                self.start = Some((student, HandIn::read(&saved).ok()));
+                self.is_finished = finished;
             }
             Event::Heard(FromLms::Saved(is_saved)) => self.are_answers_unsaved = !is_saved,
             Event::Heard(FromLms::Finished(is_saved)) => {
-                (self.is_finished, self.is_score_unsaved) = (is_saved, !is_saved);
+                self.is_finished = is_saved;
+                self.is_score_unsaved = !is_saved;
             }
         }
         true

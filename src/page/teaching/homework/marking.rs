@@ -93,7 +93,8 @@ impl Component for MarkingPage {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (homework, link) = (self.marking.homework(), ctx.link());
+        let homework = self.marking.homework();
+        let link = ctx.link();
         // Claiming the event keeps the window's own handler from opening the first file as a log.
         let ondrop = link.batch_callback(|event: DragEvent| {
             let files = files_in(event.data_transfer()?.files().as_ref());
@@ -157,7 +158,8 @@ impl MarkingPage {
     }
 
     fn status_view(&self, ctx: &Context<Self>) -> Html {
-        let (marked, waiting) = (self.marking.marked().len(), self.waiting());
+        let marked = self.marking.marked().len();
+        let waiting = self.waiting();
         let done = marked + self.marking.refused().len();
         let download = |label: &'static str, contents, write| {
             html! { <button type="button" class="btn" onclick={ctx.link().callback(move |_| Event::Download(contents, write))}>{ label }</button> }
@@ -195,9 +197,11 @@ async fn read(file: &File) -> Result<Vec<u8>, Refusal> {
 #[component]
 pub fn AskForLink() -> Html {
     use_effect_with((), |()| platform::set_title(&format!("{} · Netsplit", t!("Mark homework"))));
-    let (field, error) = (use_node_ref(), use_state(String::new));
+    let field = use_node_ref();
+    let error = use_state(String::new);
     let onsubmit = {
-        let (field, error) = (field.clone(), error.setter());
+        let field = field.clone();
+        let error = error.setter();
         move |event: SubmitEvent| {
             event.prevent_default();
             match Homework::query_in(

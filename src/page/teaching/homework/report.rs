@@ -11,9 +11,11 @@ const MISTAKES_SHOWN: usize = 5;
 
 /// Renders the results. Links open in a new tab, because leaving the page would discard the marks.
 pub fn view(marking: &Marking, on_choose: &Callback<String>) -> Html {
-    let (homework, mistakes) = (marking.homework(), marking.common_mistakes());
-    let (problems, conflicts, warnings) =
-        (marking.remarks(), marking.conflicts(), marking.gradebook_warnings());
+    let homework = marking.homework();
+    let mistakes = marking.common_mistakes();
+    let problems = marking.remarks();
+    let conflicts = marking.conflicts();
+    let warnings = marking.gradebook_warnings();
     html! {
         <>
             <div role="status" data-report="gradebook">

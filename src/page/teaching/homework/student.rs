@@ -42,7 +42,8 @@ pub fn StudentPage(Props { homework, linked }: &Props) -> Html {
         move || drop(listener)
     });
     let leave_link = {
-        let (linked, address) = (linked.setter(), homework.address());
+        let linked = linked.setter();
+        let address = homework.address();
         move || {
             platform::set_address(&address);
             linked.set(None);

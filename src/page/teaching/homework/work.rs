@@ -146,7 +146,8 @@ impl State {
     fn steps_view(&self, ctx: &Context<Work>) -> Html {
         let tasks = self.variant.homework.task_count();
         let chip = |step: usize| {
-            let (is_current, onclick) = (step == self.step, ctx.link().callback(move |_| Event::Show(step)));
+            let is_current = step == self.step;
+            let onclick = ctx.link().callback(move |_| Event::Show(step));
             html! {
                 <button type="button" class={class!("btn", is_current.then_some("on"))} aria-current={is_current.then_some("step")} {onclick}>
                     if step == tasks {
@@ -163,7 +164,9 @@ impl State {
     }
 
     fn task_view(&self, ctx: &Context<Work>) -> Html {
-        let (Variant { homework, problems, .. }, task, link) = (&self.variant, self.step, ctx.link());
+        let Variant { homework, problems, .. } = &self.variant;
+        let task = self.step;
+        let link = ctx.link();
         let on_next = link.callback(move |()| Event::Show(task + 1));
         let (worth, body) = if let Some(problem) = problems.get(task) {
             let on_answer = link.callback(move |(part, answer)| Event::Answer(task, part, answer));
@@ -174,7 +177,8 @@ impl State {
             )
         } else {
             let index = task - problems.len();
-            let (item, run) = (homework.challenges[index], self.hand_in.runs[index].clone());
+            let item = homework.challenges[index];
+            let run = self.hand_in.runs[index].clone();
             let on_run = link.callback(move |link| Event::Run(index, link));
             (item.worth(), html! { <ChallengeTask key={task} {item} {run} {on_run} {on_next} /> })
         };

@@ -144,7 +144,8 @@ fn choices(form: &Form, level: Level, draft: &Draft, edit: &Callback<Edit>) -> H
 fn order(items: &[String], draft: &Draft, edit: &Callback<Edit>) -> Html {
     let waiting = (0..items.len() as u32).filter(|item| !draft.answer.contains(item));
     let item = |(place, item): (usize, u32)| {
-        let (is_placed, onclick) = (place < draft.answer.len(), edit.reform(move |_| Edit::Toggle(item)));
+        let is_placed = place < draft.answer.len();
+        let onclick = edit.reform(move |_| Edit::Toggle(item));
         html! {
             <button key={item} id={control_id(item as usize)} type="button" class={class!("pick", "ranked", is_placed.then_some("chosen"))}
                 aria-pressed={is_placed.to_string()} {onclick}>

@@ -16,9 +16,11 @@ pub fn CopyLink(Props { label, address }: &Props) -> Html {
     let address = platform::full_address(address);
     let copied = use_state(String::new);
     let onclick = {
-        let (address, copied) = (address.clone(), copied.setter());
+        let address = address.clone();
+        let copied = copied.setter();
         move |_| {
-            let (link, copied) = (address.clone(), copied.clone());
+            let link = address.clone();
+            let copied = copied.clone();
             platform::copy_then(&address, move || copied.set(link));
         }
     };

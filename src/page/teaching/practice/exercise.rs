@@ -117,7 +117,9 @@ impl Component for ExercisePage {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (kind, exercise, link) = (self.task.kind, self.attempt.exercise(), ctx.link());
+        let kind = self.task.kind;
+        let exercise = self.attempt.exercise();
+        let link = ctx.link();
         let (figures, marks) = figures_with_work(&self.attempt, &self.draft);
         let editor = Editor {
             level: self.task.level,

@@ -13,7 +13,8 @@ pub const PHONE: &str = "(max-width: 640px)";
 
 /// Returns the exercise's figures and marks, updated with the answers given so far.
 pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<ExerciseFigure>, Marks) {
-    let (mut figures, mut marks) = (attempt.exercise().figures.clone(), Marks::default());
+    let mut figures = attempt.exercise().figures.clone();
+    let mut marks = Marks::default();
     let count = attempt.reached().count();
     for (index, (part, state)) in attempt.reached().enumerate() {
         let answer = state.right_answer().unwrap_or(&draft.answer);
@@ -50,7 +51,8 @@ pub fn figures_with_draft(
     part: &Part,
     draft: &Draft,
 ) -> (Vec<ExerciseFigure>, Marks) {
-    let (mut figures, mut marks) = (figures.to_vec(), Marks::default());
+    let mut figures = figures.to_vec();
+    let mut marks = Marks::default();
     for figure in &mut figures {
         figure.show_answer(&part.form, &draft.answer);
     }
@@ -115,16 +117,19 @@ pub fn InteractiveFigure(Props { figure, marks, edit }: &Props) -> Html {
     // During a drag, the offset from the pointer to the dragged element's handle.
     let grab = use_mut_ref(|| None::<f64>);
     let pointed_at = {
-        let (frame, figure) = (frame.clone(), figure.clone());
+        let frame = frame.clone();
+        let figure = figure.clone();
         move |event: &PointerEvent| {
             let area = frame.cast::<Element>()?.first_element_child()?.get_bounding_client_rect();
-            let (x, y) =
-                (f64::from(event.client_x()) - area.left(), f64::from(event.client_y()) - area.top());
+            let x = f64::from(event.client_x()) - area.left();
+            let y = f64::from(event.client_y()) - area.top();
             tick_at(&figure, width, (x / area.width(), y / area.height()))
         }
     };
     let onpointerdown = {
-        let (frame, grab, pointed_at) = (frame.clone(), grab.clone(), pointed_at.clone());
+        let frame = frame.clone();
+        let grab = grab.clone();
+        let pointed_at = pointed_at.clone();
         let dragged = marks.drag.clone().and_then(|drag| Some((figure.position(&drag)?, drag)));
         move |event: PointerEvent| {
             let Some((position, drag)) =

@@ -27,7 +27,9 @@ pub fn IdForm(props: &IdProps) -> Html {
     let typed = use_state(|| remembered_id().map(|id| id.to_string()).unwrap_or_default());
     let error = use_state(|| None::<IdError>);
     let onsubmit = {
-        let (id, error, on_id) = (StudentId::parse(&typed), error.setter(), props.on_id.clone());
+        let id = StudentId::parse(&typed);
+        let error = error.setter();
+        let on_id = props.on_id.clone();
         move |event: SubmitEvent| {
             event.prevent_default();
             error.set(id.clone().err());

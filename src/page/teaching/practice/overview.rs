@@ -137,7 +137,8 @@ struct ResetProps {
 fn ResetButton(props: &ResetProps) -> Html {
     let is_asking = use_state(|| false);
     let onclick = {
-        let (is_asking, reset) = (is_asking.clone(), props.reset.clone());
+        let is_asking = is_asking.clone();
+        let reset = props.reset.clone();
         move |_| {
             if *is_asking {
                 reset.emit(());

@@ -29,7 +29,8 @@ pub struct Editor<'a> {
 
 /// Renders a part that the reader has reached. Its verdict is shown only if `is_recent` is true.
 pub fn part_view(index: usize, part: &Part, state: &PartState, is_recent: bool, editor: &Editor) -> Html {
-    let (answer, heading) = (state.right_answer(), format!("part-{index}"));
+    let answer = state.right_answer();
+    let heading = format!("part-{index}");
     let standing = match (answer, &state.latest) {
         (Some(_), _) if state.is_revealed => "shown",
         (Some(_), _) => "right",

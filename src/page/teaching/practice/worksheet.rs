@@ -15,7 +15,8 @@ pub struct Props {
 pub fn WorksheetHandIn(Props { worksheet }: &Props) -> Html {
     let hand_in = use_state(|| None::<HandIn>);
     let on_id = {
-        let (worksheet, hand_in) = (worksheet.clone(), hand_in.setter());
+        let worksheet = worksheet.clone();
+        let hand_in = hand_in.setter();
         move |id| hand_in.set(first_answers(&worksheet, &id))
     };
     let open =

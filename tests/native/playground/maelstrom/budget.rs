@@ -36,7 +36,8 @@ fn a_greedy_program_halts_the_run_at_a_fixed_instant() {
     ] {
         let mut player = repeating(attack);
         player.seek_time(10 * SECOND);
-        let (end, error) = (player.current_instant(), ProgramError::halting(player.world()).expect(words));
+        let end = player.current_instant();
+        let error = ProgramError::halting(player.world()).expect(words);
         assert!(error.message.contains(words) && error.last_input.is_some(), "{error:?}");
         player.seek_time(0);
         assert!(!player.world().is_stuck());

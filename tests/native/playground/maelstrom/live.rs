@@ -210,7 +210,8 @@ fn typed_requests_are_refused_or_judged_fairly() {
 /// Does anything but duplicate a message or kill the first `spared` nodes, whose memory the program needs.
 fn act_at_random(reader: &mut Reader, spared: u64, random: &mut RandomStream) {
     let mut below = |bound: u64| random.random_in_range(0, bound - 1);
-    let (node, mortal) = (NodeId(below(10) as u16), NodeId((spared + below(10 - spared)) as u16));
+    let node = NodeId(below(10) as u16);
+    let mortal = NodeId((spared + below(10 - spared)) as u16);
     let set = |key: &str, value: u64| Input::Set { key: key.to_owned(), value: value as i64 };
     let flight = reader.0.messages_in_flight(0).first().map(|(_, message)| message.name);
     let rest = (0..10).map(NodeId).filter(|other| *other != node).collect();

@@ -27,7 +27,9 @@ fn chatty() -> Program {
         let text = format!("{:?}{}{body}", node.list(&Value::Null).pop(), node.now);
         let hash = json!(ModuleHash::of(text.as_bytes()));
         node.list(&Value::Null).push(hash.clone());
-        (node.fuel, node.memory_bytes, node.has_written) = (150_000, 2 << 20, kind(body) == "add");
+        node.fuel = 150_000;
+        node.memory_bytes = 2 << 20;
+        node.has_written = kind(body) == "add";
         match kind(body) {
             "gossip" => return,
             "timer" => node.send(&node.peers[0].clone(), &json!({ "type": "gossip", "hash": hash })),
@@ -53,7 +55,8 @@ pub fn open(program: Program) -> Player {
 
 /// Does something as the page would, and returns how many steps that executes.
 fn in_slices(player: &mut Player, action: impl FnOnce(&mut Player)) -> u32 {
-    let (first, mut action) = (STEPS.get(), Some(action));
+    let first = STEPS.get();
+    let mut action = Some(action);
     while action.is_some() || player.is_catching_up() {
         let before = STEPS.get();
         start_slice(|| STEPS.get().into());
@@ -87,7 +90,8 @@ fn assert_matches_fresh_run(player: &Player, program: &Program) {
 }
 
 fn act_at_random(program: &Program, turns: u64, stride: Micros) {
-    let (mut player, mut seed) = (open(program.clone()), 1_u64);
+    let mut player = open(program.clone());
+    let mut seed = 1_u64;
     let mut below = |end: u64| {
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (seed >> 33) % end

@@ -118,7 +118,8 @@ fn acting_in_a_comparison_ends_the_test_that_it_replays() {
     let (_, failure) = search(gossip(None), options.clone());
     let fixed = Module::install("fixed".to_owned(), ModuleHash::of(b"fixed"), gossip(Some(1))).hash;
     let id = LabId::new(fixed, options);
-    let (test, lab) = (id.scenario(&failure).expect("it is short"), id.open().expect("it is installed"));
+    let test = id.scenario(&failure).expect("it is short");
+    let lab = id.open().expect("it is installed");
     let shown = When::after_all_events_at(failure.origin + failure.plan.faults[0].until_us - 1);
     let runs = [(); 2].map(|()| Scenario { shown, ..test.replayed_in(lab) });
     let (pair, _) = PlayerPair::from_scenarios([lab; 2], &runs).expect("both are valid");

@@ -142,7 +142,8 @@ fn a_stale_final_read_comes_with_its_remedy() {
 #[test]
 fn timestamps_are_unique() {
     let ids = program(|node, body| {
-        let (queue, message) = (json!("waiting"), node.message.clone());
+        let queue = json!("waiting");
+        let message = node.message.clone();
         if kind(body) == "generate" {
             node.list(&queue).push(message);
             node.send(&json!("lin-tso"), &json!({ "type": "ts", "msg_id": 1 }));

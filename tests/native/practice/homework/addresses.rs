@@ -73,7 +73,8 @@ fn a_worksheet_hands_in_the_first_answers_to_its_own_exercises() {
     let problem = &Exam::of(&it.plan()).unwrap().variants[0][0];
     assert_eq!([tasks(&it, "ann"), tasks(&it, "bob")], [[problem.task]; 2]);
 
-    let (parts, mut attempt) = (&problem.exercise.parts, Attempt::resume(problem.exercise.clone(), ""));
+    let parts = &problem.exercise.parts;
+    let mut attempt = Attempt::resume(problem.exercise.clone(), "");
     let wrong = parts[0].form.answers().find(|answer| !parts[0].accepted.contains(answer)).unwrap();
     attempt.submit(wrong.clone());
     attempt.reveal();

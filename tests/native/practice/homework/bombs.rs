@@ -8,14 +8,17 @@ use netsplit_practice::homework::{Marking, Refusal};
 
 /// Writes an archive of `count` files, which share `copies` copies of one stream and all claim to have `size` bytes.
 fn forged(packed: &[u8], size: usize, count: usize, copies: usize, extension: &str) -> Vec<u8> {
-    let (short, long) = (|it: usize| (it as u16).to_le_bytes(), |it: usize| (it as u32).to_le_bytes());
+    let short = |it: usize| (it as u16).to_le_bytes();
+    let long = |it: usize| (it as u32).to_le_bytes();
     let header = [&[20, 0, 0, 0, 8, 0][..], &[0; 8], &long(packed.len()), &long(size), &long(9)].concat();
     let file = [b"PK\x03\x04", &header[..], b"00000.txt", packed].concat();
     let record = |index: usize| {
-        let (name, offset) = (format!("{index:05}.{extension}"), long(index % copies * file.len()));
+        let name = format!("{index:05}.{extension}");
+        let offset = long(index % copies * file.len());
         [b"PK\x01\x02\x14\0", &header[..], &[0; 10], &offset, name.as_bytes()].concat()
     };
-    let (files, directory) = (file.repeat(copies), (0..count).flat_map(record).collect::<Vec<u8>>());
+    let files = file.repeat(copies);
+    let directory = (0..count).flat_map(record).collect::<Vec<u8>>();
     let sizes = [long(directory.len()), long(files.len())].concat();
     [&files[..], &directory, b"PK\x05\x06\0\0\0\0", &short(count), &short(count), &sizes, &[0, 0]].concat()
 }

@@ -117,7 +117,8 @@ fn the_spreadsheet_keeps_ids_defuses_formulas_and_follows_the_language() {
 fn the_scorm_manifest_lists_exactly_the_files_of_the_package() {
     let it = homework("kinds=ring&title=%3Cb%3E%22Q%26A%22%20%7Baddress%7D%01");
     let archive = ZipArchive::from_slice(scorm::package(&it, "https://example.org/?lang=de")).unwrap();
-    let (mut entries, mut files) = (archive.entries(), BTreeMap::new());
+    let mut entries = archive.entries();
+    let mut files = BTreeMap::new();
     while let Some(entry) = entries.next_entry().unwrap() {
         let bytes = inflate::decompress_to_vec(archive.get_entry(entry.wayfinder()).unwrap().data()).unwrap();
         assert_eq!(rawzip::crc32(&bytes), entry.crc32());
@@ -154,7 +155,8 @@ fn the_scorm_manifest_lists_exactly_the_files_of_the_package() {
 
 #[test]
 fn the_command_line_marks_a_folder_and_writes_both_files() {
-    let (it, folder) = (homework(WEEK_3), std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("homework"));
+    let it = homework(WEEK_3);
+    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("homework");
     let _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(folder.join("in/bob")).unwrap();
     std::fs::write(folder.join("in/ann.txt"), file(&it, &hand_in(&it, "ann", |_, _| true)).1).unwrap();

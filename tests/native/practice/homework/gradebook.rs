@@ -60,7 +60,8 @@ fn in_any_order_a_conflict_names_the_student_until_the_teacher_chooses() {
 
 #[test]
 fn only_new_answers_undo_a_choice() {
-    let (it, mut marking) = (homework(ELECTIONS), mark_cases(&["real.txt", "one-answer.txt"]));
+    let it = homework(ELECTIONS);
+    let mut marking = mark_cases(&["real.txt", "one-answer.txt"]);
     marking.choose("real.txt").unwrap();
     let third = file(&it, &hand_in(&it, "00123", |_, _| false));
     for ((_, bytes), missing) in [(case("blank.txt"), 0), (case("one-answer.txt"), 0), (third, 1)] {
@@ -127,7 +128,8 @@ fn only_the_empty_folders_of_an_archive_are_listed() {
 
 #[test]
 fn a_link_without_answers_in_a_list_is_reported_with_its_line() {
-    let (it, real) = (homework(ELECTIONS), String::from_utf8(case("real.txt").1).unwrap());
+    let it = homework(ELECTIONS);
+    let real = String::from_utf8(case("real.txt").1).unwrap();
     let list = format!("Ann {}\nBob {}\nCy {}", real.trim(), it.address(), real.replace('=', "%3D"));
     let marking = mark(&it, [("list".to_owned(), list.into_bytes())]);
     let reasons: Vec<_> = marking.refused().iter().map(|it| it.why.clone()).collect();
@@ -136,7 +138,8 @@ fn a_link_without_answers_in_a_list_is_reported_with_its_line() {
 
 #[test]
 fn stopping_lists_what_was_waiting_and_it_can_be_added_again() {
-    let (mut marking, real) = (mark_cases(&[]), case("real.txt").1);
+    let mut marking = mark_cases(&[]);
+    let real = case("real.txt").1;
     marking.add("a.txt", Ok(real.clone()));
     marking.add("b.zip", Ok(zip(&[("b.txt", real.clone())])));
     marking.step();
@@ -153,7 +156,8 @@ fn stopping_lists_what_was_waiting_and_it_can_be_added_again() {
 fn run(folder: &Path, arguments: &[&str]) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     command.current_dir(folder).args(["mark", &homework(ELECTIONS).address()]).args(arguments);
-    let (output, text) = (command.output().unwrap(), |bytes| String::from_utf8(bytes).unwrap());
+    let output = command.output().unwrap();
+    let text = |bytes| String::from_utf8(bytes).unwrap();
     (output.status.code().unwrap(), text(output.stdout), text(output.stderr))
 }
 

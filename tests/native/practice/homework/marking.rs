@@ -113,7 +113,8 @@ fn a_bad_file_is_listed_with_its_reason_and_spoils_nothing() {
 #[test]
 fn forged_answers_earn_nothing() {
     let it = homework(WEEK_3);
-    let (ann, bob) = (hand_in(&it, "ann", |_, _| true), hand_in(&it, "bob", |_, _| false));
+    let ann = hand_in(&it, "ann", |_, _| true);
+    let bob = hand_in(&it, "bob", |_, _| false);
     let total = |bytes| totals(&mark(&it, [("forged.txt".to_owned(), bytes)]));
     assert_eq!(total(forged(&bob, |json| json["points"] = json!(22))), ["bob 0"]);
     assert_eq!(
@@ -147,7 +148,8 @@ fn different_hand_ins_with_one_id_are_both_kept_and_copies_count_once() {
 /// If this test fails, hand-ins that students have already made can no longer be marked.
 #[test]
 fn a_published_hand_in_keeps_its_marks() {
-    let (it, path) = (homework(WEEK_3), "tests/cases/homework-hand-in.txt");
+    let it = homework(WEEK_3);
+    let path = "tests/cases/homework-hand-in.txt";
     let published = || totals(&mark(&it, [(path.to_owned(), std::fs::read(path).unwrap())]));
     if std::env::var_os("UPDATE_GOLDEN").is_some() && published().is_empty() {
         std::fs::write(path, file(&it, &hand_in(&it, "00123", |_, _| true)).1).unwrap();

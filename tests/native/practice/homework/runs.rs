@@ -27,7 +27,8 @@ fn append(run: &mut Scenario, at: u64, input: Input) {
 fn every_challenge_accepts_its_solution_but_not_without_the_last_action() {
     for lab in chosen_labs() {
         for challenge in lab.about.challenges {
-            let (item, solution) = (ChallengeItem { lab, challenge, points: None }, (challenge.solution)());
+            let item = ChallengeItem { lab, challenge, points: None };
+            let solution = (challenge.solution)();
             assert_eq!(item.check(&shared_run(&item, &solution)), Ok(solution.len()), "{item}");
             let unfinished = shared_run(&item, &solution[..solution.len() - 1]);
             assert_eq!(item.check(&unfinished), Err(RunError::Missed), "{item}");

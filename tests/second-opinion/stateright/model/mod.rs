@@ -148,7 +148,8 @@ where
         let me = NodeId::from(id);
         match event {
             None => {
-                (node.slot.state, node.slot.health) = (None, Health::Crashed);
+                node.slot.state = None;
+                node.slot.health = Health::Crashed;
                 node.timers.clear();
             }
             Some(event) => {

@@ -8,7 +8,8 @@ pub type Piece<'t> = (&'t str, Option<&'t str>);
 
 /// Splits a paragraph at its links.
 pub fn pieces(text: &str) -> Vec<Piece<'_>> {
-    let (mut out, mut rest) = (Vec::new(), text);
+    let mut out = Vec::new();
+    let mut rest = text;
     while let Some((before, tail)) = rest.split_once('[') {
         let Some((words, tail)) = tail.split_once("](") else { break };
         let Some((lab, after)) = tail.split_once(')') else { break };

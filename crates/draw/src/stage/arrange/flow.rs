@@ -67,7 +67,8 @@ impl Flow<'_> {
             Block::Figure(figure) => self.request.figures[usize::from(*figure)],
             Block::Ring { cards, places, .. } => self.ring(cards, places).extent(),
             Block::Group(_, inner) => {
-                let (inner, (side, top)) = (self.extent(inner), GROUP_PADDING);
+                let inner = self.extent(inner);
+                let (side, top) = GROUP_PADDING;
                 let padding = Point::new(2.0 * side, top + side);
                 Extent { min: inner.min + padding, max: inner.max + padding + Point::new(8.0, 4.0) }
             }
@@ -101,7 +102,8 @@ impl Flow<'_> {
                 for (card, middle) in cards.iter().zip(middles) {
                     self.place_card(*card, middle, out);
                 }
-                (out.ellipse, out.ring) = (ellipse, cards.clone());
+                out.ellipse = ellipse;
+                out.ring = cards.clone();
                 if let Some(figure) = figure.and_then(|figure| out.figures.get_mut(usize::from(figure))) {
                     *figure = Some(ellipse);
                 }
@@ -133,7 +135,8 @@ impl Flow<'_> {
         out: &mut Layout,
     ) {
         let size = along(axis, Point::new(rect.width, rect.height));
-        let (least, most) = (along(axis, whole.min).x, along(axis, whole.max).x);
+        let least = along(axis, whole.min).x;
+        let most = along(axis, whole.max).x;
         // Every block and every gap gets the same share of the extra room that it could use.
         let share = (size.x - least) / (most - least).max(1e-9);
         let between = |(min, max): (f64, f64)| min + (max - min) * share;
@@ -141,7 +144,8 @@ impl Flow<'_> {
         for block in blocks {
             let extent = self.extent(block);
             let length = between((along(axis, extent.min).x, along(axis, extent.max).x));
-            let (corner, size) = (along(axis, at), along(axis, Point::new(length, size.y)));
+            let corner = along(axis, at);
+            let size = along(axis, Point::new(length, size.y));
             let room = Rect::new(corner.x, corner.y, size.x, size.y);
             match block {
                 // Neighbouring groups and figures look tidier if they are equally large across the line.

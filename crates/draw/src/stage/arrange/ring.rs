@@ -61,7 +61,8 @@ impl RingShape {
                     .to_vec()
             }
             RingShape::TwoColumns | RingShape::ThreeRows => {
-                let (rows, odd) = (count.div_ceil(2), count % 2);
+                let rows = count.div_ceil(2);
+                let odd = count % 2;
                 let place = |nth: usize| match nth {
                     0 => Point::new(odd as f64 - 1.0, spread(0, rows)),
                     _ if nth <= count / 2 => Point::new(1.0, spread(nth - 1 + odd, rows)),
@@ -141,7 +142,8 @@ impl Ring {
         // closer on a diagonal, which lets a crowded ring keep its names on a phone.
         let is_crowded = detail == Detail::Dot && count > CROWD;
         let apart = |a: Point, b: Point| {
-            let (x, y) = (need.x / aspect / (a.x - b.x).abs(), need.y / (a.y - b.y).abs());
+            let x = need.x / aspect / (a.x - b.x).abs();
+            let y = need.y / (a.y - b.y).abs();
             if is_crowded { 1.0 / Point::new(1.0 / x, 1.0 / y).length() } else { x.min(y) }
         };
         let pairs =
@@ -213,9 +215,11 @@ fn on_ellipse(frame: &Rect, shares: impl Iterator<Item = f64>) -> Vec<Point> {
     let pieces: Vec<f64> = outline.windows(2).map(length).collect();
     let whole: f64 = pieces.iter().sum();
     let point = |share: f64| {
-        let (mut step, mut left) = (0, whole * (share - libm::floor(share)));
+        let mut step = 0;
+        let mut left = whole * (share - libm::floor(share));
         while step < STEPS && left > pieces[step] {
-            (step, left) = (step + 1, left - pieces[step]);
+            left = left - pieces[step];
+            step = step + 1;
         }
         frame.middle() + point_at(&outline[step..], left)
     };

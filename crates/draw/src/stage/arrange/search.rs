@@ -67,7 +67,8 @@ impl LayoutRequest {
             lane_figure: self.lane_figure,
             ..Layout::default()
         };
-        let (mut flow, room) = (Flow { request: self, options }, self.room().scaled(1.0 / scale));
+        let mut flow = Flow { request: self, options };
+        let room = self.room().scaled(1.0 / scale);
         flow.options.slack = (Point::new(room.width - RESERVE, room.height - RESERVE)
             - flow.extent(&best.block).max)
             .max(Point::default());
@@ -81,13 +82,15 @@ impl LayoutRequest {
 
     /// Returns the part of the stage that the picture can use, in CSS pixels.
     fn room(&self) -> Rect {
-        let ((width, height), (top, bottom)) = (self.viewport.size, self.viewport.insets);
+        let (width, height) = self.viewport.size;
+        let (top, bottom) = self.viewport.insets;
         let margin = if width < 700.0 { within((width - PHONE_ROOM) / 2.0, 2.0, MARGIN.0) } else { MARGIN.1 };
         Rect::new(margin, top, width - 2.0 * margin, height - top - bottom)
     }
 
     fn fit(&self, block: &Block, options: Options) -> f64 {
-        let (Point { x, y }, room) = (Flow { request: self, options }.extent(block).min, self.room());
+        let Point { x, y } = Flow { request: self, options }.extent(block).min;
+        let room = self.room();
         (room.width / x.max(1.0)).min(room.height / y.max(1.0))
     }
 

@@ -33,7 +33,8 @@ pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
     if !has_text {
         return;
     }
-    let (mut middle, room) = (rect.middle(), rect.width - 3.0);
+    let mut middle = rect.middle();
+    let room = rect.width - 3.0;
     if !cell.above.is_empty() && rect.height > 30.0 {
         let above = Font::Small.fitted(&cell.above, room);
         out.text(&above, (middle - Point::new(0.0, 7.6), Align::Middle), Font::Small, ("faint", ""));
@@ -61,7 +62,8 @@ pub fn flow(out: &mut Shapes, cells: &[Cell], rect: Rect) {
         if at.x + width + note + if is_followed { 20.0 } else { 0.0 } > rect.right() + 0.5 && at.x > rect.at.x
         {
             if !has_next_line {
-                let (rest, at) = (format!("+{}", cells.len() - nth), at + Point::new(0.0, height / 2.0));
+                let rest = format!("+{}", cells.len() - nth);
+                let at = at + Point::new(0.0, height / 2.0);
                 if at.x + Font::Small.width(&rest) <= rect.right() + 6.0 {
                     out.text(&rest, (at, Align::Start), Font::Small, ("muted", ""));
                 }
@@ -113,7 +115,8 @@ pub fn clock_cells(out: &mut Shapes, names: &[String], entries: &[u32], changed:
         }
         let mut middle = rect.middle();
         if let Some(name) = names.get(nth).filter(|_| rect.height >= 30.0) {
-            let (name, above) = (Font::Small.fitted(name, step.x), middle - Point::new(0.0, 7.6));
+            let name = Font::Small.fitted(name, step.x);
+            let above = middle - Point::new(0.0, 7.6);
             out.text(&name, (above, Align::Middle), Font::Small, ("faint", ""));
             middle.y += 7.6;
         }

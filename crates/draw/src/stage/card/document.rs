@@ -48,7 +48,9 @@ pub fn draw(out: &mut Shapes, stretches: &[Cell], rect: Rect) {
 fn lines(stretches: &[Cell], setting: Setting, room: f64) -> Vec<Vec<Piece<'_>>> {
     let Setting { font, has_labels, has_line_breaks } = setting;
     let room = if has_line_breaks { room } else { room - ELLIPSIS };
-    let (mut lines, mut line, mut used) = (Vec::new(), Vec::new(), 0.0);
+    let mut lines = Vec::new();
+    let mut line = Vec::new();
+    let mut used = 0.0;
     for stretch in stretches {
         let label = if has_labels { stretch.above.as_str() } else { "" };
         for word in stretch.text.split_inclusive(|letter| letter == '\n' || letter == ' ' && label.is_empty())
@@ -106,7 +108,8 @@ fn write(out: &mut Shapes, lines: &[Vec<Piece>], font: Font, rect: Rect) -> bool
 
 /// Draws a piece whose bottom left corner is at `corner`.
 fn highlighted(out: &mut Shapes, piece: &Piece, font: Font, corner: Point) {
-    let (colour, is_lost) = (piece.stretch.hue.map(hue), piece.stretch.state == CellState::Lost);
+    let colour = piece.stretch.hue.map(hue);
+    let is_lost = piece.stretch.state == CellState::Lost;
     let mut start = corner - Point::new(0.0, LINE / 2.0);
     let plate = if piece.label.is_empty() {
         Rect::new(corner.x - 2.0, corner.y - LINE + 2.0, piece.width + 4.0, LINE - 4.0)
@@ -125,7 +128,8 @@ fn highlighted(out: &mut Shapes, piece: &Piece, font: Font, corner: Point) {
     } else if let Some(colour) = colour.filter(|_| !is_lost) {
         out.rect(plate, 3.0, ("entry", colour));
     }
-    let (width, style) = (font.width(&piece.text), (if is_lost { "muted faint" } else { "" }, ""));
+    let width = font.width(&piece.text);
+    let style = (if is_lost { "muted faint" } else { "" }, "");
     out.text(&piece.text, (start + Point::new(width / 2.0, 0.0), Align::Middle), font, style);
     if is_lost {
         out.line(start, start + Point::new(width, 0.0), ("strike", ""));

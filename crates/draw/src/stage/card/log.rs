@@ -144,7 +144,8 @@ fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow, is_cramped: b
         return;
     };
     let x = window.rect.at.x + before as f64 * window.step - GAP / 2.0;
-    let (top, bottom) = (window.rect.at.y - 3.0, window.rect.bottom() + 3.0);
+    let top = window.rect.at.y - 3.0;
+    let bottom = window.rect.bottom() + 3.0;
     if mark.label.is_empty() {
         out.contents.line(Point::new(x, top), Point::new(x, bottom), ("mark", ""));
         return;

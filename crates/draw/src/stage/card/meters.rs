@@ -15,7 +15,8 @@ const TURN: f64 = 1_000_000.0;
 
 /// Draws a tally on the left of `rect`, or in its middle. Returns the area that it covers.
 pub fn tally(out: &mut Shapes, votes: &Votes, rect: Rect, is_centred: bool) -> Rect {
-    let (y, label) = (rect.middle().y, Font::Small.width(&votes.label));
+    let y = rect.middle().y;
+    let label = Font::Small.width(&votes.label);
     let step = ((rect.width - label - 10.0) / votes.voters.max(1) as f64).min(DOT_STEP.0);
     if step < DOT_STEP.1 {
         let text =
@@ -66,10 +67,13 @@ pub fn gauge(out: &mut Shapes, gauge: &Gauge, rect: Rect, time: f64) {
 pub fn hand(out: &mut Shapes, dial: &ClockDial, (middle, radius): (Point, f64), time: f64) -> i64 {
     let error = dial.reading_at(time.max(0.0) as u64) - time.max(0.0) as i64;
     // An error of more than half a turn would look like one in the other direction.
-    let (truth, off) = (time / TURN, (error as f64 / TURN).clamp(-0.49, 0.49));
+    let truth = time / TURN;
+    let off = (error as f64 / TURN).clamp(-0.49, 0.49);
     let at = |turns: f64, radius: f64| middle + Point::clockwise(turns) * radius;
     let pair = |point: Point| format!("{} {}", number(point.x, 2), number(point.y, 2));
-    let (from, to, size) = (pair(at(truth, radius)), pair(at(truth + off, radius)), px(radius));
+    let from = pair(at(truth, radius));
+    let to = pair(at(truth + off, radius));
+    let size = px(radius);
     out.path(
         format!("M{}L{from}A{size} {size} 0 0 {} {to}Z", pair(middle), u8::from(off > 0.0)),
         ("error", ""),

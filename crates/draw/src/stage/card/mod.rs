@@ -118,7 +118,8 @@ impl CardDrawing {
     }
 
     fn dot(&mut self, card: &Card, detail: Detail, cx: CardContext) {
-        let (outline, is_round) = (self.outline(), card.form == CardForm::Box);
+        let outline = self.outline();
+        let is_round = card.form == CardForm::Box;
         self.corner = if is_round { outline.height / 2.0 } else { outline.height / 5.0 };
         self.fill(cx.health);
         if cx.health != Health::Crashed {
@@ -213,13 +214,15 @@ impl CardDrawing {
     }
 
     fn header(&mut self, card: &Card, cx: CardContext) {
-        let (width, height) = (self.body.width, self.body.height);
+        let width = self.body.width;
+        let height = self.body.height;
         let tint = tint(card, cx);
         let style = tint.map_or(("header", ""), |hue| ("header hued", hue));
         if height <= HEADER {
             self.ground.rect(self.outline(), CORNER, style);
         } else {
-            let (radius, straight) = (px(CORNER), px(width - 2.0 * CORNER));
+            let radius = px(CORNER);
+            let straight = px(width - 2.0 * CORNER);
             let arc = format!("a{radius} {radius} 0 0 1 {radius}");
             let data = format!("M0 {0}V{radius}{arc} -{radius}h{straight}{arc} {radius}V{0}Z", px(HEADER));
             self.ground.path(data, style);

@@ -42,7 +42,8 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
         Part::Note(words) => note(out, words, rect.widened(4.0), false, cx.time),
         Part::Divider(name) if name.is_empty() => {}
         Part::Divider(name) => {
-            let (middle, half) = (rect.middle(), Point::new(rect.width / 2.0 + 6.0, 0.0));
+            let middle = rect.middle();
+            let half = Point::new(rect.width / 2.0 + 6.0, 0.0);
             let name = Font::SmallBold.fitted(name, rect.width - 16.0);
             out.line(middle - half, middle + half, ("mark", ""));
             out.rect(
@@ -71,10 +72,12 @@ fn flash(out: &mut Shapes, rect: Rect, is_on: bool) {
 
 fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
     let y = rect.middle().y;
-    let (mut left, mut right) = (rect.at.x, rect.right());
+    let mut left = rect.at.x;
+    let mut right = rect.right();
     if row.is_large || row.is_locked {
         out.rect(rect.widened(2.0), 6.0, (if row.is_locked { "locked" } else { "slot" }, ""));
-        (left, right) = (left + 5.0, right - 5.0);
+        left = left + 5.0;
+        right = right - 5.0;
     }
     flash(out, rect, has_changed);
     if row.is_locked {
@@ -165,8 +168,8 @@ pub fn flow_tags(
             texts = vec![Font::Small.fitted(&note_text(tag, time), rect.width)];
         }
         for text in texts {
-            let (width, can_wrap) =
-                ((Font::Small.width(&text) + 10.0).min(rect.width + 4.0), has_room(lines.len()));
+            let width = (Font::Small.width(&text) + 10.0).min(rect.width + 4.0);
+            let can_wrap = has_room(lines.len());
             match lines.last_mut().filter(|line| length(line) + 3.0 + width <= rect.width + 4.0) {
                 Some(line) => line.push((text, width, tag)),
                 None if can_wrap => lines.push(vec![(text, width, tag)]),

@@ -15,7 +15,8 @@ const LONG: usize = 3;
 /// Draws the queue in `room`, with the oldest request next to the card.
 pub fn draw(out: &mut Shapes, queue: &Queue, room: Rect, time: f64) {
     let mut lane = Shapes::default();
-    let (y, count) = (room.middle().y, queue.arrivals.len());
+    let y = room.middle().y;
+    let count = queue.arrivals.len();
     for side in [-11.0, 11.0] {
         lane.line(Point::new(room.at.x, y + side), Point::new(room.right(), y + side), ("rule", ""));
     }
@@ -32,7 +33,8 @@ pub fn draw(out: &mut Shapes, queue: &Queue, room: Rect, time: f64) {
         lane.circle(at, 6.5, ("solid request", tone(queue.arrivals[nth * count / shown])));
     }
     if let Some(oldest) = queue.arrivals.first().filter(|_| count >= LONG) {
-        let (waiting, time) = (t!("{count} waiting", count), duration(time - *oldest as f64));
+        let waiting = t!("{count} waiting", count);
+        let time = duration(time - *oldest as f64);
         let long = t!("{waiting}, oldest {time}", waiting, time);
         let text = if Font::SmallBold.width(&long) <= room.width - 4.0 { long } else { waiting };
         let style = if tone(*oldest) == "tone-bad" { ("toned", "tone-bad") } else { ("muted", "") };

@@ -75,7 +75,8 @@ pub fn shown_parts(card: &Card, detail: Detail) -> usize {
 /// Returns a spot whose outline follows what the card shows at the moment: a box ends above its blank parts,
 /// and lines to a person end at the speech bubble or below the parts.
 pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
-    let (shown, reserved) = (shown_parts(card, detail), reserved_parts(card, detail));
+    let shown = shown_parts(card, detail);
+    let reserved = reserved_parts(card, detail);
     let height = |parts: &[Part]| parts.iter().map(|part| part_height(part, card) + PART_GAP).sum::<f64>();
     match card.form {
         _ if detail >= Detail::Header => spot,

@@ -65,12 +65,15 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
 
 /// Draws a message that waits in front of a barrier, with `words` beside it.
 fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &Layout) {
-    let (from, to) = (route.at(0.0), route.at(1.0));
-    let (way, size) = ((to - from).unit(), pill_area(&label.text, from));
+    let from = route.at(0.0);
+    let to = route.at(1.0);
+    let way = (to - from).unit();
+    let size = pill_area(&label.text, from);
     let reach = f64::midpoint(way.x.abs() * size.width, way.y.abs() * size.height);
     // On a short line, the barrier makes room for the label.
     let length = (from.distance(to) * 0.66).max(2.0 * reach + 9.0).min(from.distance(to) - 6.0);
-    let (at, parked) = (from + way * length, size.moved(way * (length - reach - 6.0)));
+    let at = from + way * length;
+    let parked = size.moved(way * (length - reach - 6.0));
     out.line(from, parked.middle(), ("transfer", ""));
     barrier(out, at, to, label.tone);
     pill(out, &label.text, parked, label.tone);

@@ -7,8 +7,8 @@ use netsplit_sim::{NodeId, NodeSet};
 use std::f64::consts::TAU;
 
 pub fn draw(out: &mut Shapes, highlighted: &NodeSet, layout: &Layout) {
-    let (middle, radii) =
-        (layout.ellipse.middle(), Point::new(layout.ellipse.width, layout.ellipse.height) * 0.5);
+    let middle = layout.ellipse.middle();
+    let radii = Point::new(layout.ellipse.width, layout.ellipse.height) * 0.5;
     let angle = |card| {
         let way = layout.spot(card).map_or(middle, |spot| spot.room.middle()) - middle;
         libm::atan2(way.x / radii.x.max(1.0), -way.y / radii.y.max(1.0))
@@ -20,7 +20,8 @@ pub fn draw(out: &mut Shapes, highlighted: &NodeSet, layout: &Layout) {
     // With no card at its bottom, the ellipse can reach below the stage.
     let depth = radii.y.min(layout.size.1 - 10.0 - middle.y);
     for (from, to) in layout.ring.iter().zip(layout.ring.iter().cycle().skip(1)) {
-        let (start, end) = (angle(*from), angle(*to));
+        let start = angle(*from);
+        let end = angle(*to);
         let span = if end > start { end - start } else { end - start + TAU };
         let point = |step: u32| {
             let (sin, cos) = libm::sincos(start + span * f64::from(step) / 24.0);

@@ -31,7 +31,8 @@ pub fn draw(
     rect: Rect,
     cx: FigureContext,
 ) {
-    let ([contents, remarks], nodes) = (notes, &tree.nodes[..]);
+    let [contents, remarks] = notes;
+    let nodes = &tree.nodes[..];
     let is_rival = |nth: usize| rivals.is_some_and(|rivals| rivals.blocks.contains(&(nth as u32)));
     let is_backed: Vec<bool> =
         (0..nodes.len()).map(|nth| !nodes[nth].at.is_empty() || is_rival(nth)).collect();
@@ -82,14 +83,16 @@ pub fn draw(
 /// Returns the indices and places of two blocks, the upper one first, if both are shown.
 fn upper_first(blocks: [u32; 2], places: &[Option<Rect>]) -> Option<[(usize, Rect); 2]> {
     let placed = |block: u32| Some((block as usize, places.get(block as usize).copied()??));
-    let (one, other) = (placed(blocks[0])?, placed(blocks[1])?);
+    let one = placed(blocks[0])?;
+    let other = placed(blocks[1])?;
     Some(if one.1.at.y <= other.1.at.y { [one, other] } else { [other, one] })
 }
 
 /// Draws an arrow from a card to each of two rival blocks. The one to the upper block bends around the lower one.
 fn rival_arrows(out: &mut Shapes, label: &Note, card: Rect, upper: Rect, lower: Rect) {
     let start = |aside: f64| Point::new(card.middle().x + aside, card.at.y);
-    let (end, beside) = (Point::new(upper.right() - 14.0, upper.bottom() + 1.0), lower.right() + 80.0);
+    let end = Point::new(upper.right() - 14.0, upper.bottom() + 1.0);
+    let beside = lower.right() + 80.0;
     let bends = [Point::new(beside, lower.bottom() + 36.0), Point::new(beside, lower.at.y)];
     let routes = [
         Route::Straight(start(-24.0), Point::new(lower.middle().x - 12.0, lower.bottom() + 1.0)),
@@ -106,7 +109,8 @@ fn levels(nodes: &[BlockTreeNode], is_backed: &[bool], count: usize) -> Vec<u64>
     let all = || nodes.iter().map(|node| node.level);
     let tips = (0..nodes.len()).rev().filter(|nth| is_backed[*nth]).map(|nth| nodes[nth].level);
     let tips: Vec<u64> = all().max().into_iter().chain(tips).collect();
-    let (first, mut levels) = (all().min().unwrap_or(0), Vec::new());
+    let first = all().min().unwrap_or(0);
+    let mut levels = Vec::new();
     for level in (0..count as u64).flat_map(|back| tips.iter().filter_map(move |tip| tip.checked_sub(back))) {
         if level >= first && levels.len() < count && !levels.contains(&level) {
             levels.insert(levels.partition_point(|other| *other < level), level);
@@ -120,7 +124,8 @@ fn places(nodes: &[BlockTreeNode], is_backed: &[bool], rect: Rect) -> Vec<Option
     let (least, kept) = if rect.width > 460.0 { (COLUMN.1, REMARK) } else { (COLUMN.0, 0.0) };
     let span = rect.width - kept - BLOCK.0 - 2.0 * MARKER;
     let gaps = ((span / least) as usize).max(1);
-    let (levels, rows) = (levels(nodes, is_backed, gaps + 1), crate::stage::branches::rows(nodes));
+    let levels = levels(nodes, is_backed, gaps + 1);
+    let rows = crate::stage::branches::rows(nodes);
     let column = |node: &BlockTreeNode| levels.iter().position(|level| *level == node.level);
     let mut used: Vec<usize> = Vec::new();
     for (_, row) in nodes.iter().zip(&rows).filter(|(node, _)| column(node).is_some()) {
@@ -135,7 +140,8 @@ fn places(nodes: &[BlockTreeNode], is_backed: &[bool], rect: Rect) -> Vec<Option
     let corner = rect.at + Point::new(MARKER, (rect.height - step.y * count) / 2.0 + MARKER + 4.0);
     let height = within(step.y - MARKER - 8.0, 18.0, BLOCK.1);
     let place = |(node, row): (&BlockTreeNode, &usize)| {
-        let (x, y) = (column(node)? as f64, used.binary_search(row).ok()? as f64);
+        let x = column(node)? as f64;
+        let y = used.binary_search(row).ok()? as f64;
         Some(Rect::new(corner.x + x * step.x, corner.y + y * step.y, BLOCK.0, height))
     };
     nodes.iter().zip(&rows).map(place).collect()
@@ -188,7 +194,8 @@ fn block(
     if let Some(tone) = tone.filter(|_| kind == "tree-block") {
         out.rect(place, 7.0, ("tree-block-edge", tone_class(tone)));
     }
-    let (room, has_two_lines) = (place.width - 2.0, place.height >= 32.0);
+    let room = place.width - 2.0;
+    let has_two_lines = place.height >= 32.0;
     let half = Point::new(0.0, if has_two_lines { 8.0 } else { 0.0 });
     let title = t!("Block {height}", height = node.level) + letter;
     let title = if Font::SmallBold.width(&title) <= room { title } else { node.level.to_string() + letter };
@@ -199,7 +206,8 @@ fn block(
         let style = if note.is_some() { style } else { ("faint", "") };
         let width = out.text(&font.fitted(text, room), (place.middle() + half, Align::Middle), font, style);
         if is_void {
-            let (middle, reach) = (place.middle() + half, Point::new(width / 2.0 + 2.0, 0.0));
+            let middle = place.middle() + half;
+            let reach = Point::new(width / 2.0 + 2.0, 0.0);
             out.line(middle - reach, middle + reach, ("strike", ""));
         }
     }

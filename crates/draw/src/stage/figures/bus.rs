@@ -7,11 +7,13 @@ use crate::stage::shape::Shapes;
 
 pub fn draw(out: &mut Shapes, rect: Rect, layout: &Layout) {
     let y = rect.middle().y;
-    let (mut left, mut right) = (rect.right(), rect.at.x);
+    let mut left = rect.right();
+    let mut right = rect.at.x;
     for (_, spot) in layout.shown() {
         let [start, end] = Route::stub(spot.port, y);
         out.line(start, end, ("link", "faint"));
-        (left, right) = (left.min(end.x), right.max(end.x));
+        left = left.min(end.x);
+        right = right.max(end.x);
     }
     out.line(Point::new(left, y), Point::new(right, y), ("link", "faint busy3"));
 }

@@ -16,7 +16,8 @@ const PANEL_WIDTH: f64 = 460.0;
 pub fn draw(out: &mut Shapes, captions: &[Note; 2], cells: &[Cell], rect: Rect) {
     // Spare height goes above the panel, into its padding, and between its lines.
     let air = (rect.height - 2.0 * HEIGHTS.0 - HEIGHTS.1) / 5.5;
-    let (top, line) = (rect.bottom() - air - HEIGHTS.1, HEIGHTS.0 + air / 2.0);
+    let top = rect.bottom() - air - HEIGHTS.1;
+    let line = HEIGHTS.0 + air / 2.0;
     if !cells.is_empty() {
         let lines = captions.iter().filter(|caption| !caption.text.is_empty()).count() as f64;
         let height = lines * line + HEIGHTS.1 + 2.5 * air;
@@ -32,7 +33,8 @@ pub fn draw(out: &mut Shapes, captions: &[Note; 2], cells: &[Cell], rect: Rect) 
         let at = Point::new(rect.middle().x, top - air / 2.0 - above * line);
         out.text(&caption.text, (at, Align::Middle), Font::Bold, ink(caption.tone, ""));
     }
-    let (count, gap) = (cells.len() as f64, if rect.width < 420.0 { 14.0 } else { 28.0 });
+    let count = cells.len() as f64;
+    let gap = if rect.width < 420.0 { 14.0 } else { 28.0 };
     let step = (cells.iter().map(cell_width).fold(68.0, f64::max) + gap).min((rect.width + gap) / count);
     let left = rect.middle().x - (step * count - gap) / 2.0;
     for (nth, one) in cells.iter().enumerate() {

@@ -25,11 +25,13 @@ const TRAY_PLACES: [f64; 5] = [0.8, 0.65, 0.5, 0.35, 0.2];
 
 /// Returns the line in the middle of a pair of channels, and the side of it on which this channel runs.
 fn between(layout: &Layout, from: CardId, to: CardId) -> Option<(Route, Point)> {
-    let (a, b) = (layout.spot(from)?.port, layout.spot(to)?.port);
+    let a = layout.spot(from)?.port;
+    let b = layout.spot(to)?.port;
     let direct = (b.middle() - a.middle()).unit();
     // Slanting channels lean towards each other's card, or two pairs would cross where they leave the same one.
     let lean = Point::new(direct.x * direct.y.abs() * 0.4 * a.width.min(b.width), 0.0);
-    let (start, end) = (a.middle() + lean, b.middle() - lean);
+    let start = a.middle() + lean;
+    let end = b.middle() - lean;
     let way = (end - start).unit();
     // The rising channel of a slanting pair is the upper one, so that a triangle is symmetrical.
     let side = way.turned() * if way.turned().y * way.y < -0.01 { -1.0 } else { 1.0 };
@@ -37,7 +39,9 @@ fn between(layout: &Layout, from: CardId, to: CardId) -> Option<(Route, Point)> 
 }
 
 fn lane(layout: &Layout, from: CardId, to: CardId, (upright, level): (f64, f64)) -> Option<(Route, Point)> {
-    let ((middle, side), a, b) = (between(layout, from, to)?, layout.spot(from)?.port, layout.spot(to)?.port);
+    let (middle, side) = between(layout, from, to)?;
+    let a = layout.spot(from)?.port;
+    let b = layout.spot(to)?.port;
     let way = (middle.at(1.0) - middle.at(0.0)).unit();
     // On a small card, the channel still has to start inside the outline.
     let aside = Point::new(upright.min(a.width / 4.0) * side.x, level.min(a.height / 3.0) * side.y);
@@ -49,7 +53,8 @@ pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {
     // In a ring of more than three cards, channels cross, so a message has to stay exactly on its own.
     let distance = if layout.ring.len() > 3 { (LANE, LANE) } else { MESSAGE_LANE };
     let (route, _) = lane(layout, message.name.from.into(), message.name.to.into(), distance)?;
-    let (start, end) = (route.at(0.0), route.at(1.0));
+    let start = route.at(0.0);
+    let end = route.at(1.0);
     Some(Route::Straight(start, end - (end - start).unit() * ARROWHEAD))
 }
 
@@ -57,7 +62,9 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
     let FigureContext { layout, player, cuts, .. } = cx;
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
     taken.extend(cuts.shapes.texts().iter().map(|text| text.bounds()).chain(cuts.buttons.iter().copied()));
-    let (mut idle, mut busy, mut trays) = (Shapes::default(), Shapes::default(), Shapes::default());
+    let mut idle = Shapes::default();
+    let mut busy = Shapes::default();
+    let mut trays = Shapes::default();
     let flights = player.messages_in_flight(0);
     let lanes: Vec<_> =
         channels.iter().filter_map(|it| Some((it, lane(layout, it.from, it.to, (LANE, LANE))?))).collect();

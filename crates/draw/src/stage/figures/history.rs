@@ -44,7 +44,8 @@ pub fn draw(out: &mut Shapes, bars: &[OperationBar], rect: Rect, cx: FigureConte
     let (places, now) = places(bars, cx.player.playhead_time_us(), round_trip, lanes, thickness);
     let start = (span.0 + 4.0).min(span.1 - if is_tall { TIP.1 } else { TIP.0 } - now * length);
     for (operation, (from, to)) in bars.iter().zip(places) {
-        let (from, to) = ((start + from * length).max(span.0), start + to * length);
+        let from = (start + from * length).max(span.0);
+        let to = start + to * length;
         if let Some(spot) = cx.layout.spot(operation.client).filter(|_| to >= from + 2.0) {
             let rect = lanes.bar((from, to), lanes.across(spot.middle()), thickness);
             draw_bar(out, operation, rect, font(lanes), to - from >= length - 0.5);
@@ -72,7 +73,9 @@ fn places(
         (micros.max(0.0) / round_trip).min(if open == 0 { LONGEST.0 } else { LONGEST.1 })
     };
     let mut places = vec![(0.0, f64::MAX); bars.len()];
-    let (mut place, mut open, mut last) = (0.0, 0, bars.first().map_or(now, |bar| bar.from as f64));
+    let mut place = 0.0;
+    let mut open = 0;
+    let mut last = bars.first().map_or(now, |bar| bar.from as f64);
     for (time, nth, is_reply) in moments {
         place += step(time as f64 - last, open);
         last = time as f64;
@@ -81,9 +84,11 @@ fn places(
             let lines = font(lanes).two_lines(&bars[nth].text, thickness - 6.0).len()
                 + usize::from(!bars[nth].remark.text.is_empty());
             place = f64::max(place, places[nth].0 + if lanes.is_tall && lines > 2 { 1.3 } else { 1.0 });
-            (places[nth].1, open) = (place, open - 1);
+            places[nth].1 = place;
+            open = open - 1;
         } else {
-            (places[nth].0, open) = (place, open + 1);
+            places[nth].0 = place;
+            open = open + 1;
         }
     }
     place += step(now - last, open);

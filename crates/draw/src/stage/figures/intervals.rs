@@ -26,7 +26,8 @@ impl Plot {
     }
 
     fn outline(self, bar: &IntervalBar, y: f64, height: f64) -> Rect {
-        let (left, right) = (self.x(bar.span.0), self.x(bar.span.1));
+        let left = self.x(bar.span.0);
+        let right = self.x(bar.span.1);
         Rect::around(Point::new(f64::midpoint(left, right), y), (right - left).max(2.0), height)
     }
 
@@ -63,7 +64,8 @@ pub fn draw(out: &mut Shapes, chart: &IntervalChart, rect: Rect) {
     let lanes = chart.bars.len().max(2) as f64;
     let (most, headroom) = if is_alone { (176.0, 14.0) } else { (120.0 + 52.0 * lanes, 0.0) };
     let rect = Rect::around(rect.middle(), rect.width, rect.height.min(most));
-    let (top, bottom) = (rect.at.y + TEXT_ROWS.0 + headroom, rect.bottom() - TEXT_ROWS.1);
+    let top = rect.at.y + TEXT_ROWS.0 + headroom;
+    let bottom = rect.bottom() - TEXT_ROWS.1;
     let area = Rect::new(rect.at.x, top, rect.width, bottom - top);
     let plot = Plot { area, mark: area.at.x + chart.mark.0 * area.width };
     let at = |share: f64, y: f64| Point::new(plot.x(share), y);
@@ -92,7 +94,8 @@ pub fn draw(out: &mut Shapes, chart: &IntervalChart, rect: Rect) {
     }
     let lane = (area.height - 4.0) / lanes;
     for (nth, bar) in chart.bars.iter().enumerate() {
-        let (height, end) = ((lane - 18.0).min(32.0), top + lane * (nth + 1) as f64);
+        let height = (lane - 18.0).min(32.0);
+        let end = top + lane * (nth + 1) as f64;
         match &bar.ends {
             Some(ends) if is_alone => {
                 lone_interval(
@@ -114,7 +117,8 @@ fn interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, [first, last]: &[St
     out.rect(outline, 4.0, ("state-taken", tone_class(bar.tone)));
     let middle = outline.middle();
     let [left, right] = [outline.at.x, outline.right()].map(|x| Point::new(x, middle.y));
-    let (widths, gap) = ([first, last].map(|end| Font::Small.width(end) + 7.0), Point::new(6.0, 0.0));
+    let widths = [first, last].map(|end| Font::Small.width(end) + 7.0);
+    let gap = Point::new(6.0, 0.0);
     if widths[0] + widths[1] < outline.width {
         out.text(first, (left + gap, Align::Start), Font::Small, ("", ""));
         out.text(last, (right - gap, Align::End), Font::Small, ("", ""));
@@ -129,7 +133,9 @@ fn interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, [first, last]: &[St
 
 /// Draws the only interval of a chart without ticks. Its ends label the axis, so its caption can go inside.
 fn lone_interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, ends: &[String; 2], outline: Rect) {
-    let (tone, axis, mut free) = (tone_class(bar.tone), plot.area.bottom(), plot.area.at.x);
+    let tone = tone_class(bar.tone);
+    let axis = plot.area.bottom();
+    let mut free = plot.area.at.x;
     for (x, name) in [outline.at.x, outline.right()].into_iter().zip(ends) {
         out.line(Point::new(x, outline.middle().y), Point::new(x, axis + 5.0), ("curve", tone));
         let width = Font::Bold.width(name);
@@ -141,7 +147,8 @@ fn lone_interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, ends: &[String
     // Whether the mark lies within the interval is the point of this chart, so the bar must not hide it.
     let cut = plot.mark.clamp(outline.at.x, outline.right());
     out.line(Point::new(plot.mark, outline.at.y), Point::new(plot.mark, axis), ("curve", "tone-lead"));
-    let (before, after) = (cut - outline.at.x, outline.right() - cut);
+    let before = cut - outline.at.x;
+    let after = outline.right() - cut;
     let (x, width) = if before > after { (outline.at.x, before) } else { (cut, after) };
     if !write_inside(out, bar, Rect::new(x, outline.at.y, width, outline.height)) {
         let x = outline.right() + Font::SmallBold.width(&bar.caption) / 2.0 + 6.0;

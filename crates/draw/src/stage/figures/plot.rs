@@ -120,7 +120,8 @@ pub fn draw(out: &mut Shapes, plot: &Plot, rect: Rect, time: f64) {
 }
 
 fn draw_curve(out: &mut Shapes, curve: &PlotCurve, frame: &Frame, labels: &mut Labels) {
-    let (mut places, tone) = (frame.trace(&curve.points), tone_or_grey(curve.tone));
+    let mut places = frame.trace(&curve.points);
+    let tone = tone_or_grey(curve.tone);
     let (Some(&start), Some(&end)) = (places.first(), places.last()) else { return };
     out.path(path(&places, false), ("curve", tone));
     if curve.is_filled {

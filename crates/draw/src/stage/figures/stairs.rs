@@ -18,7 +18,8 @@ const LABEL_PLACES: [(f64, f64); 7] =
     [(0.7, 0.0), (0.5, 0.0), (0.36, 0.0), (0.5, 26.0), (0.22, 0.0), (0.62, 0.0), (0.12, 0.0)];
 
 pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {
-    let (a, b) = (layout.spot(message.name.from)?.body, layout.spot(message.name.to)?.body);
+    let a = layout.spot(message.name.from)?.body;
+    let b = layout.spot(message.name.to)?.body;
     let level = |share: f64| b.at.y + b.height * share;
     let (start, end) = match message.style.form {
         _ if b.at.y < a.at.y => (Point::new(a.at.x + 20.0, a.at.y), Point::new(b.at.x, level(0.5))),
@@ -38,16 +39,20 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
     steps(out, &taken);
     taken.extend(cx.cuts.notes.iter().chain(&cx.cuts.buttons));
     routine_paths(out, cx);
-    let (time, events) = (player.playhead_time_us(), player.current_instant().events);
+    let time = player.playhead_time_us();
+    let events = player.current_instant().events;
     let all = &player.trace().messages;
     let end = first_index_where(all.len(), |nth| all.get(nth).is_some_and(|it| it.sent_by > events));
     let recent = (end.saturating_sub(MESSAGES_READ)..end).rev().filter_map(|nth| all.get(nth));
     let arrows = worth_an_arrow(recent.filter(|message| message.sent >= since || message.ends > since), time);
     let mut sendings: Vec<_> = arrows.iter().map(|message| (message.sent_by, &message.label)).collect();
     sendings.dedup();
-    let (mut labelled, mut count, mut labels) = (None, 0, Shapes::default());
+    let mut labelled = None;
+    let mut count = 0;
+    let mut labels = Shapes::default();
     for message in arrows {
-        let (way, tone) = (way(message), message.style.tone);
+        let way = way(message);
+        let tone = message.style.tone;
         let Some(route) = route(layout, message) else { continue };
         let is_lost = is_lost_by(message, time);
         let is_stopped = message.is_held() || matches!(message.fate, DeliveryStatus::Lost(_));
@@ -135,7 +140,8 @@ fn worth_an_arrow<'a>(
 /// Returns the first part of a curve.
 fn up_to(route: Route, share: f64) -> Route {
     let Route::Curve([a, b, c, _]) = route else { return route };
-    let (ab, bc) = (a.towards(b, share), b.towards(c, share));
+    let ab = a.towards(b, share);
+    let bc = b.towards(c, share);
     Route::Curve([a, ab, ab.towards(bc, share), route.at(share)])
 }
 

@@ -36,7 +36,8 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
     };
     for (nth, branch) in tree.branches.iter().enumerate() {
         let Some(branch) = branch else { continue };
-        let (place, middle) = (place_of(nth), place_of(nth).middle());
+        let place = place_of(nth);
+        let middle = place_of(nth).middle();
         if branch.is_way_back {
             let from = place_of(1).exit(place_of(1).middle(), middle - place_of(1).middle());
             let level = own_root.map_or(start, |own| own.middle());
@@ -83,7 +84,8 @@ fn state(out: &mut Shapes, branch: &Branch, place: Rect) {
         8.0,
         (if branch.is_taken { "state-taken" } else { "outlined" }, tone_or_grey(branch.title.tone)),
     );
-    let (middle, half) = (place.middle(), Point::new(0.0, if branch.caption.is_empty() { 0.0 } else { 8.5 }));
+    let middle = place.middle();
+    let half = Point::new(0.0, if branch.caption.is_empty() { 0.0 } else { 8.5 });
     let title = Font::Bold.fitted(&branch.title.text, place.width - 4.0);
     out.text(&title, (middle - half, Align::Middle), Font::Bold, ink(branch.title.tone, ""));
     let caption = Font::Small.fitted(&branch.caption, place.width - 4.0);

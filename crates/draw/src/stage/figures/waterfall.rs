@@ -25,7 +25,8 @@ pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, titles: &[S
     let x =
         |time: i64| rect.at.x + NAMES.0 + (time - start) as f64 / span * (rect.width - NAMES.0 - DURATIONS);
     for (nth, bar) in bars.iter().enumerate() {
-        let (y, indent) = (rect.at.y + height * (nth as f64 + 0.5), NAMES.1 * f64::from(bar.level.min(4)));
+        let y = rect.at.y + height * (nth as f64 + 0.5);
+        let indent = NAMES.1 * f64::from(bar.level.min(4));
         let tone = tone_class(bar.tone);
         let (font, ink) =
             if bar.tone == Tone::Bad { (Font::SmallBold, ("toned", tone)) } else { (Font::Small, ("", "")) };
@@ -54,7 +55,8 @@ pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, titles: &[S
 /// Returns the stretches of a span before, between and after its children, which are among the bars `below`.
 fn self_time(bar: &WaterfallBar, below: &[WaterfallBar]) -> Vec<(i64, i64)> {
     let descendants = below.iter().take_while(|other| other.level > bar.level);
-    let (mut own, mut from) = (Vec::new(), bar.from);
+    let mut own = Vec::new();
+    let mut from = bar.from;
     for child in descendants.filter(|other| other.level == bar.level + 1) {
         own.push((from, child.from.min(bar.to).max(from)));
         from = child.to.min(bar.to).max(from);

@@ -34,8 +34,10 @@ pub fn border(grid: &Grid, sides: &[Option<u8>]) -> Vec<(Point, Point)> {
     };
     let pairs = (0..grid.count().min(sides.len())).flat_map(|a| grid.neighbours(a).map(move |b| (a, b)));
     let edge = |(a, b): (usize, usize)| {
-        let (from, to) = (grid.at(a), grid.at(b));
-        let (middle, across) = (from.towards(to, 0.5), (to - from).turned() * HALF);
+        let from = grid.at(a);
+        let to = grid.at(b);
+        let middle = from.towards(to, 0.5);
+        let across = (to - from).turned() * HALF;
         (middle - across, middle + across)
     };
     pairs.filter(apart).map(edge).collect()
@@ -49,7 +51,8 @@ pub fn crossing(grid: &Grid, cut: &Cut, (from, to): (Point, Point)) -> Option<f6
     };
     let own = side(from)?;
     let left = |share: f64| side(from.towards(to, share)).is_some_and(|other| other != own);
-    let (mut low, mut high) = (0.0, 1.0);
+    let mut low = 0.0;
+    let mut high = 1.0;
     if !left(high) {
         return None;
     }
@@ -84,7 +87,8 @@ mod tests {
         let sides = sides(&cut, 1_000);
         let edges = border(&grid, &sides);
         assert!(!edges.is_empty() && edges.len() < 120, "{}", edges.len());
-        let (above, below) = (grid.at(499).y, grid.at(500).y);
+        let above = grid.at(499).y;
+        let below = grid.at(500).y;
         let step = grid.room(0).height;
         assert!(edges.iter().all(|(a, b)| a.y.min(b.y) > above - step && a.y.max(b.y) < below + step));
         assert!(border(&grid, &vec![None; 1_000]).is_empty());

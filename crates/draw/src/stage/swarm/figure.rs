@@ -36,10 +36,13 @@ pub fn faces(frame: &Frame) -> impl Iterator<Item = (SwarmNodeLook, usize)> {
 }
 
 fn nodes_like(face: SwarmNodeLook, nodes: &[usize], grid: &Grid, widen: f64) -> Html {
-    let (mut rooms, mut outlines, mut halos) = (String::new(), String::new(), String::new());
+    let mut rooms = String::new();
+    let mut outlines = String::new();
+    let mut halos = String::new();
     let radius = grid.radius();
     for node in nodes {
-        let (at, room) = (grid.at(*node), grid.room(*node));
+        let at = grid.at(*node);
+        let room = grid.room(*node);
         if face.side.is_some() {
             rooms += &format!(
                 "M{} {}h{}v{}H{}z",

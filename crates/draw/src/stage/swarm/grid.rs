@@ -24,7 +24,8 @@ impl Grid {
     /// Lays out `count` nodes on a stage of the given size. `insets` are the heights of the covered areas at
     /// the top and the bottom.
     pub fn new(count: usize, size: (f64, f64), insets: (f64, f64)) -> Self {
-        let (width, height) = (size.0 - 2.0 * EDGE, size.1 - insets.0 - insets.1);
+        let width = size.0 - 2.0 * EDGE;
+        let height = size.1 - insets.0 - insets.1;
         let area = Rect::new(EDGE, insets.0, width.max(1.0), height.max(1.0));
         let step = |columns: usize| {
             let rows = count.div_ceil(columns).max(1);
@@ -44,7 +45,8 @@ impl Grid {
 
     /// Returns a node's position.
     pub fn at(&self, node: usize) -> Point {
-        let (row, column) = (node / self.columns, node % self.columns);
+        let row = node / self.columns;
+        let column = node % self.columns;
         let shift = if row.is_multiple_of(2) { 0.5 } else { 1.0 };
         let along = Point::new((column as f64 + shift) * self.step.0, (row as f64 + 0.5) * self.step.1);
         self.area.at + along
@@ -83,7 +85,8 @@ impl Grid {
     /// Returns the neighbours with a higher index than `node`, so that each pair of neighbours is visited
     /// only once.
     pub fn neighbours(&self, node: usize) -> impl Iterator<Item = usize> {
-        let (row, column) = (node / self.columns, node % self.columns);
+        let row = node / self.columns;
+        let column = node % self.columns;
         let left = if row.is_multiple_of(2) { column.checked_sub(1) } else { Some(column) };
         let right = if row.is_multiple_of(2) { column } else { column + 1 };
         let beside = (column + 1 < self.columns).then_some(node + 1);

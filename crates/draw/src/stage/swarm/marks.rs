@@ -28,7 +28,8 @@ pub struct SwarmNodeLook {
 impl SwarmNodeLook {
     /// Derives a node's appearance, given which side of the latest cut it is on.
     pub fn of(node: &NodeFrame, side: Option<u8>) -> Self {
-        let (shape, tone) = (node.glyph.shape, node.glyph.tone);
+        let shape = node.glyph.shape;
+        let tone = node.glyph.tone;
         SwarmNodeLook { health: node.health, shape, tone, byzantine: node.fault.is_some(), side }
     }
 }
@@ -64,7 +65,8 @@ const SEEN: f64 = 0.25;
 /// Returns the messages in flight at the current instant. `wanted` is the number of a message to locate, and
 /// `steps` enables reduced motion.
 pub fn swarm_messages(player: &Player, grid: &Grid, wanted: Option<u64>, steps: bool) -> SwarmMessages {
-    let (time, events) = (player.playhead_time_us(), player.current_instant().events);
+    let time = player.playhead_time_us();
+    let events = player.current_instant().events;
     let factor = if player.is_playing() { player.speed() } else { 0.0 };
     let linger = player.world().network_config().delay_max / 2 + 5_000;
     let frame = player.frame();
@@ -97,7 +99,8 @@ pub fn swarm_messages(player: &Player, grid: &Grid, wanted: Option<u64>, steps: 
 
 /// Returns the paths of recently sent messages that are too fast to paint individually.
 fn streaks(player: &Player, grid: &Grid, factor: f64) -> Vec<(Point, Point)> {
-    let (time, events) = (player.playhead_time_us(), player.current_instant().events);
+    let time = player.playhead_time_us();
+    let events = player.current_instant().events;
     if factor <= 0.0 {
         return Vec::new();
     }

@@ -18,7 +18,8 @@ pub trait Pen {
 
 impl Pen for String {
     fn circle(&mut self, at: Point, radius: f64) {
-        let (r, d) = (px(radius), px(2.0 * radius));
+        let r = px(radius);
+        let d = px(2.0 * radius);
         *self += &format!("M{} {}a{r} {r} 0 1 0 {d} 0a{r} {r} 0 1 0 -{d} 0z", px(at.x - radius), px(at.y));
     }
 
@@ -61,7 +62,8 @@ pub fn outline(pen: &mut dyn Pen, face: SwarmNodeLook, at: Point, radius: f64) {
         (Health::Up, GlyphShape::Plain | GlyphShape::Tick) => pen.circle(at, r),
         (Health::Up, GlyphShape::Square) => lines(&[&[(-r, -r), (r, -r), (r, r), (-r, r)]], true),
         (Health::Up, GlyphShape::Star) => {
-            let (far, near) = (1.15 * radius, 0.42 * radius);
+            let far = 1.15 * radius;
+            let near = 0.42 * radius;
             let corners = [
                 (0.0, -far),
                 (near, -near),

@@ -49,7 +49,8 @@ impl<'a> Placer<'a> {
         let most =
             if wanted.is_chosen { 1.0 } else { self.vacancies(COMPARED_MAX, &|label| !label.is_beside) };
         let size = (most > 0.0).then(|| (clock_width(entries) + 4.0, 25.0))?;
-        let ((place, strength), mut shapes) = (self.on_route(wanted, size)?, Shapes::default());
+        let (place, strength) = self.on_route(wanted, size)?;
+        let mut shapes = Shapes::default();
         shapes.rect(place, 6.0, ("outlined", ""));
         clock_cells(&mut shapes, &[], entries, &[], Rect::around(place.middle(), place.width - 4.0, 22.0));
         if wanted.clock.is_some() {
@@ -77,7 +78,9 @@ impl<'a> Placer<'a> {
             ),
             None => free?,
         };
-        let (mut x, mut tiles, mut shapes) = (place.at.x, Shapes::default(), Shapes::default());
+        let mut x = place.at.x;
+        let mut tiles = Shapes::default();
+        let mut shapes = Shapes::default();
         for one in shown {
             if !one.text.is_empty() {
                 cell(&mut tiles, one, Rect::new(x, place.at.y, size(one).0, height), true);
@@ -95,7 +98,8 @@ impl<'a> Placer<'a> {
     /// They fade where they pass over text.
     fn landing(&self, exact: Rect, wanted: &Wanted, free: Option<(Rect, f64)>) -> (Rect, f64) {
         let depth = -Rect::around(wanted.flight.message_dot.at, 0.0, 0.0).gap_to_any(self.solids);
-        let (pull, (free, strength)) = (within(depth / CELL_HEIGHT, 0.0, 1.0), free.unwrap_or((exact, 1.0)));
+        let pull = within(depth / CELL_HEIGHT, 0.0, 1.0);
+        let (free, strength) = free.unwrap_or((exact, 1.0));
         let place = free.towards(&exact, pull).pushed_into(&self.stage, 0.0);
         (place, strength.max(pull).min((place.gap_to_any(&self.texts) + 1.0) / AIR))
     }

@@ -106,7 +106,8 @@ impl Wanted<'_> {
 impl<'a> Placer<'a> {
     /// Returns one token per message, in the same order.
     pub fn tokens(mut self, wanted: &'a [Wanted]) -> Vec<Token> {
-        let (mut tokens, mut owners): (Vec<Token>, _) = (wanted.iter().map(bare).collect(), Vec::new());
+        let mut tokens: Vec<Token> = wanted.iter().map(bare).collect();
+        let mut owners: _ = Vec::new();
         for nth in sorted_indices(wanted.iter().map(rank)).into_iter().take(TRIED_MAX) {
             self.label(&wanted[nth], tokens[nth].bounds);
             owners.resize(self.labels.len(), nth);
@@ -122,7 +123,8 @@ impl<'a> Placer<'a> {
     }
 
     fn label(&mut self, wanted: &'a Wanted, mark: Rect) {
-        let (flight, is_minor) = (wanted.flight, wanted.is_minor() && !wanted.is_chosen);
+        let flight = wanted.flight;
+        let is_minor = wanted.is_minor() && !wanted.is_chosen;
         if flight.message_dot.gone {
             // On a narrow stage, a cross on a cut says enough.
             let is_plain = self.is_narrow() && flight.last_share < 1.0;
@@ -224,7 +226,8 @@ fn rank(wanted: &Wanted) -> u64 {
 
 /// Draws a message without a label: as a cross if it is lost, as a square in the colour of its cells, or as its mark.
 fn bare(wanted: &Wanted) -> Token {
-    let (Flight { face, message_dot: dot, .. }, mut shapes) = (wanted.flight, Shapes::default());
+    let Flight { face, message_dot: dot, .. } = wanted.flight;
+    let mut shapes = Shapes::default();
     let radius = match &wanted.content {
         _ if dot.gone => {
             shapes.cross(dot.at, if face.routine { 0.6 } else { 1.0 });

@@ -90,12 +90,15 @@ impl<'a> Placer<'a> {
     }
 
     fn is_free(&self, wanted: &Wanted, track: Track, share: f64) -> bool {
-        let (route, at) = (&wanted.flight.route, wanted.flight.route.at(share));
-        let (place, way) = (track.area.moved(at), track.area.middle());
+        let route = &wanted.flight.route;
+        let at = wanted.flight.route.at(share);
+        let place = track.area.moved(at);
+        let way = track.area.middle();
         let airy = place.inflated(track.air);
         // Words beyond a cut would suggest that the message got through. A cross lies on the cut itself.
         let is_cut_off = || {
-            let (start, span) = (at + way.unit() * 3.0, place.union(Rect::around(at, 0.0, 0.0)));
+            let start = at + way.unit() * 3.0;
+            let span = place.union(Rect::around(at, 0.0, 0.0));
             self.cuts.iter().any(|line| line.runs_through(place) || line.crosses(start, place.middle()))
                 || self.solids.iter().any(|card| {
                     card.overlaps(&span) && card.crossings(start, place.middle()).next().is_some()
@@ -115,7 +118,8 @@ impl<'a> Placer<'a> {
     fn next_free(&self, wanted: &Wanted, track: Track, now: f64, end: f64) -> Option<f64> {
         let shares = Route::shares().map(|share| if end < now { 1.0 - share } else { share });
         let mut ahead = shares.filter(|share| (share - now) * (end - share) >= 0.0);
-        let (mut free, mut taken) = (ahead.find(|share| self.is_free(wanted, track, *share))?, now);
+        let mut free = ahead.find(|share| self.is_free(wanted, track, *share))?;
+        let mut taken = now;
         for _ in 0..8 {
             let middle = f64::midpoint(free, taken);
             if self.is_free(wanted, track, middle) { free = middle } else { taken = middle }
@@ -175,7 +179,8 @@ impl<'a> Placer<'a> {
             (-0.8, 1.0),
         ];
         let shares = [0.125, 0.25, 0.5, 0.75, 0.875].map(|part| wanted.share_after(part));
-        let (x, y) = (f64::midpoint(mark.width, width), f64::midpoint(mark.height, height));
+        let x = f64::midpoint(mark.width, width);
+        let y = f64::midpoint(mark.height, height);
         let mut best = (0, None);
         for way in WAYS {
             let track =

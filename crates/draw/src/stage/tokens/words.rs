@@ -58,12 +58,14 @@ impl<'a> Placer<'a> {
         let gaps = if self.is_terse || style == MUTED { &GAPS[..1] } else { &GAPS };
         let track = gaps.iter().find_map(|gap| self.side(wanted, mark.inflated(*gap), size));
         let Some((place, mut strength)) = track.and_then(|track| self.follow(wanted, track)) else { return };
-        let (mut shapes, excess) = (Shapes::default(), place.gap_to(&mark) / GAPS[0] - 2.0);
+        let mut shapes = Shapes::default();
+        let excess = place.gap_to(&mark) / GAPS[0] - 2.0;
         if style == MUTED {
             // Grey words aren't worth a line.
             strength = strength.min(1.0 - excess / 2.0);
         } else if excess > 0.0 {
-            let (from, to) = (mark.middle(), place.middle());
+            let from = mark.middle();
+            let to = place.middle();
             let way = (to - from).unit();
             shapes.line(mark.exit(from, way), place.inflated(1.0).exit(to, way * -1.0), ("callout", ""));
         }
@@ -96,7 +98,8 @@ impl<'a> Placer<'a> {
 
 /// Draws a pill. It bears the message's mark, which makes it the key to copies that are only marks.
 fn pill(wanted: &Wanted, place: Rect, indent: f64) -> Shapes {
-    let (flight, mut out) = (wanted.flight, Shapes::default());
+    let flight = wanted.flight;
+    let mut out = Shapes::default();
     // Among a figure's outlined labels, a request stands out by being filled.
     let is_filled = flight.has_own_line && flight.face.form == MessageRole::Request;
     let (ground, ink) = if is_filled { ("solid", "reversed") } else { ("outlined", "toned") };

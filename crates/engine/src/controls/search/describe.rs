@@ -28,7 +28,8 @@ pub fn describe_searched_run(lab: &Lab, run: &Scenario, wish: &SearchRequest) ->
         [most @ .., last] => Some(t!("{one} and {other}", one = most.join(", "), other = last)),
     };
     let has_rules = lab.params().any(|param| param.rule);
-    let (lab, time) = (tr(lab.about.title), marked(format_decimal((run.shown.at / 1_000) as i64, 3)));
+    let lab = tr(lab.about.title);
+    let time = marked(format_decimal((run.shown.at / 1_000) as i64, 3));
     match (rules, wish.from_shown) {
         (None, false) if !has_rules => t!("{lab}, from the start", lab),
         (None, true) if !has_rules => t!("{lab}, from {time} s", lab, time),
@@ -62,7 +63,8 @@ pub fn describe_changed_settings(
     assumed: &[(String, i64)],
 ) -> Vec<String> {
     let Ok(found) = payload::decode(&failure.link, lab.compression()) else { return Vec::new() };
-    let (before, begins) = (run.settings_at(run.shown), |param: &Param| value(&found.settings, param));
+    let before = run.settings_at(run.shown);
+    let begins = |param: &Param| value(&found.settings, param);
     // A search that starts mid-run continues the original run, so the settings are the same.
     let fresh = !found.inputs.iter().any(|stamped| matches!(stamped.input, Input::Reseed(_)));
     let told = |param: &Param| assumed.iter().any(|(key, _)| key == param.key);
@@ -236,7 +238,10 @@ fn step(lab: &Lab, input: &Input, names: &[String]) -> String {
             let who = |nodes: &NodeSet| {
                 if nodes.is_empty() { t!("all nodes").to_owned() } else { nodes.names_or_count(names) }
             };
-            let (from, to, min, max) = (who(from), who(to), min / MS, max / MS);
+            let from = who(from);
+            let to = who(to);
+            let min = min / MS;
+            let max = max / MS;
             t!("messages from {from} to {to} take {min}–{max} ms", from, to, min, max)
         }
         Input::Rule(DelayRule {
@@ -249,8 +254,8 @@ fn step(lab: &Lab, input: &Input, names: &[String]) -> String {
         }
         Input::ClearRules => t!("no more slow links").to_owned(),
         Input::Skew { offset, drift, .. } => {
-            let (offset, drift) =
-                (marked(format_decimal(*offset, 3)), marked(format_decimal(i64::from(*drift), 4)));
+            let offset = marked(format_decimal(*offset, 3));
+            let drift = marked(format_decimal(i64::from(*drift), 4));
             t!(
                 "{action}: offset {offset} ms, drift {drift}%",
                 action = describe_input(input, names),

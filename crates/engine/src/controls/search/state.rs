@@ -175,14 +175,17 @@ impl SearchState {
             any_fault: wish.any_fault,
             seed: wish.seed,
         };
-        let (of, runs) = (parts as u64, wish.runs);
+        let of = parts as u64;
+        let runs = wish.runs;
         let job = |shard| Job::Search { question: question.clone(), shard, of, runs };
         let jobs = (0..of).map(job).collect();
         self.parts = vec![SearchProgress::default(); parts];
         self.over = vec![false; parts];
         self.lab = Some(lab);
         self.begun = Some((question, wish));
-        (self.phase, self.seconds, self.copied) = (SearchPhase::Searching, 0.0, false);
+        self.phase = SearchPhase::Searching;
+        self.seconds = 0.0;
+        self.copied = false;
         jobs
     }
 
@@ -248,7 +251,8 @@ impl SearchState {
         match (update.reply, &mut self.phase) {
             (JobProgress::Refused(why), _) => self.fail_with_reason(why),
             (JobProgress::SearchProgress(tried), SearchPhase::Searching) if part < self.parts.len() => {
-                (self.parts[part], self.over[part]) = (tried, update.over);
+                self.parts[part] = tried;
+                self.over[part] = update.over;
                 self.conclude()
             }
             (JobProgress::Shrunk { best, first, tried }, SearchPhase::Shrinking(found)) => {
@@ -257,7 +261,9 @@ impl SearchState {
                 {
                     found.steps = describe::describe_failure_inputs(lab, &best);
                 }
-                (found.failure, found.first, found.tried) = (best, first, tried);
+                found.failure = best;
+                found.first = first;
+                found.tried = tried;
                 if !update.over {
                     return WorkerInstruction::Continue;
                 }
@@ -318,7 +324,8 @@ impl SearchState {
             return WorkerInstruction::Stop;
         };
         let job = Job::Shrink { question, failure: failure.clone() };
-        let (first, steps) = (failure.inputs, describe::describe_failure_inputs(lab, &failure));
+        let first = failure.inputs;
+        let steps = describe::describe_failure_inputs(lab, &failure);
         self.phase = SearchPhase::Shrinking(FoundFailure { failure, first, tried: 0, steps });
         WorkerInstruction::Shrink(Box::new(job))
     }

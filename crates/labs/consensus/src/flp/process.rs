@@ -181,7 +181,8 @@ impl Process {
     pub fn repeat_vote(&mut self, cx: &mut Context) {
         if !is_done(cx) {
             ran!(cx, "resend");
-            let (step, vote) = (cx.disk.step(), cx.disk.said.last().copied().flatten());
+            let step = cx.disk.step();
+            let vote = cx.disk.said.last().copied().flatten();
             tell_all(Message { step, vote, again: true, instance: cx.disk.instance }, cx);
             cx.set_timer(Timer::Again, cx.config.patience);
         }

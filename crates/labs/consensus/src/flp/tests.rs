@@ -51,7 +51,8 @@ fn the_adversary_keeps_every_bivalent_start_bivalent() {
         {
             let settings =
                 [("processes", n), ("faults", t), ("ones", ones), ("delay_min", min), ("delay_max", max)];
-            let (mut world, mut trace) = (world(lab("flp"), &settings, seed), Trace::default());
+            let mut world = world(lab("flp"), &settings, seed);
+            let mut trace = Trace::default();
             let end = 60 * max as u64;
             run(&mut *world, end, &mut trace);
             let told = |id| trace.story.iter().filter(|told| told.line.has_id_or_milestone(id)).count();
@@ -75,7 +76,8 @@ fn the_adversary_keeps_every_bivalent_start_bivalent() {
 
 #[test]
 fn the_scenes_with_five_processes_differ_in_their_start() {
-    let (five, univalent) = (scene("five"), scene("univalent"));
+    let five = scene("five");
+    let univalent = scene("univalent");
     assert_eq!((five.milestones("flp.starts-bivalent"), five.milestones("decided")), (1, 0));
     assert_eq!(univalent.facts("flp.starts-univalent"), [["0"]]);
     assert_eq!(univalent.milestones("decided"), 5);
@@ -159,7 +161,8 @@ fn assert_valence_is_right(world: &World<Process>, known: &mut BTreeMap<String, 
 #[test]
 fn valence_matches_brute_force_in_round_1_with_three_processes() {
     for (n, t, ones) in starts().filter(|(n, ..)| *n == 3) {
-        let (mut open, mut known) = (vec![by_hand(n, t, ones)], BTreeMap::new());
+        let mut open = vec![by_hand(n, t, ones)];
+        let mut known = BTreeMap::new();
         let mut seen = BTreeSet::new();
         while let Some(world) = open.pop() {
             if seen.insert(configuration(&world)) {
@@ -176,9 +179,11 @@ fn valence_matches_brute_force_in_round_1_with_three_processes() {
 #[test]
 fn valence_matches_brute_force_along_random_runs_of_four_processes() {
     for (n, t, ones) in [(4, 1, 2), (4, 1, 3)] {
-        let (everybody, mut known): (Vec<usize>, _) = ((0..n as usize).collect(), BTreeMap::new());
+        let everybody: Vec<usize> = (0..n as usize).collect();
+        let mut known: _ = BTreeMap::new();
         for seed in 0..3 {
-            let (mut rng, mut next) = (RandomStream::new(seed, NodeId(0)), vec![by_hand(n, t, ones)]);
+            let mut rng = RandomStream::new(seed, NodeId(0));
+            let mut next = vec![by_hand(n, t, ones)];
             while !next.is_empty() {
                 let world = next.swap_remove(rng.random_in_range(0, next.len() as u64 - 1) as usize);
                 assert_valence_is_right(&world, &mut known);

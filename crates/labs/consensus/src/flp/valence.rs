@@ -74,7 +74,8 @@ fn search(disks: &[&Disk], delivery: Option<(NodeId, NodeId)>, config: &Config) 
     let mut outcomes = decided;
     for round in 0..=(last - first) as usize {
         let past: Few<Past> = pasts.iter().map(|past| past[round]).collect();
-        let (mut next, mut next_undecided) = (0, 0);
+        let mut next = 0;
+        let mut next_undecided = 0;
         for start in members(starts) {
             let ends = play_round(start, &past, config);
             outcomes = union(outcomes, ends.decisions);
@@ -83,7 +84,8 @@ fn search(disks: &[&Disk], delivery: Option<(NodeId, NodeId)>, config: &Config) 
                 next_undecided |= ends.undecided;
             }
         }
-        (starts, undecided) = (next, next_undecided);
+        starts = next;
+        undecided = next_undecided;
     }
     let graph = Graph::of(config);
     let later = graph.deciding.map(|deciding| deciding & starts != 0);
@@ -163,7 +165,8 @@ fn play_round(start: Start, past: &[Past], config: &Config) -> Ends {
         };
         let (votes, fallbacks): (Few<Vote>, Few<Outcomes>) = options.iter().map(pick).unzip();
         // Once the proposals are fixed, the processes finish the round independently of each other.
-        let (mut next, mut undecided) = (1, 1);
+        let mut next = 1;
+        let mut undecided = 1;
         for place in everybody() {
             let (decided, kept) = match past[place].next {
                 Some(value) => ([false; 2], just(value)),
@@ -207,7 +210,8 @@ fn conclusions(
     fallbacks: Outcomes,
     config: &Config,
 ) -> (Outcomes, Outcomes) {
-    let (mut decided, mut kept) = ([false; 2], [false; 2]);
+    let mut decided = [false; 2];
+    let mut kept = [false; 2];
     for quorum in quorums {
         match evaluate_reports(&votes_of(*quorum, votes), config) {
             ReportOutcome::Decides(value) => decided = union(decided, just(value)),

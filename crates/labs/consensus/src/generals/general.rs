@@ -147,7 +147,8 @@ impl General {
 /// Sends `plan` to the lieutenants that aren't on its path. A traitor might send the opposite order, or nothing.
 fn announce(day: u64, path: &Path, plan: Plan, cx: &mut Context) {
     let listeners: Vec<NodeId> = cx.config.lieutenants().filter(|to| !path.contains(to)).collect();
-    let (mut deceived, mut told_truth) = (Vec::new(), 0);
+    let mut deceived = Vec::new();
+    let mut told_truth = 0;
     for &to in &listeners {
         let Some(said) = byzantine::reported_plan(to, plan, cx) else { continue };
         cx.send(to, Report { path: path.clone(), plan: said, day });

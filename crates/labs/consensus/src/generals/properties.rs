@@ -49,7 +49,8 @@ impl Properties for General {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (node, slot) = (seen.node, &seen.nodes[seen.node.index()]);
+        let node = seen.node;
+        let slot = &seen.nodes[seen.node.index()];
         if slot.state.as_ref().is_some_and(|general| general.is_regrouping) {
             monitors.stopped = monitors.stopped.without(node);
             monitors.days = SharedVec::default();

@@ -32,7 +32,8 @@ fn three_generals_cannot_tolerate_one_traitor_as_in_figure_1() {
 
 #[test]
 fn four_generals_tolerate_one_traitor_as_in_figures_3_and_4() {
-    let (lieutenant, commander) = (scene("traitor-lieutenant"), scene("traitor-commander"));
+    let lieutenant = scene("traitor-lieutenant");
+    let commander = scene("traitor-commander");
     assert_eq!((lieutenant.violated(), decisions(&lieutenant)), (vec![], (3, 0)));
     assert_eq!(commander.violated(), Vec::<&str>::new());
     let (attack, retreat) = decisions(&commander);

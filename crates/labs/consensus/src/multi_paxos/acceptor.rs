@@ -11,7 +11,8 @@ use netsplit_sim::{NodeId, SortedMap, narrate, ran};
 pub fn start(cx: &mut Context) {
     // At time 0, a promise on disk comes from a preset.
     if !cx.config.stable && cx.disk.promised > 0 && cx.now > 0 {
-        (cx.disk.promised, cx.disk.accepted) = (0, SortedMap::default());
+        cx.disk.promised = 0;
+        cx.disk.accepted = SortedMap::default();
         narrate!(cx, story::FORGETS);
     }
     if cx.now > 0 {

@@ -17,7 +17,9 @@ impl ClientBehaviour for MultiPaxos {
     const WORKLOAD: Timer = Timer::Workload;
 
     fn workload(config: &Self::Config) -> Workload {
-        let (servers, rate, patience) = (config.total_servers(), config.rate, config.client_timeout);
+        let servers = config.total_servers();
+        let rate = config.rate;
+        let patience = config.client_timeout;
         Workload { servers, rate, patience, keys: &["x", "y", "z"], reads: 4 }
     }
 

@@ -113,7 +113,9 @@ impl Server {
     /// be a new member or have been unreachable.
     pub(super) fn announce_leadership(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
-        let (n, promises, slot) = (leader.n, leader.promises, cx.disk.first_unknown_slot());
+        let n = leader.n;
+        let promises = leader.promises;
+        let slot = cx.disk.first_unknown_slot();
         ran!(cx, "heartbeat", n, slot);
         for server in self.others(cx) {
             let is_asked = !promises.contains(server);
@@ -131,7 +133,8 @@ impl Server {
     pub(super) fn propose(&mut self, cx: &mut Context) {
         while let Some(command) = self.next_command(cx) {
             let Role::Leader(leader) = &mut self.role else { return };
-            let (slot, entry) = (leader.next, Entry { term: leader.n, command });
+            let slot = leader.next;
+            let entry = Entry { term: leader.n, command };
             ran!(cx, "next-slot", slot);
             leader.next += 1;
             let proposal = Proposal { entry: entry.clone(), accepted: Tally::default(), sent: cx.now };
@@ -152,7 +155,8 @@ impl Server {
     /// Returns the command to propose in the next slot, if the window allows. A leader can propose at most α
     /// slots beyond the end of its gap-free log (§3).
     fn next_command(&mut self, cx: &mut Context) -> Option<Command> {
-        let (end, last) = (cx.disk.log.last_index() + cx.config.window, self.last_begun(cx));
+        let end = cx.disk.log.last_index() + cx.config.window;
+        let last = self.last_begun(cx);
         let Role::Leader(leader) = &mut self.role else { return None };
         while cx.disk.chosen(leader.next).is_some() {
             leader.next += 1;
@@ -221,7 +225,8 @@ impl Server {
         if !self.members.from(cx.disk.first_unknown_slot()).contains(cx.me) {
             ran!(cx, "leave");
             narrate!(cx, story::LEAVES);
-            (self.role, self.leader) = (Role::Follower, None);
+            self.role = Role::Follower;
+            self.leader = None;
             return self.draw_leader_timeout(cx);
         }
         self.announce_leadership(cx);

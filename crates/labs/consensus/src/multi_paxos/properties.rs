@@ -64,7 +64,8 @@ impl Properties for MultiPaxos {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (place, slot) = (seen.node.index(), &seen.nodes[seen.node.index()]);
+        let place = seen.node.index();
+        let slot = &seen.nodes[seen.node.index()];
         if place >= seen.config.total_servers() as usize {
             monitors.waits.observe_client(seen);
             if slot.state.is_none() {
@@ -83,7 +84,8 @@ impl Properties for MultiPaxos {
             monitors.take_in_preset(seen.nodes, report);
         }
         monitors.count_votes(seen, report);
-        let (before, after) = (monitors.seen[place], Seen::of(slot));
+        let before = monitors.seen[place];
+        let after = Seen::of(slot);
         if before != after {
             monitors.seen[place] = after;
             monitors.compare_learned(seen.node, slot, before, report);
@@ -151,7 +153,8 @@ impl Monitors {
                 self.votes.push((*slot, entry.clone(), Tally::default()));
                 self.votes.len() - 1
             });
-            let (votes, members) = (&mut self.votes[place].2, server.members.at(*slot));
+            let votes = &mut self.votes[place].2;
+            let members = server.members.at(*slot);
             votes.add(seen.node);
             if *slot <= horizon && votes.among(members).is_majority(members.count()) {
                 self.agreement(seen.node, *slot, entry, report);
@@ -199,7 +202,8 @@ impl Monitors {
         match first(&mut self.chosen, slot) {
             Some((_, command)) if *command == entry.command => return,
             Some((other, command)) => {
-                let (new, old) = (Value::Text(entry.command.to_string()), Value::Text(command.to_string()));
+                let new = Value::Text(entry.command.to_string());
+                let old = Value::Text(command.to_string());
                 let line = if *other == node {
                     committed::contradiction([node.into(), slot.into(), new, old])
                 } else {

@@ -8,7 +8,8 @@ use netsplit_sim::{NodeId, narrate, ran};
 /// could be chosen.
 pub fn start(cx: &mut Context) {
     if !cx.config.stable && cx.disk.max_bal > 0 {
-        (cx.disk.max_bal, cx.disk.accepted) = (0, None);
+        cx.disk.max_bal = 0;
+        cx.disk.accepted = None;
         narrate!(cx, story::FORGETS);
     }
     if cx.now > 0 {

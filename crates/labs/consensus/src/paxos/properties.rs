@@ -121,7 +121,9 @@ impl Monitors {
         let Proposal { n, v } = proposal;
         if let Some((rival, votes)) = self.ballots_at(*n).find(|(value, _)| *value != v) {
             let other = votes.iter().find(|other| *other != seen.node).unwrap_or(seen.node);
-            let (node, new, old) = (seen.node.into(), (&**v).into(), (&**rival).into());
+            let node = seen.node.into();
+            let new = (&**v).into();
+            let old = (&**rival).into();
             let line = if other == seen.node {
                 story::ACCEPTS_BOTH.fill_placeholders([node, new, (*n).into(), old])
             } else {

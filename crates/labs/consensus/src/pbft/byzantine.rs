@@ -192,7 +192,8 @@ impl Twin {
 /// about to get the real write.
 pub(super) fn send_twin(client: &Client, cx: &mut Context) -> Option<Twin> {
     let request = client.requests.outstanding().filter(|_| cx.has_byzantine_fault(&TWO_REQUESTS))?;
-    let (op, first) = (&request.what.op, request.what.to.or_else(|| Pbft::prefers(client))?);
+    let op = &request.what.op;
+    let first = request.what.to.or_else(|| Pbft::prefers(client))?;
     let o = Op::write(&op.key, &format!("{}'", op.value.as_ref()?));
     narrate!(cx, story::SIGNS_TWO, op.to_string(), first, o.to_string());
     let operation = cx.begin_operation(o.name(), &o.key, o.value.as_deref());

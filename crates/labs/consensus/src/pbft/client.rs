@@ -51,7 +51,9 @@ impl ClientBehaviour for Pbft {
     const WORKLOAD: Timer = Timer::Workload;
 
     fn workload(config: &Config) -> Workload {
-        let (servers, rate, patience) = (config.replicas(), config.rate, config.client_timeout);
+        let servers = config.replicas();
+        let rate = config.rate;
+        let patience = config.client_timeout;
         Workload { servers, rate, patience, keys: &["x", "y", "z"], reads: 4 }
     }
 

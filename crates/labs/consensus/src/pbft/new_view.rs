@@ -69,7 +69,8 @@ impl Replica {
         } else {
             narrate!(cx, story::BEGINS_VIEW, v, new_view.view_changes.len() as u64, carried);
         }
-        (cx.disk.view, cx.disk.changing) = (v, true);
+        cx.disk.view = v;
+        cx.disk.changing = true;
         cx.disk.log.values_mut().for_each(|entry| entry.votes.clear());
         if let Some(stable) =
             newest(&new_view.view_changes).filter(|stable| stable.n > cx.disk.low_water_mark())

@@ -213,7 +213,8 @@ impl Monitors {
         match first {
             Some((_, d)) if *d == executed.d => {}
             Some((other, d)) => {
-                let (new, old) = (executed.d.to_string().into(), d.to_string().into());
+                let new = executed.d.to_string().into();
+                let old = d.to_string().into();
                 let line = if *other == node {
                     committed::contradiction([node.into(), n.into(), new, old])
                 } else {
@@ -244,7 +245,8 @@ impl Monitors {
         let honest = replicas.filter(|(place, _)| !self.liars.contains(NodeId::from(*place)));
         let prepared = honest.filter(|(_, slot)| has_prepared(&slot.disk, n, &executed.d)).count() as u64;
         if prepared <= seen.config.f {
-            let (node, needed) = (seen.node, seen.config.f + 1);
+            let node = seen.node;
+            let needed = seen.config.f + 1;
             let args = [node.into(), n.into(), executed.d.to_string().into(), prepared.into(), needed.into()];
             report.add_violation(CERTIFICATE, &[node], story::UNPREPARED.fill_placeholders(args));
         }

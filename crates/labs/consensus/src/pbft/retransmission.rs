@@ -32,7 +32,8 @@ impl Replica {
     /// primary, in case those were lost.
     pub(super) fn on_status_timeout(&mut self, cx: &mut Context) {
         self.asking = false;
-        let (v, changing) = (cx.disk.view, cx.disk.changing);
+        let v = cx.disk.view;
+        let changing = cx.disk.changing;
         let status = Status { v, changing, h: cx.disk.low_water_mark(), executed: cx.disk.last_executed };
         ran_unless!(SILENT, cx, "status", v, status.executed);
         Replica::multicast(&Message::Status(status), cx);
@@ -54,7 +55,9 @@ impl Replica {
     /// votes.
     pub(super) fn on_status(from: NodeId, status: Status, cx: &mut Context) {
         ran!(cx, "on-status", status.v, status.executed);
-        let (v, changing, h) = (cx.disk.view, cx.disk.changing, cx.disk.low_water_mark());
+        let v = cx.disk.view;
+        let changing = cx.disk.changing;
+        let h = cx.disk.low_water_mark();
         if let Some(service) = cx.disk.states.get(&h).filter(|_| status.h.min(status.executed) < h).cloned() {
             let state = State { stable: cx.disk.stable.clone(), service, applied: cx.disk.applied.clone() };
             ran_unless!(SILENT, cx, "send-state", h);

@@ -135,8 +135,8 @@ fn a_slow_primary_is_never_suspected() {
     let factor = latency(&*played.world) as f64 / latency(&*scene("one-request").world) as f64;
     assert!((4.5..5.5).contains(&factor), "{factor}");
     for seed in 1..=8 {
-        let (mut world, mut trace) =
-            (world(lab("pbft"), &[("clients", seed as i64)], seed), Trace::default());
+        let mut world = world(lab("pbft"), &[("clients", seed as i64)], seed);
+        let mut trace = Trace::default();
         world
             .apply_input(&byzantine(NodeId(0), &SLOW, BYZANTINE_FAULTS), Some(&mut trace))
             .expect("r0 can stall");
@@ -153,7 +153,8 @@ fn a_slow_primary_is_never_suspected() {
 fn a_request_beyond_the_high_watermark_waits_for_a_stable_checkpoint() {
     let played = scene("checkpoints");
     assert!(played.violated().is_empty());
-    let (kept, stable) = (played.told("pbft.buffers"), played.told("pbft.stable"));
+    let kept = played.told("pbft.buffers");
+    let stable = played.told("pbft.stable");
     assert_eq!(kept.len(), 1);
     let third = played.told("pbft.assigns")[2].0;
     assert!(kept[0].0 < stable[0].0 && stable[0].0 <= third, "the third waits for a checkpoint");
@@ -214,7 +215,8 @@ fn f_byzantine_replicas_are_tolerated_under_random_faults() {
     let lab = lab("pbft");
     let setup = |seed: u64| {
         let f = 1 + i64::from(seed.is_multiple_of(4));
-        let (clients, checkpoint) = (1 + (seed % 3) as i64, [1, 2, 5, 20][(seed / 3 % 4) as usize]);
+        let clients = 1 + (seed % 3) as i64;
+        let checkpoint = [1, 2, 5, 20][(seed / 3 % 4) as usize];
         let settings = [("f", f), ("clients", clients), ("checkpoint", checkpoint), ("rate", 300)];
         let world = world(lab, &settings, seed);
         let inputs = lies_and_faults(&*world, f, seed);
@@ -226,7 +228,8 @@ fn f_byzantine_replicas_are_tolerated_under_random_faults() {
 #[test]
 fn pbft_counts_liars_and_wipes_for_good_but_crashes_only_while_they_last() {
     let named = |inputs: &[_]| assumptions(&play("pbft", &[], inputs, 500));
-    let (lie, back) = (|| each(0, liar, 0..1), || each(200, restart, 1..2));
+    let lie = || each(0, liar, 0..1);
+    let back = || each(200, restart, 1..2);
     assert_eq!(named(&[lie(), each(100, Input::Wipe, 0..1), each(100, Input::Wipe, 4..6)]), "");
     let reformed = vec![(300, Input::Byzantine(NodeId(0), 0))];
     assert_says(

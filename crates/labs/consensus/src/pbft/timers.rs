@@ -76,7 +76,8 @@ impl Replica {
 
     /// Starts a change to the next view when the view-change timer expires.
     pub(super) fn on_view_timeout(&mut self, cx: &mut Context) {
-        let (v, patience) = (cx.disk.view, Value::Time(self.patience(cx.config)));
+        let v = cx.disk.view;
+        let patience = Value::Time(self.patience(cx.config));
         match &self.awaits {
             Some(TimerReason::Request(d)) => narrate!(cx, story::IMPATIENT, patience, d.to_string(), v + 1),
             _ => narrate!(cx, story::NO_NEW_VIEW, patience, v, v + 1),

@@ -15,7 +15,8 @@ impl Replica {
     /// Starts a change to view `v`. The replica stops taking part in the old view and multicasts a
     /// VIEW-CHANGE with its prepared certificates.
     pub(super) fn start_view_change(&mut self, v: u64, cx: &mut Context) {
-        (cx.disk.view, cx.disk.changing) = (v, true);
+        cx.disk.view = v;
+        cx.disk.changing = true;
         self.awaits = None;
         cx.cancel_timer(Timer::View);
         self.view_changes.retain(|(view, _), _| *view >= v);

@@ -76,7 +76,8 @@ pub(super) fn with_each_face(
     mut act: impl FnMut(&mut Validator, &mut Context),
 ) {
     if !cx.has_byzantine_fault(&TWO_FACED) {
-        (cx.disk.face, cx.disk.twin) = (0, None);
+        cx.disk.face = 0;
+        cx.disk.twin = None;
         return act(validator, cx);
     }
     let twin = cx.disk.twin.take();

@@ -134,7 +134,8 @@ impl Monitors {
             return None;
         };
         let common = &self.blocks.common_ancestor(highest, new).block;
-        let (fork, height) = (common.hash, common.height);
+        let fork = common.hash;
+        let height = common.height;
         if fork == highest {
             self.highest = Some((new, by));
         }

@@ -30,7 +30,8 @@ pub fn collect_evidence(vote: Vote, cx: &mut Context) {
         narrate!(cx, story::DOUBLE_VOTE, vote.by, vote.target_height);
     } else {
         let (outer, inner) = if surrounds(&vote, &other) { (vote, other) } else { (other, vote) };
-        let (from, to) = (outer.source_height, outer.target_height);
+        let from = outer.source_height;
+        let to = outer.target_height;
         ran!(cx, "surround-vote");
         narrate!(cx, story::SURROUND_VOTE, vote.by, from, to, inner.source_height, inner.target_height);
     }

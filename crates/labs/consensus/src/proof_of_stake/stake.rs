@@ -35,8 +35,8 @@ impl Block {
     /// Returns the validator that may extend this block in `slot`. The draw is weighted by stake and gives
     /// the same result at every validator.
     pub fn next_proposer(&self, slot: u64, config: &Config) -> NodeId {
-        let (random, coins) =
-            (u64::from(Hash::of(&format!("slot {slot}")).first_digits()), config.deposits());
+        let random = u64::from(Hash::of(&format!("slot {slot}")).first_digits());
+        let coins = config.deposits();
         // Pick a point in the range of all deposits, then scale it to the remaining stake.
         let point = random % coins * COIN + random / coins % COIN;
         let mut drawn = point * self.total_stake(config) / (coins * COIN);

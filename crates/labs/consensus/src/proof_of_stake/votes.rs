@@ -82,7 +82,8 @@ pub fn count(cx: &mut Context) -> bool {
 /// weighted by the stakes at the target, so a validator that has been slashed by then counts towards neither
 /// the link nor the total.
 fn next_link(is_recount: bool, cx: &mut Context) -> Option<Link> {
-    let (disk, config) = (&*cx.disk, cx.config);
+    let disk = &*cx.disk;
+    let config = cx.config;
     // Votes for targets up to the finalized checkpoint no longer matter.
     let recent =
         disk.votes.iter().map(|(vote, ())| vote).filter(|vote| vote.target_height > disk.finalized.1);

@@ -35,7 +35,8 @@ impl Miner {
             ran!(cx, "fill", block.payments.len() as u64);
             ran!(cx, "search");
         }
-        let (first, tries) = (block.nonce, cx.config.tries(cx.me));
+        let first = block.nonce;
+        let tries = cx.config.tries(cx.me);
         let found =
             if cx.has_byzantine_fault(&byzantine::IDLE) { Some(block.hashed()) } else { find(block, tries) };
         let tried = found.as_ref().map_or(tries, |block| block.nonce - first + 1);
@@ -144,7 +145,8 @@ impl Miner {
         let blocks: Vec<Hash> = self.secret.drain(..count.min(self.secret.len())).collect();
         for hash in blocks {
             let entry = cx.disk.chain.get(hash).expect("it has found the block itself");
-            let (block, work) = (entry.block.clone(), entry.weight);
+            let block = entry.block.clone();
+            let work = entry.weight;
             narrate!(cx, story::PUBLISHES, block.height);
             if cx.disk.chain.get(peer.public).is_some_and(|public| work > public.weight) {
                 peer.public = hash;

@@ -37,7 +37,8 @@ pub fn rosenfeld(q: f64, z: u64) -> f64 {
         if m > 0 {
             ways *= (m + z - 1) as f64 / m as f64;
         }
-        let (zf, mf) = (z as f64, m as f64);
+        let zf = z as f64;
+        let mf = m as f64;
         sum -= ways * (pow(p, zf) * pow(q, mf) - pow(p, mf) * pow(q, zf));
     }
     if z == 0 { 1.0 } else { sum }

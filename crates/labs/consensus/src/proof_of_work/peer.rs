@@ -176,7 +176,8 @@ impl Peer {
     /// it saw first, until the next block breaks the tie.
     fn prefer(&mut self, new: Hash, cx: &mut Context) {
         let work = |hash| cx.disk.chain.get(hash).map_or(0, |entry| entry.weight);
-        let (offered, best) = (work(new), work(self.public));
+        let offered = work(new);
+        let best = work(self.public);
         ran!(cx, "compare", offered, best);
         let follows = || cx.disk.chain.get(new).is_some_and(|entry| entry.block.prev == self.public);
         if offered > best && (cx.config.longest || follows()) {
@@ -202,7 +203,8 @@ impl Peer {
 /// Moves the node's head to `head`. The node thereby either extends its chain or abandons its current branch.
 pub fn switch_to_chain(head: Hash, cx: &mut Context) {
     let fork = cx.disk.chain.common_ancestor(cx.disk.head, head).block.clone();
-    let (lost, height) = (cx.disk.height() - fork.height, fork.height);
+    let lost = cx.disk.height() - fork.height;
+    let height = fork.height;
     ran!(cx, "switch");
     cx.disk.head = head;
     let is_overruled = cx.disk.is_alteration_missing_from(head);

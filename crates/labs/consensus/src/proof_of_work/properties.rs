@@ -236,7 +236,8 @@ impl Monitors {
 
     /// Returns a buyer who has got the goods, and whose payment the shop loses by switching to `head`.
     fn find_reversal(&mut self, head: Hash) -> Option<NodeId> {
-        let (blocks, mut buyer) = (&self.blocks, None);
+        let blocks = &self.blocks;
+        let mut buyer = None;
         let is_reversed = |it: &&Payment| {
             it.to == SHOP && self.confirmed.items().any(|sale| sale == *it) && depth(blocks, head, it) == 0
         };
@@ -261,7 +262,8 @@ impl Monitors {
         seen: &MonitorContext<Node>,
         report: &mut PropertyReport,
     ) {
-        let (blocks, head) = (&self.blocks, seen.nodes[seen.node.index()].disk.head);
+        let blocks = &self.blocks;
+        let head = seen.nodes[seen.node.index()].disk.head;
         if seen.node == SHOP || !self.is_valid(old) || work(blocks, head) <= work(blocks, old) {
             return;
         }
@@ -450,7 +452,8 @@ fn assume_short_forks(run: &mut Assumptions, monitors: &Monitors, config: &Confi
     run.assume_no_partitions();
     let hash_rate = |nodes: &NodeSet| nodes.iter().map(|node| config.hash_share(node)).sum::<u64>();
     let nodes = || (0..=config.miners as usize).map(NodeId::from);
-    let (byzantine, total) = (hash_rate(&run.faults.byzantine), hash_rate(&nodes().skip(1).collect()));
+    let byzantine = hash_rate(&run.faults.byzantine);
+    let total = hash_rate(&nodes().skip(1).collect());
     let percent = [(100 * byzantine / total.max(1)).into()];
     if 2 * byzantine >= total {
         run.add_broken(story::NO_HONEST_MAJORITY.fill_placeholders(percent));

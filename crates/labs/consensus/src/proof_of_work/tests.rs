@@ -49,7 +49,8 @@ fn from_the_start(settings: &str, action: &str) -> String {
 #[test]
 fn the_displayed_hash_is_the_sha256_of_the_displayed_block_text() {
     let played = scene("chain");
-    let (text, hash) = (played.field(1, "block text"), played.field(1, "block hash"));
+    let text = played.field(1, "block text");
+    let hash = played.field(1, "block hash");
     assert_eq!(Hash::of(&text).to_string(), hash);
     // The expected hash was computed with `printf '%s' '…' | sha256sum`.
     let known = "prev=0 nonce=7";
@@ -130,7 +131,8 @@ fn a_clock_that_is_ahead_lowers_the_difficulty_only_without_the_rule() {
         let changes = played.facts("proof-of-work.retargets");
         changes.last().expect("it has been adjusted")[1].parse().expect("a number of hashes")
     };
-    let (with, without) = (scene("wrong-clock"), scene("timestamps-bug"));
+    let with = scene("wrong-clock");
+    let without = scene("timestamps-bug");
     assert!(!with.told("proof-of-work.refuses-future").is_empty() && with.violated().is_empty());
     assert!(difficulty(&with) > 200, "{}", difficulty(&with));
     assert_eq!((difficulty(&without), without.violated()), (320 / 4, vec!["Bounded Timestamps"]));
@@ -144,7 +146,8 @@ fn a_clock_that_is_behind_slows_the_chain_down_only_without_the_rule() {
             told_in_file(&from_the_start(&settings, "skew m1 offset=-3000000 drift=0"), 120_000, "");
         world.frame().nodes[0].glyph.epoch.expect("the shop shows its height").number
     };
-    let (with, without) = (height("on"), height("off"));
+    let with = height("on");
+    let without = height("off");
     assert!(with > 80 && without < 40, "{with} and {without} blocks");
 }
 
@@ -290,7 +293,8 @@ fn the_shop_delivers_twice_only_if_it_loses_its_disk() {
     let slow = "1 slow from=m1 to=shop min=12000 max=12000; 100 m1 pay";
     let after =
         |fault| typed("proof-of-work", &format!("{slow}; 10000 {fault} shop; 10100 restart shop"), 20_000);
-    let (crashed, wiped) = (after("kill"), after("wipe"));
+    let crashed = after("kill");
+    let wiped = after("wipe");
     assert_eq!((crashed.told("proof-of-work.delivers").len(), crashed.violated()), (1, vec![]));
     assert_eq!(
         (wiped.violated(), causes(&wiped, "Delivered Only Once").len()),

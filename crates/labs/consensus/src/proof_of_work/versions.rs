@@ -33,7 +33,8 @@ impl Miner {
         }
         ran!(cx, "discard");
         let disk = &mut *cx.disk;
-        (disk.is_old, disk.plans_large_block) = (true, false);
+        disk.is_old = true;
+        disk.plans_large_block = false;
         while let Some(large) = first_large_block(&disk.chain) {
             disk.chain.forget(large);
         }
@@ -44,7 +45,8 @@ impl Miner {
         }
         ran!(cx, "fall-back");
         narrate!(cx, story::DOWNGRADES, cx.disk.height());
-        (*self, *peer) = (Miner::default(), Peer::start(cx));
+        *self = Miner::default();
+        *peer = Peer::start(cx);
         self.mine(peer, cx);
     }
 }

@@ -38,8 +38,10 @@ impl Server {
     }
 
     fn narrate_election_reason(&self, cx: &mut Context) {
-        let (configuration, term) = (Server::configuration(cx), cx.disk.current_term);
-        let (prevote, servers) = (cx.config.prevote, configuration.all_members());
+        let configuration = Server::configuration(cx);
+        let term = cx.disk.current_term;
+        let prevote = cx.config.prevote;
+        let servers = configuration.all_members();
         match self.role {
             Role::Candidate { votes, answers } => {
                 let why = if configuration.is_majority(answers) { &story::SPLIT } else { &story::UNREACHED };
@@ -80,7 +82,8 @@ impl Server {
 
 /// Builds this server's vote request for `term`.
 fn vote_request(term: u64, cx: &Context) -> VoteRequest {
-    let (last_log_index, last_log_term) = (cx.disk.log.last_index(), cx.disk.log.last_term());
+    let last_log_index = cx.disk.log.last_index();
+    let last_log_term = cx.disk.log.last_term();
     VoteRequest { term, candidate_id: cx.me, last_log_index, last_log_term, transfer: false }
 }
 
@@ -109,7 +112,8 @@ impl Server {
 
 /// Returns whether this server should vote for the candidate.
 fn should_grant_vote(candidacy: &VoteRequest, cx: &mut Context) -> bool {
-    let (candidate, term) = (candidacy.candidate_id, cx.disk.current_term);
+    let candidate = candidacy.candidate_id;
+    let term = cx.disk.current_term;
     // Reject a request with a stale term (§5.1).
     ran!(cx, "check-term", candidacy.term, term);
     if candidacy.term < term {
@@ -187,7 +191,8 @@ impl Server {
         if let Role::Candidate { votes, .. } = self.role
             && Server::configuration(cx).is_majority(votes)
         {
-            let (term, servers) = (cx.disk.current_term, Server::configuration(cx).all_members());
+            let term = cx.disk.current_term;
+            let servers = Server::configuration(cx).all_members();
             let votes = votes.among(servers).count();
             narrate!(cx, story::ELECTED, term, votes, servers.count());
             self.become_leader(cx);
@@ -246,7 +251,8 @@ impl Server {
     /// Grants a pre-vote if the candidate's log is up to date and this server hasn't heard from a leader
     /// recently. A pre-vote changes none of the server's state.
     pub(super) fn on_pre_vote(&mut self, candidacy: VoteRequest, cx: &mut Context) {
-        let (candidate, for_term) = (candidacy.candidate_id, candidacy.term);
+        let candidate = candidacy.candidate_id;
+        let for_term = candidacy.term;
         ran!(cx, "on-pre-vote", for_term, candidate);
         let least = cx.config.timeout_min;
         let heard = self.heard.is_some_and(|heard| cx.now.saturating_sub(heard) < least);
@@ -261,7 +267,8 @@ impl Server {
             let how = if electable { &story::WOULD_VOTE } else { &story::WOULD_NOT_LOG };
             narrate!(cx, how, candidate, for_term);
         }
-        let (term, vote_granted) = (cx.disk.current_term, electable && !has_leader);
+        let term = cx.disk.current_term;
+        let vote_granted = electable && !has_leader;
         cx.send(candidate, Message::PreVoteReply { term, for_term, vote_granted });
     }
 
@@ -298,7 +305,8 @@ impl Server {
         {
             return false;
         }
-        let (candidate, least) = (candidacy.candidate_id, cx.config.timeout_min);
+        let candidate = candidacy.candidate_id;
+        let least = cx.config.timeout_min;
         ran!(cx, "recent-leader", Value::Time(least));
         ran!(cx, "ignore");
         let why = if uses_leases(cx.config) { &story::KEEPS_PROMISE } else { &story::DISREGARDS };

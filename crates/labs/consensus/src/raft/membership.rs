@@ -97,7 +97,8 @@ impl Server {
             return;
         }
         if catch_up.round < ROUNDS {
-            let (round, end) = (catch_up.round + 1, cx.disk.log.last_index());
+            let round = catch_up.round + 1;
+            let end = cx.disk.log.last_index();
             *catch_up = NewServerCatchUp { round, end, began: cx.now, ..*catch_up };
             return self.advance_new_server_catch_up(from, cx);
         }
@@ -161,7 +162,8 @@ impl Server {
     /// `C_old,new` is committed, the leader appends `C_new`. The leader steps down once a configuration that
     /// excludes it is committed (§4.2.2).
     pub(super) fn on_committed_configuration(&mut self, before: u64, cx: &mut Context) {
-        let (index, current) = (cx.disk.configurations.latest_log_index(), cx.disk.configurations.latest());
+        let index = cx.disk.configurations.latest_log_index();
+        let current = cx.disk.configurations.latest();
         if index > self.commit_index || !matches!(self.role, Role::Leader(_)) {
             return;
         }
@@ -190,7 +192,8 @@ impl Server {
     /// appended is dropped. If it has been appended but not committed, its fate depends on the next leader
     /// (§4.1).
     pub(super) fn report_unfinished_change(&self, cx: &mut Context) {
-        let (index, latest) = (cx.disk.configurations.latest_log_index(), cx.disk.configurations.latest());
+        let index = cx.disk.configurations.latest_log_index();
+        let latest = cx.disk.configurations.latest();
         if index > self.commit_index && cx.disk.log.term(index) == Some(cx.disk.current_term) {
             narrate!(cx, story::CHANGE_IN_DOUBT, latest.next.unwrap_or(latest.members));
         }
@@ -215,7 +218,10 @@ impl LeaderState {
     fn begin_to_catch_up(&mut self, servers: Tally, cx: &Context) -> NewServerCatchUp {
         for server in servers.iter() {
             let peer = &mut self.peers[server.index()];
-            (peer.next_index, peer.match_index, peer.sent_index, peer.answered) = (1, 0, 0, cx.now);
+            peer.next_index = 1;
+            peer.match_index = 0;
+            peer.sent_index = 0;
+            peer.answered = cx.now;
         }
         NewServerCatchUp {
             servers,

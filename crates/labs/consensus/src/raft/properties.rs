@@ -114,7 +114,8 @@ impl Properties for Raft {
             monitors.seen_at_first(seen);
         }
         let slot = &seen.nodes[place];
-        let (before, after) = (monitors.seen[place], ServerSummary::of(slot));
+        let before = monitors.seen[place];
+        let after = ServerSummary::of(slot);
         if before == after {
             return;
         }
@@ -303,7 +304,9 @@ impl PropertyMonitors {
             match self.applied.get(index as usize - 1) {
                 Some((_, first)) if first == entry => continue,
                 Some((other, first)) => {
-                    let (node, new, old) = (look.node.into(), describe(entry), describe(first));
+                    let node = look.node.into();
+                    let new = describe(entry);
+                    let old = describe(first);
                     let line = if *other == look.node {
                         committed::contradiction([node, index.into(), new, old])
                     } else {
@@ -402,7 +405,8 @@ fn leader_append_only(look: &ServerTransition, report: &mut PropertyReport) {
 /// Checks Log Matching by comparing this server's new entries with the other servers' logs.
 /// The first `kept` entries have already been compared.
 fn log_matching(look: &ServerTransition, kept: u64, servers: usize, report: &mut PropertyReport) {
-    let (after, mine) = (look.after, &look.disk.log);
+    let after = look.after;
+    let mine = &look.disk.log;
     for (place, slot) in look.slots.iter().enumerate().take(servers) {
         let theirs = &slot.disk.log;
         let end = after.last_index.min(theirs.last_index());

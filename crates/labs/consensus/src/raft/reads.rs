@@ -120,7 +120,8 @@ impl Server {
             return;
         }
         let Role::Leader(leader) = &mut self.role else { return };
-        let (read_index, round) = (self.commit_index, leader.reads.round + 1);
+        let read_index = self.commit_index;
+        let round = leader.reads.round + 1;
         ran!(cx, "read-index", read_index);
         ran!(cx, "begin-round", round);
         for read in leader.reads.waiting.iter_mut().filter(|read| is_new(read)) {
@@ -154,7 +155,8 @@ impl Server {
     /// machine has reached its `readIndex`.
     fn answer_reads(&mut self, cx: &mut Context) {
         let Role::Leader(LeaderState { reads, .. }) = &mut self.role else { return };
-        let (answered, applied) = (reads.answered, self.last_applied);
+        let answered = reads.answered;
+        let applied = self.last_applied;
         let ready = |read: &PendingRead| {
             read.index.is_some_and(|(index, round)| index <= applied && round <= answered)
         };

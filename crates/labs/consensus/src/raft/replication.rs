@@ -15,7 +15,8 @@ const BATCH_MAX: usize = 64;
 impl Server {
     /// Appends a command to the leader's own log, then replicates it to the other servers (§5.3).
     pub(super) fn append_and_replicate(&mut self, command: LogCommand, cx: &mut Context) {
-        let (term, index) = (cx.disk.current_term, cx.disk.log.last_index() + 1);
+        let term = cx.disk.current_term;
+        let index = cx.disk.log.last_index() + 1;
         narrate!(cx, story::APPENDS, command.to_string(), index, term);
         cx.disk.append(Entry { term, command });
         self.broadcast_append_entries(cx);
@@ -51,7 +52,8 @@ impl Server {
 
     /// Handles an `AppendEntries` request. The numbered comments are the receiver's steps in Figure 2.
     pub(super) fn on_append_entries(&mut self, append: &AppendEntriesRequest, cx: &mut Context) {
-        let (leader, prev) = (append.leader_id, append.prev_log_index);
+        let leader = append.leader_id;
+        let prev = append.prev_log_index;
         let term = cx.disk.current_term;
         ran!(cx, "on-append", append.term, prev);
         // 1. Reject a stale term. The deposed leader learns the new term from the reply (§5.1).
@@ -162,7 +164,9 @@ impl Server {
     /// leader's own term (§5.3, §5.4.2).
     pub(super) fn advance_commit_index(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
-        let (me, members, log) = (cx.me, Server::configuration(cx).all_members(), &cx.disk.log);
+        let me = cx.me;
+        let members = Server::configuration(cx).all_members();
+        let log = &cx.disk.log;
         let servers = members.count();
         let last = log.last_index();
         let n = leader.majority_value(last, cx, |peer| peer.match_index.min(last));
@@ -198,7 +202,8 @@ fn send_append_entries(to: NodeId, leader: &mut LeaderState, leader_commit: u64,
         return;
     }
     ran!(cx, "replicate", to, leader.peers[to.index()].next_index);
-    let (log, peer) = (&cx.disk.log, &mut leader.peers[to.index()]);
+    let log = &cx.disk.log;
+    let peer = &mut leader.peers[to.index()];
     let prev_log_index = peer.next_index - 1;
     let entries: Vec<_> = if log.last_index() > prev_log_index {
         log.from(peer.next_index).take(BATCH_MAX).cloned().collect()

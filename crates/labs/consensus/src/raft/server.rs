@@ -113,7 +113,8 @@ impl Server {
     /// Starts a server from the state on its disk. All other state takes its initial value.
     pub fn start(cx: &mut Context) -> Self {
         if !cx.config.persist {
-            (cx.disk.current_term, cx.disk.voted_for) = (0, None);
+            cx.disk.current_term = 0;
+            cx.disk.voted_for = None;
         }
         if cx.now > 0 {
             ran!(cx, "recover", cx.disk.current_term, cx.disk.voted_for);
@@ -211,14 +212,17 @@ impl Server {
             }
             Role::Follower => {}
         }
-        (cx.disk.current_term, cx.disk.voted_for) = (term, None);
-        (self.role, self.leader_id) = (Role::Follower, None);
+        cx.disk.current_term = term;
+        cx.disk.voted_for = None;
+        self.role = Role::Follower;
+        self.leader_id = None;
     }
 
     /// Turns a leader into a follower, abandoning any work in progress.
     pub(super) fn step_down(&mut self, cx: &mut Context) {
         self.report_unfinished_change(cx);
-        (self.role, self.leader_id) = (Role::Follower, None);
+        self.role = Role::Follower;
+        self.leader_id = None;
         cx.cancel_timer(Timer::Heartbeat);
         cx.cancel_timer(Timer::Transfer);
     }

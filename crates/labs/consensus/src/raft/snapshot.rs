@@ -44,7 +44,8 @@ impl Server {
     /// Replaces the applied prefix of the log with a snapshot once that prefix is long enough. Each server
     /// does this independently of the leader.
     pub(super) fn compact_log_if_due(&mut self, cx: &mut Context) {
-        let (every, last) = (cx.config.snapshot_after, self.last_applied);
+        let every = cx.config.snapshot_after;
+        let last = self.last_applied;
         if every == 0 || last < cx.disk.log.last_discarded() + every {
             return;
         }
@@ -64,8 +65,10 @@ impl Server {
 
     /// Handles `InstallSnapshot`. The numbered comments refer to the steps in Figure 5.3.
     pub(super) fn on_install_snapshot(&mut self, install: InstallSnapshot, cx: &mut Context) {
-        let (leader, term) = (install.leader_id, cx.disk.current_term);
-        let (index, round) = (install.snapshot.last_included_index, install.round);
+        let leader = install.leader_id;
+        let term = cx.disk.current_term;
+        let index = install.snapshot.last_included_index;
+        let round = install.round;
         // 1. The request is from an old term. Its sender might be leader again by now, so the reply must not
         //    confirm anything.
         if install.term < term {
@@ -137,7 +140,9 @@ pub(super) fn send_snapshot_if_needed(to: NodeId, leader: &mut LeaderState, cx: 
     }
     let Some(snapshot) = cx.disk.snapshot.clone() else { return false };
     peer.sent_index = snapshot.last_included_index;
-    let (term, me, round) = (cx.disk.current_term, cx.me, leader.reads.round);
+    let term = cx.disk.current_term;
+    let me = cx.me;
+    let round = leader.reads.round;
     ran!(cx, "send-snapshot", to, next_index);
     narrate!(cx, story::SENDS_SNAPSHOT, to, next_index);
     cx.send(to, Message::InstallSnapshot(InstallSnapshot { term, leader_id: me, snapshot, round }));

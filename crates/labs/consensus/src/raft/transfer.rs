@@ -52,7 +52,8 @@ impl Server {
         // Give up the lease: this message can be delayed arbitrarily, so the target might be elected at any
         // time from now on.
         reads.give_up_lease();
-        let (me, term) = (cx.me, cx.disk.current_term);
+        let me = cx.me;
+        let term = cx.disk.current_term;
         ran!(cx, "hand-over");
         narrate!(cx, story::SENDS_TIMEOUT_NOW, target);
         cx.send(target, Message::TimeoutNow { term, leader_id: me });

@@ -33,7 +33,9 @@ impl Server {
             ..FollowerState::default()
         };
         let backups: SortedMap<_, _> = [(cx.me, own)].into_iter().collect();
-        let (epoch, step, syncs) = (None, Step::Discovery, Vec::new());
+        let epoch = None;
+        let step = Step::Discovery;
+        let syncs = Vec::new();
         self.phase = Phase::Leading(LeaderState { epoch, step, backups, with_majority: cx.now, syncs });
         self.draw_leader_timeout(cx);
         for (follower, accepted_epoch) in followers {
@@ -114,7 +116,8 @@ impl Server {
             ran!(cx, "report", cx.disk.current_epoch);
         }
         cx.disk.accepted_epoch = epoch;
-        let (current_epoch, history) = (cx.disk.current_epoch, cx.disk.history.clone());
+        let current_epoch = cx.disk.current_epoch;
+        let history = cx.disk.history.clone();
         cx.send(from, Message::AckEpoch { epoch, again, current_epoch, history });
     }
 

@@ -56,7 +56,9 @@ impl Server {
         }
         self.send_clients_away(cx);
         cx.cancel_timer(Timer::Ping);
-        let (vote, votes, followers) = (own_vote(cx), SortedMap::default(), Vec::new());
+        let vote = own_vote(cx);
+        let votes = SortedMap::default();
+        let followers = Vec::new();
         self.phase = Phase::Election(Election { vote, votes, followers });
     }
 
@@ -94,11 +96,14 @@ impl Server {
             return cx.send(from, Message::Notification { round: self.round, vote: election.vote });
         }
         let mut votes = std::mem::take(&mut election.votes);
-        let (mut mine, followers) = (election.vote, std::mem::take(&mut election.followers));
+        let mut mine = election.vote;
+        let followers = std::mem::take(&mut election.followers);
         let is_new = joins || round > self.round;
         if is_new {
             ran!(cx, "new-round");
-            (self.round, votes, mine) = (round.max(self.round), SortedMap::default(), own_vote(cx));
+            self.round = round.max(self.round);
+            votes = SortedMap::default();
+            mine = own_vote(cx);
         }
         votes.insert(from, vote);
         if vote.epoch > mine.epoch {
@@ -131,7 +136,8 @@ impl Server {
     /// Ends the election after the wait for a better candidate has expired, and starts leading or following.
     pub(super) fn on_election_settled(&mut self, cx: &mut Context) {
         let Phase::Election(election) = &mut self.phase else { return };
-        let (leader, followers) = (election.vote.leader, std::mem::take(&mut election.followers));
+        let leader = election.vote.leader;
+        let followers = std::mem::take(&mut election.followers);
         ran!(cx, "elected", leader);
         if leader == cx.me {
             narrate!(cx, story::IS_ELECTED);

@@ -117,7 +117,8 @@ impl Properties for Zab {
             monitors.inherited.remove(&seen.node);
         }
         monitors.seen.resize(seen.config.servers as usize, Seen::default());
-        let (before, after) = (monitors.seen[place], Seen::of(slot));
+        let before = monitors.seen[place];
+        let after = Seen::of(slot);
         if before == after {
             return;
         }
@@ -237,7 +238,8 @@ impl Monitors {
     /// that servers report.
     fn fifo_client_order(&mut self, operation: &Operation, report: &mut PropertyReport) {
         let Some((_, Outcome::Ok(result))) = &operation.ended else { return };
-        let (client, is_read) = (operation.client, operation.value.is_none());
+        let client = operation.client;
+        let is_read = operation.value.is_none();
         let value = if is_read { result.as_deref() } else { operation.value.as_deref() };
         let view = self.views.get(&client).copied().unwrap_or(0);
         let write_at = |index: u64| {
@@ -373,7 +375,8 @@ fn order_of_primaries(
     next: &Transaction,
     report: &mut PropertyReport,
 ) {
-    let (last, new) = (before.map(zxid).unwrap_or_default(), zxid(next));
+    let last = before.map(zxid).unwrap_or_default();
+    let new = zxid(next);
     let args = || [node.into(), text(next), before.map_or(Value::None, text)];
     if last.epoch > new.epoch {
         report.add_violation(GLOBAL_PRIMARY_ORDER, &[node], story::OUT_OF_ORDER.fill_placeholders(args()));
@@ -392,7 +395,8 @@ fn text(transaction: &Transaction) -> Value {
 
 impl Seen {
     fn of(slot: &NodeState<Zab>) -> Self {
-        let (history, delivered) = (&slot.disk.history, server_of(slot).map_or(0, |server| server.delivered));
+        let history = &slot.disk.history;
+        let delivered = server_of(slot).map_or(0, |server| server.delivered);
         let last = history.last_index();
         Seen {
             delivered,

@@ -114,13 +114,16 @@ impl Server {
     /// Starts a server, which begins by looking for a leader.
     pub fn start(cx: &mut Context) -> Self {
         if !cx.config.persist {
-            (cx.disk.accepted_epoch, cx.disk.current_epoch) = (0, 0);
+            cx.disk.accepted_epoch = 0;
+            cx.disk.current_epoch = 0;
         }
         if cx.now > 0 {
             ran!(cx, "recover", cx.disk.accepted_epoch, cx.disk.current_epoch);
         }
         let phase = Phase::Following { leader: cx.me, step: Step::Lost };
-        let (store, waiting, early_reads) = (Store::default(), Vec::new(), SortedMap::default());
+        let store = Store::default();
+        let waiting = Vec::new();
+        let early_reads = SortedMap::default();
         let mut server =
             Server { me: cx.me, round: 0, phase, patience: 0, delivered: 0, store, waiting, early_reads };
         server.look_for_leader(cx);
@@ -237,7 +240,8 @@ impl Server {
             narrate!(cx, story::IS_ALONE, with as u64, cx.config.servers);
             return self.look_for_leader(cx);
         }
-        let (epoch, known) = (leading.epoch.unwrap_or(0), leading.followers(cx.me, |_| true));
+        let epoch = leading.epoch.unwrap_or(0);
+        let known = leading.followers(cx.me, |_| true);
         ran!(cx, "ping", epoch);
         for server in cx.config.others(cx.me) {
             cx.send(server, Message::Ping { epoch, is_known: known.contains(&server) });

@@ -49,8 +49,9 @@ impl Server {
         }
         ran!(cx, "on-new-leader", epoch);
         *step = Step::Synchronization;
-        let (common, old, length) =
-            (history.common_prefix(&cx.disk.history), cx.disk.history.last_index(), history.last_index());
+        let common = history.common_prefix(&cx.disk.history);
+        let old = cx.disk.history.last_index();
+        let length = history.last_index();
         if common < old {
             let count = old - common;
             let lost = tn!(count, "the last transaction", "the last {n} transactions");
@@ -120,7 +121,8 @@ impl Server {
     /// after truncating the log.
     fn adopt_history(&mut self, epoch: u64, history: History, cx: &mut Context) {
         if history.common_prefix(&cx.disk.history) < self.delivered {
-            (self.delivered, self.store) = (0, Store::default());
+            self.delivered = 0;
+            self.store = Store::default();
         }
         cx.disk.accepted_epoch = epoch;
         cx.disk.current_epoch = epoch;

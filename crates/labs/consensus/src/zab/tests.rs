@@ -24,7 +24,8 @@ fn found(played: &Played) -> Vec<Option<String>> {
 
 #[test]
 fn a_read_is_stale_without_sync_and_fresh_with_it() {
-    let (past, sync) = (scene("past"), scene("sync"));
+    let past = scene("past");
+    let sync = scene("sync");
     assert_eq!((found(&past), past.milestones("read the past")), (vec![Some("1".to_owned())], 1));
     assert_eq!((found(&sync), sync.milestones("read the past")), (vec![Some("2".to_owned())], 0));
 }

@@ -124,7 +124,8 @@ impl Client {
 
     /// Makes a call. The answer to any earlier call will be ignored.
     pub(super) fn ask(&mut self, call: Call, cx: &mut Context) {
-        (self.call, self.xid) = (Some(call), self.xid + 1);
+        self.call = Some(call);
+        self.xid = self.xid + 1;
         self.keep_alive(cx);
     }
 
@@ -138,7 +139,8 @@ impl Client {
 
     /// Ends a job, and plans the next one.
     pub(super) fn rest(&mut self, cx: &mut Context) {
-        (self.phase, self.znode) = (Phase::Idle, None);
+        self.phase = Phase::Idle;
+        self.znode = None;
         let mean = cx.config.pause;
         if mean > 0 && (cx.config.recipe != Recipe::Configuration || cx.me == PUBLISHER) {
             let pause = cx.random(mean / 2, mean + mean / 2);

@@ -49,7 +49,8 @@ impl Client {
                 self.ask(Call::GetData(Path::Port), cx);
             }
             (Phase::Reading { host: Some(host) }, _, Answer::Data(_, port)) => {
-                (self.phase, self.address) = (Phase::Idle, Some((host, *port)));
+                self.phase = Phase::Idle;
+                self.address = Some((host, *port));
                 ran!(cx, "adopt", address(host, *port));
                 narrate!(cx, story::ADOPTS, address(host, *port));
             }

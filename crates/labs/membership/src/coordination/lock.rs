@@ -7,7 +7,9 @@ impl Client {
     /// Line 1: joins the queue. With the simple lock, all clients try to create the same znode instead.
     pub(super) fn lock(&mut self, work: Micros, cx: &mut Context) {
         cx.cancel_timer(Timer::NextJob);
-        (self.phase, self.znode, self.has_skipped_check) = (Phase::Waiting(work), None, false);
+        self.phase = Phase::Waiting(work);
+        self.znode = None;
+        self.has_skipped_check = false;
         ran!(cx, "lock");
         narrate!(cx, story::WANTS_LOCK);
         let is_simple = cx.config.recipe == Recipe::SimpleLock;

@@ -174,7 +174,8 @@ fn describe_grant(client: &Client, seen: &MonitorContext<Node>) -> StoryLine {
 /// Compares a client that has just taken the lock with all the others.
 fn check_grant(holder: &Client, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
     for (id, other) in clients(seen).filter(|(id, _)| *id != seen.node) {
-        let (nodes, names) = ([seen.node, id], || [seen.node.into(), id.into()]);
+        let nodes = [seen.node, id];
+        let names = || [seen.node.into(), id.into()];
         // The other client might not have heard yet that its znode exists.
         let is_ahead = tree(seen).znode_of(other.session).is_some_and(|path| Some(path) < holder.znode);
         match (other.phase, is_alive(other, seen)) {

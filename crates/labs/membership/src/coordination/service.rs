@@ -114,7 +114,8 @@ impl Service {
     }
 
     fn execute(&mut self, caller: (NodeId, u64), call: Call, cx: &mut Context) -> Answer {
-        let (tree, client) = (&mut cx.disk.tree, caller.0);
+        let tree = &mut cx.disk.tree;
+        let client = caller.0;
         match call {
             Call::CreateSequential => {
                 tree.sequence += 1;

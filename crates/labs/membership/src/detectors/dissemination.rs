@@ -72,7 +72,8 @@ impl Member {
         let must_hear =
             |opinion| opinion == Opinion::Failed || opinion == Opinion::Suspected && cx.config.lifeguard;
         if let Some(peer) = self.peers.get(&to).filter(|peer| must_hear(peer.opinion)) {
-            let (opinion, incarnation) = (peer.opinion, peer.incarnation);
+            let opinion = peer.opinion;
+            let incarnation = peer.incarnation;
             news.retain(|update| update.member != to);
             ran!(cx, "tell", to);
             news.push(Update { member: to, opinion, incarnation, by: cx.me });
@@ -159,7 +160,8 @@ impl Member {
     /// Suspects a member after a failed probe, and spreads the suspicion.
     pub fn suspect(&mut self, member: NodeId, cx: &mut Context) {
         let Some(peer) = self.peers.get(&member) else { return };
-        let (opinion, incarnation) = (peer.opinion, peer.incarnation);
+        let opinion = peer.opinion;
+        let incarnation = peer.incarnation;
         if opinion == Opinion::Trusted {
             narrate!(cx, story::SUSPECTS_UNANSWERED, member);
             self.accused = Some((member, cx.now));

@@ -79,7 +79,8 @@ impl Properties for Member {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (node, now) = (seen.node, seen.when.at);
+        let node = seen.node;
+        let now = seen.when.at;
         let slot = &seen.nodes[node.index()];
         monitors.log.record(seen);
         monitors.detection_time = monitors.detection_time.max(detection_time(seen.config));

@@ -62,9 +62,11 @@ fn plot(world: &dyn Sim) -> Plot {
 
 /// Returns the curve's height at the present instant.
 fn level(world: &dyn Sim) -> f64 {
-    let (points, now) = (plot(world).curves.remove(0).points, world.when().at as f64);
+    let points = plot(world).curves.remove(0).points;
+    let now = world.when().at as f64;
     let next = points.partition_point(|(at, _)| *at <= now);
-    let ((before, low), (after, high)) = (points[next - 1], points[next]);
+    let (before, low) = points[next - 1];
+    let (after, high) = points[next];
     low + (high - low) * (now - before) / (after - before)
 }
 
@@ -82,7 +84,8 @@ fn each_application_reacts_when_phi_reaches_its_threshold() {
         let mut world = world(lab("detectors"), &pairs(played.scene.settings), played.scene.seed);
         play_on(&mut *world, &(played.scene.script)()[..2]);
         run(&mut *world, (at + 1) * MS, &mut Trace::default());
-        let (threshold, phi) = (plot(&*world).levels[2 - line].0, level(&*world));
+        let threshold = plot(&*world).levels[2 - line].0;
+        let phi = level(&*world);
         assert!((threshold - [2.0, 5.0, 8.0][line]).abs() + (phi - threshold).abs() < 0.05, "{id}: {phi}");
     }
     assert_eq!(played.field(0, "scheduler avoids"), played.field(0, "suspects"), "n3 is back");
@@ -123,7 +126,8 @@ fn after_warm_up_phi_accrual_avoids_the_false_suspicions_of_a_timeout() {
     let uneven = lab("detectors").scene("uneven").expect("it exists");
     let mistakes = [0, 1].map(|method| {
         let settings = [pairs(uneven.settings), vec![("method", method)]].concat();
-        let (mut world, mut trace) = (world(lab("detectors"), &settings, uneven.seed), Trace::default());
+        let mut world = world(lab("detectors"), &settings, uneven.seed);
+        let mut trace = Trace::default();
         play_on(&mut *world, &(uneven.script)());
         run(&mut *world, uneven.until, &mut trace);
         assert_eq!(world.violation_count(), 0, "every suspicion ends");

@@ -51,7 +51,8 @@ impl Properties for Process {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (me, state) = (seen.node, seen.nodes[seen.node.index()].state);
+        let me = seen.node;
+        let state = seen.nodes[seen.node.index()].state;
         let is_deposed =
             state != Some(Process::Leader) && matches!(monitors.leaders[..], [_, .., last] if last == me);
         if is_deposed || state.is_none() && monitors.leaders.contains(&me) {

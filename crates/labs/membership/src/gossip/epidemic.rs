@@ -148,7 +148,8 @@ impl Epidemic {
         seen: &MonitorContext<Gossip>,
         report: &mut PropertyReport,
     ) {
-        let (was, is) = (before.phase_in(self.update), after.phase_in(self.update));
+        let was = before.phase_in(self.update);
+        let is = after.phase_in(self.update);
         if after.update == self.update {
             let known = if before.update == after.update { before.sent } else { 0 };
             self.sent += u64::from(after.sent.saturating_sub(known));
@@ -169,7 +170,8 @@ impl Epidemic {
         let cycle = self.cycle(seen);
         if before.update != self.update && after.update == self.update {
             self.reached = (self.reached.0 + 1, self.reached.1 + u64::from(cycle));
-            (self.last, self.last_arrival) = (cycle, Some(seen.when.at));
+            self.last_arrival = Some(seen.when.at);
+            self.last = cycle;
         }
         self.note(cycle);
         self.narrate(counts, cycle, seen.config, report);

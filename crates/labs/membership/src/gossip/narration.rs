@@ -17,7 +17,8 @@ pub fn describe_change(
     updates: &SharedVec<Update>,
     seen: &MonitorContext<Gossip>,
 ) -> Option<StoryLine> {
-    let (update, node) = (after.update?, Value::from(seen.node));
+    let update = after.update?;
+    let node = Value::from(seen.node);
     let number = || number_of(update, updates).map(Value::from);
     if before.update == after.update {
         if (before.phase?, after.phase?) != (Phase::Infective, Phase::Removed) {

@@ -88,7 +88,8 @@ impl Properties for Gossip {
             *epidemic = Epidemic::none(nodes);
         }
         let place = seen.node.index();
-        let (before, after) = (nodes[place], nodes[place].next(&seen.nodes[place], seen.is_wipe));
+        let before = nodes[place];
+        let after = nodes[place].next(&seen.nodes[place], seen.is_wipe);
         if before == after {
             return monitors.check_unstored(seen, report);
         }
@@ -181,7 +182,8 @@ impl Properties for Gossip {
 
 /// How long an unlucky epidemic can take to spread and, if it's a rumour, to die out, in µs.
 fn time_to_settle(config: &Config, network: &NetworkConfig) -> f64 {
-    let (nodes, period) = (config.nodes as f64, config.period as f64);
+    let nodes = config.nodes as f64;
+    let period = config.period as f64;
     // A contact involves up to three messages, and is wasted if the partner is down.
     let useful = config.running() as f64 / nodes;
     let exchange = 3.0 * network.delay_max as f64;

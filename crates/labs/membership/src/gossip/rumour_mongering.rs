@@ -37,7 +37,8 @@ impl Gossip {
         } else if known && self.phase == Phase::Removed {
             ran!(cx, "stay");
             if !cx.config.removed_is_final {
-                (self.phase, self.counter) = (Phase::Infective, 0);
+                self.phase = Phase::Infective;
+                self.counter = 0;
                 self.schedule_next_cycle(cx);
                 narrate!(cx, story::AGAIN, from);
             }

@@ -38,7 +38,8 @@ fn each_method_is_checked_only_for_the_properties_it_guarantees() {
 fn wiping_the_last_copy_of_an_update_or_a_deletion_is_reported_immediately() {
     for command in ["tell", "delete"] {
         let after = |fault| typed("gossip nodes=10", &format!("2010 n3 {command}; 2020 {fault} n3"), 2_021);
-        let (wiped, crashed) = (after("wipe"), after("kill"));
+        let wiped = after("wipe");
+        let crashed = after("kill");
         assert_eq!((wiped.violated(), broken(&wiped)), (vec!["Durability"], vec!["assumption.disk"]));
         assert_eq!((crashed.violated(), broken(&crashed)), (vec![], vec![]));
     }

@@ -71,7 +71,8 @@ impl Process {
     /// outranked hears of it.
     fn on_vote_request(&mut self, request: Request, cx: &mut Context) {
         ran!(cx, "on-request", request);
-        let (config, first) = (cx.config, self.queue.first().copied());
+        let config = cx.config;
+        let first = self.queue.first().copied();
         ran!(cx, "enqueue");
         self.enqueue(request);
         let Some(holder) = self.granted else {

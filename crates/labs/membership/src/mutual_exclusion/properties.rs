@@ -133,7 +133,8 @@ impl Monitors {
     }
 
     fn on_idle(&mut self, seen: &MonitorContext<Process>, was_waiting: bool) {
-        let (me, was_inside) = (seen.node, self.inside.contains(seen.node));
+        let me = seen.node;
+        let was_inside = self.inside.contains(seen.node);
         if was_inside && seen.nodes[me.index()].state.is_some() {
             self.left_at[me.index()] = seen.when.at;
             self.abandoned = self.abandoned.without(me);

@@ -104,7 +104,8 @@ impl Durability {
         for operation in ended.filter_map(|number| seen.operations.operation_by_number(*number)) {
             let Some((_, Outcome::Ok(found))) = &operation.ended else { continue };
             let Some(value) = operation.value.as_ref().or(found.as_ref()) else { continue };
-            let (op, (began, event)) = (Op::write(&operation.key, value), operation.events);
+            let op = Op::write(&operation.key, value);
+            let (began, event) = operation.events;
             let origin = operation.value.is_some().then_some(origin);
             if origin.is_some() {
                 self.writes.release(|old| old.op.key == op.key && old.event <= began);

@@ -281,7 +281,8 @@ fn send_successor(place: usize, cx: &mut Context) {
 
 /// Announces the current head and tail to all clients.
 fn publish(cx: &mut Context) {
-    let (servers, clients) = (cx.config.servers, cx.config.clients);
+    let servers = cx.config.servers;
+    let clients = cx.config.clients;
     let ends = cx.disk.chain.ends();
     ran!(cx, "publish", ends.head, ends.tail);
     for client in servers..servers + clients {

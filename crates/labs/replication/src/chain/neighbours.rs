@@ -9,7 +9,8 @@ impl Server {
     /// so that the predecessor knows which updates to send.
     pub(super) fn on_predecessor(&mut self, link: u64, node: Option<NodeId>, anew: bool, cx: &mut Context) {
         ran!(cx, "on-predecessor", node);
-        (self.link, self.predecessor) = (link, node);
+        self.link = link;
+        self.predecessor = node;
         if anew {
             self.successor = Successor { node: None, link, has: 0, heard: true };
             self.current = false;

@@ -112,7 +112,8 @@ impl Properties for ChainReplication {
             run.add_broken(story::NO_INTACT_SERVER.fill_placeholders([]));
         }
         if config.leased && config.master {
-            let (nodes, margin) = (master(config).index() + 1, config.patience - config.lease);
+            let nodes = master(config).index() + 1;
+            let margin = config.patience - config.lease;
             run.only_for(&[CONSISTENCY, LIVENESS], |run| {
                 assume_steady_clocks(run, nodes, &["server", "master"], margin, config.patience);
             });
@@ -129,7 +130,8 @@ impl Monitors {
         report: &mut PropertyReport,
     ) {
         self.links.resize(seen.config.servers as usize, LinkProgress::default());
-        let (link, now) = (&mut self.links[seen.node.index()], seen.when.at);
+        let link = &mut self.links[seen.node.index()];
+        let now = seen.when.at;
         if me.repeats == 0 || link.successor != me.successor {
             *link = LinkProgress { successor: me.successor, since: now, is_narrated: false };
         }
@@ -165,12 +167,14 @@ fn propagation(
     after: NodeId,
     report: &mut PropertyReport,
 ) {
-    let (one, other) = (&servers[before.index()], &servers[after.index()]);
+    let one = &servers[before.index()];
+    let other = &servers[after.index()];
     let (Some(upper), Some(lower)) = (server(one), server(other)) else { return };
     if upper.successor.node != Some(after) || upper.successor.link != lower.link {
         return;
     }
-    let (longer, log) = (&one.disk.log, &other.disk.log);
+    let longer = &one.disk.log;
+    let log = &other.disk.log;
     let has = log.last_index();
     if longer.last_index() < has || longer.fingerprint(has) != log.fingerprint(has) {
         let first = longer.common_prefix(log) + 1;

@@ -62,11 +62,14 @@ impl Server {
             server.report(cx);
             return server;
         }
-        let (me, servers) = (u64::from(cx.me.0), cx.config.servers);
+        let me = u64::from(cx.me.0);
+        let servers = cx.config.servers;
         server.predecessor = me.checked_sub(1).map(|before| NodeId(before as u16));
         let after = (me + 1 < servers).then_some(NodeId(cx.me.0 + 1));
         server.successor = Successor { node: after, link: 1, has: 0, heard: true };
-        (server.link, server.current, server.lease_end) = (1, true, cx.now + cx.config.lease);
+        server.link = 1;
+        server.current = true;
+        server.lease_end = cx.now + cx.config.lease;
         server
     }
 
@@ -140,8 +143,11 @@ impl Server {
 
     /// Sends a heartbeat to the master.
     pub(super) fn report(&self, cx: &mut Context) {
-        let (incarnation, has) = (cx.disk.incarnation, cx.disk.log.last_index());
-        let (before, after, current) = (self.link, self.successor.link, self.current);
+        let incarnation = cx.disk.incarnation;
+        let has = cx.disk.log.last_index();
+        let before = self.link;
+        let after = self.successor.link;
+        let current = self.current;
         let status = Status { at: cx.now, incarnation, before, after, has, current };
         cx.send(master(cx.config), Message::Status(status));
     }

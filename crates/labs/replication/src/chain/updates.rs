@@ -137,7 +137,8 @@ impl Server {
     /// Tells the predecessor which updates have reached the tail.
     fn confirm(&self, cx: &mut Context) {
         if let Some(before) = self.predecessor {
-            let (index, has) = (cx.disk.stable, cx.disk.log.last_index());
+            let index = cx.disk.stable;
+            let has = cx.disk.log.last_index();
             cx.send(before, Message::Ack { link: self.link, index, has });
         }
     }

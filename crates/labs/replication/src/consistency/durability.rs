@@ -71,7 +71,8 @@ impl Durability {
             known.op.key == found.op.key && (known.dot == found.dot || replaces(known, found))
         };
         if !self.writes.items().any(|write| write.update.as_ref().is_some_and(covers)) {
-            let (origin, op) = (found.origin, found.op.clone());
+            let origin = found.origin;
+            let op = found.op.clone();
             self.writes.watch(Acknowledged { client, origin, op, update: Some(found.clone()) });
         }
     }

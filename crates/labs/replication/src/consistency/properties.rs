@@ -87,7 +87,8 @@ impl Properties for SharedMemory {
 
     /// Checks the replies to clients, and compares a server's new updates with those of the other servers.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (node, config) = (seen.node, seen.config);
+        let node = seen.node;
+        let config = seen.config;
         let is_down = seen.nodes[node.index()].state.is_none();
         if is_down && monitors.servers_used.remove(&node).is_some() && config.promise != Promise::Linearizable
         {
@@ -195,13 +196,15 @@ impl Monitors {
     }
 
     fn observe_server(&mut self, seen: &MonitorContext<SharedMemory>, report: &mut PropertyReport) {
-        let (node, config) = (seen.node, seen.config);
+        let node = seen.node;
+        let config = seen.config;
         let servers = &seen.nodes[..config.servers as usize];
         self.seen.resize(servers.len(), 0);
         let (Some(known), Some(slot)) = (self.seen.get_mut(node.index()), servers.get(node.index())) else {
             return;
         };
-        let (from, now) = (*known, slot.disk.log.len() as u64);
+        let from = *known;
+        let now = slot.disk.log.len() as u64;
         *known = now;
         if from == now && !seen.is_wipe {
             return;

@@ -109,7 +109,8 @@ pub fn apply_update(server: &mut Server, update: &Rc<Update>, cx: &mut Context) 
     disk.log.push(update.clone());
     disk.known.add(update.dot);
     disk.latest = update.stamp.max(disk.latest);
-    let (origin, key) = (update.origin, &update.op.key);
+    let origin = update.origin;
+    let key = &update.op.key;
     if update.op.value.is_some() {
         let last = disk.written.get_or_insert_default((origin.client, origin.session));
         *last = origin.serial.max(*last);
@@ -144,7 +145,8 @@ pub fn acknowledge(origin: RequestId, cx: &mut Context) {
 
 /// Sends a client the local replica's value for `key`.
 fn send_value(origin: RequestId, key: &str, cx: &mut Context) {
-    let (found, token) = (cx.disk.store.get(key).cloned(), cx.disk.known.clone());
+    let found = cx.disk.store.get(key).cloned();
+    let token = cx.disk.known.clone();
     cx.send(origin.client, Message::ClientReply(Reply { origin, is_read: true, found, token }));
 }
 

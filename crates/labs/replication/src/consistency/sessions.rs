@@ -179,7 +179,8 @@ impl Sessions {
 /// Returns the last of the leading writes that satisfy `is_early`.
 fn last_where(writes: &SharedVec<Write>, is_early: impl Fn(&Update) -> bool) -> Option<&Write> {
     // Use binary search, because a long partition can leave many newer writes.
-    let (mut low, mut high) = (0, writes.len());
+    let mut low = 0;
+    let mut high = writes.len();
     while low < high {
         let middle = low.midpoint(high);
         if is_early(&writes.get(middle)?.update) {

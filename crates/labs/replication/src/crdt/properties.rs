@@ -89,7 +89,8 @@ impl Properties for Replica {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (node, disk) = (seen.node, &seen.nodes[seen.node.index()].disk);
+        let node = seen.node;
+        let disk = &seen.nodes[seen.node.index()].disk;
         monitors.devices.resize_with(seen.nodes.len(), Device::default);
         monitors.read_log(seen);
         monitors
@@ -100,7 +101,8 @@ impl Properties for Replica {
         }
         monitors.check_copies(seen, report);
         monitors.check_titles(seen, report);
-        let (counted, right) = (disk.note.guests.value(), monitors.sum(&disk.known));
+        let counted = disk.note.guests.value();
+        let right = monitors.sum(&disk.known);
         if counted != right {
             let args = [node.into(), counted.to_string().into(), right.to_string().into()];
             report.add_violation(ONCE, &[node], story::MISCOUNTS.fill_placeholders(args));
@@ -113,7 +115,8 @@ impl Properties for Replica {
         if device.known == disk.known && device.counted == counted {
             return;
         }
-        (device.known, device.counted) = (disk.known.clone(), counted);
+        device.known = disk.known.clone();
+        device.counted = counted;
         let others = seen.nodes.iter().enumerate().map(|(i, slot)| (NodeId::from(i), &slot.disk));
         for (other, theirs) in others.filter(|(other, _)| *other != node) {
             if theirs.known != disk.known {

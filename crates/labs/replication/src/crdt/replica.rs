@@ -223,7 +223,8 @@ fn on_duplicate(from: NodeId, operation: &Rc<Operation>, asked: bool, cx: &mut C
 
 /// Applies a remote operation and narrates how it interacts with concurrent ones.
 fn receive(operation: &Rc<Operation>, cx: &mut Context) {
-    let (author, words) = (host(operation.dot.node), operation.update.to_string());
+    let author = host(operation.dot.node);
+    let words = operation.update.to_string();
     let before = if cx.is_story_recorded() { Some(cx.disk.clone()) } else { None };
     apply(operation, cx);
     let (Some(before), after) = (before, &cx.disk.note) else { return };

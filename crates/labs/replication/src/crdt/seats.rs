@@ -12,8 +12,10 @@ use netsplit_sim::{NodeId, Value, narrate, ran};
 /// guests than its own counter shows, and the seats that it frees are added to its share. Concurrent removals
 /// can still take the count below zero.
 pub fn admit(guests: i64, cx: &mut Context) -> bool {
-    let (seats, share) = (cx.config.seats, share(cx.me, cx.config));
-    let (count, own) = (cx.disk.note.guests.value(), cx.disk.note.guests.contribution(cx.me));
+    let seats = cx.config.seats;
+    let share = share(cx.me, cx.config);
+    let count = cx.disk.note.guests.value();
+    let own = cx.disk.note.guests.contribution(cx.me);
     if guests < 0 && count + guests < 0 {
         ran!(cx, "too-few", Value::Int(count));
         narrate!(cx, story::TOO_FEW, Update::Increment(guests).to_string());

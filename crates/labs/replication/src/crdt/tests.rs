@@ -53,7 +53,8 @@ fn scenes_end_with_the_expected_text_on_every_replica() {
 #[test]
 fn replicas_converge_on_an_overbooked_party_unless_seats_are_in_escrow() {
     let guests = |played: &Played| [0, 1, 2].map(|device| played.field(device, "guests"));
-    let (overbooked, escrow) = (scene("overbooked"), scene("escrow"));
+    let overbooked = scene("overbooked");
+    let escrow = scene("escrow");
     assert_eq!(guests(&overbooked), ["4"; 3]);
     assert_eq!(overbooked.violated(), ["No Overbooking"]);
     assert_eq!(guests(&escrow), ["3"; 3]);
@@ -63,7 +64,8 @@ fn replicas_converge_on_an_overbooked_party_unless_seats_are_in_escrow() {
 
 #[test]
 fn concurrent_writes_of_the_same_title_are_not_reported_as_a_conflict() {
-    let (mut world, mut trace) = (world(lab("crdt"), &[("rate", 0)], 1), Trace::default());
+    let mut world = world(lab("crdt"), &[("rate", 0)], 1);
+    let mut trace = Trace::default();
     run(&mut *world, 10 * MS, &mut trace);
     for device in [NodeId(0), NodeId(1)] {
         let input = run_command(device, "title", &[("title", "Party")]);
@@ -106,7 +108,8 @@ proptest! {
     #[test]
     fn merging_is_commutative_and_idempotent(actions in prop::collection::vec((0_u16..3, 0_usize..6, 0_u32..7), 0..12)) {
         let command = |(device, what, at): &(u16, usize, u32)| {
-            let (at, thing) = (at.to_string(), ["tea", "cups"][*at as usize % 2]);
+            let thing = ["tea", "cups"][*at as usize % 2];
+            let at = at.to_string();
             let (name, args) = [
                 ("insert", [("at", &*at), ("text", thing)]),
                 ("delete", [("at", &*at), ("letters", "2")]),

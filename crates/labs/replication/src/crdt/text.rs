@@ -124,7 +124,8 @@ impl Text {
         if self.letters.is_empty() {
             self.letters.push(Rc::default());
         }
-        let (mut chunk, mut before) = (0, 0);
+        let mut chunk = 0;
+        let mut before = 0;
         while chunk + 1 < self.letters.len() && before + self.letters[chunk].len() < place {
             before += self.letters[chunk].len();
             chunk += 1;
@@ -168,7 +169,8 @@ impl Text {
     /// that they share.
     pub fn merge(&mut self, theirs: &Text, by_stamp: bool) {
         let mut merged: Vec<Letter> = Vec::new();
-        let (mut mine, mut other) = (self.letters().peekable(), theirs.letters().peekable());
+        let mut mine = self.letters().peekable();
+        let mut other = theirs.letters().peekable();
         loop {
             let side = match (mine.peek(), other.peek()) {
                 (None, None) => break,

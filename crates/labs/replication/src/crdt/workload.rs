@@ -12,7 +12,9 @@ const FULL: usize = 36;
 /// Picks a random edit that makes sense for this replica.
 pub fn random_edit(cx: &mut Context) -> Edit {
     let mut random_choice = |list: &[&'static str]| list[cx.random(0, list.len() as u64 - 1) as usize];
-    let (word, thing, title) = (random_choice(&WORDS), random_choice(&THINGS), random_choice(&TITLES));
+    let word = random_choice(&WORDS);
+    let thing = random_choice(&THINGS);
+    let title = random_choice(&TITLES);
     let text = cx.disk.note.text.read();
     let letters = text.chars().count();
     let spaces = (0..).zip(text.chars()).filter(|(_, letter)| *letter == ' ');

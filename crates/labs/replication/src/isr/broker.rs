@@ -98,7 +98,8 @@ impl Broker {
     /// Sends a heartbeat, which keeps the broker's session with the controller alive (§4.8).
     fn heartbeat(&self, cx: &mut Context) {
         ran!(cx, "heartbeat");
-        let (incarnation, partition_epoch) = (cx.disk.boots, self.partition.partition_epoch);
+        let incarnation = cx.disk.boots;
+        let partition_epoch = self.partition.partition_epoch;
         cx.send(cx.config.controller(), Message::BrokerHeartbeat { incarnation, partition_epoch });
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat);
     }

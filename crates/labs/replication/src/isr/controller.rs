@@ -29,7 +29,8 @@ pub struct Controller {
 impl Cluster {
     /// Creates the initial state, in which all brokers are in sync and the first broker leads.
     pub fn new(config: &Config) -> Self {
-        let (all, leader) = (Tally::first(config.brokers), Some(NodeId(0)));
+        let all = Tally::first(config.brokers);
+        let leader = Some(NodeId(0));
         let partition = Partition {
             leader,
             leader_epoch: 1,
@@ -153,7 +154,8 @@ impl Controller {
             self.publish(before, Some(from), cx);
             None
         };
-        let (partition, incarnation) = (cx.disk.cluster.partition, cx.disk.cluster.incarnation_of(from));
+        let partition = cx.disk.cluster.partition;
+        let incarnation = cx.disk.cluster.incarnation_of(from);
         cx.send(from, Message::AlterPartitionResponse { refusal, incarnation, partition });
     }
 

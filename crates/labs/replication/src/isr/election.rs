@@ -38,7 +38,8 @@ pub fn elect(cx: &mut Context) {
         return;
     }
     ran!(cx, "elect");
-    let ((candidates, grounds), live) = (cx.disk.cluster.candidates(), cx.disk.cluster.partition.live);
+    let (candidates, grounds) = cx.disk.cluster.candidates();
+    let live = cx.disk.cluster.partition.live;
     if let Some(broker) = candidates.among(live).iter().next() {
         install(broker, grounds, cx);
     } else if let Some(broker) = live.iter().next().filter(|_| !cx.config.clean_election) {
@@ -50,9 +51,11 @@ pub fn elect(cx: &mut Context) {
 pub fn install(broker: NodeId, grounds: Grounds, cx: &mut Context) {
     ran!(cx, "install", broker, cx.disk.cluster.partition.leader_epoch);
     let Cluster { partition, last_leader, .. } = &mut cx.disk.cluster;
-    (partition.leader, *last_leader) = (Some(broker), Some(broker));
+    partition.leader = Some(broker);
+    *last_leader = Some(broker);
     partition.leader_epoch += 1;
-    let (epoch, alone) = (partition.leader_epoch, Tally::default().with(broker));
+    let epoch = partition.leader_epoch;
+    let alone = Tally::default().with(broker);
     match grounds {
         Grounds::InSync => narrate!(cx, story::ELECTS, broker, epoch),
         Grounds::Eligible => {
@@ -65,7 +68,8 @@ pub fn install(broker: NodeId, grounds: Grounds, cx: &mut Context) {
         }
         Grounds::Unclean => {
             // The new leader's log is now authoritative, and no other replica is known to match it.
-            (partition.isr, partition.elr) = (alone, Tally::default());
+            partition.isr = alone;
+            partition.elr = Tally::default();
             narrate!(cx, story::ELECTS_UNCLEANLY, broker, epoch);
         }
     }
@@ -88,7 +92,8 @@ pub fn adopt_min_isr(cx: &mut Context) {
     if partition.strict_min_isr == cx.config.strict_min_isr() {
         return;
     }
-    (partition.strict_min_isr, partition.elr) = (cx.config.strict_min_isr(), Tally::default());
+    partition.strict_min_isr = cx.config.strict_min_isr();
+    partition.elr = Tally::default();
     if partition.strict_min_isr.is_some() {
         partition.set_isr(partition.isr.among(partition.live));
     } else if let (0, Some(last)) = (partition.isr.count(), *last_leader) {

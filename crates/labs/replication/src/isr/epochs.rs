@@ -19,7 +19,8 @@ pub struct EpochEnd {
 /// most `leader_epoch`, and its end offset. An epoch ends where the next one begins, or at the end of the
 /// log.
 pub fn end_of_epoch(log: &Log, leader_epoch: u64) -> EpochEnd {
-    let (mut low, mut high) = (0, log.last_index());
+    let mut low = 0;
+    let mut high = log.last_index();
     // Invariant: the entry at `low` has an epoch of at most `leader_epoch`, and all entries after `high` have
     // a later one.
     while low < high {

@@ -47,7 +47,8 @@ impl Fetcher {
         if cx.disk.log_end_offset() == 0 {
             self.step = Step::Fetching;
         }
-        let (correlation_id, current_leader_epoch) = (self.correlation_id, self.leader_epoch);
+        let correlation_id = self.correlation_id;
+        let current_leader_epoch = self.leader_epoch;
         let question = match self.step {
             Step::Truncating => {
                 let leader_epoch = cx.disk.log.last_term();
@@ -55,7 +56,8 @@ impl Fetcher {
                 Message::OffsetsForLeaderEpoch { correlation_id, current_leader_epoch, leader_epoch }
             }
             Step::Fetching => {
-                let (incarnation, fetch_offset) = (cx.disk.boots, cx.disk.log_end_offset());
+                let incarnation = cx.disk.boots;
+                let fetch_offset = cx.disk.log_end_offset();
                 ran!(cx, "fetch", fetch_offset);
                 Message::Fetch(Fetch {
                     correlation_id,

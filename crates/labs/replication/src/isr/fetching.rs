@@ -73,7 +73,8 @@ impl Leader {
     /// if it has everything that the log held at its previous fetch, it counts as having been caught up at
     /// that time.
     fn note(&mut self, broker: NodeId, incarnation: u32, fetch_offset: u64, cx: &Context) {
-        let (end, now) = (cx.disk.log_end_offset(), cx.now);
+        let end = cx.disk.log_end_offset();
+        let now = cx.now;
         let Some(replica) = self.replicas.get_mut(broker.index()) else { return };
         if fetch_offset >= end {
             replica.caught_up = now;

@@ -64,7 +64,8 @@ impl Broker {
     /// Becomes the leader after being elected by the controller.
     pub(super) fn become_leader(&mut self, cx: &mut Context) {
         self.resign(cx);
-        let (end, now) = (cx.disk.log_end_offset(), cx.now);
+        let end = cx.disk.log_end_offset();
+        let now = cx.now;
         let replica =
             Replica { incarnation: 0, log_end_offset: None, caught_up: now, last_fetch: (now, end) };
         narrate!(cx, story::LEADS, self.partition.leader_epoch, end);
@@ -144,7 +145,8 @@ impl Broker {
             Known::At(offset) => Ok(Some(offset)),
             Known::Late => Ok(None),
             Known::No => {
-                let (offset, term) = (cx.disk.log_end_offset(), self.partition.leader_epoch);
+                let offset = cx.disk.log_end_offset();
+                let term = self.partition.leader_epoch;
                 ran!(cx, "append", offset);
                 narrate!(cx, story::APPENDS, &*record.value, offset);
                 cx.disk.log.push(Entry { term, command: record.clone() });
@@ -204,7 +206,8 @@ impl Broker {
     /// on the old state.
     pub(super) fn on_new_isr(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
-        (leader.asked_isr, leader.joiner) = (None, None);
+        leader.asked_isr = None;
+        leader.joiner = None;
         self.advance_high_watermark(cx);
     }
 
@@ -227,7 +230,8 @@ impl Broker {
             ran!(cx, "alter-again");
             return self.alter(isr, leader.joiner, cx);
         }
-        let (end, isr) = (cx.disk.log_end_offset(), self.partition.isr);
+        let end = cx.disk.log_end_offset();
+        let isr = self.partition.isr;
         let is_behind = |broker: &NodeId| leader.is_behind(*broker, end, cx.now, cx.config.lag_time_max);
         let behind = isr.without(cx.me).iter().filter(is_behind).fold(Tally::default(), Tally::with);
         if behind.count() > 0 {
@@ -256,8 +260,10 @@ impl Broker {
     /// Asks the controller to change the ISR.
     fn alter(&mut self, isr: Tally, joiner: Option<Joiner>, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
-        (leader.asked_isr, leader.joiner) = (Some(isr), joiner);
-        let (leader_epoch, partition_epoch) = (self.partition.leader_epoch, self.partition.partition_epoch);
+        leader.asked_isr = Some(isr);
+        leader.joiner = joiner;
+        let leader_epoch = self.partition.leader_epoch;
+        let partition_epoch = self.partition.partition_epoch;
         let request = Message::AlterPartition { leader_epoch, partition_epoch, isr, joiner };
         cx.send(cx.config.controller(), request);
     }

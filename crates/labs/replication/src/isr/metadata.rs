@@ -22,7 +22,8 @@ impl Metadata {
     /// Requests metadata from a random broker other than the one asked last time.
     pub fn ask(&mut self, cx: &mut Context) {
         let broker = cx.random_node(cx.config.brokers, self.asked);
-        (self.leader, self.asked) = (None, Some(broker));
+        self.leader = None;
+        self.asked = Some(broker);
         ran!(cx, "ask-metadata", broker);
         cx.send(broker, Message::Metadata);
         cx.set_timer(Timer::Metadata, cx.config.request_timeout);
@@ -51,7 +52,9 @@ impl Metadata {
             return None;
         };
         cx.cancel_timer(Timer::Metadata);
-        (self.leader, self.leader_epoch, self.learned) = (leader, leader_epoch, cx.now);
+        self.leader_epoch = leader_epoch;
+        self.leader = leader;
+        self.learned = cx.now;
         Some((found, leader_epoch))
     }
 }

@@ -111,7 +111,9 @@ impl Producer {
     /// Returns the record that is currently being sent.
     fn record(&self, cx: &Context) -> Option<Record> {
         let request = self.requests.outstanding()?;
-        let (session, sequence, value) = (self.session, request.serial, request.what.clone());
+        let session = self.session;
+        let sequence = request.serial;
+        let value = request.what.clone();
         Some(Record { producer: cx.me, session, sequence, value })
     }
 

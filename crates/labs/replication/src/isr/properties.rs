@@ -126,7 +126,8 @@ impl Monitors {
 
     fn on_broker(&mut self, seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
         self.brokers.resize(seen.config.brokers as usize, Seen::default());
-        let (node, slot) = (seen.node, &seen.nodes[seen.node.index()]);
+        let node = seen.node;
+        let slot = &seen.nodes[seen.node.index()];
         let after = Seen::of(slot);
         let before = std::mem::replace(&mut self.brokers[node.index()], after);
         if slot.state.is_none() || after.log.0 < before.log.0 {
@@ -204,7 +205,8 @@ impl Monitors {
     fn isr_has_committed(&self, slots: &[NodeState<Isr>], report: &mut PropertyReport) {
         for (place, leader) in self.brokers.iter().enumerate() {
             let Some(epoch) = leader.leads else { continue };
-            let (node, end) = (NodeId::from(place), leader.high_watermark);
+            let node = NodeId::from(place);
+            let end = leader.high_watermark;
             let own = slots[place].disk.log.fingerprint(end);
             let lacks =
                 |isr: Tally| isr.iter().find(|broker| slots[broker.index()].disk.log.fingerprint(end) != own);
@@ -286,9 +288,11 @@ impl Monitors {
             let known = self.brokers.get(leader.index()).filter(|known| known.leads == Some(epoch));
             let Some(known) = known.filter(|_| concerned) else { continue };
             let end = follower.high_watermark.min(known.high_watermark);
-            let (mine, theirs) = (&slots[place].disk.log, &slots[leader.index()].disk.log);
+            let mine = &slots[place].disk.log;
+            let theirs = &slots[leader.index()].disk.log;
             if mine.fingerprint(end) != theirs.fingerprint(end) {
-                let (follower, offset) = (NodeId::from(place), mine.common_prefix(theirs));
+                let follower = NodeId::from(place);
+                let offset = mine.common_prefix(theirs);
                 let value =
                     |log: &Log| Value::from(log.get(offset + 1).map(|entry| entry.command.to_string()));
                 let args = [follower.into(), leader.into(), offset.into(), value(mine), value(theirs)];

@@ -365,7 +365,8 @@ mod epochs {
     /// Queries and truncates until the logs are known to match, as a follower does, and returns the resulting
     /// length.
     fn truncated(follower: &[u64], leader: &[u64]) -> u64 {
-        let (mut own, leader) = (log(follower), log(leader));
+        let mut own = log(follower);
+        let leader = log(leader);
         while own.last_index() > 0 {
             let (offset, agree) = truncation(&own, end_of_epoch(&leader, own.last_term()));
             own.delete_from(offset + 1);

@@ -129,7 +129,8 @@ impl Durability {
                 |write, known| !seen.config.causal || known.covers(&write.version.past),
             )
         });
-        let (gone, blocked) = (OnceCell::new(), OnceCell::new());
+        let gone = OnceCell::new();
+        let blocked = OnceCell::new();
         let find = |client: NodeId, write: &Rc<Write>| {
             let copies = Copies::from(seen.nodes.iter().any(|node| stores(node, write)))
                 .or_transient(|| pending(seen).any(|other| other == write));

@@ -135,7 +135,8 @@ fn new_write(origin: RequestId, key: Rc<str>, value: Rc<str>, cx: &mut Context) 
 
 /// Logs and stores a write, and resolves any conflict with the stored versions.
 fn apply(write: &Rc<Write>, cx: &mut Context) {
-    let (how, new) = (cx.config.conflicts, &write.version);
+    let how = cx.config.conflicts;
+    let new = &write.version;
     ran!(cx, "apply", write.to_string());
     ran!(cx, "log");
     let Disk { log, known, latest, store, answered, .. } = &mut *cx.disk;

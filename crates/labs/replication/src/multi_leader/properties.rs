@@ -56,7 +56,8 @@ impl Properties for MultiLeader {
 
     /// Checks the writes that this node has just applied, and compares its data with the other leaders'.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (node, servers) = (seen.node, seen.config.servers as usize);
+        let node = seen.node;
+        let servers = seen.config.servers as usize;
         let slot = &seen.nodes[node.index()];
         if let Some(MultiLeader::Client(client)) = &slot.state
             && let Some(leader) = client.memory.0

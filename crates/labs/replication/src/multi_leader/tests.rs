@@ -30,7 +30,8 @@ fn lost(id: &str) -> Vec<String> {
 /// writes.
 #[test]
 fn the_highest_timestamp_wins_even_over_a_later_write() {
-    let (in_order, clock_ahead) = (lost("latest-wins"), lost("clock-ahead"));
+    let in_order = lost("latest-wins");
+    let clock_ahead = lost("clock-ahead");
     assert_eq!((in_order.len(), clock_ahead.len()), (3, 3));
     assert!(in_order.iter().all(|lost| lost == "1"), "{in_order:?}");
     assert!(clock_ahead.iter().all(|lost| lost == "2"), "{clock_ahead:?}");

@@ -36,7 +36,8 @@ impl Server {
     /// Phase 1: queries the other servers for their versions.
     pub(super) fn begin(&mut self, origin: RequestId, op: Op, quorum: u64, cx: &mut Context) {
         cx.disk.rounds += 1;
-        let (number, replied) = (cx.disk.rounds, Tally::default().with(cx.me));
+        let number = cx.disk.rounds;
+        let replied = Tally::default().with(cx.me);
         let found = cx.disk.store.get(&op.key).cloned().unwrap_or_default();
         ran!(cx, "begin", &*op.key);
         ran!(cx, "own", stamped(&found));
@@ -84,11 +85,14 @@ impl Server {
             ran!(cx, "skip-store");
             return finish(&round, cx);
         }
-        (round.storing, round.replied) = (true, Tally::default().with(cx.me));
+        round.storing = true;
+        round.replied = Tally::default().with(cx.me);
         ran!(cx, "store", stamped(&round.found));
         merge_versions(&key, &round.found, cx);
         for other in Server::others(cx) {
-            let (round, key, stored) = (round.number, key.clone(), round.found.clone());
+            let key = key.clone();
+            let stored = round.found.clone();
+            let round = round.number;
             cx.send(other, Message::Store { round, key, stored });
         }
         self.rounds.push(round);

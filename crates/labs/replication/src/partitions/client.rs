@@ -17,7 +17,9 @@ impl ClientBehaviour for Register {
     const WORKLOAD: Timer = Timer::Workload;
 
     fn workload(config: &Self::Config) -> Workload {
-        let (servers, rate, patience) = (config.servers, config.rate, config.client_timeout);
+        let servers = config.servers;
+        let rate = config.rate;
+        let patience = config.client_timeout;
         Workload { servers, rate, patience, keys: &["x", "y"], reads: 6 }
     }
 

@@ -36,7 +36,8 @@ impl Disk {
         let node = replica_id(node, self.wipes);
         let count = self.made.get_or_insert_default(key.clone());
         *count += 1;
-        let (dot, past) = (Dot { node, count: *count }, self.seen.get(key).cloned().unwrap_or_default());
+        let dot = Dot { node, count: *count };
+        let past = self.seen.get(key).cloned().unwrap_or_default();
         Rc::new(Version { value, dot, past, stamp })
     }
 }

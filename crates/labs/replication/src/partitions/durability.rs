@@ -166,7 +166,8 @@ impl Durability {
             .fold(rank(&version), Ord::max);
         self.writes
             .release(|old| is_earlier(old) || *old.key == write.key && old.is_covered_by(&version, config));
-        let (key, event) = (write.key.as_str().into(), write.events.1);
+        let key = write.key.as_str().into();
+        let event = write.events.1;
         self.writes.watch(Write { client: write.client, key, version, event, bar });
         self.is_outranked = self.writes.items().any(|write| write.bar > rank(&write.version));
     }

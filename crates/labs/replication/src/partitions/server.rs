@@ -93,7 +93,8 @@ impl Server {
 
     /// Runs a round of anti-entropy: sends all of this server's data to the next peer, in round-robin order.
     pub fn send_all_to_next(&mut self, cx: &mut Context) {
-        (self.last_sync, self.refused) = (cx.now, None);
+        self.last_sync = cx.now;
+        self.refused = None;
         cx.set_timer(Timer::Spread, cx.config.spread);
         let next = |node: NodeId| NodeId((node.0 + 1) % cx.config.servers as u16);
         self.last = next(self.last);

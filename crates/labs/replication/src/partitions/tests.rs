@@ -89,8 +89,8 @@ fn a_local_read_is_answered_where_a_quorum_read_is_refused() {
 
 #[test]
 fn quorum_reads_are_never_called_stale() {
-    let (mut world, mut trace) =
-        (world(lab("partitions"), &[("rate", 1_000), ("clients", 4)], 1), Trace::default());
+    let mut world = world(lab("partitions"), &[("rate", 1_000), ("clients", 4)], 1);
+    let mut trace = Trace::default();
     run(&mut *world, 10_000 * MS, &mut trace);
     let count = |id| trace.story.iter().filter(|told| told.line.id == id).count();
     assert!(count("client.read") > 30);

@@ -41,7 +41,8 @@ impl Server {
             if let Role::Primary(_) = self.role {
                 narrate!(cx, story::IS_OVER);
             }
-            (self.role, self.primary) = (Role::Backup, None);
+            self.role = Role::Backup;
+            self.primary = None;
             self.set_primary_timer(cx);
         }
     }
@@ -50,7 +51,8 @@ impl Server {
 /// Appends an update to the log. If earlier updates are missing, requests the primary's log instead.
 pub fn copy(server: &mut Server, primary: NodeId, index: u64, entry: Entry<Update>, cx: &mut Context) {
     ran!(cx, "on-copy", index);
-    let (view, last) = (cx.disk.view, cx.disk.log.last_index());
+    let view = cx.disk.view;
+    let last = cx.disk.log.last_index();
     let is_copy = cx.disk.copied == view;
     if is_copy && index <= last {
         ran!(cx, "known", last);
@@ -80,7 +82,9 @@ pub fn adopt_state(server: &mut Server, primary: NodeId, state: State, cx: &mut 
         narrate!(cx, story::DISCARDS, common, primary);
     }
     ran!(cx, "install");
-    (cx.disk.copied, cx.disk.committed, cx.disk.log) = (view, log.last_index(), log);
+    cx.disk.copied = view;
+    cx.disk.committed = log.last_index();
+    cx.disk.log = log;
     server.replay_log(cx);
     ran!(cx, "installed", cx.disk.log.last_index());
     cx.send(primary, Message::Copied { view, index: cx.disk.log.last_index() });

@@ -53,7 +53,8 @@ impl Server {
             return cx.send(origin.client, Message::ClientReply { origin, answer, source: None });
         }
         primary.waiting.insert(origin, cx.now);
-        let (view, entry) = (cx.disk.view, Entry { term: cx.disk.view, command: Update { origin, op } });
+        let view = cx.disk.view;
+        let entry = Entry { term: cx.disk.view, command: Update { origin, op } };
         cx.disk.log.push(entry.clone());
         let index = cx.disk.log.last_index();
         narrate!(cx, story::UPDATES, entry.command.to_string(), index);
@@ -115,7 +116,8 @@ impl Server {
         // A changed setting might allow waiting writes to commit.
         self.commit(cx);
         let Role::Primary(primary) = &self.role else { return };
-        let (view, index) = (cx.disk.view, cx.disk.log.last_index());
+        let view = cx.disk.view;
+        let index = cx.disk.log.last_index();
         let last = cx.disk.log.get(index).cloned();
         for other in Server::others(cx) {
             let has_it = primary.copied.get(&other).is_some_and(|copied| *copied == index);

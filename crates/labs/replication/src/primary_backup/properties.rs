@@ -115,7 +115,8 @@ impl Monitors {
     /// Tracks the latest primary's log. If entries have been replaced, checks that every write that was
     /// acknowledged or read is still somewhere in the log.
     fn follow_primary(&mut self, node: NodeId, slot: &NodeState<PrimaryBackup>, report: &mut PropertyReport) {
-        let (view, log) = (slot.disk.view, &slot.disk.log);
+        let view = slot.disk.view;
+        let log = &slot.disk.log;
         if view < self.current.view {
             return;
         }
@@ -179,7 +180,8 @@ impl Monitors {
     /// Checks that a server or a message has each write that was acknowledged or read. Otherwise, no later
     /// primary can have it.
     fn check_copies(&mut self, seen: &MonitorContext<PrimaryBackup>, report: &mut PropertyReport) {
-        let (wanted, end) = (&self.current.log, self.told.len() as u64);
+        let wanted = &self.current.log;
+        let end = self.told.len() as u64;
         // Without stable storage, a crashed server's log is gone, although only the restart erases it.
         let logs =
             || seen.nodes.iter().filter(|node| seen.config.stable || node.state.is_some()).flat_map(logs_of);
@@ -214,8 +216,10 @@ impl Monitors {
     }
 
     fn same_order(&mut self, seen: &MonitorContext<PrimaryBackup>, report: &mut PropertyReport) {
-        let (node, disk) = (seen.node, &seen.nodes[seen.node.index()].disk);
-        let (view, log) = (disk.copied, &disk.log);
+        let node = seen.node;
+        let disk = &seen.nodes[seen.node.index()].disk;
+        let view = disk.copied;
+        let log = &disk.log;
         let Some(longest) = self.longest.iter_mut().find(|longest| longest.view == view) else {
             self.longest.retain(|old| seen.nodes.iter().any(|server| server.disk.copied == old.view));
             return self.longest.push(Snapshot { view, node, log: log.clone() });
@@ -227,7 +231,8 @@ impl Monitors {
         if let Some(index) = unequal.find(|index| op(log, *index) != op(&longest.log, *index)) {
             let update =
                 |log: &Log| log.get(index).map(|entry| entry.command.to_string()).unwrap_or_default();
-            let (one, other) = (update(&longest.log), update(log));
+            let one = update(&longest.log);
+            let other = update(log);
             let args = [index.into(), Value::Epoch(super::view(view)), Value::Text(one), Value::Text(other)];
             report.add_violation(
                 SAME_ORDER,

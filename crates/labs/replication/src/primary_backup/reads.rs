@@ -26,13 +26,15 @@ impl Server {
 
     /// Rebuilds the store by replaying the log from the start.
     pub(super) fn replay_log(&mut self, cx: &Context) {
-        (self.store, self.applied) = (Store::default(), 0);
+        self.store = Store::default();
+        self.applied = 0;
         self.apply_log(cx);
     }
 
     pub(super) fn on_read(&mut self, origin: RequestId, key: Rc<str>, cx: &mut Context) {
         self.apply_log(cx);
-        let (client, value) = (origin.client, self.store.read(&key));
+        let client = origin.client;
+        let value = self.store.read(&key);
         let uncommitted = cx.disk.log.from(cx.disk.committed + 1).filter(|entry| entry.command.op.key == key);
         let uncommitted = uncommitted.last().map(|entry| entry.command.to_string());
         match (&mut self.role, uncommitted) {

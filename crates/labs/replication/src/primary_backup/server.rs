@@ -53,7 +53,9 @@ impl Server {
         };
         server.apply_log(cx);
         if cx.disk.view == 0 {
-            (cx.disk.view, cx.disk.copied, server.primary) = (1, 1, Some(NodeId(0)));
+            cx.disk.view = 1;
+            cx.disk.copied = 1;
+            server.primary = Some(NodeId(0));
             if cx.me == NodeId(0) {
                 server.become_primary(cx);
                 return server;

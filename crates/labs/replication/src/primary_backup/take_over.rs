@@ -54,7 +54,8 @@ impl Server {
     }
 
     fn take_over(&mut self, cx: &mut Context) {
-        let (me, servers) = (u64::from(cx.me.0), cx.config.servers);
+        let me = u64::from(cx.me.0);
+        let servers = cx.config.servers;
         let mut view = cx.disk.view + 1;
         view += (me + servers - (view - 1) % servers) % servers;
         cx.disk.view = view;
@@ -83,7 +84,8 @@ impl Server {
         }
         cx.disk.view = view;
         ran!(cx, "join");
-        (self.role, self.primary) = (Role::Backup, None);
+        self.role = Role::Backup;
+        self.primary = None;
         self.set_primary_timer(cx);
         let state = state(cx);
         ran!(cx, "send-log");
@@ -112,7 +114,8 @@ impl Server {
     /// Makes the candidate the primary once it has collected enough logs.
     fn finish_view_change(&mut self, cx: &mut Context) {
         let Role::Candidate(candidate) = &mut self.role else { return };
-        let (heard, needed) = (candidate.heard.count(), cx.config.take_over_quorum());
+        let heard = candidate.heard.count();
+        let needed = cx.config.take_over_quorum();
         if heard < needed {
             return;
         }

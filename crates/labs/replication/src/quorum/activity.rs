@@ -59,7 +59,8 @@ impl Activity {
             // The read that comes before a write doesn't count towards W.
             let is_same_kind = progress.is_write == matches!(open.work, RequestKind::Write(_));
             if is_same_kind && !progress.is_answered && client.outstanding_for(open.origin).is_some() {
-                (progress.replies, progress.is_answered) = (open.counted(config).count(), open.told);
+                progress.replies = open.counted(config).count();
+                progress.is_answered = open.told;
             }
         }
     }
@@ -67,7 +68,8 @@ impl Activity {
     /// A coordinator forgets a request as soon as the last replica replies, so `watch` can miss that reply.
     pub(super) fn on_success(&mut self, client: NodeId, is_stale: bool) {
         if let Some(progress) = self.requests.get_mut(&client) {
-            (progress.replies, progress.is_stale) = (progress.replies.max(progress.needed), is_stale);
+            progress.replies = progress.replies.max(progress.needed);
+            progress.is_stale = is_stale;
         }
     }
 }

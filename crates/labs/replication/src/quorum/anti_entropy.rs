@@ -51,7 +51,8 @@ fn in_common(nodes: [NodeId; 2], config: &Config) -> impl Iterator<Item = NodeId
 pub(super) fn on_hashes(from: NodeId, hashes: &[(NodeId, TreeIndex, u64)], cx: &mut Context) {
     ran!(cx, "on-hashes");
     let mut trees: SortedMap<NodeId, Tree> = SortedMap::default();
-    let (mut below, mut leaves) = (Vec::new(), Vec::new());
+    let mut below = Vec::new();
+    let mut leaves = Vec::new();
     for (range, place, theirs) in hashes {
         if !trees.contains(range) {
             trees.insert(*range, cx.disk.tree(*range, cx.config));

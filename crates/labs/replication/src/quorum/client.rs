@@ -57,7 +57,9 @@ impl ClientBehaviour for Quorum {
 
     fn workload(config: &Self::Config) -> Workload {
         // Clients act as if behind a load balancer that ignores keys, so a request can go to any node.
-        let (servers, rate, patience) = (config.nodes, config.rate, config.client_timeout);
+        let servers = config.nodes;
+        let rate = config.rate;
+        let patience = config.client_timeout;
         Workload { servers, rate, patience, keys: &["x", "y"], reads: 2 }
     }
 
@@ -144,7 +146,8 @@ fn send_next(client: &mut Client, cx: &mut Context) {
 pub fn on_message(client: &mut Client, from: NodeId, message: Message, cx: &mut Context) {
     let Message::Answer { origin, result } = message else { return };
     let Some(request) = client.outstanding_for(origin).filter(|_| client.asked == Some(from)) else { return };
-    let (writes, reads_first) = (request.what.op.value.is_some(), client.memory.reads_first);
+    let writes = request.what.op.value.is_some();
+    let reads_first = client.memory.reads_first;
     match result {
         Answer::Found(found) if writes && reads_first => {
             let key = request.what.op.key.clone();
@@ -187,9 +190,11 @@ fn on_found(client: &mut Client, from: NodeId, found: &Siblings, cx: &mut Contex
 
 fn on_stored(client: &mut Client, from: NodeId, version: &Rc<Version>, cx: &mut Context) {
     let Some(PendingRequest { op, .. }) = client.finish(Outcome::Ok(None), cx) else { return };
-    let (dot, value) = (version.dot, version.value.clone());
+    let dot = version.dot;
+    let value = version.value.clone();
     let stored = Some(AcknowledgedVersion { dot, value });
-    let (found, own) = (Siblings::default(), OwnWrites::default());
+    let found = Siblings::default();
+    let own = OwnWrites::default();
     client.memory.told = Some(ClientOutcome { seen: version.history(), found, stored, own });
     ran!(cx, "on-answer");
     client.memory.contexts.get_or_insert_default(op.key.clone()).join(&version.history());

@@ -108,7 +108,8 @@ impl ActiveRequest {
         if node == cx.me {
             return self.ask_here(purpose, cx);
         }
-        let (op, key) = (self.op, self.key.clone());
+        let op = self.op;
+        let key = self.key.clone();
         let request = match &self.work {
             RequestKind::Write(version) => {
                 Message::Write { op, key, versions: Siblings::one(version.clone()), purpose }

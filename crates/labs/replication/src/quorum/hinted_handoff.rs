@@ -26,7 +26,8 @@ impl ActiveRequest {
     /// Asks the next node in the preference list to stand in for each replica that has neither replied nor
     /// been covered by a stand-in's reply. Returns whether any node was asked.
     pub(super) fn turn_to_others(&mut self, cx: &mut Context) -> bool {
-        let (asked, before) = (self.asked, self.stand_ins.len());
+        let asked = self.asked;
+        let before = self.stand_ins.len();
         let replied = self.stand_ins.iter().filter(|(_, other)| self.answered.contains(*other));
         let covered = replied.map(|(target, _)| *target).fold(Tally::default(), Tally::with);
         let uncovered = self.missing(cx.config).filter(|target| !covered.contains(*target));

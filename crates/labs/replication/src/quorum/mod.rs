@@ -122,8 +122,11 @@ impl Protocol for Quorum {
     /// A node with a new disk never reuses the id of a version or an operation. Riak gives it a new actor id; here,
     /// its counters carry on. The monitors' fields aren't really on the disk.
     fn finish_wipe(new: &mut Disk, old: Disk) {
-        (new.made, new.operations) = (old.made, old.operations);
-        (new.changes, new.deleted, new.purged) = (old.changes + 1, old.deleted, old.purged);
+        new.made = old.made;
+        new.operations = old.operations;
+        new.changes = old.changes + 1;
+        new.deleted = old.deleted;
+        new.purged = old.purged;
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

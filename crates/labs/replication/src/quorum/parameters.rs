@@ -82,7 +82,8 @@ netsplit_sim::config! {
 /// Returns an error message if the settings are invalid.
 fn conflict(config: &Config) -> Option<String> {
     if config.n > config.nodes {
-        let (n, nodes) = (config.n, config.nodes);
+        let n = config.n;
+        let nodes = config.nodes;
         return Some(t!("a key can't have more replicas (n = {n}) than there are nodes ({nodes})", n, nodes));
     }
     let quorums = [("r", config.r), ("w", config.w)];

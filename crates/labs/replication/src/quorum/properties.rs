@@ -354,7 +354,9 @@ impl Monitors {
                 && !makes_no_difference
         };
         let Some(missing) = pending.must.iter().rfind(missed) else { return true };
-        let (client, key, value) = (operation.client, operation.key.as_str(), &*missing.version.value);
+        let client = operation.client;
+        let key = operation.key.as_str();
+        let value = &*missing.version.value;
         let line = if value == TOMBSTONE {
             story::STALE_DELETE.fill_placeholders([client.into(), key.into()])
         } else if self.missing_sibling(seen.nodes, key, found).is_some() {

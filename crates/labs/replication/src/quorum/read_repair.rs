@@ -18,7 +18,8 @@ impl ActiveRequest {
         if !cx.config.read_repair {
             return;
         }
-        let (latest, home) = (reconciled_answers(got, cx.config), home(&self.key, cx.config));
+        let latest = reconciled_answers(got, cx.config);
+        let home = home(&self.key, cx.config);
         for (node, versions) in got {
             if *versions == latest || !is_replica(*node, home, cx.config) {
                 continue;
@@ -29,7 +30,9 @@ impl ActiveRequest {
                 cx.disk.store_versions(&self.key, &latest, cx.config);
             } else {
                 narrate!(cx, story::REPAIRS, *node, named(&self.key, &latest));
-                let (op, key, versions) = (self.op, self.key.clone(), latest.clone());
+                let op = self.op;
+                let key = self.key.clone();
+                let versions = latest.clone();
                 cx.send(*node, Message::Write { op, key, versions, purpose: Purpose::Repair });
             }
         }

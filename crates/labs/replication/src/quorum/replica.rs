@@ -25,7 +25,8 @@ impl Replica {
             cx.disk.made = SortedMap::default();
         }
         // Stagger the background tasks, so that the nodes don't all run them at the same moment.
-        let (handoff, compare) = (cx.config.handoff_every, cx.config.compare_every);
+        let handoff = cx.config.handoff_every;
+        let compare = cx.config.compare_every;
         let [handoff, compare] = [handoff, compare].map(|period| cx.random(period / 2, period));
         cx.set_timer(Timer::Handoff, handoff);
         cx.set_timer(Timer::Compare, compare);

@@ -38,7 +38,8 @@ pub(super) fn purge(cx: &mut Context) {
     if cx.config.keep_tombstones {
         return;
     }
-    let (now, grace) = (cx.now, cx.config.grace);
+    let now = cx.now;
+    let grace = cx.config.grace;
     let mut purged: Vec<(Rc<str>, Siblings)> = Vec::new();
     let mut keep = |key: &Rc<str>, versions: &Siblings| {
         let expired = is_deleted(versions) && versions.iter().all(|version| version.stamp + grace <= now);

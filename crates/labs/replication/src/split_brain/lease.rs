@@ -95,7 +95,8 @@ impl Worker {
         if !self.is_idle() {
             return;
         }
-        let (token, length) = (self.highest + 1, cx.config.lease);
+        let token = self.highest + 1;
+        let length = cx.config.lease;
         ran!(cx, "pick", token);
         self.asking = Some(LeaseRequest {
             token,
@@ -153,7 +154,9 @@ impl Worker {
     /// majority rule, the worker waits for all replicas or for the timeout.
     fn count(&mut self, cx: &mut Context) {
         let Some(asking) = &self.asking else { return };
-        let (replicas, yes, no) = (cx.config.replicas, asking.yes.count(), asking.no.count());
+        let replicas = cx.config.replicas;
+        let yes = asking.yes.count();
+        let no = asking.no.count();
         let enough = if cx.config.majority { majority(replicas) } else { replicas };
         if yes >= enough {
             ran!(cx, "win");

@@ -91,7 +91,9 @@ impl Properties for SplitBrain {
 
 impl Monitors {
     fn one_holder(&mut self, seen: &MonitorContext<SplitBrain>, report: &mut PropertyReport) {
-        let (node, now, token) = (seen.node, seen.when.at, token_of(&seen.nodes[seen.node.index()]));
+        let node = seen.node;
+        let now = seen.when.at;
+        let token = token_of(&seen.nodes[seen.node.index()]);
         self.holders.resize(seen.nodes.len(), Holder::default());
         let is_new = token != 0 && token != self.holders[node.index()].token;
         if is_new {

@@ -121,7 +121,8 @@ impl Account {
         fencing: bool,
     ) -> (Option<Answer>, bool) {
         let session = *self.sessions.get_or_insert_default(from);
-        let (then, this) = ((session.boot, session.nth), (request.boot, request.nth));
+        let then = (session.boot, session.nth);
+        let this = (request.boot, request.nth);
         if this <= then {
             return (session.answer.filter(|_| this == then), false);
         }

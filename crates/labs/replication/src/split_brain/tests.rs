@@ -213,7 +213,8 @@ fn a_resumed_worker_counts_as_a_holder_until_its_own_clock_expires_the_lease() {
 
 #[test]
 fn overlapping_leases_count_even_if_the_first_event_after_a_resume_ends_one() {
-    let (first, second) = (NodeId(3), NodeId(4));
+    let first = NodeId(3);
+    let second = NodeId(4);
     let settings = [("asks", 0), ("stonith", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
     let violated = |end: Input| {
         let inputs = [
@@ -248,7 +249,9 @@ fn a_worker_that_missed_its_power_cut_reboots_and_the_service_recovers() {
 
 #[test]
 fn a_lost_duplicated_or_late_power_cut_reboots_the_worker_once() {
-    let (w1, w2, power) = (NodeId(3), NodeId(4), NodeId(6));
+    let w1 = NodeId(3);
+    let w2 = NodeId(4);
+    let power = NodeId(6);
     for fault in [lose(power, w1, 1), duplicate(power, w1, 1), delay(power, w1, 1, 2 * SECOND)] {
         let inputs = [
             (0, fault),

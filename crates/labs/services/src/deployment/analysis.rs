@@ -68,7 +68,8 @@ impl Analysis {
         let [a, n, b, m] =
             [self.canary.failed, self.canary.requests, self.control.failed, self.control.requests]
                 .map(u128::from);
-        let (failed, all) = (a + b, n + m);
+        let failed = a + b;
+        let all = n + m;
         (a * m).abs_diff(b * n).pow(2) * all > STANDARD_ERRORS.pow(2) * n * m * failed * (all - failed)
     }
 }

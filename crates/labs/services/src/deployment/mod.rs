@@ -209,7 +209,9 @@ impl Protocol for Deployment {
     /// A server is rebuilt from the image that it was assigned. The counters stand for identifiers that never
     /// repeat.
     fn finish_wipe(new: &mut Disk, old: Disk) {
-        (new.installed, new.stopped) = (old.installed, old.stopped);
-        (new.serial, new.rollout.number) = (old.serial, old.rollout.number);
+        new.installed = old.installed;
+        new.stopped = old.stopped;
+        new.serial = old.serial;
+        new.rollout.number = old.rollout.number;
     }
 }

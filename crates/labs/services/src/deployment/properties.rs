@@ -158,7 +158,8 @@ fn is_abandoned(rollout: &Rollout, seen: &MonitorContext<Deployment>) -> bool {
     if rollout.stage != Stage::Idle || !seen.faults.wiped.contains(BALANCER) {
         return false;
     }
-    let (servers, disk) = (rollout.in_use(seen.config), |node: &NodeId| &seen.nodes[node.index()].disk);
+    let servers = rollout.in_use(seen.config);
+    let disk = |node: &NodeId| &seen.nodes[node.index()].disk;
     servers
         .iter()
         .map(disk)

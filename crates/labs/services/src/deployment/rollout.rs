@@ -265,7 +265,8 @@ impl Rollout {
 
     fn promote(&mut self, cx: &mut Context) {
         ran!(cx, "promote");
-        (self.approved, self.feature) = (true, true);
+        self.approved = true;
+        self.feature = true;
         self.stage = if cx.config.has_flag() { Stage::Idle } else { Stage::Rolling };
     }
 
@@ -288,7 +289,9 @@ impl Rollout {
 
     /// Switches the feature off, which doesn't require installing anything.
     fn switch_off(&mut self, cx: &mut Context) {
-        (self.stage, self.approved, self.feature) = (Stage::Idle, false, false);
+        self.stage = Stage::Idle;
+        self.approved = false;
+        self.feature = false;
         narrate!(cx, story::SWITCHED_OFF);
     }
 

@@ -136,7 +136,8 @@ impl Server {
             return;
         }
         if wanted.version == cx.disk.installed.version {
-            (self.next, cx.disk.installed) = (None, wanted);
+            self.next = None;
+            cx.disk.installed = wanted;
             ran!(cx, "ready-again");
             cx.send(BALANCER, Message::Ready(wanted));
             return;
@@ -170,7 +171,8 @@ impl Server {
         }
         self.aborted += self.tasks.len() as u32;
         self.tasks = SortedMap::default();
-        (self.next, self.repeating) = (None, None);
+        self.next = None;
+        self.repeating = None;
         if cx.config.strategy == Strategy::AllAtOnce {
             stop(next, cx);
         } else {

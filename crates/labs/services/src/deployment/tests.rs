@@ -92,7 +92,8 @@ fn waiting_before_shutdown_saves_an_overtaken_request() {
 /// The first command to install version 2 arrives only after the rollback.
 #[test]
 fn a_delayed_command_doesnt_undo_a_rollback() {
-    let (balancer, shop1) = (NodeId(1), NodeId(3));
+    let balancer = NodeId(1);
+    let shop1 = NodeId(3);
     let inputs = [(201, delay(balancer, shop1, 1, 4_000_000)), (1_000, run_command(balancer, "back", &[]))];
     let played = scripted(lab("deployment"), &[("rate", 0)], 1, &inputs, 6_000);
     assert_eq!(played.facts("deployment.is-out"), [["balancer", "1"]]);
@@ -152,7 +153,8 @@ fn recreate_never_runs_both_versions() {
     for seed in 1..=30 {
         let mut world = world(lab("deployment"), &[RECREATE, ("work", 2_000_000)], seed);
         let inputs = schedule(&plan(lab("deployment"), &*world, 6_000 * MS, 600 * MS), seed);
-        let (mut inputs, mut trace) = (inputs.into_iter().peekable(), Trace::default());
+        let mut inputs = inputs.into_iter().peekable();
+        let mut trace = Trace::default();
         for now in (1..=200).map(|step| step * 50 * MS) {
             run(&mut *world, now, &mut trace);
             while let Some((_, input)) = inputs.next_if(|(at, _)| *at <= now) {

@@ -102,7 +102,8 @@ impl Monitors {
     /// Compares only the ends of the queue: requests leave at the front, and an event adds at most one.
     fn watch_queue(&mut self, server: &Server, seen: &MonitorContext<Balancing>) {
         let known = self.queues.get_or_insert_default(seen.node);
-        let (first, last) = (server.waiting().next(), server.waiting().next_back());
+        let first = server.waiting().next();
+        let last = server.waiting().next_back();
         while known.front().is_some_and(|(job, _)| Some(job) != first) {
             known.pop_front();
         }

@@ -90,8 +90,8 @@ impl Rotation {
     /// Recomputes which servers receive requests. If most servers are unhealthy, the health check itself
     /// might be at fault, so every server stays in rotation.
     fn update_used(&mut self, cx: &mut Context) {
-        let (healthy, all) =
-            (self.with_status(&[Status::Healthy]), self.with_status(&[Status::Healthy, Status::Unhealthy]));
+        let healthy = self.with_status(&[Status::Healthy]);
+        let all = self.with_status(&[Status::Healthy, Status::Unhealthy]);
         ran!(cx, "rotation", healthy.len() as u64);
         let panics = 2 * healthy.len() < all.len() && cx.config.half;
         if panics && self.used.len() < all.len() {
@@ -136,7 +136,8 @@ impl Rotation {
         if counts && u64::from(backend.errors) >= cx.config.eject {
             ran!(cx, "eject", backend.errors, cx.config.eject);
             narrate!(cx, story::EJECTS, server, backend.errors, Value::Time(EJECTION_TIME));
-            (backend.status, backend.errors) = (Status::Unhealthy, 0);
+            backend.status = Status::Unhealthy;
+            backend.errors = 0;
             backend.ejected_until = cx.now + EJECTION_TIME;
             self.update_used(cx);
         }

@@ -122,7 +122,8 @@ impl Properties for Messaging {
         }
         if seen.is_wipe {
             // Dead letters can be lost too, so all orders are looked for again.
-            (monitors.settled, monitors.exposed_up_to) = (0, monitors.orders.len() as u32);
+            monitors.settled = 0;
+            monitors.exposed_up_to = monitors.orders.len() as u32;
         }
         // Only a crash or an early acknowledgement can lose an order.
         let is_down = seen.nodes[node.index()].state.is_none();
@@ -238,7 +239,8 @@ fn awaits_its_packer(queue: &Queue, job: &Job, slots: &[NodeState<Messaging>]) -
 /// Returns the order that the queue is waiting for in vain, if any. The queue has already acknowledged that
 /// order, so the shop won't send it again.
 pub fn forgotten(slots: &[NodeState<Messaging>]) -> Option<u32> {
-    let (shop, slot) = (&slots[SHOP.index()].disk, &slots[QUEUE.index()]);
+    let shop = &slots[SHOP.index()].disk;
+    let slot = &slots[QUEUE.index()];
     let Some(Messaging::Queue(Queue { next, .. })) = slot.state else { return None };
     let will_reconnect = slot.disk.is_replacement || Some(next) <= shop.resumes_after;
     (next <= shop.acknowledged && !will_reconnect).then_some(next)
@@ -375,7 +377,8 @@ impl Monitors {
     /// Reports orders that are neither on a node nor in flight.
     fn report_lost(&mut self, seen: &MonitorContext<Messaging>, report: &mut PropertyReport) {
         let slots = seen.nodes;
-        let (shop, queue) = (&slots[SHOP.index()].disk, &slots[QUEUE.index()].disk);
+        let shop = &slots[SHOP.index()].disk;
+        let queue = &slots[QUEUE.index()].disk;
         // A crashed queue has lost what it hadn't flushed, although only the restart erases it.
         let is_erased = |serial: u32| {
             let mut flushed = queue.arrived.iter().take(queue.arrived.forced() as usize);

@@ -84,7 +84,9 @@ impl Queue {
 
     /// Stops waiting for the orders of an earlier connection, because the shop will never send them.
     fn skip_past(&mut self, last: u32, cx: &mut Context) {
-        (self.next, self.early, cx.disk.resumes_after) = (last + 1, ReorderBuffer::default(), Some(last));
+        self.next = last + 1;
+        self.early = ReorderBuffer::default();
+        cx.disk.resumes_after = Some(last);
         ran!(cx, "skip", self.next);
         narrate!(cx, story::RECONNECTS, self.next);
     }
@@ -153,7 +155,8 @@ impl Queue {
                 continue;
             };
             let Some(job) = cx.disk.jobs.get_mut(&serial) else { continue };
-            (job.packer, job.tries) = (Some(packer), job.tries + 1);
+            job.packer = Some(packer);
+            job.tries = job.tries + 1;
             let order = job.order;
             self.ready.remove(&packer);
             narrate!(cx, story::GIVES, Value::from(serial), packer);
@@ -232,8 +235,10 @@ fn accept(order: Order, cx: &mut Context) {
 /// Returns an order to the queue or, after too many attempts, moves it to the dead-letter queue.
 fn requeue(serial: u32, packer: NodeId, cx: &mut Context) {
     let Some(job) = cx.disk.jobs.get_mut(&serial).filter(|job| job.packer == Some(packer)) else { return };
-    (job.packer, job.visible_from) = (None, cx.now);
-    let (order, tries) = (job.order, u64::from(job.tries));
+    job.packer = None;
+    job.visible_from = cx.now;
+    let order = job.order;
+    let tries = u64::from(job.tries);
     cx.cancel_timer(Timer::Overdue(serial));
     if tries >= cx.config.tries {
         ran!(cx, "dead-letter", tries, cx.config.tries);

@@ -54,7 +54,8 @@ impl Shop {
 
     /// Sends new orders until the window of unacknowledged orders is full.
     fn send(&mut self, cx: &mut Context) {
-        let (all, most) = (cx.disk.last_serial(), cx.disk.acknowledged + cx.config.window as u32);
+        let all = cx.disk.last_serial();
+        let most = cx.disk.acknowledged + cx.config.window as u32;
         // Don't restart a running timer, or a steady stream of orders would postpone the retransmission for
         // ever (RFC 6298, §5.1).
         if self.sent == cx.disk.acknowledged && self.sent < all {

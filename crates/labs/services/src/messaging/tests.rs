@@ -186,7 +186,8 @@ fn whichever_node_has_the_last_copy_its_wipe_is_reported_immediately() {
     ] {
         let setup = format!("messaging rate=0 packers=1 {setting}");
         let after = |fault| typed(&setup, &format!("50 {first}; 60 {ORDER}; 900 {fault} {node}"), 901);
-        let (wiped, crashed) = (after("wipe"), after("kill"));
+        let wiped = after("wipe");
+        let crashed = after("kill");
         assert_eq!(
             (wiped.violated(), broken(&wiped)),
             (vec![property], vec!["assumption.disk"]),

@@ -27,7 +27,8 @@ netsplit_sim::choices! {
 impl Backoff {
     /// Returns how long to wait after `attempt` consecutive failures, in µs. `slept` is the previous wait.
     pub fn sleep(self, attempt: u32, slept: Micros, cx: &mut Context) -> Micros {
-        let (base, cap) = (cx.config.base, cx.config.cap);
+        let base = cx.config.base;
+        let cap = cx.config.cap;
         ran!(cx, "back-off", attempt);
         ran!(cx, "limit", Value::Time(base), Value::Time(cap), Value::Time(slept));
         let most = cap.min(base.saturating_mul(1 << attempt.min(30)));

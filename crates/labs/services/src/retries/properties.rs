@@ -130,19 +130,23 @@ impl Properties for Retries {
 
 impl Backlog {
     fn watch(&mut self, is_timely: bool, seen: &MonitorContext<Retries>) {
-        let (now, slot) = (seen.when.at, &seen.nodes[last_service(seen.config).index()]);
+        let now = seen.when.at;
+        let slot = &seen.nodes[last_service(seen.config).index()];
         let length = match &slot.state {
             Some(Retries::Service(service)) => service.queue.len() as u64,
             _ => 0,
         };
         let is_up = slot.health == Health::Up;
         if is_up != self.is_up || *seen.config != self.config {
-            (self.disturbed_at, self.is_up, self.config) = (now, is_up, seen.config.clone());
+            self.disturbed_at = now;
+            self.is_up = is_up;
+            self.config = seen.config.clone();
         }
         let is_new_low = self.low.saturating_sub(length) * seen.config.work >= PROGRESS;
         // When a paused service resumes, all the calls sent during the pause arrive at the same instant.
         if is_timely || length == 0 || is_new_low || now == self.disturbed_at {
-            (self.low, self.behind_since) = (length, None);
+            self.low = length;
+            self.behind_since = None;
         } else {
             self.behind_since.get_or_insert(now);
         }

@@ -95,7 +95,8 @@ impl Traffic {
     }
 
     fn sample_recent(&mut self, now: Micros) {
-        let (next, last) = (self.recent.last().map_or(0, |it| it.at / RECENT_EVERY + 1), now / RECENT_EVERY);
+        let next = self.recent.last().map_or(0, |it| it.at / RECENT_EVERY + 1);
+        let last = now / RECENT_EVERY;
         for step in next.max(last.saturating_sub(RECENT))..=last {
             if self.recent.len() as u64 == RECENT {
                 self.recent.remove(0);
@@ -129,7 +130,8 @@ impl Traffic {
     fn count_reply(&mut self, late: bool, service: NodeId, report: &mut PropertyReport) {
         self.streak = if late == self.wasting { 0 } else { self.streak + 1 };
         if self.streak == STREAK {
-            (self.wasting, self.streak) = (late, 0);
+            self.wasting = late;
+            self.streak = 0;
             let sentence = if late { &story::WASTED_WORK } else { &story::IN_TIME_AGAIN };
             report.add_story_line(sentence.fill_placeholders([service.into(), STREAK.into()]));
         }

@@ -57,7 +57,8 @@ pub struct PendingCall {
 impl PendingCall {
     fn begin(operation: u32, procedure: Procedure, order: u32, attempt: u32, cx: &mut Context) -> Self {
         ran!(cx, "call", order);
-        let (asked, deadline) = ((cx.now, cx.now), Deadline::start(cx));
+        let asked = (cx.now, cx.now);
+        let deadline = Deadline::start(cx);
         PendingCall { operation, procedure, order, attempt, call: None, tries: 0, asked, deadline }
     }
 }

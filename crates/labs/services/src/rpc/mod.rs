@@ -136,6 +136,7 @@ impl Protocol for Rpc {
     /// Real identifiers don't repeat after the loss of a disk: the paper derives them from a clock, and
     /// idempotency keys are random.
     fn finish_wipe(new: &mut Disk, old: Disk) {
-        (new.starts, new.orders) = (old.starts, old.orders);
+        new.starts = old.starts;
+        new.orders = old.orders;
     }
 }

@@ -189,7 +189,8 @@ impl Monitors {
         let Receipt { order, attempt, waited, true_time_left } = receipt;
         let known = self.orders.get_or_insert_default(order);
         known.paid += 1;
-        let (customer, number) = (|| Value::from(order.0), || Value::from(order.1));
+        let customer = || Value::from(order.0);
+        let number = || Value::from(order.1);
         if let Some(left) = true_time_left.map(Micros::from).filter(|left| waited >= *left) {
             let args = [customer(), number(), Value::Time(waited), Value::Time(left)];
             report.add_violation(

@@ -54,7 +54,8 @@ fn the_story_numbers_each_repeated_payment() {
 
 #[test]
 fn a_server_drops_an_expired_call_only_if_the_deadline_is_propagated() {
-    let (known, unknown) = (scene("deadline"), scene("orphan-bug"));
+    let known = scene("deadline");
+    let unknown = scene("orphan-bug");
     assert_eq!([&known, &unknown].map(|run| run.told("rpc.deadline-exceeded")[0].0), [210, 210]);
     assert_eq!((known.milestones("money taken"), known.violated()), (0, vec![]));
     assert_eq!(unknown.told("rpc.takes-money")[0].0, 280);

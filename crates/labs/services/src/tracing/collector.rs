@@ -54,7 +54,8 @@ impl Collector {
         }
         let is_late = spans.iter().any(Span::is_root);
         spans.push(span);
-        let (count, took) = (Value::from(spans.len() as u64), Value::Time(longest(spans)));
+        let count = Value::from(spans.len() as u64);
+        let took = Value::Time(longest(spans));
         if is_late {
             narrate!(cx, story::ADDS_LATE, span.service, count);
         } else if span.is_root() {
@@ -79,7 +80,8 @@ impl Collector {
     /// Makes the tail sampling decision: a trace is kept if any of its spans was slow or failed.
     pub fn decide(&mut self, trace: u64, cx: &mut Context) {
         let Some(spans) = self.buffered.remove(&trace) else { return };
-        let (count, took) = (Value::from(spans.len() as u64), longest(&spans));
+        let count = Value::from(spans.len() as u64);
+        let took = longest(&spans);
         ran!(cx, "decide", Value::Time(took), Value::Time(cx.config.limit));
         if cx.config.tail && took <= cx.config.limit && !spans.iter().any(|span| span.failed) {
             ran!(cx, "drop");

@@ -51,7 +51,8 @@ impl Customer {
     pub fn order(&mut self, cx: &mut Context) {
         cx.disk.orders += 1;
         let order = cx.disk.orders;
-        let (trace, span) = (cx.random(1, u64::MAX), cx.random(1, u64::MAX));
+        let trace = cx.random(1, u64::MAX);
+        let span = cx.random(1, u64::MAX);
         ran!(cx, "new-trace", short(trace), short(span));
         let sampled = sample(cx);
         ran!(cx, "sample", sampled);

@@ -63,7 +63,8 @@ impl Properties for Tracing {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (node, now) = (seen.node, seen.when.at);
+        let node = seen.node;
+        let now = seen.when.at;
         monitors.now = now;
         match &seen.nodes[node.index()].state {
             Some(Tracing::Service(Service { span_events, .. })) => {

@@ -15,7 +15,8 @@ pub fn shifted(child: Times, parent: Times) -> Times {
     if child.0 >= parent.0 && child.1 <= parent.1 {
         return child;
     }
-    let (duration, room) = (child.1 - child.0, parent.1 - parent.0);
+    let duration = child.1 - child.0;
+    let room = parent.1 - parent.0;
     let begins = if duration > room { child.0.max(parent.0) } else { parent.0 + (room - duration) / 2 };
     (begins, begins + duration)
 }

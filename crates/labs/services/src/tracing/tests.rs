@@ -61,7 +61,8 @@ fn tail_sampling_keeps_slow_traces_that_head_sampling_misses() {
     let slow = |played: &Played| {
         played.told("tracing.keeps").iter().filter(|(_, line)| took(line) > Some(500)).count()
     };
-    let (head, tail) = (scene("head"), scene("tail"));
+    let head = scene("head");
+    let tail = scene("tail");
     assert!(head.milestones("slow answer") > 0 && slow(&head) == 0);
     assert!(tail.milestones("trace dropped") > 0 && slow(&tail) > 0);
 }

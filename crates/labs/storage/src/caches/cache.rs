@@ -110,6 +110,8 @@ impl Cache {
     /// Any change to the key invalidates the tokens that were given out before it.
     fn replace(&mut self, item: Option<Item>, cx: &mut Context) {
         ran!(cx, "cancel");
-        (self.item, self.filler, self.void_up_to) = (item, None, cx.disk.counter);
+        self.item = item;
+        self.filler = None;
+        self.void_up_to = cx.disk.counter;
     }
 }

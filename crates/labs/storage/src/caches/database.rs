@@ -53,8 +53,10 @@ pub(super) fn on_timer(timer: Timer, cx: &mut Context) {
 
 /// A read gets a lease, unless a write is waiting. New leases could hold that write up for ever.
 pub(super) fn select(from: NodeId, call: u64, cx: &mut Context) {
-    let (database, scheme) = (&mut cx.disk.database, cx.config.scheme);
-    let (item, is_promised) = (database.item, cx.config.cache().is_none() && database.writes.is_empty());
+    let database = &mut cx.disk.database;
+    let scheme = cx.config.scheme;
+    let item = database.item;
+    let is_promised = cx.config.cache().is_none() && database.writes.is_empty();
     database.queries += 1;
     if is_promised {
         let until = if scheme == Scheme::Leases { cx.now + cx.config.term } else { Micros::MAX };

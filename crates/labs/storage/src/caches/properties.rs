@@ -70,7 +70,8 @@ impl Properties for Node {
             Some(Node::WebServer(web)) => monitors.check_request(seen.node, web, report),
             Some(Node::Cache(cache)) => monitors.check_answer(cache, seen, report),
             None if seen.config.cache() == Some(seen.node) => {
-                (monitors.answers, monitors.sent_to_database) = (0, None);
+                monitors.answers = 0;
+                monitors.sent_to_database = None;
             }
             None | Some(Node::Database) => {
                 if monitors.requests.remove(&seen.node).is_some_and(|request| request.is_writing) {
@@ -160,7 +161,8 @@ impl Monitors {
         request.is_writing = matches!(web.job, Job::Writing(_));
         match web.job {
             Job::Written(item) if item.version > self.acknowledged.version => {
-                (self.acknowledged, self.is_delete_on_its_way) = (item, false);
+                self.acknowledged = item;
+                self.is_delete_on_its_way = false;
             }
             // If the same price is written twice, the older version gives the right answer too.
             Job::Read { item, .. }
@@ -198,7 +200,8 @@ impl Monitors {
             }
             Body::Stored(_) => self.sent_to_database = None,
             Body::Deleted => {
-                (self.sent_to_database, self.is_delete_on_its_way) = (None, false);
+                self.sent_to_database = None;
+                self.is_delete_on_its_way = false;
                 if before == Some(self.committed) {
                     self.check_eviction(to, seen, report);
                 }
@@ -233,7 +236,8 @@ impl Monitors {
         let truth = seen.nodes[seen.config.database().index()].disk.database.item;
         let states = || seen.nodes.iter().filter_map(|node| node.state.as_ref());
         let Some(copy) = states().filter_map(Node::copy).find(|copy| copy.price != truth.price) else {
-            (self.stale, self.is_stuck) = (None, false);
+            self.stale = None;
+            self.is_stuck = false;
             return;
         };
         let since = self.stale.filter(|(_, version, _)| *version == truth.version);

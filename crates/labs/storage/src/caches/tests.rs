@@ -47,7 +47,8 @@ fn simultaneous_misses_cause_one_query_instead_of_one_each() {
 
 #[test]
 fn a_slow_set_brings_the_old_price_back_unless_it_needs_a_token() {
-    let (without, with) = (scene("stale-set-bug"), scene("lease-token"));
+    let without = scene("stale-set-bug");
+    let with = scene("lease-token");
     assert_eq!(
         (without.field(CACHE.0, "cached copy").as_str(), without.violated()),
         ("€10", vec!["No Stale Read"])

@@ -69,7 +69,9 @@ impl WebServer {
             return narrate!(cx, story::BUSY);
         }
         cx.cancel_timer(Timer::NextRequest);
-        (self.jobs, self.from_cache, self.from_database) = (self.jobs + 1, None, None);
+        self.jobs = self.jobs + 1;
+        self.from_cache = None;
+        self.from_database = None;
         match command {
             Command::Read => self.read(cx),
             Command::Write(price) | Command::QueueWrite(price) => {

@@ -118,7 +118,8 @@ impl Chord {
     fn ask(&mut self, number: u32, cx: &mut Context) {
         let Some(lookup) = self.lookups.get_mut(&number) else { return };
         lookup.hops += 1;
-        let (id, unresponsive) = (lookup.id, lookup.unresponsive.clone());
+        let id = lookup.id;
+        let unresponsive = lookup.unresponsive.clone();
         let upkeep = matches!(lookup.purpose, Purpose::Finger(_) | Purpose::Merge);
         cx.send(lookup.asked, Message::FindSuccessor { number, id, unresponsive, upkeep });
         cx.set_timer(Timer::Timeout(number), cx.config.patience);
@@ -129,7 +130,8 @@ impl Chord {
             return;
         };
         lookup.path.push(from);
-        let (purpose, hops) = (lookup.purpose, lookup.hops);
+        let purpose = lookup.purpose;
+        let hops = lookup.hops;
         if found {
             self.lookups.remove(&number);
             cx.cancel_timer(Timer::Timeout(number));
@@ -161,7 +163,9 @@ impl Chord {
         let silent = lookup.asked;
         ran!(cx, "timeout", silent);
         lookup.unresponsive.push(silent);
-        let (purpose, id, hops) = (lookup.purpose, lookup.id, lookup.hops);
+        let purpose = lookup.purpose;
+        let id = lookup.id;
+        let hops = lookup.hops;
         ran!(cx, "back", lookup.path.last().copied());
         let next = match lookup.path.pop() {
             _ if hops >= MAX_HOPS => None,

@@ -21,7 +21,8 @@ const RESULT_ROUNDS: u64 = 3;
 
 pub fn on_ask_neighbours(from: NodeId, state: &Chord, cx: &mut Context) {
     if cx.disk.is_member() {
-        let (me, successors) = (cx.disk.me, cx.disk.successors.clone());
+        let me = cx.disk.me;
+        let successors = cx.disk.successors.clone();
         let predecessor = state.predecessor.map(|(peer, _)| peer);
         ran!(cx, "neighbours", predecessor.map(|peer| peer.node));
         cx.send(from, Message::Neighbours { me, predecessor, successors });
@@ -82,7 +83,8 @@ impl Chord {
     /// Contacts `peer` if it would be a closer successor. The peer becomes the successor only after it
     /// replies.
     pub fn consider_successor(&mut self, peer: Peer, cx: &mut Context) {
-        let (me, successor) = (cx.disk.me, cx.disk.successor());
+        let me = cx.disk.me;
+        let successor = cx.disk.successor();
         let is_new = !cx.disk.is_member() || between(peer.id, me.id, successor.id);
         ran!(cx, "consider", peer.node);
         ran!(cx, "check-candidate");
@@ -159,7 +161,8 @@ impl Chord {
     /// The paper's `fix_fingers`: starts one finger lookup per round. Fingers that point to the successor are
     /// set without a lookup.
     fn fix_fingers(&mut self, cx: &mut Context) {
-        let (me, successor) = (cx.disk.me, cx.disk.successor());
+        let me = cx.disk.me;
+        let successor = cx.disk.successor();
         for _ in 0..BITS {
             self.next = (self.next + 1) % BITS;
             let start = me.id.wrapping_add(1 << self.next);

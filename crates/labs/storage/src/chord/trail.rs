@@ -27,7 +27,8 @@ impl Trail {
         let wanted = state.and_then(|state| state.wanted.as_ref());
         if let Some(wanted) = wanted.filter(|wanted| wanted.operation >= seen.operations.first_new_operation)
         {
-            let (key, operation) = (wanted.key.clone(), wanted.operation);
+            let key = wanted.key.clone();
+            let operation = wanted.operation;
             *trail = Some(Trail { key, operation, path: vec![seen.node], progress: Progress::Searching });
         }
         let is_affected =

@@ -111,7 +111,8 @@ impl ChunkServer {
 
     /// Accepts a new or extended lease, and copies the chunk to the secondaries that lack it.
     fn on_grant(&mut self, Grant { at, until, missing, disks }: &Grant, cx: &mut Context) {
-        let (chunk, version) = (at.chunk, at.version);
+        let chunk = at.chunk;
+        let version = at.version;
         // Never create an empty replica here: it would be mistaken for the real chunk and copied to other
         // servers.
         let Some(replica) = cx.disk.replicas.get_mut(&chunk).filter(|replica| replica.version <= version)

@@ -105,7 +105,8 @@ impl Client {
         if cx.config.is_nfs() {
             nfs::send_request(self, cx);
         } else {
-            (active.step, active.at) = (Step::Locating, None);
+            active.step = Step::Locating;
+            active.at = None;
             ran!(cx, "locate");
             cx.send(MASTER, Message::Locate { operation: active.operation, full });
         }
@@ -140,7 +141,8 @@ impl Client {
                     active.step = Step::Reading;
                 } else {
                     narrate!(cx, story::PUSHES, name(active.record));
-                    let (first, rest) = (at.members[0], at.members[1..].to_vec());
+                    let first = at.members[0];
+                    let rest = at.members[1..].to_vec();
                     ran!(cx, "push", first);
                     cx.send(first, Message::Push { record: active.record, rest, client: cx.me });
                     active.step = Step::Pushing;

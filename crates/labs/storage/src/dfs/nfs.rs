@@ -42,7 +42,8 @@ impl NfsServer {
                     if *old != record {
                         self.overwritten = Some(*old);
                         cx.disk.erasures += 1;
-                        let (old, new) = (super::client::name(*old), super::client::name(record));
+                        let old = super::client::name(*old);
+                        let new = super::client::name(record);
                         narrate!(cx, story::OVERWRITES, Value::from(new), Value::from(old));
                     }
                     ran!(cx, "overwrite");
@@ -91,7 +92,8 @@ pub fn on_client(client: &mut Client, message: Message, cx: &mut Context) {
         Message::SizeIs { operation, lines } if operation == active.operation && active.offset.is_none() => {
             ran!(cx, "on-size", lines);
             ran!(cx, "offset");
-            (active.step, active.offset) = (Step::Appending, Some(lines));
+            active.step = Step::Appending;
+            active.offset = Some(lines);
             send_request(client, cx);
         }
         Message::Written { record } if record == active.record && active.command == Command::Append => {

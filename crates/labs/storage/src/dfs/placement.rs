@@ -9,7 +9,8 @@ pub fn for_new_chunk(writer: NodeId, chunk: u32, config: &Config) -> Vec<NodeId>
     let server = |rack: u16, nth: u16| {
         NodeId(FIRST_SERVER.0 + rack % racks * SERVERS_PER_RACK + nth % SERVERS_PER_RACK)
     };
-    let (near, turn) = (writer.0 - FIRST_CLIENT.0, chunk as u16);
+    let near = writer.0 - FIRST_CLIENT.0;
+    let turn = chunk as u16;
     let far = near + 1 + turn % (racks - 1).max(1);
     let spread = [server(near, turn), server(far, turn), server(far, turn + 1)];
     // Without rack awareness, use neighbouring servers.

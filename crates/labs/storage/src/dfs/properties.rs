@@ -45,7 +45,8 @@ impl Durable for Line {
 impl Line {
     /// Stale replicas can't make up for wiped ones, because the master will have them deleted (§4.5).
     fn copies(&self, wiped_out: Option<u32>, seen: &MonitorContext<Files>) -> Copies {
-        let (nodes, line) = (seen.nodes, Some(self.record));
+        let nodes = seen.nodes;
+        let line = Some(self.record);
         let master = &nodes[MASTER.index()].disk;
         let has_it = |server: usize, chunk: u32, replica: &Replica| {
             let is_stale = wiped_out.is_some()
@@ -202,7 +203,8 @@ impl Monitors {
         if let (Some(read), Some((chunk, lines))) =
             (ended.rfind(|operation| operation.f == "read"), &client.read)
         {
-            let (began, distinct) = (read.events.0, lines.iter().copied().collect::<SortedSet<_>>());
+            let began = read.events.0;
+            let distinct = lines.iter().copied().collect::<SortedSet<_>>();
             let due = self.acknowledged.get(chunk).into_iter().flatten().filter(|(_, event)| *event <= began);
             if let Some(missing) = due.map(|(line, _)| *line).find(|line| !distinct.contains(line)) {
                 let line = story::MISSING.fill_placeholders([node.into(), name(missing).into()]);

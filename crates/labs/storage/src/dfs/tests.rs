@@ -114,8 +114,11 @@ fn the_master_waits_for_the_lease_to_expire() {
 /// The new chunk would normally be placed on v1, which crashed while the master was down.
 #[test]
 fn a_new_chunk_avoids_dead_servers() {
-    let (master, ann, v1) = (NodeId(0), NodeId(1), NodeId(5));
-    let (mut world, mut trace) = (world(lab("dfs"), &[("rate", 0)], 1), Trace::default());
+    let master = NodeId(0);
+    let ann = NodeId(1);
+    let v1 = NodeId(5);
+    let mut world = world(lab("dfs"), &[("rate", 0)], 1);
+    let mut trace = Trace::default();
     let append = run_command(ann, "append", &[]);
     for (at, input) in [(100, kill(master)), (200, kill(v1)), (300, restart(master)), (2_000, append)] {
         run(&mut *world, at * MS, &mut trace);
@@ -260,7 +263,8 @@ fn wipes_that_destroy_a_line_are_named_beside_a_rule_that_is_off() {
 fn gfs_restores_the_replicas_of_a_wiped_chunkserver() {
     let dfs = lab("dfs");
     on_all_cores(effort(24, 500), |seed| {
-        let (mut world, model) = (world(dfs, &[], seed), &dfs.about.fault_model);
+        let mut world = world(dfs, &[], seed);
+        let model = &dfs.about.fault_model;
         let calm = Faults {
             crash: false,
             pause: false,

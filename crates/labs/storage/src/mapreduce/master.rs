@@ -94,7 +94,8 @@ impl Master {
     }
 
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
-        let (current, is_running) = (self.job.id, self.job.took.is_none());
+        let current = self.job.id;
+        let is_running = self.job.took.is_none();
         match message {
             Message::Alive { starts, at } => {
                 ran!(cx, "on-alive", from);
@@ -137,7 +138,8 @@ impl Master {
     /// Unassigns any task that the worker should be executing but isn't, unless the assignment could still be
     /// in flight.
     fn reassign_missed(&mut self, worker: NodeId, at: Option<(u32, Phase, u32)>, cx: &mut Context) {
-        let (ping, now) = (cx.config.ping, cx.now);
+        let ping = cx.config.ping;
+        let now = cx.now;
         let is_overdue = |since: Micros| since + 2 * ping <= now;
         for (phase, tasks) in [(Phase::Map, &mut self.job.maps), (Phase::Reduce, &mut self.job.reduces)] {
             for (task, number) in tasks.iter_mut().zip(0..) {
@@ -251,7 +253,8 @@ fn assign_to(worker: NodeId, job: &mut Job, cx: &mut Context) {
     let task = &mut tasks[number];
     if let Some(first) = task.worker {
         ran!(cx, "backup", number as u64 + 1);
-        (task.backup, task.backup_since) = (Some(worker), cx.now);
+        task.backup_since = cx.now;
+        task.backup = Some(worker);
         narrate!(cx, story::BACKUP, worker, first);
     } else {
         ran!(cx, "assign", number as u64 + 1);

@@ -65,7 +65,8 @@ fn the_shuffle_brings_equal_words_to_one_reducer() {
 fn nothing_is_mapped_between_the_end_of_a_job_and_the_next_one() {
     let case = include_str!("cases/mapreduce-goes-on-after-the-end.json");
     let times = |id| told_in_file(case, 4_000, id).1.into_iter().map(|(at, _)| at).collect::<Vec<_>>();
-    let (end, next) = (times("mapreduce.is-done")[0], times("mapreduce.splits")[1]);
+    let end = times("mapreduce.is-done")[0];
+    let next = times("mapreduce.splits")[1];
     assert!((2_000..2_200).contains(&(next - end)), "{end}, {next}");
     assert!(times("mapreduce.cancels").contains(&(end + 20)));
     for id in ["mapreduce.mapped", "mapreduce.all-mapped"] {
@@ -80,7 +81,8 @@ fn nothing_is_mapped_between_the_end_of_a_job_and_the_next_one() {
 #[test]
 fn the_last_worker_finishes_the_job_alone() {
     let settings = [("workers", 2), ("splits", 2), ("delay_min", 20_000), ("delay_max", 20_000), ("next", 0)];
-    let (mut world, mut trace) = (world(lab("mapreduce"), &settings, 1), Trace::default());
+    let mut world = world(lab("mapreduce"), &settings, 1);
+    let mut trace = Trace::default();
     run(&mut *world, 590 * MS, &mut trace);
     let told = |trace: &Trace, name| trace.story.iter().any(|told| told.line.has_id_or_milestone(name));
     assert!(told(&trace, "all mapped") && !told(&trace, "shuffled"));

@@ -140,7 +140,8 @@ impl Worker {
             cx.set_timer(Timer::Done, time);
             return;
         }
-        let (job, part) = (*job, *task);
+        let job = *job;
+        let part = *task;
         for (split, owner) in missing {
             if let Some(owner) = owner {
                 cx.send(owner, Message::Fetch { job, split, part });

@@ -17,7 +17,8 @@ impl Change {
         let mut nodes = old.members.iter().chain(&new.members).map(|member| member.node);
         let node = nodes.find(|node| old.weight(*node) != new.weight(*node))?;
         let has_moved = |key: &u16| {
-            let (before, after) = (owners(*key, old, config), owners(*key, new, config));
+            let before = owners(*key, old, config);
+            let after = owners(*key, new, config);
             before.len() != after.len() || after.iter().any(|owner| !before.contains(owner))
         };
         let moved = (1..=KEYS).filter(has_moved).map(|key| 1 << key).sum::<u64>() & !hidden;

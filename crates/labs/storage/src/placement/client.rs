@@ -55,7 +55,8 @@ impl Client {
 
     fn ask(&mut self, cx: &mut Context) {
         let Some(read) = &mut self.pending else { return };
-        let (key, owners) = (read.key, locate(read.key, cx));
+        let key = read.key;
+        let owners = locate(read.key, cx);
         let Some(&node) = owners.get(read.timeouts as usize % owners.len().max(1)) else { return };
         match read.asked.replace(node).filter(|before| owners.contains(before)) {
             Some(before) if before == node => {

@@ -126,9 +126,11 @@ fn is_owner(key: u16, cx: &Context) -> bool {
 /// for a map with a new disk.
 fn plan_transfers(old: &Map, cx: &mut Context) {
     let unfinished = std::mem::take(&mut cx.disk.transfers);
-    let (me, missed_a_map) = (cx.me, cx.disk.map.epoch > old.epoch + 1);
+    let me = cx.me;
+    let missed_a_map = cx.disk.map.epoch > old.epoch + 1;
     for &key in &cx.disk.keys {
-        let (before, now) = (owners(key, old, cx.config), owners(key, &cx.disk.map, cx.config));
+        let before = owners(key, old, cx.config);
+        let now = owners(key, &cx.disk.map, cx.config);
         let to_all = missed_a_map || old.new_disks != cx.disk.map.new_disks || !now.contains(&me);
         let needs_it =
             |owner: &NodeId| to_all || !before.contains(owner) || unfinished.contains(&(key, *owner));

@@ -54,7 +54,8 @@ impl Monitors {
         if let Some(Placement::Keeper(keeper)) = &seen.nodes[KEEPER.index()].state
             && keeper.hidden_keys != self.hidden_keys
         {
-            (self.hidden_keys, self.change) = (keeper.hidden_keys, None);
+            self.hidden_keys = keeper.hidden_keys;
+            self.change = None;
         }
         let map = &seen.nodes[KEEPER.index()].disk.map;
         if map.epoch != self.map.epoch {
@@ -63,7 +64,8 @@ impl Monitors {
             } else {
                 None
             };
-            (self.map, self.changed_at) = (map.clone(), seen.when.at);
+            self.map = map.clone();
+            self.changed_at = seen.when.at;
         } else if !seen.operations.ended.is_empty() && seen.when.at > self.changed_at + 5 * seen.config.look {
             // The picture moves on from the change to the reads.
             self.change = None;
@@ -71,7 +73,8 @@ impl Monitors {
     }
 
     fn check_keys(&mut self, seen: &MonitorContext<Placement>, report: &mut PropertyReport) {
-        let (node, keys) = (seen.node.index(), &seen.nodes[seen.node.index()].disk.keys);
+        let node = seen.node.index();
+        let keys = &seen.nodes[seen.node.index()].disk.keys;
         if !seen.is_wipe && self.keys.get(node) == Some(keys) {
             return;
         }
@@ -92,7 +95,8 @@ impl Monitors {
 
     /// Adds a story line with the number of keys that are unavailable after a crash.
     fn narrate_crash(&mut self, seen: &MonitorContext<Placement>, report: &mut PropertyReport) {
-        let (slot, bit) = (&seen.nodes[seen.node.index()], 1 << seen.node.0);
+        let slot = &seen.nodes[seen.node.index()];
+        let bit = 1 << seen.node.0;
         let was_crashed = self.crashed & bit != 0;
         if was_crashed == (slot.health == Health::Crashed) {
             return;

@@ -53,7 +53,8 @@ pub fn locate(key: u16, cx: &mut Context) -> Vec<NodeId> {
 
 /// Returns the nodes that should hold a key's replicas, in the order in which clients try them.
 pub fn owners(key: u16, map: &Map, config: &Config) -> Vec<NodeId> {
-    let (key, count) = (u64::from(key), map.members.len().min(config.replicas as usize));
+    let key = u64::from(key);
+    let count = map.members.len().min(config.replicas as usize);
     match config.way {
         Scheme::Modulo => {
             let from_first = map.members.iter().cycle().skip(modulo(key, &map.members));

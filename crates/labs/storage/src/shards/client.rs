@@ -35,8 +35,8 @@ pub fn begin(pending: &mut Option<Pending>, key: Key, action: Action, cx: &mut C
     let operation = cx.begin_operation(name, &key.to_string(), value);
     let client = cx.disk.client();
     client.serial += 1;
-    let (request, shard) =
-        (Request { serial: client.serial, number: 0, key, action }, client.map.shard_of(key));
+    let request = Request { serial: client.serial, number: 0, key, action };
+    let shard = client.map.shard_of(key);
     narrate!(cx, story::ROUTES, key.to_string(), shard.range.to_string(), shard.owner);
     ran!(cx, "begin", request.serial);
     ran!(cx, "request", shard.owner);
@@ -100,7 +100,8 @@ pub fn on_map(pending: Option<&mut Pending>, map: Rc<Configuration>, cx: &mut Co
 pub fn request_at_random(pending: &mut Option<Pending>, cx: &mut Context) {
     schedule(cx);
     if pending.is_none() {
-        let (key, digit) = (Key(cx.random(0, u64::from(KEYS) - 1) as u8), cx.random(1, 9).to_string().into());
+        let key = Key(cx.random(0, u64::from(KEYS) - 1) as u8);
+        let digit = cx.random(1, 9).to_string().into();
         let action = match cx.random(0, 4) {
             0 => Action::Append(digit),
             1 | 2 => Action::Write(digit),

@@ -71,7 +71,8 @@ impl Group {
 /// A cached map is only a hint (Bigtable, §5.1), so the group checks every request against its own configuration.
 pub fn on_request(load: &mut Load, client: NodeId, request: &Request, cx: &mut Context) {
     ran!(cx, "on-request", request.key.to_string(), request.serial);
-    let (group, &Request { serial, key, .. }) = (cx.disk.group(), request);
+    let group = cx.disk.group();
+    let &Request { serial, key, .. } = request;
     let range = group.configuration.shard_of(key).range;
     if group.serves(key, cx.config.freeze) {
         execute(client, request, cx);
@@ -88,7 +89,8 @@ pub fn on_request(load: &mut Load, client: NodeId, request: &Request, cx: &mut C
 }
 
 fn execute(client: NodeId, request: &Request, cx: &mut Context) {
-    let (group, &Request { serial, key, .. }) = (cx.disk.group(), request);
+    let group = cx.disk.group();
+    let &Request { serial, key, .. } = request;
     let old = group.data.get(&key).cloned();
     let new: Rc<str> = match &request.action {
         Action::Read => {

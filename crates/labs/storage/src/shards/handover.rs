@@ -65,7 +65,8 @@ pub fn resend(cx: &mut Context) {
 /// A shard from an earlier configuration is acknowledged again. One from a later configuration isn't, so that
 /// its sender keeps trying.
 pub fn on_shard(from: NodeId, shard: &Handover, cx: &mut Context) {
-    let (current, &Handover { number, range, .. }) = (cx.disk.configuration().number, shard);
+    let current = cx.disk.configuration().number;
+    let &Handover { number, range, .. } = shard;
     ran!(cx, "on-shard", number, current);
     if number > current {
         return;

@@ -64,7 +64,8 @@ pub struct Configuration {
 impl Configuration {
     /// Divides the keys evenly among all groups but the last, which is left to join later.
     pub fn first(config: &Config) -> Self {
-        let (count, members) = (config.shards, config.groups - 1);
+        let count = config.shards;
+        let members = config.groups - 1;
         let start = |nth: u64| (nth * u64::from(KEYS) / count) as u8;
         let shard = |nth: u64| Shard {
             range: Range { first: Key(start(nth)), last: Key(start(nth + 1) - 1) },
@@ -94,7 +95,8 @@ impl Configuration {
     /// Starts a new shard at a key, and returns both halves. Returns `None` if a shard already starts there, or
     /// if there are too many.
     pub fn split(&mut self, at: Key) -> Option<[Range; 2]> {
-        let (index, whole) = (self.index_of(at), self.shard_of(at));
+        let index = self.index_of(at);
+        let whole = self.shard_of(at);
         if whole.range.first == at || self.shards.len() >= SHARDS_MAX {
             return None;
         }
@@ -109,7 +111,8 @@ impl Configuration {
     pub fn rebalance(&mut self) -> u32 {
         let mut members = self.members.clone();
         members.sort_by_key(|group| std::cmp::Reverse(self.count(*group)));
-        let (share, extra) = (self.shards.len() / members.len(), self.shards.len() % members.len());
+        let share = self.shards.len() / members.len();
+        let extra = self.shards.len() % members.len();
         let quota = |group: NodeId| {
             members
                 .iter()

@@ -130,7 +130,8 @@ impl Monitors {
         for event in SOURCES.iter().flat_map(|source| &nodes[source.index()].disk.log) {
             totals[event.window() as usize] += event.value;
         }
-        let (published, mut latest) = (&nodes[SINK.index()].disk.published, vec![0; totals.len()]);
+        let published = &nodes[SINK.index()].disk.published;
+        let mut latest = vec![0; totals.len()];
         for (nth, Sum { window, value }) in published.iter().copied().enumerate() {
             let before = std::mem::replace(&mut latest[window as usize], value);
             let total = totals[window as usize];

@@ -91,7 +91,8 @@ impl Source {
 
     /// Continues the stream by one event.
     pub fn append(&mut self, attempt: u32, cx: &mut Context) {
-        let ((value, time), place) = (sequel(cx.me, cx.disk.appended), cx.disk.log.len() as u32);
+        let (value, time) = sequel(cx.me, cx.disk.appended);
+        let place = cx.disk.log.len() as u32;
         cx.disk.appended += 1;
         cx.disk.log.push(Event { value, time, id: (cx.me, place) });
         if attempt > 0 && self.offset == place {

@@ -51,7 +51,8 @@ fn a_crash_of_any_task_at_any_time_leaves_the_sums_alone() {
     assert!(scene("recovery").milestones("event replayed") > 0);
     for task in ["s1", "s2", "op", "out"] {
         for at in (10..600).step_by(25) {
-            let (kill, restart) = (format!("kill {task}"), format!("restart {task}"));
+            let kill = format!("kill {task}");
+            let restart = format!("restart {task}");
             let run = scripted("streams", STEADY, 1, &[(at, &kill), (at + 20, &restart)], 1_500);
             assert_eq!(final_sums(&run), ["14", "22", "3", "12"], "{task} at {at} ms");
             assert!(run.violated().is_empty(), "{task} at {at} ms");

@@ -31,7 +31,8 @@ impl Windows {
     pub fn on_event(&mut self, event: Event, attempt: u32, cx: &mut Context) {
         ran!(cx, "on-event", event.value, clock(event.time));
         ran!(cx, "check-late", clock(self.watermark()));
-        let (window, is_late) = (event.window(), self.has_fired(event.window()));
+        let window = event.window();
+        let is_late = self.has_fired(event.window());
         if is_late && !cx.config.late {
             ran!(cx, "late", self.sum(window));
             return narrate!(cx, story::DROPS, event.value, clock(event.time));

@@ -83,11 +83,15 @@ impl Peer {
 
     /// Switches to a new torrent, discarding all state for the old file.
     fn begin(&mut self, torrent: Torrent, cx: &mut Context) {
-        (cx.disk.torrent, cx.disk.pieces) = (torrent, SortedMap::default());
-        (self.asked, self.uploads) = (SortedMap::default(), VecDeque::new());
+        cx.disk.torrent = torrent;
+        cx.disk.pieces = SortedMap::default();
+        self.asked = SortedMap::default();
+        self.uploads = VecDeque::new();
         for neighbour in self.neighbours.values_mut() {
             neighbour.has = SortedSet::default();
-            (neighbour.rate, neighbour.uploaded, neighbour.downloaded) = (0, 0, 0);
+            neighbour.rate = 0;
+            neighbour.uploaded = 0;
+            neighbour.downloaded = 0;
         }
     }
 
@@ -107,7 +111,8 @@ impl Peer {
             Message::Have { torrent, pieces, disk } if torrent == own && disk >= neighbour.disk => {
                 ran!(cx, "on-have", from);
                 if disk > neighbour.disk {
-                    (neighbour.disk, neighbour.has) = (disk, SortedSet::default());
+                    neighbour.disk = disk;
+                    neighbour.has = SortedSet::default();
                 }
                 for piece in pieces {
                     neighbour.has.insert(piece, ());
@@ -236,8 +241,10 @@ impl Peer {
         ran!(cx, "halve");
         for node in &all {
             let other = self.neighbours.get_or_insert_default(*node);
-            let (before, now) = (other.unchoked, chosen.get(node).copied());
-            (other.unchoked, other.rate) = (now, other.rate / 2);
+            let before = other.unchoked;
+            let now = chosen.get(node).copied();
+            other.unchoked = now;
+            other.rate = other.rate / 2;
             // Resend the unchoke in every round, in case an earlier one was lost.
             if now.or(before).is_some() {
                 cx.send(*node, Message::Choke { unchoke: now.is_some() });
@@ -253,7 +260,8 @@ impl Peer {
         self.uploads.retain(|upload| Some(*upload) == sending || chosen.contains(&upload.0));
         if cx.config.again {
             ran!(cx, "expire");
-            let (now, timeout) = (cx.now, 2 * cx.config.period);
+            let now = cx.now;
+            let timeout = 2 * cx.config.period;
             self.asked.retain(|_, (_, since)| *since + timeout > now);
             // A silent neighbour has probably left, so treat it as having choked this peer.
             let gone = self.neighbours.values_mut().filter(|other| other.heard + timeout < now);

@@ -47,7 +47,8 @@ fn ten_times_as_many_peers_take_less_than_twice_as_long_in_a_swarm() {
 #[test]
 fn tit_for_tat_rewards_only_uploaders() {
     let played = scene("free-rider");
-    let (rewards, pieces) = (played.facts("swarm.reciprocates"), played.facts("swarm.has-piece"));
+    let rewards = played.facts("swarm.reciprocates");
+    let pieces = played.facts("swarm.has-piece");
     assert!(!rewards.is_empty());
     for reward in &rewards {
         assert!(pieces.iter().any(|piece| piece[0] == reward[0] && piece[2] == reward[1]), "{reward:?}");

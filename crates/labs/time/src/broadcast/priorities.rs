@@ -10,7 +10,8 @@ use netsplit_sim::{narrate, ran};
 pub fn propose(post: &Post, cx: &mut Context) -> Place {
     ran!(cx, "raise", cx.disk.highest);
     cx.disk.highest += 1;
-    let (id, place) = (post.id, Place { number: cx.disk.highest, by: cx.me });
+    let id = post.id;
+    let place = Place { number: cx.disk.highest, by: cx.me };
     ran!(cx, "tentative", story::priority(place));
     narrate!(cx, story::PROPOSES, quotation(post), story::place(place, cx.config));
     if id.sender == cx.me {
@@ -49,7 +50,8 @@ pub fn on_agreed(id: PostId, place: Place, cx: &mut Context) {
     ran!(cx, "catch-up", cx.disk.highest);
     cx.disk.highest = cx.disk.highest.max(place.number);
     if let Some(held) = cx.disk.held_mut(id) {
-        (held.place, held.is_final) = (Some(place), true);
+        held.place = Some(place);
+        held.is_final = true;
         ran!(cx, "finalise");
     }
 }

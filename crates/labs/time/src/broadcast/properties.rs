@@ -68,13 +68,16 @@ impl Properties for Node {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (count, me, node) = (seen.config.members as usize, seen.node, &seen.nodes[seen.node.index()]);
+        let count = seen.config.members as usize;
+        let me = seen.node;
+        let node = &seen.nodes[seen.node.index()];
         monitors.was_wiped |= seen.is_wipe;
         monitors.members.resize_with(count, || Member::new(count));
         let Some(member) = monitors.members.get_mut(me.index()) else { return };
         member.is_up = node.state.is_some();
         for post in node.disk.written.iter_from(member.broadcasts.len()) {
-            let (past, positions) = (member.past.clone(), vec![None; count]);
+            let past = member.past.clone();
+            let positions = vec![None; count];
             member.broadcasts.push(Broadcast { post: post.clone(), at: seen.when.at, past, positions });
             member.past[me.index()] = post.id.number;
         }

@@ -27,7 +27,8 @@ pub fn on_order(id: PostId, place: Place, cx: &mut Context) {
     ran!(cx, "on-order", story::signature(id), place.number);
     ran!(cx, "note-position");
     if let Some(held) = cx.disk.held_mut(id) {
-        (held.place, held.is_final) = (Some(place), true);
+        held.place = Some(place);
+        held.is_final = true;
     } else if !cx.disk.received.contains(id) && !cx.disk.early_orders.contains(&(id, place)) {
         cx.disk.early_orders.push((id, place));
     }

@@ -69,7 +69,8 @@ fn only_relaying_saves_agreement_when_the_sender_crashes() {
 #[test]
 fn a_total_order_blocks_until_a_crashed_node_restarts() {
     for (order, node) in [("total-by-sequencer", "seq"), ("total-by-agreement", "Cat")] {
-        let (kill, restart) = (format!("kill {node}"), format!("restart {node}"));
+        let kill = format!("kill {node}");
+        let restart = format!("restart {node}");
         let inputs = [(1, kill.as_str()), (2, "Ann say text=hi"), (1_000, restart.as_str())];
         let until = |count: usize, ms| {
             chats(&scripted("broadcast", &format!("{QUIET} order={order}"), 1, &inputs[..count], ms))

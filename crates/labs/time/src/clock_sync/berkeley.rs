@@ -60,8 +60,8 @@ pub fn average_clocks(master: &mut Computer, cx: &mut Context) {
     for (node, by) in ahead.iter().skip(1) {
         cx.send(*node, Message::Adjust { round: cx.disk.round, by: average - by });
     }
-    let (offset, intervals) =
-        (own + average, near(gamma).into_iter().map(|(low, high)| (own + low, own + high)).collect());
+    let offset = own + average;
+    let intervals = near(gamma).into_iter().map(|(low, high)| (own + low, own + high)).collect();
     master.last = Some(Correction { at: cx.now, offset, error: 0, intervals });
     ran!(cx, "correct-master");
     master.set(offset, cx);

@@ -171,7 +171,8 @@ impl Computer {
         if cx.config.method == Method::Berkeley {
             return berkeley::average_clocks(self, cx);
         }
-        let (now, config) = (cx.now, cx.config);
+        let now = cx.now;
+        let config = cx.config;
         ran!(cx, "filter");
         let (servers, found): (Vec<NodeId>, Vec<Sample>) = self
             .replies(now)

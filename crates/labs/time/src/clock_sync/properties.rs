@@ -66,7 +66,8 @@ impl Properties for Node {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (node, now) = (seen.node, seen.when.at);
+        let node = seen.node;
+        let now = seen.when.at;
         match &seen.nodes[node.index()].state {
             Some(Node::Computer(computer)) => {
                 monitors.check_jump(seen, report);
@@ -169,7 +170,8 @@ impl ClockHistory {
 impl Monitors {
     /// Notices that the hardware clock has been set back, even if it has caught up again before this event.
     fn check_jump(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
-        let (history, new) = (self.clocks.get_or_insert_default(seen.node), hardware_clock(seen.node, seen));
+        let history = self.clocks.get_or_insert_default(seen.node);
+        let new = hardware_clock(seen.node, seen);
         let (then, old) = std::mem::replace(&mut history.hardware, (seen.when.at, new));
         let back = match new {
             Some(dial) => lead(old, dial.at) - lead(new, dial.at),
@@ -194,8 +196,8 @@ impl Monitors {
                 && !seen.faults.byzantine.contains(*server)
                 && hardware_clock(*server, seen).is_none()
             {
-                let (now, rate) =
-                    (seen.when.at as i64, hardware_clock(seen.node, seen).map_or(0, |dial| dial.rate));
+                let now = seen.when.at as i64;
+                let rate = hardware_clock(seen.node, seen).map_or(0, |dial| dial.rate);
                 let asked = now - (t4 as i64 - t1 as i64) * 1_000_000 / (1_000_000 + rate);
                 if (t2 - asked).min(now - t3) + ROUNDING < seen.config.least as i64 {
                     self.undercut = Some(seen.config.least);

@@ -38,7 +38,8 @@ netsplit_sim::story! {
 
 /// Formats a time in seconds and milliseconds, as on a stopwatch.
 pub fn clock(time: i64) -> String {
-    let (sign, ms) = (if time < 0 { "-" } else { "" }, time.unsigned_abs() / 1_000);
+    let sign = if time < 0 { "-" } else { "" };
+    let ms = time.unsigned_abs() / 1_000;
     netsplit_text::marked(format!("{sign}{}.{:03} s", ms / 1_000, ms % 1_000))
 }
 

@@ -42,7 +42,8 @@ impl TimeServer {
         let (to, t1, arrived) = self.requests.remove(0);
         let offset = if cx.has_byzantine_fault(&FALSETICKER) { FALSETICKER_OFFSET } else { 0 };
         self.answers += 1;
-        let (t2, t3) = (arrived as i64 + offset, cx.now as i64 + offset);
+        let t2 = arrived as i64 + offset;
+        let t3 = cx.now as i64 + offset;
         ran!(cx, "reply", story::clock(t2), story::clock(t3));
         cx.send(to, Message::Time { t1, t2, t3 });
         if let Some((_, _, next)) = self.requests.first() {

@@ -71,7 +71,8 @@ impl Cart {
     /// siblings. Returns the number of versions replaced.
     pub fn write(&mut self, change: &Change, written: (u32, NodeId)) -> usize {
         let siblings = self.0.len();
-        let (mut items, mut vector) = (self.items(), self.writes());
+        let mut items = self.items();
+        let mut vector = self.writes();
         match (items.binary_search(&change.item), change.add) {
             (Err(place), true) => items.insert(place, change.item.clone()),
             (Ok(place), false) => {

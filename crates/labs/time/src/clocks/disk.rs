@@ -57,7 +57,8 @@ impl Disk {
         if self.recent.len() == MAX_RECENT {
             self.recent.remove(0);
         }
-        let (clock, hybrid) = (self.clock.clone(), self.hybrid);
+        let clock = self.clock.clone();
+        let hybrid = self.hybrid;
         self.recent.push(Event { clock, hybrid, physical, number: self.events, kind });
     }
 }

@@ -67,7 +67,8 @@ pub fn write(change: &Change, cx: &mut Context) {
     ran!(cx, "count-write");
     let siblings = cx.disk.cart.write(change, written);
     stamp(EventKind::Write(change.clone()), cx);
-    let (item, cart) = (change.item.as_str(), &cx.disk.cart);
+    let item = change.item.as_str();
+    let cart = &cx.disk.cart;
     if siblings > 1 {
         let sentence = if change.add { &story::PUTS_MERGING } else { &story::TAKES_MERGING };
         narrate!(cx, sentence; this_event(cx), item, cx.me, siblings as u64, story::contents(cart));

@@ -68,7 +68,8 @@ impl Properties for Process {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.histories.resize_with(seen.nodes.len(), History::default);
-        let (node, disk) = (seen.node, &seen.nodes[seen.node.index()].disk);
+        let node = seen.node;
+        let disk = &seen.nodes[seen.node.index()].disk;
         if seen.is_wipe {
             monitors.no_write_lost((node, disk.events), disk, seen.config.processes, report);
         }
@@ -137,7 +138,8 @@ impl Monitors {
         for (process, history) in self.histories.iter().enumerate() {
             for (other, number) in history.events.iter().zip(1..) {
                 let there = (NodeId::from(process), number);
-                let (truth, own) = (other.truth.compare(&event.truth), other.own.compare(&event.own));
+                let truth = other.truth.compare(&event.truth);
+                let own = other.own.compare(&event.own);
                 let Some((template, turned)) = contradiction(truth, own).filter(|_| there != here) else {
                     continue;
                 };

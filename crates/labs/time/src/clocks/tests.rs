@@ -96,8 +96,8 @@ fn the_clocks_of_the_processes_match_those_of_the_simulator() {
 #[test]
 fn concurrent_events_have_incomparable_vectors() {
     let played = played("concurrent");
-    let (a, b) =
-        (played.clock_at("A2").displayed_logical_clock(), played.clock_at("B2").displayed_logical_clock());
+    let a = played.clock_at("A2").displayed_logical_clock();
+    let b = played.clock_at("B2").displayed_logical_clock();
     assert_eq!((&a.vector[..], &b.vector[..]), (&[2, 0, 0][..], &[0, 2, 0][..]));
     assert_eq!((a.compare(b), b.compare(a)), (Causality::Concurrent, Causality::Concurrent));
 }
@@ -105,8 +105,8 @@ fn concurrent_events_have_incomparable_vectors() {
 #[test]
 fn lamport_timestamps_can_order_concurrent_events() {
     let played = played("ordered-yet-concurrent");
-    let (a, b) =
-        (played.clock_at("A1").displayed_logical_clock(), played.clock_at("B2").displayed_logical_clock());
+    let a = played.clock_at("A1").displayed_logical_clock();
+    let b = played.clock_at("B2").displayed_logical_clock();
     assert!(a.lamport < b.lamport && a.compare(b) == Causality::Concurrent);
     assert_eq!(played.facts("clocks.ordered-yet-concurrent"), [["A1", "1", "B2", "2"]]);
 }
@@ -385,8 +385,8 @@ fn a_wipe_loses_the_cart_immediately_and_the_next_event_is_checked() {
 fn concurrent_events_solve_the_clocks_challenge_in_either_order() {
     let clocks = find("clocks").expect("the lab is registered");
     let challenge = clocks.challenge("not-before").expect("the challenge exists");
-    let (send, local) =
-        (run_command(NodeId(0), "send", &[("to", "B")]), run_command(NodeId(2), "local", &[]));
+    let send = run_command(NodeId(0), "send", &[("to", "B")]);
+    let local = run_command(NodeId(2), "local", &[]);
     for [first, second] in [[&send, &local], [&local, &send]] {
         let actions = [(20 * MS, first.clone()), (60 * MS, second.clone())];
         assert_eq!(play(clocks, challenge, &actions), Some(2), "{actions:?}");

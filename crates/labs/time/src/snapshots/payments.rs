@@ -39,7 +39,8 @@ fn book(payment: Payment, balance: u64, cx: &mut Context) {
 
 pub fn pay_at_random(cx: &mut Context) {
     schedule(cx);
-    let (to, amount) = (cx.random_node(cx.config.banks, Some(cx.me)), 10 * cx.random(1, 3));
+    let to = cx.random_node(cx.config.banks, Some(cx.me));
+    let amount = 10 * cx.random(1, 3);
     if amount <= cx.disk.balance {
         pay(to, amount, cx);
     }

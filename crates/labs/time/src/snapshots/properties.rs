@@ -197,7 +197,8 @@ impl Monitors {
             let number = recording.snapshot;
             if number > self.started {
                 self.started = number;
-                let (parts, occurred) = (vec![None; seen.nodes.len()], Some(vec![self.true_state(seen)]));
+                let parts = vec![None; seen.nodes.len()];
+                let occurred = Some(vec![self.true_state(seen)]);
                 self.unfinished.push(Snapshot {
                     number,
                     started: seen.when.at,
@@ -252,7 +253,8 @@ impl Durable for Payment {
 }
 
 fn check_money(snapshot: &Snapshot, config: &Config, report: &mut PropertyReport) {
-    let (state, expected) = (snapshot.recorded(), config.banks * OPENING_BALANCE);
+    let state = snapshot.recorded();
+    let expected = config.banks * OPENING_BALANCE;
     let sums = [state.in_banks(), state.in_channels(), state.total()];
     report.add_story_line(story::COMPLETE.fill_placeholders(sums.map(|sum| euros(sum).into())));
     if state.total() != expected {

@@ -192,7 +192,8 @@ impl Database {
     /// Blocks a statement on a conflicting lock, and tells the client which transaction holds the lock.
     /// Returns whether a deadlock was broken, in which case other statements might be able to continue.
     fn wait(&mut self, tx: Tx, request: LockRequest, cx: &mut Context) -> bool {
-        let (holder, before) = (self.locks.conflicting(tx, request).next(), self.open.len());
+        let holder = self.locks.conflicting(tx, request).next();
+        let before = self.open.len();
         let Some(PendingStatement { serial, statement, reported_holder, .. }) =
             self.set_waiting(tx, request, holder)
         else {
@@ -217,7 +218,8 @@ impl Database {
         let place = self.place(tx)?;
         let pending = self.open[place].pending.as_mut()?;
         let before = *pending;
-        (pending.request, pending.reported_holder) = (Some(request), holder);
+        pending.request = Some(request);
+        pending.reported_holder = holder;
         Some(before)
     }
 

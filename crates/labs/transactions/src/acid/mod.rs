@@ -116,7 +116,8 @@ impl Protocol for Acid {
         for page in &mut new.pages {
             page.image.value = None;
         }
-        (new.history, new.begun) = (old.history, old.begun);
+        new.history = old.history;
+        new.begun = old.begun;
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -285,7 +285,8 @@ impl PhenomenonDetector {
 
     /// Records a write and detects P0.
     fn write(&mut self, tx: Tx, mut change: RowWrite) -> Vec<Occurrence> {
-        let (row, over) = (change.row, change.over);
+        let row = change.row;
+        let over = change.over;
         let open = over.filter(|by| *by != tx && self.known(*by).is_some_and(|other| !other.committed));
         let order = &mut self.order[row.index()];
         order.retain(|by| *by != tx);
@@ -318,7 +319,8 @@ impl PhenomenonDetector {
     fn commit(&mut self, tx: Tx) -> Vec<Occurrence> {
         let now = self.events;
         let Some(known) = self.known.iter_mut().find(|known| known.tx == tx) else { return Vec::new() };
-        (known.committed, known.life.1) = (true, now);
+        known.committed = true;
+        known.life.1 = now;
         let Some(known) = self.known(tx) else { return Vec::new() };
         let mut all = Vec::new();
         for change in &known.writes {

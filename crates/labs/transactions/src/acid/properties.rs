@@ -94,7 +94,8 @@ impl Properties for Acid {
         if seen.node != DATABASE {
             return;
         }
-        let (slot, config) = (&seen.nodes[DATABASE.index()], seen.config);
+        let slot = &seen.nodes[DATABASE.index()];
+        let config = seen.config;
         if monitors.expected.is_empty() {
             monitors.begin(config);
         }
@@ -162,7 +163,8 @@ impl Monitors {
         for change in &known.writes {
             let (by, value) = &mut expected[change.row.index()];
             if self.detector.is_later(change.row, *by, tx) {
-                (*by, *value) = (Some(tx), Some(config.stored(Datum::Euros(change.number))));
+                *by = Some(tx);
+                *value = Some(config.stored(Datum::Euros(change.number)));
                 self.promised.release(|old| old.row == change.row);
                 self.promised.watch(CommittedVersion { row: change.row, tx, value: *value });
             }
@@ -235,7 +237,8 @@ impl Monitors {
         report: &mut PropertyReport,
     ) {
         let mut is_reached = [false; Row::COUNT];
-        let (mut kept, mut lost) = (Vec::new(), Vec::new());
+        let mut kept = Vec::new();
+        let mut lost = Vec::new();
         // Scan back only as far as the previous recovery. That recovery ended with a checkpoint, so older
         // writes are safe. The newest event might be the current recovery, so don't stop there.
         let since_checkpoint = history.iter().rev().enumerate();
@@ -273,7 +276,8 @@ impl Monitors {
         let mut edges = self.earlier(known);
         let beside: Vec<&WatchedTransaction> = self.detector.committed_beside(tx).collect();
         if self.members.len() > GRAPH_MAX {
-            (self.graph, self.members) = (Rc::default(), Rc::default());
+            self.graph = Rc::default();
+            self.members = Rc::default();
             let pairs = beside.iter().flat_map(|one| beside.iter().map(move |other| (one, other)));
             edges.extend(pairs.flat_map(|(one, other)| self.dependencies(one, other, level)));
         }

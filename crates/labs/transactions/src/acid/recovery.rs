@@ -64,7 +64,9 @@ impl Database {
             };
             let stored = &mut self.rows[row.index()];
             if cx.config.redo && lsn > stored.lsn {
-                (stored.image, stored.lsn, stored.dirty) = (image, lsn, true);
+                stored.image = image;
+                stored.lsn = lsn;
+                stored.dirty = true;
                 ran!(cx, "redo", row);
                 rows.push(row);
             }

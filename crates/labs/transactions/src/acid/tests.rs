@@ -309,7 +309,9 @@ fn a_damaged_database_violates_every_property_that_it_contradicts() {
             "{settings}: {inputs:?}"
         );
     };
-    let (pay, receive, commit) = ("c1 add row=alice more=-50", "c1 add row=bob more=50", "c1 commit");
+    let pay = "c1 add row=alice more=-50";
+    let receive = "c1 add row=bob more=50";
+    let commit = "c1 commit";
     let half = ["Atomic", "Total Money", "Durable"];
     check("redo=off", &[(10, pay), (300, receive), (320, commit)], &half);
     check("redo=off", &[(10, pay), (300, pay), (320, commit)], &half);
@@ -352,7 +354,8 @@ mod locks {
     #[test]
     fn shared_locks_are_compatible_and_exclusive_locks_conflict() {
         let mut locks = Locks::default();
-        let (alice, bob) = (Target::Row(Row::ALICE), Target::Row(Row::BOB));
+        let alice = Target::Row(Row::ALICE);
+        let bob = Target::Row(Row::BOB);
         locks.grant(ONE, request(alice, Mode::Shared, LockDuration::Transaction), 0);
         let conflicting = |locks: &Locks, on, mode| {
             locks.conflicting(TWO, request(on, mode, LockDuration::Transaction)).count()

@@ -63,7 +63,9 @@ impl Database {
     /// Changes a row in memory, and stamps it with the LSN of the last log record.
     pub(super) fn change(&mut self, row: Row, image: Image, cx: &Context) {
         let stored = &mut self.rows[row.index()];
-        (stored.image, stored.lsn, stored.dirty) = (image, cx.disk.log.len(), true);
+        stored.image = image;
+        stored.lsn = cx.disk.log.len();
+        stored.dirty = true;
     }
 
     /// Logs a commit record and forces it to disk. The transaction is committed only once the record is on

@@ -44,8 +44,9 @@ impl RecentReplies {
         let place = tx.number as usize % self.0.len();
         let old = &mut self.0[place];
         if old.tx == new.tx {
-            (old.yes, old.no, old.acks) =
-                (old.yes.union(new.yes), old.no.union(new.no), old.acks.union(new.acks));
+            old.yes = old.yes.union(new.yes);
+            old.no = old.no.union(new.no);
+            old.acks = old.acks.union(new.acks);
         } else if old.tx.is_none_or(|old| old < tx) {
             *old = new;
         }

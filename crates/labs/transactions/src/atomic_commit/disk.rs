@@ -74,7 +74,8 @@ impl Disk {
     /// Discards the unforced records after a crash, and rebuilds the indexes.
     pub fn recover(&mut self) {
         self.log.recover();
-        (self.newest, self.acceptors) = (SharedMap::default(), SharedMap::default());
+        self.newest = SharedMap::default();
+        self.acceptors = SharedMap::default();
         for record in self.log.clone().iter() {
             self.index(*record);
         }

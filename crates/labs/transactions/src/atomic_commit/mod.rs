@@ -133,7 +133,9 @@ impl Protocol for Commit {
 
     /// Real transaction ids are globally unique, so no bank takes a new transaction for one that it has decided.
     fn finish_wipe(new: &mut Disk, old: Disk) {
-        (new.balance, new.asked, new.begun) = (0, old.asked, old.begun);
+        new.balance = 0;
+        new.asked = old.asked;
+        new.begun = old.begun;
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -121,7 +121,8 @@ impl Coordinator {
         ran!(cx, "adopt-votes");
         ran!(cx, "fill-votes");
         let yes = if cx.config.all_yes { ballot.votes.yes } else { transfer.participants() };
-        (ballot.votes, ballot.replied) = (Proposal { ballot: ballot.number, yes }, Tally::default());
+        ballot.votes = Proposal { ballot: ballot.number, yes };
+        ballot.replied = Tally::default();
         ran!(cx, "propose-votes");
         self.ask_acceptors(tx, cx);
     }

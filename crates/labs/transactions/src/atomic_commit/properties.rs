@@ -114,7 +114,8 @@ impl Properties for Commit {
 
     /// Checks the node's new log records, its balance and its waiting times.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (node, place) = (seen.node, seen.node.index());
+        let node = seen.node;
+        let place = seen.node.index();
         let slot = &seen.nodes[place];
         monitors.seen.resize(seen.nodes.len(), 0);
         monitors.transferred.resize(seen.nodes.len(), 0);
@@ -267,7 +268,8 @@ impl Monitors {
     /// Termination: times each transaction's wait separately, because a busy process is always waiting for
     /// something.
     fn observe_waits(&mut self, seen: &MonitorContext<Commit>) {
-        let (now, place) = (seen.when.at, seen.node.index());
+        let now = seen.when.at;
+        let place = seen.node.index();
         self.undecided.resize_with(seen.nodes.len(), BTreeMap::new);
         let before = &self.undecided[place];
         let waits = undecided(&seen.nodes[place]).into_iter();

@@ -135,7 +135,8 @@ fn while_banks_are_blocked_termination_is_pending_and_the_lock_is_shown() {
 /// Returns the first coordinator's tallies, as pairs of Yes and No, and what the picture says is on its disk.
 fn coordinator_card(world: &dyn Sim) -> (Vec<(u64, u64)>, String) {
     let picture = world.picture().expect("the lab has a picture");
-    let (mut tallies, mut on_disk) = (Vec::new(), String::new());
+    let mut tallies = Vec::new();
+    let mut on_disk = String::new();
     for part in &picture.cards[0].parts {
         match part {
             Part::Tally(votes) => tallies.push((votes.yes, votes.no)),
@@ -231,7 +232,8 @@ fn with_presumed_abort_a_bank_forces_commits_but_not_aborts() {
 /// Before receiving its own VOTE-REQ, p2 tells p1 to abort and then crashes. p2 must not vote Yes afterwards.
 #[test]
 fn with_presumed_abort_a_bank_remembers_its_unilateral_abort() {
-    let (tm, p2) = (NodeId(0), NodeId(2));
+    let tm = NodeId(0);
+    let p2 = NodeId(2);
     let even = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
     let mut world =
         world(two(), &[&even[..], &[("presumed_abort", 1), ("vote_timeout", 2_000_000)]].concat(), 1);

@@ -41,7 +41,8 @@ impl Participant {
         if cx.config.quorum {
             part.join_quorum(Decision::Commit, cx);
         }
-        (part.stage, part.leader) = (Stage::Committable, from);
+        part.stage = Stage::Committable;
+        part.leader = from;
         send(from, tx, Body::Ack, cx);
         cx.set_timer(Timer::Decision(tx), cx.config.decision_timeout);
     }

@@ -89,8 +89,11 @@ impl Participant {
     /// promise that must survive a crash.
     fn vote_yes(&mut self, place: usize, after: i64, cx: &mut Context) {
         let part = &mut self.parts[place];
-        let (tx, transfer) = (part.tx, part.transfer);
-        (part.stage, part.since, part.after) = (Stage::Uncertain, cx.now, after);
+        let tx = part.tx;
+        let transfer = part.transfer;
+        part.stage = Stage::Uncertain;
+        part.since = cx.now;
+        part.after = after;
         ran!(cx, "lock");
         part.locked = cx.config.hold_locks;
         let prepared = Prepared { transfer, after, locked: cx.now };
@@ -201,7 +204,8 @@ impl Participant {
     /// Executes the decision, and releases the lock.
     pub(super) fn settle(&mut self, tx: Tx, decision: Decision, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
-        let (after, held) = (part.after, cx.now.saturating_sub(part.since));
+        let after = part.after;
+        let held = cx.now.saturating_sub(part.since);
         if decision == Decision::Commit {
             ran!(cx, "apply", Value::Int(after));
             cx.disk.balance = after;

@@ -191,7 +191,8 @@ fn finish(open: &mut Option<Transaction>, cx: &mut Context) {
 
 pub fn begin_at_random(open: &mut Option<Transaction>, cx: &mut Context) {
     schedule(cx);
-    let (row, amount) = (cx.random_node(2, None), cx.random(1, 4) as i64);
+    let row = cx.random_node(2, None);
+    let amount = cx.random(1, 4) as i64;
     let job = match cx.random(0, 4) {
         0 | 1 => Job::Transfer { from: row, amount },
         2 => Job::Withdraw { from: row, amount },

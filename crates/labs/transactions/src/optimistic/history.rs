@@ -68,7 +68,8 @@ impl History {
     /// Returns the oldest versions read by a version's writer, or by any transaction that has to come after it.
     /// A transaction comes before the writers and readers of all versions newer than those that it has read.
     fn oldest_reads_from(&self, first: &Committed) -> Reads {
-        let (mut before, mut reads) = ([None; 2], first.oldest_reads);
+        let mut before = [None; 2];
+        let mut reads = first.oldest_reads;
         while before != reads {
             before = reads;
             for (versions, read) in self.rows.iter().zip(before) {

@@ -190,7 +190,9 @@ impl Monitors {
         earlier: usize,
         report: &mut PropertyReport,
     ) -> Option<usize> {
-        let (client, name, read) = (txn.client, account(row), txn.read[row.index()]?);
+        let client = txn.client;
+        let name = account(row);
+        let read = txn.read[row.index()]?;
         let Some(number) = self.history.number_of(row, read) else {
             let args = [client.into(), story::euros(read.euros).into(), name.into(), read.commit.into()];
             let line = story::UNCOMMITTED.fill_placeholders(args);

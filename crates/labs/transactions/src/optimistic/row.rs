@@ -108,7 +108,8 @@ pub fn get(client: NodeId, start: Timestamp, cx: &mut Context) -> Reply {
 /// Phase 1: writes the data and a lock at the start timestamp, unless there is any other lock or a newer write.
 pub fn prewrite(lock: Lock, amount: i64, cx: &mut Context) -> Reply {
     ran!(cx, "on-prewrite", lock.start, euros(amount));
-    let (row, name) = (&mut cx.disk.row, account(cx.me));
+    let row = &mut cx.disk.row;
+    let name = account(cx.me);
     if row.held() == Some(lock) {
         ran!(cx, "duplicate");
         return Reply::Ok;
@@ -158,7 +159,8 @@ pub fn validate(client: NodeId, start: Timestamp, commit: Timestamp, cx: &mut Co
 pub fn commit(client: NodeId, lock: Lock, commit: Timestamp, cx: &mut Context) -> Reply {
     ran!(cx, "on-commit", lock.start, commit);
     ran!(cx, "outcome");
-    let (row, name) = (&mut cx.disk.row, account(cx.me));
+    let row = &mut cx.disk.row;
+    let name = account(cx.me);
     if !row.unlock(lock) {
         return Reply::Outcome(row.commit_of(lock));
     }

@@ -84,7 +84,8 @@ impl Transaction {
 
     /// Returns the buffered write for a row, once everything has been read.
     pub fn write(&self, row: NodeId) -> Option<i64> {
-        let (balance, other) = (self.balance(row), self.balance(other_row(row)));
+        let balance = self.balance(row);
+        let other = self.balance(other_row(row));
         match self.job {
             Job::Transfer { from, amount } if from == row => (amount <= balance).then_some(balance - amount),
             Job::Transfer { amount, .. } => (amount <= other).then_some(balance + amount),
@@ -97,14 +98,16 @@ impl Transaction {
     }
 
     pub fn lock(&self) -> Lock {
-        let (primary, has_secondary) =
-            (self.job.primary().unwrap_or(ROWS[0]), matches!(self.job, Job::Transfer { .. }));
+        let primary = self.job.primary().unwrap_or(ROWS[0]);
+        let has_secondary = matches!(self.job, Job::Transfer { .. });
         Lock { start: self.start, owner: self.client, primary, has_secondary }
     }
 
     /// Returns the current step's request and its receiver.
     pub fn request(&self) -> (NodeId, Request) {
-        let (start, commit, own) = (self.start, self.commit.unwrap_or_default(), self.lock());
+        let start = self.start;
+        let commit = self.commit.unwrap_or_default();
+        let own = self.lock();
         match self.step {
             Step::Acquire(row) => (row, Request::Acquire),
             Step::Start | Step::CommitTimestamp => (ORACLE, Request::Timestamp),

@@ -28,7 +28,8 @@ pub fn send_once(to: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
         signal,
         Signal::Do | Signal::Undo | Signal::Ordered | Signal::VoteReq | Signal::Commit | Signal::Abort
     );
-    let (speaker, listener) = (Step::of(cx.me), Step::of(to));
+    let speaker = Step::of(cx.me);
+    let listener = Step::of(to);
     if let Some(step) = if is_instruction { listener } else { speaker.or(listener) } {
         cx.send(to, Message::Step { saga, step, signal });
     }

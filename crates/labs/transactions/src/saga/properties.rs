@@ -79,7 +79,8 @@ impl Properties for Shop {
 
     /// Checks the new records in the node's log.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let (node, place) = (seen.node, seen.node.index());
+        let node = seen.node;
+        let place = seen.node.index();
         monitors.seen.resize(seen.nodes.len(), 0);
         let (now, news) = seen.nodes[place].disk.log.appended_since(monitors.seen[place]);
         monitors.seen[place] = now;
@@ -192,7 +193,8 @@ impl Monitors {
     }
 
     fn observe_answer(&mut self, seen: &MonitorContext<Shop>, report: &mut PropertyReport) {
-        let (slot, operations) = (&seen.nodes[seen.node.index()], &seen.operations);
+        let slot = &seen.nodes[seen.node.index()];
+        let operations = &seen.operations;
         let answered = operations.ended.first().and_then(|number| operations.operation_by_number(*number));
         if let Some(Shop::Customer(customer)) = &slot.state
             && answered.is_some_and(|operation| matches!(operation.ended, Some((_, Outcome::Fail(_)))))

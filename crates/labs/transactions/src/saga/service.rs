@@ -132,8 +132,10 @@ impl Service {
     }
 
     fn narrate_done(&self, saga: Saga, cx: &mut Context) {
-        let (price, books) = (Value::from(cx.config.price), &cx.disk.books);
-        let (till, shelf) = (Value::Int(books.get(Account::Till)), Value::Int(books.get(Account::Shelf)));
+        let price = Value::from(cx.config.price);
+        let books = &cx.disk.books;
+        let till = Value::Int(books.get(Account::Till));
+        let shelf = Value::Int(books.get(Account::Shelf));
         match (self.step, saga.purpose) {
             (Step::Payment, Purpose::Buy { customer, .. }) => {
                 narrate!(cx, story::PAID, saga, price, customer, till);
@@ -146,8 +148,10 @@ impl Service {
     }
 
     fn narrate_undone(&self, saga: Saga, cx: &mut Context) {
-        let (price, books) = (Value::from(cx.config.price), &cx.disk.books);
-        let (till, shelf) = (Value::Int(books.get(Account::Till)), Value::Int(books.get(Account::Shelf)));
+        let price = Value::from(cx.config.price);
+        let books = &cx.disk.books;
+        let till = Value::Int(books.get(Account::Till));
+        let shelf = Value::Int(books.get(Account::Shelf));
         match (self.step, saga.purpose) {
             (Step::Payment, Purpose::Buy { customer, .. }) => {
                 narrate!(cx, story::REFUNDED, saga, price, customer, till);

@@ -30,7 +30,8 @@ fn spending_a_pending_orders_money_delays_its_refund_and_is_a_violation() {
     let played = scene("spent-bug");
     assert_eq!(played.violated(), ["Undo Always Possible"]);
     // The customer is refunded only after another customer has paid.
-    let (paid, back) = (played.told("saga.paid"), played.told("saga.refunded"));
+    let paid = played.told("saga.paid");
+    let back = played.told("saga.refunded");
     assert_eq!((paid.len(), back.len()), (2, 1));
     assert!(paid[1].0 < back[0].0);
 }
@@ -38,7 +39,8 @@ fn spending_a_pending_orders_money_delays_its_refund_and_is_a_violation() {
 /// An atomic transaction hides changes that might still be rolled back.
 #[test]
 fn a_saga_needlessly_refuses_an_order_that_two_phase_commit_accepts() {
-    let (saga, transaction) = (scene("last-lamp"), scene("one-transaction"));
+    let saga = scene("last-lamp");
+    let transaction = scene("one-transaction");
     assert_eq!(saga.milestones("refused in vain"), 1);
     assert_eq!(saga.told("saga.gets-a-lamp").len(), 0);
     assert_eq!(transaction.milestones("refused in vain"), 0);

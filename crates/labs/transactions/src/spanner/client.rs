@@ -179,7 +179,8 @@ fn finish(running: &mut Option<Running>, at: Timestamp, cx: &mut Context) {
 
 pub fn begin_at_random(running: &mut Option<Running>, cx: &mut Context) {
     schedule(cx);
-    let (shard, amount) = (cx.random_node(2, None), 10 * cx.random(1, 3));
+    let shard = cx.random_node(2, None);
+    let amount = 10 * cx.random(1, 3);
     let job = match cx.random(0, 4) {
         0 | 1 => Job::Transfer { from: shard, amount },
         2 => Job::Deposit { into: shard, amount: 10 },

@@ -92,7 +92,8 @@ impl Properties for Node {
         run.assume_disks_survive(&["shard"]);
         // A clock can be set between two events. A running node's ε has grown for at most one poll since then.
         let bad_now = |node: NodeId| {
-            let (slot, ahead) = (&nodes[node.index()], run.clock_error(node));
+            let slot = &nodes[node.index()];
+            let ahead = run.clock_error(node);
             let local = (monitors.now + config.poll).saturating_add_signed(ahead);
             let error = slot.disk.daemon.excessive_error(local, ahead, config)?;
             (slot.health == Health::Up).then_some((node, error))
@@ -132,7 +133,8 @@ impl Monitors {
     }
 
     fn observe_clock(&mut self, seen: &MonitorContext<Node>) {
-        let (daemon, local) = (&seen.nodes[seen.node.index()].disk.daemon, seen.local_time);
+        let daemon = &seen.nodes[seen.node.index()].disk.daemon;
+        let local = seen.local_time;
         if let Some(error) = daemon.excessive_error(local, local as i64 - seen.when.at as i64, seen.config) {
             self.bad_clock.get_or_insert((seen.node, error));
         }
@@ -147,7 +149,8 @@ impl Monitors {
         let Some(txn) = shard.writer else { return };
         let Some(&Some(attempt)) = self.committing.get(&txn) else { return };
         self.committing.insert(txn, None);
-        let (commit, other) = ((shard.newest().at, txn), other_shard(seen.node));
+        let commit = (shard.newest().at, txn);
+        let other = other_shard(seen.node);
         self.check_real_time_order(commit, attempt, report);
         self.check_timestamp_order(commit, attempt, true, report);
         let mut entries = seen.nodes[other.index()].disk.shard.entries.iter();
@@ -159,7 +162,8 @@ impl Monitors {
 
     fn observe_wait(&mut self, seen: &MonitorContext<Node>) {
         let Some(wait) = seen.nodes[seen.node.index()].disk.shard.wait else { return };
-        let (shard, now) = (seen.node, seen.when.at);
+        let shard = seen.node;
+        let now = seen.when.at;
         let place = shard.index();
         if self.latest_s[place] != wait.s {
             self.latest_s[place] = wait.s;
@@ -167,12 +171,14 @@ impl Monitors {
         } else if let Some(known) =
             self.wait.as_mut().filter(|known| known.shard == shard && known.wait != wait)
         {
-            (known.wait, known.span.1) = (wait, now);
+            known.wait = wait;
+            known.span.1 = now;
         }
     }
 
     fn observe_client(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
-        let (node, index) = (&seen.nodes[seen.node.index()], client_index(seen.node));
+        let node = &seen.nodes[seen.node.index()];
+        let index = client_index(seen.node);
         match (node.state.as_ref().map(|state| state.running), self.open[index]) {
             (Some(Some(running)), None) => {
                 let newest = |account: &History| account.newest.map(|(s, txn)| (s, txn.client));
@@ -191,8 +197,8 @@ impl Monitors {
             (Some(None), Some((_, earlier))) => {
                 self.open[index] = None;
                 if let Some(finished) = node.disk.finished.filter(|finished| finished.job == Job::ReadOnly) {
-                    let (reader, attempt) =
-                        ((finished.at, finished.txn), Attempt { read: finished.read, earlier });
+                    let reader = (finished.at, finished.txn);
+                    let attempt = Attempt { read: finished.read, earlier };
                     self.check_timestamp_order(reader, attempt, false, report);
                     self.check_real_time_order(reader, attempt, report);
                 }

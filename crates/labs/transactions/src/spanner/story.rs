@@ -62,7 +62,8 @@ pub fn timestamp(micros: i64) -> Value {
 
 /// Like [`timestamp`], but not rounded, because the pseudocode compares times that are microseconds apart.
 pub fn exact_timestamp(micros: i64) -> Value {
-    let (sign, size) = (if micros < 0 { "−" } else { "" }, micros.unsigned_abs());
+    let sign = if micros < 0 { "−" } else { "" };
+    let size = micros.unsigned_abs();
     Value::Int(micros).shown_as(format!("{sign}{}.{:03}", size / 1000, size % 1000))
 }
 

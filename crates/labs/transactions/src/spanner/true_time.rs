@@ -92,7 +92,8 @@ pub fn on_time(sent: Micros, time: Timestamp, cx: &mut Context) {
     /// Covers the rounding of both clock readings to whole µs.
     const ROUNDING: u64 = 2;
     let Some(round_trip) = cx.now.checked_sub(sent) else { return };
-    let (old, before) = (cx.disk.daemon, now(cx).epsilon());
+    let old = cx.disk.daemon;
+    let before = now(cx).epsilon();
     let epsilon = round_trip / 2 + worst_drift(round_trip, cx.config) + ROUNDING;
     ran!(cx, "check-time", timestamp(epsilon as i64));
     if epsilon <= old.epsilon + worst_drift(cx.now.abs_diff(old.polled), cx.config) {

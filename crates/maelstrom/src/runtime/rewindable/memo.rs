@@ -109,7 +109,8 @@ impl State {
             work: overhead + fuel + if is_first { 0 } else { before.work },
         };
         let step = Rc::new(Step { input: input.clone(), is_first, output, usage });
-        let (state, mut next) = (self.child(&step), self.next.borrow_mut());
+        let state = self.child(&step);
+        let mut next = self.next.borrow_mut();
         next.reserve_exact(1);
         next.push((step, Rc::downgrade(&state)));
         state

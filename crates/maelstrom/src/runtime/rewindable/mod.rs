@@ -65,7 +65,8 @@ impl Rewindable {
     /// A handler can't be interrupted, so the events are tried on a copy of the world. A refused step ruins only that
     /// copy, and the work up to it isn't lost.
     pub fn prepare(&self, world: &mut dyn Sim, until: When) -> u64 {
-        let (first, end) = (world.when().events, world.when().events + BATCH_EVENTS);
+        let first = world.when().events;
+        let end = world.when().events + BATCH_EVENTS;
         if first >= until.events || world.next_event_time().is_none_or(|at| at > until.at) {
             return end;
         }
@@ -149,7 +150,8 @@ impl Rewindable {
         if Rc::strong_count(&live.state) > 1 {
             self.save_if_due(live, 1);
         }
-        (live.state, live.unsaved_work) = (self.root.clone(), 0);
+        live.state = self.root.clone();
+        live.unsaved_work = 0;
         if let Some(snapshot) = snapshot {
             live.instance.restore(&self.program, &*snapshot)?;
             live.state = state.clone();
@@ -182,7 +184,8 @@ impl Rewindable {
 
 impl Runtime for Rewindable {
     fn apply(&self, node: NodeId, history: &mut History, input: &ProcessInput) -> Result<Output, Crash> {
-        let (from, is_first) = (history.state.as_ref().unwrap_or(&self.root), history.is_empty());
+        let from = history.state.as_ref().unwrap_or(&self.root);
+        let is_first = history.is_empty();
         let state = match from.after(input, is_first) {
             Some(known) => known,
             None => self.execute(node, from, input, is_first)?,

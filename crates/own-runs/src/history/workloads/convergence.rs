@@ -23,7 +23,9 @@ const PAUSE_MIN: Micros = 1_000 * MS;
 /// # Errors
 /// Explains why there is no verdict.
 pub async fn set(builder: &mut Builder, operations: &[Operation<'_>], source: Source) -> Result<(), String> {
-    let (mut sent, mut distinct, mut acknowledged) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+    let mut sent = BTreeSet::new();
+    let mut distinct = BTreeSet::new();
+    let mut acknowledged = Vec::new();
     for (round, update) in updates(operations).enumerate() {
         pause_sometimes(round).await;
         let value = update.call.value.to_string();
@@ -41,7 +43,8 @@ pub async fn set(builder: &mut Builder, operations: &[Operation<'_>], source: So
         };
         let seen: BTreeSet<String> = members.iter().map(Value::to_string).collect();
         if let Some((_, update)) = acknowledged.iter().find(|(value, _)| !seen.contains(value)) {
-            let (value, client) = (shown(&update.call.value), read.client(builder));
+            let value = shown(&update.call.value);
+            let client = read.client(builder);
             let message = if update.call.f == "broadcast" {
                 t!(
                     "Message {value} was acknowledged, but is missing from {client}'s last read.",
@@ -104,7 +107,8 @@ pub async fn counter(
     if !updates(operations).any(|update| update.kind() == EventType::Ok) {
         return Err(no_update());
     }
-    let (mut sum, mut unknown) = (0, Vec::new());
+    let mut sum = 0;
+    let mut unknown = Vec::new();
     for update in updates(operations).filter(|update| update.kind() != EventType::Fail) {
         let delta = i128::from(update.call.value.as_i64().ok_or_else(|| update.unusable())?);
         if update.kind() == EventType::Ok { sum += delta } else { unknown.push(delta) }
@@ -116,7 +120,9 @@ pub async fn counter(
         if is_possible(i128::from(value) - sum) {
             continue;
         }
-        let (client, value, sum) = (read.client(builder), value.to_string(), sum.to_string());
+        let client = read.client(builder);
+        let value = value.to_string();
+        let sum = sum.to_string();
         let message = t!(
             "The acknowledged additions total {sum}, but {client}'s last read returns {value}.",
             sum,

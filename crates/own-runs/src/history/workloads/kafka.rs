@@ -81,7 +81,8 @@ fn add<'a>(logs: &mut BTreeMap<String, KeyLog<'a>>, operation: &'a Operation<'a>
     let entry = |pair: &'a Value| Some(Entry { operation, offset: pair[0].as_i64()?, message: pair.get(1)? });
     for step in operation.result().unwrap_or(&operation.call.value).as_array()? {
         if operation.call.f == "send" {
-            let (log, mut message) = (log(logs, &plain(step.get(1)?.clone())), step.get(2)?);
+            let log = log(logs, &plain(step.get(1)?.clone()));
+            let mut message = step.get(2)?;
             if operation.result().is_some() {
                 log.entries.push(entry(message)?);
                 message = &message[1];
@@ -117,13 +118,17 @@ fn sessions(operations: &[Operation]) -> BTreeMap<u32, u32> {
 impl KeyLog<'_> {
     /// Checks that offsets and messages correspond one to one, and that no failed send took effect.
     async fn check_offsets(&self, builder: &mut Builder) {
-        let (key, mut by_offset, mut by_message) = (&self.key, BTreeMap::new(), BTreeMap::new());
+        let key = &self.key;
+        let mut by_offset = BTreeMap::new();
+        let mut by_message = BTreeMap::new();
         for (round, entry) in self.entries.iter().enumerate() {
             pause_sometimes(round).await;
-            let (offset, text) = (entry.offset, entry.message.to_string());
+            let offset = entry.offset;
+            let text = entry.message.to_string();
             let first: &Entry = by_offset.entry(offset).or_insert(entry);
             if first.message != entry.message {
-                let (one, other) = (shown(first.message), shown(entry.message));
+                let one = shown(first.message);
+                let other = shown(entry.message);
                 let message = t!(
                     "Offset {offset} of key {key} holds two messages: {one} and {other}.",
                     offset,
@@ -176,8 +181,10 @@ impl KeyLog<'_> {
             else {
                 continue;
             };
-            let (key, client, from, to) =
-                (&self.key, entry.operation.client(builder), previous.offset, entry.offset);
+            let key = &self.key;
+            let client = entry.operation.client(builder);
+            let from = previous.offset;
+            let to = entry.offset;
             if to <= from {
                 let message = if entry.is_polled() {
                     t!(

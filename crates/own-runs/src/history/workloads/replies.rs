@@ -11,7 +11,8 @@ use std::collections::BTreeMap;
 pub async fn echo(builder: &mut Builder, operations: &[Operation<'_>]) {
     for (round, operation) in operations.iter().filter(|operation| operation.is_whole()).enumerate() {
         pause_sometimes(round).await;
-        let (client, sent) = (operation.client(builder), shown(&operation.call.value));
+        let client = operation.client(builder);
+        let sent = shown(&operation.call.value);
         // Maelstrom records the whole body of the reply.
         let finding = match operation.result().map(|reply| reply.get("echo").unwrap_or(reply)) {
             Some(reply) if *reply == operation.call.value => continue,

@@ -13,7 +13,8 @@ const ID_CHARS_MAX: usize = 100;
 /// Reads a tree in which parents come before their children. A block can have other fields too, so that a program
 /// can return its blocks as they are.
 pub fn tree(field: &Field, rivals: &Field, names: &Names) -> Result<Figure, Mistake> {
-    let (mut blocks, mut places) = (Vec::<BlockTreeNode>::new(), BTreeMap::new());
+    let mut blocks = Vec::<BlockTreeNode>::new();
+    let mut places = BTreeMap::new();
     let given = field.items(r#"[{ id: "a" }, { id: "b", parent: "a" }]"#)?;
     for block in &given {
         let id = block.get("id").present().ok_or_else(|| block.wrong(r#"{ id: "b", parent: "a" }"#))?;
@@ -38,7 +39,8 @@ pub fn tree(field: &Field, rivals: &Field, names: &Names) -> Result<Figure, Mist
     mark_main_chain(&mut blocks);
     let skipped = blocks.len().saturating_sub(BLOCKS_MAX) as u32;
     let mut nodes = last(blocks, BLOCKS_MAX);
-    let (mut contents, mut remarks) = (Vec::<BlockNote>::new(), Vec::new());
+    let mut contents = Vec::<BlockNote>::new();
+    let mut remarks = Vec::new();
     for ((nth, node), block) in (0..).zip(&mut nodes).zip(last(given, BLOCKS_MAX)) {
         node.parent = node.parent.and_then(|parent| parent.checked_sub(skipped));
         contents.extend(parts::tone(&block)?.map(|tone| (nth, Note::toned(&node.label, tone))));
@@ -72,7 +74,8 @@ fn rival_blocks(
         return Ok(None);
     }
     field.check_object(&["node", "blocks", "text"], r#"{ node: "n1", blocks: ["b", "c"], text: "vote" }"#)?;
-    let (backer, ids) = (names.one(&field.get("node"))?, field.get("blocks"));
+    let backer = names.one(&field.get("node"))?;
+    let ids = field.get("blocks");
     let [one, other] = &ids.items(IDS)?[..] else { return Err(ids.wrong(IDS)) };
     let place = |id: &Field| {
         let text = id.text(ID_CHARS_MAX);

@@ -37,9 +37,11 @@ pub fn chart(field: &Field) -> Result<Plot, Mistake> {
         events.1 = one_line(name, NAME_CHARS_MAX);
     }
     let points = || curves.iter().flat_map(|curve| &curve.points);
-    let (mut bottom, mut top) = (0.0, 1.0);
+    let mut bottom = 0.0;
+    let mut top = 1.0;
     for y in points().map(|point| point.1).chain(levels.iter().map(|level| level.0)) {
-        (bottom, top) = (y.min(bottom), y.max(top));
+        bottom = y.min(bottom);
+        top = y.max(top);
     }
     let bottom = field.get("min").present().map_or(Ok(bottom), |min| min.number("0"))?;
     let top = field.get("max").present().map_or(Ok(top.max(bottom + 1.0)), |max| max.number("100"))?;

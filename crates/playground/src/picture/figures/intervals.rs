@@ -11,11 +11,14 @@ const BAR: &str = r#"{ from: 15, to: 23, text: "now" }"#;
 pub fn chart(field: &Field) -> Result<IntervalChart, Mistake> {
     field.check_object(&["title", "mark", "label", "bars"], &format!("{{ mark: 20, bars: [{BAR}] }}"))?;
     let mark = field.get("mark").present().map_or(Ok(0.0), |mark| mark.number("20"))?;
-    let (mut bars, mut low, mut high) = (Vec::new(), mark, mark);
+    let mut bars = Vec::new();
+    let mut low = mark;
+    let mut high = mark;
     for bar in field.get("bars").present_items(&format!("[{BAR}]"))?.iter().take(BARS_MAX) {
         bar.check_object(&["from", "to", "text", "tone", "bracket"], BAR)?;
         let span = (bar.get("from").number("15")?, bar.get("to").number("23")?);
-        (low, high) = (low.min(span.0).min(span.1), high.max(span.0).max(span.1));
+        low = low.min(span.0).min(span.1);
+        high = high.max(span.0).max(span.1);
         bars.push(IntervalBar {
             span,
             caption: bar.get("text").text(NAME_CHARS_MAX),

@@ -116,8 +116,10 @@ impl<'a> Figures<'a> {
 
     /// Adds the figures and the lines to a picture that has its cards.
     pub fn add_to(&self, picture: &mut Picture) {
-        let (names, others) = (self.names(), self.card_names());
-        let (nodes, cards) = (Names::of_nodes(self.world), Names::of_cards(self.world, &others));
+        let names = self.names();
+        let others = self.card_names();
+        let nodes = Names::of_nodes(self.world);
+        let cards = Names::of_cards(self.world, &others);
         let arranging: Vec<&str> =
             FIELDS[..ARRANGING].iter().copied().filter(|name| names.contains(name)).collect();
         if let [one, other, ..] = arranging[..] {
@@ -147,7 +149,8 @@ impl<'a> Figures<'a> {
         picture: &Picture,
         names: [&Names; 2],
     ) -> Result<Figure, Mistake> {
-        let ([nodes, cards], first) = (names, self.first.get(name));
+        let [nodes, cards] = names;
+        let first = self.first.get(name);
         Ok(match name {
             "spaceTime" => Figure::CausalOrder { has_names: false },
             "sequence" => Figure::Sequence(timelines::sequence(field, &first, self.world, nodes)?),
@@ -189,7 +192,8 @@ impl<'a> Figures<'a> {
     pub fn style_groups(&self, picture: &mut Picture) {
         let read = |style: &Field, group: &mut Group| {
             style.check_object(&["tone", "members", "heading"], r#"{ tone: "good" }"#)?;
-            (group.tone, group.is_heading) = (parts::tone(style)?, style.has("heading"));
+            group.tone = parts::tone(style)?;
+            group.is_heading = style.has("heading");
             if style.has("members") {
                 group.members =
                     Some(Names::of_nodes(self.world).list(&style.get("members"))?.into_iter().collect());

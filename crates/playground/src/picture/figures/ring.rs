@@ -30,10 +30,13 @@ impl Size {
 pub fn ring(field: &Field, first: &Field, names: &Names) -> Result<HashRing, Mistake> {
     field.check_object(&FIELDS, "{ size: 64, nodes: { n1: 8, n2: 42 } }")?;
     let size = Size(field.get("size").or(first.get("size")).count(1 << 32)?.unwrap_or(SIZE).max(1));
-    let (nodes, successors) = (field.get("nodes"), field.get("successors"));
+    let nodes = field.get("nodes");
+    let successors = field.get("successors");
     nodes.check_object(names.all(), "{ n1: 8, n2: 42 }")?;
     successors.check_object(names.all(), r#"{ n1: "n2" }"#)?;
-    let (mut ring, mut cards, mut stands_alone) = (HashRing::default(), Vec::new(), false);
+    let mut ring = HashRing::default();
+    let mut cards = Vec::new();
+    let mut stands_alone = false;
     for (node, name) in (0..).map(NodeId).zip(names.all()) {
         let own = nodes.get(name);
         let Some(steady) = own.clone().or(first.get("nodes").get(name)).present() else { continue };
@@ -72,9 +75,11 @@ pub fn ring(field: &Field, first: &Field, names: &Names) -> Result<HashRing, Mis
 
 /// Gives each node its own place, even if several have the same position.
 fn placed(cards: &[(u32, NodeId, Option<NodeId>)]) -> Vec<RingNode> {
-    let (mut nodes, mut free) = (Vec::new(), 0);
+    let mut nodes = Vec::new();
+    let mut free = 0;
     for nth in sorted_indices(cards.iter().map(|card| card.0.into())) {
-        let ((position, node, successor), left) = (cards[nth], (cards.len() - nodes.len()) as u16);
+        let (position, node, successor) = cards[nth];
+        let left = (cards.len() - nodes.len()) as u16;
         let place = (((u64::from(position) * 1_000) >> 32) as u16).min(1_000 - left).max(free);
         nodes.push(RingNode { node, place, successor });
         free = place + 1;
@@ -85,7 +90,8 @@ fn placed(cards: &[(u32, NodeId, Option<NodeId>)]) -> Vec<RingNode> {
 fn add_keys(ring: &mut HashRing, field: &Field, size: Size, names: &Names) -> Result<(), Mistake> {
     for key in field.get("keys").present_items(r#"[{ at: 10, node: "n1" }]"#)?.iter().take(KEYS_MAX) {
         key.check_object(&["at", "node", "marked"], r#"{ at: 10, node: "n1" }"#)?;
-        let (position, holder) = (size.position(&key.get("at"))?, names.one(&key.get("node"))?);
+        let position = size.position(&key.get("at"))?;
+        let holder = names.one(&key.get("node"))?;
         ring.stored_keys.push(StoredKey { position, holder, is_marked: key.has("marked") });
     }
     for key in field.get("lookups").present_items(r#"[{ at: 54, text: "key 54" }]"#)?.iter().take(LOOKUPS_MAX)
@@ -99,8 +105,8 @@ fn add_keys(ring: &mut HashRing, field: &Field, size: Size, names: &Names) -> Re
 pub fn finger_table(field: &Field) -> Result<FingerTable, Mistake> {
     const EXAMPLE: &str = r#"{ start: 9, node: "n2" }"#;
     field.check_object(&["title", "rows", "note"], r#"{ title: "n1", rows: [{ start: 9, node: "n2" }] }"#)?;
-    let (title, remark) =
-        (field.get("title").text(NAME_CHARS_MAX), parts::words(&field.get("note"), TEXT_CHARS_MAX)?);
+    let title = field.get("title").text(NAME_CHARS_MAX);
+    let remark = parts::words(&field.get("note"), TEXT_CHARS_MAX)?;
     let mut table = FingerTable { title, remark, ..FingerTable::default() };
     let rows = field.get("rows").present_items(&format!("[{EXAMPLE}]"))?;
     for (nth, row) in rows.iter().take(FingerTable::ROWS as usize).enumerate() {

@@ -22,8 +22,10 @@ const DEPTH_MAX: u64 = 100;
 
 /// Reads the times `from` and `until`, in µs.
 fn times(field: &Field) -> Result<(Micros, Option<Micros>), Mistake> {
-    let (from, until) = (field.get("from"), field.get("until"));
-    let (start, end) = (from.time()?, until.optional_time()?);
+    let from = field.get("from");
+    let until = field.get("until");
+    let start = from.time()?;
+    let end = until.optional_time()?;
     if end.is_some_and(|end| end < start) {
         return Err(Mistake::new("picture-order", &[until.path(), from.path()]));
     }
@@ -45,8 +47,10 @@ pub fn history(
     } else {
         for bar in last(field.present_items(&format!("[{EXAMPLE}]"))?, BARS_MAX) {
             bar.check_object(&["node", "from", "until", "text", "note", "colour", "color"], EXAMPLE)?;
-            let (client, (from, to)) = (names.one(&bar.get("node"))?, times(&bar)?);
-            let (text, hue) = (bar.get("text").text(NAME_CHARS_MAX), parts::colour(&bar)?.or(Some(READ)));
+            let client = names.one(&bar.get("node"))?;
+            let (from, to) = times(&bar)?;
+            let text = bar.get("text").text(NAME_CHARS_MAX);
+            let hue = parts::colour(&bar)?.or(Some(READ));
             let remark = parts::words(&bar.get("note"), NAME_CHARS_MAX)?;
             bars.push(OperationBar { client, from, to, text, hue: hue.filter(|hue| *hue > 0), remark });
         }
@@ -87,7 +91,8 @@ fn recorded(operation: &Operation) -> OperationBar {
 pub fn spans(field: &Field, names: &Names) -> Result<SpanWaterfall, Mistake> {
     const EXAMPLE: &str = r#"{ node: "n1", from: 10, until: 40, depth: 0 }"#;
     let spans = field.present_items(&format!("[{EXAMPLE}]"))?;
-    let (spans, mut latest) = (&spans[..spans.len().min(SPANS_MAX)], 0);
+    let spans = &spans[..spans.len().min(SPANS_MAX)];
+    let mut latest = 0;
     for span in spans {
         span.check_object(&["node", "from", "until", "depth", "tone"], EXAMPLE)?;
         latest = times(span).map(|(from, to)| to.unwrap_or(from))?.max(latest);

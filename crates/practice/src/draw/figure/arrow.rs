@@ -27,7 +27,8 @@ impl Arrow {
     /// the right, in px.
     pub fn new(from: Point, to: Point, gap: f64, bends: (f64, f64)) -> Self {
         let third = from.distance(to) / 3.0;
-        let (first, second) = (offset(from, to, third, bends.0), offset(from, to, 2.0 * third, bends.1));
+        let first = offset(from, to, third, bends.0);
+        let second = offset(from, to, 2.0 * third, bends.1);
         Arrow([offset(from, first, gap, 0.0), first, second, offset(to, second, gap, 0.0)])
     }
 
@@ -45,7 +46,8 @@ impl Arrow {
             }
             let arrow = Arrow::new(from, to, gap, bends);
             if score(&arrow) > highest {
-                (best, highest) = (arrow, score(&arrow));
+                best = arrow;
+                highest = score(&arrow);
             }
         }
         best
@@ -58,7 +60,8 @@ impl Arrow {
     }
 
     pub fn draw(&self, out: &mut Shapes) {
-        let ([from, first, second, to], mut shapes) = (self.0, Shapes::default());
+        let [from, first, second, to] = self.0;
+        let mut shapes = Shapes::default();
         let shaft = Route::Curve([from, first, second, offset(to, second, HEAD - 1.0, 0.0)]);
         shapes.path(shaft.path(), ("shaft", ""));
         shapes.arrowhead(second, to, (HEAD, 4.0), ("head", ""));

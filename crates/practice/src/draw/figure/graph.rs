@@ -10,7 +10,8 @@ const SIDE: f64 = 200.0;
 const RADIUS: f64 = 20.0;
 
 pub fn draw(out: &mut Shapes, graph: &Graph, marks: &Marks) -> Point {
-    let (count, size) = (graph.nodes.len() as f64, Point::new(SIDE, SIDE));
+    let count = graph.nodes.len() as f64;
+    let size = Point::new(SIDE, SIDE);
     let at = |node| size * 0.5 + Point::clockwise((node as f64 - 0.5) / count) * (SIDE / 2.0 - RADIUS - 3.0);
     for &(from, to) in &graph.arrows {
         let bend = if graph.arrows.contains(&(to, from)) { 12.0 } else { 0.0 };

@@ -25,7 +25,8 @@ pub fn tick_at(history: &History, width: f64, (x, y): (f64, f64)) -> f64 {
 }
 
 fn axes(history: &History, width: f64) -> Axes {
-    let (lanes, length) = (history.clients.len(), f64::from(history.ticks) + 0.5);
+    let lanes = history.clients.len();
+    let length = f64::from(history.ticks) + 0.5;
     let step = Axes::widest_step(width, length).min(36.0);
     let is_tall = step < STEP_MIN;
     let (step, pitch) =
@@ -34,7 +35,9 @@ fn axes(history: &History, width: f64) -> Axes {
 }
 
 pub fn draw(out: &mut Shapes, history: &History, marks: &Marks, width: f64) -> Point {
-    let (axes, top, mut shapes) = (axes(history, width), top(history), Shapes::default());
+    let axes = axes(history, width);
+    let top = top(history);
+    let mut shapes = Shapes::default();
     let edge = axes.pitch / 2.0;
     for tick in 0..=history.ticks {
         let at = |lane, aside| axes.point(tick.into(), lane, aside);
@@ -53,7 +56,8 @@ pub fn draw(out: &mut Shapes, history: &History, marks: &Marks, width: f64) -> P
 }
 
 fn bar_shapes(bar: &Bar, axes: &Axes, marks: &Marks) -> Shapes {
-    let (lanes, mut out) = (&axes.lanes, Shapes::default());
+    let lanes = &axes.lanes;
+    let mut out = Shapes::default();
     let [start, end] = [bar.start, bar.end].map(|tick| axes.point(tick.into(), bar.client, 0.0));
     let thickness = axes.pitch - if lanes.is_tall { 4.0 } else { 16.0 };
     let rect = lanes.bar((lanes.along(start), lanes.along(end)), lanes.across(end), thickness);

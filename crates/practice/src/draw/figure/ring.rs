@@ -20,7 +20,9 @@ pub fn draw(out: &mut Shapes, ring: &Ring, marks: &Marks) -> Point {
     {
         for (name, position) in all {
             let turn = f64::from(*position) / f64::from(ring.size);
-            let (foot, middle, mut shapes) = (at(turn, 0.0), at(turn, outwards), Shapes::default());
+            let foot = at(turn, 0.0);
+            let middle = at(turn, outwards);
+            let mut shapes = Shapes::default();
             shapes.line(foot, middle, ("stalk", ""));
             shapes.circle(foot, 3.0, ("foot", ""));
             shapes.circle(middle, radius, ("shape", ""));

@@ -18,8 +18,8 @@ const NOTE_DISTANCE: f64 = 32.0;
 const LINE: f64 = 14.0;
 
 fn axes(diagram: &SpaceTime, width: f64) -> Axes {
-    let (lanes, length) =
-        (diagram.lanes.len(), f64::from(diagram.events.last().map_or(1, |event| event.column + 1)) + 0.3);
+    let lanes = diagram.lanes.len();
+    let length = f64::from(diagram.events.last().map_or(1, |event| event.column + 1)) + 0.3;
     let step = Axes::widest_step(width, length).min(76.0);
     if step >= STEP_MIN {
         return Axes::new(false, (length, step), (lanes, 92.0), [0.0; 2]);
@@ -43,7 +43,8 @@ fn arrows(diagram: &SpaceTime, axes: &Axes) -> Vec<(Arrow, Vec<Point>)> {
     };
     let notes: Vec<Point> = diagram.events.iter().enumerate().filter_map(note).collect();
     let arrow = |(from, to): &(usize, usize)| {
-        let (from, to) = (places[*from], places[*to]);
+        let from = places[*from];
+        let to = places[*to];
         let others: Vec<Point> = places.iter().copied().filter(|other| ![from, to].contains(other)).collect();
         (Arrow::around(from, to, RADIUS + 1.0, [&others, &notes], RADIUS + 10.0), others)
     };
@@ -51,7 +52,8 @@ fn arrows(diagram: &SpaceTime, axes: &Axes) -> Vec<(Arrow, Vec<Point>)> {
 }
 
 pub fn draw(out: &mut Shapes, diagram: &SpaceTime, marks: &Marks, width: f64) -> Point {
-    let (axes, mut lanes) = (axes(diagram, width), Shapes::default());
+    let axes = axes(diagram, width);
+    let mut lanes = Shapes::default();
     axes.draw_names(out, &diagram.lanes);
     for across in axes.lanes.shown() {
         axes.lanes.draw_plain(&mut lanes, across, ["shaft", "head"]);
@@ -86,7 +88,8 @@ fn notes(out: &mut Shapes, event: &Event, is_before: bool, marks: &Marks, axes: 
     } else {
         ("note written", written)
     };
-    let (Point { x, y }, height) = (place(event, axes), (lines.len() as f64 - 1.0) * LINE);
+    let Point { x, y } = place(event, axes);
+    let height = (lines.len() as f64 - 1.0) * LINE;
     let (side, x, top) = match (axes.lanes.is_tall, is_before) {
         (true, true) => ("to-left", x - RADIUS - 5.0, y - height / 2.0),
         (true, false) => ("to-right", x + RADIUS + 5.0, y - height / 2.0),

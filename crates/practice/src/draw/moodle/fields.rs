@@ -59,7 +59,8 @@ pub fn render(part: &Part, level: Level, peers: Peers, weight: u32) -> String {
 }
 
 fn numbers(Part { form, accepted, .. }: &Part, peers: Peers, weight: u32) -> String {
-    let (labels, mut accepted) = (blanks(form), accepted.clone());
+    let labels = blanks(form);
+    let mut accepted = accepted.clone();
     let mut instruction = String::new();
     if labels.len() > 1 && !peers.have_one_answer {
         accepted.sort();

@@ -30,7 +30,8 @@ pub fn blocking_crashes(crash: &Crash, wanted: u32) -> Part {
         ),
         t!("Once they're down, every running bank is in doubt and therefore blocked.").to_owned(),
     ];
-    let (accepted, crash) = (form.answers().filter(blocks).collect(), crash.clone());
+    let accepted = form.answers().filter(blocks).collect();
+    let crash = crash.clone();
     Part {
         question: tn!(
             wanted.into(),
@@ -44,7 +45,8 @@ pub fn blocking_crashes(crash: &Crash, wanted: u32) -> Part {
         reasoning,
         judge: Rc::new(move |answer| {
             let down = selected(&crash.banks, answer);
-            let (running, aftermath) = (except(&crash.banks, &down), crash.then(crashes(&down)));
+            let running = except(&crash.banks, &down);
+            let aftermath = crash.then(crashes(&down));
             let blocked = aftermath.count(&running, Fate::Blocked);
             let mut sentences = Vec::from_iter(rule::terminate(crash.protocol, &running).map(|(_, why)| why));
             if blocked != wanted {
@@ -80,7 +82,8 @@ pub fn splitting_partition(crash: &Crash, down: &Bank, wanted: u32) -> Option<Pa
         t!("{bank} is down, so its PRE-COMMIT doesn't count.", bank = down),
     ];
     reasoning.extend(reasons(&sides(&running, accepted.first()?)));
-    let (crash, down) = (crash.clone(), down.clone());
+    let crash = crash.clone();
+    let down = down.clone();
     Some(Part {
         question: t!(
             "In 3PC, suppose that {bank} crashes as well. Find a network partition of the running banks \

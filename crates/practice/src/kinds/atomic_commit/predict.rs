@@ -16,7 +16,8 @@ const RECORDS: [Record; 3] = [Record::Commit, Record::Abort, Record::Start];
 
 pub fn blocked_banks(crash: &Crash, restarted: Vec<Bank>) -> Part {
     let restarts = restarted.iter().map(|bank| restart(bank.node));
-    let (banks, aftermath) = (crash.banks.clone(), crash.then(crashes(&restarted).chain(restarts)));
+    let banks = crash.banks.clone();
+    let aftermath = crash.then(crashes(&restarted).chain(restarts));
     let (in_doubt, free): (Vec<Bank>, Vec<Bank>) =
         banks.iter().cloned().partition(|bank| bank.state == State::Uncertain);
     let summary = t!(
@@ -75,7 +76,8 @@ pub fn possible_records(lab: &'static Lab, crash: &Crash) -> Part {
     let rulings = RECORDS.map(|record| rule::can_have_logged(record, &crash.banks));
     let mut reasoning: Vec<String> = rulings.iter().map(|(_, reason)| reason.clone()).collect();
     reasoning.dedup();
-    let (crash, states) = (crash.clone(), crash.states());
+    let states = crash.states();
+    let crash = crash.clone();
     let witnesses = RECORDS.map(|record| {
         let attempt = Crash::attempt(lab, crash.protocol, &states, record);
         (attempt.record() == record && attempt.states() == states).then_some(attempt)
@@ -154,9 +156,10 @@ pub fn after_partition(crash: &Crash, side: Vec<Bank>) -> Option<Part> {
     let banks = crash.banks.clone();
     let rest = except(&banks, &side);
     let sides = [side, rest];
-    let [(one, why_one), (other, why_other)] =
-        [rule::terminate(crash.protocol, &sides[0])?, rule::terminate(crash.protocol, &sides[1])?];
-    let (reasons, aftermath) = ([why_one, why_other], crash.then(partition(&sides)));
+    let (one, why_one) = rule::terminate(crash.protocol, &sides[0])?;
+    let (other, why_other) = rule::terminate(crash.protocol, &sides[1])?;
+    let reasons = [why_one, why_other];
+    let aftermath = crash.then(partition(&sides));
     let premise =
         t!("Each side decides on its own, because it assumes that the other has crashed.").to_owned();
     Some(Part {

@@ -69,7 +69,8 @@ pub enum Record {
 /// only each other.
 pub fn terminate(protocol: Protocol, group: &[Bank]) -> Option<(Fate, String)> {
     let Bank { name: bank, state, .. } = group.iter().min_by_key(|bank| bank.state)?;
-    let (count, banks) = (group.len() as u64, list(group));
+    let count = group.len() as u64;
+    let banks = list(group);
     Some(match state {
         State::Committed => {
             (Fate::Commits, t!("{bank} has received COMMIT, so every bank that can reach it commits.", bank))

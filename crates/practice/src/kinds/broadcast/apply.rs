@@ -15,10 +15,13 @@ use netsplit_text::t;
 use netsplit_time::broadcast::Order;
 
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
-    let (chat, member) = (Chat::random(lab, &MEMBERS, 5, dice)?, dice.pick(&MEMBERS)?);
-    let (causal, mut received) = (chat.causal(), chat.messages());
+    let chat = Chat::random(lab, &MEMBERS, 5, dice)?;
+    let member = dice.pick(&MEMBERS)?;
+    let causal = chat.causal();
+    let mut received = chat.messages();
     received.retain(|message| message.sender != member);
-    let (held, stamped) = (&causal.held[member], causal.timestamps.last()?.0);
+    let held = &causal.held[member];
+    let stamped = causal.timestamps.last()?.0;
     let has_foreign_cause =
         |message: &Message| causal.timestamp(*message).iter().sum::<u32>() > message.number;
     let mut agreed = chat.messages();
@@ -31,7 +34,8 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     {
         return None;
     }
-    let (played, name) = (chat.clone(), NAMES[member]);
+    let played = chat.clone();
+    let name = NAMES[member];
     let holds = Question::new(
         1,
         t!(
@@ -110,7 +114,8 @@ fn timestamp(chat: &Chat, message: Message) -> Part {
             timestamp = vector_text(vector)
         )
     };
-    let (causal, played) = (chat.causal(), chat.clone());
+    let causal = chat.causal();
+    let played = chat.clone();
     let key = causal.timestamp(message);
     let delivered = causal.delivered[message.sender][..key.iter().sum::<u32>() as usize].to_vec();
     let question = t!("In causal broadcast, which vector timestamp does {message} carry?", message);
@@ -130,15 +135,18 @@ fn timestamp(chat: &Chat, message: Message) -> Part {
 }
 
 fn delivery_order(question: Question, chat: &Chat, member: usize, order: Order, key: &[Message]) -> Part {
-    let (messages, played) = (chat.messages(), chat.clone());
+    let messages = chat.messages();
+    let played = chat.clone();
     let key = key.iter().flat_map(|message| answer(&messages, &[*message])).collect();
     question.exactly(Form::Order(names(&messages)), key, move || {
-        let (run, causal) = (played.play(order), played.causal());
+        let run = played.play(order);
+        let causal = played.causal();
         let ids = if let Order::Agreed = order { &["broadcast.delivers-in-place"] } else { DELIVERIES };
         let finding = |(place, record): (u32, &StoryRecord)| {
             let index = messages.iter().position(|message| message.is_in(&record.line.args[1]));
             let index = index.expect("the line names a message");
-            let (message, member) = (messages[index], NAMES[member]);
+            let message = messages[index];
+            let member = NAMES[member];
             let explanation = if let Order::Agreed = order {
                 let priority = record.line.args[2].display_text(&[]);
                 t!(

@@ -64,7 +64,8 @@ impl Causal {
 
     /// Explains whether a member holds a message back.
     pub fn explain_arrival(&self, member: usize, message: Message, is_held: bool) -> String {
-        let (member, timestamp) = (NAMES[member], vector_text(&self.timestamp(message)));
+        let member = NAMES[member];
+        let timestamp = vector_text(&self.timestamp(message));
         if is_held {
             t!(
                 "When {message} arrives with the timestamp {timestamp}, {member} hasn't delivered all the \
@@ -95,7 +96,8 @@ pub struct Chat {
 impl Chat {
     /// Lets `members` broadcast `count` messages to each other.
     pub fn random(lab: &'static Lab, members: &[usize], count: usize, dice: &mut Dice) -> Option<Self> {
-        let (mut chat, mut pending) = (Chat { lab, events: Vec::new() }, Vec::new());
+        let mut chat = Chat { lab, events: Vec::new() };
+        let mut pending = Vec::new();
         while chat.messages().len() < count || !pending.is_empty() {
             let sent = chat.messages();
             if sent.len() < count && (pending.is_empty() || dice.chance(50)) {
@@ -125,7 +127,8 @@ impl Chat {
     }
 
     pub fn causal(&self) -> Causal {
-        let (mut state, mut queues) = (Causal::default(), <[Vec<Message>; 3]>::default());
+        let mut state = Causal::default();
+        let mut queues = <[Vec<Message>; 3]>::default();
         for &(member, message) in &self.events {
             if member == message.sender {
                 state.delivered[member].push(message);
@@ -192,7 +195,8 @@ impl Chat {
 
     /// Observes whether a member holds each of `messages` back under causal broadcast.
     pub fn observe_arrivals(&self, member: usize, messages: &[Message]) -> Vec<Finding<bool>> {
-        let (run, causal) = (self.play(Order::Causal), self.causal());
+        let run = self.play(Order::Causal);
+        let causal = self.causal();
         let finding = |message: &Message| {
             let record = line_about(&run, member, *message, &["broadcast.delivers", "broadcast.holds-back"]);
             let is_held = record.line.id == "broadcast.holds-back";

@@ -49,7 +49,8 @@ impl Arrivals {
 
     fn holding_back(&self, wanted: Vec<Message>) -> Option<Part> {
         let accepted = self.solutions(|order| self.held(order) == wanted)?;
-        let (causal, this) = (self.chat.causal(), self.clone());
+        let causal = self.chat.causal();
+        let this = self.clone();
         let reasoning = selected(&self.options, &accepted[0])
             .into_iter()
             .map(|message| causal.explain_arrival(self.listener, message, wanted.contains(&message)));
@@ -74,7 +75,8 @@ impl Arrivals {
             MEMBERS.iter().all(|sender| messages.iter().filter(|it| it.sender == *sender).is_sorted())
         };
         let accepted = self.solutions(|order| is_fifo(order) && !self.held(order).is_empty())?;
-        let (causal, this) = (self.with(&accepted[0]).causal(), self.clone());
+        let causal = self.with(&accepted[0]).causal();
+        let this = self.clone();
         let early = causal.held[self.listener][0];
         let reasoning = [
             t!("Keep each sender's messages in order, but let a message arrive before one of its causes from \

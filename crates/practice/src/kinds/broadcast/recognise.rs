@@ -11,7 +11,9 @@ use netsplit_time::broadcast::Order;
 
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let chat = Chat::random(lab, &MEMBERS, 4, dice)?;
-    let (fifo, causal, total) = (violators(&chat, false), violators(&chat, true), disputed(&chat));
+    let fifo = violators(&chat, false);
+    let causal = violators(&chat, true);
+    let total = disputed(&chat);
     // Vary whether any member violates FIFO order, but always let causal order make a difference.
     let is_dull = fifo.model_answer().is_empty() && dice.chance(70);
     if is_dull || fifo.accepted == causal.accepted || total.model_answer().len() > 4 {
@@ -69,7 +71,8 @@ fn violators(chat: &Chat, is_causal: bool) -> Part {
     } else {
         (1, t!("Which members violate FIFO order?"))
     };
-    let (key, played) = (select(&MEMBERS, |member| violation(*member).is_some()), chat.clone());
+    let key = select(&MEMBERS, |member| violation(*member).is_some());
+    let played = chat.clone();
     Question::new(points, question, MEMBERS.map(explain)).many(names(NAMES), key, move || {
         let run = played.play(Order::Unordered);
         MEMBERS.map(|member| observe_violation(&run, member, is_causal)).into()
@@ -95,14 +98,15 @@ fn compare((one, other): (Message, Message), is_in_order: [bool; 3]) -> (bool, S
 }
 
 fn disputed(chat: &Chat) -> Part {
-    let (mut pairs, played) = (pairs(chat), chat.clone());
+    let mut pairs = pairs(chat);
+    let played = chat.clone();
     pairs.retain(|(one, other)| one < other);
     let by_table = |&(one, other): &(Message, Message)| {
         compare((one, other), MEMBERS.map(|member| delivers_before(chat, member, one, other)))
     };
     let options = pairs.iter().map(|(one, other)| format!("({one}, {other})")).collect();
-    let (key, reasoning) =
-        (select(&pairs, |pair| by_table(pair).0), pairs.iter().map(|pair| by_table(pair).1));
+    let key = select(&pairs, |pair| by_table(pair).0);
+    let reasoning = pairs.iter().map(|pair| by_table(pair).1);
     Question::new(1, t!("For which pairs of messages is total order violated?"), reasoning).many(
         options,
         key,

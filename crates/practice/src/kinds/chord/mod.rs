@@ -52,7 +52,8 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 }
 
 fn exercise(overlay: &Overlay, level: Level, dice: &mut Dice) -> Option<Exercise> {
-    let (ring, spares) = (overlay.ring(), overlay.spares());
+    let ring = overlay.ring();
+    let spares = overlay.spares();
     let key = dice.pick(&except(&(0..SIZE).collect::<Vec<_>>(), &ring.with(&spares).0))?;
     let node = dice.pick(&ring.0)?;
     let parts = match level {
@@ -88,7 +89,8 @@ fn exercise(overlay: &Overlay, level: Level, dice: &mut Dice) -> Option<Exercise
 }
 
 fn owner(overlay: &Overlay, origin: u32, key: u32) -> Part {
-    let (overlay, ring) = (overlay.clone(), overlay.ring());
+    let ring = overlay.ring();
+    let overlay = overlay.clone();
     let index = |ring: &Ring, node| ring.0.partition_point(|other| *other < node) as u32;
     let owner = ring.successor(key);
     let text = t!("Which node does key {key} belong to?", key);
@@ -100,7 +102,8 @@ fn owner(overlay: &Overlay, origin: u32, key: u32) -> Part {
 }
 
 fn fingers(overlay: &Overlay, node: u32, points: u32) -> Option<Part> {
-    let (overlay, fingers) = (overlay.clone(), overlay.ring().fingers(node));
+    let fingers = overlay.ring().fingers(node);
+    let overlay = overlay.clone();
     let has_variety = fingers.windows(2).filter(|pair| pair[0] != pair[1]).count() >= 2;
     let question = has_variety.then(|| Question::new(points, t!("Fill in the finger table of {node}. For each finger, give the identifier of the node that it \
              points to.", node = name(node)), (1..).zip(&fingers).map(|(finger, target)| entry(node, finger, *target))))?;
@@ -113,8 +116,10 @@ fn working(path: &[u32], key: u32) -> Vec<String> {
 }
 
 fn path(overlay: &Overlay, origin: u32, key: u32) -> Option<Part> {
-    let (overlay, ring) = (overlay.clone(), overlay.ring());
-    let (path, others) = (ring.path(origin, key), except(&ring.0, &[origin]));
+    let ring = overlay.ring();
+    let overlay = overlay.clone();
+    let path = ring.path(origin, key);
+    let others = except(&ring.0, &[origin]);
     let question = (path.len() > 2).then(|| {
         Question::new(
             2,
@@ -143,7 +148,8 @@ fn changes(ring: &Ring, newcomers: &[u32]) -> Vec<String> {
 }
 
 fn join(overlay: &Overlay, newcomer: u32) -> Option<Part> {
-    let (overlay, ring) = (overlay.clone(), overlay.ring());
+    let ring = overlay.ring();
+    let overlay = overlay.clone();
     let affected = ring.affected(&[newcomer]);
     let question = (affected.len() > 1).then(|| Question::new(2, t!(
             "A new node, {node}, joins the ring. Once all fingers are up to date, which of the old nodes' \
@@ -158,7 +164,8 @@ fn join(overlay: &Overlay, newcomer: u32) -> Option<Part> {
 }
 
 fn longest(overlay: &Overlay, key: u32) -> Option<Part> {
-    let (overlay, ring) = (overlay.clone(), overlay.ring());
+    let ring = overlay.ring();
+    let overlay = overlay.clone();
     let most = ring.0.iter().map(|node| ring.path(*node, key).len()).max()?;
     let origins = select(&ring.0, |node| ring.path(*node, key).len() == most);
     // The key's successor is the obvious guess, because its lookup has the furthest to go.
@@ -186,7 +193,9 @@ fn longest(overlay: &Overlay, key: u32) -> Option<Part> {
 
 /// Asks for newcomers that change the same finger tables as the `example` nodes do.
 fn newcomers(overlay: &Overlay, example: &[u32]) -> Option<Part> {
-    let (overlay, ring, spares) = (overlay.clone(), overlay.ring(), overlay.spares());
+    let ring = overlay.ring();
+    let spares = overlay.spares();
+    let overlay = overlay.clone();
     let wanted = ring.affected(example);
     let solutions: Vec<_> = subsets(&spares).into_iter().filter(|set| ring.affected(set) == wanted).collect();
     if solutions.len() > 3 || solutions[0].len() < 2 || wanted.len() == ring.0.len() {

@@ -79,7 +79,8 @@ impl Overlay {
         else {
             unreachable!("a lookup on an intact ring finds a node")
         };
-        let (mut path, mut fingers) = (Vec::new(), Vec::new());
+        let mut path = Vec::new();
+        let mut fingers = Vec::new();
         for figure in run.world().picture().into_iter().flat_map(|picture| picture.figures) {
             match figure {
                 Figure::HashRing(ring) => path.extend(ring.path.iter().map(|node| self.ids[node.index()])),
@@ -106,7 +107,8 @@ impl Overlay {
     /// Compares a node's finger table with the one that it has in `after`. Returns whether the table has
     /// changed, an explanation, and a run that shows the new table.
     pub fn compare(&self, after: &Overlay, node: u32) -> (bool, String, Run) {
-        let (old, new) = (self.inspect(node).fingers, after.inspect(node));
+        let old = self.inspect(node).fingers;
+        let new = after.inspect(node);
         (first_change(&old, &new.fingers).is_some(), change(node, &old, &new.fingers), new.run)
     }
 }

@@ -91,7 +91,8 @@ fn signed(number: i32) -> String {
 }
 
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
-    let (start, faulty) = (100 * dice.number(10..=40), dice.pick(&OTHERS)?);
+    let start = 100 * dice.number(10..=40);
+    let faulty = dice.pick(&OTHERS)?;
     let mut round = Round { lab, start, offsets: [0; 5], delays: [0; 5] };
     for other in OTHERS {
         round.delays[other] = dice.number(4..=30);

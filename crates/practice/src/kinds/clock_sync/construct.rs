@@ -37,8 +37,10 @@ fn play(pair: Pair, request_delay: u32, reply_delay: u32) -> Run {
 
 fn asymmetry(pair: Pair, dice: &mut Dice) -> Part {
     let Exchange { request_delay, reply_delay, .. } = Exchange::random(0, pair.minimum_delay, dice);
-    let (trip, ahead) = (request_delay + reply_delay, (request_delay as i32 - reply_delay as i32) / 2);
-    let (half, error) = (trip / 2, ahead.unsigned_abs());
+    let trip = request_delay + reply_delay;
+    let ahead = (request_delay as i32 - reply_delay as i32) / 2;
+    let half = trip / 2;
+    let error = ahead.unsigned_abs();
     let question = if ahead > 0 {
         t!(
             "Choose the two delays so that the round trip takes {trip} ms and the computer sets its clock \
@@ -68,7 +70,9 @@ fn asymmetry(pair: Pair, dice: &mut Dice) -> Part {
     ];
     let form = boxes([t!("Request's delay in ms"), t!("Reply's delay in ms")], 1..=199);
     Question::new(2, question, reasoning).construction(form, vec![vec![request_delay, reply_delay]], move |answer| {
-        let (run, sum, reply) = (play(pair, answer[0], answer[1]), answer[0] + answer[1], answer[1]);
+        let run = play(pair, answer[0], answer[1]);
+        let sum = answer[0] + answer[1];
+        let reply = answer[1];
         let found = correction(&run, COMPUTER);
         let error = found.unsigned_abs();
         let explanation = match found {
@@ -117,7 +121,8 @@ fn slowest_round_trip(pair: Pair, limit: u32) -> Part {
     )
     .extreme(Extreme::Largest, boxes([t!("Round trip in ms")], 2 * minimum..=199), key, move |trip| {
         let run = play(pair, trip / 2, trip - trip / 2);
-        let (is_within, bound) = (error_bound(&run) <= micros(limit), FormattedMs(error_bound(&run)));
+        let is_within = error_bound(&run) <= micros(limit);
+        let bound = FormattedMs(error_bound(&run));
         let explanation = if is_within {
             t!(
                 "A round trip of {trip} ms gives an error bound of {bound}, which is within the \
@@ -151,8 +156,11 @@ impl Clocks {
     /// Asks how long one clock stays close to the true time, or two clocks stay close to each other.
     fn interval(self, count: u32, dice: &mut Dice) -> Option<Part> {
         let Clocks { error, drift, .. } = self;
-        let (initial, rate, margin) = (count * error, count * drift, dice.number(4..=30));
-        let (limit, seconds) = (initial + margin, 1_000 * margin / rate);
+        let initial = count * error;
+        let rate = count * drift;
+        let margin = dice.number(4..=30);
+        let limit = initial + margin;
+        let seconds = 1_000 * margin / rate;
         if !(1_000 * margin).is_multiple_of(rate) || !(10..=200).contains(&seconds) {
             return None;
         }
@@ -213,7 +221,8 @@ impl Clocks {
         let corrections = lines(&run, &["clock-sync.runs-slower", "clock-sync.sets-forward"]);
         let size = |value: &Value| if let Value::Time(size) = value { *size } else { 0 };
         let total = corrections.map(|record| size(&record.line.args[1])).sum();
-        let (is_within, difference) = (total <= micros(limit), FormattedMs(total));
+        let is_within = total <= micros(limit);
+        let difference = FormattedMs(total);
         let explanation = if is_within {
             t!(
                 "After {seconds} s, the difference is at most {difference}, which is within the limit.",

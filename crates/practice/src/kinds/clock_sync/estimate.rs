@@ -82,7 +82,8 @@ impl Requests {
                 time
             )
         };
-        let (server, trip) = (self.pair.timestamps(self.exchanges[self.best])[1], self.trips[self.best]);
+        let server = self.pair.timestamps(self.exchanges[self.best])[1];
+        let trip = self.trips[self.best];
         let key = server + trip / 2;
         let question =
             t!("The computer uses that request. What is its estimate of the server's time at the \
@@ -97,7 +98,8 @@ impl Requests {
     }
 
     fn bound(self) -> Part {
-        let (trip, minimum) = (self.trips[self.best], self.pair.minimum_delay);
+        let trip = self.trips[self.best];
+        let minimum = self.pair.minimum_delay;
         let explain = move |trip: u32, bound: u32| {
             t!(
                 "The error is at most half the round trip minus the minimum delay: {trip} / 2 − {minimum} = \
@@ -158,7 +160,8 @@ pub fn ntp(lab: &'static Lab, dice: &mut Dice) -> Exercise {
     let pair = Pair { lab, behind, minimum_delay: 0, processing: dice.number(5..=60) };
     let exchange = Exchange::random(1_000, 10, dice);
     let [t1, t2, t3, t4] = pair.timestamps(exchange);
-    let (delay, offset) = ((t4 - t1) - (t3 - t2), (t2 - t1).midpoint(t3 - t4));
+    let delay = (t4 - t1) - (t3 - t2);
+    let offset = (t2 - t1).midpoint(t3 - t4);
     let working = move |delay: u32, offset: u32| {
         [
             t!("The delay is δ = ({t4} − {t1}) − ({t3} − {t2}) = {delay} ms.", t1, t2, t3, t4, delay),
@@ -180,7 +183,8 @@ pub fn ntp(lab: &'static Lab, dice: &mut Dice) -> Exercise {
             high
         )
     };
-    let (low, high) = (offset - delay / 2, offset + delay / 2);
+    let low = offset - delay / 2;
+    let high = offset + delay / 2;
     let parts =
         vec![
         Question::new(
@@ -207,8 +211,10 @@ pub fn ntp(lab: &'static Lab, dice: &mut Dice) -> Exercise {
             vec![low, high],
             move || {
                 let run = &pair.play(&[exchange])[0];
-                let (offset, bound) = (correction(run, COMPUTER).unsigned_abs(), whole_error_bound(run));
-                let (low, high) = (offset - bound, offset + bound);
+                let offset = correction(run, COMPUTER).unsigned_abs();
+                let bound = whole_error_bound(run);
+                let low = offset - bound;
+                let high = offset + bound;
                 [low, high].map(|value| Finding::now(run, value, between(low, high))).into()
             },
         ),

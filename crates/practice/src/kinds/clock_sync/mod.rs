@@ -44,7 +44,8 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     match level {
         Level::Recognise => estimate::cristian(labs[0], dice),
         Level::Apply => {
-            let (mut exercise, second) = (estimate::ntp(labs[0], dice), berkeley::exercise(labs[0], dice)?);
+            let mut exercise = estimate::ntp(labs[0], dice);
+            let second = berkeley::exercise(labs[0], dice)?;
             exercise.setting.extend(second.setting);
             exercise.figures.extend(second.figures);
             exercise.parts.extend(second.parts);

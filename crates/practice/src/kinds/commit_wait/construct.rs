@@ -15,7 +15,8 @@ use netsplit_transactions::spanner::param;
 const PICKED: u32 = 200;
 
 pub fn questions(lab: &'static Lab, dice: &mut Dice) -> Option<(String, Vec<Part>)> {
-    let (epsilon, delay) = (dice.number(6..=15), dice.number(1..=4));
+    let epsilon = dice.number(6..=15);
+    let delay = dice.number(1..=4);
     let fast = dice.number(2..=epsilon - 1);
     let system = System { lab, epsilon, delay, errors: [fast as i32, 0, 0, 0] };
     let parts = vec![without_wait(system, dice)?, broken_clock(system, dice), polling(lab, dice)?];
@@ -42,7 +43,8 @@ fn observe(mut system: System, has_wait: bool, slow: u32, gap: u32) -> Finding<b
     let acknowledged = wait_for(&mut run, &["spanner.committed"]);
     advance_to(&mut run, (acknowledged.when.at / MS) as u32 + gap);
     command(&mut run, BOB, "read", &[]);
-    let (s, read) = (timestamp_in(&acknowledged, 1), timestamp_in(&wait_for(&mut run, &["spanner.sees"]), 3));
+    let s = timestamp_in(&acknowledged, 1);
+    let read = timestamp_in(&wait_for(&mut run, &["spanner.sees"]), 3);
     let is_violated = run.world().verdicts()[0].violation.is_some();
     let explanation = if is_violated {
         t!(
@@ -69,13 +71,15 @@ fn observe(mut system: System, has_wait: bool, slow: u32, gap: u32) -> Finding<b
 
 /// Returns s, and the step of the solution that calculates it.
 fn commit_timestamp(system: System) -> (u32, String) {
-    let (fast, epsilon) = (system.errors[SHARD_A].unsigned_abs(), system.epsilon);
+    let fast = system.errors[SHARD_A].unsigned_abs();
+    let epsilon = system.epsilon;
     let s = PICKED + fast + epsilon;
     (s, t!("Shard A picks s = {picked} + {fast} + {epsilon} = {s}.", picked = PICKED, fast, epsilon, s))
 }
 
 fn without_wait(system: System, dice: &mut Dice) -> Option<Part> {
-    let (slow, (s, picks)) = (dice.number(2..=system.epsilon - 1), commit_timestamp(system));
+    let slow = dice.number(2..=system.epsilon - 1);
+    let (s, picks) = commit_timestamp(system);
     let arrival = PICKED + system.delay;
     let first = arrival - slow + system.epsilon;
     let key = s.checked_sub(first).filter(|gap| *gap >= 2)?;
@@ -105,7 +109,8 @@ fn without_wait(system: System, dice: &mut Dice) -> Option<Part> {
 }
 
 fn broken_clock(system: System, dice: &mut Dice) -> Part {
-    let (gap, (s, picks)) = (dice.number(1..=9), commit_timestamp(system));
+    let gap = dice.number(1..=9);
+    let (s, picks) = commit_timestamp(system);
     let start = PICKED + 2 * system.epsilon + system.delay + gap;
     let latest = start + system.epsilon;
     let key = latest - s;
@@ -135,9 +140,11 @@ fn broken_clock(system: System, dice: &mut Dice) -> Part {
 }
 
 fn polling(lab: &'static Lab, dice: &mut Dice) -> Option<Part> {
-    let (epsilon, growth, drift) =
-        (dice.number(1..=4), dice.number(2..=12), dice.pick(&[100, 200, 250, 500])?);
-    let (limit, key) = (2 * (epsilon + growth), 1_000 * growth / drift);
+    let epsilon = dice.number(1..=4);
+    let growth = dice.number(2..=12);
+    let drift = dice.pick(&[100, 200, 250, 500])?;
+    let limit = 2 * (epsilon + growth);
+    let key = 1_000 * growth / drift;
     let question = t!(
         "In another data centre, ε is {epsilon} ms just after a shard has polled its time master, and then \
          grows by {drift} µs per second. The commit wait of a transaction on a single shard must never last \
@@ -162,7 +169,8 @@ fn polling(lab: &'static Lab, dice: &mut Dice) -> Option<Part> {
         system.deposit(&mut run, 1_000 * seconds);
         let [begin, end] = [PICKS, WAIT_OVER].map(|ids| wait_for(&mut run, ids).when.at);
         let length = rounded(end - begin);
-        let (is_within, length) = (length <= micros(limit), FormattedMs(length));
+        let is_within = length <= micros(limit);
+        let length = FormattedMs(length);
         let explanation = if is_within {
             t!(
                 "After {seconds} s without a poll, the commit wait lasts {length}, which is within the \

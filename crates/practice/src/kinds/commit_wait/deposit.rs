@@ -26,7 +26,8 @@ impl Deposit {
     }
 
     fn interval(self) -> Part {
-        let (clock, epsilon) = (self.clock, self.system.epsilon);
+        let clock = self.clock;
+        let epsilon = self.system.epsilon;
         let explain = move |ends: &[u32]| {
             t!(
                 "The interval reaches from {clock} − {epsilon} = {earliest} to {clock} + {epsilon} = \
@@ -57,14 +58,17 @@ impl Deposit {
                 ),
             ]
         };
-        let (s, end) = (self.clock + self.system.epsilon, self.clock + 2 * self.system.epsilon);
+        let s = self.clock + self.system.epsilon;
+        let end = self.clock + 2 * self.system.epsilon;
         let question =
             t!("Which commit timestamp s does Shard A pick, and what does its clock read when the \
                            commit wait ends?");
         let form = boxes(["s", t!("Clock reading")], 0..=999);
         Question::new(2, question, explain(s, end)).exactly(form, vec![s, end], move || {
-            let ((picks, before), (over, after)) = (self.play_until(PICKS), self.play_until(WAIT_OVER));
-            let (s, ends) = (timestamp_in(&picks, 2), interval_in(&over));
+            let (picks, before) = self.play_until(PICKS);
+            let (over, after) = self.play_until(WAIT_OVER);
+            let s = timestamp_in(&picks, 2);
+            let ends = interval_in(&over);
             let reading = ends[0].midpoint(ends[1]);
             let [first, second] = explain(s, reading);
             vec![Finding::now(&before, s, first), Finding::now(&after, reading, second)]
@@ -72,7 +76,9 @@ impl Deposit {
     }
 
     fn true_end(self) -> Part {
-        let (at, length, ahead) = (self.at, 2 * self.system.epsilon, self.system.errors[SHARD_A]);
+        let at = self.at;
+        let length = 2 * self.system.epsilon;
+        let ahead = self.system.errors[SHARD_A];
         let explain = move |end: u32| {
             t!(
                 "The wait begins at the true time {at} and lasts 2ε = {length} ms, so it ends at the true \
@@ -105,7 +111,8 @@ impl Deposit {
 }
 
 pub fn questions(lab: &'static Lab, dice: &mut Dice) -> (String, Vec<Part>) {
-    let (epsilon, at) = (dice.number(3..=12), dice.number(100..=900));
+    let epsilon = dice.number(3..=12);
+    let at = dice.number(100..=900);
     let ahead = random_error(epsilon, dice);
     let clock = at.saturating_add_signed(ahead);
     let deposit = Deposit { system: System { lab, epsilon, delay: 3, errors: [ahead, 0, 0, 0] }, at, clock };

@@ -28,7 +28,8 @@ pub struct System {
 
 impl System {
     pub fn start(self, settings: &[Setting]) -> Run {
-        let (epsilon, delay) = (micros(self.epsilon), micros(self.delay));
+        let epsilon = micros(self.epsilon);
+        let delay = micros(self.delay);
         let mut all = vec![
             param::rate.per_second(0),
             param::epsilon.micros(epsilon),

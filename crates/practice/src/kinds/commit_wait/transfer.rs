@@ -82,7 +82,8 @@ impl Transfer {
     }
 
     fn timestamp(self) -> Part {
-        let (latest, prepared) = (self.latest(), self.prepared);
+        let latest = self.latest();
+        let prepared = self.prepared;
         let explain = move |s: u32| {
             t!(
                 "TT.now().latest is {latest} and the prepare timestamp is {prepared}. The higher of the two \
@@ -102,7 +103,8 @@ impl Transfer {
     }
 
     fn wait(self) -> Part {
-        let (earliest, s) = (self.clock - self.system.epsilon, self.s());
+        let earliest = self.clock - self.system.epsilon;
+        let s = self.s();
         let explain = move |length: u32| {
             t!(
                 "TT.now().earliest has to advance from {earliest} to {s}, which takes {length} ms.",
@@ -142,8 +144,8 @@ impl Transfer {
         let question =
             t!("For which of these read timestamps does Shard B have to hold the read back until \
                            it learns the outcome?");
-        let (key, reasoning) =
-            (select(&reads, |read| *read >= prepared), reads.map(|read| explain(read, read >= prepared)));
+        let key = select(&reads, |read| *read >= prepared);
+        let reasoning = reads.map(|read| explain(read, read >= prepared));
         Question::new(2, question, reasoning).many(names(reads), key, move || {
             let finding = |read| {
                 let (run, _) = self.read(read);
@@ -166,8 +168,8 @@ impl Transfer {
         };
         let question = t!("For which of these read timestamps does the read eventually return the balance \
                            after the transfer?");
-        let (key, reasoning) =
-            (select(&reads, |read| *read >= s), reads.map(|read| explain(read, read >= s)));
+        let key = select(&reads, |read| *read >= s);
+        let reasoning = reads.map(|read| explain(read, read >= s));
         Question::new(1, question, reasoning).many(names(reads), key, move || {
             let finding = |read| {
                 let (run, version) = self.read(read);
@@ -179,7 +181,8 @@ impl Transfer {
 }
 
 pub fn questions(lab: &'static Lab, dice: &mut Dice) -> Option<(String, Vec<Part>)> {
-    let (epsilon, start) = (dice.number(6..=12), dice.number(100..=850));
+    let epsilon = dice.number(6..=12);
+    let start = dice.number(100..=850);
     let errors = [random_error(epsilon, dice), 0, random_error(epsilon, dice), 0];
     let prepared = (start + epsilon).saturating_add_signed(errors[ALICE]);
     let clock = (start + Transfer::MESSAGES).saturating_add_signed(errors[SHARD_A]);

@@ -23,7 +23,8 @@ fn after_replicating(logs: &Logs, leader: Server, followers: &[Server]) -> Logs 
 }
 
 fn unsafe_majorities(logs: &Logs, leader: Server) -> Vec<Vec<Server>> {
-    let (mut solutions, index) = (subsets(&leader.others()), logs.last_index(leader));
+    let mut solutions = subsets(&leader.others());
+    let index = logs.last_index(leader);
     solutions.retain(|followers| {
         let logs = after_replicating(logs, leader, followers);
         logs.majority_index(leader) == index && logs.safe_index(leader) < index
@@ -34,9 +35,12 @@ fn unsafe_majorities(logs: &Logs, leader: Server) -> Vec<Vec<Server>> {
 /// Asks for a majority that can store the entry without protecting it from being overwritten, as in Figure
 /// 8(d).
 pub fn unsafe_majority(now: &Leadership) -> Part {
-    let (now, logs, leader) = (now.clone(), now.cluster.logs(), now.leader);
-    let (options, index, solutions) =
-        (leader.others(), logs.last_index(leader), unsafe_majorities(&logs, leader));
+    let logs = now.cluster.logs();
+    let leader = now.leader;
+    let now = now.clone();
+    let options = leader.others();
+    let index = logs.last_index(leader);
+    let solutions = unsafe_majorities(&logs, leader);
     let after = after_replicating(&logs, leader, &solutions[0]);
     let first_steps = vec![
         t!(
@@ -91,8 +95,11 @@ fn cheapest_majorities(logs: &Logs, leader: Server) -> Vec<Vec<Server>> {
 
 /// Asks for the cheapest way to commit the entry, as in Figure 8(e).
 pub fn cheapest_commit(now: &Leadership) -> Part {
-    let (logs, leader, term) = (now.cluster.logs(), now.leader, now.term);
-    let (options, index) = (leader.others(), logs.last_index(leader));
+    let logs = now.cluster.logs();
+    let leader = now.leader;
+    let term = now.term;
+    let options = leader.others();
+    let index = logs.last_index(leader);
     let reasoning = vec![
         t!("An answer is right if it names exactly two followers, and no other pair lacks fewer entries.")
             .to_owned(),
@@ -128,8 +135,11 @@ pub fn cheapest_commit(now: &Leadership) -> Part {
 }
 
 fn commit_judge(now: Leadership, index: usize) -> impl Fn(&Answer) -> Verdict {
-    let (leader, term, options) = (now.leader, now.term, now.leader.others());
-    let (before, after) = (now.cluster.commands(), now.after_appending(&options).cluster.commands());
+    let leader = now.leader;
+    let term = now.term;
+    let options = now.leader.others();
+    let before = now.cluster.commands();
+    let after = now.after_appending(&options).cluster.commands();
     let added =
         move |server: &Server| after[server.0].iter().filter(|it| !before[server.0].contains(it)).count();
     let cost = move |followers: &[Server]| followers.iter().map(&added).sum::<usize>();
@@ -138,7 +148,8 @@ fn commit_judge(now: Leadership, index: usize) -> impl Fn(&Answer) -> Verdict {
     let least = by_cost.iter().find(|it| now.after_appending(it).commit_index() >= index).map(|it| cost(it));
     move |answer| {
         let followers = selected(&options, answer);
-        let (then, count) = (now.after_appending(&followers), cost(&followers));
+        let then = now.after_appending(&followers);
+        let count = cost(&followers);
         let is_cheapest = Some(count) == least;
         let is_committed = then.commit_index() >= index;
         let explanation = if !is_committed {

@@ -62,13 +62,15 @@ impl Leadership {
 
     /// Explains which servers store the leader's entry at `index`, which must not be 0.
     pub fn explain_replicas(&self, index: usize) -> String {
-        let (logs, leader) = (self.cluster.logs(), self.leader);
+        let logs = self.cluster.logs();
+        let leader = self.leader;
         let Some(term) = logs.term(leader, index) else {
             return t!("{leader}'s log ends at index {last}.", leader, last = logs.last_index(leader));
         };
         let replicas = logs.replicas(leader, index);
         let has_other_entry = except(&SERVERS, &replicas).iter().any(|it| logs.term(*it, index).is_some());
-        let (is_majority, replicas) = (replicas.len() >= MAJORITY, list(replicas));
+        let is_majority = replicas.len() >= MAJORITY;
+        let replicas = list(replicas);
         if is_majority {
             t!("Entry {index}, from term {term}, is stored on a majority: {replicas}.", index, term, replicas)
         } else if has_other_entry {
@@ -90,7 +92,8 @@ impl Leadership {
         cluster.crash(&[self.leader]);
         let elections = self.leader.others().into_iter().map(|candidate| cluster.election(candidate));
         let successions = elections.filter(|election| election.is_won).map(|election| {
-            let (mut cluster, successor) = (election.cluster, election.candidate);
+            let mut cluster = election.cluster;
+            let successor = election.candidate;
             cluster.append(successor, &successor.others());
             let kept = cluster.commands()[successor.0].iter().filter(|command| log.contains(command)).count();
             Succession { cluster, successor, voters: except(&election.voters, &[successor]), kept }

@@ -89,7 +89,8 @@ fn construction(now: &Leadership) -> Exercise {
 fn old_entry_on_majority(mut history: History, dice: &mut Dice) -> Option<(History, Server)> {
     let reach = [2, usize::from(dice.chance(70)), 0][..2 + dice.index(2)].to_vec();
     history.add_term(dice, reach);
-    let (logs, leader) = (&history.logs, history.leader());
+    let logs = &history.logs;
+    let leader = history.leader();
     let is_behind = |follower: &Server| logs.match_index(leader, *follower) < logs.last_index(leader);
     let follower = dice.shuffled(leader.others()).into_iter().find(is_behind)?;
     (logs.safe_index(leader) < logs.majority_index(leader)).then_some((history, follower))
@@ -100,7 +101,8 @@ fn old_entry_on_majority(mut history: History, dice: &mut Dice) -> Option<(Histo
 fn stale_entries_beside_new_ones(mut history: History, dice: &mut Dice) -> Option<(History, Server)> {
     let reach = [2, 2, 1, dice.index(2)][..3 + dice.index(2)].to_vec();
     history.add_term(dice, reach);
-    let (logs, leader) = (&history.logs, history.leader());
+    let logs = &history.logs;
+    let leader = history.leader();
     let committed = logs.majority_index(leader);
     let is_needed = |follower: &Server| logs.match_index(leader, *follower) <= committed;
     let follower = dice.shuffled(leader.others()).into_iter().find(is_needed)?;
@@ -113,7 +115,8 @@ fn before_figure_8(dice: &mut Dice) -> Option<History> {
     let terms = dice.number(2..=4);
     let mut history = History::random(dice, terms);
     history.add_term(dice, vec![0]);
-    let (logs, leader) = (&history.logs, history.leader());
+    let logs = &history.logs;
+    let leader = history.leader();
     let replicas = logs.replicas(leader, logs.last_index(leader));
     let is_promising = logs.longest() <= 6 && replicas.len() == MAJORITY - 1;
     // The setting doesn't say whether a follower keeps entries beyond the end of the leader's log, so avoid

@@ -11,7 +11,8 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 pub fn majority_index(now: &Leadership) -> Part {
-    let (now, leader) = (now.clone(), now.leader);
+    let leader = now.leader;
+    let now = now.clone();
     let index = now.cluster.logs().majority_index(leader);
     Part {
         question: t!(
@@ -24,7 +25,8 @@ pub fn majority_index(now: &Leadership) -> Part {
         accepted: vec![vec![index as u32]],
         reasoning: vec![now.explain_replicas(index), now.explain_replicas(index + 1)],
         judge: Rc::new(move |answer| {
-            let (given, stored) = (answer[0] as usize, now.stored_on_majority());
+            let given = answer[0] as usize;
+            let stored = now.stored_on_majority();
             let telling = if given < stored { given + 1 } else { given };
             now.cluster.verdict(given == stored, now.explain_replicas(telling))
         }),
@@ -37,7 +39,8 @@ pub fn commit_index(now: &Leadership, points: u32) -> Part {
 }
 
 pub fn commit_index_after(now: &Leadership, follower: Server) -> Part {
-    let (mut logs, leader) = (now.cluster.logs(), now.leader);
+    let mut logs = now.cluster.logs();
+    let leader = now.leader;
     logs.replicate(leader, &[follower]);
     let question = t!(
         "Suppose that {leader} replicates its whole log to {follower} and receives the acknowledgement. \
@@ -51,7 +54,8 @@ pub fn commit_index_after(now: &Leadership, follower: Server) -> Part {
 
 fn commit_index_part(question: String, logs: &Logs, then: Leadership) -> Part {
     let Leadership { leader, term, inherited, .. } = then;
-    let (stored, committed) = (logs.majority_index(leader), logs.committed_in(term, leader));
+    let stored = logs.majority_index(leader);
+    let committed = logs.committed_in(term, leader);
     let mut reasoning = vec![then.explain_replicas(stored), then.explain_replicas(stored + 1)];
     reasoning.push(explain_commit_index(&then, committed.unwrap_or(inherited)));
     Part {
@@ -86,7 +90,8 @@ fn explain_commit_index(now: &Leadership, index: usize) -> String {
 }
 
 fn judge_commit_index(now: &Leadership, given: usize) -> Verdict {
-    let (Leadership { leader, term, inherited, .. }, actual) = (now, now.commit_index());
+    let Leadership { leader, term, inherited, .. } = now;
+    let actual = now.commit_index();
     let explanation = match given.cmp(&actual) {
         Ordering::Equal => explain_commit_index(now, given),
         Ordering::Greater if given > now.stored_on_majority() => now.explain_replicas(given),
@@ -113,8 +118,11 @@ fn judge_commit_index(now: &Leadership, given: usize) -> Verdict {
 }
 
 pub fn overwritable(now: &Leadership) -> Part {
-    let (logs, leader, successions) = (now.cluster.logs(), now.leader, now.successions());
-    let (last, safe) = (logs.last_index(leader), logs.safe_index(leader));
+    let logs = now.cluster.logs();
+    let leader = now.leader;
+    let successions = now.successions();
+    let last = logs.last_index(leader);
+    let safe = logs.safe_index(leader);
     let options: Vec<usize> = (1..=last).collect();
     Part {
         question: t!(
@@ -137,7 +145,8 @@ pub fn overwritable(now: &Leadership) -> Part {
 
 /// Explains step by step how much of a crashed leader's log is certain to survive.
 pub fn explain_safe_index(logs: &Logs, leader: Server) -> Vec<String> {
-    let (ranking, winners) = (logs.ranking(&[leader]), list(logs.winners(&[leader])));
+    let ranking = logs.ranking(&[leader]);
+    let winners = list(logs.winners(&[leader]));
     let safe = logs.safe_index(leader);
     vec![
         t!("From most to least up to date, the other logs are {ranking}.", ranking),

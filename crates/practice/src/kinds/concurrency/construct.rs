@@ -54,7 +54,8 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
     let example = |(from, to): Message, (first, last): Pair| {
         (diagram.name(from), diagram.name(to), diagram.with_message((from, to)).chain_text(first, last))
     };
-    let (good, bad) = (example(solutions[0], (a, b)), example(failures[0], (c, d)));
+    let good = example(solutions[0], (a, b));
+    let bad = example(failures[0], (c, d));
     let task = t!(
         "Add one message so that {a} → {b}, but {c} and {d} remain concurrent.",
         a = a_name,
@@ -89,8 +90,10 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
 
 fn judge_message(played: &Played, (a, b): Pair, (c, d): Pair) -> Verdict {
     let diagram = &played.diagram;
-    let (is_ordered, is_concurrent) = (played.relation(a, b) == Before, played.relation(c, d) == Concurrent);
-    let (wanted, unwanted) = (diagram.chain_text(a, b), diagram.chain_text(c, d));
+    let is_ordered = played.relation(a, b) == Before;
+    let is_concurrent = played.relation(c, d) == Concurrent;
+    let wanted = diagram.chain_text(a, b);
+    let unwanted = diagram.chain_text(c, d);
     let [a, b, c, d] = [a, b, c, d].map(|event| diagram.name(event));
     let why = match (is_ordered, is_concurrent) {
         (false, _) => t!("Even with this message, no chain leads from {a} to {b}.", a, b),
@@ -136,7 +139,8 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
     if !RIGHT_ORDERS.contains(&accepted.len()) {
         return None;
     }
-    let (first, second) = (diagram.name(early), diagram.name(late));
+    let first = diagram.name(early);
+    let second = diagram.name(late);
     let is_implied = |&(cause, effect): &Pair| {
         events.iter().any(|via| ordered.contains(&(cause, *via)) && ordered.contains(&(*via, effect)))
     };
@@ -184,7 +188,8 @@ fn judge_order(lab: &Lab, diagram: &Diagram, order: &[Event], (early, late): Pai
         );
         return drawn.verdict(false, why, &[effect]);
     }
-    let (first, second) = (diagram.name(early), diagram.name(late));
+    let first = diagram.name(early);
+    let second = diagram.name(late);
     let is_right = pairs(order).any(|pair| pair == (early, late));
     let why = if is_right {
         t!(

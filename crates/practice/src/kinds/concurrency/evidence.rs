@@ -101,7 +101,8 @@ pub fn chain_steps(diagram: &Diagram, event: Event, options: &[Event], side: Cau
     let step = |lane: usize| {
         let mut related =
             diagram.events_of(lane).filter(|it| options.contains(it) && diagram.relation(*it, event) == side);
-        let (process, name) = (PROCESSES[lane], diagram.name(event));
+        let process = PROCESSES[lane];
+        let name = diagram.name(event);
         let nearest = if side == Causality::Before { related.next_back() } else { related.next() };
         match (side, nearest) {
             (Causality::Before, Some(cause)) => t!(

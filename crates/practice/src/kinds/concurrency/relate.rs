@@ -71,7 +71,8 @@ impl Question {
     }
 
     pub fn part(self, played: &Rc<Played>, evidence: Evidence, points: u32) -> Part {
-        let (event, options) = (played.diagram.name(self.event), played.diagram.names(&self.options));
+        let event = played.diagram.name(self.event);
+        let options = played.diagram.names(&self.options);
         let others = list(PROCESSES.iter().filter(|it| **it != played.diagram.process_name(self.event)));
         let key = self.select(|option| evidence.relation(played, *option, self.event));
         let sides: &[Causality] = match (evidence, self.relation) {
@@ -112,8 +113,8 @@ impl Question {
 
     fn conclusion(&self, played: &Played, evidence: Evidence, answer: &Answer) -> String {
         let events = list(played.diagram.names(&selected(&self.options, answer)));
-        let (event, vector) =
-            (played.diagram.name(self.event), vector_text(&played.clock(self.event).vector));
+        let event = played.diagram.name(self.event);
+        let vector = vector_text(&played.clock(self.event).vector);
         match (evidence, self.relation) {
             (Evidence::Chains, Causality::Before) => {
                 t!("Chains lead to {event} from {events}, but not from the other options.", event, events)

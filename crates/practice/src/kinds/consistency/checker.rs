@@ -46,7 +46,8 @@ impl Check {
     /// Explains why the model orders `earlier` before `later` regardless of their results. Returns `None` if
     /// the model imposes no such order.
     pub fn constraint(&self, earlier: usize, later: usize) -> Option<String> {
-        let (first, second) = (&self.board.bars[earlier], &self.board.bars[later]);
+        let first = &self.board.bars[earlier];
+        let second = &self.board.bars[later];
         let why = if first.client == second.client { OrderReason::Own } else { OrderReason::Time };
         let binds = first.is_before(second) && (why == OrderReason::Own || self.model.respects_real_time());
         let spot = |bar| Spot { bar, step: None };
@@ -152,7 +153,8 @@ impl Check {
 /// Converts an operation to a bar on the board. Keys on the board start unset, so a read of 0 becomes a read
 /// of no value.
 fn bar(operation: &Operation) -> BoardOperation {
-    let (key, value) = (operation.key.into(), operation.value.to_string().into());
+    let key = operation.key.into();
+    let value = operation.value.to_string().into();
     let step = if operation.is_write {
         Step::Write(key, value)
     } else {

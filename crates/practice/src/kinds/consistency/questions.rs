@@ -30,7 +30,8 @@ fn explained(options: &[(Check, String)]) -> Vec<String> {
 /// Asks which values the hidden read can return. Returns `None` if the only possible value is the obvious
 /// one: the value of the last write that ended before the read.
 pub fn values(history: &[Operation], hidden: usize) -> Option<Part> {
-    let (read, writes) = (history[hidden], history.iter().filter(|operation| operation.is_write));
+    let read = history[hidden];
+    let writes = history.iter().filter(|operation| operation.is_write);
     let largest = writes.clone().count() as u32;
     let last_completed = writes.filter(|write| write.end <= read.start).max_by_key(|write| write.end)?;
     let possible = rule::possible_values(history, hidden, largest);
@@ -60,7 +61,8 @@ pub fn values(history: &[Operation], hidden: usize) -> Option<Part> {
 
 pub fn culprits(history: &[Operation]) -> Part {
     let option = |index: usize| {
-        let (read, check) = (history[index], Check::linearizable(&without(history, index)));
+        let read = history[index];
+        let check = Check::linearizable(&without(history, index));
         let claim = if check.holds() {
             t!("Without {read}, the history is linearizable.", read)
         } else {
@@ -192,9 +194,11 @@ fn placement_of_reads(history: &[Operation]) -> Vec<String> {
 
 /// Runs the operations one at a time in the reader's order, stopping at the first misplaced operation.
 fn judge_order(history: &[Operation], model: Consistency, order: &Answer) -> Verdict {
-    let (original, mut serial) = (Check::new(history, model), Vec::new());
+    let original = Check::new(history, model);
+    let mut serial = Vec::new();
     for (step, index) in (0..).zip(order) {
-        let (next, waiting) = (history[*index as usize], &order[step as usize..]);
+        let next = history[*index as usize];
+        let waiting = &order[step as usize..];
         if let Some(why) =
             waiting.iter().find_map(|other| original.constraint(*other as usize, *index as usize))
         {

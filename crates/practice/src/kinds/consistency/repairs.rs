@@ -22,7 +22,8 @@ impl Repair {
     /// window, with wrong positions on both sides of it, that lies more than one tick from the starting
     /// position.
     pub fn by_moving(history: &[Operation], index: usize) -> Option<Self> {
-        let (operation, room) = (history[index], room(history, index));
+        let operation = history[index];
+        let room = room(history, index);
         let range = *room.start()..=room.end() - (operation.end - operation.start);
         let repair = Repair::new(history, index, Handle::Whole, range.clone())?;
         let [first, .., last] = repair.solutions[..] else { return None };
@@ -34,7 +35,8 @@ impl Repair {
     /// Creates a question about extending an operation. Returns `None` unless the earliest solution lies
     /// strictly between the smallest and the largest possible extension.
     pub fn by_extending(history: &[Operation], index: usize) -> Option<Self> {
-        let (end, limit) = (history[index].end, *room(history, index).end());
+        let end = history[index].end;
+        let limit = *room(history, index).end();
         let repair = Repair::new(history, index, Handle::End, end..=limit)?;
         (end + 2..limit).contains(repair.solutions.first()?).then_some(repair)
     }
@@ -64,7 +66,8 @@ impl Repair {
     /// Checks the history with the handle dragged to `time`, and returns the result with an explanation.
     fn attempt(&self, time: u32) -> (Check, String) {
         let history = self.dragged(time);
-        let (check, operation) = (Check::linearizable(&history), history[self.index]);
+        let check = Check::linearizable(&history);
+        let operation = history[self.index];
         let Operation { start, end, .. } = operation;
         let finding = check.explain(&if check.holds() {
             t!(

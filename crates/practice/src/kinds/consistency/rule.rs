@@ -133,7 +133,8 @@ mod tests {
     /// `r`.
     fn in_turn(steps: &[(usize, char, &'static str, u32)]) -> Vec<Operation> {
         let operation = |(number, &(client, kind, key, value)): (u32, _)| {
-            let (start, end) = (4 * number, 4 * number + 3);
+            let start = 4 * number;
+            let end = 4 * number + 3;
             Operation { is_write: kind == 'w', number, client, key, value, start, end }
         };
         (0..).zip(steps).map(operation).collect()

@@ -157,7 +157,8 @@ fn crashed_acceptors(count: u32) -> String {
 }
 
 fn budget(labs: Labs, protocol: Protocol, dice: &mut Dice) -> Part {
-    let (sizes, case) = (protocol.sizes(), move |size| Case::new(protocol, size));
+    let sizes = protocol.sizes();
+    let case = move |size| Case::new(protocol, size);
     let largest = dice.number(*sizes.start()..=sizes.end() - 1);
     let limit = dice.number(case(largest).total()..=case(largest + 1).total() - 1);
     let (text, label) = match protocol {

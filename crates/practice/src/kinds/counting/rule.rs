@@ -86,7 +86,8 @@ impl Case {
             Protocol::ThreePhase => vec![size; 5],
             Protocol::Paxos { learners } => vec![size, size - faulty, size, (size - faulty) * (1 + learners)],
             Protocol::Pbft => {
-                let (backups, running) = (3 * size, 3 * size + 1 - faulty);
+                let backups = 3 * size;
+                let running = 3 * size + 1 - faulty;
                 vec![1, backups, (running - 1) * backups, running * backups, running]
             }
             Protocol::Chain => vec![1; size as usize + 1],

@@ -23,7 +23,8 @@ pub fn recognise(history: &History, dice: &mut Dice) -> Option<Vec<Part>> {
     if !(2..=3).contains(&key.len()) || !options.iter().any(|cut| is_consistent(cut) && has_transit(cut)) {
         return None;
     }
-    let (names, played) = (options.iter().copied().map(cut_text).collect(), history.clone());
+    let names = options.iter().copied().map(cut_text).collect();
+    let played = history.clone();
     let reasoning = options.iter().map(|cut| history.working(*cut));
     let consistent =
         Question::new(2, t!("Which of these cuts are consistent?"), reasoning).many(names, key, move || {
@@ -36,10 +37,12 @@ pub fn recognise(history: &History, dice: &mut Dice) -> Option<Vec<Part>> {
 
 fn balances(history: &History, cut: Cut) -> Part {
     let explain = move |bank: usize, balance: u32| {
-        let (event, bank) = (format!("{}{}", PROCESSES[bank], cut[bank]), PROCESSES[bank]);
+        let event = format!("{}{}", PROCESSES[bank], cut[bank]);
+        let bank = PROCESSES[bank];
         t!("Just after {event}, Bank {bank} has {balance}.", event, bank, balance = euros(balance))
     };
-    let (key, history) = (history.balances(cut), history.clone());
+    let key = history.balances(cut);
+    let history = history.clone();
     let question = t!("What is each bank's balance at the cut {cut}, in euros?", cut = cut_text(cut));
     Question::new(1, question, BANKS.map(|bank| explain(bank, key[bank]))).exactly(
         boxes(PROCESSES, 0..=300),
@@ -56,7 +59,8 @@ fn balances(history: &History, cut: Cut) -> Part {
 }
 
 fn in_transit(history: &History, cut: Cut) -> Part {
-    let (key, played) = (history.in_transit(cut).iter().sum(), history.clone());
+    let key = history.in_transit(cut).iter().sum();
+    let played = history.clone();
     let question = t!("How much money is in transit at the cut {cut}?", cut = cut_text(cut));
     let form = boxes([t!("Amount in euros")], 0..=300);
     Question::new(1, question, [history.working(cut)]).construction(form, vec![vec![key]], move |answer| {
@@ -75,7 +79,8 @@ pub fn construct(history: &History, dice: &mut Dice) -> Option<Vec<Part>> {
             steps.len() > 2 && history.orphans(steps[0]).count() == 1 && !steps[steps.len() - 1].contains(&0)
         })
     };
-    let (backwards, forwards) = (cascades(Extreme::Largest)?, cascades(Extreme::Smallest)?);
+    let backwards = cascades(Extreme::Largest)?;
+    let forwards = cascades(Extreme::Smallest)?;
     let consistent: Vec<Cut> = cuts.iter().copied().filter(|cut| history.orphan(*cut).is_none()).collect();
     let total = |cut: Cut| history.in_transit(cut).iter().sum::<u32>();
     let is_unique = |cut: Cut| consistent.iter().filter(|other| total(**other) == total(cut)).count() == 1;
@@ -115,7 +120,9 @@ fn chosen(answer: &Answer) -> Cut {
 }
 
 fn nearest(history: &History, steps: &[Cut], extreme: Extreme) -> Part {
-    let (start, cut, played) = (steps[0], cut_text(steps[0]), history.clone());
+    let start = steps[0];
+    let cut = cut_text(steps[0]);
+    let played = history.clone();
     let question = match extreme {
         Extreme::Largest => {
             t!(
@@ -128,9 +135,11 @@ fn nearest(history: &History, steps: &[Cut], extreme: Extreme) -> Part {
             t!("Find the smallest consistent cut that contains every event of the cut {cut}.", cut)
         }
     };
-    let (reasoning, key) = (steps.iter().map(|cut| history.working(*cut)), steps[steps.len() - 1]);
+    let reasoning = steps.iter().map(|cut| history.working(*cut));
+    let key = steps[steps.len() - 1];
     Question::new(3, question, reasoning).part(form(history), vec![key.into()], move |answer| {
-        let (own, mut finding) = (chosen(answer), played.observe(chosen(answer)));
+        let own = chosen(answer);
+        let mut finding = played.observe(chosen(answer));
         if let Outcome::Orphan(_) = finding.value {
             return finding.verdict(false);
         }

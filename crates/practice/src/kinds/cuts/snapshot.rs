@@ -24,13 +24,16 @@ struct Snapshot {
 
 impl Snapshot {
     fn random(lab: &'static Lab, dice: &mut Dice) -> Option<Self> {
-        let (mut amounts, start) = (lab::amounts(dice)[..PAYMENTS].to_vec(), dice.index(3) + 1);
+        let mut amounts = lab::amounts(dice)[..PAYMENTS].to_vec();
+        let start = dice.index(3) + 1;
         let channel = |step: &Step| match *step {
             Step::Receive(Payment { from, to, .. }) | Step::Marker { from, to } => Some((from, to)),
             Step::Send(_) | Step::Record(_) => None,
         };
         // The arrivals that are still to come, in the order in which the messages were sent.
-        let (mut steps, mut pending, mut waiting) = (Vec::new(), Vec::<Step>::new(), BANKS.to_vec());
+        let mut steps = Vec::new();
+        let mut pending = Vec::<Step>::new();
+        let mut waiting = BANKS.to_vec();
         while !waiting.is_empty() || pending.iter().any(|step| matches!(step, Step::Marker { .. })) {
             let step = if steps.len() == start {
                 Step::Record(dice.pick(&BANKS)?)
@@ -93,7 +96,9 @@ impl Snapshot {
     }
 
     fn explain_payment(&self, payment: Payment, is_recorded: bool) -> String {
-        let (from, to, amount) = (PROCESSES[payment.from], PROCESSES[payment.to], euros(payment.amount));
+        let from = PROCESSES[payment.from];
+        let to = PROCESSES[payment.to];
+        let amount = euros(payment.amount);
         if is_recorded {
             t!(
                 "Bank {to} receives {amount} after recording its balance and before Bank {from}'s marker, so \
@@ -122,7 +127,8 @@ impl Snapshot {
 
     fn balances_part(&self) -> Part {
         let explain = |snapshot: &Snapshot, bank: usize, balance: u32| {
-            let (step, bank) = (snapshot.recording(bank) + 1, PROCESSES[bank]);
+            let step = snapshot.recording(bank) + 1;
+            let bank = PROCESSES[bank];
             t!(
                 "Bank {bank} records its balance in step {step}, when it has {balance}.",
                 bank,
@@ -130,7 +136,8 @@ impl Snapshot {
                 balance = euros(balance)
             )
         };
-        let (key, snapshot) = (self.balances(), self.clone());
+        let key = self.balances();
+        let snapshot = self.clone();
         let reasoning = BANKS.map(|bank| explain(self, bank, key[bank]));
         Question::new(2, t!("Which balance does each bank record, in euros?"), reasoning).exactly(
             boxes(PROCESSES, 0..=300),
@@ -149,7 +156,8 @@ impl Snapshot {
     }
 
     fn channels_part(&self) -> Part {
-        let (payments, snapshot) = (self.payments(), self.clone());
+        let payments = self.payments();
+        let snapshot = self.clone();
         let name = |Payment { from, to, amount }: &Payment| {
             t!(
                 "{amount} from {from} to {to}",
@@ -158,8 +166,8 @@ impl Snapshot {
                 to = PROCESSES[*to]
             )
         };
-        let (options, key) =
-            (payments.iter().map(name).collect(), select(&payments, |it| self.is_recorded(*it)));
+        let options = payments.iter().map(name).collect();
+        let key = select(&payments, |it| self.is_recorded(*it));
         let reasoning =
             payments.iter().map(|payment| self.explain_payment(*payment, self.is_recorded(*payment)));
         Question::new(2, t!("Which payments are recorded as the state of a channel?"), reasoning).many(
@@ -186,7 +194,8 @@ impl Snapshot {
     }
 
     fn occurrence_part(&self) -> Part {
-        let (occurrence, snapshot) = (self.occurrence(), self.clone());
+        let occurrence = self.occurrence();
+        let snapshot = self.clone();
         let explanation = match occurrence {
             Some(step) => {
                 t!(

@@ -29,9 +29,11 @@ impl Crashes {
     }
 
     pub fn part(self, cluster: &Cluster) -> Part {
-        let (logs, cluster) = (cluster.logs(), cluster.clone());
-        let (solutions, count, winners) =
-            (self.solutions(&logs), self.winners.len() as u64, list(&self.winners));
+        let logs = cluster.logs();
+        let cluster = cluster.clone();
+        let solutions = self.solutions(&logs);
+        let count = self.winners.len() as u64;
+        let winners = list(&self.winners);
         let down = &solutions[0];
         let reasoning = vec![
             t!("An answer is right if only {winners} can still get three votes.", winners),
@@ -100,10 +102,14 @@ impl Replication {
     }
 
     pub fn part(self, cluster: &Cluster) -> Part {
-        let (logs, mut cluster) = (cluster.logs(), cluster.clone());
+        let logs = cluster.logs();
+        let mut cluster = cluster.clone();
         let Replication { leader, term, .. } = self;
-        let (options, solutions, winners) = (leader.others(), self.solutions(&logs), list(&self.winners));
-        let (model, after) = (&solutions[0], self.logs_after(&logs, &solutions[0]));
+        let options = leader.others();
+        let solutions = self.solutions(&logs);
+        let winners = list(&self.winners);
+        let model = &solutions[0];
+        let after = self.logs_after(&logs, &solutions[0]);
         cluster.elect(leader, &[]);
         let reasoning = vec![
             t!(

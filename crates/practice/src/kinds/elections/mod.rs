@@ -72,7 +72,8 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
             ]
         }
         Level::Apply => {
-            let (candidate, down) = (misleading_candidate(sketch, dice)?, casualty(sketch, dice)?);
+            let candidate = misleading_candidate(sketch, dice)?;
+            let down = casualty(sketch, dice)?;
             vec![
                 predict::voters(&cluster, candidate),
                 predict::winners(&cluster, None),
@@ -98,7 +99,9 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 /// because the answer would be obvious.
 fn rival(logs: &Logs, candidate: Server, dice: &mut Dice) -> Option<Server> {
     // Look for a winner slightly more often than for a loser, because some logs have no suitable winner.
-    let (best, winners, wins) = (logs.most_up_to_date(), logs.winners(&[]), dice.chance(57));
+    let best = logs.most_up_to_date();
+    let winners = logs.winners(&[]);
+    let wins = dice.chance(57);
     if best.len() >= MAJORITY {
         return None;
     }

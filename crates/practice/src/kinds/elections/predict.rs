@@ -10,7 +10,8 @@ use netsplit_text::{t, tn};
 use std::rc::Rc;
 
 pub fn most_up_to_date(cluster: &Cluster) -> Part {
-    let (logs, cluster) = (cluster.logs(), cluster.clone());
+    let logs = cluster.logs();
+    let cluster = cluster.clone();
     Part {
         question: t!(
             "Which server has the most up-to-date log? If there is a tie, choose any one of those servers."
@@ -39,7 +40,9 @@ pub fn most_up_to_date(cluster: &Cluster) -> Part {
 }
 
 pub fn voters(cluster: &Cluster, candidate: Server) -> Part {
-    let (logs, options, election) = (cluster.logs(), candidate.others(), cluster.election(candidate));
+    let logs = cluster.logs();
+    let options = candidate.others();
+    let election = cluster.election(candidate);
     Part {
         question: t!(
             "Suppose that {candidate} starts an election. Which of the other servers vote for it?",
@@ -68,8 +71,10 @@ pub fn voters(cluster: &Cluster, candidate: Server) -> Part {
 }
 
 pub fn outcome(cluster: &Cluster, candidate: Server) -> Part {
-    let (logs, election) = (cluster.logs(), cluster.election(candidate));
-    let (votes, key) = (logs.voters(candidate, &[]).count(), |wins: bool| vec![u32::from(!wins)]);
+    let logs = cluster.logs();
+    let election = cluster.election(candidate);
+    let votes = logs.voters(candidate, &[]).count();
+    let key = |wins: bool| vec![u32::from(!wins)];
     let count =
         t!("Counting its own, {candidate} gets {votes} of the 5 votes. A majority is 3.", candidate, votes);
     Part {
@@ -84,7 +89,9 @@ pub fn outcome(cluster: &Cluster, candidate: Server) -> Part {
 }
 
 pub fn winners(cluster: &Cluster, crashed: Option<Server>) -> Part {
-    let (logs, down, mut cluster) = (cluster.logs(), crashed.as_slice(), cluster.clone());
+    let logs = cluster.logs();
+    let down = crashed.as_slice();
+    let mut cluster = cluster.clone();
     let options = except(&SERVERS, down);
     cluster.crash(down);
     let elections: Vec<Election> = options.iter().map(|candidate| cluster.election(*candidate)).collect();

@@ -38,8 +38,11 @@ impl Shrink {
     }
 
     pub fn part(self, kafka: &Kafka) -> Part {
-        let (now, kafka, watermark) = (kafka.partition(), kafka.clone(), self.watermark);
-        let (options, solutions) = (now.in_sync_followers(), self.solutions(&now));
+        let now = kafka.partition();
+        let kafka = kafka.clone();
+        let watermark = self.watermark;
+        let options = now.in_sync_followers();
+        let solutions = self.solutions(&now);
         let reasoning = vec![
             t!(
                 "An answer is right if at least {count} replicas stay in the ISR, and the lowest log end \
@@ -74,7 +77,8 @@ impl Shrink {
         for follower in removed {
             kafka.remove(*follower);
         }
-        let (then, mut probe) = (kafka.partition(), kafka.clone());
+        let then = kafka.partition();
+        let mut probe = kafka.clone();
         probe.produce(Acks::All);
         if probe.has_refused_a_write() {
             let explanation = t!(
@@ -119,8 +123,11 @@ impl Fetch {
     }
 
     pub fn part(self, kafka: &Kafka) -> Part {
-        let (now, kafka, Fetch { watermark, successor }) = (kafka.partition(), kafka.clone(), &self);
-        let (form, acknowledged) = (positions(now.in_sync_followers()), now.acknowledged());
+        let now = kafka.partition();
+        let kafka = kafka.clone();
+        let Fetch { watermark, successor } = &self;
+        let form = positions(now.in_sync_followers());
+        let acknowledged = now.acknowledged();
         let last = acknowledged[acknowledged.len() - 1];
         let reasoning = vec![
             t!(
@@ -171,8 +178,9 @@ impl Fetch {
         if kafka.records_read() != self.watermark {
             return kafka.verdict(false, reads);
         }
-        let (then, later, successor) =
-            (kafka.partition(), kafka.after_failover(self.successor), self.successor);
+        let then = kafka.partition();
+        let later = kafka.after_failover(self.successor);
+        let successor = self.successor;
         match then.records().into_iter().find(|record| later.has_lost(*record)) {
             Some(record) => later.verdict(false, explain_loss(&then, successor, record)),
             None => kafka.verdict(
@@ -208,7 +216,8 @@ fn explain_limits(now: &Partition, follower: Broker) -> String {
 
 /// Explains how the records that the consumer has read compare with the `wanted` high watermark.
 fn explain_reads(kafka: &Kafka, wanted: usize) -> String {
-    let (last, next) = (Record(wanted - 1), Record(wanted));
+    let last = Record(wanted - 1);
+    let next = Record(wanted);
     let consequence = match kafka.records_read().cmp(&wanted) {
         Ordering::Less => t!("Consumers therefore can't read record {last}.", last),
         Ordering::Equal => t!("Consumers can read up to record {last}.", last),

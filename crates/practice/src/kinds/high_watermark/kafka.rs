@@ -44,7 +44,9 @@ impl Kafka {
         // A producer sends nothing while it waits for an acknowledgement, so each unacknowledged record needs
         // its own producer.
         let waiting = plan.acks.len() - plan.acknowledged().len();
-        let (brokers, producers, min_isr) = (plan.ends.len(), waiting + 1, plan.min_isr);
+        let brokers = plan.ends.len();
+        let producers = waiting + 1;
+        let min_isr = plan.min_isr;
         let settings = [
             param::brokers.is(brokers as u64),
             param::producers.is(producers as u64),
@@ -104,7 +106,8 @@ impl Kafka {
     /// Returns a copy of the run in which the leader crashes and `successor` is elected. If that requires an
     /// unclean election, the whole ISR crashes.
     pub fn after_failover(&self, successor: Broker) -> Kafka {
-        let (mut later, isr) = (self.clone(), self.isr());
+        let mut later = self.clone();
+        let isr = self.isr();
         if isr.contains(&successor) {
             later.run.apply(kill(node(LEADER)));
         } else {

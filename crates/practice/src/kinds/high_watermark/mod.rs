@@ -55,7 +55,8 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
             vec![predict::high_watermark(&kafka), predict::readable(&kafka), predict::acknowledged(&kafka)]
         }
         Level::Apply => {
-            let (clean, unclean) = (dice.pick(&plan.in_sync_followers())?, dice.pick(&plan.out_of_sync())?);
+            let clean = dice.pick(&plan.in_sync_followers())?;
+            let unclean = dice.pick(&plan.out_of_sync())?;
             vec![
                 predict::high_watermark(&kafka),
                 predict::acknowledged(&kafka),
@@ -65,8 +66,8 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
             ]
         }
         Level::Construct => {
-            let (shrink, fetch) =
-                (construct::Shrink::random(&plan, dice)?, construct::Fetch::random(&plan, dice)?);
+            let shrink = construct::Shrink::random(&plan, dice)?;
+            let fetch = construct::Fetch::random(&plan, dice)?;
             vec![shrink.part(&kafka), fetch.part(&kafka)]
         }
     };

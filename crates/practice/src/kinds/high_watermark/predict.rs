@@ -10,7 +10,8 @@ use netsplit_text::t;
 use std::rc::Rc;
 
 pub fn high_watermark(kafka: &Kafka) -> Part {
-    let (now, kafka) = (kafka.partition(), kafka.clone());
+    let now = kafka.partition();
+    let kafka = kafka.clone();
     Part {
         question: t!("What is the high watermark?").to_owned(),
         form: positions([t!("High watermark")]),
@@ -23,7 +24,8 @@ pub fn high_watermark(kafka: &Kafka) -> Part {
 }
 
 pub fn high_watermark_without(kafka: &Kafka, follower: Broker) -> Part {
-    let (now, mut kafka) = (kafka.partition(), kafka.clone());
+    let now = kafka.partition();
+    let mut kafka = kafka.clone();
     let then = now.without(&[follower]);
     kafka.remove(follower);
     let watermark = if then.can_commit() { then.high_watermark() } else { now.high_watermark() };
@@ -67,7 +69,8 @@ pub fn explain_high_watermark(partition: &Partition) -> String {
 }
 
 fn judge_high_watermark(kafka: &Kafka, given: usize) -> Verdict {
-    let (partition, actual) = (kafka.partition(), kafka.high_watermark());
+    let partition = kafka.partition();
+    let actual = kafka.high_watermark();
     let explanation = if given == actual || !partition.can_commit() {
         explain_high_watermark(&partition)
     } else if given > partition.end(LEADER) {
@@ -108,7 +111,8 @@ fn records_part(
     belongs: fn(&Kafka, Record) -> bool,
     explain: impl Fn(Record) -> String + 'static,
 ) -> Part {
-    let (options, conclusion) = (kafka.partition().records(), reasoning.join(" "));
+    let options = kafka.partition().records();
+    let conclusion = reasoning.join(" ");
     Part {
         question,
         form: Form::Many(names(&options)),
@@ -127,7 +131,8 @@ fn records_part(
 
 pub fn readable(kafka: &Kafka) -> Part {
     let now = kafka.partition();
-    let (question, watermark) = (t!("Which records can consumers read?").to_owned(), now.high_watermark());
+    let question = t!("Which records can consumers read?").to_owned();
+    let watermark = now.high_watermark();
     let key = &now.records()[..watermark];
     let reasoning = vec![t!(
         "Consumers can read the records below the high watermark, {watermark}, whichever acks setting they \
@@ -146,8 +151,8 @@ pub fn readable(kafka: &Kafka) -> Part {
 
 pub fn acknowledged(kafka: &Kafka) -> Part {
     let now = kafka.partition();
-    let (question, key) =
-        (t!("Which records has the leader acknowledged to their producers?").to_owned(), now.acknowledged());
+    let question = t!("Which records has the leader acknowledged to their producers?").to_owned();
+    let key = now.acknowledged();
     let watermark = now.high_watermark();
     let reasoning = vec![
         t!("Every record below the high watermark, {watermark}, has been acknowledged.", watermark),

@@ -50,8 +50,10 @@ struct History<'a> {
 
 impl History<'_> {
     fn shows(&self, anomaly: Anomaly, a: usize, b: usize) -> bool {
-        let (first, second) = (self.steps[a], self.steps[b]);
-        let (is_same_tx, between) = (first.tx == second.tx, &self.steps[a + 1..b]);
+        let first = self.steps[a];
+        let second = self.steps[b];
+        let is_same_tx = first.tx == second.tx;
+        let between = &self.steps[a + 1..b];
         let differ = self.effects[a].value != self.effects[b].value;
         let misses = |read| self.rival_write(read).is_some() && !self.sees_rival(read);
         match (anomaly, first.statement, second.statement) {
@@ -76,7 +78,8 @@ impl History<'_> {
 
     /// Returns the index at which the other transaction writes the row that step `at` uses.
     fn rival_write(&self, at: usize) -> Option<usize> {
-        let (tx, row) = (self.steps[at].tx, self.steps[at].statement.row()?);
+        let tx = self.steps[at].tx;
+        let row = self.steps[at].statement.row()?;
         self.steps.iter().position(|step| step.tx != tx && step.statement.written() == Some(row))
     }
 
@@ -108,7 +111,10 @@ impl Anomaly {
 
     /// Explains how the two steps exhibit the anomaly.
     pub fn explain(self, [earlier, later]: [Step; 2]) -> String {
-        let (a, b, one, tx) = (earlier.number, later.number, earlier.tx, later.tx);
+        let a = earlier.number;
+        let b = later.number;
+        let one = earlier.tx;
+        let tx = later.tx;
         let [x, y] = [earlier, later].map(|step| step.statement.row().unwrap_or(NEW_ROW));
         let other = super::sentences::other(tx);
         match self {

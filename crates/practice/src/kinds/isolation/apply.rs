@@ -58,7 +58,8 @@ fn schedule(balance: u32, dice: &mut Dice) -> Option<Vec<Step>> {
 /// Returns whether the schedule is worth asking about: the reads depend on the isolation level, at most one
 /// read is trivial, and some snapshot differs from the initial state.
 fn is_instructive(steps: &[Step], balance: u32, has_rollback: bool, dice: &mut Dice) -> bool {
-    let (under, reads) = (|level| execute(steps, level, balance).effects, last_reads(steps));
+    let under = |level| execute(steps, level, balance).effects;
+    let reads = last_reads(steps);
     let snapshot = under(Isolation::SnapshotIsolation);
     let sees_commit = |at: &usize| snapshot[*at].value != Some(balance) && !reads_own_write(steps, *at);
     let rollbacks = snapshot.iter().filter(|it| it.loses_to.is_some()).count();
@@ -85,8 +86,10 @@ fn reads_own_write(steps: &[Step], at: usize) -> bool {
 }
 
 fn values(setup: Setup, steps: &[Step]) -> Part {
-    let (level, reads) = (setup.level, last_reads(steps));
-    let (effects, played) = (execute(steps, level, setup.balance).effects, setup.play(steps));
+    let level = setup.level;
+    let reads = last_reads(steps);
+    let effects = execute(steps, level, setup.balance).effects;
+    let played = setup.play(steps);
     let focus = names(reads.iter().map(|at| steps[*at].number));
     let wait = first_blocked(&effects).and_then(|at| sentences::wait(level, steps, &effects, at));
     Part {
@@ -118,7 +121,8 @@ fn values(setup: Setup, steps: &[Step]) -> Part {
 
 fn why_value(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) -> String {
     let Step { number: step, tx, statement } = steps[at];
-    let (row, value) = (statement.row().unwrap_or_default(), effects[at].value.unwrap_or_default());
+    let row = statement.row().unwrap_or_default();
+    let value = effects[at].value.unwrap_or_default();
     let own = || (0..=at).filter(|at| steps[*at].tx == tx);
     if reads_own_write(steps, at) {
         t!("Step {step} returns €{value}, because {tx} sees its own write.", step, value, tx)
@@ -162,9 +166,11 @@ fn rollback(setup: Setup, steps: &[Step]) -> Part {
     let transactions = transactions(steps);
     let commits: Vec<usize> =
         transactions.iter().filter_map(|tx| steps.iter().rposition(|it| it.tx == *tx)).collect();
-    let (effects, played) = (execute(steps, setup.level, setup.balance).effects, setup.play(steps));
+    let effects = execute(steps, setup.level, setup.balance).effects;
+    let played = setup.play(steps);
     let loser = |effects: &[Effect]| commits.iter().take_while(|at| effects[**at].loses_to.is_none()).count();
-    let (by_rule, in_lab) = (loser(&effects), loser(&played.effects));
+    let by_rule = loser(&effects);
+    let in_lab = loser(&played.effects);
     Part {
         question: t!("Under snapshot isolation, which transaction, if any, is rolled back?").to_owned(),
         form: Form::One([names(transactions), names([t!("none of them")])].concat()),
@@ -205,8 +211,10 @@ fn why_outcome(steps: &[Step], effects: &[Effect], commit: usize) -> String {
 fn first_wait(setup: Setup, steps: &[Step]) -> Option<Part> {
     let level = setup.level;
     let options: Vec<usize> = (0..steps.len()).filter(|at| steps[*at].statement != Commit).collect();
-    let (effects, played) = (execute(steps, level, setup.balance).effects, setup.play(steps));
-    let (by_rule, in_lab) = (first_blocked(&effects)?, first_blocked(&played.effects));
+    let effects = execute(steps, level, setup.balance).effects;
+    let played = setup.play(steps);
+    let by_rule = first_blocked(&effects)?;
+    let in_lab = first_blocked(&played.effects);
     let earlier = t!("No earlier step runs into a conflicting lock.");
     Some(Part {
         question: t!("Under repeatable read, which is the first step that has to wait?").to_owned(),

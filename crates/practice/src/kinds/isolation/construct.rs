@@ -212,7 +212,8 @@ impl Task {
             },
             (Aim::Overlap, None) if is_interleaved(steps) => return right(None),
             (Aim::Overlap, None) => {
-                let (first, second) = (steps[0].tx, sentences::other(steps[0].tx));
+                let first = steps[0].tx;
+                let second = sentences::other(steps[0].tx);
                 (
                     t!(
                         "{first} commits before {second} starts, so the transactions don't overlap.",

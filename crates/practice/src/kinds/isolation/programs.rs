@@ -15,9 +15,11 @@ pub fn any_row(dice: &mut Dice) -> Row {
 /// a balance by at most €50.
 pub fn prone_to(anomaly: Anomaly, balance: u32, dice: &mut Dice) -> [Vec<Statement>; 2] {
     let first = dice.index(2);
-    let (x, y) = (ROWS[first], ROWS[1 - first]);
+    let x = ROWS[first];
+    let y = ROWS[1 - first];
     let amounts = dice.shuffled([10, 20, 30, 40, 50]);
-    let (a, b) = (amounts[0], amounts[1]);
+    let a = amounts[0];
+    let b = amounts[1];
     match anomaly {
         Anomaly::DirtyRead => {
             let others =

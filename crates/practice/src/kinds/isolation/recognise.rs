@@ -138,7 +138,9 @@ fn compare(level: Isolation, shown: &Played, effects: &[Effect]) -> String {
     let difference = |at| {
         let disturbance = sentences::wait(level, &shown.steps, effects, at);
         disturbance.or_else(|| sentences::rollback(&shown.steps, effects, at)).or_else(|| {
-            let (step, value, shown) = (shown.steps[at], effects[at].value?, shown.effects[at].value?);
+            let step = shown.steps[at];
+            let value = effects[at].value?;
+            let shown = shown.effects[at].value?;
             Some(other_value(level, step, value, shown))
         })
     };

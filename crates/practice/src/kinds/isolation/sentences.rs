@@ -45,9 +45,12 @@ pub fn waiting() -> String {
 
 /// Explains why step `at` has to wait, or returns `None` if it doesn't wait.
 pub fn wait(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) -> Option<String> {
-    let (wanted, holder) = (steps[at].statement, effects[at].blocked_by?);
+    let wanted = steps[at].statement;
+    let holder = effects[at].blocked_by?;
     let held = steps.iter().find(|held| held.tx == holder && blocks(level, held.statement, wanted))?;
-    let (level, step, since) = (name(level), steps[at].number, held.number);
+    let level = name(level);
+    let step = steps[at].number;
+    let since = held.number;
     Some(match (held.statement, wanted.row()) {
         (Write(row, _), _) => t!(
             "Under {level}, step {step} has to wait: {holder} has held a write lock on {row} since \
@@ -80,7 +83,8 @@ pub fn wait(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) -> 
 
 /// Explains why the commit at index `at` fails, or returns `None` if it succeeds.
 pub fn rollback(steps: &[Step], effects: &[Effect], at: usize) -> Option<String> {
-    let (tx, winner) = (steps[at].tx, effects[at].loses_to?);
+    let tx = steps[at].tx;
+    let winner = effects[at].loses_to?;
     let written = |by: Tx| steps.iter().filter(move |it| it.tx == by).filter_map(|it| it.statement.written());
     let row = written(tx).find(|row| written(winner).any(|other| other == *row))?;
     Some(t!(

@@ -90,7 +90,8 @@ impl Cluster {
 
     /// Holds an election in a copy of the run.
     pub fn election(&self, candidate: Server) -> Election {
-        let (mut cluster, since) = (self.clone(), self.run.trace().story.len());
+        let mut cluster = self.clone();
+        let since = self.run.trace().story.len();
         cluster.request_votes(candidate);
         let says = |server, id| story(&cluster.run, since, id).any(|line| line.node == Some(node(server)));
         let voters = SERVERS.into_iter().filter(|it| *it == candidate || says(*it, "raft.votes")).collect();
@@ -155,7 +156,8 @@ impl Election {
 
     /// Returns a verdict that stops at the moment when `voter` grants or refuses its vote.
     pub fn verdict_on_vote(&self, is_right: bool, voter: Server) -> Verdict {
-        let (run, explanation) = (&self.cluster.run, self.cluster.logs().explain_vote(voter, self.candidate));
+        let run = &self.cluster.run;
+        let explanation = self.cluster.logs().explain_vote(voter, self.candidate);
         let is_vote = |told: &&StoryRecord| {
             told.node == Some(node(voter)) && ["raft.votes", "raft.refuses-log"].contains(&told.line.id)
         };
@@ -179,7 +181,8 @@ impl Election {
         };
         // Explain the refusal that the reader is most likely to have overlooked: the one from the server with
         // the shortest log.
-        let (logs, refusers) = (cluster.logs(), except(&except(&SERVERS, voters), &cluster.down));
+        let logs = cluster.logs();
+        let refusers = except(&except(&SERVERS, voters), &cluster.down);
         let reason = match refusers.into_iter().min_by_key(|refuser| logs.last_index(*refuser)) {
             Some(refuser) => logs.explain_vote(refuser, *candidate),
             None => t!("Servers that are down don't vote, but a majority is still three of five.").to_owned(),

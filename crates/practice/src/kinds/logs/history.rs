@@ -48,7 +48,8 @@ impl History {
             candidates.sort_by_key(|candidate| self.logs.last_term(*candidate) == self.term());
         }
         let leader = candidates[0];
-        let (followers, term) = (dice.shuffled(leader.others()), self.term() + 1);
+        let followers = dice.shuffled(leader.others());
+        let term = self.term() + 1;
         self.logs.replicate(leader, &followers[..reach[0]]);
         for count in &reach[1..] {
             self.logs.append(leader, term);
@@ -70,7 +71,8 @@ impl History {
     /// Plays the history in the lab. Returns the cluster and the commit index that the latest leader had when
     /// it was elected.
     pub fn play(&self, lab: &Lab) -> (Cluster, usize) {
-        let (mut cluster, mut inherited) = (Cluster::new(lab), 0);
+        let mut cluster = Cluster::new(lab);
+        let mut inherited = 0;
         for Term { leader, followers, reach } in &self.terms {
             cluster.elect(*leader, &followers[..reach[0]]);
             inherited = cluster.commit_index(*leader);

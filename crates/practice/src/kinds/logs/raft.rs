@@ -127,7 +127,8 @@ impl Logs {
     }
 
     pub fn explain_vote(&self, voter: Server, candidate: Server) -> String {
-        let (own, theirs) = (self.last_term(voter), self.last_term(candidate));
+        let own = self.last_term(voter);
+        let theirs = self.last_term(candidate);
         match own.cmp(&theirs) {
             Ordering::Greater => t!(
                 "{voter} refuses to vote for {candidate}: its own log ends in term {own}, but {candidate}'s \

@@ -27,7 +27,8 @@ fn entries_form() -> Form {
 /// Returns whether two states share some increments while each also has increments that the other lacks. In
 /// that case, the merged value is neither the sum nor the maximum of the two states' values.
 pub fn overlap(states: [Counter; 2]) -> bool {
-    let ([one, other], merged) = (states.map(value), value(merge_counters(states[0], states[1])));
+    let [one, other] = states.map(value);
+    let merged = value(merge_counters(states[0], states[1]));
     one.max(other) < merged && merged < one + other
 }
 
@@ -89,7 +90,8 @@ impl Merge {
 
     /// Asks for the merge of the states in the [table](Merge::table), and for its value.
     pub fn parts_from_states(self: &Rc<Self>) -> [Part; 2] {
-        let (merged, merge) = (merge_counters(self.states[0], self.states[1]), self.clone());
+        let merged = merge_counters(self.states[0], self.states[1]);
+        let merge = self.clone();
         let question = t!("Give the entries of the merged counter.").to_owned();
         let value = Part {
             question: t!("Give the value of the merged counter.").to_owned(),
@@ -105,7 +107,8 @@ impl Merge {
 
     /// Asks for the counter at the end of the whole history.
     pub fn part_from_history(self: &Rc<Self>) -> Part {
-        let (steps, device) = (&self.after.steps, self.pair[0]);
+        let steps = &self.after.steps;
+        let device = self.pair[0];
         let sync = |(index, step): (usize, &Step)| {
             let Step::Sync(one, other) = *step else { return None };
             let [one, other] = [one, other].map(|device| replicas(&steps[..index])[device].counter);
@@ -189,7 +192,8 @@ impl Merge {
     /// Marks a claim that the `wanted` states can coexist, and that the second state and the merged state
     /// have the values in `goal`.
     fn judge_state(&self, wanted: [Counter; 2], goal: [u32; 2]) -> Verdict {
-        let (own, merged) = (value(wanted[1]), self.after.count(self.pair[0]));
+        let own = value(wanted[1]);
+        let merged = self.after.count(self.pair[0]);
         let stale =
             (0..2).find(|side| self.states[*side][self.pair[*side]] != wanted[*side][self.pair[*side]]);
         let why = if let Some(side) = stale {
@@ -230,7 +234,8 @@ fn sum_step(counter: Counter) -> String {
 pub fn construct(lab: &'static Lab, pair: [Device; 2], dice: &mut Dice) -> Option<Part> {
     let [given, example] = random_states(pair, dice).filter(|states| value(states[1]) <= ENTRY_MAX)?;
     let values = |state: Counter| [value(state), value(merge_counters(given, state))];
-    let (goal, state) = (values(example), |answer: &Answer| std::array::from_fn(|entry| answer[entry]));
+    let goal = values(example);
+    let state = |answer: &Answer| std::array::from_fn(|entry| answer[entry]);
     let is_right =
         |answer: &Answer| values(state(answer)) == goal && can_coexist(pair, [given, state(answer)]);
     let accepted: Vec<Answer> = entries_form().answers().filter(is_right).collect();
@@ -238,7 +243,8 @@ pub fn construct(lab: &'static Lab, pair: [Device; 2], dice: &mut Dice) -> Optio
     if !(2..=10).contains(&accepted.len()) {
         return None;
     }
-    let ([one, other], model) = (pair.map(|device| DEVICES[device]), state(&accepted[0]));
+    let [one, other] = pair.map(|device| DEVICES[device]);
+    let model = state(&accepted[0]);
     let criterion = t!(
         "A state is right if its entries add up to {own}, and those that are larger than in {given} are \
          larger by {gain} in total. No device can be behind on its own entry, so the entry for the {one} \

@@ -67,7 +67,8 @@ fn two_devices(dice: &mut Dice) -> [Device; 2] {
 
 fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let pair = two_devices(dice);
-    let (counters, steps) = (counter::random_states(pair, dice)?, set::diverge(pair, dice)?);
+    let counters = counter::random_states(pair, dice)?;
+    let steps = set::diverge(pair, dice)?;
     let merge = Merge::new(lab, &counter::history(pair, counters), pair);
     let [entries, value] = merge.parts_from_states();
     let question = t!("Which items are in the merged set?").to_owned();
@@ -101,7 +102,8 @@ fn setting(scope: &str) -> Vec<String> {
 /// run.
 fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let pair = two_devices(dice);
-    let (device, items) = (pair[0], &ITEMS[..3]);
+    let device = pair[0];
+    let items = &ITEMS[..3];
     let counts = redraw(|| outline(pair, dice))?;
     let titles = register::fill(&counts, dice);
     // The later write must sometimes win, or readers would learn to assume that it always loses.

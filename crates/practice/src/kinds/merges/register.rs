@@ -56,7 +56,8 @@ fn judge_title(played: &Played, device: Device, title: &str) -> Verdict {
     let writes = writes(&played.steps);
     let find =
         |is_it: &dyn Fn(&str) -> bool| writes.iter().copied().find(|it| is_it(it.title)).unwrap_or_default();
-    let (loser, winner) = (find(&|it| it == title), find(&|it| played.holds(device, it)));
+    let loser = find(&|it| it == title);
+    let winner = find(&|it| played.holds(device, it));
     let number = writes.iter().filter(|write| write.device == loser.device && **write <= loser).count();
     let why = if played.version_vector(device)[loser.device] < number as u32 {
         t!("The write of “{title}” never reaches the {device}.", title, device = DEVICES[device])
@@ -84,7 +85,8 @@ fn judge_title(played: &Played, device: Device, title: &str) -> Verdict {
 
 /// Asks for the register's final title, after a history in which every title is written.
 pub fn title(lab: &Lab, steps: &[Step], device: Device) -> Part {
-    let (winner, played) = (replicas(steps)[device].register.title, Played::new(lab, steps));
+    let winner = replicas(steps)[device].register.title;
+    let played = Played::new(lab, steps);
     Part {
         question: t!(
             "Which value is in the {device}'s register after the last step?",
@@ -106,7 +108,10 @@ pub fn construct(lab: &'static Lab, [loser, winner]: [Device; 2], dice: &mut Dic
     let mut steps: Vec<Step> =
         authors.iter().zip(&titles).map(|(at, title)| Step::At(*at, Update::Write(title))).collect();
     steps.extend(&dice.shuffled([Step::Sync(0, 1), Step::Sync(0, 2), Step::Sync(1, 2)])[..2]);
-    let (last_write, last, goal, device) = (steps[0], titles[0], titles[1], DEVICES[loser]);
+    let last_write = steps[0];
+    let last = titles[0];
+    let goal = titles[1];
+    let device = DEVICES[loser];
     let writes_last =
         move |steps: &[Step]| steps.iter().rfind(|it| matches!(it, Step::At(..))) == Some(&last_write);
     let is_right = |steps: &[Step]| writes_last(steps) && replicas(steps)[loser].register.title == goal;

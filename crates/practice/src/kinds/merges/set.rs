@@ -90,7 +90,8 @@ pub fn removals(steps: &[Step]) -> Vec<String> {
 /// Explains why an item is or isn't in a device's final set.
 fn fate(steps: &[Step], device: Device, item: &'static str) -> String {
     let end = replicas(steps)[device];
-    let (live, known) = (tag_names(end.live_tags(steps, item)), tag_names(end.added & tags(steps, item)));
+    let live = tag_names(end.live_tags(steps, item));
+    let known = tag_names(end.added & tags(steps, item));
     let device = DEVICES[device];
     if !live.is_empty() {
         t!(
@@ -125,7 +126,8 @@ pub fn contents(
     device: Device,
     items: &'static [&'static str],
 ) -> Part {
-    let (end, played) = (replicas(steps)[device], Played::new(lab, steps));
+    let end = replicas(steps)[device];
+    let played = Played::new(lab, steps);
     let survivors = items.iter().filter(|item| end.contains(steps, item));
     let survivors = list(survivors.map(|item| {
         format!("{} ({})", t!("“{title}”", title = item), tag_names(end.live_tags(steps, item)).join(", "))
@@ -159,7 +161,8 @@ type Holders = [bool; DEVICES.len()];
 /// device that removed it. Sometimes the goal is instead for the item to disappear from both of the devices
 /// that added it. Any other goal would have too many solutions.
 pub fn construct(lab: &'static Lab, adders: [Device; 2], dice: &mut Dice) -> Option<Part> {
-    let (item, remover) = (dice.pick(&ITEMS)?, adders[0]);
+    let item = dice.pick(&ITEMS)?;
+    let remover = adders[0];
     let removal = Step::At(remover, Update::Remove(item));
     let [first, second] = adders.map(|device| Step::At(device, Update::Add(item)));
     let steps = [first, second, removal, Step::Sync(0, 1), Step::Sync(0, 2), Step::Sync(1, 2)];

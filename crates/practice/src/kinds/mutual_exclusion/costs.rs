@@ -149,7 +149,8 @@ pub fn messages(lab: &'static Lab, dice: &mut Dice) -> Part {
 }
 
 pub fn largest_group(lab: &'static Lab, dice: &mut Dice) -> Part {
-    let (is_lamport, budget) = (dice.chance(50), dice.number(9..=21));
+    let is_lamport = dice.chance(50);
+    let budget = dice.number(9..=21);
     let (algorithm, each) = if is_lamport { (Algorithm::Lamport, 3) } else { (Algorithm::RicartAgrawala, 2) };
     let question = if is_lamport {
         t!(
@@ -178,7 +179,9 @@ pub fn largest_group(lab: &'static Lab, dice: &mut Dice) -> Part {
 pub fn delays(lab: &'static Lab, dice: &mut Dice) -> Part {
     const COMPARED: [Algorithm; 3] =
         [Algorithm::Coordinator, Algorithm::TokenRing, Algorithm::RicartAgrawala];
-    let (count, delay, stay) = (dice.number(6..=9) as usize, dice.number(2..=9), 10 * dice.number(2..=5));
+    let count = dice.number(6..=9) as usize;
+    let delay = dice.number(2..=9);
+    let stay = 10 * dice.number(2..=5);
     let entries = dice.number(3..=4);
     let processes = sample(&(1..count).collect::<Vec<_>>(), entries, dice);
     let farthest = processes[processes.len() - 1];

@@ -40,10 +40,12 @@ pub static KIND: Kind = Kind {
 };
 
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
-    let (lab, mut setting) = (labs[0], vec![Algorithm::RicartAgrawala.rules().to_owned()]);
+    let lab = labs[0];
+    let mut setting = vec![Algorithm::RicartAgrawala.rules().to_owned()];
     let (figure, parts) = match level {
         Level::Recognise => {
-            let (count, waiting) = (dice.number(6..=8) as usize, dice.number(3..=4) as usize);
+            let count = dice.number(6..=8) as usize;
+            let waiting = dice.number(3..=4) as usize;
             let requests = Requests::random(lab, count, waiting, true, dice)?;
             let parts = vec![
                 questions::deferring_processes(&requests, dice)?,

@@ -90,7 +90,8 @@ pub fn timestamps(requests: &Requests) -> Option<Part> {
             timestamp
         )
     };
-    let (processes, played) = (requesters(requests), requests.clone());
+    let processes = requesters(requests);
+    let played = requests.clone();
     let key: Answer = processes.iter().filter_map(|process| Some(requests.request_of(*process)?.0)).collect();
     if key.iter().max() < Some(&4) {
         return None;
@@ -125,7 +126,8 @@ fn observe_entries(requests: &Requests) -> Vec<Finding<usize>> {
 }
 
 pub fn order(requests: &Requests) -> Option<Part> {
-    let (processes, played) = (requesters(requests), requests.clone());
+    let processes = requesters(requests);
+    let played = requests.clone();
     let key: Answer = requests.queue().iter().flat_map(|request| answer(&processes, &[request.1])).collect();
     if key.is_sorted() {
         return None;
@@ -142,8 +144,9 @@ pub fn order(requests: &Requests) -> Option<Part> {
 }
 
 pub fn total_messages(requests: &Requests) -> Part {
-    let (entries, others, played) =
-        (requests.queue().len() as u32, requests.count as u32 - 1, requests.clone());
+    let entries = requests.queue().len() as u32;
+    let others = requests.count as u32 - 1;
+    let played = requests.clone();
     let explain = move |total: u32| {
         t!(
             "Each entry takes {others} requests and {others} replies, deferred or not: {entries} × 2 × \
@@ -161,7 +164,8 @@ pub fn total_messages(requests: &Requests) -> Part {
         boxes([t!("Messages")], 0..=199),
         vec![key],
         move || {
-            let (earlier, run) = (played.up_to(0).play(), played.play_to_the_end());
+            let earlier = played.up_to(0).play();
+            let run = played.play_to_the_end();
             let total = (run.world().message_count() - earlier.world().message_count()) as u32;
             let last = lines(&run, ENTRY).last().expect("a process enters");
             vec![Finding::at(&run, last.when, total, explain(total))]
@@ -171,9 +175,11 @@ pub fn total_messages(requests: &Requests) -> Part {
 
 /// Asks which requests have to reach the idle process so that its own request gets a given place.
 pub fn place(requests: &Requests, dice: &mut Dice) -> Option<Part> {
-    let (senders, place) = (requesters(requests), dice.number(3..=4) as usize);
+    let senders = requesters(requests);
+    let place = dice.number(3..=4) as usize;
     let late = (0..requests.count).find(|process| !senders.contains(process))?;
-    let (form, before) = (Form::Many(process_names(&senders)), requests.clone());
+    let form = Form::Many(process_names(&senders));
+    let before = requests.clone();
     let with = move |answer: &Answer| {
         let arrivals = selected(&senders, answer).into_iter().map(|from| Step::Arrive { from, to: late });
         before.followed_by(arrivals.chain([Step::Request(late)]))
@@ -183,7 +189,8 @@ pub fn place(requests: &Requests, dice: &mut Dice) -> Option<Part> {
     if !(1..=3).contains(&accepted.len()) || accepted[0].is_empty() {
         return None;
     }
-    let (process, solved) = (name(late), with(&accepted[0]));
+    let process = name(late);
+    let solved = with(&accepted[0]);
     let reasoning = [
         sorted_requests(requests),
         t!(

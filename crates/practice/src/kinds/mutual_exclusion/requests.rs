@@ -44,8 +44,11 @@ impl Requests {
         dice: &mut Dice,
     ) -> Option<Self> {
         let processes = dice.shuffled(0..count);
-        let (requesters, holder) = (&processes[..waiting], has_holder.then(|| processes[count - 1]));
-        let (mut steps, mut pending, mut left) = (Vec::new(), Vec::new(), requesters.to_vec());
+        let requesters = &processes[..waiting];
+        let holder = has_holder.then(|| processes[count - 1]);
+        let mut steps = Vec::new();
+        let mut pending = Vec::new();
+        let mut left = requesters.to_vec();
         while steps.len() < waiting + 5 {
             if !left.is_empty() && (pending.is_empty() || dice.chance(35)) {
                 let from = left.pop()?;
@@ -64,7 +67,8 @@ impl Requests {
     pub fn queue(&self) -> Vec<(u32, usize)> {
         // A holder's request has timestamp 1, so it has moved every other clock to 2.
         let mut clocks = vec![if self.holder.is_some() { 2 } else { 0 }; self.count];
-        let (mut stamps, mut queue) = (vec![0; self.count], Vec::new());
+        let mut stamps = vec![0; self.count];
+        let mut queue = Vec::new();
         for step in &self.steps {
             match *step {
                 Step::Request(process) => {
@@ -97,7 +101,8 @@ impl Requests {
     }
 
     pub fn explain_reply(&self, from: usize, to: usize, defers: bool) -> String {
-        let (sender, receiver) = (name(from), name(to));
+        let sender = name(from);
+        let receiver = name(to);
         let other = self.request_of(from).map(request_text).unwrap_or_default();
         match (self.request_of(to).map(request_text), defers) {
             (None, true) => t!(

@@ -53,7 +53,8 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 fn schedule(numbers: &[u32], dice: &mut Dice) -> Vec<Step> {
     let mut timed = Vec::new();
     for (turn, &number) in (0..).zip(numbers) {
-        let (start, size) = (10 * turn + dice.number(0..=12), dice.number(1..=3));
+        let start = 10 * turn + dice.number(0..=12);
+        let size = dice.number(1..=3);
         timed.push((start, prepare(number, &sample(&ACCEPTORS, MAJORITY as u32, dice))));
         let accept = Step { number, phase: Phase::Accept, reached: sample(&ACCEPTORS, size, dice) };
         timed.push((start + dice.number(1..=14), accept));
@@ -67,10 +68,12 @@ fn prepare(number: u32, reached: &[u32]) -> Step {
 }
 
 fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
-    let (late, is_free) = (dice.number(2..=3), dice.chance(25));
+    let late = dice.number(2..=3);
+    let is_free = dice.chance(25);
     let (steps, state, quorum) = (0..DRAWS).find_map(|_| {
         let steps = schedule(&except(&[1, 2, 3, 4], &[late]), dice);
-        let (state, quorum) = (Outcome::of(&steps), sample(&ACCEPTORS, MAJORITY as u32, dice));
+        let state = Outcome::of(&steps);
+        let quorum = sample(&ACCEPTORS, MAJORITY as u32, dice);
         let mut reports = quorum.iter().filter_map(|id| state.acceptor(*id).accepted);
         // There must be a tempting wrong answer: a value that p5 never hears of, or a conflicting report.
         let fits = match state.highest(&quorum) {
@@ -82,7 +85,8 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let highest = state.highest(&quorum);
     let key = highest.map_or(VALUES.len() - 1, |it| it.value);
     let then = |step: Step| [steps.clone(), vec![step]].concat();
-    let (with_late, with_last) = (then(prepare(late, &ACCEPTORS)), then(prepare(5, &quorum)));
+    let with_late = then(prepare(late, &ACCEPTORS));
+    let with_last = then(prepare(5, &quorum));
     let promises = Question::new(
         2,
         t!("Prepare #{late} reaches all five acceptors. Which of them reply with a promise?", late),
@@ -113,7 +117,8 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
 
 fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     // Any chosen value is also the value of p4, so only the value of p3 can lose to another.
-    let (is_chosen, is_same) = (dice.chance(80), dice.chance(50));
+    let is_chosen = dice.chance(80);
+    let is_same = dice.chance(50);
     let asked = if is_chosen && !is_same { 3 } else { dice.number(3..=4) };
     let (steps, outcome, proposal) = (0..DRAWS).find_map(|_| {
         let steps = schedule(&[1, 2, 3, 4], dice);
@@ -129,7 +134,8 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let phase_1 = steps.iter().position(|step| step.number == asked)?;
     let figures = vec![schedule_table(&steps)];
     let play = move || Synod::play(lab, 4, &steps);
-    let (play_again, play_once_more) = (play.clone(), play.clone());
+    let play_again = play.clone();
+    let play_once_more = play.clone();
     // Moodle's weights divide evenly among four fields, but not among five.
     let shown = sample(&ACCEPTORS, 4, dice);
     let numbers = shown.iter().map(|id| outcome.acceptor(*id).accepted.map_or(0, |it| it.number)).collect();
@@ -181,7 +187,8 @@ fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
 
 /// Asks for other acceptors for one step, so that the `wanted` value is chosen.
 fn redirect(lab: &'static Lab, steps: &[Step], index: usize, wanted: usize) -> Option<Part> {
-    let (steps, size) = (steps.to_vec(), steps[index].reached.len());
+    let size = steps[index].reached.len();
+    let steps = steps.to_vec();
     let changed = move |reached: &[u32]| {
         let mut steps = steps.clone();
         steps[index].reached = reached.to_vec();
@@ -192,7 +199,8 @@ fn redirect(lab: &'static Lab, steps: &[Step], index: usize, wanted: usize) -> O
     };
     let solutions: Vec<Vec<u32>> = subsets(&ACCEPTORS).into_iter().filter(works).collect();
     let example = solutions.first().filter(|_| solutions.len() <= 4)?;
-    let (outcome, step) = (Outcome::of(&changed(example)), index + 1);
+    let outcome = Outcome::of(&changed(example));
+    let step = index + 1;
     let premise = t!("Suppose that step {step} reaches {acceptors}.", step, acceptors = list(names(example)));
     let question = Question::new(
         4,

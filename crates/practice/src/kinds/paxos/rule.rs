@@ -107,7 +107,8 @@ impl Outcome {
         if willing.is_empty() {
             return t!("Every acceptor that accept #{number} reaches has promised a higher number.", number);
         }
-        let (value, acceptors) = (VALUES[proposal.value], list(names(willing)));
+        let value = VALUES[proposal.value];
+        let acceptors = list(names(willing));
         t!(
             "Proposal #{number}, with the value {value}, is accepted by {acceptors}.",
             number,

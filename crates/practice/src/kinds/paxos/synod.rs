@@ -37,7 +37,8 @@ impl Synod {
     }
 
     fn step(&mut self, step: &Step) {
-        let (sender, reached) = (proposer(step.number), step.reached.iter().map(|id| self.acceptor(*id)));
+        let sender = proposer(step.number);
+        let reached = step.reached.iter().map(|id| self.acceptor(*id));
         let reached: Vec<NodeId> = reached.collect();
         let (request, reply) = match step.phase {
             Phase::Prepare => ("Prepare", "Promise"),
@@ -76,7 +77,8 @@ impl Synod {
 
     /// Finds the number of the last proposal that an acceptor has accepted, or 0.
     pub fn accepted(&self, acceptor: u32) -> Finding<u32> {
-        let (number, acceptor) = (self.number(acceptor, "maxVBal"), name(acceptor));
+        let number = self.number(acceptor, "maxVBal");
+        let acceptor = name(acceptor);
         let sentence = match number {
             0 => t!("{acceptor} never accepts a proposal.", acceptor),
             _ => t!("The last proposal that {acceptor} accepts is #{number}.", acceptor, number),

@@ -82,7 +82,8 @@ impl Votes {
     }
 
     fn preparation(self, is_prepared: bool) -> String {
-        let (replica, count) = (name(self.replica), self.prepares);
+        let replica = name(self.replica);
+        let count = self.prepares;
         if is_prepared {
             t!(
                 "{replica} has the PRE-PREPARE and {count} matching PREPAREs, so it is prepared.",
@@ -97,7 +98,8 @@ impl Votes {
     }
 
     fn execution(self, is_prepared: bool, executes: bool) -> String {
-        let (replica, count) = (name(self.replica), self.commits);
+        let replica = name(self.replica);
+        let count = self.commits;
         if executes {
             t!(
                 "{replica} is prepared and has {count} matching COMMITs, so it executes the request.",

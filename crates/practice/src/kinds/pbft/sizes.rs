@@ -54,9 +54,10 @@ fn quorums(lab: &'static Lab, f: u32) -> Part {
         let mut run = start(lab, f, 1);
         request(&mut run, 1);
         run.advance(4 * DELAY);
-        let (backup, client) = (node(1), node(replicas(&run)));
-        let (executes, accepts) =
-            (moment(&run, "pbft.executes", backup), moment(&run, "pbft.accepted", client));
+        let backup = node(1);
+        let client = node(replicas(&run));
+        let executes = moment(&run, "pbft.executes", backup);
+        let accepts = moment(&run, "pbft.accepted", client);
         let commits = 1 + received(&run, backup, "COMMIT", executes);
         let counts = [replicas(&run), commits, received(&run, client, "REPLY", accepts)];
         let facts = counts.into_iter().zip(explain(counts)).zip([accepts, executes, accepts]);
@@ -101,7 +102,8 @@ fn missing_prepares(lab: &'static Lab, f: u32, dice: &mut Dice) -> Option<Part> 
     };
     let question = Question::new(1, text, [explain(count, 2 * f - count)]);
     Some(question.exactly(boxes([t!("PREPAREs")], 0..=20), vec![2 * f - count], move || {
-        let (mut run, to) = (start(lab, f, 1), node(backup));
+        let mut run = start(lab, f, 1);
+        let to = node(backup);
         corrupt(&mut run, liar);
         request(&mut run, 1);
         run.advance(DELAY);
@@ -118,7 +120,8 @@ fn missing_prepares(lab: &'static Lab, f: u32, dice: &mut Dice) -> Option<Part> 
 }
 
 fn next_primary(lab: &'static Lab, f: u32, dice: &mut Dice) -> Part {
-    let (all, view) = ((0..=3 * f).collect::<Vec<_>>(), dice.number(2..=12));
+    let all = (0..=3 * f).collect::<Vec<_>>();
+    let view = dice.number(2..=12);
     let primary = |view: u32| view % (3 * f + 1);
     let in_a_row: Vec<u32> = (view..view + dice.number(1..=f)).map(primary).collect();
     let others = sample(&except(&all, &in_a_row), f - in_a_row.len() as u32, dice);

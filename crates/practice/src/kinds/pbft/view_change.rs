@@ -70,7 +70,8 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         let count = dice.pick(&[1, 1, 2, 2, 3]).unwrap_or(1);
         sample(&REPLICAS, count, dice)
     }));
-    let (gap, last) = (dice.number(1..=4), dice.number(2..=4));
+    let gap = dice.number(1..=4);
+    let last = dice.number(2..=4);
     let with_gap = t!(
         "Choose four replicas besides r1 so that the NEW-VIEW assigns the null request to sequence number \
          {gap}.",

@@ -85,7 +85,8 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
 fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let plan = plan(dice.number(5..=7), 4, dice.number(2..=4), dice);
     let Quorums { n, r, w } = plan.quorums;
-    let (quorum, versions) = (some_replicas(n, r, dice), plan.versions());
+    let quorum = some_replicas(n, r, dice);
+    let versions = plan.versions();
     let possible = |versions: &[u32]| rule::possible_versions(versions, r);
     let repaired = rule::repaired(&versions, &quorum);
     // Set two traps: the formula N − W + 1 is too cautious here, and the repair usually changes the possible
@@ -117,7 +118,8 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
 
 fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let plan = plan(dice.number(5..=7), 4, dice.number(2..=3), dice);
-    let (r, versions) = (plan.quorums.r, plan.versions());
+    let r = plan.quorums.r;
+    let versions = plan.versions();
     let holders = |order| versions.iter().filter(|version| plan.acknowledged().cmp(version) == order).count();
     // A stale read must be possible, and a single repair must be enough to rule it out. However, most read
     // quorums should return the value of a failed write rather than a stale value.
@@ -140,7 +142,8 @@ fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
 /// replicas. Failed writes come last, because definitions of staleness disagree about a failed write that is
 /// followed by an acknowledged write.
 fn plan(n: u32, versions: u32, acknowledged: u32, dice: &mut Dice) -> Situation {
-    let (r, w) = (dice.number(2..=n - 1), dice.number(2..=n - 1));
+    let r = dice.number(2..=n - 1);
+    let w = dice.number(2..=n - 1);
     let reach = |version| if version <= acknowledged { w..=n - 1 } else { 1..=w - 1 };
     let later = (2..=versions).map(|version| some_replicas(n, dice.number(reach(version)), dice));
     Situation { quorums: Quorums { n, r, w }, writes: [(0..n).collect()].into_iter().chain(later).collect() }

@@ -10,7 +10,8 @@ use std::rc::Rc;
 /// Asks which versions a read can return. `versions` lists the version on each replica, as the reader can
 /// deduce it.
 pub fn possible_versions(store: &Store, versions: &[u32], question: &str) -> Part {
-    let (r, written) = (store.situation().quorums.r, 1..=store.situation().writes.len() as u32);
+    let r = store.situation().quorums.r;
+    let written = 1..=store.situation().writes.len() as u32;
     let possible = rule::possible_versions(versions, r);
     let reads: Vec<_> = written.clone().map(|version| store.read(&store.quorum_for(version, r))).collect();
     Part {
@@ -86,7 +87,8 @@ fn holdings(store: &Store, versions: &[u32]) -> String {
 /// Returns the solution steps that identify the stale replicas.
 pub fn staleness(store: &Store) -> [String; 2] {
     let situation = store.situation();
-    let (version, w) = (situation.acknowledged(), situation.quorums.w);
+    let version = situation.acknowledged();
+    let w = situation.quorums.w;
     let stale = store.names(&situation.stale(&situation.versions()));
     [
         t!(
@@ -100,13 +102,17 @@ pub fn staleness(store: &Store) -> [String; 2] {
 }
 
 pub fn repaired_replicas(store: &Store, quorum: &Replicas) -> Part {
-    let (shown, replicas) = (store.situation().versions(), store.names(quorum));
+    let shown = store.situation().versions();
+    let replicas = store.names(quorum);
     let newest = rule::returned(&shown, quorum);
     let behind: Replicas =
         quorum.iter().copied().filter(|replica| shown[*replica as usize] < newest).collect();
     let replies = list(quorum.iter().map(|replica| shown[*replica as usize]));
-    let (before, read) = (store.versions(), store.read(quorum));
-    let (version, quorum, repaired) = (read.version, quorum.clone(), read.repair());
+    let before = store.versions();
+    let read = store.read(quorum);
+    let version = read.version;
+    let quorum = quorum.clone();
+    let repaired = read.repair();
     let after = repaired.versions();
     Part {
         question: t!(
@@ -141,7 +147,8 @@ pub fn repaired_replicas(store: &Store, quorum: &Replicas) -> Part {
                     t!("The read returns version {version} and sends it to {replicas}.", version, replicas),
                 );
             };
-            let (name, old) = (repaired.name(replica), before[replica as usize]);
+            let name = repaired.name(replica);
+            let old = before[replica as usize];
             let why = if is_updated(replica) {
                 t!(
                     "{name} replies with version {old}, but the read finds version {version}, so {name} is \
@@ -161,8 +168,10 @@ pub fn repaired_replicas(store: &Store, quorum: &Replicas) -> Part {
 }
 
 pub fn stale_quorum(store: &Store) -> Part {
-    let (situation, versions) = (store.situation(), store.situation().versions());
-    let (r, stale) = (situation.quorums.r, store.names(&situation.stale(&versions)));
+    let situation = store.situation();
+    let versions = store.situation().versions();
+    let r = situation.quorums.r;
+    let stale = store.names(&situation.stale(&versions));
     let is_right = |quorum: &[u32]| rule::returned(&versions, quorum) < situation.acknowledged();
     let criterion = t!("A choice is right if it consists of {r} of the replicas {stale}.", r, stale);
     let question = t!("Choose {r} replicas so that a read that gets its replies from them is stale.", r);
@@ -178,8 +187,10 @@ pub fn stale_quorum(store: &Store) -> Part {
 }
 
 pub fn repairing_quorum(store: &Store) -> Part {
-    let (situation, versions) = (store.situation(), store.situation().versions());
-    let (r, version) = (situation.quorums.r, situation.acknowledged());
+    let situation = store.situation();
+    let versions = store.situation().versions();
+    let r = situation.quorums.r;
+    let version = situation.acknowledged();
     let is_right = |quorum: &[u32]| {
         rule::returned(&versions, quorum) == version
             && situation.stale_count(&rule::repaired(&versions, quorum)) < r
@@ -199,12 +210,14 @@ pub fn repairing_quorum(store: &Store) -> Part {
         r
     );
     choose_quorum(store, question, 3, criterion, &is_right, |read| {
-        let (first, r) = (outcome(&read), read.quorum.len() as u32);
+        let first = outcome(&read);
+        let r = read.quorum.len() as u32;
         if !read.store.acknowledged().contains(&read.version) {
             return read.store.verdict(false, format!("{first} {}", unacknowledged()));
         }
         let second = read.repair().oldest_read(r);
-        let (replicas, version) = (second.replicas(), second.version);
+        let replicas = second.replicas();
+        let version = second.version;
         let why = if second.is_stale {
             t!(
                 "After the repair, {replicas} can still answer a read with version {version}, which is \
@@ -233,7 +246,8 @@ fn choose_quorum(
     is_right: &dyn Fn(&[u32]) -> bool,
     judge: fn(Read) -> Verdict,
 ) -> Part {
-    let (form, r) = (Form::Many(store.replica_names()), store.situation().quorums.r as usize);
+    let form = Form::Many(store.replica_names());
+    let r = store.situation().quorums.r as usize;
     let store = store.clone();
     Part {
         question,

@@ -86,7 +86,8 @@ fn missed_write(read: &Read) -> String {
 }
 
 pub fn tolerated_crashes(store: &Store) -> Part {
-    let (Quorums { n, r, w }, store) = (store.situation().quorums, store.clone());
+    let Quorums { n, r, w } = store.situation().quorums;
+    let store = store.clone();
     Part {
         question: t!(
             "With R = {r} and W = {w}, what is the largest number of replicas that can be down while \
@@ -140,28 +141,32 @@ pub fn tolerated_crashes(store: &Store) -> Part {
 }
 
 fn failed_write(store: &Store, down: u32) -> Option<(Store, String)> {
-    let (Quorums { n, w, .. }, mut store) = (store.situation().quorums, store.with_crashes(down));
+    let Quorums { n, w, .. } = store.situation().quorums;
+    let mut store = store.with_crashes(down);
     let why =
         || t!("With {down} of the {n} replicas down, a write can't reach its quorum of W = {w}.", down, n, w);
     (!store.write(0)).then(|| (store, why()))
 }
 
 fn failed_read(store: &Store, down: u32) -> Option<(Store, String)> {
-    let (Quorums { n, r, .. }, mut store) = (store.situation().quorums, store.with_crashes(down));
+    let Quorums { n, r, .. } = store.situation().quorums;
+    let mut store = store.with_crashes(down);
     let why =
         || t!("With {down} of the {n} replicas down, a read can't reach its quorum of R = {r}.", down, n, r);
     store.get(0).is_none().then(|| (store, why()))
 }
 
 pub fn design(store: &Store, dice: &mut Dice) -> Part {
-    let (n, store) = (store.situation().quorums.n, store.clone());
+    let n = store.situation().quorums.n;
+    let store = store.clone();
     // With overlapping quorums, the number of crashes that reads tolerate plus the number that writes
     // tolerate is at most N − 1.
     let total = n - dice.number(1..=2);
     let for_reads = dice.number(1..=total - 1);
     let for_writes = total - for_reads;
     let form = Form::Numbers { labels: vec!["R".to_owned(), "W".to_owned()], range: 1..=n };
-    let (r_max, w_max) = (n - for_reads, n - for_writes);
+    let r_max = n - for_reads;
+    let w_max = n - for_writes;
     let is_right = |answer: &Answer| matches!(answer[..], [r, w] if r <= r_max && w <= w_max && r + w > n);
     Part {
         question: t!(
@@ -184,7 +189,8 @@ pub fn design(store: &Store, dice: &mut Dice) -> Part {
             t!("Every read quorum must overlap every write quorum, which requires R + W > N.").to_owned(),
         ],
         judge: Rc::new(move |answer| {
-            let (r, w) = (answer[0], answer[1]);
+            let r = answer[0];
+            let w = answer[1];
             let store = barely_acknowledged(&store, Quorums { n, r, w });
             if let Some((store, why)) =
                 failed_read(&store, for_reads).or_else(|| failed_write(&store, for_writes))

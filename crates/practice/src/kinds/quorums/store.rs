@@ -98,7 +98,8 @@ impl Store {
 
     /// Plays a read on a copy of the store, with replies from exactly the replicas in `quorum`.
     pub fn read(&self, quorum: &[u32]) -> Read {
-        let (mut store, told) = (self.clone(), self.run.trace().story.len());
+        let mut store = self.clone();
+        let told = self.run.trace().story.len();
         if quorum.len() as u32 != self.situation.quorums.r {
             store.run.apply(set(param::r.is(quorum.len() as u64)));
         }
@@ -143,7 +144,8 @@ impl Store {
         coordinator: u32,
         args: &[(&str, &str)],
     ) -> Option<Outcome> {
-        let (client, coordinator) = (node(self.situation.quorums.n + client), self.name(coordinator));
+        let client = node(self.situation.quorums.n + client);
+        let coordinator = self.name(coordinator);
         let number = self.run.world().client_operations().len();
         self.run.apply(run_command(
             client,
@@ -158,7 +160,8 @@ impl Store {
     fn isolate(&mut self, replicas: &[u32]) {
         let side =
             |is_in| self.replicas().filter(|it| replicas.contains(it) == is_in).map(node).collect::<Vec<_>>();
-        let (inside, outside) = (side(true), side(false));
+        let inside = side(true);
+        let outside = side(false);
         if !outside.is_empty() {
             self.run.apply(cut(&[&inside, &outside]));
         }

@@ -54,7 +54,9 @@ impl Goals {
     }
 
     pub fn move_exactly(&self, cluster: &Cluster) -> Part {
-        let (cluster, ring, spares) = (cluster.clone(), self.ring.clone(), self.spares.clone());
+        let cluster = cluster.clone();
+        let ring = self.ring.clone();
+        let spares = self.spares.clone();
         let wanted = select(&ring.keys, |key| self.moving.contains(key));
         let premise = t!("A new node takes over the keys between its predecessor and itself.").to_owned();
         Part {
@@ -80,8 +82,10 @@ impl Goals {
     }
 
     pub fn balance(&self, cluster: &Cluster) -> Part {
-        let (cluster, ring, spares, limit) =
-            (cluster.clone(), self.ring.clone(), self.spares.clone(), self.limit);
+        let cluster = cluster.clone();
+        let ring = self.ring.clone();
+        let spares = self.spares.clone();
+        let limit = self.limit;
         let loads = ring.members.iter().map(|node| (name(*node), ring.keys_of(*node).len()));
         let overloads = loads.filter(|(_, count)| *count > limit).map(|(node, count)| {
             t!(

@@ -22,7 +22,8 @@ pub struct Change {
 impl Change {
     /// Plays a membership change in which each of `nodes` joins, or leaves if it is already a member.
     pub fn play(cluster: &Cluster, ring: &Ring, nodes: &[NodeId]) -> Self {
-        let (before, ring) = (cluster.holders(&ring.keys), ring.toggled(nodes));
+        let before = cluster.holders(&ring.keys);
+        let ring = ring.toggled(nodes);
         let cluster = if nodes.is_empty() { cluster.clone() } else { cluster.with_members(&ring.members) };
         Change { after: cluster.holders(&ring.keys), before, ring, cluster }
     }
@@ -38,8 +39,8 @@ impl Change {
 
     /// Explains why the key at `index` moved or stayed.
     pub fn explain(&self, index: usize) -> Verdict {
-        let (key, [from, to]) =
-            (&self.ring.keys[index], [&self.before, &self.after].map(|it| list(names(&it[index]))));
+        let key = &self.ring.keys[index];
+        let [from, to] = [&self.before, &self.after].map(|it| list(names(&it[index])));
         let conclusion = if from == to {
             t!("So {key} stays on {to}.", key = key.name, to)
         } else {
@@ -92,7 +93,10 @@ fn arcs(ring: &Ring, node: NodeId) -> Vec<String> {
 }
 
 pub fn owner(cluster: &Cluster, ring: &Ring, key: &Key) -> Part {
-    let (cluster, members, key, walk) = (cluster.clone(), ring.members.clone(), key.clone(), ring.walk(key));
+    let cluster = cluster.clone();
+    let members = ring.members.clone();
+    let walk = ring.walk(key);
+    let key = key.clone();
     let holders = cluster.holders(from_ref(&key)).concat();
     Part {
         question: t!("Which node stores {key}?", key = key.name),
@@ -159,7 +163,8 @@ pub fn loads(cluster: &Cluster, ring: &Ring) -> Part {
 }
 
 pub fn join(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
-    let (change, after) = (Change::play(cluster, ring, &[node]), ring.toggled(&[node]));
+    let change = Change::play(cluster, ring, &[node]);
+    let after = ring.toggled(&[node]);
     let positions: Vec<u32> = ring.points_of(&[node]).map(|point| point.at).collect();
     let keys = list(key_names(after.keys_of(node)));
     let conclusion = t!("So {keys} move to {node}, and no other key moves.", keys, node = name(node));
@@ -186,12 +191,15 @@ pub fn join(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
 }
 
 pub fn leave(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
-    let (change, after, orphans) =
-        (Change::play(cluster, ring, &[node]), ring.toggled(&[node]), ring.keys_of(node));
+    let change = Change::play(cluster, ring, &[node]);
+    let after = ring.toggled(&[node]);
+    let orphans = ring.keys_of(node);
     let inherited =
         |heir: &NodeId| orphans.iter().copied().filter(|key| after.owner(key) == *heir).collect::<Vec<_>>();
     let handover = |heir: &NodeId| {
-        let (keys, node, heir) = (key_names(inherited(heir)), name(node), name(*heir));
+        let keys = key_names(inherited(heir));
+        let node = name(node);
+        let heir = name(*heir);
         if keys.is_empty() {
             t!(
                 "Once {node} has left, {heir} isn't the next node clockwise from any of {node}'s keys.",
@@ -221,7 +229,8 @@ pub fn leave(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
         accepted: vec![accepted],
         reasoning: reasoning.clone(),
         judge: Rc::new(move |answer| {
-            let (moved, members) = (change.moved(), &change.ring.members);
+            let moved = change.moved();
+            let members = &change.ring.members;
             let received =
                 |heir: NodeId| change.stored_on(heir).into_iter().find(|index| moved.contains(index));
             match first_mistake(answer, &select(members, |heir| received(*heir).is_some())) {
@@ -236,7 +245,9 @@ pub fn leave(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
 }
 
 pub fn replicas(cluster: Cluster, ring: &Ring, key: &Key) -> Part {
-    let (members, key, nodes) = (ring.members.clone(), key.clone(), ring.replicas(key, REPLICAS));
+    let members = ring.members.clone();
+    let nodes = ring.replicas(key, REPLICAS);
+    let key = key.clone();
     let holders = cluster.holders(from_ref(&key)).concat();
     let points = ring.clockwise(&key);
     let reached = points.iter().take_while(|point| point.node != nodes[REPLICAS - 1]).count() + 1;

@@ -73,7 +73,8 @@ impl Ring {
 
     /// Explains how to find a key's owner.
     pub fn walk(&self, key: &Key) -> String {
-        let (Point { name: point, at: to, .. }, Key { name: key, at: from }) = (self.clockwise(key)[0], key);
+        let Point { name: point, at: to, .. } = self.clockwise(key)[0];
+        let Key { name: key, at: from } = key;
         if to < from {
             t!(
                 "Going clockwise from {key} at {from}, you pass 0 and reach {point} at {to} first.",

@@ -54,7 +54,8 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
         Level::Construct => {
             let goals = [&[Maybe, AtLeastOnce][..], &[Maybe, AtLeastOnce, AtMostOnce]];
             let [first, second] = goals.map(|compared| provoke(lab, &faults, compared, dice));
-            let (first, second) = (first?, second?);
+            let first = first?;
+            let second = second?;
             if first.accepted.iter().any(|answer| second.accepted.contains(answer)) {
                 return None;
             }
@@ -94,7 +95,8 @@ fn repeats(lab: &'static Lab, faults: &Faults) -> Part {
             total = total(outcomes)
         )
     };
-    let (faults, outcomes) = (faults.clone(), AtMostOnce.outcomes(faults));
+    let outcomes = AtMostOnce.outcomes(faults);
+    let faults = faults.clone();
     let text =
         t!("With at-most-once semantics, how many times does the server resend a stored reply? Include \
             replies that are then lost.");
@@ -107,7 +109,8 @@ fn repeats(lab: &'static Lab, faults: &Faults) -> Part {
 
 fn unnoticed(lab: &'static Lab, faults: &Faults, dice: &mut Dice) -> Option<Part> {
     let applies = |outcome: &Outcome| outcome.executions > 0 && !outcome.has_result;
-    let (faults, outcomes) = (faults.clone(), AtMostOnce.outcomes(faults));
+    let outcomes = AtMostOnce.outcomes(faults);
+    let faults = faults.clone();
     let key = select(&outcomes, applies);
     if outcomes.iter().all(|outcome| outcome.has_result) || key.is_empty() && dice.chance(50) {
         return None;
@@ -156,7 +159,8 @@ fn provoke(
         t!("Suppose that {faults} happen.", faults = list(accepted[0].iter().copied().map(fault_name)));
     let question = Question::new(4, task(&wanted), [premise].into_iter().chain(effects));
     Some(question.construction(Form::Many((0..6).map(fault_name).collect()), accepted, move |ticked| {
-        let (mut sentences, mut last) = (Vec::new(), None);
+        let mut sentences = Vec::new();
+        let mut last = None;
         for (semantics, goal) in compared.iter().zip(&wanted) {
             let Calls { run, outcomes, .. } = Calls::play(lab, *semantics, &happening(ticked));
             let sentence = explain_executions(*semantics, &outcomes);
@@ -173,7 +177,8 @@ fn provoke(
 /// Asks for the given totals with maybe, at-least-once and perhaps at-most-once semantics, in that order.
 fn task(totals: &[u32]) -> String {
     let times = |count: u32| if count == 1 { t!("once").to_owned() } else { t!("{count} times", count) };
-    let (maybe, at_least_once) = (times(totals[0]), times(totals[1]));
+    let maybe = times(totals[0]);
+    let at_least_once = times(totals[1]);
     match totals.get(2) {
         None => t!(
             "Choose one set of faults so that the server executes the procedure {maybe} in total with maybe \

@@ -54,7 +54,8 @@ impl Semantics {
     }
 
     pub fn outcome(self, faults: &[Fault]) -> Outcome {
-        let (mut outcome, mut is_refused) = (Outcome::default(), false);
+        let mut outcome = Outcome::default();
+        let mut is_refused = false;
         let transmissions = faults.iter().copied().map(Some).chain([None]);
         for fault in transmissions.take(if self == Semantics::Maybe { 1 } else { usize::MAX }) {
             if !is_refused && !matches!(fault, Some(Fault::RequestLost | Fault::CrashBefore)) {

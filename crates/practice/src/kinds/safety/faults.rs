@@ -17,7 +17,8 @@ impl Variant {
     /// Returns the faults that a run can contain: those that the lab tolerates, and those with which the search
     /// sets the scene when one of the variant's rules is off.
     pub fn faults(&self) -> Faults {
-        let (mut faults, nodes) = (self.lab.tolerated_faults(&*self.world), Participants::of(&*self.world));
+        let mut faults = self.lab.tolerated_faults(&*self.world);
+        let nodes = Participants::of(&*self.world);
         let prologues = self.lab.about.fault_model.prologues.iter();
         for (_, prologue) in prologues.filter(|(rule, _)| self.world.setting(rule) == Some(0)) {
             for (_, input) in prologue(&nodes, faults) {
@@ -78,8 +79,10 @@ impl Variant {
     }
 
     fn admit_faults(&self, inputs: &[TimedInput]) -> Result<(), String> {
-        let (faults, targets) = (self.faults(), self.targets());
-        let (mut crashed, mut byzantine_nodes) = (BTreeSet::new(), BTreeSet::new());
+        let faults = self.faults();
+        let targets = self.targets();
+        let mut crashed = BTreeSet::new();
+        let mut byzantine_nodes = BTreeSet::new();
         for TimedInput { when, input } in inputs {
             let is_tolerated = match *input {
                 Input::Crash(node) => {

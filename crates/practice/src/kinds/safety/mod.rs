@@ -64,7 +64,8 @@ fn kind(lab: &'static Card) -> Kind {
 
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
     let lab = labs[0];
-    let (mut safe, mut broken) = (dice.shuffled(Variant::safe(lab)), dice.shuffled(Variant::broken(lab)));
+    let mut safe = dice.shuffled(Variant::safe(lab));
+    let mut broken = dice.shuffled(Variant::broken(lab));
     // The seed is visible in the lab, so a safe variant borrows the seed of an unsafe one.
     for variant in &mut safe {
         variant.start.seed = broken[dice.index(broken.len())].start.seed;

@@ -56,7 +56,9 @@ pub fn description(opening: &str, variant: &Variant) -> String {
 }
 
 fn faults(variant: &Variant) -> Vec<String> {
-    let (faults, targets, nodes) = (variant.faults(), variant.targets(), Participants::of(&*variant.world));
+    let faults = variant.faults();
+    let targets = variant.targets();
+    let nodes = Participants::of(&*variant.world);
     let mut sentences = vec![t!("Faults that you can add to a run: {faults}.", faults = faults.describe())];
     let spared: Vec<&str> =
         nodes.all().filter(|node| !targets.contains(node)).map(|node| nodes.name(node)).collect();

@@ -92,7 +92,8 @@ impl Variant {
     }
 
     fn new(lab: &'static Lab, run: &Scenario, property: &str, truth: Truth) -> Option<Variant> {
-        let (settings, seed) = (run.settings.clone(), run.seed);
+        let settings = run.settings.clone();
+        let seed = run.seed;
         let world: Rc<dyn Sim> = lab.build(&settings, seed).ok()?.into();
         let property =
             world.verdicts().into_iter().map(|it| it.property).find(|it| it.label.id() == property)?;

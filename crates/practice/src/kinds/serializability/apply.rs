@@ -104,7 +104,8 @@ fn find_cycle(steps: &[Step], observed: Rc<Observed>) -> Part {
         accepted: vec![members(&cycle)],
         reasoning: vec![conclusion(&cycle)],
         judge: Rc::new(move |answer: &Answer| {
-            let (cycle, mistake) = (&observed.cycle, first_mistake(answer, &members(&observed.cycle)));
+            let cycle = &observed.cycle;
+            let mistake = first_mistake(answer, &members(&observed.cycle));
             let explanation = match mistake.and_then(|at| TRANSACTIONS.get(at)) {
                 None => conclusion(cycle),
                 Some(tx) => match cycle.iter().find(|(from, _)| from == tx) {
@@ -141,7 +142,8 @@ fn participants(steps: &[Step]) -> Vec<Tx> {
 
 /// The conflict-equivalent serial orders, as orders of the [`participants`].
 fn serial_orders(steps: &[Step]) -> Vec<Answer> {
-    let (transactions, arrows) = (participants(steps), graph(steps));
+    let transactions = participants(steps);
+    let arrows = graph(steps);
     let is_equivalent = |order: &Answer| backwards(&arrows, &reordered(&transactions, order)).is_empty();
     Form::Order(names(&transactions)).answers().filter(is_equivalent).collect()
 }
@@ -150,7 +152,8 @@ fn serial_orders(steps: &[Step]) -> Vec<Answer> {
 /// cycle.
 fn find_order(setup: Setup, steps: &[Step], aborted: Tx) -> Part {
     let steps = without(steps, aborted);
-    let (transactions, observed) = (participants(&steps), Observed::new(setup, &steps));
+    let transactions = participants(&steps);
+    let observed = Observed::new(setup, &steps);
     let arrows = list(graph(&steps).into_iter().map(arrow_name));
     Part {
         question: t!(

@@ -33,7 +33,8 @@ pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
 fn ring(dice: &mut Dice) -> Vec<Step> {
     let mut programs = [const { Vec::new() }; 3];
     for (index, row) in dice.shuffled(ROWS).into_iter().enumerate() {
-        let (is_write, next) = (dice.chance(50), (index + 1) % 3);
+        let is_write = dice.chance(50);
+        let next = (index + 1) % 3;
         programs[index].push(access(row, is_write, index));
         programs[next].push(access(row, !is_write, next));
     }

@@ -8,7 +8,8 @@ use netsplit_text::t;
 pub type Arrow = (Tx, Tx);
 
 pub fn conflict(a: Step, b: Step) -> bool {
-    let (one, other) = (a.statement, b.statement);
+    let one = a.statement;
+    let other = b.statement;
     a.tx != b.tx && one.row() == other.row() && one.written().or(other.written()).is_some()
 }
 
@@ -72,7 +73,9 @@ pub fn cycle_name(cycle: &[Arrow]) -> String {
 /// Explains which conflict gives rise to an arrow.
 pub fn why(steps: &[Step], (from, to): Arrow) -> String {
     let sentence = |(a, b): (Step, Step)| {
-        let (row, a, b) = (a.statement.row().unwrap_or_default(), a.number, b.number);
+        let row = a.statement.row().unwrap_or_default();
+        let a = a.number;
+        let b = b.number;
         t!(
             "Steps {a} and {b} conflict on {row}, and step {a} runs first, so {from} must precede \
              {to}.",
@@ -97,7 +100,9 @@ pub fn why_not(steps: &[Step], (from, to): Arrow) -> String {
 
 /// Explains why two steps do or don't conflict.
 pub fn whether_conflict(one: Step, other: Step) -> String {
-    let (a, b, row) = (one.number, other.number, one.statement.row().unwrap_or_default());
+    let a = one.number;
+    let b = other.number;
+    let row = one.statement.row().unwrap_or_default();
     if conflict(one, other) {
         t!(
             "Steps {a} and {b} conflict: they belong to different transactions, both access {row}, \

@@ -77,7 +77,9 @@ fn which_conflict(setup: Setup, steps: &[Step], focus: Step) -> Part {
 }
 
 fn which_order(setup: Setup, steps: &[Step]) -> Part {
-    let (arrows, observed, steps) = (graph(steps), Observed::new(setup, steps), steps.to_vec());
+    let arrows = graph(steps);
+    let observed = Observed::new(setup, steps);
+    let steps = steps.to_vec();
     let reasoning = solution(&steps, &arrows);
     let options = [t!("yes, T1 then T2"), t!("yes, T2 then T1"), t!("no")];
     Part {
@@ -89,7 +91,8 @@ fn which_order(setup: Setup, steps: &[Step]) -> Part {
         accepted: vec![select(&GRAPHS, |graph| *graph == arrows)],
         reasoning,
         judge: Rc::new(move |answer: &Answer| {
-            let (claimed, actual) = (GRAPHS[answer[0] as usize], &observed.arrows);
+            let claimed = GRAPHS[answer[0] as usize];
+            let actual = &observed.arrows;
             let overlooked =
                 actual.iter().find(|arrow| !claimed.contains(arrow)).map(|arrow| why(&steps, *arrow));
             let imagined =

@@ -99,7 +99,8 @@ impl Diagram {
             let ahead = order.windows(2).find(|pair| pair[1] == event).map(|pair| pair[0]);
             [self.previous(event), self.sender(event), ahead].into_iter().flatten()
         };
-        let (mut done, mut waiting) = (Vec::new(), self.events().collect::<Vec<_>>());
+        let mut done = Vec::new();
+        let mut waiting = self.events().collect::<Vec<_>>();
         while let Some(next) = waiting.iter().position(|event| causes(*event).all(|it| done.contains(&it))) {
             done.push(waiting.remove(next));
         }

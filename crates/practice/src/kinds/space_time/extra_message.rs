@@ -40,11 +40,13 @@ pub fn criterion(diagram: &Diagram, messages: &[Message]) -> String {
 
 /// Returns a judge that plays the diagram with the reader's message added, and passes the run to `check`.
 pub fn judge(lab: &'static Lab, diagram: &Diagram, check: impl Fn(&Played) -> Verdict + 'static) -> Judge {
-    let (diagram, options) = (diagram.clone(), options(diagram));
+    let options = options(diagram);
+    let diagram = diagram.clone();
     Rc::new(move |answer| {
         let flaw = match selected(&options, answer)[..] {
             [one, other] if diagram.processes[one] != diagram.processes[other] => {
-                let (from, to) = (one.min(other), one.max(other));
+                let from = one.min(other);
+                let to = one.max(other);
                 let verdict = check(&Played::new(lab, diagram.with_message((from, to))));
                 let added = t!(
                     "Your message goes from {from} to {to}.",

@@ -47,7 +47,8 @@ fn armies(dice: &mut Dice) -> Option<Vec<Army>> {
     let mut armies = vec![Army { generals, traitors, is_signed: dice.chance(40), rounds: traitors + 1 }];
     while armies.len() < NAMES.len() {
         let traitors = dice.number(1..=2);
-        let (generals, rounds) = (dice.number(traitors + 2..=7), traitors + u32::from(dice.chance(70)));
+        let generals = dice.number(traitors + 2..=7);
+        let rounds = traitors + u32::from(dice.chance(70));
         let army = Army { generals, traitors, is_signed: dice.chance(50), rounds };
         if !armies.contains(&army) {
             armies.push(army);
@@ -90,7 +91,8 @@ fn lying_lieutenants(army: Army) -> Vec<Traitor> {
 /// the decision of L1 and no other lieutenant.
 fn lying_commander(army: Army) -> Vec<Traitor> {
     let all = lieutenants(army.generals);
-    let (last, minority) = (all[all.len() - 1], ((all.len() - 1) / 2).max(1));
+    let last = all[all.len() - 1];
+    let minority = ((all.len() - 1) / 2).max(1);
     let deceived = if army.is_signed { vec![last] } else { all[..minority].to_vec() };
     [(COMMANDER, deceived), (last, vec![NodeId(1)])].into_iter().take(army.traitors as usize).collect()
 }
@@ -206,7 +208,8 @@ fn most_traitors(lab: &'static Lab, generals: u32) -> Part {
 }
 
 fn least_effort(lab: &'static Lab, traitors: u32) -> Part {
-    let (generals, rounds) = (rule::generals_needed(traitors), rule::rounds_needed(traitors));
+    let generals = rule::generals_needed(traitors);
+    let rounds = rule::rounds_needed(traitors);
     Part {
         question: t!(
             "Another army uses oral messages and has to tolerate {traitors} traitors. What is the minimum \

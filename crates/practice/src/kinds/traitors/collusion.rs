@@ -95,7 +95,8 @@ impl Conspiracy {
     }
 
     fn question(&self) -> String {
-        let (generals, accomplice) = (self.army.generals, name(self.accomplice));
+        let generals = self.army.generals;
+        let accomplice = name(self.accomplice);
         let premise = if self.army.is_signed {
             t!(
                 "Suppose instead that {generals} generals, including C, run SM(1), and the accomplice is \
@@ -125,8 +126,10 @@ impl Conspiracy {
     }
 
     fn oral_reasoning(&self) -> Vec<String> {
-        let (accomplice, values) = (name(self.accomplice), self.army.generals - 1);
-        let (needed, targets) = (values / 2 + 1, list(names(&self.targets)));
+        let accomplice = name(self.accomplice);
+        let values = self.army.generals - 1;
+        let needed = values / 2 + 1;
+        let targets = list(names(&self.targets));
         vec![
             tn!(
                 (values - needed).into(),
@@ -153,7 +156,8 @@ impl Conspiracy {
     }
 
     fn signed_reasoning(&self) -> Vec<String> {
-        let (accomplice, targets) = (name(self.accomplice), list(names(&self.targets)));
+        let accomplice = name(self.accomplice);
+        let targets = list(names(&self.targets));
         vec![
             t!("A loyal lieutenant would relay a “retreat” from C to all the others, so C must send \
                  “attack” to every loyal lieutenant.")
@@ -171,7 +175,8 @@ impl Conspiracy {
     fn judge(&self, lab: &Lab, retreats: &[Message]) -> Verdict {
         let told =
             |from: NodeId| retreats.iter().filter(|it| it.0 == from).map(|it| it.1).collect::<Vec<_>>();
-        let (ordered, tipped) = (told(COMMANDER), told(self.accomplice));
+        let ordered = told(COMMANDER);
+        let tipped = told(self.accomplice);
         let is_forged = self.army.is_signed && !tipped.is_empty() && !ordered.contains(&self.accomplice);
         // With signatures, the accomplice's only way to lie is to withhold the order.
         let withheld = self.loyal.iter().copied().filter(|to| is_forged || !tipped.contains(to));
@@ -197,7 +202,8 @@ impl Conspiracy {
 }
 
 fn signed_decision(siege: &Siege, lieutenant: NodeId) -> String {
-    let (sender, lieutenant) = (siege.heard(lieutenant).find(|told| !told.1), name(lieutenant));
+    let sender = siege.heard(lieutenant).find(|told| !told.1);
+    let lieutenant = name(lieutenant);
     match sender {
         Some((sender, _)) => {
             t!(

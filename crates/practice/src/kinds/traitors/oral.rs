@@ -150,7 +150,8 @@ fn values(messages: &Messages, siege: Rc<Siege>) -> Part {
 }
 
 fn decisions(messages: &Messages, siege: Rc<Siege>) -> Part {
-    let (loyal, values) = (messages.loyal(), messages.generals - 1);
+    let loyal = messages.loyal();
+    let values = messages.generals - 1;
     let accepted = select(&loyal, |lieutenant| messages.attacks(*lieutenant));
     let attackers = selected(&loyal, &accepted);
     let reasoning = vec![
@@ -198,7 +199,8 @@ fn conditions(messages: &Messages, siege: Rc<Siege>) -> Part {
         accepted: vec![select(&OUTCOMES, |outcome| *outcome == messages.consistency())],
         reasoning: reasons.to_vec(),
         judge: Rc::new(move |answer| {
-            let (claimed, actual) = (OUTCOMES[answer[0] as usize], siege.consistency());
+            let claimed = OUTCOMES[answer[0] as usize];
+            let actual = siege.consistency();
             let mistake = (0..2).find(|index| claimed[*index] != actual[*index]);
             let sentences = mistake.map_or(&reasons[..], |index| &reasons[index..=index]);
             verdict(mistake.is_none(), sentences, |text| siege.link(text))

@@ -108,7 +108,8 @@ impl Siege {
 
 /// Describes which generals told a lieutenant to attack.
 pub fn tally(lieutenant: NodeId, senders: &[NodeId], values: u32) -> String {
-    let (lieutenant, count) = (name(lieutenant), senders.len());
+    let lieutenant = name(lieutenant);
+    let count = senders.len();
     if senders.is_empty() {
         return t!("All {values} messages to {lieutenant} say “retreat”.", lieutenant, values);
     }

@@ -34,7 +34,8 @@ fn differs_twice(one: Clock, other: Clock) -> bool {
 fn chains(diagram: &Diagram, event: Event) -> impl Iterator<Item = String> {
     let vector = diagram.clocks()[event].vector;
     (0..PROCESSES.len()).filter(move |entry| *entry != diagram.processes[event]).map(move |entry| {
-        let (process, count) = (PROCESSES[entry], vector[entry]);
+        let process = PROCESSES[entry];
+        let count = vector[entry];
         match diagram.events_of(entry).take(count as usize).last() {
             Some(latest) => t!(
                 "The entry for {process} is {count}, because of the chain {chain}.",
@@ -59,9 +60,11 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
     let (_, goal) = dice.shuffled(&outcomes).into_iter().find(|it| differs_twice(it.1, drawn)).copied()?;
     let solutions: Vec<Message> =
         outcomes.iter().filter(|it| it.1.vector == goal.vector).map(|it| it.0).collect();
-    let (event, vector) = (diagram.name(target), vector_text(&goal.vector));
+    let event = diagram.name(target);
+    let vector = vector_text(&goal.vector);
     let task = t!("Add one message so that {event} gets the vector timestamp {vector}.", event, vector);
-    let (from, to) = (diagram.name(solutions[0].0), diagram.name(solutions[0].1));
+    let from = diagram.name(solutions[0].0);
+    let to = diagram.name(solutions[0].1);
     let mut reasoning = vec![
         extra_message::criterion(diagram, &solutions),
         t!(
@@ -122,7 +125,9 @@ fn reorder(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part
     if accepted.len() > 2 {
         return None;
     }
-    let (event, process, diagram) = (diagram.name(target), PROCESSES[process], diagram.clone());
+    let event = diagram.name(target);
+    let process = PROCESSES[process];
+    let diagram = diagram.clone();
     Some(Part {
         question: t!(
             "Reorder {process}'s four events so that {event} gets the Lamport timestamp {lamport} and the \
@@ -191,7 +196,8 @@ fn judge_order(played: &Played, lane: &[Event], target: Event, goal: Clock) -> V
         );
         return played.verdict(false, why, &[]);
     }
-    let (actual, event) = (played.clock(target), diagram.name(target));
+    let actual = played.clock(target);
+    let event = diagram.name(target);
     if actual.vector == goal.vector && actual.lamport != goal.lamport {
         let [_, carried] = diagram.inputs(target, |cause| played.clock(cause));
         let why = t!(

@@ -9,7 +9,8 @@ use std::rc::Rc;
 /// Asks for the Lamport timestamps of `events`. The solution works through all of the `receipts`, which
 /// include those events.
 pub fn lamport(played: &Rc<Played>, events: &[Event], receipts: &[Event], points: u32) -> Part {
-    let (diagram, clocks) = (&played.diagram, played.diagram.clocks());
+    let diagram = &played.diagram;
+    let clocks = played.diagram.clocks();
     let names = diagram.names(events);
     let key: Answer = events.iter().map(|event| clocks[*event].lamport).collect();
     let step = |&receipt: &Event| {
@@ -25,7 +26,8 @@ pub fn lamport(played: &Rc<Played>, events: &[Event], receipts: &[Event], points
         )
     };
     let reasoning = receipts.iter().map(step).collect();
-    let (played, events) = (played.clone(), events.to_vec());
+    let played = played.clone();
+    let events = events.to_vec();
     let judge = move |answer: &Answer| {
         let mut claims = events.iter().copied().zip(answer.iter().copied());
         if let Some((event, claim)) = claims.find(|(event, claim)| played.clock(*event).lamport != *claim) {
@@ -50,7 +52,8 @@ pub fn lamport(played: &Rc<Played>, events: &[Event], receipts: &[Event], points
 fn lamport_flaw(played: &Played, receipt: Event, claim: u32) -> String {
     let diagram = &played.diagram;
     let [own, carried] = diagram.inputs(receipt, |cause| played.clock(cause)).map(|clock| clock.lamport);
-    let (process, event) = (diagram.process_name(receipt), diagram.name(receipt));
+    let process = diagram.process_name(receipt);
+    let event = diagram.name(receipt);
     if claim <= carried {
         t!(
             "{claim} is too low for {event}: the message that it receives carries {carried}.",
@@ -82,7 +85,8 @@ fn lamport_flaw(played: &Played, receipt: Event, claim: u32) -> String {
 /// Asks for the vector timestamp of a receive event. The solution works through the `receipts` that lead to
 /// that event.
 pub fn vector(played: &Rc<Played>, event: Event, receipts: &[Event]) -> Part {
-    let (diagram, clocks) = (&played.diagram, played.diagram.clocks());
+    let diagram = &played.diagram;
+    let clocks = played.diagram.clocks();
     let step = |&receipt: &Event| {
         let [own, carried] = diagram.inputs(receipt, |cause| clocks[cause]).map(|it| vector_text(&it.vector));
         t!(
@@ -120,9 +124,12 @@ pub fn vector(played: &Rc<Played>, event: Event, receipts: &[Event]) -> Part {
 
 /// Explains why `vector` isn't the event's timestamp in the lab, or returns `None` if it is correct.
 fn vector_flaw(played: &Played, event: Event, vector: &[u32]) -> Option<String> {
-    let (diagram, actual) = (&played.diagram, played.clock(event).vector);
+    let diagram = &played.diagram;
+    let actual = played.clock(event).vector;
     let entry = (0..PROCESSES.len()).find(|entry| vector[*entry] != actual[*entry])?;
-    let (process, claim, name) = (PROCESSES[entry], vector[entry], diagram.name(event));
+    let process = PROCESSES[entry];
+    let claim = vector[entry];
+    let name = diagram.name(event);
     let lane: Vec<Event> = diagram.events_of(entry).collect();
     Some(if entry == diagram.processes[event] {
         t!(

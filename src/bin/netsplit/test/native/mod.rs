@@ -91,7 +91,8 @@ impl Runtime for Native {
 
 impl RealTime for Native {
     fn wait(&self, until: Micros) -> (Micros, Vec<NodeId>) {
-        let (until, mut processes) = (Duration::from_micros(until), self.processes.borrow_mut());
+        let until = Duration::from_micros(until);
+        let mut processes = self.processes.borrow_mut();
         loop {
             let ready: Vec<_> =
                 processes.iter_mut().filter_map(|(node, process)| process.poll().then_some(*node)).collect();

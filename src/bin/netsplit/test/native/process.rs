@@ -46,7 +46,8 @@ impl Process {
         thread::Builder::new()
             .spawn(move || pending.iter().try_for_each(|line| stdin.write_all(line.as_bytes())))?;
 
-        let ((sender, output), simulator) = (mpsc::sync_channel(LINES_BUFFERED), thread::current());
+        let (sender, output) = mpsc::sync_channel(LINES_BUFFERED);
+        let simulator = thread::current();
         thread::Builder::new().spawn(move || {
             lines(stdout, LINE_BYTES_MAX).try_for_each(|line| sender.send(line).map(|()| simulator.unpark()))
         })?;

@@ -49,12 +49,14 @@ struct Plan {
 impl Form {
     fn new(now: Micros) -> Self {
         let ms = |at: Micros| marked(format_decimal(at as i64, 3));
-        let (from, until) = (ms(now.saturating_sub(SUGGESTED)), ms(now));
+        let from = ms(now.saturating_sub(SUGGESTED));
+        let until = ms(now);
         Form { from, until, seconds: "8".to_owned(), making: None }
     }
 
     fn plan(&self, ask: &FigureForm, now: Micros) -> Result<Plan, String> {
-        let (from, until) = (time(t!("From"), self.from.trim())?, time(t!("Until"), self.until.trim())?);
+        let from = time(t!("From"), self.from.trim())?;
+        let until = time(t!("Until"), self.until.trim())?;
         if from >= until || until > now {
             return Err(t!(
                 "“GIF from” must be earlier than “GIF until”, which can't be later than the moment shown \
@@ -107,7 +109,9 @@ pub fn GifExportForm(props: &Props) -> Html {
         Callback::from(move |making| form.set(Form { making, ..(*form).clone() }))
     };
     let make = {
-        let (form, props, stopped) = (form.clone(), props.clone(), stopped.clone());
+        let form = form.clone();
+        let props = props.clone();
+        let stopped = stopped.clone();
         Callback::from(move |_: MouseEvent| {
             let plan = match form.plan(&props.ask, now) {
                 Ok(plan) => plan,
@@ -115,7 +119,8 @@ pub fn GifExportForm(props: &Props) -> Html {
             };
             let stop = Rc::new(Cell::new(false));
             stopped.replace(stop.clone());
-            let (props, told) = (props.clone(), told.clone());
+            let props = props.clone();
+            let told = told.clone();
             spawn_local(async move {
                 let said = render_and_save_gif(&props.player, plan, &stop, &told).await;
                 if !stop.get() {

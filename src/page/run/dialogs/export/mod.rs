@@ -51,14 +51,17 @@ fn Export(props: &Props) -> Html {
         use_callback((), move |new: ExportStatus, ()| said.set(Some(new)))
     };
     let change = {
-        let (ask, said) = (ask.clone(), said.setter());
+        let ask = ask.clone();
+        let said = said.setter();
         Callback::from(move |new: FigureForm| {
             ask.set(new);
             said.set(None);
         })
     };
     let save = {
-        let (figure, ask, say) = (figure.clone(), ask.clone(), say.clone());
+        let figure = figure.clone();
+        let ask = ask.clone();
+        let say = say.clone();
         let stem = stem(&props.player.get());
         Callback::from(move |_: MouseEvent| save(&figure, &ask, &stem, &say))
     };
@@ -127,7 +130,8 @@ fn form(ask: &FigureForm, change: &Callback<FigureForm>) -> Html {
     let choice = |label: &'static str,
                   options: &[(&'static str, bool)],
                   choose: fn(&mut FigureForm, usize)| {
-        let (change, ask) = (change.clone(), ask.clone());
+        let change = change.clone();
+        let ask = ask.clone();
         let onchange = Callback::from(move |event: Event| {
             let mut ask = ask.clone();
             choose(
@@ -140,7 +144,8 @@ fn form(ask: &FigureForm, change: &Callback<FigureForm>) -> Html {
         html! { <label class="line">{ label }<select class="field" {onchange}>{ for options.iter().map(option) }</select></label> }
     };
     let text = |set: fn(&mut FigureForm, String)| {
-        let (change, ask) = (change.clone(), ask.clone());
+        let change = change.clone();
+        let ask = ask.clone();
         Callback::from(move |text: String| {
             let mut ask = ask.clone();
             set(&mut ask, text);

@@ -44,7 +44,8 @@ pub struct Props {
 pub fn SaveButton(props: &Props) -> Html {
     let status = use_state_eq(|| Status::Idle);
     let is_busy = matches!(*status, Status::Packing(_));
-    let (download, setter) = (props.download.clone(), status.setter());
+    let download = props.download.clone();
+    let setter = status.setter();
     let onclick = Callback::from(move |_: MouseEvent| {
         // Disabling the button instead would take the keyboard's focus away.
         if !is_busy {

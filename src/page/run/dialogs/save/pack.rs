@@ -110,7 +110,9 @@ fn texts() -> serde_json::Value {
 /// Returns the archive's name and its size in bytes.
 async fn save_folder(report: Callback<f64>) -> Result<(String, f64), CollectError> {
     let files = site_files::folder().await?;
-    let (count, mut zip, mut drawn) = (files.len(), Zip::default(), platform::now());
+    let count = files.len();
+    let mut zip = Zip::default();
+    let mut drawn = platform::now();
     for (index, (path, bytes)) in files.enumerate() {
         zip.add(&format!("netsplit/{path}"), &bytes);
         if platform::now() - drawn > SLICE {
@@ -119,7 +121,8 @@ async fn save_folder(report: Callback<f64>) -> Result<(String, f64), CollectErro
             drawn = platform::now();
         }
     }
-    let (name, bytes) = ("netsplit.zip", zip.finish());
+    let name = "netsplit.zip";
+    let bytes = zip.finish();
     platform::save_bytes(name, "application/zip", &bytes)?;
     Ok((name.to_owned(), bytes.len() as f64))
 }

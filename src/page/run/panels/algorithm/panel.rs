@@ -99,7 +99,8 @@ impl Component for AlgorithmPanel {
         if !self.is_translated {
             return html! { <p class="hint loading" role="status">{ t!("Loading…") }</p> };
         }
-        let (player, algorithm) = (&*ctx.props().player.get(), &self.algorithm);
+        let player = &*ctx.props().player.get();
+        let algorithm = &self.algorithm;
         let sections = listing(algorithm, player, self.follower.execution());
         let has_marks = sections.iter().flat_map(|section| &section.rows).any(|row| row.has_run);
         let choose = ctx.link().callback(Event::Choose);
@@ -139,7 +140,8 @@ impl AlgorithmPanel {
 
     /// Says whose lines are marked, and what made the node run them.
     fn event_view(&self, player: &Player, has_marks: bool) -> Html {
-        let (trace, names) = (player.trace(), player.node_titles());
+        let trace = player.trace();
+        let names = player.node_titles();
         let (headline, detail) = match self.follower.execution().and_then(|it| trace.event(it.when.events)) {
             Some(event) => {
                 let node = describe::name(names, event.node);
@@ -192,7 +194,8 @@ impl AlgorithmPanel {
         let window = scroller.get_bounding_client_rect();
         let [first, last] =
             if main.has_attribute("open") { [".ran", ".ran:not(:has(~ .ran))"] } else { ["summary"; 2] };
-        let (first, last) = (edges(&main, first)?, edges(&main, last)?);
+        let first = edges(&main, first)?;
+        let last = edges(&main, last)?;
         // The line that the reader has just chosen must not move away.
         let is_chosen = edges(&scroller, ".ran:focus-within")
             .is_some_and(|it| it.top() >= window.top() && it.bottom() <= window.bottom());

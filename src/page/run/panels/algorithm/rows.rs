@@ -33,7 +33,8 @@ impl Listing<'_> {
     }
 
     fn row_view(&self, row: &Row) -> Html {
-        let (line, index) = (&self.algorithm.lines[row.index], row.index);
+        let line = &self.algorithm.lines[row.index];
+        let index = row.index;
         let words: Html = row
             .words
             .iter()
@@ -59,7 +60,8 @@ impl Listing<'_> {
     }
 
     fn switch_view(&self, key: &'static str) -> Option<Html> {
-        let (rule, checked) = (self.player.lab().param(key).ok()?, self.is_on(key));
+        let rule = self.player.lab().param(key).ok()?;
+        let checked = self.is_on(key);
         let onchange = self
             .dispatch
             .reform(move |_| Msg::Act(Input::Set { key: key.to_owned(), value: (!checked).into() }));

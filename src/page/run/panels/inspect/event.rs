@@ -12,11 +12,13 @@ use yew::prelude::*;
 
 /// Renders the inspector section for event `n`.
 pub fn event_details_view(player: &Player, n: u64, dispatch: &Callback<Msg>) -> Html {
-    let (trace, names) = (player.trace(), player.node_titles());
+    let trace = player.trace();
+    let names = player.node_titles();
     let Some(event) = trace.event(n).filter(|_| n <= player.recording_end().events) else {
         return missing_selection_view(t!("This event hasn't happened on this branch."));
     };
-    let (who, what) = (describe::name(names, event.node), describe::happened(trace, n, names));
+    let who = describe::name(names, event.node);
+    let what = describe::happened(trace, n, names);
     let told = describe::told(trace, n, names);
     let ask = dispatch.reform(move |_: MouseEvent| Msg::ReplayCauses(n));
     html! {

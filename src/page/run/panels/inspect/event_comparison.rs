@@ -15,7 +15,9 @@ const OFFERED: u64 = 40;
 
 /// Renders the inspector section that compares events `a` and `b`.
 pub fn event_comparison_view(player: &Player, a: u64, b: u64, dispatch: &Callback<Msg>) -> Html {
-    let (trace, names, edge) = (player.trace(), player.node_titles(), player.recording_end().events);
+    let trace = player.trace();
+    let names = player.node_titles();
+    let edge = player.recording_end().events;
     let known = |n: u64| trace.event(n).filter(|_| n <= edge);
     let (Some(first), Some(second)) = (known(a), known(b)) else {
         return missing_selection_view(t!("One of these events hasn't happened on this branch."));
@@ -59,7 +61,8 @@ pub fn event_comparison_view(player: &Player, a: u64, b: u64, dispatch: &Callbac
 
 /// Renders a drop-down list of nearby events to compare with `a`.
 pub fn comparison_event_picker(player: &Player, a: u64, b: Option<u64>, dispatch: &Callback<Msg>) -> Html {
-    let (trace, edge) = (player.trace(), player.recording_end().events);
+    let trace = player.trace();
+    let edge = player.recording_end().events;
     let around = a.saturating_sub(OFFERED).max(1)..=(a + OFFERED).min(edge);
     let offered = around.filter(|n| *n != a && trace.event(*n).is_some_and(counts));
     let option = |n: u64| {

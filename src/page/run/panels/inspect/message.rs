@@ -25,7 +25,8 @@ pub fn message_details_view(handle: &PlayerHandle, number: u64, dispatch: &Callb
     else {
         return missing_selection_view(t!("This message hasn't been sent on this branch."));
     };
-    let (from, to) = (name(names, message.name.from), name(names, message.name.to));
+    let from = name(names, message.name.from);
+    let to = name(names, message.name.to);
     let inside =
         if message.sent_by <= now.events { player.world().message_fields(message.name) } else { None };
     let actions = match &inside {
@@ -72,7 +73,8 @@ struct ActionsProps {
 #[component]
 fn Actions(props: &ActionsProps) -> Html {
     let by = use_state_eq(|| DELAY_MS);
-    let (name, link) = (props.name, &props.link);
+    let name = props.name;
+    let link = &props.link;
     let oninput = {
         let by = by.clone();
         Callback::from(move |event: InputEvent| {

@@ -11,7 +11,8 @@ use yew::prelude::*;
 
 /// Renders the inspector section for the selected node.
 pub fn node_details_view(player: &Player, id: NodeId, dispatch: &Callback<Msg>) -> Html {
-    let (frame, names) = (player.frame(), player.node_titles());
+    let frame = player.frame();
+    let names = player.node_titles();
     let Some(node) = frame.nodes.get(id.index()) else {
         return missing_selection_view(t!("This run has no such node."));
     };
@@ -46,7 +47,8 @@ fn skew(node: &NodeFrame) -> Html {
 
 /// Renders the buttons that kill, restart, pause, resume or isolate a node, or set its clock.
 fn lifecycle_buttons(node: &NodeFrame, names: &[String], dispatch: &Callback<Msg>) -> Html {
-    let (id, who) = (node.id, name(names, node.id));
+    let id = node.id;
+    let who = name(names, node.id);
     let vital = match node.health {
         Health::Crashed => {
             html! { <>{ action_button(t!("Restart"), t!("Restart {node}", node = who), Msg::Act(Input::Restart(id)), dispatch) }</> }

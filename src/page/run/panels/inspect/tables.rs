@@ -78,7 +78,8 @@ fn Fold(props: &FoldProps) -> Html {
 /// Renders the table of nodes, filtered to those whose name or role contains `query`. The search box appears
 /// only if there are too many nodes to list.
 fn nodes(player: &Player, query: &str, find: Callback<InputEvent>, dispatch: &Callback<Msg>) -> Html {
-    let (frame, names) = (player.frame(), player.node_titles());
+    let frame = player.frame();
+    let names = player.node_titles();
     let is_meant = |node: &&NodeFrame| {
         let word = query.trim();
         word.is_empty() || contains(name(names, node.id), word) || contains(node.glyph.role.text(), word)
@@ -103,7 +104,8 @@ fn nodes(player: &Player, query: &str, find: Callback<InputEvent>, dispatch: &Ca
 }
 
 fn node_row(node: &NodeFrame, names: &[String], dispatch: &Callback<Msg>) -> Html {
-    let (id, who) = (node.id, name(names, node.id));
+    let id = node.id;
+    let who = name(names, node.id);
     let select = dispatch.reform(move |_: MouseEvent| Msg::Select(Some(Selection::Node(id))));
     let epoch = node.glyph.epoch.map(|epoch| format!(" {}{}", epoch.mark, epoch.number)).unwrap_or_default();
     let vital = match node.health {
@@ -132,14 +134,16 @@ fn node_row(node: &NodeFrame, names: &[String], dispatch: &Callback<Msg>) -> Htm
 }
 
 fn messages(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (names, now) = (player.node_titles(), player.current_instant().at);
+    let names = player.node_titles();
+    let now = player.current_instant().at;
     let flights: Vec<_> =
         player.messages_in_flight(0).into_iter().filter(|(_, message)| message.ends > now).collect();
     if flights.is_empty() {
         return html! { <p class="empty">{ t!("No messages are in flight at this moment.") }</p> };
     }
     let row = |(number, message): &(u64, &netsplit_sim::MessageRecord)| {
-        let (number, called) = (*number, message.name);
+        let number = *number;
+        let called = message.name;
         let link = format!("{}→{}", name(names, called.from), name(names, called.to));
         let select = dispatch.reform(move |_: MouseEvent| Msg::Select(Some(Selection::Message(number))));
         let alive = player.world().message_fields(called).is_some();
@@ -175,7 +179,8 @@ fn messages(player: &Player, dispatch: &Callback<Msg>) -> Html {
 }
 
 fn links(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (frame, names) = (player.frame(), player.node_titles());
+    let frame = player.frame();
+    let names = player.node_titles();
     let count = frame.nodes.len();
     let pairs = || (0..count).flat_map(|a| (a + 1..count).map(move |b| (NodeId::from(a), NodeId::from(b))));
     html! {
@@ -191,7 +196,8 @@ fn links(player: &Player, dispatch: &Callback<Msg>) -> Html {
 
 fn link_row(cuts: &[Cut], a: NodeId, b: NodeId, names: &[String], dispatch: &Callback<Msg>) -> Html {
     let stopped = |a, b| cuts.iter().any(|cut| cut.blocks(a, b));
-    let (one, two) = (name(names, a), name(names, b));
+    let one = name(names, a);
+    let two = name(names, b);
     let is = match (stopped(a, b), stopped(b, a)) {
         (false, false) => t!(link: "up").to_owned(),
         (true, true) => t!(link: "cut").to_owned(),

@@ -35,14 +35,16 @@ impl HighlightedNode<'_> {
     fn words(&self) -> String {
         let epoch =
             self.node.glyph.epoch.map(|epoch| format!(" {}{}", epoch.mark, epoch.number)).unwrap_or_default();
-        let (role, health) = (self.node.glyph.role.text(), tr(self.node.health.as_str()));
+        let role = self.node.glyph.role.text();
+        let health = tr(self.node.health.as_str());
         format!("{} · {role}{epoch} · {health}", self.name)
     }
 
     /// Returns the bounds of the node's label. The label goes above the node, or below it if there is no
     /// room.
     fn plate(&self, size: (f64, f64)) -> Rect {
-        let (width, height) = (Font::Bold.width(&self.words()) + 16.0, 22.0);
+        let width = Font::Bold.width(&self.words()) + 16.0;
+        let height = 22.0;
         let away = self.radius + 8.0 + height / 2.0;
         let above = self.at.y - away - height / 2.0 > 4.0;
         let middle = self.at + Point::new(0.0, if above { -away } else { away });
@@ -87,7 +89,8 @@ pub fn highlighted_node_view(
 }
 
 fn label(pick: &HighlightedNode, size: (f64, f64)) -> Html {
-    let (plate, mut shapes) = (pick.plate(size), Shapes::default());
+    let plate = pick.plate(size);
+    let mut shapes = Shapes::default();
     shapes.rect(plate, 6.0, ("outlined", tone_class(pick.node.glyph.tone)));
     shapes.text(&pick.words(), (plate.middle(), Align::Middle), Font::Bold, ("", ""));
     html! { <g class="contents" aria-hidden="true">{ shapes.view() }</g> }

@@ -81,7 +81,8 @@ impl NodeCanvasPainter {
 /// Resizes the canvas to fit the stage and returns its 2D context. Clears the canvas if `fresh` is true.
 fn brush(canvas: &HtmlCanvasElement, ground: &PaintContext, fresh: bool) -> Option<Brush> {
     let pixels = |length: f64| libm::round(length * ground.density).max(1.0) as u32;
-    let (width, height) = (pixels(ground.size.0), pixels(ground.size.1));
+    let width = pixels(ground.size.0);
+    let height = pixels(ground.size.1);
     if (canvas.width(), canvas.height()) != (width, height) {
         canvas.set_width(width);
         canvas.set_height(height);
@@ -97,7 +98,8 @@ fn brush(canvas: &HtmlCanvasElement, ground: &PaintContext, fresh: bool) -> Opti
 
 /// Paints a batch of nodes that share the same appearance.
 fn paint(brush: &Brush, ground: &PaintContext, face: SwarmNodeLook, nodes: &[usize], wipe: bool) {
-    let (grid, ink) = (&ground.grid, &ground.ink);
+    let grid = &ground.grid;
+    let ink = &ground.ink;
     if wipe {
         let rooms = nodes.iter().map(|node| grid.room(*node));
         rooms.for_each(|room| brush.clear_rect(room.at.x, room.at.y, room.width, room.height));

@@ -108,12 +108,15 @@ pub fn use_pointer_handlers(hit_test: SwarmPointerContext) -> PointerHandlers {
     let division = use_state_eq(|| None::<Rc<DrawnCut>>);
     let hit_test = Rc::new(hit_test);
     let down = {
-        let (hit_test, gesture) = (hit_test.clone(), gesture.clone());
+        let hit_test = hit_test.clone();
+        let gesture = gesture.clone();
         Callback::from(move |event: PointerEvent| hit_test.begin(&mut gesture.borrow_mut(), &event))
     };
     let moved = {
-        let (hit_test, gesture) = (hit_test.clone(), gesture.clone());
-        let (set_hovered, set_division) = (hovered.setter(), division.setter());
+        let hit_test = hit_test.clone();
+        let gesture = gesture.clone();
+        let set_hovered = hovered.setter();
+        let set_division = division.setter();
         Callback::from(move |event: PointerEvent| {
             let at = hit_test.point(&event);
             if let Some(stroke) = &mut gesture.borrow_mut().stroke {
@@ -126,7 +129,9 @@ pub fn use_pointer_handlers(hit_test: SwarmPointerContext) -> PointerHandlers {
         })
     };
     let up = {
-        let (hit_test, gesture, set) = (hit_test.clone(), gesture.clone(), division.setter());
+        let hit_test = hit_test.clone();
+        let gesture = gesture.clone();
+        let set = division.setter();
         Callback::from(move |_: PointerEvent| {
             hit_test.finish(&mut gesture.borrow_mut());
             set.set(None);

@@ -37,7 +37,9 @@ struct SwarmCut {
 /// Draws a swarm's nodes and messages on canvases.
 #[component]
 pub fn SwarmCanvasStage(props: &StageProps) -> Html {
-    let (svg, below, above) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let svg = use_node_ref();
+    let below = use_node_ref();
+    let above = use_node_ref();
     let painter = use_mut_ref(NodeCanvasPainter::default);
     let cursor = use_state_eq(|| 0_usize);
     let focused = use_state_eq(|| false);
@@ -77,7 +79,8 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
         ink,
     });
     {
-        let (below, above) = (below.clone(), above.clone());
+        let below = below.clone();
+        let above = above.clone();
         use_effect(move || {
             let Some(ground) = ground else { return };
             if let Some(canvas) = below.cast::<HtmlCanvasElement>() {
@@ -154,7 +157,10 @@ fn listeners(
     focused: &UseStateHandle<bool>,
     dispatch: &Callback<Msg>,
 ) -> NodeListeners {
-    let (grid, go, dispatch, set) = (grid.clone(), cursor.setter(), dispatch.clone(), focused.setter());
+    let grid = grid.clone();
+    let go = cursor.setter();
+    let dispatch = dispatch.clone();
+    let set = focused.setter();
     NodeListeners {
         key: Callback::from(move |event: KeyboardEvent| {
             on_node_key_down(&grid, here, &event, &go, &dispatch);
@@ -188,7 +194,8 @@ impl PointedNodes {
                 selected: self.selected == Some(node),
                 focused: here && self.focused,
             };
-            let (at, radius) = (grid.at(node), grid.radius());
+            let at = grid.at(node);
+            let radius = grid.radius();
             let drawn =
                 HighlightedNode { node: frame.nodes.get(node)?, name: names.get(node)?, at, radius, why };
             Some(highlighted_node_view(&drawn, listeners, size))

@@ -27,7 +27,8 @@ fn is_cramped(plan: &Plan) -> bool {
 /// Returns where an event's label goes: outside the outer lanes, and otherwise away from the event's arrow.
 fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
     let (lamport, vector) = plan.label_widths(placed.event.displayed_logical_clock());
-    let (trace, own) = (plan.player.trace(), plan.lanes.of(placed.event.node).unwrap_or_default());
+    let trace = plan.player.trace();
+    let own = plan.lanes.of(placed.event.node).unwrap_or_default();
     let sender = trace.message_received_by(placed.number).map(|message| message.name.from);
     let peer = sender.or_else(|| trace.messages_sent_by(placed.number).next().map(|(_, sent)| sent.name.to));
     // Between upright lanes, a label is wide enough to reach a partition's line.
@@ -76,11 +77,13 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
         {
             continue;
         }
-        let (clock, area) = (placed.event.displayed_logical_clock(), label_area(plan, placed, layout));
+        let clock = placed.event.displayed_logical_clock();
+        let area = label_area(plan, placed, layout);
         if area.inflated(2.0).overlaps_any(&plan.cuts.notes) {
             continue;
         }
-        let ((lamport, vector), mut shapes) = (plan.label_widths(clock), Shapes::default());
+        let (lamport, vector) = plan.label_widths(clock);
+        let mut shapes = Shapes::default();
         if lamport > 0.0 {
             let cell = Rect { width: lamport, ..area }.inflated(-1.0);
             shapes.rect(cell, 9.5, ("hollow", ""));
@@ -119,8 +122,10 @@ pub fn names(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
     let is_named =
         |placed: &&Placed| placed.event.kind != EventKind::Start && placed.along >= plan.lanes.span.0 + GAP;
     let draw = |placed: &Placed| {
-        let (name, dot) = (name(plan, placed.event), plan.position(placed));
-        let (width, height) = (Font::SmallBold.width(&name), Font::SmallBold.height());
+        let name = name(plan, placed.event);
+        let dot = plan.position(placed);
+        let width = Font::SmallBold.width(&name);
+        let height = Font::SmallBold.height();
         let beside = dot - label_area(plan, placed, layout).middle();
         let (side, reach) = if plan.lanes.is_tall { (beside.x, width) } else { (beside.y, height) };
         // An arrow comes from earlier in time or leads to later, so the other direction is free.
@@ -201,8 +206,10 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
     let arrows: Vec<Route> = messages.filter_map(|(_, message)| plan.route(message)).collect();
     let mut write = |placed: &Placed, partner: Option<&Placed>, lines: &[String], style: Style| {
         let width = lines.iter().map(|line| Font::Small.width(line)).fold(0.0, f64::max);
-        let (label, height) = (label_area(plan, placed, layout), Font::Small.height() * lines.len() as f64);
-        let (dot, side) = (plan.position(placed), (label.middle() - plan.position(placed)).unit());
+        let label = label_area(plan, placed, layout);
+        let height = Font::Small.height() * lines.len() as f64;
+        let dot = plan.position(placed);
+        let side = (label.middle() - plan.position(placed)).unit();
         let middles = if plan.lanes.is_tall {
             let aside = side * (width / 2.0 + GAP);
             let below = Point::new(0.0, f64::midpoint(LABEL_HEIGHT, height) + 3.0);
@@ -239,7 +246,8 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
                 ("toned halo", "tone-bad"),
             );
         } else {
-            let (first, second) = (name(plan, other.event), name(plan, latest.event));
+            let first = name(plan, other.event);
+            let second = name(plan, latest.event);
             let lines =
                 Font::Small.two_lines(&t!("{first} and {second} are concurrent", first, second), 96.0);
             write(other, Some(latest), &lines, ("toned halo", "tone-cand"));
@@ -275,7 +283,9 @@ fn concurrent<'a, 'b>(plan: &'a Plan<'b>, latest: &Placed) -> Option<(&'a Placed
     let is_visible = |placed: &&Placed| placed.along > plan.lanes.span.0 + plan.length(placed.event) / 2.0;
     // During a partition, the pair should show what the partition does.
     let is_across = |other: &&Placed| {
-        let (cuts, here, there) = (&plan.cuts.lines, latest.event.node, other.event.node);
+        let cuts = &plan.cuts.lines;
+        let here = latest.event.node;
+        let there = other.event.node;
         cuts.is_empty() || plan.is_cut(here, there) || plan.is_cut(there, here)
     };
     let others = plan.events.iter().rev().take_while(is_visible).filter(is_across);
@@ -285,7 +295,8 @@ fn concurrent<'a, 'b>(plan: &'a Plan<'b>, latest: &Placed) -> Option<(&'a Placed
             let nth = (0..ours.len().min(theirs.len())).find(|nth| ours[*nth].cmp(&theirs[*nth]) == order)?;
             Some((format!("{}: {}", plan.player.node_titles().get(nth)?, ours[nth]), theirs[nth]))
         };
-        let ((more, than), (less, beside)) = (entry(Ordering::Greater)?, entry(Ordering::Less)?);
+        let (more, than) = entry(Ordering::Greater)?;
+        let (less, beside) = entry(Ordering::Less)?;
         Some((other, t!("{more} > {than}, but {less} < {beside}", more, than, less, beside)))
     })
 }
@@ -294,8 +305,8 @@ fn concurrent<'a, 'b>(plan: &'a Plan<'b>, latest: &Placed) -> Option<(&'a Placed
 fn receipt_rule(plan: &Plan, receipt: &Placed) -> Option<String> {
     let trace = plan.player.trace();
     let sent = trace.event(trace.message_received_by(receipt.number)?.sent_by)?.displayed_logical_clock();
-    let (before, now) =
-        (receipt.previous?.displayed_logical_clock(), receipt.event.displayed_logical_clock());
+    let before = receipt.previous?.displayed_logical_clock();
+    let now = receipt.event.displayed_logical_clock();
     let follows = now.lamport == before.lamport.max(sent.lamport) + 1;
     match plan.display {
         LogicalClockDisplay::Hidden => None,

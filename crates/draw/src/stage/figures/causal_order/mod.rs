@@ -34,7 +34,8 @@ pub fn park_held_messages(flights: &mut [Flight], plan: &Plan, solids: &[Rect]) 
         let area = |share: f64| Rect::around(route.at(share), 70.0, 26.0);
         let is_free = |share: &f64| !area(*share).overlaps_any(&taken);
         let share = WAITING_PLACES.into_iter().find(is_free).unwrap_or(WAITING_PLACES[0]);
-        (flight.message_dot.share, flight.message_dot.at) = (share, route.at(share));
+        flight.message_dot.share = share;
+        flight.message_dot.at = route.at(share);
         taken.push(area(share));
     }
 }
@@ -54,10 +55,8 @@ pub fn draw(
     };
     let mut shapes = Shapes::default();
     let mut taken = lanes(&mut shapes, plan, (picture, layout), &is_past);
-    let (trace, partitions) = (
-        plan.player.trace(),
-        partitions::visible(plan.player, &plan.lanes, layout, &|when| plan.place_of(when)),
-    );
+    let trace = plan.player.trace();
+    let partitions = partitions::visible(plan.player, &plan.lanes, layout, &|when| plan.place_of(when));
     for partition in &partitions {
         partition.draw(&mut shapes, &plan.lanes);
     }
@@ -101,7 +100,8 @@ fn lanes(
     (picture, layout): (&Picture, &Layout),
     is_past: &dyn Fn(&EventRecord) -> bool,
 ) -> Vec<Rect> {
-    let (frame, mut last_end) = (plan.player.frame(), None);
+    let frame = plan.player.frame();
+    let mut last_end = None;
     for node in &frame.nodes {
         let (Some(across), Some(spot)) = (plan.lanes.of(node.id), layout.spot(node.id)) else { continue };
         // An upright lane would run through the words under its card.
@@ -167,8 +167,10 @@ fn arrow(
     is_past: bool,
 ) {
     let Some(route) = plan.route(message) else { return };
-    let (from, to) = (route.at(0.0), route.at(1.0));
-    let (time, events) = (plan.player.playhead_time_us(), plan.player.current_instant().events);
+    let from = route.at(0.0);
+    let to = route.at(1.0);
+    let time = plan.player.playhead_time_us();
+    let events = plan.player.current_instant().events;
     // The send might have scrolled out of sight, which mustn't move the loss.
     let whole = Route::Straight(send, to);
     let end = partitions
@@ -188,7 +190,8 @@ fn arrow(
     } else if plan.receipt(message).is_none() {
         out.line(from, end, ("transfer", "pending"));
     } else if from.distance(to) > 16.0 {
-        let (way, past) = ((to - from).unit(), if is_past { "past" } else { "" });
+        let way = (to - from).unit();
+        let past = if is_past { "past" } else { "" };
         out.line(from, to - way * 12.0, ("transfer", past));
         out.arrowhead(from, to - way * 6.5, (9.0, 3.8), ("transfer-head", past));
     }

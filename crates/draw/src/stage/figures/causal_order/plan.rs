@@ -70,7 +70,8 @@ impl<'a> Plan<'a> {
     }
 
     fn place_events(&mut self) {
-        let (trace, last) = (self.player.trace(), self.player.current_instant().events);
+        let trace = self.player.trace();
+        let last = self.player.current_instant().events;
         let mut latest: Vec<Option<&EventRecord>> = vec![None; self.lanes.places.len()];
         for number in last.saturating_sub(EVENTS_PLACED) + 1..=last {
             let Some(event) = trace.event(number).filter(|event| self.lanes.of(event.node).is_some()) else {
@@ -182,7 +183,8 @@ impl<'a> Plan<'a> {
     /// Returns the visible part of a message's arrow. A message in flight heads for the place where it would
     /// land if it arrived next.
     pub fn route(&self, message: &MessageRecord) -> Option<Route> {
-        let (from, to) = (self.lanes.of(message.name.from)?, self.lanes.of(message.name.to)?);
+        let from = self.lanes.of(message.name.from)?;
+        let to = self.lanes.of(message.name.to)?;
         let start = self.find(message.sent_by).map_or(self.lanes.span.0 - 300.0, |send| send.along);
         let end = match self.receipt(message) {
             Some(receipt) => receipt.along,
@@ -197,7 +199,8 @@ impl<'a> Plan<'a> {
             }
         };
         let hidden = within((self.lanes.span.0 - start) / (end - start).max(1.0), 0.0, 1.0);
-        let (start, end_point) = (self.lanes.point(start, from), self.lanes.point(end, to));
+        let start = self.lanes.point(start, from);
+        let end_point = self.lanes.point(end, to);
         (end > self.lanes.span.0).then(|| Route::Straight(start.towards(end_point, hidden), end_point))
     }
 

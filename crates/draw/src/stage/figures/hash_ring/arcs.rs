@@ -29,8 +29,9 @@ pub fn draw(
     let hue_of = |node: NodeId| hue(picture.cards.get(node.index()).and_then(|card| card.hue).unwrap_or(1));
     // A point's arc begins at the previous point, so the first arc wraps around the top of the ring.
     let mut from = ring.points.last().map_or(0.0, |(at, _)| circle.share_of(*at) - 1.0);
-    let (mut bands, mut ticks, mut words) =
-        (vec![String::new(); picture.cards.len()], String::new(), Shapes::default());
+    let mut bands = vec![String::new(); picture.cards.len()];
+    let mut ticks = String::new();
+    let mut words = Shapes::default();
     for (at, owner) in &ring.points {
         let to = circle.share_of(*at);
         if let Some(band) = bands.get_mut(owner.index()) {
@@ -41,7 +42,8 @@ pub fn draw(
             ticks += &path(&[circle.point(to, BAND / 2.0), circle.point(to, -BAND / 2.0)], false);
         }
         let label = ring.arc_labels.get(owner.index()).map_or("", String::as_str);
-        let (width, middle) = (Font::SmallBold.width(label), circle.point(f64::midpoint(from, to), 0.0));
+        let width = Font::SmallBold.width(label);
+        let middle = circle.point(f64::midpoint(from, to), 0.0);
         let place = Rect::around(middle, width, Font::SmallBold.height());
         if (to - from) * circle.length() > width + 4.0 && taken.first_free([place].into_iter()).is_some() {
             words.text(label, (middle, Align::Middle), Font::SmallBold, ("on-arc", hue_of(*owner)));

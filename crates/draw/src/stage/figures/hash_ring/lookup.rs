@@ -19,7 +19,8 @@ pub fn wanted_key(
     circle: &Circle,
     taken: &mut Taken,
 ) {
-    let (width, height) = (Font::Bold.width(name) + 14.0, Font::Bold.height() + 6.0);
+    let width = Font::Bold.width(name) + 14.0;
+    let height = Font::Bold.height() + 6.0;
     let share = circle.share_of(position);
     let pin = circle.point(share, 0.0);
     let inwards = (circle.middle - pin).unit();
@@ -45,10 +46,12 @@ pub fn draw(
         body(from).zip(body(to)).map(|(from, to)| bowed(from, to, circle)).unwrap_or_default()
     };
     for (number, pair) in (1_u32..).zip(ring.path.windows(2)) {
-        let (points, label) = (curve(pair[0], pair[1]), t!("hop {number}", number));
+        let points = curve(pair[0], pair[1]);
+        let label = t!("hop {number}", number);
         arrow(lines, &points, "hop".to_owned());
         let Some(&apex) = points.get(points.len() / 2) else { continue };
-        let (width, height) = (Font::SmallBold.width(&label) + 12.0, Font::SmallBold.height() + 4.0);
+        let width = Font::SmallBold.width(&label) + 12.0;
+        let height = Font::SmallBold.height() + 4.0;
         // A label on a short arrow would hide it.
         let first = if points[0].distance(apex) > width { 0 } else { 3 };
         let inwards = (circle.middle - apex).unit();
@@ -67,7 +70,8 @@ pub fn draw(
 
 fn label_finger(out: &mut Shapes, points: &[Point], taken: &mut Taken) {
     let label = t!("finger");
-    let (width, height) = (Font::Small.width(label) + 10.0, Font::Small.height() + 2.0);
+    let width = Font::Small.width(label) + 10.0;
+    let height = Font::Small.height() + 2.0;
     let places =
         points[points.len() / 2..points.len() * 3 / 4].iter().map(|at| Rect::around(*at, width, height));
     if let Some(plate) = taken.first_free(places) {
@@ -78,7 +82,8 @@ fn label_finger(out: &mut Shapes, points: &[Point], taken: &mut Taken) {
 
 /// Returns a curve between two cards that bows towards the middle of the ring, away from the arrows along it.
 pub fn bowed(from: Rect, to: Rect, circle: &Circle) -> Vec<Point> {
-    let (start, end) = (from.middle(), to.middle());
+    let start = from.middle();
+    let end = to.middle();
     let halfway = start.towards(end, 0.5);
     let pull = halfway.towards(circle.middle, 0.45);
     let point = |step: u32| {

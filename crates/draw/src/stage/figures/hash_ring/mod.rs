@@ -53,7 +53,8 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, room: Rect, cx: FigureContext) {
     let circle = Circle::new(&members, room);
     let mut taken = Taken(cx.layout.shown().map(|(_, spot)| spot.body.inflated(2.0)).collect());
     // The words are placed first, in order of importance, but drawn last.
-    let (mut lines, mut words) = (Shapes::default(), Shapes::default());
+    let mut lines = Shapes::default();
+    let mut words = Shapes::default();
     caption(&mut words, &ring.caption, &circle, &mut taken);
     if ring.points.is_empty() {
         for member in members.iter().filter(|member| member.successor.is_none()) {
@@ -90,8 +91,10 @@ fn is_unavailable(frame: &Frame, node: NodeId) -> bool {
 
 /// Labels a node that has no part in the ring yet. The label goes outside the ring if there is room.
 fn label_spare(out: &mut Shapes, member: &Member, circle: &Circle, taken: &mut Taken) {
-    let (label, font) = (t!("spare"), Font::Small);
-    let (width, share) = (font.width(label), circle.share(member.turn));
+    let label = t!("spare");
+    let font = Font::Small;
+    let width = font.width(label);
+    let share = circle.share(member.turn);
     let place = |side: f64| {
         Rect::around(circle.point(share, side * (circle.clearance + width / 2.0 + 2.0)), width, font.height())
     };
@@ -136,7 +139,8 @@ fn arrow(out: &mut Shapes, points: &[Point], kind: String) {
     let shaft =
         &points[..points.iter().rposition(|point| point.distance(tip) >= HEAD).map_or(1, |last| last + 1)];
     let back = (shaft.last().copied().unwrap_or(first) - tip).unit() * HEAD;
-    let (base, wing) = (tip + back, back.turned() * 0.5);
+    let base = tip + back;
+    let wing = back.turned() * 0.5;
     let mut shapes = Shapes::default();
     shapes.path(path(&[shaft, &[base]].concat(), false), ("shaft", ""));
     shapes.path(path(&[tip, base + wing, base - wing], true), ("head", ""));

@@ -97,7 +97,8 @@ fn clockwise(from: &Member, to: &Member, members: &[Member], circle: &Circle, la
 fn own_loop(spot: &Spot, inside: Point) -> Vec<Point> {
     const STEPS: u32 = 32;
     let inwards = (inside - spot.middle()).unit();
-    let (middle, radius) = (spot.middle() + inwards * (spot.rim() * 1.3), spot.rim() * 0.6);
+    let middle = spot.middle() + inwards * (spot.rim() * 1.3);
+    let radius = spot.rim() * 0.6;
     let point = |step: u32| {
         let (sin, cos) = libm::sincos(TAU * f64::from(step) / f64::from(STEPS));
         middle - inwards * (radius * cos) + inwards.turned() * (radius * sin)

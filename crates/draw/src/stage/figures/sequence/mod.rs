@@ -51,7 +51,8 @@ impl Words<'_> {
 
     /// Writes a note near a point, at the first of the offsets that is free. They count in halves of its size.
     fn write(&mut self, note: &Note, near: Point, offsets: &[(f64, f64)]) {
-        let (width, height) = (Font::SmallBold.width(&note.text) + 4.0, Font::SmallBold.height());
+        let width = Font::SmallBold.width(&note.text) + 4.0;
+        let height = Font::SmallBold.height();
         let area = |(x, y): &(f64, f64)| {
             let offset = Point::new(x * (width / 2.0 + 8.0), y * (height / 2.0 + 8.0));
             Rect::around(near + offset, width, height).pushed_inside(self.layout.size, 1.0)
@@ -65,7 +66,8 @@ impl Words<'_> {
 
 /// Draws the diagram, and returns the areas that the words of messages must not cover.
 pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &Cuts) -> Vec<Rect> {
-    let (mut lines, mut shapes) = (Shapes::default(), Shapes::default());
+    let mut lines = Shapes::default();
+    let mut shapes = Shapes::default();
     let tally = votes::draw_tally(&mut shapes, steps);
     let mut words = Words { shapes, taken: Vec::from_iter(tally), layout, tally, has_named_mark: false };
     words.taken.extend(cuts.notes.iter().chain(&cuts.buttons));
@@ -80,7 +82,8 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &Cuts) -> Ve
     for partition in &partitions {
         partition.draw(&mut lines, &steps.lanes);
     }
-    let (time, events) = (steps.player.playhead_time_us(), steps.player.current_instant().events);
+    let time = steps.player.playhead_time_us();
+    let events = steps.player.current_instant().events;
     // The newest steps get the first choice of room for their words.
     for (nth, step) in steps.all.iter().enumerate().rev() {
         let shows_all = steps.bypasses_inbox(nth);
@@ -103,7 +106,8 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &Cuts) -> Ve
     }
     if !steps.has_bands() {
         let end = steps.lanes.point(steps.lanes.span.1, steps.lanes.shown().fold(0.0, f64::max));
-        let (time, offset) = (t!("time"), if steps.lanes.is_tall { (-24.0, -8.0) } else { (-16.0, -13.0) });
+        let time = t!("time");
+        let offset = if steps.lanes.is_tall { (-24.0, -8.0) } else { (-16.0, -13.0) };
         let area = Rect::around(end + Point::new(offset.0, offset.1), Font::Small.width(time), 14.0);
         if words.take(&[area]).is_some() {
             lines.text(time, (area.middle(), Align::Middle), Font::Small, ("muted halo", ""));
@@ -134,13 +138,13 @@ fn lane(out: &mut Shapes, steps: &Steps, node: NodeId, layout: &Layout) {
 
 /// Draws a band behind the messages of each phase, with its name above the lanes and its caption below.
 fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
-    let (top, bottom) =
-        (steps.lanes.shown().fold(f64::MAX, f64::min), steps.lanes.shown().fold(0.0, f64::max));
+    let top = steps.lanes.shown().fold(f64::MAX, f64::min);
+    let bottom = steps.lanes.shown().fold(0.0, f64::max);
     let mut captions: Vec<(&str, Rect)> = Vec::new();
     for (nth, step) in steps.all.iter().enumerate() {
         let Some((_, first)) = step.messages().first() else { continue };
-        let (start, end) =
-            (step.span.0.max(steps.lanes.span.0) + 1.0, step.span.1.min(steps.lanes.span.1) - 1.0);
+        let start = step.span.0.max(steps.lanes.span.0) + 1.0;
+        let end = step.span.1.min(steps.lanes.span.1) - 1.0;
         if end < start + 4.0 {
             continue;
         }
@@ -190,13 +194,17 @@ fn message(
     partitions: &[Partition],
     shows_all: bool,
 ) {
-    let (time, events) = (steps.player.playhead_time_us(), steps.player.current_instant().events);
-    let (phase, inbox) = (steps.phase(sent), steps.inbox(sent));
+    let time = steps.player.playhead_time_us();
+    let events = steps.player.current_instant().events;
+    let phase = steps.phase(sent);
+    let inbox = steps.inbox(sent);
     let marked = phase.and_then(|phase| phase.marked.as_ref()).filter(|(tone, _)| *tone == sent.style.tone);
     let tone = Some(sent.style.tone).filter(|_| !steps.has_bands() || marked.is_some());
     let crossing = partitions.iter().filter_map(|partition| partition.crossing(sent, route)).reduce(f64::min);
-    let (from, reached) = (route.at(0.0), message_dot(sent, time, route, crossing, false).at);
-    let (is_flying, is_lost) = (is_shown(sent, time, events), matches!(sent.fate, DeliveryStatus::Lost(_)));
+    let from = route.at(0.0);
+    let reached = message_dot(sent, time, route, crossing, false).at;
+    let is_flying = is_shown(sent, time, events);
+    let is_lost = matches!(sent.fate, DeliveryStatus::Lost(_));
     let end = if is_flying || is_lost { reached } else { route.at(1.0) };
     let has_arrived = !is_flying && !is_lost;
     if inbox.is_some_and(|inbox| inbox.node != sent.name.to) {

@@ -56,7 +56,8 @@ fn is_same_way(a: &MessageRecord, b: &MessageRecord) -> bool {
 
 /// Returns the first inbox's node among those that partitions cut off from the fewest voters.
 fn best_connected(player: &Player, diagram: &SequenceDiagram) -> Option<NodeId> {
-    let (frame, phase) = (player.frame(), diagram.phases.iter().find(|phase| !phase.inboxes.is_empty())?);
+    let frame = player.frame();
+    let phase = diagram.phases.iter().find(|phase| !phase.inboxes.is_empty())?;
     let nodes = || {
         phase
             .inboxes
@@ -116,10 +117,14 @@ impl<'a> Steps<'a> {
     }
 
     fn read_trace(&mut self) {
-        let (player, diagram) = (self.player, self.diagram);
-        let (trace, last, frame) = (player.trace(), player.current_instant().events, player.frame());
+        let player = self.player;
+        let diagram = self.diagram;
+        let trace = player.trace();
+        let last = player.current_instant().events;
+        let frame = player.frame();
         let first = (last / EVENTS_READ).saturating_sub(1) * EVENTS_READ + 1;
-        let (changes, told) = (&trace.appearances, player.story_line_count_at_playhead());
+        let changes = &trace.appearances;
+        let told = player.story_line_count_at_playhead();
         let start =
             first_index_where(changes.len(), |nth| changes.get(nth).is_some_and(|it| it.events >= first));
         let mut changes = changes.iter_from(start).peekable();
@@ -274,11 +279,13 @@ impl<'a> Steps<'a> {
 
     /// Like [`Steps::route`], for a message of the step with this index.
     pub fn route_in(&self, step: usize, message: &MessageRecord) -> Option<Route> {
-        let (from, to) = (self.lanes.of(message.name.from)?, self.lanes.of(message.name.to)?);
+        let from = self.lanes.of(message.name.from)?;
+        let to = self.lanes.of(message.name.to)?;
         // Without bands, an arrow also spans whatever happened while its message was on the way.
         let meanwhile =
             self.all[step + 1..].iter().take_while(|later| !self.has_bands() && later.at < message.ends);
-        let (start, end) = (self.all[step].span.0, meanwhile.last().unwrap_or(&self.all[step]).span.1);
+        let start = self.all[step].span.0;
+        let end = meanwhile.last().unwrap_or(&self.all[step]).span.1;
         // The arrows to an inbox leave room for its tally.
         let end = if self.inbox(message).is_some() { end - ((end - start) * 0.3).min(26.0) } else { end };
         let at = |along: f64| {

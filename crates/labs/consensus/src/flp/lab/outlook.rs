@@ -49,7 +49,8 @@ pub fn quorate(world: &World) -> Vec<NodeId> {
 }
 
 pub fn outlook(world: &World) -> (Prospect, Outlook) {
-    let (able, config) = (quorate(world), world.config);
+    let able = quorate(world);
+    let config = world.config;
     let everybody = |is_served| Outlook::new(world.running(()), |_| is_served);
     let is_over = |world: &World| world.running(()).all(|node| has_decided(world, node));
     if is_over(world) || config.coin && able.len() == world.running(()).count() {
@@ -58,7 +59,8 @@ pub fn outlook(world: &World) -> (Prospect, Outlook) {
         return (Prospect::Adversary, everybody(false));
     }
     let mut future = world.future();
-    let (last_event, last_round) = (future.when().events + EVENTS_MAX, latest_round(world) + 3);
+    let last_event = future.when().events + EVENTS_MAX;
+    let last_round = latest_round(world) + 3;
     eventually(&mut future, 8 * (config.patience + world.network.config.delay_max), |future| {
         let world = future.live_context();
         let has_kept_control = latest_round(&world) + 1 >= last_round && is_adversary_winning(&world);
@@ -109,7 +111,8 @@ fn straggler(world: &World, able: &[NodeId]) -> Option<NodeId> {
 /// If exactly a quorum takes part, all hear the same reports. Without a majority, the first process then adopts the
 /// second's value, and the others adopt the first's.
 fn is_livelocked(world: &World, able: &[NodeId]) -> bool {
-    let (config, round) = (world.config, latest_round(world) - 1);
+    let config = world.config;
+    let round = latest_round(world) - 1;
     let disks = configuration(world.nodes, config);
     let in_step = able.iter().map(|node| disks[node.index()]).filter(|disk| disk.round() >= round);
     let reports: Vec<Vote> = in_step.map(|disk| Some(disk.value_in(round))).collect();

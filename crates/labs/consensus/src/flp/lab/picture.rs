@@ -76,7 +76,8 @@ fn disks<'a>(world: &World<'a>) -> Vec<&'a Disk> {
 /// Returns the messages that compete for one process's current step, or none unless the adversary is choosing
 /// between them. The picture follows one process at a time: if possible, one from which a message is held back.
 fn choices(world: &World) -> Vec<Delivery> {
-    let (disks, config) = (disks(world), world.config);
+    let disks = disks(world);
+    let config = world.config;
     let mut first = Vec::new();
     if !is_in_control(world.nodes, config) {
         return first;

@@ -84,7 +84,8 @@ fn by_hand(world: &World) -> Status {
 }
 
 fn livelock(world: &World) -> String {
-    let (count, all) = (quorate(world).len(), world.config.processes);
+    let count = quorate(world).len();
+    let all = world.config.processes;
     t!("{count} of {all} processes take part, and they swap 0 and 1 in every round.", count, all)
 }
 
@@ -98,7 +99,8 @@ fn shortfall(world: &World, next: &Outlook) -> String {
 
 /// Compares the votes that the worst-placed process can get with the N − t that it needs.
 fn census(world: &World) -> String {
-    let (all, needed) = (world.config.processes, world.config.quorum());
+    let all = world.config.processes;
+    let needed = world.config.quorum();
     let working = || world.running(()).filter(|node| !world.is_disk_stalled(*node));
     let count = working().count() as u64;
     let reach = |node| working().filter(|other| !world.network.blocks(*other, node)).count() as u64;
@@ -139,7 +141,8 @@ fn remedy(world: &World, prospect: Prospect, before: &Outlook) -> Remedy {
 }
 
 fn side_note(world: &World, nodes: NodeSet) -> SideNote {
-    let (count, all) = (nodes.iter().filter(|node| world.is_up(*node)).count(), world.config.processes);
+    let count = nodes.iter().filter(|node| world.is_up(*node)).count();
+    let all = world.config.processes;
     let has_quorum = quorate(world).iter().any(|node| nodes.contains(*node));
     let text = if has_quorum {
         t!("{count} of {all}: has a quorum", count, all)

@@ -15,7 +15,8 @@ fn deciders(world: &dyn Sim) -> (Vec<NodeId>, Vec<NodeId>) {
 }
 
 fn judge(world: &mut dyn Sim) -> Experience {
-    let (was_finished, start) = (deciders(world).1.is_empty(), world.when());
+    let was_finished = deciders(world).1.is_empty();
+    let start = world.when();
     if !was_finished {
         // A process that was down when the instance began has to be told about it.
         for _ in 0..6 {

@@ -39,7 +39,8 @@ pub fn regrouping(world: &World) -> Vec<Input> {
 /// The days follow each other by themselves, but a general that has missed a round can't find its way back.
 /// A new day also shows the effect of a crash, a partition or a new order without delay.
 fn ongoing_work(world: &World) -> Vec<Input> {
-    let (config, monitors) = (world.config, world.monitors);
+    let config = world.config;
+    let monitors = world.monitors;
     let has_straggler = monitors.stopped.iter().any(|node| world.is_up(node));
     let is_damaged = monitors.stopped.count() > 0 || !world.network.cuts.is_empty();
     let given = world.node(COMMANDER).state.and_then(|commander| commander.obeys);

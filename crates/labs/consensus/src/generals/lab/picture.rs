@@ -40,7 +40,8 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
     for to in world.config.lieutenants() {
         let heard = world.node(to).state.into_iter().flat_map(|general| general.heard.iter());
         for (path, plan) in heard.filter(|(path, _)| path.len() <= 2) {
-            let (from, word) = (path[path.len() - 1], tr(plan.word()));
+            let from = path[path.len() - 1];
+            let word = tr(plan.word());
             // What the other lieutenants tell a traitor makes no difference.
             if from != COMMANDER && world.node(to).fault.is_some() {
                 continue;
@@ -64,7 +65,8 @@ pub fn payload((from, to): (NodeId, NodeId), world: &World) -> PayloadContent {
 }
 
 fn card(world: &World, node: NodeId) -> Card {
-    let (general, card) = (world.node(node), world.card(node));
+    let general = world.node(node);
+    let card = world.card(node);
     let (value, tone) = match (general.fault, general.state.and_then(|state| state.obeys)) {
         (Some(_), _) => (t!("traitor"), Some(Tone::Byzantine)),
         (None, Some(plan)) if node == COMMANDER => {

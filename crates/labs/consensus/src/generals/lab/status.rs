@@ -81,7 +81,8 @@ fn headline(world: &World, next: &Outlook) -> String {
 
 /// Says why the outcome can differ from day to day, if it can.
 fn unreliability(world: &World) -> Option<&'static str> {
-    let (network, round) = (&world.network.config, world.config.round);
+    let network = &world.network.config;
+    let round = world.config.round;
     if network.loss > 0 {
         Some(t!("Orders and reports are lost at random. Set the loss to 0%."))
     } else if network.delay_max >= round {
@@ -114,7 +115,8 @@ fn rule_off(world: &World) -> Option<&'static str> {
 
 /// OM(m) withstands k ≤ m traitors among more than 2k + m generals (Lemma 1 and Theorem 1).
 fn tolerated(world: &World) -> u64 {
-    let (generals, m) = (world.config.generals, world.config.traitors);
+    let generals = world.config.generals;
+    let m = world.config.traitors;
     if world.config.signed { m } else { m.min((generals - m - 1) / 2) }
 }
 
@@ -122,7 +124,8 @@ fn tolerated(world: &World) -> u64 {
 fn census(world: &World) -> String {
     let down = world.ids().filter(|node| !world.is_up(*node)).count() as u64;
     let lying = world.ids().filter(|node| world.is_up(*node) && is_traitor(world, *node)).count() as u64;
-    let (all, limit) = (world.config.generals, tolerated(world));
+    let all = world.config.generals;
+    let limit = tolerated(world);
     let faults = match (lying, down) {
         (0, 0) => t!("All {all} generals are loyal.", all),
         (1, 0) if limit > 0 && !world.network.cuts.is_empty() => {

@@ -15,7 +15,8 @@ pub static CHALLENGES: &[Challenge] = &[
         settings: &[QUIET, param::servers.is(3), EVEN[0], EVEN[1], PATIENT[0], PATIENT[1]],
         seed: 1,
         script: || {
-            let [c1, c2] = [N4, N5];
+            let c1 = N4;
+            let c2 = N5;
             vec![(10 * MS, lead(N1)), (300 * MS, write(c1, "n1", "1")), (305 * MS, write(c2, "n1", "2"))]
         },
         aim: Aim::Reach("out of order"),

@@ -56,7 +56,8 @@ pub fn picture(world: &World) -> Picture {
     let aligned = Block::column(servers.iter().map(|node| Block::row([*node])));
     let axis = Block::Figure(picture.add_figure(Figure::LogAxis { name: t!("slot").to_owned(), first: 1 }));
     let numbered = |cards: Block| Block::column([axis.clone(), cards]).tight();
-    let (beside, above) = (Block::column(clients.clone()).tight(), Block::row(clients.clone()).tight());
+    let beside = Block::column(clients.clone()).tight();
+    let above = Block::row(clients.clone()).tight();
     picture.arrangements = vec![
         Block::row([beside.clone(), numbered(aligned.clone())]),
         // The clients' lines would cross an axis at the top.
@@ -80,7 +81,9 @@ pub fn picture(world: &World) -> Picture {
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
-    let (disk, server, card) = (world.node(node).disk, server(world, node), world.card(node));
+    let disk = world.node(node).disk;
+    let server = server(world, node);
+    let card = world.card(node);
     let last = last_slot(disk);
     // One log names the states of its slots, and the others name only the unusual one.
     let named = proposer(world).unwrap_or(NodeId(0));

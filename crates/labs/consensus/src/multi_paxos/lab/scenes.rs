@@ -202,7 +202,9 @@ pub(super) fn lead(server: NodeId) -> Input {
 }
 
 fn hole() -> Vec<(Micros, Input)> {
-    let [c1, c2, c3] = [N4, N5, C1];
+    let c1 = N4;
+    let c2 = N5;
+    let c3 = C1;
     vec![
         (10 * MS, lead(N1)),
         (60 * MS, write(c1, "n1", "1")),
@@ -244,7 +246,8 @@ fn gaps() -> Vec<(Micros, Input)> {
 /// Drops the accept requests for slot 1, so that only the leader has accepted that proposal until it is
 /// resent.
 fn out_of_order() -> Vec<(Micros, Input)> {
-    let [c1, c2] = [N4, N5];
+    let c1 = N4;
+    let c2 = N5;
     let writes = [(10 * MS, lead(N1)), (110 * MS, write(c1, "n1", "1")), (115 * MS, write(c2, "n1", "2"))];
     let losses = [N2, N3].map(|server| (132 * MS, lose(N1, server, 3)));
     [writes.to_vec(), losses.to_vec()].concat()
@@ -259,7 +262,9 @@ fn out_of_order_bug() -> Vec<(Micros, Input)> {
 /// n3 leads and proposes two commands that reach no other server. Then n2 leads and proposes one command.
 /// Finally n1 leads, and hears of n2's command before it hears of n3's.
 fn figure_1() -> Vec<(Micros, Input)> {
-    let [c1, c2, c3] = [NodeId(3), NodeId(4), NodeId(5)];
+    let c1 = NodeId(3);
+    let c2 = NodeId(4);
+    let c3 = NodeId(5);
     let alone: &[NodeId] = &[N3, c1, c2];
     let ask = |client, server, key, value| {
         run_command(client, "write", &[("to", server), ("key", key), ("value", value)])

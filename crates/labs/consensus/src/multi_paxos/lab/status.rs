@@ -53,8 +53,10 @@ fn duel(world: &World, cluster: &Cluster<MultiPaxos>) -> Option<Status> {
 
 /// Reports a gap in the leader's log, unless ordinary reordering or steady loss explains it.
 fn gap(world: &World, leader: NodeId) -> Option<Status> {
-    let (disk, network) = (world.node(leader).disk, &world.network.config);
-    let (slot, (later, _)) = (disk.first_unknown_slot(), disk.beyond.iter().next()?);
+    let disk = world.node(leader).disk;
+    let network = &world.network.config;
+    let slot = disk.first_unknown_slot();
+    let (later, _) = disk.beyond.iter().next()?;
     let is_late = clients(world).any(|client| waiting_time(world, client) > Some(3 * network.delay_max));
     (is_late && network.loss == 0 && world.config.in_order).then(|| {
         let detail = t!(
@@ -130,7 +132,8 @@ impl LogStatus for MultiPaxos {
         let preparing = majority
             .iter()
             .filter(|node| world.node(*node).state.and_then(proposer).is_some_and(|it| !it.leads));
-        let (count, all) = (majority.count(), Self::members(world).count());
+        let count = majority.count();
+        let all = Self::members(world).count();
         let detail = match preparing.max_by_key(|node| world.node(*node).disk.promised) {
             Some(server) => t!(
                 "{server} is running phase 1 for all open slots. It needs promises from a majority.",

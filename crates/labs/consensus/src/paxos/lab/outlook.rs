@@ -63,7 +63,8 @@ impl Outlook {
     pub fn of(world: &World) -> Self {
         let learners = || world.config.learners().filter(|node| world.is_up(*node) && !is_done(world, *node));
         let nodes = || proposers(world).chain(learners());
-        let (mut future, mut done) = (world.future(), Tally::default());
+        let mut future = world.future();
+        let mut done = Tally::default();
         let mut wait_for = |awaited: &[NodeId], horizon| {
             eventually(&mut future, horizon, |later| {
                 let later = later.live_context();

@@ -70,7 +70,8 @@ pub fn step<'a>(world: &World<'a>, proposer: NodeId) -> &'a Step {
 }
 
 fn proposer_card(world: &World, node: NodeId) -> Card {
-    let (config, wish) = (world.config, &*world.node(node).disk.wish);
+    let config = world.config;
+    let wish = &*world.node(node).disk.wish;
     let step = step(world, node);
     let (status, proposal, yes) = match step {
         Step::Waits => (t!("waiting").to_owned(), None, 0),
@@ -93,9 +94,11 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
         _ => value_row(t!("wants"), cell(world, wish)),
     };
     let label = if proposal.is_some() { t!("accepted") } else { t!("promised") }.to_owned();
-    let (card, is_over) = (world.card(node), matches!(step, Step::Done(_) | Step::GivesWay));
+    let card = world.card(node);
+    let is_over = matches!(step, Step::Done(_) | Step::GivesWay);
     let votes = Votes { yes, no: 0, voters: config.acceptors, needed: config.quorum_size(), label };
-    let (mut parts, mut blanks) = (vec![wanted], Vec::new());
+    let mut parts = vec![wanted];
+    let mut blanks = Vec::new();
     match value.filter(|_| is_overruled) {
         // A compact card shows only its first part.
         Some(value) => parts.insert(0, value_row(t!("must use"), cell(world, value))),

@@ -66,7 +66,8 @@ pub fn status(world: &World) -> Status {
 fn sequel(world: &World) -> Option<String> {
     let changed_at = world.last_change_at?;
     if let Some(node) = proposers(world).find(|node| is_busy(world, *node)) {
-        let (proposer, value) = (world.title(node), &*world.node(node).disk.wish);
+        let proposer = world.title(node);
+        let value = &*world.node(node).disk.wish;
         let is_rival = *world.monitors.chosen.as_ref()?.v != *value;
         return is_rival.then(|| t!("As a test, {proposer} tries {value}.", proposer, value));
     }
@@ -102,12 +103,14 @@ fn is_safe(world: &World, value: &str) -> bool {
 /// Says why proposals succeed, and how many acceptors they can do without.
 fn reserve(world: &World, outlook: &Outlook) -> (String, Option<Margin>) {
     let mut reaches = outlook.served.iter().map(|node| reached_by(world, node));
-    let (among, proposers) = (reaches.next().unwrap_or_default(), world.in_words(proposers(world)));
+    let among = reaches.next().unwrap_or_default();
+    let proposers = world.in_words(proposers(world));
     // With a partial partition, it matters which acceptor crashes.
     if reaches.any(|other| other != among) {
         return (t!("{proposers} can reach enough acceptors.", proposers), None);
     }
-    let (count, all) = (among.len() as u64, world.config.acceptors);
+    let count = among.len() as u64;
+    let all = world.config.acceptors;
     let absent = outages(world, world.ids().filter(|node| !world.is_up(*node)));
     // The count of acceptors wouldn't acknowledge the crash of a proposer or a learner.
     if count == all && !absent.is_empty() {
@@ -119,7 +122,8 @@ fn reserve(world: &World, outlook: &Outlook) -> (String, Option<Margin>) {
 }
 
 fn obstacle(world: &World, outlook: &Outlook) -> String {
-    let (all, needed) = (world.config.acceptors, world.config.quorum_size());
+    let all = world.config.acceptors;
+    let needed = world.config.quorum_size();
     let count = working_acceptors(world).count() as u64;
     let (able, unable): (Vec<_>, Vec<_>) = proposers(world).partition(|node| outlook.served.contains(*node));
     let cut_off: Vec<_> = outlook.unserved.iter().filter(|node| !has_quorum(world, *node)).collect();
@@ -154,7 +158,8 @@ fn is_improved(before: &Outlook, after: &World) -> bool {
 
 fn remedy(world: &World, outlook: &Outlook) -> Remedy {
     // Nodes are revived in this order, and one proposer is enough.
-    let (config, missing) = (world.config, usize::from(proposers(world).next().is_none()));
+    let config = world.config;
+    let missing = usize::from(proposers(world).next().is_none());
     let nodes =
         config.proposers().take(missing).chain(config.acceptors()).chain(config.proposers().skip(missing));
     find_remedy(world, nodes.chain(config.learners()), &|after| is_improved(outlook, after))
@@ -176,7 +181,8 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     let reach = here().map(|node| reached_by(world, node).len()).max();
     let count =
         reach.unwrap_or_else(|| working_acceptors(world).filter(|node| nodes.contains(*node)).count());
-    let (all, is_working) = (world.config.acceptors, here().any(|node| can_finish(world, node)));
+    let all = world.config.acceptors;
+    let is_working = here().any(|node| can_finish(world, node));
     let text = match reach {
         None => t!("{count} of {all} acceptors, no proposer", count, all),
         Some(_) if is_working => t!("{count} of {all} acceptors: can choose", count, all),
@@ -186,11 +192,13 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
 }
 
 fn evidence(world: &World, outlook: &Outlook) -> String {
-    let (all, needed) = (world.config.acceptors, world.config.quorum_size());
+    let all = world.config.acceptors;
+    let needed = world.config.quorum_size();
     let Some(node) = outlook.unserved.iter().chain(outlook.served.iter()).next() else {
         return String::new();
     };
-    let (count, node) = (reached_by(world, node).len(), world.title(node));
+    let count = reached_by(world, node).len();
+    let node = world.title(node);
     t!(
         "{node} can reach {count} of the {all} acceptors. A proposal needs {needed}.",
         node,

@@ -43,7 +43,8 @@ fn ongoing_work(world: &World) -> Vec<Input> {
 }
 
 fn splits(world: &World) -> Vec<Split> {
-    let (config, primary) = (world.config, world.config.primary(Group::largest(world).view(world)));
+    let config = world.config;
+    let primary = world.config.primary(Group::largest(world).view(world));
     let replicas = || (0..config.replicas() as usize).map(NodeId::from);
     // Every second client has its lane below the replicas.
     let lower_clients = world.ids().skip(config.replicas() as usize + 1).step_by(2);

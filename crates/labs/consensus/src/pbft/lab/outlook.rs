@@ -122,7 +122,8 @@ impl Group {
 
     /// Whether the paper's argument for liveness (§4.5.2) applies to the honest members.
     pub fn is_sure_to_progress(self, world: &World) -> bool {
-        let (config, network) = (world.config, world.network);
+        let config = world.config;
+        let network = world.network;
         let rules =
             [config.commit_phase, config.quorums, config.new_primary, config.proofs, config.one_pre_prepare];
         self.honest.count() >= config.quorum()
@@ -147,7 +148,8 @@ fn view_timeout(world: &World, replica: NodeId) -> Micros {
 /// A forecast settles only the cases that counting can't, because timeouts double during an outage, and the
 /// recovery can then lie too far ahead to simulate between two frames.
 pub fn served(world: &World) -> NodeSet {
-    let (config, group) = (world.config, Group::largest(world));
+    let config = world.config;
+    let group = Group::largest(world);
     let hopeful: NodeSet = clients(world).filter(|client| could_be_served(world, *client)).collect();
     let is_inside = |client| Group::around(world, client) == group && !world.is_disk_stalled(client);
     if hopeful.iter().all(is_inside) && group.is_sure_to_progress(world) {

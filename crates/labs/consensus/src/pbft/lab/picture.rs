@@ -31,7 +31,8 @@ pub fn picture(world: &World) -> Picture {
     let diagram = SequenceDiagram { phases, ..SequenceDiagram::default() };
     let diagram = Block::Figure(picture.add_figure(Figure::Sequence(diagram)));
     // With clients above and below the replicas, a cut leaves one on each side.
-    let (upper, lower) = (clients.iter().step_by(2), clients.iter().skip(1).step_by(2));
+    let upper = clients.iter().step_by(2);
+    let lower = clients.iter().skip(1).step_by(2);
     // A line of bare cards could wrap, and two cards would then share a lane.
     let heads = upper.chain(&replicas).chain(lower).map(|node| Block::row([*node]));
     let lanes = Block::row([Block::column(heads).tight(), diagram]).tight();
@@ -130,7 +131,8 @@ fn client_card(world: &World, node: NodeId) -> Card {
         Some(operation) if operation.ended.is_none() => {
             let replies = memory.map_or(&[][..], |memory| &memory.replies);
             let matching = replies.iter().map(|one| replies.iter().filter(|other| other.r == one.r).count());
-            let (yes, all) = (matching.max().unwrap_or(0) as u64, world.config.replies());
+            let yes = matching.max().unwrap_or(0) as u64;
+            let all = world.config.replies();
             Note::new(match yes {
                 0 => t!("no reply yet").to_owned(),
                 1 => t!("1 reply, needs {all}", all),
@@ -155,7 +157,8 @@ fn client_card(world: &World, node: NodeId) -> Card {
 
 fn replica_card(world: &World, node: NodeId) -> Card {
     let replica = world.node(node);
-    let (view, is_primary) = (replica.disk.view, world.config.primary(replica.disk.view) == node);
+    let view = replica.disk.view;
+    let is_primary = world.config.primary(replica.disk.view) == node;
     let state = if replica.disk.changing {
         Note::toned(t!("wants view {view}", view), Tone::Candidate)
     } else {

@@ -18,7 +18,8 @@ use netsplit_text::{t, tn};
 const FAULTS_LENGTH_MAX: usize = 50;
 
 pub fn status(world: &World) -> Status {
-    let (group, served) = (Group::largest(world), served(world));
+    let group = Group::largest(world);
+    let served = served(world);
     let unserved: NodeSet = clients(world).filter(|client| !served.contains(*client)).collect();
     let is_blocked = served.is_empty() && (!unserved.is_empty() || !can_serve(world));
     let mut status = match group.primary(world) {
@@ -67,7 +68,9 @@ fn faults(world: &World, group: Group, among: Tally) -> String {
 }
 
 fn available(world: &World, group: Group) -> Status {
-    let (all, needed, count) = (world.config.replicas(), world.config.quorum(), group.honest.count());
+    let all = world.config.replicas();
+    let needed = world.config.quorum();
+    let count = group.honest.count();
     let faults = faults(world, group, Tally::first(all));
     if count < needed {
         let luck = if group.has_quorum(world) {
@@ -82,7 +85,8 @@ fn available(world: &World, group: Group) -> Status {
         && clients(world).all(|client| Group::around(world, client) == group)
         && world.network.cuts.iter().all(|cut| !cut.one_way);
     // A liar that votes correctly might carry the service through one crash more than PBFT guarantees.
-    let (crashes, is_exact) = (count - needed, is_clear && group.voters == group.honest);
+    let crashes = count - needed;
+    let is_exact = is_clear && group.voters == group.honest;
     let reserve = match crashes {
         _ if !is_clear => {
             t!("{count} honest replicas can reach each other; a quorum is {needed}.", count, needed)
@@ -135,7 +139,8 @@ fn delayed(world: &World, group: Group) -> Option<Status> {
 }
 
 fn slow(world: &World, primary: NodeId) -> Status {
-    let (remedy, primary) = (vec![Input::Byzantine(primary, 0)], world.title(primary));
+    let remedy = vec![Input::Byzantine(primary, 0)];
+    let primary = world.title(primary);
     let detail = t!(
         "The primary, {primary}, is Byzantine and is slowing every request down. Make it honest.",
         primary
@@ -165,7 +170,8 @@ fn backed_off() -> Status {
 
 fn partial(world: &World, served: &NodeSet, unserved: &NodeSet) -> Status {
     let is_cut_off = unserved.iter().all(|client| !Group::around(world, client).has_quorum(world));
-    let (served, unserved) = (world.in_words(served.iter()), world.in_words(unserved.iter()));
+    let served = world.in_words(served.iter());
+    let unserved = world.in_words(unserved.iter());
     let detail = if is_cut_off {
         t!("{served} can write, but {unserved} can't reach a quorum of replicas.", served, unserved)
     } else {
@@ -175,7 +181,8 @@ fn partial(world: &World, served: &NodeSet, unserved: &NodeSet) -> Status {
 }
 
 fn obstacle(world: &World, group: Group) -> String {
-    let (count, needed) = (group.voters.count(), world.config.quorum());
+    let count = group.voters.count();
+    let needed = world.config.quorum();
     let all = Tally::first(world.config.replicas());
     // A liar whose votes count doesn't explain why votes are missing.
     let culprits = if count < needed { all.except(group.voters) } else { all };
@@ -242,7 +249,8 @@ fn evidence(world: &World, group: Group, unserved: &NodeSet) -> String {
     let all = world.config.replicas();
     if let Some(client) = unserved.iter().next().filter(|_| group.has_quorum(world)) {
         let count = Group::around(world, client).members.among(group.members).count();
-        let (client, needed) = (world.title(client), world.config.replies());
+        let client = world.title(client);
+        let needed = world.config.replies();
         return t!(
             "{client} can reach {count} of the replicas in the quorum, and needs matching replies from \
              {needed}.",
@@ -251,7 +259,8 @@ fn evidence(world: &World, group: Group, unserved: &NodeSet) -> String {
             needed
         );
     }
-    let (count, needed) = (group.voters.count(), world.config.quorum());
+    let count = group.voters.count();
+    let needed = world.config.quorum();
     let votes = t!(
         "{count} of the {all} replicas can cast matching votes. A request needs {needed}.",
         count,

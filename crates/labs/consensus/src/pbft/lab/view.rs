@@ -99,7 +99,8 @@ fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
 pub(super) fn cells(disk: &Disk) -> impl Iterator<Item = LogCell> {
     let executed = (0..disk.executed.len()).rev().filter_map(|place| {
         let executed = disk.executed.get(place)?.as_ref()?;
-        let (index, value) = (place as u64 + 1, executed.d.to_string());
+        let index = place as u64 + 1;
+        let value = executed.d.to_string();
         Some(LogCell { index, mark: "", epoch: executed.v, value, committed: true })
     });
     accepted(disk).rev().chain(executed)

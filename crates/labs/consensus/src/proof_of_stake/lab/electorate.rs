@@ -72,8 +72,8 @@ impl<'a> Electorate<'a> {
         if world.last_change_at.is_none() {
             return self.is_lagging(world);
         }
-        let (mut future, at) =
-            (world.future(), world.now + FORECAST.0 * self.config.spacing * self.config.slot);
+        let mut future = world.future();
+        let at = world.now + FORECAST.0 * self.config.spacing * self.config.slot;
         self.is_lagging(world)
             || (0..FORECAST.1).any(|_| {
                 future.run(When { at, events: future.when().events + 1 }, None);
@@ -99,7 +99,8 @@ pub fn is_honest(world: &World, node: NodeId) -> bool {
 
 /// Whether two honest validators have finalized different branches.
 pub fn are_in_conflict(world: &World, one: NodeId, other: NodeId) -> bool {
-    let (blocks, ends) = (&world.monitors.blocks, [one, other].map(|node| world.node(node).disk.finalized.0));
+    let blocks = &world.monitors.blocks;
+    let ends = [one, other].map(|node| world.node(node).disk.finalized.0);
     world.monitors.has_split
         && is_honest(world, one)
         && is_honest(world, other)

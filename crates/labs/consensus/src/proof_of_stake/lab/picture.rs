@@ -99,7 +99,8 @@ fn block_tree(world: &World, head: &pos::Block, double_vote: Option<Evidence>) -
     let blocks: Vec<&pos::Block> = blocks.into_iter().map(|entry| &*entry.block).collect();
     let mut has_final_child = vec![false; blocks.len()];
     let mut is_followed: Vec<bool> = tree.nodes.iter().map(|node| !node.at.is_empty()).collect();
-    let (mut contents, mut remarks) = (Vec::new(), Vec::new());
+    let mut contents = Vec::new();
+    let mut remarks = Vec::new();
     let mut rivals = Vec::new();
     // Children come first, because finalizing a checkpoint also finalizes its ancestors.
     for (nth, (node, block)) in tree.nodes.iter_mut().zip(blocks).enumerate().rev() {
@@ -125,7 +126,8 @@ fn block_tree(world: &World, head: &pos::Block, double_vote: Option<Evidence>) -
         } else {
             (0, t!("proposed"), None)
         };
-        (node.hue, node.label) = (hue, label.to_owned());
+        node.hue = hue;
+        node.label = label.to_owned();
         let note = match tone {
             Some(tone) => Some(Note::toned(label, tone)).filter(|_| !has_final_child[nth]),
             None => support(world, block).filter(|_| !node.at.is_empty()),

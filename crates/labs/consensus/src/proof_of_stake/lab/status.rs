@@ -63,7 +63,8 @@ fn by_stake(world: &World, groups: &[Electorate]) -> Status {
         find_remedy(world, [], &|after| Electorate::all(after).len() == 1).add_to(&mut status);
         return status;
     }
-    let (now, best) = (outlook(world), groups.iter().max_by_key(|group| group.percent()));
+    let now = outlook(world);
+    let best = groups.iter().max_by_key(|group| group.percent());
     let share = best.map_or(0, Electorate::percent);
     let evidence = if world.config.two_thirds {
         t!("{share}% of the stake can vote together, and finality needs two thirds.", share)
@@ -85,8 +86,8 @@ fn by_stake(world: &World, groups: &[Electorate]) -> Status {
 }
 
 fn united(world: &World, group: &Electorate) -> Status {
-    let (count, all) =
-        (world.ids().filter(|node| is_responsive(world, *node)).count() as u64, world.config.validators);
+    let count = world.ids().filter(|node| is_responsive(world, *node)).count() as u64;
+    let all = world.config.validators;
     let online = tn!(count, "{n} of {all} validators is online.", "{n} of {all} validators are online.", all);
     let status =
         |state, headline: &str, remark: &str| Status::new(state, headline, format!("{online} {remark}"));
@@ -107,7 +108,8 @@ fn united(world: &World, group: &Electorate) -> Status {
     if let Some(offence) = offence(world, group).filter(|_| count == all) {
         return status(Working, headline, &offence);
     }
-    let (margin, share) = (group.margin(), group.percent());
+    let margin = group.margin();
+    let share = group.percent();
     let remark = match margin.as_ref().map(|margin| margin.crashes) {
         None => t!("That's enough stake.").to_owned(),
         Some(0) => t!("With {share}% of the stake voting, one more crash can stop finality.", share),
@@ -142,7 +144,8 @@ fn side_note(world: &World, groups: &[Electorate], side: NodeSet) -> SideNote {
         return SideNote::new(side, false, t!("no stake on this side"));
     };
     let voters: Vec<_> = side.iter().filter(|node| group.members.contains(node)).collect();
-    let (share, is_enough) = (group.percent_of(&voters), group.are_enough(&voters));
+    let share = group.percent_of(&voters);
+    let is_enough = group.are_enough(&voters);
     let text = if is_enough {
         t!("{share}% stake: can finalize", share)
     } else if world.config.leak || group.will_finalize() {

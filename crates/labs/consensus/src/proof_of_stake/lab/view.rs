@@ -51,7 +51,8 @@ impl ProtocolView for Validator {
     }
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
-        let (disk, spacing) = (node.disk, node.config.spacing);
+        let disk = node.disk;
+        let spacing = node.config.spacing;
         let sure = disk.finalized.1 * spacing;
         out.add_disk_field(msg!("finalized up to"), sure);
         out.add_disk_field(
@@ -158,7 +159,8 @@ fn stakes(slots: &[NodeState<Validator>], config: &Config) -> Panel {
 /// Warns if a block can arrive after its slot has ended, or if a vote can arrive too late to avoid the
 /// inactivity leak.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-    let (delay, slot) = (FormattedMs(network.delay_max), FormattedMs(config.slot));
+    let delay = FormattedMs(network.delay_max);
+    let slot = FormattedMs(config.slot);
     let mut warnings = Vec::new();
     if network.delay_max >= config.slot {
         warnings.push(t!(

@@ -47,7 +47,8 @@ fn splits(world: &World) -> Vec<Split> {
     let miners: Vec<NodeId> = world.running(Kind::Miner).collect();
     let rate = |miners: &[NodeId]| miners.iter().map(|miner| world.config.hash_share(*miner)).sum::<u64>();
     // The shop stands beside the last miner.
-    let (tails, total) = (|| (1..miners.len()).map(|first| &miners[first..]), rate(&miners));
+    let tails = || (1..miners.len()).map(|first| &miners[first..]);
+    let total = rate(&miners);
     let sides = [
         (t!("Put the shop in the minority"), tails().find(|tail| 2 * rate(tail) < total)),
         (t!("Put the shop in the majority"), tails().rfind(|tail| 2 * rate(tail) > total)),

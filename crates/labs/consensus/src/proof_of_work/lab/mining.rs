@@ -67,7 +67,8 @@ fn clock(world: &World, node: NodeId) -> u64 {
 
 /// Returns how many blocks the shorter of two nodes' chains has that the other lacks.
 pub fn fork_depth(world: &World, one: NodeId, other: NodeId) -> u64 {
-    let (blocks, [one, other]) = (&world.monitors.blocks, [one, other].map(|node| world.node(node).disk));
+    let blocks = &world.monitors.blocks;
+    let [one, other] = [one, other].map(|node| world.node(node).disk);
     if blocks.place(one.head).and(blocks.place(other.head)).is_none() {
         return 0;
     }

@@ -70,7 +70,8 @@ fn revenue(revenue: &Revenue, config: &Config) -> Panel {
     let row = |place: u64| {
         let miner = NodeId(place as u16);
         let earned = revenue.earnings(miner);
-        let (power, paid) = (share(config.hash_share(miner)), share(revenue.share(miner)));
+        let power = share(config.hash_share(miner));
+        let paid = share(revenue.share(miner));
         vec![miner.into(), power, paid, earned.blocks.into(), coins(earned.rewards), coins(earned.fees)]
     };
     let head = vec![

@@ -62,7 +62,8 @@ pub fn block_hue(nodes: &[NodeState<Node>], blocks: &pow::Chain, block: &pow::Bl
 }
 
 fn miner_card(world: &World, node: NodeId) -> Card {
-    let (share, is_old) = (world.config.hash_share(node), world.node(node).disk.is_old);
+    let share = world.config.hash_share(node);
+    let is_old = world.node(node).disk.is_old;
     let is_new = !is_old && has_two_versions(world.nodes);
     let hue = Some(match hue(world.nodes, node) {
         BLUE if is_new => GREEN,
@@ -114,7 +115,8 @@ pub fn current_order(world: &World) -> Option<Order> {
 }
 
 fn shop_bubble(order: Order, needed: u64) -> Bubble {
-    let (depth, number) = (order.depth, u64::from(order.payment.by.0));
+    let depth = order.depth;
+    let number = u64::from(order.payment.by.0);
     match order.stands {
         OrderStatus::Waits => Bubble::new(tn!(
             needed,

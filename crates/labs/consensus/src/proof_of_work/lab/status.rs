@@ -156,7 +156,8 @@ fn catching_up(world: &World, mining: &Mining) -> Option<Status> {
 }
 
 fn growing(world: &World, mining: &Mining) -> Status {
-    let (count, all) = (mining.online.len() as u64, world.config.miners);
+    let count = mining.online.len() as u64;
+    let all = world.config.miners;
     let online = tn!(count, "{n} of {all} miners is online.", "{n} of {all} miners are online.", all);
     let remark = misconduct(world, mining).unwrap_or_else(|| {
         if !world.network.cuts.is_empty() {

@@ -89,7 +89,8 @@ fn view_shop(shop: &Shop, config: &Config, out: &mut NodeView) {
         let coin = coin.name();
         let status = match order.stands {
             OrderStatus::Waits => {
-                let (depth, all) = (order.depth, config.confirmations);
+                let depth = order.depth;
+                let all = config.confirmations;
                 t!("{coin}: {depth} of {all}", coin, depth, all)
             }
             OrderStatus::Delivered => t!("{coin}: paid", coin),

@@ -21,7 +21,8 @@ fn judge(world: &mut dyn Sim) -> Experience {
     let running = world.frame().nodes.into_iter().filter(|node| node.health == Health::Up);
     let (shop, mut unseen): (Vec<_>, Vec<_>) = running.map(|node| node.id).partition(|node| *node == SHOP);
     run_for(world, 200 * MS);
-    let (old, miners) = (newest_block(world), unseen.len());
+    let old = newest_block(world);
+    let miners = unseen.len();
     for _ in 0..100 {
         if shop.is_empty() || unseen.is_empty() {
             break;

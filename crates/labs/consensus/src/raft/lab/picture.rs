@@ -122,7 +122,8 @@ fn has_leader_after(world: &World, term: u64) -> bool {
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
-    let (disk, server) = (world.node(node).disk, server_of(&world.nodes[node.index()]));
+    let disk = world.node(node).disk;
+    let server = server_of(&world.nodes[node.index()]);
     let commit_index = server.map_or(0, |server| server.commit_index);
     let first = disk.log.last_index().saturating_sub(Log::TAIL).max(disk.log.last_discarded()) + 1;
     let snapshot =
@@ -154,7 +155,8 @@ fn server_card(world: &World, node: NodeId) -> Card {
 }
 
 fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
-    let (epoch, value) = (format!("T{}", entry.term), &entry.command);
+    let epoch = format!("T{}", entry.term);
+    let value = &entry.command;
     let (state, details) = if index <= commit_index {
         (CellState::Solid, t!("#{index} ({epoch}): {value}, committed", index, epoch, value))
     } else {
@@ -174,7 +176,8 @@ fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
 fn progress(world: &World, server: &Server, configuration: Configuration, newest: Option<&Cell>) -> Part {
     let all = configuration.all_members();
     let tally = |votes: Tally, answers: Tally, label: &str| {
-        let (yes, no) = (votes.among(all).count(), answers.except(votes).among(all).count());
+        let yes = votes.among(all).count();
+        let no = answers.except(votes).among(all).count();
         Part::Tally(Votes {
             yes,
             no,

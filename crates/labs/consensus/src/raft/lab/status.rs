@@ -16,7 +16,8 @@ use netsplit_sim::{Margin, NodeId, NodeSet, ServiceState, SideNote, Status};
 use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
-    let (cluster, served) = (Cluster::of(world), served(world));
+    let cluster = Cluster::of(world);
+    let served = served(world);
     let unserved: NodeSet = clients(world).filter(|client| !served.contains(*client)).collect();
     let is_blocked = served.is_empty() && (!unserved.is_empty() || !cluster.has_majority());
     let mut status = match cluster.leader {
@@ -82,7 +83,8 @@ fn is_held_up(world: &World, client: NodeId) -> bool {
 /// Explains why some of the clients that will be served have no reply yet.
 fn delay(world: &World, served: impl Iterator<Item = NodeId>) -> Option<String> {
     let waiting: NodeSet = served.filter(|client| is_held_up(world, *client)).collect();
-    let (count, clients) = (waiting.len() as u64, world.in_words(waiting.iter()));
+    let count = waiting.len() as u64;
+    let clients = world.in_words(waiting.iter());
     (count > 0).then(|| {
         tn!(
             count,
@@ -132,7 +134,8 @@ impl Cluster {
     }
 
     fn available(&self, world: &World, leader: NodeId) -> Status {
-        let ((all, needed), count) = (self.sizes(), self.group.count());
+        let (all, needed) = self.sizes();
+        let count = self.group.count();
         let lead = t!(
             "{leader} leads and can reach {count} of {all} servers.",
             leader = world.title(leader),
@@ -165,7 +168,8 @@ impl Cluster {
     }
 
     fn blocked(&self, world: &World, waiting: &NodeSet) -> Status {
-        let ((all, needed), count) = (self.sizes(), self.group.count());
+        let (all, needed) = self.sizes();
+        let count = self.group.count();
         let is_cut_off = |client| match self.leader {
             Some(leader) => !world.are_connected(client, leader),
             None => reached_by(world, client).among(self.group).count() == 0,
@@ -195,7 +199,9 @@ impl Cluster {
         let working = working.fold(Tally::default(), Tally::with);
         let reach = working.iter().map(|node| reached_by(world, node).among(self.members.all_members()));
         let group = reach.max_by_key(|group| group.count()).unwrap_or_default();
-        let (count, all, is_working) = (group.count(), self.sizes().0, self.members.is_majority(group));
+        let count = group.count();
+        let all = self.sizes().0;
+        let is_working = self.members.is_majority(group);
         let text = match count {
             0 => t!("no working server").to_owned(),
             _ if is_working => t!("{count} of {all}: a majority, can commit", count, all),

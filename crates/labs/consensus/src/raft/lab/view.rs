@@ -127,7 +127,8 @@ fn view_configuration(configuration: Configuration, out: &mut NodeView) {
 /// Summarises a log by giving the term and command of the last few entries, preceded by a count of the
 /// earlier entries.
 fn log_in_short(disk: &Disk) -> String {
-    let (base, last) = (disk.log.last_discarded(), disk.log.last_index());
+    let base = disk.log.last_discarded();
+    let last = disk.log.last_index();
     if last == base {
         return if base == 0 { t!("empty").to_owned() } else { t!("snapshot up to {index}", index = base) };
     }

@@ -12,7 +12,8 @@ const SNAPSHOT_ENTRIES_MIN: u64 = 4;
 /// or otherwise cause needless or failed elections.
 pub fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let mut warnings = Vec::new();
-    let (shortest, longest) = (FormattedMs(config.timeout_min), FormattedMs(config.timeout_max));
+    let shortest = FormattedMs(config.timeout_min);
+    let longest = FormattedMs(config.timeout_max);
     let jitter = network.delay_max.saturating_sub(network.delay_min);
     let gap = config.heartbeat + jitter;
     let round_trip = 2 * network.delay_max;

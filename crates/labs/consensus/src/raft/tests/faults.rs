@@ -19,7 +19,8 @@ fn world(settings: &[(&str, i64)], seed: u64) -> Box<dyn Sim> {
 /// Derives settings from `seed`: 3 to 7 servers, and two clients that each send two requests per second.
 fn settings(seed: u64) -> Vec<(&'static str, i64)> {
     let bit = |place: u32| i64::from(seed >> place & 1 == 1);
-    let (reads, spares) = ((seed / 8 % 3) as i64, 2 * bit(8));
+    let reads = (seed / 8 % 3) as i64;
+    let spares = 2 * bit(8);
     vec![
         ("servers", 3 + (seed % 5) as i64),
         ("clients", 2),
@@ -52,7 +53,8 @@ fn order(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
 
 /// Returns a random membership change, or occasionally a command from `order`.
 fn change(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
-    let (node, about) = (cast.random_with_role("server", rng)?, cast.random_with_role("server", rng)?);
+    let node = cast.random_with_role("server", rng)?;
+    let about = cast.random_with_role("server", rng)?;
     let some: Vec<_> = cast.with("server").into_iter().filter(|_| rng.random_in_range(0, 2) > 0).collect();
     let members: Vec<_> = some.into_iter().map(|server| cast.name(server)).collect();
     let server = [("server", cast.name(about))];

@@ -34,7 +34,8 @@ fn split_votes_follow_the_formula() {
     for servers in [("5", "4"), ("5", "5"), ("7", "5")] {
         for (label, formula, tally) in measured("split-vote", &[("servers", servers.0), ("up", servers.1)]) {
             let Some(PublishedFigure::Share(formula)) = formula else { panic!("{label}: no formula") };
-            let (share, n) = (tally.share().expect("there were trials"), tally.count as f64);
+            let share = tally.share().expect("there were trials");
+            let n = tally.count as f64;
             // With 24 points and a tolerance of 3.5 standard errors, about one seed in 90 fails by chance.
             let error = (formula * (1.0 - formula) / n).sqrt();
             assert!((share - formula).abs() <= 3.5 * error, "{servers:?} {label}: {share} against {formula}");
@@ -49,8 +50,8 @@ fn the_mean_election_time_on_a_wide_area_network_matches_the_published_figure() 
     else {
         panic!("one point was asked for")
     };
-    let (mean, error) =
-        (tally.mean().expect("there were trials"), tally.error().expect("there were several"));
+    let mean = tally.mean().expect("there were trials");
+    let error = tally.error().expect("there were several");
     println!("{label}: mean {mean:.1} ms ± {error:.1}, published 429.9 ms");
     assert_eq!((*published, tally.never()), (Some(PublishedFigure::Mean(429.9)), 0));
     // The published mean also comes from simulated trials, and is only accurate to 1.5%.

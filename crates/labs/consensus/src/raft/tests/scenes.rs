@@ -72,7 +72,8 @@ fn a_crashed_leader_is_replaced_and_rejoins_as_a_follower() {
 #[test]
 fn split_votes_repeat_until_timeouts_are_randomised() {
     let played = played("split-vote");
-    let (splits, elected) = (played.told("raft.split"), played.told("raft.elected"));
+    let splits = played.told("raft.split");
+    let elected = played.told("raft.elected");
     assert!(
         splits.iter().filter(|(at, _)| *at < 900).count() >= 15,
         "three rounds of five candidates: {splits:?}"

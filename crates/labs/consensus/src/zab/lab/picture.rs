@@ -40,7 +40,8 @@ pub fn picture(world: &World) -> Picture {
     let (left, right) = clients.split_at(clients.len().div_ceil(2));
     let flank = |clients: &[NodeId]| Block::column(clients.to_vec()).tight();
     let flanked = Block::row([flank(left), wide, flank(right)]);
-    let (beside, below) = (Block::column(clients.clone()).tight(), Block::row(clients));
+    let beside = Block::column(clients.clone()).tight();
+    let below = Block::row(clients);
     picture.arrangements = vec![
         flanked,
         Block::column([tall.clone(), below.clone()]),
@@ -62,7 +63,8 @@ pub fn picture(world: &World) -> Picture {
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
-    let (history, server) = (&world.node(node).disk.history, server(world, node));
+    let history = &world.node(node).disk.history;
+    let server = server(world, node);
     // A crashed server has forgotten how far it had delivered, which says nothing about what is committed.
     let delivered = server.map_or(u64::MAX, |server| server.delivered);
     let first = history.last_index().saturating_sub(Log::TAIL) + 1;
@@ -72,7 +74,8 @@ fn server_card(world: &World, node: NodeId) -> Card {
     });
     let log = Part::Log(Log { cells: cells.collect(), marks: Vec::new() });
     let progress = server.map_or(Part::Row(Row::default()), |server| progress(world, server));
-    let (card, epoch) = (world.card(node), world.node(node).disk.current_epoch);
+    let card = world.card(node);
+    let epoch = world.node(node).disk.current_epoch;
     // A narrow card keeps only the last piece.
     let status = match server.map(|server| &server.phase) {
         Some(Phase::Election(_)) => t!("looking").to_owned(),
@@ -89,7 +92,8 @@ fn reaches_majority(world: &World, node: NodeId) -> bool {
 }
 
 fn cell(transaction: &Transaction, index: u64) -> Cell {
-    let (zxid, change) = (zxid(transaction), transaction.command.to_string());
+    let zxid = zxid(transaction);
+    let change = transaction.command.to_string();
     Cell {
         // Without the space, a phone has room for three cells.
         above: zxid.to_string().replace(' ', ""),
@@ -140,7 +144,8 @@ fn quorum(world: &World, server: &Server, leader: &LeaderState) -> Part {
             (backups.filter(|backup| backup.accepted >= Some(last)).count(), t!("ACKs").to_owned())
         }
     };
-    let (count, needed) = (yes as u64, majority(world.config.servers));
+    let count = yes as u64;
+    let needed = majority(world.config.servers);
     let value = if count < needed {
         t!("{count} of {needed} needed", count, needed)
     } else {

@@ -58,7 +58,8 @@ impl LogStatus for Zab {
     }
 
     fn describe_leader(world: &World, leader: NodeId, count: u64, all: u64) -> String {
-        let (epoch, leader) = (world.node(leader).disk.current_epoch, world.title(leader));
+        let epoch = world.node(leader).disk.current_epoch;
+        let leader = world.title(leader);
         t!("{leader} leads epoch {epoch} and can reach {count} of {all} servers.", leader, epoch, count, all)
     }
 
@@ -73,7 +74,8 @@ impl LogStatus for Zab {
     fn failover(world: &World, majority: Tally) -> Status {
         let leaders = majority.iter().filter_map(|node| Some((leading_step(world.node(node).state?)?, node)));
         let prospective = leaders.filter(|(step, _)| *step < Step::Broadcast).max();
-        let (count, all) = (majority.count(), world.config.servers);
+        let count = majority.count();
+        let all = world.config.servers;
         let detail = match prospective.map(|(step, node)| (step, world.title(node))) {
             Some((Step::Synchronization, leader)) => {
                 t!("Synchronization: {leader} needs a majority to copy its history.", leader)

@@ -19,7 +19,8 @@ pub const JUDGE: Judge = Judge {
 
 /// Even without a sync, a read reflects every write that was acknowledged before the client's own last write.
 fn zab(run: &Run) -> Vec<Ruling> {
-    let (mut rulings, all) = (store(run), run.world.client_operations());
+    let mut rulings = store(run);
+    let all = run.world.client_operations();
     let Some(barrier) = all.iter().find(|operation| operation.key == BARRIER) else { return rulings };
     let is_final_read =
         |it: &&Operation| it.value.is_none() && it.client == barrier.client && it.invoked > barrier.invoked;

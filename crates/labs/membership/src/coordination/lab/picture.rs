@@ -17,7 +17,8 @@ const WIDTH: u16 = 112;
 const CONFIGURATION: [Path; 3] = [Path::Host, Path::Ready, Path::Port];
 
 pub fn picture(world: &World) -> Picture {
-    let (config, tree) = (world.config, tree(world));
+    let config = world.config;
+    let tree = tree(world);
     let clients = config.all_clients().map(|client| client_card(world, client));
     let mut picture = Picture::new(clients.chain([root_card(world)]).collect());
     let count = match config.recipe {

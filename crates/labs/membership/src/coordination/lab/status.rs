@@ -149,7 +149,8 @@ fn stale_holder(world: &World, outlook: &Outlook) -> Option<Status> {
 }
 
 fn configuration(world: &World, outlook: &Outlook) -> Status {
-    let (publisher, is_ready) = (world.title(PUBLISHER), tree(world).znodes.contains(&Path::Ready));
+    let publisher = world.title(PUBLISHER);
+    let is_ready = tree(world).znodes.contains(&Path::Ready);
     let is_idle = client(world, PUBLISHER).is_some_and(|it| it.phase == Phase::Idle);
     let frozen = |detail| Status::new(Blocked, t!("The configuration is frozen."), detail);
     match outlook.state() {
@@ -175,7 +176,8 @@ fn configuration(world: &World, outlook: &Outlook) -> Status {
 }
 
 fn partial(world: &World, service: &str, unserved: &NodeSet) -> Status {
-    let (count, clients) = (unserved.len() as u64, names(world, unserved.iter()));
+    let count = unserved.len() as u64;
+    let clients = names(world, unserved.iter());
     let obstacle = if unserved.iter().any(|client| is_connected(world, client)) {
         tn!(count, "{clients} is stuck waiting.", "{clients} are stuck waiting.", clients)
     } else {

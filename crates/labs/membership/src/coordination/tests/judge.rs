@@ -25,7 +25,9 @@ pub const JUDGE: Judge = Judge {
 /// Fencing tokens must rise, and of two clients that work at the same time, one must turn out to have lost its
 /// session.
 fn locks(run: &Run) -> Vec<Ruling> {
-    let (mut rulings, mut working, mut highest_token) = (Vec::new(), BTreeSet::new(), String::new());
+    let mut rulings = Vec::new();
+    let mut working = BTreeSet::new();
+    let mut highest_token = String::new();
     let mut overlaps: Vec<([NodeId; 2], u64)> = Vec::new();
     for (client, told) in lines(run) {
         let id = told.line.id;
@@ -56,7 +58,8 @@ fn locks(run: &Run) -> Vec<Ruling> {
 
 /// A reader uses only published addresses, and never goes back to an earlier one.
 fn configurations(run: &Run) -> Vec<Ruling> {
-    let (mut published, mut reached) = (vec!["db1:5001".to_owned()], BTreeMap::new());
+    let mut published = vec!["db1:5001".to_owned()];
+    let mut reached = BTreeMap::new();
     for (client, told) in lines(run) {
         let broken = |properties| vec![Ruling::Broken(properties, format!("see the read at {}", told.when))];
         match told.line.id {

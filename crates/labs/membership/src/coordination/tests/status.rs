@@ -26,7 +26,8 @@ pub static TRIAL: StatusTrial = StatusTrial {
 /// A client is served if it still changes its role long after the last fault.
 fn judge(world: &mut dyn Sim) -> Experience {
     work_for(world, 3_000 * MS);
-    let (before, mut served) = (world.frame().nodes, NodeSet::default());
+    let before = world.frame().nodes;
+    let mut served = NodeSet::default();
     for _ in 0..40 {
         work_for(world, 50 * MS);
         for node in world.frame().nodes.iter().filter(|node| node.glyph != before[node.id.index()].glyph) {

@@ -9,15 +9,18 @@ use netsplit_text::t;
 
 /// With φ accrual, the plot shows φ and the applications' thresholds; otherwise, it shows the running timeout.
 pub fn suspicion(world: &PictureContext<Member>) -> Plot {
-    let (config, log) = (world.config, &world.monitors.log);
+    let config = world.config;
+    let log = &world.monitors.log;
     let watched = watched(world);
-    let (observer, target) = (world.title(log.observer), world.title(watched));
+    let observer = world.title(log.observer);
+    let target = world.title(watched);
     let level = |phi: u64, text: String, tone| (phi as f64, Note::toned(text, tone));
     let limit = |time: Micros, text: String| vec![(time as f64 / 1e6, Note::toned(text, Tone::Bad))];
     let (title, name, levels) = match config.method {
         Method::Accrual => {
-            let (low, middle, high) =
-                (config.balancer_threshold, config.scheduler_threshold, config.threshold);
+            let low = config.balancer_threshold;
+            let middle = config.scheduler_threshold;
+            let high = config.threshold;
             let levels = vec![
                 level(high, t!("φ = {phi}: suspected", phi = high), Tone::Bad),
                 level(middle, t!("φ = {phi}: scheduler gives up", phi = middle), Tone::Lead),

@@ -19,7 +19,8 @@ fn jitter(max: Micros) -> Input {
 }
 
 fn delays(from: &[NodeId], to: &[NodeId], min: Micros, max: Micros) -> Input {
-    let (from, to) = (from.iter().copied().collect(), to.iter().copied().collect());
+    let from = from.iter().copied().collect();
+    let to = to.iter().copied().collect();
     Input::Rule(DelayRule { from, to, kind: None, delay: DelayDistribution::Uniform { min, max } })
 }
 

@@ -38,7 +38,8 @@ fn is_lasting(mistake: Mistake) -> bool {
 }
 
 fn inaccurate(world: &World, mistake: Mistake) -> Status {
-    let (observer, target) = (world.title(mistake.observer), world.title(mistake.target));
+    let observer = world.title(mistake.observer);
+    let target = world.title(mistake.target);
     let why = match mistake.cause {
         Cause::Pause => t!("{target} is only paused, but its silence looks like a crash.", target),
         Cause::Network => {

@@ -46,7 +46,8 @@ pub fn ring_gap(world: &World) -> Option<NodeId> {
 
 /// Runs a copy of the world, including the election that follows a fault, until it has settled.
 pub fn settled(world: &World) -> netsplit_sim::World<Process> {
-    let (mut future, timeout) = (world.future(), world.config.timeout);
+    let mut future = world.future();
+    let timeout = world.config.timeout;
     let hops = if is_ring(world) { 6 * world.config.processes } else { 4 };
     let horizon = BULLY_TIMEOUTS * timeout + hops * world.network.config.delay_max;
     let step = timeout.max(horizon / STEPS_MAX);

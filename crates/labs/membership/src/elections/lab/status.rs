@@ -39,7 +39,9 @@ pub fn status(world: &World) -> Status {
 
 /// Describes a run in which all processes follow `top`, or are going to.
 fn progress(world: &World, top: NodeId) -> Status {
-    let (node, count, all) = (world.title(top), world.running(()).count() as u64, world.config.processes);
+    let node = world.title(top);
+    let count = world.running(()).count() as u64;
+    let all = world.config.processes;
     let census = tn!(
         count,
         "{n} of {all} processes is running, but {node} doesn't need a majority.",
@@ -91,7 +93,8 @@ fn ring_trouble(world: &World) -> (String, String) {
 }
 
 fn bully_trouble(world: &World, end: &World, top: NodeId) -> (String, String) {
-    let (now, later) = (leaders(world), leaders(end));
+    let now = leaders(world);
+    let later = leaders(end);
     let headline = match (now.len(), later.len()) {
         (2, _) => t!("Split brain: {nodes} both lead.", nodes = world.in_words(now)),
         (count @ 3.., _) => t!("Split brain: {count} processes lead.", count),

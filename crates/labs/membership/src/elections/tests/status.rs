@@ -11,7 +11,8 @@ const RING: Setting = param::algorithm.is(Algorithm::Ring);
 
 /// Divides the running processes by whether their cards name the highest one as the leader.
 fn followers(world: &dyn Sim) -> (Vec<NodeId>, Vec<NodeId>) {
-    let (frame, picture) = (world.frame(), world.picture().expect("an election has a picture"));
+    let frame = world.frame();
+    let picture = world.picture().expect("an election has a picture");
     let running: Vec<_> =
         frame.nodes.iter().filter(|node| node.health == Health::Up).map(|node| node.id).collect();
     running.iter().partition(|node| {

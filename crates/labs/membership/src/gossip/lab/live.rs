@@ -36,7 +36,8 @@ pub fn new_update(world: &World) -> Option<Input> {
 
 /// Whether it takes a new update to show what the latest fault or repair does.
 pub fn needs_new_update(world: &World, reach: &Reach) -> bool {
-    let (epidemic, config) = (&world.monitors.epidemic, world.config);
+    let epidemic = &world.monitors.epidemic;
+    let config = world.config;
     let can_spread = !reach.waiting.is_empty()
         || config.rumours() && epidemic.counts.infective > 0
         || config.anti_entropy() && !reach.missed.is_empty();
@@ -55,7 +56,8 @@ fn is_change_untried(world: &World) -> bool {
 }
 
 fn is_update_due(world: &World) -> bool {
-    let (epidemic, period) = (&world.monitors.epidemic, world.config.period);
+    let epidemic = &world.monitors.epidemic;
+    let period = world.config.period;
     let settled = epidemic.began + epidemic.course.last().map_or(0, |(cycle, _)| u64::from(*cycle)) * period;
     is_change_untried(world)
         && world.last_change_at.is_some_and(|at| world.now >= at.max(settled) + QUIET_CYCLES * period)

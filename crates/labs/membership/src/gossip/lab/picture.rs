@@ -32,7 +32,8 @@ pub fn picture(world: &World) -> Picture {
 /// Only the nodes that have the newest update are coloured, as in the plot, and the stale copies of a deleted item.
 fn card(world: &World, node: NodeId) -> Card {
     let card = Card { status: String::new(), width: 56, ..world.card(node) };
-    let (held, newest) = (world.node(node).disk.update(), world.monitors.epidemic.update);
+    let held = world.node(node).disk.update();
+    let newest = world.monitors.epidemic.update;
     let card = match held {
         None => Card { tone: None, ..card },
         _ if held == newest => card,
@@ -52,7 +53,8 @@ fn holding(world: &World, held: Update) -> String {
 
 /// Discs are small enough to form a ring even on a phone.
 fn disc(world: &World, node: NodeId, card: Card) -> Card {
-    let (slot, nodes) = (&world.nodes[node.index()], world.config.nodes);
+    let slot = &world.nodes[node.index()];
+    let nodes = world.config.nodes;
     let held = slot.disk.update().map(|held| holding(world, held)).unwrap_or_default();
     let (hue, remark) = match card.tone {
         None => (None, held.as_str()),
@@ -85,7 +87,8 @@ fn with_plateaus(changes: Vec<(f64, f64)>) -> Vec<(f64, f64)> {
 }
 
 fn plot(world: &World) -> Plot {
-    let (epidemic, has_rumours) = (&world.monitors.epidemic, world.config.rumours());
+    let epidemic = &world.monitors.epidemic;
+    let has_rumours = world.config.rumours();
     let is_deletion = epidemic.update.is_some_and(|update| update.is_certificate);
     let curve = |name: &str, tone: Option<Tone>, of: fn(Counts) -> u32| PlotCurve {
         name: name.to_owned(),

@@ -42,7 +42,8 @@ fn is_running(world: &World, node: NodeId) -> bool {
 
 /// Whether the newest update is a death certificate that the nodes no longer keep.
 pub fn has_expired(world: &World) -> bool {
-    let (update, retention) = (world.monitors.epidemic.update, world.config.retention);
+    let update = world.monitors.epidemic.update;
+    let retention = world.config.retention;
     update.is_some_and(|it| it.is_certificate && retention > 0 && it.stamp + retention <= world.now)
 }
 
@@ -75,7 +76,8 @@ impl Reach {
     }
 
     fn from_sources(world: &World, needs_reply: bool, is_source: &dyn Fn(NodeId) -> bool) -> Self {
-        let (config, mut reach) = (world.config, Reach { sides: world.sides(), ..Reach::default() });
+        let config = world.config;
+        let mut reach = Reach { sides: world.sides(), ..Reach::default() };
         let is_picked = |node: NodeId| config.choose_all || u64::from(node.0) + 1 < config.nodes;
         let is_blocked =
             |from, to| world.network.blocks(from, to) || needs_reply && world.network.blocks(to, from);

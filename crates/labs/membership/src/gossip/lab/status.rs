@@ -46,7 +46,8 @@ pub fn status(world: &World) -> Status {
     if needs_new_update(world, &reach) {
         status = advise(status, &t!("Next, the lab makes update #{next}.", next = number + 1), []);
     }
-    let (count, all) = (reach.informed.len(), reach.running());
+    let count = reach.informed.len();
+    let all = reach.running();
     // Once every node has the update, the cards say all that there is to say.
     let sides = reach.sides.iter().filter(|_| count < all);
     let evidence = if is_on_both_sides(world, &reach) {
@@ -138,7 +139,8 @@ fn complete(world: &World, reach: &Reach) -> Status {
 }
 
 fn spreading(world: &World) -> Status {
-    let (config, counts) = (world.config, world.monitors.epidemic.counts);
+    let config = world.config;
+    let counts = world.monitors.epidemic.counts;
     let detail = if !config.newest_wins {
         t!("The update can reach every running node, but an earlier update might overwrite it.")
     } else if config.rumours() && config.anti_entropy() && counts.infective == 0 {
@@ -162,7 +164,8 @@ fn spreading(world: &World) -> Status {
 
 /// The update is being passed on, but can't reach every node.
 fn confined(world: &World, reach: &Reach) -> Status {
-    let (count, all) = (reach.missed.len(), reach.running());
+    let count = reach.missed.len();
+    let all = reach.running();
     let status = |why: &str| {
         Status::new(Partial, t!("Update #{number} can't reach every node.", number = number(world)), why)
     };

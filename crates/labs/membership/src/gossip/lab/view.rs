@@ -44,7 +44,8 @@ impl ProtocolView for Gossip {
     }
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
-        let (update, held) = (node.disk.update(), node.disk.held);
+        let update = node.disk.update();
+        let held = node.disk.held;
         out.add_disk_field(msg!("update made by"), update.map(|update| update.origin));
         out.add_disk_field(msg!("timestamp"), update.map_or(Value::None, |update| Value::Time(update.stamp)));
         out.add_disk_field(msg!("learned at"), held.map_or(Value::None, |held| Value::Time(held.learned)));
@@ -131,7 +132,8 @@ fn measures(epidemic: &Epidemic) -> Vec<(&'static str, Value)> {
     let share = |part: u64, whole: u64, scale: u64, places| {
         Value::Text(marked(format_decimal(((part * scale + whole / 2) / whole.max(1)) as i64, places)))
     };
-    let (reached, cycles) = (u64::from(epidemic.reached.0), epidemic.reached.1);
+    let reached = u64::from(epidemic.reached.0);
+    let cycles = epidemic.reached.1;
     vec![
         (msg!("residue s so far (%)"), share(epidemic.counts.susceptible.into(), total, 1_000, 1)),
         (msg!("traffic m"), share(epidemic.sent, total, 100, 2)),

@@ -48,7 +48,8 @@ fn the_tail_of_push_is_the_longest_and_that_of_push_pull_the_shortest() {
 
 #[test]
 fn a_rumour_leaves_a_residue_and_anti_entropy_removes_it() {
-    let (left, mended) = (scene("residue"), scene("mended"));
+    let left = scene("residue");
+    let mended = scene("mended");
     let told = numbers(&left, "gossip.dies-out");
     assert_eq!((told[1], told[2]), (4.0, 20.0));
     assert_eq!((stand(&left, "susceptible"), stand(&left, "removed")), (4, 16));
@@ -151,7 +152,8 @@ fn a_node_that_is_down_for_longer_than_the_retention_time_resurrects_the_item() 
 #[test]
 fn a_node_that_returns_in_time_gets_the_certificate_and_the_item_can_be_written_again() {
     let mut world = world(lab("gossip"), &pairs(lab("gossip").scene("resurrected").unwrap().settings), 1);
-    let (n4, n8) = (NodeId(3), NodeId(7));
+    let n4 = NodeId(3);
+    let n8 = NodeId(7);
     let mut act = |at_ms: u64, input| {
         run(&mut *world, at_ms * 1_000, &mut Trace::default());
         world.apply_input(&input, None).unwrap();

@@ -14,7 +14,8 @@ type Future = netsplit_sim::World<Process>;
 const ROUNDS: usize = 3;
 
 pub fn outlook(world: &World) -> Outlook {
-    let (mut future, mut served) = (world.future(), running(world).collect::<Vec<_>>());
+    let mut future = world.future();
+    let mut served = running(world).collect::<Vec<_>>();
     let depends_on_luck = can_deadlock(world) || loses_messages(world);
     // Jobs that the real run never gets mustn't be the reason for a verdict.
     if depends_on_luck && world.ids().all(|node| can_talk(world, NodeId(0), node)) {

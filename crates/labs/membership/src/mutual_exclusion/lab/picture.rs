@@ -63,7 +63,8 @@ fn diamonds(printer: CardId, arrows: u16) -> Vec<Block> {
 /// Returns the wait-for graph. A process gets its arrows only once nothing but other processes hold it up, so
 /// that they don't cover the messages that are still travelling.
 fn waits(world: &World) -> Vec<LabelledArrow> {
-    let (mut arrows, inside) = (Vec::new(), world.monitors.inside);
+    let mut arrows = Vec::new();
+    let inside = world.monitors.inside;
     for me in world.ids() {
         let Some(process) = world.node(me).state else { continue };
         let holds_back = |other: &Process| {

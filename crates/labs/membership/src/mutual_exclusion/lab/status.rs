@@ -19,7 +19,8 @@ pub fn status(world: &World) -> Status {
 }
 
 fn all_served(world: &World) -> Status {
-    let (fault, stale) = (fault(world), owners_of_stale_requests(world));
+    let fault = fault(world);
+    let stale = owners_of_stale_requests(world);
     if !stale.is_empty() {
         return Status::new(
             Unknown,
@@ -59,7 +60,8 @@ fn some_starve(world: &World, next: &Outlook) -> Status {
 
 /// Puts the reason in front of the remedy, which is all that the detail has so far.
 fn explain(world: &World, mut status: Status) -> Status {
-    let (fault, stale) = (fault(world), owners_of_stale_requests(world));
+    let fault = fault(world);
+    let stale = owners_of_stale_requests(world);
     let reason = stuck_grant(world).unwrap_or_else(|| requirement(world).to_owned());
     status.detail = match status.remedy[..] {
         [] => sentences(&[&outages(world, world.ids()), &lasting_damage(world), t!("Start a new run.")]),
@@ -158,7 +160,9 @@ fn forgotten_requests(world: &World) -> Option<String> {
                 && deferred.iter().all(|request| request.process != *me)
         };
         let waiting: Vec<NodeId> = running(world).filter(is_forgotten).collect();
-        let (count, nodes, peer) = (waiting.len() as u64, names(world, waiting), world.title(peer));
+        let count = waiting.len() as u64;
+        let nodes = names(world, waiting);
+        let peer = world.title(peer);
         (count > 0).then(|| {
             tn!(
                 count,

@@ -13,7 +13,8 @@ pub const JUDGE: Judge = Judge {
 
 /// Watches who asks for the printer and who uses it.
 fn printer(run: &Run) -> Vec<Ruling> {
-    let (mut waiting, mut printing) = (BTreeMap::new(), BTreeSet::new());
+    let mut waiting = BTreeMap::new();
+    let mut printing = BTreeSet::new();
     let mut exclusion = Ruling::Kept("Mutual Exclusion");
     for (process, told) in lines(run) {
         let id = told.line.id;

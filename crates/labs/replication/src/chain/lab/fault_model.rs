@@ -20,7 +20,8 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 /// The largest drift, in ppm, at which a lease on a slow clock still expires before the timeout on a fast
 /// one.
 fn drift(world: &dyn Sim) -> u32 {
-    let (lease, patience) = (param::lease.value_in(world), param::patience.value_in(world));
+    let lease = param::lease.value_in(world);
+    let patience = param::patience.value_in(world);
     (1_000_000 * patience.saturating_sub(lease) / (patience + lease).max(1)).min(u64::from(Faults::ALL.drift))
         as u32
 }

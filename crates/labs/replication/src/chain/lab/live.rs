@@ -33,7 +33,8 @@ fn ongoing_work(world: &World) -> Vec<Input> {
 }
 
 fn splits(world: &World) -> Vec<Split> {
-    let (chain, master) = (members(world), master(world.config));
+    let chain = members(world);
+    let master = master(world.config);
     let with_client = |tail: &NodeId| {
         // The first client stands below the first server, and the last client below the last one.
         let mut clients = world.ids().filter(|node| world.node(*node).kind == Kind::Client);

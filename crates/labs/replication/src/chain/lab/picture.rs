@@ -19,7 +19,9 @@ pub fn picture(world: &World) -> Picture {
     };
     let mut picture = Picture::new(world.ids().map(card).collect());
     let all = |kind| -> Vec<NodeId> { world.ids().filter(|node| world.node(*node).kind == kind).collect() };
-    let (servers, clients, master) = (all(Kind::Server), all(Kind::Client), master(world.config));
+    let servers = all(Kind::Server);
+    let clients = all(Kind::Client);
+    let master = master(world.config);
     // On a phone, the first client stands next to the head and the last one next to the tail.
     let mut side = clients.clone();
     side.insert(clients.len().div_ceil(2), master);
@@ -62,7 +64,8 @@ fn master_card(world: &World, node: NodeId) -> Card {
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
-    let (me, card) = (world.node(node), world.card(node));
+    let me = world.node(node);
+    let card = world.card(node);
     let (status, note) = match me.state {
         Some(ChainReplication::Server(server)) => {
             let is_alone = server.is_head() && server.is_tail();

@@ -201,7 +201,9 @@ impl Forecast {
     fn client_fault(&self, world: &World, unserved: &NodeSet) -> String {
         let is_out_of_reach =
             |node: &&NodeId| unserved.iter().all(|client| !world.are_connected(client, **node));
-        let (head, tail, clients) = (self.chain.first(), self.chain.last(), names(world, unserved.iter()));
+        let head = self.chain.first();
+        let tail = self.chain.last();
+        let clients = names(world, unserved.iter());
         let needs_lease = world.config.leased && world.config.master;
         if needs_lease && self.chain.iter().all(|node| is_out_of_reach(&node)) {
             t!("{clients} can't reach the chain to read or write.", clients)
@@ -230,7 +232,9 @@ fn awaits_lease(world: &World, tail: NodeId) -> bool {
 fn serving(world: &World) -> Status {
     let chain = members(world);
     let name = |end: Option<&NodeId>| end.map(|node| world.title(*node)).unwrap_or_default();
-    let (head, tail, all) = (name(chain.first()), name(chain.last()), world.config.servers);
+    let head = name(chain.first());
+    let tail = name(chain.last());
+    let all = world.config.servers;
     let is_rival = |node: &NodeId| !chain.contains(node) && server(world, *node).is_some_and(Server::is_tail);
     if let Some(old) =
         world.running(Kind::Server).find(is_rival).filter(|_| !(world.config.leased && world.config.master))

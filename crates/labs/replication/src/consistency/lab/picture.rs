@@ -78,7 +78,8 @@ pub fn picture(world: &World) -> Picture {
 
 /// Returns the latest finished operations in the sequencer's order. Returns none unless that order explains them.
 fn legal_order<'a>(world: &World<'a>) -> Vec<&'a Operation> {
-    let (operations, mut order) = (world.operations(), Vec::<&Operation>::new());
+    let operations = world.operations();
+    let mut order = Vec::<&Operation>::new();
     let recent = || operations.iter_from(operations.len().saturating_sub(RECENT_OPERATIONS));
     for operation in recent().filter(|operation| matches!(operation.ended, Some((_, Outcome::Ok(_))))) {
         let place = world.monitors.place(operation);
@@ -110,7 +111,8 @@ fn trim(order: &mut Vec<&Operation>) -> bool {
 /// Asks which model the history satisfies, and shows the order that proves it. Until there is an order, it only
 /// names the model, so as not to give away what will happen.
 fn verdict(world: &World) -> Figure {
-    let (promise, mut order) = (world.config.promise, legal_order(world));
+    let promise = world.config.promise;
+    let mut order = legal_order(world);
     let is_trimmed = trim(&mut order);
     if order.len() < 2 {
         return Figure::Chain { captions: [Note::default(), model(promise)], cells: Vec::new() };
@@ -179,7 +181,8 @@ fn model(promise: Promise) -> Note {
 }
 
 fn bar(world: &World, operation: &Operation) -> OperationBar {
-    let (key, outcome) = (&operation.key, operation.ended.as_ref().map(|(_, outcome)| outcome));
+    let key = &operation.key;
+    let outcome = operation.ended.as_ref().map(|(_, outcome)| outcome);
     let text = match (&operation.value, outcome) {
         (Some(value), _) => t!("write {what}", what = pair(key, value)),
         (None, Some(Outcome::Ok(found))) => {

@@ -59,7 +59,8 @@ fn obstructed(world: &World) -> Option<Status> {
     let mut status = impaired(world, &outlook, reason(world, why, client, server));
     if unserved.iter().any(|client| can_read(world, client)) {
         let headline = if status.state == Blocked { t!("Read-only.") } else { t!("Partly available.") };
-        (status.state, status.headline) = (Partial, headline.to_owned());
+        status.state = Partial;
+        status.headline = headline.to_owned();
     }
     if why == Obstacle::NoSequencer {
         status.evidence = t!(

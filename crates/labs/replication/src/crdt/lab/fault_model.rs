@@ -27,7 +27,8 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 /// A random edit on a random device.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let device = cast.random_with_role("device", rng)?;
-    let (at, letters) = (rng.random_in_range(0, 9).to_string(), rng.random_in_range(1, 3).to_string());
+    let at = rng.random_in_range(0, 9).to_string();
+    let letters = rng.random_in_range(1, 3).to_string();
     let thing = ("thing", ["juice", "cups"][rng.random_in_range(0, 1) as usize]);
     let text = ["a", "be", "sea", " "][rng.random_in_range(0, 3) as usize];
     Some(match rng.random_in_range(0, 11) {

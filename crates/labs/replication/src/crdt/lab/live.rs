@@ -40,7 +40,8 @@ fn type_word(world: &World) -> Option<Work> {
 /// Goes on with the data type that the scene began with. The text is left alone, because the reader might be typing.
 fn next_edit(world: &World) -> Option<Input> {
     let device = next_device(world)?;
-    let (Disk { note, log, made, .. }, seats) = (world.node(device).disk, world.config.seats as i64);
+    let Disk { note, log, made, .. } = world.node(device).disk;
+    let seats = world.config.seats as i64;
     Some(match log.get(0).map(|first| &first.update) {
         Some(Update::Assign(_)) => titles(device, TITLES[(*made as usize + device.index()) % TITLES.len()]),
         Some(Update::Add(_)) => {

@@ -77,7 +77,8 @@ fn card(world: &World, device: NodeId) -> Card {
     parts.extend(held_back.into_iter().chain(rows(world, node.disk).filter(|_| has_text)).map(Part::Row));
     parts.resize(4, Part::Row(Row::default()));
     let (status, tone) = status(world, device);
-    let (icon, hue) = (DEVICES[device.index()].1, Some(colour(device)));
+    let icon = DEVICES[device.index()].1;
+    let hue = Some(colour(device));
     let width = if world.config.devices == 2 { 226 } else { 166 };
     Card { icon, status, tone: Some(tone), hue, width, parts, ..world.card(device) }
 }
@@ -112,7 +113,8 @@ fn status(world: &World, device: NodeId) -> (String, Tone) {
         |known: &VersionSet| known.parts().map(|(_, count, later)| count + later.len() as u32).sum::<u32>();
     let mut all = own.known.clone();
     others().for_each(|other| all.join(&other.known));
-    let (received, made) = (size(&own.known), size(&all));
+    let received = size(&own.known);
+    let made = size(&all);
     match made.saturating_sub(received) {
         _ if others().any(has_diverged) => (t!("diverged").to_owned(), Tone::Bad),
         0 if made > 0 && others().all(|other| other.known == own.known) => {
@@ -147,7 +149,8 @@ fn stretches(text: &Text, ahead: &Text, original: Option<Run>) -> Vec<Cell> {
         Some(_) => shows_tombstones.then_some((letter, CellState::Lost)),
         None => ahead.shows(letter).then_some((letter, CellState::Pending)),
     });
-    let (mut cells, mut next): (Vec<Cell>, _) = (Vec::new(), None);
+    let mut cells: Vec<Cell> = Vec::new();
+    let mut next: _ = None;
     for (letter, state) in letters.take(LETTERS_MAX) {
         let Stamp { count, node } = letter.stamp;
         let hue = original.is_none_or(|run| !run.contains(letter.stamp)).then(|| colour(node));
@@ -178,7 +181,9 @@ fn entries(world: &World, note: &Note) -> Vec<Cell> {
 
 /// Returns the counter's row, if the counter is in use.
 fn counter(world: &World, note: &Note) -> Option<Row> {
-    let (guests, seats, cells) = (note.guests.value(), world.config.seats, entries(world, note));
+    let guests = note.guests.value();
+    let seats = world.config.seats;
+    let cells = entries(world, note);
     if seats > 0 {
         let tone = (guests > seats as i64).then_some(Tone::Bad);
         return Some(Row {
@@ -208,7 +213,8 @@ fn rows(world: &World, Disk { note, log, .. }: &Disk) -> impl Iterator<Item = Ro
 
 /// Shows the counter with its entries, the set with its tags and the register with its timestamp.
 fn inner_workings(world: &World, disk: &Disk) -> Vec<Cell> {
-    let (note, mut cells) = (&disk.note, Vec::new());
+    let note = &disk.note;
+    let mut cells = Vec::new();
     if let Some(Row { name, value, .. }) = counter(world, note) {
         cells.extend(entries(world, note));
         cells.extend([plain(if cells.is_empty() { "" } else { "\n" }), plain(format!("{name}: {value}\n"))]);

@@ -85,7 +85,8 @@ fn arrange(picture: &mut Picture, world: &World) {
     let spacer =
         Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..Note::default() })));
     let side = |kinds| Block::column([Block::column(all(kinds)).tight(), spacer.clone()]);
-    let (left, right) = (side(&[Kind::Producer]), side(&[Kind::Controller, Kind::Consumer]));
+    let left = side(&[Kind::Producer]);
+    let right = side(&[Kind::Controller, Kind::Consumer]);
     let others = all(&[Kind::Producer, Kind::Controller, Kind::Consumer]);
     picture.arrangements = vec![
         Block::row([left, numbered(&logs), right]),
@@ -107,7 +108,8 @@ fn controller_card(world: &World, node: NodeId) -> Card {
 }
 
 fn broker_card(world: &World, node: NodeId) -> Card {
-    let (disk, card) = (world.node(node).disk, world.card(node));
+    let disk = world.node(node).disk;
+    let card = world.card(node);
     let first = disk.log_end_offset().saturating_sub(Log::TAIL) + 1;
     let cell = |(entry, index)| cell(entry, index, index <= disk.high_watermark);
     let cells = disk.log.from(first).zip(first..).map(cell).collect();
@@ -126,7 +128,8 @@ fn broker_card(world: &World, node: NodeId) -> Card {
 
 /// Returns a broker's role, followed by its epoch if it leads, or else by anything unusual.
 fn status(world: &World, node: NodeId) -> String {
-    let (me, truth) = (world.node(node), partition(world));
+    let me = world.node(node);
+    let truth = partition(world);
     let role = match me.state {
         Some(Isr::Broker(Broker { role: Role::Leader(_), partition })) => {
             let number = partition.leader_epoch;
@@ -157,7 +160,9 @@ fn status(world: &World, node: NodeId) -> String {
 }
 
 fn cell(entry: &Entry, index: u64, is_committed: bool) -> Cell {
-    let (offset, epoch, value) = (index - 1, entry.term, &entry.command);
+    let offset = index - 1;
+    let epoch = entry.term;
+    let value = &entry.command;
     Cell {
         // The epoch only matters once there has been more than one.
         above: if epoch > 1 { format!("E{epoch}") } else { String::new() },

@@ -49,7 +49,9 @@ impl Leadership {
 
     /// Explains why this leader won't commit anything until a fault ends.
     pub fn obstacle(self, world: &World) -> Option<String> {
-        let (config, silent, leader) = (world.config, self.silent(world), world.title(self.leader));
+        let config = world.config;
+        let silent = self.silent(world);
+        let leader = world.title(self.leader);
         let needed =
             if config.eligible_leaders || config.acks == Acks::All { config.effective_min_isr() } else { 1 };
         if has_controller(world, self.leader) {

@@ -213,7 +213,8 @@ fn three_records() -> Vec<(Micros, Input)> {
 
 fn follower_cut_off() -> Vec<(Micros, Input)> {
     let record = |(ms, value): (u64, &str)| (ms * MS, produce(P1, value));
-    let (consumer, controller) = (NodeId(4), NodeId(5));
+    let consumer = NodeId(4);
+    let controller = NodeId(5);
     [
         &[(60, "a"), (150, "b"), (240, "c"), (330, "d")].map(record)[..],
         &[(450 * MS, cut(&[&[B3], &[B1, B2, P1, consumer, controller]]))],
@@ -243,7 +244,8 @@ fn one_crash_at_a_time() -> Vec<(Micros, Input)> {
 }
 
 fn isolated_leader() -> Vec<(Micros, Input)> {
-    let (consumer, controller) = (NodeId(5), NodeId(6));
+    let consumer = NodeId(5);
+    let controller = NodeId(6);
     vec![
         (100 * MS, produce(P1, "x")),
         (250 * MS, cut(&[&[B1, P1], &[B2, B3, P2, consumer, controller]])),

@@ -137,8 +137,9 @@ fn cut_off(world: &World, next: Option<Leadership>, clients: &NodeSet) -> String
     else {
         return timing_out(world, clients);
     };
-    let (leads, unserved, leader) =
-        (Leadership::of(world, leader).is_some(), names(world, clients.iter()), world.title(leader));
+    let leads = Leadership::of(world, leader).is_some();
+    let unserved = names(world, clients.iter());
+    let leader = world.title(leader);
     if leads {
         t!("{unserved} can't reach the leader, {leader}.", unserved, leader)
     } else {
@@ -166,7 +167,8 @@ fn stale_leader(world: &World, current: Leadership) -> Option<String> {
 }
 
 fn serving(world: &World, current: Leadership) -> Status {
-    let (config, Leadership { leader, isr, .. }) = (world.config, current);
+    let config = world.config;
+    let Leadership { leader, isr, .. } = current;
     let silent = current.silent(world);
     // The picture shows the controller's ISR, which changes before the leader's does.
     let decided = world.node(config.controller()).disk.cluster.partition.isr;

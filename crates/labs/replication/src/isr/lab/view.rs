@@ -168,7 +168,8 @@ fn logs(slots: &[NodeState<Isr>], config: &Config) -> Panel {
     let longest = slots.iter().map(|slot| slot.disk.log_end_offset()).max().unwrap_or(0);
     let first = longest.saturating_sub(COLUMNS);
     let row = |(place, slot): (usize, &NodeState<Isr>)| {
-        let (node, disk) = (NodeId::from(place), &slot.disk);
+        let node = NodeId::from(place);
+        let disk = &slot.disk;
         let reads = !config.is_broker(node);
         if reads && !matches!(slot.state, Some(Isr::Consumer(_))) {
             return None;

@@ -26,7 +26,8 @@ pub fn title(node: NodeId, config: &Config) -> Option<String> {
 }
 
 pub fn picture(world: &World) -> Picture {
-    let (config, servers) = (world.config, world.config.servers as usize);
+    let config = world.config;
+    let servers = world.config.servers as usize;
     let card = |node| match world.node(node).kind {
         Kind::Leader => leader_card(world, node),
         Kind::Client => {
@@ -80,7 +81,8 @@ pub fn leader_of(world: &World, client: NodeId) -> NodeId {
 }
 
 fn leader_card(world: &World, node: NodeId) -> Card {
-    let (leader, config) = (world.node(node), world.config);
+    let leader = world.node(node);
+    let config = world.config;
     let disk = leader.disk;
     let value = |stored| config.conflicts.shown(stored).unwrap_or_default();
     let pairs: Vec<String> = disk.store.iter().map(|(key, stored)| pair(key, &value(stored))).collect();

@@ -16,7 +16,8 @@ use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
-    let (leaders, rule) = (working_replicas(world), conflict_rule(world.config));
+    let leaders = working_replicas(world);
+    let rule = conflict_rule(world.config);
     let consequence = if is_ring_broken(world) { t!("The ring is broken.") } else { rule };
     let mut status = without_clients(world)
         .or_else(|| without_leader(world))
@@ -70,7 +71,8 @@ fn without_leader(world: &World) -> Option<Status> {
     let mut status = (!unserved.is_empty()).then(|| impaired(world, &outlook, reason.clone()))?;
     let remedy = find_remedy(world, freshest_first(world), &|after| outlook(after).unserved.is_empty());
     if !remedy.inputs.is_empty() {
-        (status.detail, status.remedy) = (format!("{reason} {}", remedy.text), remedy.inputs);
+        status.detail = format!("{reason} {}", remedy.text);
+        status.remedy = remedy.inputs;
     }
     Some(status)
 }

@@ -60,7 +60,8 @@ impl Trial for SameSplit {
             ..NetworkConfig::default()
         };
         let mut world = World::<Register>::new(config, network, seed).without_monitors();
-        let [c1, c2] = [NodeId(3), NodeId(4)];
+        let c1 = NodeId(3);
+        let c2 = NodeId(4);
         let sides = [&[NodeId(0), c1][..], &[NodeId(1), NodeId(2), c2][..]];
         let script = [
             (100 * MS, write(c1, "before")),

@@ -42,7 +42,8 @@ fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
 /// A script in which a write reaches only one server. A client reads the value there, then reads from another
 /// server.
 fn read_twice(cast: &Participants, _: Faults) -> Vec<(Micros, Input)> {
-    let (servers, clients) = (cast.with("server"), cast.with("client"));
+    let servers = cast.with("server");
+    let clients = cast.with("client");
     let ([first, others @ ..], [writer, readers @ ..]) = (&servers[..], &clients[..]) else {
         return Vec::new();
     };

@@ -107,7 +107,8 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
     let mut consistency = card(t!("Consistency"), monitors.is_inconsistent);
     if monitors.has_stale_read && !monitors.is_inconsistent && world.config.is_cp() {
         // Only a local read can have been stale.
-        (consistency.status, consistency.tone) = (t!("waived").to_owned(), Some(Tone::Lead));
+        consistency.status = t!("waived").to_owned();
+        consistency.tone = Some(Tone::Lead);
         consistency.icon = Icon::Cross;
     }
     let refuses = (0..world.config.servers as u16).any(|server| is_refusing(world, NodeId(server)));
@@ -118,10 +119,12 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
         }
     } else if has_stranded_client(world) {
         // The theorem only counts requests that reach a running server, so this is no violation.
-        (availability.status, availability.tone) = (t!("outage").to_owned(), Some(Tone::Lead));
+        availability.status = t!("outage").to_owned();
+        availability.tone = Some(Tone::Lead);
         availability.icon = Icon::Cross;
     } else if refuses {
-        (availability.status, availability.tone) = (t!("at risk").to_owned(), Some(Tone::Lead));
+        availability.status = t!("at risk").to_owned();
+        availability.tone = Some(Tone::Lead);
     } else if monitors.is_unavailable {
         t!("restored").clone_into(&mut availability.status);
     }
@@ -159,7 +162,8 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let has_siblings = server.disk.store.iter().any(|(_, stored)| stored.len() > 1);
     let (status, tone) = match round {
         Some(round) => {
-            let (count, all) = (round.replied.count(), round.quorum);
+            let count = round.replied.count();
+            let all = round.quorum;
             (t!("waiting · {count} of {all}", count, all), Tone::Follow)
         }
         None if is_stale(world, node) => (t!("stale").to_owned(), Tone::Lead),

@@ -83,7 +83,9 @@ fn refusal(world: &World) -> Option<Status> {
     if !can_talk(world, client, server) {
         return Some(impaired(world, &outlook, out_of_reach(world, client, server)));
     }
-    let (count, quorum, server) = (peers(world, server).count(), quorum(world), world.title(server));
+    let count = peers(world, server).count();
+    let quorum = quorum(world);
+    let server = world.title(server);
     let reason = if !replicas(world).any(|it| has_quorum(world, it)) {
         t!("No server has a quorum, so requests are refused.").to_owned()
     } else if count < quorum {

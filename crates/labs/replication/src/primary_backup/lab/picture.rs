@@ -24,7 +24,8 @@ pub fn picture(world: &World) -> Picture {
     let card = |node| if is_server(&node) { server_card(world, node) } else { client_card(world, node) };
     let mut picture = Picture::new(world.ids().map(card).collect());
     let (servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
-    let (first, backups) = (Block::from(servers[0]), servers[1..].to_vec());
+    let first = Block::from(servers[0]);
+    let backups = servers[1..].to_vec();
     let side = |nth: usize| clients.iter().copied().skip(nth).step_by(2);
     let [above, beneath] = [0, 1].map(|nth| Block::row(side(nth)).tight());
     let below = Block::row(backups.clone()).tight();
@@ -76,7 +77,9 @@ fn overtaken_read(world: &World, client: NodeId) -> Option<Bubble> {
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
-    let (disk, server, card) = (world.node(node).disk, server(world, node), world.card(node));
+    let disk = world.node(node).disk;
+    let server = server(world, node);
+    let card = world.card(node);
     let (role, settled) = match server.map(|server| &server.role) {
         Some(Role::Primary(primary)) => (t!("primary"), primary.acknowledged.max(disk.committed)),
         Some(Role::Candidate(_)) => (t!("candidate"), disk.committed),

@@ -264,7 +264,8 @@ pub(super) fn write(client: NodeId, server: &str, value: &str) -> Input {
 }
 
 fn slow_backup() -> Vec<(Micros, Input)> {
-    let (from, to) = ([N1].into_iter().collect(), [N3].into_iter().collect());
+    let from = [N1].into_iter().collect();
+    let to = [N3].into_iter().collect();
     let delay = DelayDistribution::Uniform { min: 300 * MS, max: 300 * MS };
     vec![
         (5 * MS, write(C1, "n1", "1")),

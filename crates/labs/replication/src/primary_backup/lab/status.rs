@@ -65,7 +65,8 @@ fn obstacle(world: &World, next: Option<NodeId>, clients: &NodeSet) -> String {
     let needed = world.config.take_over_quorum();
     match next {
         Some(next) if clients.iter().all(|client| !world.are_connected(client, next)) => {
-            let (clients, primary) = (names(world, clients.iter()), world.title(next));
+            let clients = names(world, clients.iter());
+            let primary = world.title(next);
             if is_primary(world, next) {
                 t!("{clients} can't reach the primary, {primary}.", clients, primary)
             } else {
@@ -142,7 +143,9 @@ fn partial(world: &World, primary: NodeId, Outlook { served, unserved }: &Outloo
 }
 
 fn serving(world: &World, primary: NodeId) -> Status {
-    let (config, group, name) = (world.config, reached_by(world, primary), world.title(primary));
+    let config = world.config;
+    let group = reached_by(world, primary);
+    let name = world.title(primary);
     let has_clients = |server| world.running(Kind::Client).any(|client| world.are_connected(client, server));
     if let Some(old) =
         servers(world).find(|old| *old != primary && can_acknowledge(world, *old) && has_clients(*old))
@@ -210,7 +213,8 @@ fn evidence(world: &World, unserved: &NodeSet) -> String {
         );
     }
     let Some(node) = unserved.iter().next().or_else(|| working_primary(world)) else { return String::new() };
-    let (count, node) = (reached_by(world, node).len(), world.title(node));
+    let count = reached_by(world, node).len();
+    let node = world.title(node);
     t!(
         "{node} can reach {count} of the {all} servers. It takes {needed} to commit a write.",
         node,

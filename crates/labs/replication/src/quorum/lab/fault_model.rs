@@ -31,8 +31,10 @@ fn tolerated(_world: &dyn Sim) -> Faults {
 
 /// Makes a random client read, write or delete x through a random node.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
-    let (coordinator, node) = (cast.random_with_role("node", rng)?, cast.random_with_role("client", rng)?);
-    let (to, value) = (cast.name(coordinator), rng.random_in_range(1, 999).to_string());
+    let coordinator = cast.random_with_role("node", rng)?;
+    let node = cast.random_with_role("client", rng)?;
+    let to = cast.name(coordinator);
+    let value = rng.random_in_range(1, 999).to_string();
     let command = match rng.random_in_range(0, 8) {
         0..=2 => CommandCall::new("read", &[("to", to), ("key", "x")]),
         3 => CommandCall::new("delete", &[("to", to), ("key", "x")]),

@@ -41,7 +41,8 @@ fn idle_client(world: &World) -> Option<NodeId> {
 }
 
 fn write(world: &World, client: NodeId) -> Work {
-    let (reach, value) = (main_key(world), (world.commands_given + 1).to_string());
+    let reach = main_key(world);
+    let value = (world.commands_given + 1).to_string();
     Work {
         label: t!("Write {key} = {value}", key = reach.key, value),
         input: scenes::write(client, world.name(reach.access(client).coordinator), reach.key, &value),
@@ -50,11 +51,13 @@ fn write(world: &World, client: NodeId) -> Work {
 
 /// The clients take turns, and each of them alternates between reading and writing.
 fn next_request(world: &World) -> Option<Input> {
-    let (client, reach) = (idle_client(world).filter(|_| world.config.rate == 0)?, main_key(world));
+    let client = idle_client(world).filter(|_| world.config.rate == 0)?;
+    let reach = main_key(world);
     if is_conflict_settling(&reach) {
         return None;
     }
-    let (access, latest) = (reach.access(client), world.latest_operation(client));
+    let access = reach.access(client);
+    let latest = world.latest_operation(client);
     let mut copies = world.nodes.iter().flat_map(|slot| slot.disk.copies(reach.key));
     let is_piling_up = access.write == Success::Never && copies.any(|copy| copy.len() >= SIBLINGS_MAX);
     if latest.map_or(world.commands_given == 0, |latest| latest.f == "read") && !is_piling_up {

@@ -94,7 +94,8 @@ struct Holding {
 
 /// Returns `None` if the server isn't a replica of the key and doesn't stand in for one.
 fn holding(world: &World, node: NodeId, key: &str) -> Option<Holding> {
-    let (disk, none) = (world.node(node).disk, Siblings::default());
+    let disk = world.node(node).disk;
+    let none = Siblings::default();
     let text = |versions: &Siblings| format!("{key} = {}", versions.text().unwrap_or_else(|| "–".to_owned()));
     if !is_replica(node, home(key, world.config), world.config) {
         let ((target, _), kept) = disk.hints.iter().find(|((_, other), _)| **other == *key)?;
@@ -140,12 +141,14 @@ fn server_card(world: &World, node: NodeId, keys: &[&str]) -> Card {
         Some(Quorum::Replica(replica)) => replica.open.iter().any(|open| !open.told),
         _ => false,
     };
-    let (has_band, is_replica) = (has_band(world.config), held.iter().any(Option::is_some));
+    let has_band = has_band(world.config);
+    let is_replica = held.iter().any(Option::is_some);
     let remark = held.iter().flatten().find_map(|held| held.remark.clone());
     let tone = remark.as_ref().map(|(tone, _)| *tone).or(is_replica.then_some(Tone::Follow));
     let role = (is_coordinating && has_band).then(|| Note::new(t!("coordinator")));
     let note = remark.map(|(tone, word)| Note::toned(word, tone)).or(role);
-    let (mut parts, mut status): (Vec<Part>, _) = (held.iter().map(part).collect(), String::new());
+    let mut parts: Vec<Part> = held.iter().map(part).collect();
+    let mut status: _ = String::new();
     // The header of a narrow card rarely has room for a status, so use the second key's line if it's free.
     if has_band && keys.len() == 1 {
         parts.push(Part::Note(note.unwrap_or_default()));

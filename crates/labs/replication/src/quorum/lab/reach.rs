@@ -85,7 +85,8 @@ impl Reach<'_> {
 
     pub fn access(&self, client: NodeId) -> Access {
         // Clients prefer opposite ends of the replica list, as in the scenes, so that their quorums differ.
-        let (config, mut servers) = (self.world.config, self.servers().collect::<Vec<_>>());
+        let config = self.world.config;
+        let mut servers = self.servers().collect::<Vec<_>>();
         if (u64::from(client.0) - config.nodes) % 2 == 1 {
             servers[..config.n as usize].reverse();
         }
@@ -96,7 +97,8 @@ impl Reach<'_> {
     }
 
     fn access_through(&self, client: NodeId, coordinator: NodeId) -> Access {
-        let (config, ends) = (self.world.config, (client, coordinator));
+        let config = self.world.config;
+        let ends = (client, coordinator);
         let get = |draw| {
             let wait = self.quorum_time(coordinator, config.r, ["Read", "Response"], draw)?;
             self.finds_own_writes(client, coordinator)
@@ -143,8 +145,10 @@ impl Reach<'_> {
 
     /// Returns how long a coordinator waits for `needed` replies, or `None` if it gives up first.
     fn quorum_time(&self, coordinator: NodeId, needed: u64, kinds: [&str; 2], draw: u64) -> Option<Micros> {
-        let (config, mut unasked) = (self.world.config, self.voters().peekable());
-        let (mut replies, mut now): (Vec<Micros>, _) = (Vec::new(), 0);
+        let config = self.world.config;
+        let mut unasked = self.voters().peekable();
+        let mut replies: Vec<Micros> = Vec::new();
+        let mut now: _ = 0;
         let count_by = |replies: &[Micros], time| replies.iter().filter(|at| **at <= time).count() as u64;
         while unasked.peek().is_some() && count_by(&replies, now) < needed {
             let asked = unasked.by_ref().take((config.n - count_by(&replies, now)) as usize);
@@ -159,7 +163,8 @@ impl Reach<'_> {
 
     /// With read your writes, a read waits for a server that has the client's own writes.
     pub fn finds_own_writes(&self, client: NodeId, coordinator: NodeId) -> bool {
-        let (world, config) = (self.world, self.world.config);
+        let world = self.world;
+        let config = self.world.config;
         let Some(Quorum::Client(state)) = world.node(client).state else { return true };
         let Some(own) = state.memory.own.get(self.key).filter(|_| config.session && config.own_writes) else {
             return true;

@@ -47,7 +47,8 @@ fn for_new_requests(world: &World) -> Status {
     };
     let (mut worse, better) = if health(&y) < health(&x) { (y, x) } else { (x, y) };
     if !worse.unserved.is_empty() && worse.state != better.state {
-        (worse.state, worse.headline) = (Partial, t!("Partly available.").to_owned());
+        worse.state = Partial;
+        worse.headline = t!("Partly available.").to_owned();
     }
     Status { unserved: worse.unserved.iter().chain(better.unserved.iter()).collect(), ..worse }
 }
@@ -79,7 +80,9 @@ fn key_status(reach: &Reach) -> Status {
 }
 
 fn available(reach: &Reach, all: &[Access]) -> Status {
-    let (world, config, key) = (reach.world, reach.world.config, reach.key);
+    let world = reach.world;
+    let config = reach.world.config;
+    let key = reach.key;
     let reached_by = |it: &Access| {
         reach.voters().filter(|voter| reach.answers(it.coordinator, *voter)).collect::<NodeSet>()
     };
@@ -103,7 +106,9 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
     // With stand-ins or a partial partition, it matters which servers crash.
     let is_even = |node| reach.voters().all(|voter| reach.answers(node, voter) == among.contains(voter));
     let is_clear = !config.sloppy && !config.session && among.iter().chain(clients(world)).all(is_even);
-    let (count, n, faults) = (among.len() as u64, config.n, faults(world));
+    let count = among.len() as u64;
+    let n = config.n;
+    let faults = faults(world);
     let margin = is_clear.then(|| Margin { crashes: count - config.r.max(config.w), among });
     let strength = match margin.as_ref().map(|margin| margin.crashes) {
         None => t!("Every running client can read and write {key}.", key),
@@ -136,7 +141,8 @@ fn faults(world: &World) -> String {
 
 /// Says what can still go wrong while every client has a quorum.
 fn caveat(reach: &Reach) -> String {
-    let (world, config) = (reach.world, reach.world.config);
+    let world = reach.world;
+    let config = reach.world.config;
     let can_miss =
         || clients(world).any(|client| reach.servers().any(|server| !reach.answers(client, server)));
     let caveat = if config.rate > 0 && can_miss() {
@@ -170,11 +176,13 @@ fn is_stuck(world: &World, client: NodeId) -> bool {
 
 /// At least one client can't read or can't write.
 fn impaired(reach: &Reach, all: &[Access], worst: &Access) -> Status {
-    let (world, key) = (reach.world, reach.key);
+    let world = reach.world;
+    let key = reach.key;
     let those = |is_served: bool| {
         all.iter().filter(|it| (it.worst() != Never) == is_served).map(|it| it.client).collect::<NodeSet>()
     };
-    let (served, unserved) = (those(true), those(false));
+    let served = those(true);
+    let unserved = those(false);
     let (state, headline) = if all.iter().all(|it| it.best() == Never) {
         (Blocked, t!("Unavailable."))
     } else if all.iter().all(|it| it.write == Never && it.read != Never) {
@@ -203,8 +211,8 @@ fn impaired(reach: &Reach, all: &[Access], worst: &Access) -> Status {
         t!("{clients} can read and write.", clients = world.in_words(served.iter()))
     };
     let mut why = obstacle(reach, all, worst);
-    let (config, in_reach) =
-        (world.config, reach.servers().filter(|node| reach.answers(worst.client, *node)));
+    let config = world.config;
+    let in_reach = reach.servers().filter(|node| reach.answers(worst.client, *node));
     let could_stand_in = (worst.reached + 1..=in_reach.count() as u64).contains(&config.r.max(config.w));
     if state == Blocked && !config.sloppy && could_stand_in {
         why = format!("{why} {}", t!("The quorum is strict, so stand-ins don't count."));
@@ -215,10 +223,14 @@ fn impaired(reach: &Reach, all: &[Access], worst: &Access) -> Status {
 
 /// Says why the client that is worst off, and any others like it, aren't served.
 fn obstacle(reach: &Reach, all: &[Access], worst: &Access) -> String {
-    let (config, key, count) = (reach.world.config, reach.key, worst.reached);
+    let config = reach.world.config;
+    let key = reach.key;
+    let count = worst.reached;
     let alike = all.iter().filter(|it| (it.read, it.write, it.reached) == (worst.read, worst.write, count));
-    let (clients, r, w, all) =
-        (reach.world.in_words(alike.map(|it| it.client)), config.r, config.w, reach.voters().count());
+    let clients = reach.world.in_words(alike.map(|it| it.client));
+    let r = config.r;
+    let w = config.w;
+    let all = reach.voters().count();
     match (count < r, count < w) {
         _ if loses_everything(reach.world.network) => t!("The network loses every message.").to_owned(),
         _ if reach.voters().all(|node| !reach.world.is_up(node)) => {
@@ -272,7 +284,9 @@ fn obstacle(reach: &Reach, all: &[Access], worst: &Access) -> String {
 }
 
 fn evidence(reach: &Reach, access: &Access) -> String {
-    let (config, client, count) = (reach.world.config, reach.world.title(access.client), access.reached);
+    let config = reach.world.config;
+    let client = reach.world.title(access.client);
+    let count = access.reached;
     t!(
         "{client} can reach {count} of the servers for {key}. A read needs {r}, and a write needs {w}.",
         client,
@@ -284,7 +298,8 @@ fn evidence(reach: &Reach, access: &Access) -> String {
 }
 
 fn side_note(reach: &Reach, all: &[Access], nodes: NodeSet) -> SideNote {
-    let (access, key) = (all.iter().find(|it| nodes.contains(it.client)), reach.key);
+    let access = all.iter().find(|it| nodes.contains(it.client));
+    let key = reach.key;
     let text = match access.map(|it| (it.read != Never, it.write != Never)) {
         None => t!("no client running here").to_owned(),
         Some((true, true)) if access.is_some_and(|it| is_stuck(reach.world, it.client)) => {

@@ -75,7 +75,9 @@ impl ProtocolView for Quorum {
     }
 
     fn setting_warnings(config: &Config, _network: &NetworkConfig) -> Vec<String> {
-        let (n, r, w) = (config.n, config.r, config.w);
+        let n = config.n;
+        let r = config.r;
+        let w = config.w;
         let mut warnings = Vec::new();
         if r + w <= n {
             warnings.push(t!(
@@ -115,7 +117,8 @@ fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
 
 fn view_replica(replica: &Replica, config: &Config, out: &mut NodeView) {
     let text = |open: &ActiveRequest| {
-        let (key, all) = (&open.key, open.needed_answers(config));
+        let key = &open.key;
+        let all = open.needed_answers(config);
         // Replies keep arriving after the quorum is complete.
         let count = open.counted(config).count().min(all);
         let places = vote_dots(count, all);

@@ -32,7 +32,8 @@ fn settings(seed: u64) -> Vec<(&'static str, i64)> {
 
 #[test]
 fn random_schedules_violate_nothing() {
-    let (answered, siblings) = (AtomicU64::new(0), AtomicU64::new(0));
+    let answered = AtomicU64::new(0);
+    let siblings = AtomicU64::new(0);
     let setup = |seed| {
         let world = world(quorum(), &settings(seed), seed);
         let inputs = schedule(&plan(quorum(), &*world, TROUBLE, 150 * MS), seed);
@@ -48,7 +49,8 @@ fn random_schedules_violate_nothing() {
         siblings.fetch_add(done.iter().filter(|value| value.contains('|')).count() as u64, Ordering::Relaxed);
         None
     });
-    let (answered, siblings) = (answered.into_inner(), siblings.into_inner());
+    let answered = answered.into_inner();
+    let siblings = siblings.into_inner();
     println!("{answered} requests answered, {siblings} with siblings");
     let runs = runs::schedules();
     assert!(answered > 6 * runs && siblings > runs / 4, "{answered} answered, {siblings} with siblings");
@@ -70,8 +72,8 @@ fn one_client_at_a_time_is_linearizable_if_quorums_overlap() {
         let mut world = world(quorum(), &settings, seed);
         for step in 0..30_u64 {
             world.run(When::after_all_events_at((1 + step) * 700 * MS), None);
-            let (client, node) =
-                (if step % 3 == 0 { C1 } else { C2 }, format!("n{}", 1 + (seed + 3 * step) % 5));
+            let client = if step % 3 == 0 { C1 } else { C2 };
+            let node = format!("n{}", 1 + (seed + 3 * step) % 5);
             let value = step.to_string();
             let args = [("to", &*node), ("key", "x"), ("value", &*value)];
             let name = if (seed + step).is_multiple_of(2) { "write" } else { "read" };

@@ -12,7 +12,8 @@ fn a_sloppy_quorum_walks_the_ring_until_enough_nodes_reply() {
         ("nodes=10", &["cut n1 n2 n3 n4 n5 c2 | n6 n7 n8 n9 n10 c1"], "n7"),
     ];
     for (settings, faults, to) in cases {
-        let (write, read) = (format!("c1 write to={to} key=x value=1"), format!("c1 read to={to} key=x"));
+        let write = format!("c1 write to={to} key=x value=1");
+        let read = format!("c1 read to={to} key=x");
         let mut inputs: Vec<_> = faults.iter().map(|fault| (10, *fault)).collect();
         inputs.extend([(100, &*write), (2_000, &*read)]);
         let play = |sloppy| {

@@ -83,7 +83,8 @@ fn is_k_stale(n: u64, r: u64, w: u64, k: u64, seed: u64) -> bool {
     let sizes = sizes.map(|(key, value)| (key, value as i64));
     let alone = ["rate", "read_first", "read_repair", "anti_entropy", "handoff"].map(off);
     let mut world = world(quorum(), &[&sizes[..], &alone[..]].concat(), seed);
-    let (coordinator, client) = (NodeId(n as u16), NodeId(n as u16 + 1));
+    let coordinator = NodeId(n as u16);
+    let client = NodeId(n as u16 + 1);
     let to = format!("n{}", n + 1);
     for step in 0..=k {
         world.run(When::after_all_events_at((1 + step) * SECOND), None);

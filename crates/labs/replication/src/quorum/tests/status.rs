@@ -18,7 +18,8 @@ fn judge(world: &mut dyn Sim) -> Experience {
     for client in clients.iter().filter(|client| client.health == Health::Up) {
         for command in ["read", "delete"] {
             let succeeds = servers.iter().any(|server| {
-                let (mut copy, to) = (world.fork(), &world.node_names()[server.id.index()]);
+                let mut copy = world.fork();
+                let to = &world.node_names()[server.id.index()];
                 apply(&mut *copy, &run_command(client.id, command, &[("to", to), ("key", "x")]));
                 run_for(&mut *copy, 600 * MS);
                 let request = copy.client_operations().get(world.client_operations().len());

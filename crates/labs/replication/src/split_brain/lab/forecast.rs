@@ -36,7 +36,8 @@ pub fn served(world: &World) -> NodeSet {
     let takes_turns = !(is_fragile && config.asks);
     let since = world.now + if is_fragile { 2 * round } else { 0 };
     let ticks = (since - world.now + config.reboot + TURNS_PER_WORKER * round) / turn_interval(world);
-    let (mut served, last_event) = (NodeSet::default(), future.when().events + EVENTS_MAX);
+    let mut served = NodeSet::default();
+    let last_event = future.when().events + EVENTS_MAX;
     for _ in 0..ticks {
         if served == hopeful || future.when().events > last_event {
             return hopeful;

@@ -42,7 +42,8 @@ fn splits(world: &World) -> Vec<Split> {
     if u64::from(leader.0) - config.replicas >= config.workers / 2 {
         replicas.reverse();
     }
-    let (minority, node) = (&replicas[..(replicas.len() - 1) / 2], world.title(leader));
+    let minority = &replicas[..(replicas.len() - 1) / 2];
+    let node = world.title(leader);
     vec![
         Split::new(t!("Leave {node} with a minority", node), [minority, &[leader]].concat()),
         world.isolation_of(leader),

@@ -103,7 +103,9 @@ fn outage(world: &World) -> Status {
             t!("The power switch is unavailable, so a new leader that needs STONITH can't start work.");
         return Status::new(Unknown, t!("Deposits might not go through."), detail);
     }
-    let (count, all, needed) = (working_replicas(world).len(), world.config.replicas, grants_needed(world));
+    let count = working_replicas(world).len();
+    let all = world.config.replicas;
+    let needed = grants_needed(world);
     let closest =
         workers(world).min_by_key(|node| (!can_get_lease(world, *node), !reaches_bank(world, *node)));
     let detail = match closest {
@@ -178,7 +180,8 @@ fn rival_leases(world: &World, served: &NodeSet) -> Option<Status> {
 /// Returns the status if the other workers have to wait out a lease that its holder can neither use nor release.
 fn abandoned_lease(world: &World, served: &NodeSet) -> Option<Status> {
     let latest = world.monitors.leases.last()?.right;
-    let (node, heirs) = (latest.holder, || served.iter().filter(|node| *node != latest.holder));
+    let heirs = || served.iter().filter(|node| *node != latest.holder);
+    let node = latest.holder;
     let mut grants =
         reached_replicas(world, heirs().next()?).filter_map(|replica| current_grant(world, replica));
     let grant = grants.find(|grant| (grant.holder.worker, grant.token) == (node, latest.token))?;
@@ -199,7 +202,8 @@ fn abandoned_lease(world: &World, served: &NodeSet) -> Option<Status> {
 
 /// Returns the status if a worker still acts as the leader, although its lease has expired or changed hands.
 fn stale_leader(world: &World) -> Option<Status> {
-    let (config, latest) = (world.config, world.monitors.leases.last()?.right.holder);
+    let config = world.config;
+    let latest = world.monitors.leases.last()?.right.holder;
     let is_stale = |node| node != latest || !world.is_up(node);
     let stale = world.ids().find(|node| acts_as_leader(world, *node) && is_stale(*node))?;
     let (state, guard) = if config.fencing {

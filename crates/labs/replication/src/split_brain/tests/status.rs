@@ -31,8 +31,10 @@ fn depositors(world: &dyn Sim, since: Micros) -> NodeSet {
 /// If none do, a worker that still finishes its last deposits has got a part of the service.
 fn watch_deposits(world: &mut dyn Sim) -> Experience {
     let running = world.frame().nodes.into_iter().filter(|it| it.kind == "worker" && it.health == Health::Up);
-    let (workers, since): (Vec<_>, _) = (running.map(|it| it.id).collect(), world.when().at + 12_000 * MS);
-    let (mut served, mut left_alone) = (NodeSet::default(), world.fork());
+    let workers: Vec<_> = running.map(|it| it.id).collect();
+    let since: _ = world.when().at + 12_000 * MS;
+    let mut served = NodeSet::default();
+    let mut left_alone = world.fork();
     for worker in workers.iter().cycle().take(40) {
         apply(world, &run_command(*worker, "ask", &[]));
         run_for(world, 1_500 * MS);

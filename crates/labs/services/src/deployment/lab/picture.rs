@@ -22,7 +22,8 @@ fn hue(version: Version) -> u64 {
 }
 
 pub fn title(node: &NodeContext<Deployment>) -> String {
-    let (config, number) = (node.config, u64::from(node.me.0.saturating_sub(FIRST_SERVER.0)) + 1);
+    let config = node.config;
+    let number = u64::from(node.me.0.saturating_sub(FIRST_SERVER.0)) + 1;
     match node.kind {
         Kind::Server if !config.strategy.has_two_sets() => t!("Server {number}", number),
         Kind::Server if number <= config.servers => t!("Blue {number}", number),
@@ -155,7 +156,8 @@ fn balancer_card(world: &World, rollout: &Rollout, in_use: &[NodeId]) -> Card {
 /// Returns the percentage of requests that the balancer sends to the new version or the new feature.
 fn new_share(config: &Config, rollout: &Rollout, in_use: &[NodeId]) -> u32 {
     let is_new = |node: &&NodeId| rollout.servers.get(node).is_some_and(|runs| runs.revision.version == 2);
-    let (new, all) = (in_use.iter().filter(is_new).count() as u32, in_use.len().max(1) as u32);
+    let new = in_use.iter().filter(is_new).count() as u32;
+    let all = in_use.len().max(1) as u32;
     let servers = (100 * new + all / 2) / all;
     match rollout.stage {
         _ if !config.has_flag() || rollout.feature || in_use.is_empty() => servers,
@@ -165,7 +167,8 @@ fn new_share(config: &Config, rollout: &Rollout, in_use: &[NodeId]) -> u32 {
 }
 
 fn analysis_card(world: &World, rollout: &Rollout) -> Card {
-    let (config, analysis) = (world.config, rollout.analysis);
+    let config = world.config;
+    let analysis = rollout.analysis;
     let has_failed = config.judge && analysis.verdict(config) == Verdict::Fail;
     let row = |name: &str, group: deployment::Group, is_bad: bool| {
         let value = t!("{failed} of {all} failed", failed = group.failed, all = group.requests);
@@ -203,7 +206,8 @@ fn analysis_card(world: &World, rollout: &Rollout) -> Card {
 }
 
 fn server_card(world: &World, node: NodeId, is_in_use: bool) -> Card {
-    let (server, rollout) = (world.node(node), &world.node(BALANCER).disk.rollout);
+    let server = world.node(node);
+    let rollout = &world.node(BALANCER).disk.rollout;
     let version = server.disk.installed.version;
     let colour = Some(if version == 1 { Tone::Follow } else { Tone::Good });
     let is_canary = world.config.strategy == Strategy::Canary && version == 2 && !rollout.approved;

@@ -21,7 +21,8 @@ pub fn runaway(world: &World, success_rate: u64, faults: &str) -> Option<Status>
     let does_harm =
         |server: &NodeId| is_repeating(world, *server) && is_open(world.network, *server, DATABASE);
     let servers: Vec<NodeId> = world.running(Kind::Server).filter(does_harm).collect();
-    let (count, is_flagged) = (servers.len() as u64, world.config.flagged);
+    let count = servers.len() as u64;
+    let is_flagged = world.config.flagged;
     let evidence = t!("In version 1, the reused flag activates retired code.");
     let (headline, advice) = if count > 0 {
         (

@@ -13,7 +13,8 @@ use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
 use netsplit_text::t;
 
 pub fn status(world: &World) -> Status {
-    let (rate, faults) = (success_rate(world), describe_faults(world, &links(world)));
+    let rate = success_rate(world);
+    let faults = describe_faults(world, &links(world));
     let sides = world.sides().into_iter().filter_map(side_note).collect();
     if let Some(status) = runaway(world, rate, &faults) {
         return Status { sides, ..status };
@@ -73,7 +74,8 @@ fn unavailable(world: &World, faults: &str) -> Status {
 }
 
 fn degraded(world: &World, rate: u64, faults: &str) -> Status {
-    let (share, was_stuck) = (((ALL - rate + 50) / 100).max(1), is_stuck(world));
+    let share = ((ALL - rate + 50) / 100).max(1);
+    let was_stuck = is_stuck(world);
     let headline = match (rate, was_stuck) {
         (ALL, true) => t!("The rollout is stuck, but new requests succeed.").to_owned(),
         (ALL, false) => t!("Requests can be slow or fail.").to_owned(),
@@ -98,7 +100,8 @@ fn degraded(world: &World, rate: u64, faults: &str) -> Status {
 
 /// Explains the failures that no restart and no healing would end.
 fn other_cause(world: &World) -> &'static str {
-    let (config, rollout) = (world.config, rollout(world));
+    let config = world.config;
+    let rollout = rollout(world);
     let failing = rollout.in_use(config).into_iter().find(|server| error_rate(world, *server) > 0);
     let is_watched = config.judge && matches!(rollout.stage, Stage::Watching(_));
     match failing.map(|server| world.node(server).disk.installed.version) {
@@ -115,7 +118,8 @@ fn other_cause(world: &World) -> &'static str {
 }
 
 fn progress(world: &World, faults: &str) -> Status {
-    let (config, rollout) = (world.config, rollout(world));
+    let config = world.config;
+    let rollout = rollout(world);
     let version = rollout.target;
     let (state, headline) = match rollout.stage {
         Stage::Rolling if version == 1 => (Working, t!("Rolling back to version 1.").to_owned()),

@@ -32,7 +32,8 @@ pub fn times_out(world: &World, delay: Micros) -> bool {
 }
 
 pub fn success_rate(world: &World) -> u64 {
-    let (in_use, network) = (rollout(world).in_use(world.config), &world.network.config);
+    let in_use = rollout(world).in_use(world.config);
+    let network = &world.network.config;
     if in_use.is_empty() || times_out(world, network.delay_min) {
         return 0;
     }
@@ -44,7 +45,8 @@ pub fn success_rate(world: &World) -> u64 {
 
 /// Returns the share of a server's requests that fail because of its version.
 pub fn error_rate(world: &World, server: NodeId) -> u64 {
-    let (config, rollout) = (world.config, rollout(world));
+    let config = world.config;
+    let rollout = rollout(world);
     if world.node(server).disk.installed.version == 1 {
         let unreadable = world.node(DATABASE).disk.records.iter().filter(|(_, format)| *format > 1).count();
         return ALL * unreadable as u64 / CUSTOMERS.len() as u64;
@@ -65,7 +67,8 @@ pub fn is_stuck(world: &World) -> bool {
 
 /// Whether any requests succeed, now or later in the rollout.
 pub fn will_serve(world: &World) -> bool {
-    let (config, rollout) = (world.config, rollout(world));
+    let config = world.config;
+    let rollout = rollout(world);
     match rollout.stage {
         _ if success_rate(world) > 0 => true,
         _ if !rollout.servers.iter().any(|(server, _)| can_serve(world, *server)) => false,

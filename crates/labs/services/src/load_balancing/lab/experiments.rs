@@ -60,12 +60,14 @@ impl Trial for Supermarket {
         };
         let network = NetworkConfig { delay_min: 0, delay_max: 0, ..NetworkConfig::default() };
         let mut world = World::<Balancing>::new(config, network, seed).without_monitors();
-        let (from, to) = (self.time * WORK, 2 * self.time * WORK);
+        let from = self.time * WORK;
+        let to = 2 * self.time * WORK;
         // Run past the end of the measurement, so that the last customers have time to leave.
         world.run(When::after_all_events_at(to + 100 * WORK), None);
         let history = world.client_operations();
         let counted = history.iter().filter(|operation| (from..to).contains(&operation.invoked));
-        let (mut sum, mut count) = (0, 0);
+        let mut sum = 0;
+        let mut count = 0;
         for operation in counted {
             let ended = operation.ended.as_ref().map_or(to + 100 * WORK, |(at, _)| *at);
             sum += ended - operation.invoked;
@@ -77,7 +79,8 @@ impl Trial for Supermarket {
     /// Returns the expected time in the system, in the limit of many servers: Σ λ^((dⁱ − d) / (d − 1)) over i
     /// ≥ 1, or 1 / (1 − λ) for d = 1.
     fn published(&self, _: usize) -> Option<PublishedFigure> {
-        let (load, d) = (self.load as f64 / 10_000.0, self.choices as f64);
+        let load = self.load as f64 / 10_000.0;
+        let d = self.choices as f64;
         let term = |i: i32| libm::pow(load, (libm::pow(d, f64::from(i)) - d) / (d - 1.0));
         let mean = if self.choices == 1 { 1.0 / (1.0 - load) } else { (1..40).map(term).sum() };
         Some(PublishedFigure::Mean(libm::round(mean * 100.0) / 100.0))

@@ -126,7 +126,8 @@ fn server_card(world: &World, node: NodeId, is_removed: bool) -> Card {
 /// Returns a server's colour and a word for its state. The word goes beside the gauge, because a phone's
 /// header has no room for it.
 fn condition(world: &World, node: NodeId, server: &Server, is_removed: bool) -> (Option<Tone>, String) {
-    let (config, is_first) = (world.config, node == FIRST_SERVER);
+    let config = world.config;
+    let is_first = node == FIRST_SERVER;
     let waiting = server.waiting().count() as u64;
     let (tone, word) = match server.phase {
         Phase::Standby => (None, t!("on standby")),
@@ -140,7 +141,8 @@ fn condition(world: &World, node: NodeId, server: &Server, is_removed: bool) -> 
             return (Some(Tone::Follow), describe_queue(waiting));
         }
         Phase::Running if config.workers > 1 => {
-            let (busy, all) = (server.executing().count(), config.workers);
+            let busy = server.executing().count();
+            let all = config.workers;
             return (Some(Tone::Follow), t!("{busy}/{all} busy", busy, all));
         }
         Phase::Running if server.open() == 0 => (Some(Tone::Follow), t!("idle")),

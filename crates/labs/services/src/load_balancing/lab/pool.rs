@@ -40,7 +40,8 @@ pub struct Pool {
 
 impl Pool {
     pub fn of(world: &World) -> Pool {
-        let (config, clients) = (world.config, world.running(Kind::Client).count() as u64);
+        let config = world.config;
+        let clients = world.running(Kind::Client).count() as u64;
         let mut pool =
             Pool { demand: config.load * config.servers * clients / config.clients, ..Pool::default() };
         let Some(Balancing::Balancer(balancer)) = world.node(BALANCER).state else { return pool };
@@ -74,7 +75,8 @@ impl Pool {
     }
 
     pub fn trouble(&self, world: &World) -> Option<Trouble> {
-        let (config, has_first) = (world.config, self.reachable.contains(&FIRST_SERVER));
+        let config = world.config;
+        let has_first = self.reachable.contains(&FIRST_SERVER);
         let with_spares = self.capacity(config) + CAPACITY * self.spares.len() as u64;
         // Unless it's ejected, a server that fails fast takes load off the others.
         let fails_fast = has_first && config.broken;

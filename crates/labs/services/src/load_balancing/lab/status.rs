@@ -16,7 +16,8 @@ use netsplit_text::{t, tn};
 const BACKLOG: u64 = 4;
 
 pub fn status(world: &World) -> Status {
-    let (pool, outlook) = (Pool::of(world), outlook(world));
+    let pool = Pool::of(world);
+    let outlook = outlook(world);
     let links: Vec<_> = world.ids().skip(1).map(|node| (node, BALANCER)).collect();
     let faults = describe_faults(world, &links);
     let status = match (outlook.state(), pool.trouble(world)) {
@@ -101,7 +102,8 @@ fn degraded(world: &World, pool: &Pool, trouble: Trouble, faults: &str) -> Statu
 }
 
 fn available(world: &World, pool: &Pool, faults: &str) -> Status {
-    let (load, count) = (pool.load(world.config), pool.reachable.len() as u64);
+    let load = pool.load(world.config);
+    let count = pool.reachable.len() as u64;
     let has_backlog = world.monitors.queues.iter().any(|(server, queue)| {
         pool.reachable.contains(server) && queue.len() as u64 >= BACKLOG * world.config.long
     });

@@ -53,7 +53,8 @@ impl ProtocolView for Balancing {
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
-        let (number, servers) = (u64::from(node.me.0), node.config.servers + node.config.reserve);
+        let number = u64::from(node.me.0);
+        let servers = node.config.servers + node.config.reserve;
         match node.kind {
             Kind::Server => Some(t!("Server {number}", number)),
             Kind::Client => Some(t!("Client {number}", number = number - servers)),

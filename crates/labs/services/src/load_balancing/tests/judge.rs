@@ -15,7 +15,8 @@ pub const JUDGE: Judge = Judge {
 
 /// A client that stays up gets exactly one reply to each request, unless its connection breaks.
 fn replies(run: &Run) -> Vec<Ruling> {
-    let (mut rulings, mut answered) = (Vec::new(), BTreeSet::new());
+    let mut rulings = Vec::new();
+    let mut answered = BTreeSet::new();
     for reply in arrived(run).filter(|it| run.world.node_names()[it.name.to.index()].starts_with('c')) {
         if let Some((_, serial)) = reply.label.rsplit_once(' ')
             && !answered.insert((reply.name.to, serial))

@@ -100,7 +100,8 @@ fn a_reconnected_client_loses_no_requests_under_a_green_status() {
         run_for(&mut *world, downtime * MS);
         apply(&mut *world, &Input::HealAll);
         for _ in 0..200 {
-            let (before, state) = (lost(&*world), world.status().map(|status| status.state));
+            let before = lost(&*world);
+            let state = world.status().map(|status| status.state);
             run_for(&mut *world, 5 * MS);
             assert!(lost(&*world) == before || state == Some(Recovering), "after {downtime} ms");
         }

@@ -62,7 +62,8 @@ pub fn picture(world: &World) -> Picture {
 
 /// Returns an order's cell, in its customer's colour.
 fn cell(world: &World, order: Order) -> Cell {
-    let (serial, name) = (order.serial, capital(customer(order.customer.into())));
+    let serial = order.serial;
+    let name = capital(customer(order.customer.into()));
     let text =
         if world.config.by_customer { format!("{name} #{serial}") } else { t!("order {serial}", serial) };
     Cell::new(text, u64::from(order.customer) + 1)

@@ -77,7 +77,9 @@ fn faults(world: &World) -> String {
             .into_iter()
             .filter(|node| is_responsive(world, *node) && !can_talk(world, *node, hub))
             .collect();
-        let (count, nodes, other) = (nodes.len() as u64, names(world, nodes), world.title(hub));
+        let count = nodes.len() as u64;
+        let nodes = names(world, nodes);
+        let other = world.title(hub);
         (count > 0 && is_responsive(world, hub)).then(|| {
             tn!(count, "{nodes} is cut off from {other}.", "{nodes} are cut off from {other}.", nodes, other)
         })
@@ -102,7 +104,8 @@ fn outage(world: &World) -> Status {
 
 /// Returns the status when orders have a way from the shop to at least one packer.
 fn flowing(world: &World) -> Status {
-    let (config, able) = (world.config, able_packers(world));
+    let config = world.config;
+    let able = able_packers(world);
     let say = |state, headline: &str, why: &str| {
         Status::new(
             state,

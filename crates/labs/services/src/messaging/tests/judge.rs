@@ -21,7 +21,9 @@ pub const JUDGE: Judge = Judge {
 
 /// Compares the customers' orders with the parcels that they get, and the orders that were returned as dead letters.
 fn parcels(run: &Run) -> Vec<Ruling> {
-    let (mut rulings, mut open, mut shipped) = (Vec::new(), Vec::new(), BTreeSet::new());
+    let mut rulings = Vec::new();
+    let mut open = Vec::new();
+    let mut shipped = BTreeSet::new();
     let mut is_shipped_twice = false;
     for (_, told) in lines(run) {
         match told.line.id {

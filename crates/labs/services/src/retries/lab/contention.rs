@@ -28,7 +28,8 @@ fn state(world: &World, client: NodeId) -> Contender {
 fn stuck_clients(world: &World) -> Vec<NodeId> {
     let future = later(world, 4 * world.network.config.delay_max + MS);
     let is_stuck = |client: &NodeId| {
-        let (now, then) = (state(world, *client), state(&future.live_context(), *client));
+        let now = state(world, *client);
+        let then = state(&future.live_context(), *client);
         !then.done && now.failures == then.failures && world.countdown(*client, Timer::Again(0)).is_none()
     };
     clients(world).filter(is_stuck).collect()

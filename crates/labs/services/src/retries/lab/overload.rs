@@ -28,7 +28,8 @@ fn backlog(world: &World) -> Micros {
 }
 
 pub fn is_behind(world: &World) -> bool {
-    let (backlog, config) = (backlog(world), world.config);
+    let backlog = backlog(world);
+    let config = world.config;
     let is_too_long = backlog >= config.patience && !config.skip;
     is_too_long || backlog > 0 && world.monitors.traffic.is_wasting()
 }
@@ -50,7 +51,8 @@ pub fn has_recent_retries(world: &World) -> bool {
 
 /// Returns the load that reaches the service. A crowd that gets no replies retries whether or not they are late.
 pub fn load(world: &World, are_replies_late: bool) -> u64 {
-    let (config, first) = (world.config, NodeId(0));
+    let config = world.config;
+    let first = NodeId(0);
     let tries = if config.budget { 1 } else { config.tries };
     let calls_per_request = |crowd| match (are_replies_late, can_talk(world, crowd, first)) {
         (true, _) => tries.pow(config.layers as u32),

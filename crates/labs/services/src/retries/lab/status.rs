@@ -64,7 +64,9 @@ pub fn cut_off(world: &World, callers: impl Iterator<Item = NodeId>, callee: Nod
     if nodes.is_empty() || !is_responsive(world, callee) {
         return String::new();
     }
-    let (count, nodes, other) = (nodes.len() as u64, names(world, nodes), world.title(callee));
+    let count = nodes.len() as u64;
+    let nodes = names(world, nodes);
+    let other = world.title(callee);
     tn!(count, "{nodes} is cut off from {other}.", "{nodes} are cut off from {other}.", nodes, other)
 }
 
@@ -150,7 +152,8 @@ fn collapse(world: &World) -> Option<Status> {
 }
 
 fn degradation(world: &World) -> Option<Status> {
-    let (network, load) = (&world.network.config, load(world, false));
+    let network = &world.network.config;
+    let load = load(world, false);
     let why = if load >= CAPACITY {
         t!("New requests alone need {load}% of capacity. Lower the load.", load = load / 100)
     } else if network.loss > 0 {

@@ -31,7 +31,8 @@ fn running(world: &dyn Sim, kind: &str) -> Vec<NodeId> {
 
 fn judge_orders(world: &mut dyn Sim) -> Experience {
     run_for(world, 12_000 * MS);
-    let (crowds, first) = (running(world, "crowd"), world.client_operations().len());
+    let crowds = running(world, "crowd");
+    let first = world.client_operations().len();
     for crowd in &crowds {
         apply(world, &run_command(*crowd, "order", &[]));
     }

@@ -43,7 +43,8 @@ fn time_limit(world: &World) -> Option<Micros> {
 
 /// Returns the status if callers give up before even the fastest reply can arrive.
 fn impatience(world: &World) -> Option<Status> {
-    let (config, delay) = (world.config, world.network.config.delay_min);
+    let config = world.config;
+    let delay = world.network.config.delay_min;
     let needed = reply_time(world, delay);
     let limit = time_limit(world).filter(|limit| *limit <= needed)?;
     // A new call with the same key gets the stored result without queueing, provided that one call has run.
@@ -69,7 +70,8 @@ fn outage(world: &World, outlook: &Outlook) -> Status {
         return Status::new(Blocked, t!("No customer is online."), down);
     }
     let cut_off: Vec<_> = outlook.unserved.iter().filter(|node| is_responsive(world, *node)).collect();
-    let (count, nodes) = (cut_off.len() as u64, names(world, cut_off.clone()));
+    let count = cut_off.len() as u64;
+    let nodes = names(world, cut_off.clone());
     let why = if count == 0 || !is_responsive(world, PAYMENT) {
         String::new()
     } else if cut_off.iter().all(|node| delivers(world, *node, PAYMENT)) {

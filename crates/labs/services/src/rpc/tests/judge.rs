@@ -20,7 +20,8 @@ pub const JUDGE: Judge = Judge {
 /// Every reply gives the customer's total, which must lie between what was confirmed and what was ordered.
 fn payments(run: &Run) -> Vec<Ruling> {
     let is_once = run.setting("semantics") == 3 || run.setting("semantics") == 2 && run.setting("again") == 0;
-    let (mut rulings, mut accounts) = (Vec::new(), BTreeMap::new());
+    let mut rulings = Vec::new();
+    let mut accounts = BTreeMap::new();
     for call in run.world.client_operations().iter() {
         let (confirmed, ordered) = accounts.entry(call.client).or_insert((0, 0));
         let price = if call.f == "pay" { 40 } else { 0 };

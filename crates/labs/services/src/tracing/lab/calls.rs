@@ -12,7 +12,8 @@ pub fn callees(node: NodeId) -> impl Iterator<Item = NodeId> {
 
 /// Returns the services that an order reaches and that can report their spans.
 pub fn reporters(world: &World) -> Vec<NodeId> {
-    let (mut reporters, mut calls) = (Vec::new(), vec![(CUSTOMER, WEB)]);
+    let mut reporters = Vec::new();
+    let mut calls = vec![(CUSTOMER, WEB)];
     while let Some((caller, service)) = calls.pop() {
         if delivers(world, caller, service) {
             reporters.extend(delivers(world, service, COLLECTOR).then_some(service));
@@ -47,7 +48,8 @@ struct Timing {
 impl Timing {
     /// Returns how long a call takes, or `None` if it fails.
     fn call(&self, world: &World, caller: NodeId, service: NodeId) -> Option<Micros> {
-        let (config, calls) = (world.config, callees(service).count());
+        let config = world.config;
+        let calls = callees(service).count();
         let awaited = match (config.wait, config.at_once) {
             (true, _) => calls,
             (false, false) => calls.saturating_sub(1),

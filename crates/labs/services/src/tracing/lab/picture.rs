@@ -110,7 +110,8 @@ fn leads_to(from: NodeId, to: NodeId) -> bool {
 
 /// Returns one row for each level of the call tree below its root.
 fn levels() -> Vec<Block> {
-    let (mut rows, mut level) = (Vec::new(), vec![WEB]);
+    let mut rows = Vec::new();
+    let mut level = vec![WEB];
     while !level.is_empty() {
         level = level.into_iter().flat_map(callees).collect();
         let row = Block::row(level.clone());
@@ -121,7 +122,8 @@ fn levels() -> Vec<Block> {
 
 /// Says what the waterfall shows.
 fn verdict(world: &World, slow: Option<NodeId>) -> Note {
-    let (spans, order) = (world.monitors.followed_spans(), world.monitors.followed);
+    let spans = world.monitors.followed_spans();
+    let order = world.monitors.followed;
     let separate = spans.iter().filter(|span| span.context.parent.is_none()).count();
     let missing = spans.iter().filter(|span| is_missing(world, span)).count() as u64;
     let unreachable = unreachable_services(world);

@@ -12,7 +12,8 @@ use netsplit_sim::{NodeId, NodeSet, SideNote, Status, format_decimal};
 use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
-    let (reporters, faults) = (reporters(world), describe_faults(world, &links(world)));
+    let reporters = reporters(world);
+    let faults = describe_faults(world, &links(world));
     let status = if !can_succeed(world) {
         failing(world, &faults, if_room(world, &coverage(world.config, &reporters)))
     } else if !is_intact(world) {
@@ -48,7 +49,8 @@ fn coverage(config: &Config, reporters: &[NodeId]) -> String {
     if reporters.is_empty() || config.share == 0 && !config.tail {
         return t!("New orders aren't traced.").to_owned();
     }
-    let (count, all) = (reporters.len() as u64, SERVICES.len());
+    let count = reporters.len() as u64;
+    let all = SERVICES.len();
     tn!(count, "{n} of {all} services reports spans.", "{n} of {all} services report spans.", all)
 }
 
@@ -97,7 +99,8 @@ fn succeeding(config: &Config, faults: &str) -> Status {
 
 /// The headline speaks for the customer's side, where a caption would seem to label a service or the trace.
 fn side_note(side: NodeSet, reporters: &[NodeId]) -> Option<SideNote> {
-    let (count, all) = (reporters.len(), SERVICES.len());
+    let count = reporters.len();
+    let all = SERVICES.len();
     match (side.contains(CUSTOMER), side.contains(COLLECTOR)) {
         (true, _) => None,
         (_, true) => {

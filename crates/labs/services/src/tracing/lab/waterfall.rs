@@ -68,8 +68,8 @@ pub fn stored(slots: &[NodeState<Tracing>], monitors: &Monitors, config: &Config
     let trace = kept.iter().find(|kept| Some(kept.trace) == followed_trace(monitors)).or(kept.last());
     let spans = trace.map_or(&[][..], |trace| &trace.spans);
     let tones: Vec<Tone> = spans.iter().map(tone_of_collected).collect();
-    let (bars, file) =
-        (bars(spans, &tones, monitors, config), trace.map(|trace| otlp::document(&trace.spans)));
+    let bars = bars(spans, &tones, monitors, config);
+    let file = trace.map(|trace| otlp::document(&trace.spans));
     Panel::Waterfall(SpanWaterfall { title: msg!("Stored trace"), bars, file })
 }
 

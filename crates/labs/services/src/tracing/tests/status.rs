@@ -45,7 +45,8 @@ fn judge(world: &mut dyn Sim) -> Experience {
     if nodes[CUSTOMER.index()].health != Health::Up {
         return Experience::default();
     }
-    let (collected, ann) = (trace_an_order(world), vec![CUSTOMER].into());
+    let collected = trace_an_order(world);
+    let ann = vec![CUSTOMER].into();
     let order = world.client_operations().iter().next_back().expect("Ann has ordered");
     if !matches!(order.ended, Some((_, Outcome::Ok(_)))) {
         return Experience { unserved: ann, ..Experience::default() };

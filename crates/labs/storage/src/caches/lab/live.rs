@@ -46,7 +46,8 @@ fn next_price(world: &World) -> u64 {
 pub fn change_price(world: &World) -> Option<Work> {
     let prospects =
         |web: &NodeId| (is_connected(world, *web), is_idle(world, *web), reaches_cache(world, *web));
-    let (web, price) = (world.running(Kind::WebServer).max_by_key(prospects)?, next_price(world));
+    let web = world.running(Kind::WebServer).max_by_key(prospects)?;
+    let price = next_price(world);
     let input = run_command(web, "queue-write", &[("price", &price.to_string())]);
     Some(Work { label: t!("Set price to {price}", price = Price(price)), input })
 }

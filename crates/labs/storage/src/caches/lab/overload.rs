@@ -36,7 +36,8 @@ pub fn throttled(world: &World) -> Option<Status> {
         1..10_000 if world.config.pause > 0 => (Partial, t!("Partly available.")),
         _ => return None,
     };
-    let (cause, advice) = (t!("Users are being turned away."), t!("Raise “Page views admitted” gradually."));
+    let cause = t!("Users are being turned away.");
+    let advice = t!("Raise “Page views admitted” gradually.");
     // A trickle of readers can fill the cache, whereas all of them together would be a herd again.
     let share = if state == Blocked { 1 } else { 100 };
     Some(Status {
@@ -47,8 +48,8 @@ pub fn throttled(world: &World) -> Option<Status> {
 
 pub fn invalid_price(world: &World) -> Option<Status> {
     is_price_invalid(world).then(|| {
-        let (cause, write) =
-            (t!("The database holds an invalid price."), change_price(world).map(|work| work.input));
+        let cause = t!("The database holds an invalid price.");
+        let write = change_price(world).map(|work| work.input);
         failing(
             world,
             t!("Reads fail."),
@@ -60,7 +61,8 @@ pub fn invalid_price(world: &World) -> Option<Status> {
 }
 
 pub fn overloaded(world: &World) -> Option<Status> {
-    let (config, headline) = (world.config, t!("The database is overloaded."));
+    let config = world.config;
+    let headline = t!("The database is overloaded.");
     if database(world).failures == 0 && database(world).open.len() < 2 {
         return None;
     }

@@ -16,7 +16,8 @@ const RED: u64 = 5;
 
 pub fn picture(world: &World) -> Picture {
     let config = world.config;
-    let (webs, database) = (|| config.all_web_servers(), config.database());
+    let webs = || config.all_web_servers();
+    let database = config.database();
     let cards = webs().map(|web| web_card(world, web)).chain([database_card(world)]);
     let mut picture =
         Picture::new(cards.chain(config.cache().map(|cache| cache_card(world, cache))).collect());
@@ -32,7 +33,8 @@ pub fn picture(world: &World) -> Picture {
     let arrows = Block::Figure(picture.add_figure(Figure::Arrows(arrows)));
     if let Some(cache) = config.cache().filter(|_| config.web_servers == 2) {
         // In a square, one straight line can cut off any card or any two neighbours.
-        let [first, second] = [NodeId(0), NodeId(1)];
+        let first = NodeId(0);
+        let second = NodeId(1);
         // The figure takes no room itself, but it doubles a gap, which the labels need.
         let apart = |one: Block, other: Block| [one, arrows.clone(), other];
         let rows = apart(
@@ -72,7 +74,8 @@ fn stuck_on(world: &World, web: NodeId) -> Option<NodeId> {
 /// Shows the steps of each web server's latest request, except where a call is under way. With more than two
 /// web servers, there is only room for the last step on each line, without a number.
 fn arrows(world: &World) -> Vec<LabelledArrow> {
-    let (steps, is_crowded) = (&world.monitors.steps.in_order, world.config.web_servers > 2);
+    let steps = &world.monitors.steps.in_order;
+    let is_crowded = world.config.web_servers > 2;
     let mut arrows = Vec::new();
     for (nth, step) in steps.iter().enumerate().filter(|_| world.config.cache().is_some()) {
         let call = web_server(world, step.web_server).and_then(|web| web.call);

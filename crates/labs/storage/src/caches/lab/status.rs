@@ -74,7 +74,8 @@ fn coverage(world: &World) -> Coverage {
 }
 
 fn impaired(world: &World, coverage: &Coverage, (worst, parts): (NodeId, usize)) -> Status {
-    let (has_cache, scheme) = (reaches_cache(world, worst), world.config.scheme);
+    let has_cache = reaches_cache(world, worst);
+    let scheme = world.config.scheme;
     let alike = coverage.those(|count| count == parts);
     let servers = names(world, alike.iter().filter(|web| reaches_cache(world, *web) == has_cache));
     let evidence = if has_cache {
@@ -158,7 +159,8 @@ fn recovering(world: &World) -> Option<Status> {
 
 /// Returns the web server that the cache is waiting for in vain.
 fn lost_filler(world: &World) -> Option<NodeId> {
-    let (config, id) = (world.config, world.config.cache()?);
+    let config = world.config;
+    let id = world.config.cache()?;
     let Node::Cache(cache) = world.node(id).state? else { return None };
     let (filler, since) = cache.filler.filter(|_| config.scheme == Scheme::LookAside && config.ration)?;
     let has_forgotten =
@@ -168,7 +170,8 @@ fn lost_filler(world: &World) -> Option<NodeId> {
 }
 
 fn available(world: &World) -> Status {
-    let (config, faults) = (world.config, faults(world));
+    let config = world.config;
+    let faults = faults(world);
     let count = world.running(Kind::WebServer).count() as u64;
     let detail = match config.scheme {
         _ if !faults.is_empty() => &tn!(

@@ -13,7 +13,8 @@ fn incident() -> Box<dyn Sim> {
 }
 
 fn failures_in_a_second(world: &mut dyn Sim) -> usize {
-    let (mut trace, until) = (Trace::default(), world.when().at + 1_000 * MS);
+    let mut trace = Trace::default();
+    let until = world.when().at + 1_000 * MS;
     run(world, until, &mut trace);
     trace.story.iter().filter(|told| told.line.id == "caches.query-fails").count()
 }
@@ -57,7 +58,8 @@ fn without_the_loop_queries_fail_only_while_the_price_is_invalid() {
     settings.retain(|(key, _)| *key != param::delete_on_error.key);
     let inputs: Vec<_> = (scene.script)().into_iter().map(|(at, input)| (at / MS, input)).collect();
     let play = |inputs| super::scripted(super::lab("caches"), &settings, scene.seed, inputs, 1_600);
-    let (mut corrected, mut uncorrected) = (play(&inputs), play(&inputs[..inputs.len() - 1]));
+    let mut corrected = play(&inputs);
+    let mut uncorrected = play(&inputs[..inputs.len() - 1]);
     assert_eq!(corrected.violated(), ["No Thundering Herd"]);
     assert_eq!(failures_in_a_second(&mut *corrected.world), 0);
     assert!(failures_in_a_second(&mut *uncorrected.world) > 0);

@@ -20,7 +20,8 @@ fn prices_are_fresh(run: &Run) -> Vec<Ruling> {
     // Only once the faults are over is an answer sure to reach its reader.
     let calm = run.lab.about.fault_model.length + 350 * MS..run.world.when().at.saturating_sub(500 * MS);
     let mut writes = vec![("€10".to_owned(), 0, 0)];
-    let (mut writing, mut reading) = (BTreeMap::new(), BTreeMap::new());
+    let mut writing = BTreeMap::new();
+    let mut reading = BTreeMap::new();
     for (now, told) in (1_u64..).zip(run.trace.story.iter()) {
         let Some(&Value::Node(web)) = told.line.args.first() else { continue };
         let mut began = None;

@@ -35,8 +35,8 @@ pub const LIVE: Live<Chord> = Live {
 };
 
 fn look_up(world: &World) -> Option<Work> {
-    let (node, key) =
-        (world.next_in_turn(members(world).into_iter())?, format!("file{}", world.commands_given + 1));
+    let node = world.next_in_turn(members(world).into_iter())?;
+    let key = format!("file{}", world.commands_given + 1);
     Some(Work { input: looks_up(node, &key), label: t!("Look up {key}", key) })
 }
 

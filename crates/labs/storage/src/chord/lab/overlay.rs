@@ -30,7 +30,8 @@ pub fn is_ring(world: &World, clockwise: &[NodeId]) -> bool {
 /// Lets each node adopt the closest successor that it could hear of, until nothing changes.
 pub fn will_close(world: &World) -> bool {
     let members = members(world);
-    let (count, disk) = (members.len(), |place: usize| world.node(members[place]).disk);
+    let count = members.len();
+    let disk = |place: usize| world.node(members[place]).disk;
     let place_of = |node: NodeId| members.iter().position(|member| *member == node);
     let first_live = |me| disk(me).successors.iter().find_map(|peer| place_of(peer.node)).unwrap_or(me);
     let skipped = |from: usize, to: usize| (to + count - from - 1) % count;

@@ -13,8 +13,8 @@ type World<'a> = PictureContext<'a, Chord>;
 
 pub fn picture(world: &World) -> Picture {
     let peers: Vec<Peer> = world.nodes.iter().map(|slot| slot.disk.me).collect();
-    let (places, trail) =
-        (places(&peers), world.monitors.trail.as_ref().filter(|trail| is_current(world, trail)));
+    let places = places(&peers);
+    let trail = world.monitors.trail.as_ref().filter(|trail| is_current(world, trail));
     let mut picture = Picture::new(world.ids().map(|node| card(world, node, trail)).collect());
     let asker = trail
         .map(|trail| trail.path[0])
@@ -26,7 +26,8 @@ pub fn picture(world: &World) -> Picture {
     };
     let mut ring = HashRing { nodes: world.ids().zip(&places).map(node).collect(), ..HashRing::default() };
     if let Some(trail) = trail {
-        let (id, disk) = (identifier(&trail.key, world.config), world.node(asker).disk);
+        let id = identifier(&trail.key, world.config);
+        let disk = world.node(asker).disk;
         ring.wanted_keys.push((id, t!("key {key}", key = key_number(world, id))));
         let further = disk.fingers.iter().filter(|peer| **peer != disk.me && **peer != disk.successor());
         // The other fingers matter only while the lookup is choosing its first hop.
@@ -59,7 +60,8 @@ fn is_current(world: &World, trail: &Trail) -> bool {
 /// Returns the nodes' positions on the drawn ring, in thousandths of a turn. Positions are distinct, so the
 /// drawing preserves the ring order.
 fn places(peers: &[Peer]) -> Vec<u16> {
-    let (mut places, mut free) = (vec![0; peers.len()], 0);
+    let mut places = vec![0; peers.len()];
+    let mut free = 0;
     for i in sorted_indices(peers.iter().map(|peer| peer.id.into())) {
         places[i] = (((u64::from(peers[i].id) * 1_000) >> 32) as u16).max(free);
         free = places[i] + 1;
@@ -84,8 +86,10 @@ fn card(world: &World, node: NodeId, trail: Option<&Trail>) -> Card {
 
 /// Lists the fingers that reach furthest. The others nearly always point to the successor.
 fn finger_table(world: &World, node: NodeId, trail: Option<&Trail>) -> FingerTable {
-    let (disk, bits) = (world.node(node).disk, shown_bits(world.config));
-    let (own, skipped) = (number(disk.me.id, world.config), BITS - FingerTable::ROWS);
+    let disk = world.node(node).disk;
+    let bits = shown_bits(world.config);
+    let own = number(disk.me.id, world.config);
+    let skipped = BITS - FingerTable::ROWS;
     let listed = disk.fingers.get(skipped as usize..).unwrap_or_default();
     let start_of = |exponent: u32| disk.me.id.wrapping_add(1 << exponent);
     let is_stale = |(peer, exponent): (&Peer, u32)| {
@@ -121,7 +125,8 @@ fn finger_table(world: &World, node: NodeId, trail: Option<&Trail>) -> FingerTab
 }
 
 fn remark(world: &World, trail: &Trail) -> Note {
-    let (key, node) = (key_number(world, identifier(&trail.key, world.config)), world.title(trail.path[0]));
+    let key = key_number(world, identifier(&trail.key, world.config));
+    let node = world.title(trail.path[0]);
     match trail.progress {
         Progress::Searching => Note::toned(
             t!("{node} looks up “{name}”, which hashes to key {key}", node, name = trail.key, key),
@@ -132,8 +137,8 @@ fn remark(world: &World, trail: &Trail) -> Note {
             Tone::Bad,
         ),
         Progress::Found(owner) => {
-            let (name, owner_now) =
-                (&trail.key, successor_in_reach(world, trail.path[0], identifier(&trail.key, world.config)));
+            let name = &trail.key;
+            let owner_now = successor_in_reach(world, trail.path[0], identifier(&trail.key, world.config));
             let node = world.title(owner);
             if owner_now == Some(owner) {
                 Note::toned(t!("“{name}” (key {key}) belongs to {node}", name, key, node), Tone::Good)

@@ -25,7 +25,8 @@ pub static TRIAL: StatusTrial = StatusTrial {
 /// Each running node looks up one key of every running node.
 fn judge(world: &mut dyn Sim) -> Experience {
     run_for(world, 15_000 * MS);
-    let (nodes, first) = (world.frame().nodes, world.client_operations().len());
+    let nodes = world.frame().nodes;
+    let first = world.client_operations().len();
     let config = Config { nodes: nodes.len() as u64, ..Config::default() };
     let mut peers = Peer::all(&config);
     peers.retain(|peer| nodes[peer.node.index()].health == Health::Up);

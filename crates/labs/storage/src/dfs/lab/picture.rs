@@ -101,7 +101,8 @@ fn master_card(world: &World) -> Card {
         Some(Files::Master(master)) => Some(master),
         _ => None,
     };
-    let (chunks, all) = (chunks(world), world.config.copies);
+    let chunks = chunks(world);
+    let all = world.config.copies;
     let late = master.map(|master| late_servers(world, master)).unwrap_or_default();
     let replicas = |chunk: &Chunk| {
         let is_alive = |server: &NodeId| {
@@ -190,7 +191,8 @@ fn master_note(world: &World, master: &Master) -> Note {
             return Note::toned(text, Tone::Lead);
         }
     }
-    let (checked, late) = (last_check(world), late_servers(world, master));
+    let checked = last_check(world);
+    let late = late_servers(world, master);
     if !late.is_empty() {
         let silent: Vec<NodeId> = servers(world.config)
             .filter(|server| late.contains(server) || !master.alive.contains(server))
@@ -213,7 +215,8 @@ fn master_note(world: &World, master: &Master) -> Note {
 }
 
 fn server_card(world: &World, server: NodeId) -> Card {
-    let (chunks, replicas) = (chunks(world), &world.node(server).disk.replicas);
+    let chunks = chunks(world);
+    let replicas = &world.node(server).disk.replicas;
     let cell = |(number, chunk): (usize, &Chunk)| {
         let cell = stored_cell(world, number as u32);
         let Some(replica) = replicas.get(&(number as u32)) else {

@@ -61,7 +61,9 @@ fn unreachable_replica(world: &World) -> Option<usize> {
 
 fn obstacle(world: &World, unserved: &NodeSet) -> String {
     let cut_off: Vec<NodeId> = unserved.iter().filter(|client| !can_talk(world, *client, MASTER)).collect();
-    let (is_cut_off, clients, is_nfs) = (!cut_off.is_empty(), names(world, cut_off), world.config.is_nfs());
+    let is_cut_off = !cut_off.is_empty();
+    let clients = names(world, cut_off);
+    let is_nfs = world.config.is_nfs();
     if !is_responsive(world, MASTER) {
         let why = if is_nfs {
             t!("No other server has the file.")
@@ -91,7 +93,8 @@ fn obstacle(world: &World, unserved: &NodeSet) -> String {
 }
 
 fn serving(world: &World) -> Status {
-    let (config, fewest) = (world.config, fewest_replicas(world));
+    let config = world.config;
+    let fewest = fewest_replicas(world);
     if fewest < config.copies {
         return Status { evidence: whereabouts(world), ..under_replicated(world, fewest) };
     }
@@ -157,7 +160,9 @@ fn whereabouts(world: &World) -> String {
 
 /// Says how many replicas the worst-off chunks have.
 fn replication(world: &World) -> String {
-    let (counts, count, all) = (replica_counts(world), fewest_replicas(world), world.config.copies);
+    let counts = replica_counts(world);
+    let count = fewest_replicas(world);
+    let all = world.config.copies;
     let worst: Vec<usize> = (1..=counts.len()).filter(|chunk| counts[chunk - 1] == count).collect();
     match worst[..] {
         _ if world.config.is_nfs() => t!("Only one server stores the file.").to_owned(),

@@ -98,7 +98,8 @@ fn arrange(picture: &mut Picture, world: &World) {
     // Lines curve along the outermost block, which is why the master's column is inside a row.
     let sideways = |phases: Block| Block::row([Block::column([MASTER.into(), phases]).tight()]);
     let [splits, maps, reduces] = phases(Block::column);
-    let (maps, gap) = (maps.in_group(mapping), picture.add_figure(Figure::Note(Note::default())));
+    let maps = maps.in_group(mapping);
+    let gap = picture.add_figure(Figure::Note(Note::default()));
     let wide = sideways(Block::row([
         splits.in_group(input),
         maps.clone(),
@@ -224,7 +225,8 @@ fn worker_card(world: &World, node: NodeId) -> Card {
 /// Returns the pairs on a worker's disk, followed by any that the master still expects there although they are
 /// lost.
 fn map_output(world: &World, node: NodeId) -> Vec<Cell> {
-    let (config, job) = (world.config, job(world));
+    let config = world.config;
+    let job = job(world);
     let files = worker(world, node).into_iter().flat_map(|worker| &worker.files);
     let files: Vec<_> = files.filter(|((id, ..), _)| job.is_none_or(|job| job.id == *id)).collect();
     let mut cells = Vec::new();

@@ -17,7 +17,8 @@ pub fn status(world: &World) -> Status {
         Some(job) => under_way(world, job),
         None => stuck(world),
     };
-    let (count, all) = (usable_workers(world).count(), world.config.workers);
+    let count = usable_workers(world).count();
+    let all = world.config.workers;
     let reach = || {
         tn!(
             all,
@@ -53,7 +54,8 @@ fn broken_link(world: &World) -> Option<[NodeId; 2]> {
 
 fn will_finish(world: &World) -> bool {
     let Some(current) = job(world).filter(|_| world.is_up(MASTER)) else { return false };
-    let (config, delay) = (world.config, world.network.config.delay_max);
+    let config = world.config;
+    let delay = world.network.config.delay_max;
     let can_replace_output = config.again || world.last_change_at.is_none();
     if can_replace_output && usable_workers(world).next().is_some() && broken_link(world).is_none() {
         return true;
@@ -77,7 +79,8 @@ fn finished(world: &World) -> Status {
 }
 
 fn under_way(world: &World, job: &Job) -> Status {
-    let (config, count) = (world.config, usable_workers(world).count() as u64);
+    let config = world.config;
+    let count = usable_workers(world).count() as u64;
     let detail = |why: &str| sentences(&[&faults(world), why]);
     if let Some(setback) = setback(world, job).filter(|_| count > 0) {
         return Status::new(Recovering, t!("The job will still finish."), detail(setback));

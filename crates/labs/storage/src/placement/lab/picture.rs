@@ -46,7 +46,8 @@ pub fn picture(world: &World) -> Picture {
     cards.extend(clients.iter().map(|client| person(world, *client)));
     let mut picture = Picture::new(cards);
     let others = || [KEEPER].into_iter().chain(clients.iter().copied());
-    let (side, top) = (Block::column(others()), Block::row(others()).tight());
+    let side = Block::column(others());
+    let top = Block::row(others()).tight();
     let (wide, tall) = match world.config.way {
         Scheme::Ring => {
             let figure = picture.add_figure(Figure::HashRing(ring::ring(world)));
@@ -132,7 +133,8 @@ fn keeper_card(world: &World) -> Card {
 }
 
 fn node_card(world: &World, node: NodeId) -> Card {
-    let (disk, is_member) = (world.node(node).disk, world.node(KEEPER).disk.map.weight(node) > 0);
+    let disk = world.node(node).disk;
+    let is_member = world.node(KEEPER).disk.map.weight(node) > 0;
     let is_spare = is_spare(world, node);
     let keys = shown_keys(world, node);
     let status =

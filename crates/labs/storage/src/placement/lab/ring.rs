@@ -81,7 +81,8 @@ pub fn ring(world: &World) -> HashRing {
     }));
     if let Some(change) = &world.monitors.change {
         let moved = moved_note(world, change);
-        let (node, count) = (world.title(change.node), change.moved_count());
+        let node = world.title(change.node);
+        let count = change.moved_count();
         let giver = next_node(&ring.points, change.node).filter(|_| world.config.replicas == 1 && count > 1);
         let text = match (change.weights, giver) {
             _ if !is_single => moved.text.clone(),
@@ -110,7 +111,8 @@ fn next_node(points: &[(u32, NodeId)], node: NodeId) -> Option<NodeId> {
 
 /// Returns a key's position and name. Where nodes show their positions from 0 to 99, the key does too.
 fn wanted(key: u16, points: &[(u32, NodeId)], has_number: bool) -> (u32, String) {
-    let (position, number) = (position_of_key(key), |position: u32| (u64::from(position) * 100) >> 32);
+    let number = |position: u32| (u64::from(position) * 100) >> 32;
+    let position = position_of_key(key);
     // A key just past a node would otherwise get that node's number and seem to belong to it.
     let is_just_past = points.iter().any(|(at, _)| *at < position && number(*at) == number(position));
     let place = (number(position) + u64::from(is_just_past)) % 100;

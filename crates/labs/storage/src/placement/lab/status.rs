@@ -92,8 +92,8 @@ fn replicas_in_reach(world: &World, client: NodeId, key: u16) -> usize {
 }
 
 fn impaired(world: &World, coverage: &Coverage, (worst, readable): (NodeId, usize)) -> Status {
-    let (clients, count) =
-        (names(world, coverage.those(|count| count == readable).iter()), coverage.all - readable);
+    let clients = names(world, coverage.those(|count| count == readable).iter());
+    let count = coverage.all - readable;
     let out_of_reach = (1..=KEYS).filter(|key| replicas_in_reach(world, worst, *key) == 0).count();
     let evidence = match readable {
         0 => t!("{clients} can't read any key.", clients),

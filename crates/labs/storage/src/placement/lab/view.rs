@@ -33,7 +33,8 @@ impl ProtocolView for Placement {
     }
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
-        let (config, keys) = (node.config, &node.disk.keys);
+        let config = node.config;
+        let keys = &node.disk.keys;
         out.add_disk_field(msg!("epoch"), node.disk.map.epoch);
         out.hash_ring = (config.way == Scheme::Ring).then(|| hash_ring(node));
         if node.kind != Kind::Node {

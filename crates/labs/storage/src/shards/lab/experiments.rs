@@ -39,8 +39,8 @@ impl Trial for Moves {
 
     fn run(&self, seed: u64) -> Vec<Sample> {
         let config = Config { groups: self.groups, shards: self.shards, rate: 0, ..Config::default() };
-        let (mut world, mut trace) =
-            (World::<Node>::new(config, NetworkConfig::default(), seed), Trace::default());
+        let mut world = World::<Node>::new(config, NetworkConfig::default(), seed);
+        let mut trace = Trace::default();
         world.run(When::after_all_events_at(0), Some(&mut trace));
         world
             .apply_input(&join(NodeId(self.groups as u16)), Some(&mut trace))

@@ -24,8 +24,8 @@ pub fn picture(world: &World) -> Picture {
         Disk::Client(client) => client_card(world, node, client.serial),
     };
     let mut picture = Picture::new(world.ids().map(card).collect());
-    let (groups, clients): (Vec<_>, Vec<_>) =
-        (world.config.group_ids().collect(), world.config.client_ids().collect());
+    let groups: Vec<_> = world.config.group_ids().collect();
+    let clients: Vec<_> = world.config.client_ids().collect();
     let (upper, lower) = groups.split_at(groups.len().div_ceil(2));
     let row = |nodes: &[NodeId]| Block::row(nodes.iter().copied());
     let side = |first: usize| Block::row(clients.iter().copied().skip(first).step_by(2)).tight();

@@ -96,19 +96,21 @@ fn missing(world: &World, then: &World, client: NodeId) -> Vec<Range> {
 }
 
 fn coverage(world: &World) -> Coverage {
-    let (future, all) = (after_hand_overs(world), world.node(CONTROLLER).disk.configuration().shards.len());
+    let future = after_hand_overs(world);
+    let all = world.node(CONTROLLER).disk.configuration().shards.len();
     let usable = |client| (client, all - missing(world, &future.live_context(), client).len());
     Coverage { all, clients: world.running(Kind::Client).map(usable).collect() }
 }
 
 fn obstacle(world: &World, client: NodeId) -> String {
-    let (future, map) = (after_hand_overs(world), world.node(CONTROLLER).disk.configuration());
+    let future = after_hand_overs(world);
+    let map = world.node(CONTROLLER).disk.configuration();
     let then = future.live_context();
     let ranges = missing(world, &then, client);
     let affected = || world.running(Kind::Client).filter(|other| !missing(world, &then, *other).is_empty());
     let clients = names(world, affected());
-    let (count, shards) =
-        (ranges.len() as u64, names_in_words(&ranges.iter().map(Range::to_string).collect::<Vec<_>>()));
+    let count = ranges.len() as u64;
+    let shards = names_in_words(&ranges.iter().map(Range::to_string).collect::<Vec<_>>());
     let mut owners = ranges.iter().map(|range| (map.shard_of(range.first).owner, range.first));
     let reason = if owners.clone().any(|(owner, key)| !serves(&then, owner, key)) {
         t!("A hand-over is stuck.")

@@ -22,6 +22,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 
 fn command(participants: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let source = participants.random_with_role("source", rng)?;
-    let (value, time) = (rng.random_in_range(1, 9) as u32, rng.random_in_range(0, u64::from(END) - 1) as u32);
+    let value = rng.random_in_range(1, 9) as u32;
+    let time = rng.random_in_range(0, u64::from(END) - 1) as u32;
     Some(if rng.random_in_range(0, 2) == 0 { checkpoint() } else { add(source, value, time) })
 }

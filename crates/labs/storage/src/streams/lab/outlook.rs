@@ -21,7 +21,8 @@ pub fn progress(world: &World) -> Progress {
     if !world.ids().all(|task| world.is_up(task)) {
         return Progress::Stalled;
     }
-    let (mut future, started) = (world.future(), world.node(SINK).disk.started);
+    let mut future = world.future();
+    let started = world.node(SINK).disk.started;
     let completed = |future: &netsplit_sim::World<Task>| future.nodes()[SINK.index()].disk.completed;
     for _ in 0..TRIES {
         let before = completed(&future);

@@ -125,7 +125,8 @@ fn operator_card(world: &World) -> Card {
 }
 
 fn window_rows(world: &World) -> Vec<Part> {
-    let (node, empty) = (world.node(OPERATOR), Windows::default());
+    let node = world.node(OPERATOR);
+    let empty = Windows::default();
     let live = windows(world).filter(|_| node.state.is_some_and(|task| task.attempt > 0));
     // An operator that has lost its state shows empty windows from the time of its checkpoint.
     let shown = shown_windows(live.or(node.disk.states.last().map(|(_, saved)| saved)).unwrap_or(&empty));
@@ -150,7 +151,8 @@ fn window_row(windows: &Windows, window: Window) -> Part {
         };
         cells = vec![Cell::new(text, hue(window))];
     }
-    let (sum, has_fired) = (windows.sum(window), windows.has_fired(window));
+    let sum = windows.sum(window);
+    let has_fired = windows.has_fired(window);
     let state = match sum {
         0 => t!("empty"),
         _ if has_fired => t!("fired"),

@@ -27,9 +27,12 @@ fn sums_are_exact(run: &Run) -> Vec<Ruling> {
             most[window(time)] += value.parse::<u64>().expect("a value is a digit");
         }
     }
-    let (mut latest, mut repeated, mut rulings) = ([0_u64; 4], None, Vec::new());
+    let mut latest = [0_u64; 4];
+    let mut repeated = None;
+    let mut rulings = Vec::new();
     for told in run.told("streams.publishes") {
-        let (sum, window) = (number(told, 1), window(&text(told, 2)));
+        let sum = number(told, 1);
+        let window = window(&text(told, 2));
         if sum > most[window] {
             rulings.push(Ruling::Broken(&["No Sum Is Too Large"], format!("{sum} is published")));
         }

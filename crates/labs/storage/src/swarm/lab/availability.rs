@@ -84,14 +84,16 @@ pub fn is_choking_hasty(world: &World) -> bool {
 
 /// Returns the pieces that each node will end up with. It takes a forecast only if requests can get stuck.
 pub fn final_pieces(world: &World) -> Vec<Bitfield> {
-    let (config, best) = (world.config, within_reach(world));
+    let config = world.config;
+    let best = within_reach(world);
     if config.again && !is_choking_hasty(world) && !has_one_way_cut(world) {
         return best;
     }
     let snapshot = |world: &World| world.ids().map(|node| stored(world, node)).collect::<Vec<_>>();
     let patience =
         (2 * config.peers + 2) * config.period + config.upload + 6 * world.network.config.delay_max;
-    let (mut future, mut pieces) = (world.future(), snapshot(world));
+    let mut future = world.future();
+    let mut pieces = snapshot(world);
     let last_event = future.when().events + FORECAST_EVENTS;
     while pieces != best && eventually(&mut future, patience, |it| snapshot(&it.live_context()) != pieces) {
         if future.when().events > last_event {

@@ -25,8 +25,10 @@ fn piece_cell(piece: Piece) -> Cell {
 }
 
 fn card(world: &World, node: NodeId) -> Card {
-    let (disk, card) = (world.node(node).disk, world.card(node));
-    let (count, all) = (disk.pieces.len(), disk.torrent.count());
+    let disk = world.node(node).disk;
+    let card = world.card(node);
+    let count = disk.pieces.len();
+    let all = disk.torrent.count();
     let is_outdated = disk.torrent.id < world.node(SEED).disk.torrent.id;
     let status = if is_outdated {
         t!("{count} of {all} pieces", count = 0, all)

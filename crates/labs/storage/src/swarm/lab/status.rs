@@ -84,7 +84,8 @@ fn stuck(world: &World, peers: &Outlook, first: NodeId) -> Status {
 
 /// Says what the `unserved` peers lack. If that differs, it speaks of the `first`.
 fn shortage(world: &World, unserved: &NodeSet, first: NodeId) -> String {
-    let (pieces, all) = (within_reach(world), world.config.pieces);
+    let pieces = within_reach(world);
+    let all = world.config.pieces;
     let missing = whole_file(world) & !pieces[first.index()];
     match missing.count_ones() {
         _ if loses_everything(world.network) => t!("The network loses every message.").to_owned(),

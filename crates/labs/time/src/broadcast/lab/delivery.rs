@@ -46,7 +46,8 @@ impl Delivery {
 }
 
 fn reached_from(world: &World, sender: NodeId) -> Vec<NodeId> {
-    let (mut reached, mut visited) = (vec![sender], 0);
+    let mut reached = vec![sender];
+    let mut visited = 0;
     while let Some(&from) = reached.get(visited).filter(|_| visited == 0 || world.config.relay) {
         for to in world.ids() {
             if delivers(world, from, to) && !reached.contains(&to) {

@@ -25,8 +25,8 @@ netsplit_sim::config! {
 /// Counts the messages of one broadcast, apart from the links' acknowledgements.
 fn cost(order: Order, members: u64, seed: u64) -> Vec<Sample> {
     let config = Config { order, members, rate: 0, relay: order != Order::Agreed, ..Config::default() };
-    let (mut world, mut trace) =
-        (World::<Node>::new(config, NetworkConfig::default(), seed), Trace::default());
+    let mut world = World::<Node>::new(config, NetworkConfig::default(), seed);
+    let mut trace = Trace::default();
     world.run(When::after_all_events_at(0), Some(&mut trace));
     world.apply_input(&say(ANN, "Lunch?"), Some(&mut trace)).expect("every group has a first member");
     world.run(When::after_all_events_at(1_000 * MS), Some(&mut trace));

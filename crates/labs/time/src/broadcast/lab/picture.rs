@@ -175,7 +175,8 @@ fn sequencer(world: &World, me: NodeId) -> Card {
 
 /// Returns as much of the end of a node's chat as fits on its card.
 fn latest<'a>(world: &World<'a>, node: NodeId) -> Vec<&'a Post> {
-    let (chat, mut letters) = (&world.node(node).disk.chat, 0);
+    let chat = &world.node(node).disk.chat;
+    let mut letters = 0;
     if world.nodes.len() <= ROOMY_MAX && world.node(node).kind == Node::Member {
         return chat.iter_from(chat.len().saturating_sub(CHAT_LINES)).collect();
     }

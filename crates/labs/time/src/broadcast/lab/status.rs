@@ -23,7 +23,8 @@ fn waits_for_places(world: &World) -> bool {
 }
 
 fn delivering(world: &World) -> Status {
-    let (config, down) = (world.config, outages(world, world.ids()));
+    let config = world.config;
+    let down = outages(world, world.ids());
     if is_catching_up(world) {
         let detail = t!("Overdue messages are resent until they have been acknowledged.");
         return Status::new(Recovering, t!("Catching up."), sentences(&[detail, &down]));
@@ -103,7 +104,8 @@ fn interrupted(world: &World, delivery: &Delivery) -> Status {
 fn who_misses_out(world: &World, delivery: &Delivery) -> String {
     let left_out: Vec<_> =
         delivery.unserved.iter().filter(|member| !delivery.served.contains(*member)).collect();
-    let (count, nodes) = (left_out.len() as u64, names(world, left_out));
+    let count = left_out.len() as u64;
+    let nodes = names(world, left_out);
     match (delivery.served.is_empty(), count) {
         (true, 0) => t!("No member is running.").to_owned(),
         (true, 1) => t!("{nodes} has no one left to talk to.", nodes),

@@ -52,7 +52,8 @@ impl ProtocolView for Node {
     }
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
-        let (disk, text) = (node.disk, |post: &Post| Value::Text(quoted(post)));
+        let disk = node.disk;
+        let text = |post: &Post| Value::Text(quoted(post));
         if node.kind == Node::Member {
             let latest = disk.chat.iter_from(disk.chat.len().saturating_sub(LISTED));
             out.add_disk_field(msg!("last delivered"), Value::List(latest.map(text).collect()));

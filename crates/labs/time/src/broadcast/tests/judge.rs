@@ -17,11 +17,13 @@ pub const JUDGE: Judge = Judge {
 fn chats_are_in_order(run: &Run) -> Vec<Ruling> {
     let sent: Vec<_> = run.told("broadcast.broadcasts").map(|told| (text(told, 1), told.node)).collect();
     let mut chats = BTreeMap::<Option<NodeId>, Vec<usize>>::new();
-    let (mut causes, is_total) = (BTreeSet::<(usize, usize)>::new(), run.claims("Total Order"));
+    let mut causes = BTreeSet::<(usize, usize)>::new();
+    let is_total = run.claims("Total Order");
     for told in run.trace.story.iter() {
         let is_own = told.line.id == "broadcast.broadcasts" && !is_total;
         if is_own || told.line.id.starts_with("broadcast.delivers") || told.line.id == "broadcast.releases" {
-            let (chat, words) = (chats.entry(told.node).or_default(), text(told, 1));
+            let chat = chats.entry(told.node).or_default();
+            let words = text(told, 1);
             let mut same = (0..sent.len()).filter(|post| sent[*post].0 == words);
             let (Some(post), None) = (same.next(), same.next()) else { continue };
             if is_own {
@@ -32,7 +34,8 @@ fn chats_are_in_order(run: &Run) -> Vec<Ruling> {
             }
         }
     }
-    let (mut before, mut twice) = (BTreeSet::<(usize, usize)>::new(), None);
+    let mut before = BTreeSet::<(usize, usize)>::new();
+    let mut twice = None;
     for chat in chats.values() {
         for (place, post) in chat.iter().enumerate() {
             if chat[..place].contains(post) {

@@ -70,7 +70,8 @@ fn offset(world: &World, node: NodeId) -> i64 {
 /// Returns the largest offset from the true time or, in the Berkeley algorithm, between two clocks.
 pub fn skew(world: &World, computers: &NodeSet) -> Micros {
     let offsets = || computers.iter().map(|computer| offset(world, computer));
-    let (low, high) = (offsets().min().unwrap_or(0), offsets().max().unwrap_or(0));
+    let low = offsets().min().unwrap_or(0);
+    let high = offsets().max().unwrap_or(0);
     if world.config.method == Method::Berkeley { high - low } else { high.max(-low) }.unsigned_abs()
 }
 

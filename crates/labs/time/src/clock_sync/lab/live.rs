@@ -27,7 +27,8 @@ fn work(world: &World) -> Option<Work> {
 }
 
 fn splits(world: &World) -> Vec<Split> {
-    let (servers, all) = (world.config.time_servers() as usize, world.nodes.len());
+    let servers = world.config.time_servers() as usize;
+    let all = world.nodes.len();
     let first = |count| world.ids().take(count);
     let mut splits = match servers {
         _ if all == 1 => Vec::new(),

@@ -33,7 +33,8 @@ pub fn status(world: &World) -> Status {
 
 fn synchronised(world: &World, computers: &NodeSet) -> Status {
     let limit = usual_skew(world, computers);
-    let (bound, is_berkeley) = (FormattedMs(limit), world.config.method == Method::Berkeley);
+    let bound = FormattedMs(limit);
+    let is_berkeley = world.config.method == Method::Berkeley;
     let faults = sentences(&[&outages(world, world.ids()), &wrong_servers(world), network_fault(world)]);
     if skew(world, computers) > limit {
         let detail = t!("A clock is more than {bound} off, but polling will correct it.", bound);
@@ -76,12 +77,14 @@ fn wrong_servers(world: &World) -> String {
     if wrong.is_empty() {
         return String::new();
     }
-    let (count, nodes) = (wrong.len() as u64, names(world, wrong));
+    let count = wrong.len() as u64;
+    let nodes = names(world, wrong);
     tn!(count, "{nodes} is a falseticker.", "{nodes} are falsetickers.", nodes)
 }
 
 fn unsynchronised(world: &World, clocks: &Outlook, first: NodeId) -> Status {
-    let (count, nodes) = (clocks.unserved.len() as u64, names(world, clocks.unserved.iter()));
+    let count = clocks.unserved.len() as u64;
+    let nodes = names(world, clocks.unserved.iter());
     let rate = FormattedMs((drift(world, &clocks.unserved) + MS / 2) / MS * MS);
     let headline = if world.config.every > 0 && offered_offset(world, first).is_some() {
         tn!(count, "{nodes} gets the wrong time.", "{nodes} get the wrong time.", nodes)

@@ -41,7 +41,8 @@ impl ProtocolView for Node {
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
-        let (number, servers) = (u64::from(node.me.0) + 1, node.config.time_servers());
+        let number = u64::from(node.me.0) + 1;
+        let servers = node.config.time_servers();
         Some(match node.kind {
             Kind::TimeServer if servers == 1 => t!("Time server").to_owned(),
             Kind::TimeServer => t!("Time server {number}", number),

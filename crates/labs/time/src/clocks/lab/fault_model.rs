@@ -19,8 +19,8 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 const ITEMS: [&str; 4] = ["bread", "eggs", "milk", "tea"];
 
 fn command(participants: &Participants, rng: &mut RandomStream) -> Option<Input> {
-    let (node, other) =
-        (participants.random_with_role("process", rng)?, participants.random_with_role("process", rng)?);
+    let node = participants.random_with_role("process", rng)?;
+    let other = participants.random_with_role("process", rng)?;
     let item = [("item", ITEMS[rng.random_in_range(0, ITEMS.len() as u64 - 1) as usize])];
     let command = match rng.random_in_range(0, 5) {
         0 => CommandCall::new("local", &[]),

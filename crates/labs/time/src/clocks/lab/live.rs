@@ -46,7 +46,9 @@ fn work(world: &World) -> Option<Work> {
 
 /// Goes through all pairs of a sender and a receiver, which gives both causal chains and concurrent events.
 fn next_message(world: &World) -> Option<Input> {
-    let (senders, turn, all) = (running(world), world.commands_given as usize, world.nodes.len());
+    let senders = running(world);
+    let turn = world.commands_given as usize;
+    let all = world.nodes.len();
     let from = senders[turn.checked_rem(senders.len())?];
     let others = (1..all).map(|step| NodeId::from((from.index() + step) % all));
     // Messages would pile up at a paused process.

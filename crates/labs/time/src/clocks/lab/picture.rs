@@ -27,7 +27,9 @@ pub fn picture(world: &World) -> Picture {
 }
 
 fn card(world: &World, process: NodeId) -> Card {
-    let (disk, shown, card) = (world.node(process).disk, world.config.shown, world.card(process));
+    let disk = world.node(process).disk;
+    let shown = world.config.shown;
+    let card = world.card(process);
     let clock = match shown {
         ShownClock::Vector | ShownClock::Both => Some(vector(disk)),
         ShownClock::Lamport => Some(Part::Row(Row::new("Lamport", disk.clock.lamport.to_string()))),

@@ -12,7 +12,8 @@ use netsplit_text::t;
 const REST: Micros = 2_000 * MS;
 
 pub fn status(world: &World) -> Status {
-    let (running, unserved) = (running(world), unserved(world));
+    let running = running(world);
+    let unserved = unserved(world);
     let mut status = match running[..] {
         [] => Status::new(
             Blocked,
@@ -54,7 +55,8 @@ pub fn status(world: &World) -> Status {
 
 /// Returns the processes from which a chain of messages can lead to `process`, including itself.
 fn sources(world: &World, process: NodeId) -> NodeSet {
-    let (running, mut found) = (running(world), NodeSet::from(vec![process]));
+    let running = running(world);
+    let mut found = NodeSet::from(vec![process]);
     let is_next = |from: NodeId, found: &NodeSet| {
         !found.contains(from) && found.iter().any(|to| is_open(world.network, from, to))
     };
@@ -107,7 +109,8 @@ fn divided(world: &World, running: &[NodeId], unserved: &NodeSet) -> Status {
         unserved.iter().map(|process| sources(world, process)).min_by_key(NodeSet::len).unwrap_or_default();
     let others = || running.iter().copied().filter(|process| !group.contains(*process));
     let is_heard = others().any(|other| sources(world, other).iter().any(|source| group.contains(source)));
-    let (group, others) = (names(world, group.iter()), names(world, others()));
+    let group = names(world, group.iter());
+    let others = names(world, others());
     let detail = if is_heard {
         t!("{group} can send messages but can't learn of new events on {others}.", group, others)
     } else {

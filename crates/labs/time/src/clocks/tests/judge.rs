@@ -31,7 +31,8 @@ fn timestamps_grow(run: &Run) -> Option<Ruling> {
 
 /// An item stays in the cart that it was added to, unless a client has removed it from some cart.
 fn carts_keep_items(run: &Run) -> Option<Ruling> {
-    let (mut added, mut removed) = (Vec::new(), Vec::new());
+    let mut added = Vec::new();
+    let mut removed = Vec::new();
     let wrong = run.trace.story.iter().find(|told| {
         if told.line.id.starts_with("clocks.takes") {
             removed.push(text(told, 1));

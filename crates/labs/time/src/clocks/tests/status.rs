@@ -44,7 +44,8 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn events_must_be_concurrent_only_if_no_chain_of_messages_is_left() {
-    let (world, [a, b, c]) = (&mut *after_scene(&FACTORY, &ABOUT, "who-knows-what"), [0, 1, 2].map(NodeId));
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "who-knows-what");
+    let [a, b, c] = [0, 1, 2].map(NodeId);
     apply(world, &cut(&[&[a], &[c]]));
     assert_status(world, Working, "be relayed");
     apply(world, &Input::Cut { sides: vec![vec![b].into(), vec![a].into()], one_way: true });

@@ -23,8 +23,8 @@ fn tolerated(world: &dyn Sim) -> Faults {
 }
 
 fn command(participants: &Participants, rng: &mut RandomStream) -> Option<Input> {
-    let (bank, other) =
-        (participants.random_with_role("bank", rng)?, participants.random_with_role("bank", rng)?);
+    let bank = participants.random_with_role("bank", rng)?;
+    let other = participants.random_with_role("bank", rng)?;
     Some(if rng.random_in_range(0, 1) == 0 {
         record(bank)
     } else {

@@ -64,7 +64,8 @@ fn add_channels(picture: &mut Picture, world: &World, snapshot: Option<&Snapshot
     let channels = pairs(world).map(|(from, to)| channel(world, from, to, part(snapshot, to))).collect();
     let channels = picture.add_figure(Figure::Channels(channels));
     let gap = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
-    let (bank, middle) = (|nth: u16| Block::from(NodeId(nth)), Block::Figure(channels));
+    let bank = |nth: u16| Block::from(NodeId(nth));
+    let middle = Block::Figure(channels);
     match world.config.banks {
         2 => vec![
             Block::row([bank(0), gap.clone(), middle.clone(), gap.clone(), bank(1)]),
@@ -231,7 +232,9 @@ fn markers(world: &World, snapshot: &Snapshot) -> Row {
 fn verdict(world: &World, snapshot: Option<&Snapshot>, total: Option<u64>) -> Note {
     let Some(snapshot) = snapshot else { return Note::new(t!("No bank has recorded yet")) };
     if let Some(orphan) = world.monitors.orphans(snapshot.number).next().filter(|_| snapshot.has_cut()) {
-        let (amount, from, to) = (euros(orphan.amount), letter(orphan.from), letter(orphan.to));
+        let amount = euros(orphan.amount);
+        let from = letter(orphan.from);
+        let to = letter(orphan.to);
         return Note::toned(
             t!("{amount} from {from} to {to} crosses the cut backwards", amount, from, to),
             Tone::Bad,

@@ -23,7 +23,8 @@ pub fn status(world: &World) -> Status {
 }
 
 fn blocked(world: &World) -> Status {
-    let (config, down) = (world.config, outages(world, world.ids()));
+    let config = world.config;
+    let down = outages(world, world.ids());
     let is_cut = !world.network.cuts.is_empty();
     let mut remedy = find_remedy(world, world.ids(), &can_finish);
     let reason = if !config.pass_on {
@@ -99,7 +100,8 @@ fn healthy(world: &World) -> Status {
     let is_over = world.config.every == 0 && unfinished(world).is_none();
     if let Some(snapshot) = world.monitors.finished().filter(|_| is_over) {
         let state = snapshot.recorded();
-        let (banks, transit) = (euros(state.in_banks()), euros(state.in_channels()));
+        let banks = euros(state.in_banks());
+        let transit = euros(state.in_channels());
         let detail = t!("It found {banks} in the banks and {transit} in transit.", banks, transit);
         return Status::new(Finished, t!("Snapshot {number} is complete.", number = snapshot.number), detail);
     }
@@ -109,14 +111,16 @@ fn healthy(world: &World) -> Status {
 }
 
 fn cut_by_hand(world: &World) -> Status {
-    let (missing, down) = (yet_to_record(world), outages(world, world.ids()));
+    let missing = yet_to_record(world);
+    let down = outages(world, world.ids());
     let partition =
         if world.network.cuts.is_empty() { "" } else { t!("Payments can't cross the partition.") };
     let status = |state, headline: &str, detail: &str| {
         Status::new(state, headline, sentences(&[detail, &down, partition]))
     };
     let can_record = |world: &World| missing.iter().all(|bank| is_responsive(world, *bank));
-    let (count, nodes) = (missing.len() as u64, names(world, missing.clone()));
+    let count = missing.len() as u64;
+    let nodes = names(world, missing.clone());
     let task =
         tn!(count, "Tell {nodes} to record its balance.", "Tell {nodes} to record their balances.", nodes);
     match world.monitors.current(world.config) {

@@ -15,7 +15,8 @@ pub const JUDGE: Judge = Judge {
 };
 
 fn money_is_conserved(run: &Run) -> Vec<Ruling> {
-    let (mut balances, mut destroyed) = (BTreeMap::new(), 0_u64);
+    let mut balances = BTreeMap::new();
+    let mut destroyed = 0_u64;
     for told in run.trace.story.iter() {
         let balance = balances.entry(told.node).or_insert(100_u64);
         match told.line.id {

@@ -23,7 +23,8 @@ fn judge(world: &mut dyn Sim) -> Experience {
         run_for(world, 130 * MS);
         matches!(shown(world), (number, true) if number != old)
     });
-    let (all, none) = (running.into(), NodeSet::default());
+    let all = running.into();
+    let none = NodeSet::default();
     let (served, unserved) = if is_served { (all, none) } else { (none, all) };
     Experience { served, unserved, was_finished }
 }

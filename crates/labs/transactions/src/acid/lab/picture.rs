@@ -51,7 +51,8 @@ fn hue(client: NodeId) -> u64 {
 }
 
 fn terminal_card(world: &World, node: NodeId) -> Card {
-    let (mut rows, mut status) = (Vec::new(), String::new());
+    let mut rows = Vec::new();
+    let mut status = String::new();
     let mut tone = Tone::Follow;
     if let Some(Acid::Terminal(terminal)) = world.node(node).state {
         let shown = LINES - usize::from(terminal.sent.is_some());

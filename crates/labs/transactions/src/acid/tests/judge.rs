@@ -44,7 +44,8 @@ fn is_write(operation: &Operation) -> bool {
 
 /// Groups the clients' statements into transactions.
 fn transactions(run: &Run) -> Vec<Vec<&Operation>> {
-    let (mut ended, mut open) = (Vec::new(), BTreeMap::<_, Vec<_>>::new());
+    let mut ended = Vec::new();
+    let mut open = BTreeMap::<_, Vec<_>>::new();
     for operation in run.world.client_operations().iter() {
         if operation.f == "begin" {
             ended.extend(open.remove(&operation.client));

@@ -59,7 +59,8 @@ type Step = (Micros, fn(NodeId) -> Input, usize);
 /// Builds a script that starts a transfer between the first two banks at 100 ms, followed by the steps in
 /// `then`.
 fn transfer_and(participants: &Participants, then: &[Step]) -> Vec<(Micros, Input)> {
-    let (coordinators, banks) = (participants.with("coordinator"), participants.with("participant"));
+    let coordinators = participants.with("coordinator");
+    let banks = participants.with("participant");
     let who: Vec<NodeId> = coordinators.iter().take(1).chain(banks.iter()).copied().collect();
     let begin = run_command(
         who[0],

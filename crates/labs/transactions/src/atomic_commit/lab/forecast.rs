@@ -161,7 +161,8 @@ pub fn doomed(world: &World) -> Option<Tx> {
     let times_out = |tx: &Tx| {
         let timer = world.countdown(tx.coordinator, Timer::Votes(*tx));
         timer.filter(|timer| timer.due <= changed + timer.whole).is_some_and(|timer| {
-            let (mut future, until) = (world.future(), timer.due.saturating_sub(1).max(world.now));
+            let mut future = world.future();
+            let until = timer.due.saturating_sub(1).max(world.now);
             while until > world.now
                 && future.run(When::after_all_events_at(until), None) == RunOutcome::Violated
             {}
@@ -198,7 +199,8 @@ fn try_transfer(world: &World, coordinator: NodeId) -> Option<NodeSet> {
     if payees.is_empty() || !has_majority(world, coordinator) {
         return None;
     }
-    let (request, mut future) = (transfer(world, coordinator, payer, &payees, 1), world.future());
+    let request = transfer(world, coordinator, payer, &payees, 1);
+    let mut future = world.future();
     let commits = |_| {
         let first = future.client_operations().len();
         future.apply_input(&request, None).expect("a lab accepts its own requests");

@@ -38,7 +38,8 @@ fn best_coordinator(world: &World) -> Option<NodeId> {
 /// Returns the payer and the payee. Every pair of banks has its turn, and the richer bank pays so that no account
 /// runs dry.
 fn next_pair(world: &World) -> [NodeId; 2] {
-    let (turn, count) = (world.commands_given, world.config.participants);
+    let turn = world.commands_given;
+    let count = world.config.participants;
     let places = [turn, turn + 1 + turn / count % (count - 1)];
     let mut pair = places.map(|place| NodeId((world.config.coordinators + place % count) as u16));
     if world.node(pair[0]).disk.balance < world.node(pair[1]).disk.balance {

@@ -15,7 +15,8 @@ type World<'a> = PictureContext<'a, Commit>;
 const WIDTH: u16 = 204;
 
 pub fn title(node: &NodeContext<Commit>) -> String {
-    let (place, coordinators) = (u64::from(node.me.0), node.config.coordinators);
+    let place = u64::from(node.me.0);
+    let coordinators = node.config.coordinators;
     match node.kind {
         Kind::Coordinator if coordinators == 1 => t!("Coordinator").to_owned(),
         Kind::Coordinator => t!("Coordinator {number}", number = place + 1),

@@ -73,7 +73,8 @@ fn unreliability(world: &World) -> Option<&'static str> {
 }
 
 fn available(world: &World, coordinator: NodeId) -> Status {
-    let (config, among): (_, NodeSet) = (world.config, working_coordinators(world).collect());
+    let config: _ = world.config;
+    let among: NodeSet = working_coordinators(world).collect();
     let reached = among.iter().filter(|other| reaches(world, coordinator, *other)).count() as u64;
     let spare = reached.saturating_sub(majority(config.coordinators));
     let (crashes, risk) = if config.replicated && !world.network.cuts.is_empty() {
@@ -110,7 +111,8 @@ fn available(world: &World, coordinator: NodeId) -> Status {
 }
 
 fn in_doubt(world: &World, forecast: &Forecast) -> Status {
-    let (count, banks) = (forecast.stuck.len() as u64, names(world, forecast.stuck.iter()));
+    let count = forecast.stuck.len() as u64;
+    let banks = names(world, forecast.stuck.iter());
     let parts: Option<Vec<_>> = forecast.stuck.iter().map(|bank| doubt(world, bank)).collect();
     let detail = if let Some(reason) = three_phase::why_stuck(world, forecast) {
         reason
@@ -147,7 +149,8 @@ fn out_of_service(world: &World, forecast: &Forecast) -> Status {
     let Some(coordinator) = best_placed(world) else { return without_coordinator(world, forecast) };
     let missing: NodeSet = banks(world).filter(|bank| !reaches(world, coordinator, *bank)).collect();
     let is_broke = banks(world).all(|bank| world.node(bank).disk.balance <= 0);
-    let (coordinator, banks) = (world.title(coordinator), names(world, missing.iter()));
+    let coordinator = world.title(coordinator);
+    let banks = names(world, missing.iter());
     let state = if forecast.groups.is_empty() { Blocked } else { Partial };
     let detail = if is_broke {
         t!("Every account is empty, so the paying bank votes No.").to_owned()
@@ -179,7 +182,8 @@ fn out_of_service(world: &World, forecast: &Forecast) -> Status {
         } else if locked.is_empty() || !world.config.wait_in_doubt {
             t!("A commit needs every vote.").to_owned()
         } else {
-            let (count, banks) = (locked.len() as u64, names(world, locked));
+            let count = locked.len() as u64;
+            let banks = names(world, locked);
             tn!(
                 count,
                 "{banks} stays locked until it learns the decision.",
@@ -198,7 +202,8 @@ fn out_of_service(world: &World, forecast: &Forecast) -> Status {
 
 fn without_coordinator(world: &World, forecast: &Forecast) -> Status {
     if working_coordinators(world).next().is_some() {
-        let (all, needed) = (world.config.coordinators, majority(world.config.coordinators));
+        let all = world.config.coordinators;
+        let needed = majority(world.config.coordinators);
         let detail = t!(
             "At least {needed} of the {all} coordinators must be working and connected to each other.",
             needed,
@@ -243,7 +248,8 @@ fn side_note(world: &World, forecast: &Forecast, nodes: NodeSet) -> SideNote {
 
 fn evidence(world: &World, forecast: &Forecast) -> String {
     if let Some((bank, part)) = forecast.stuck.iter().find_map(|bank| Some((bank, doubt(world, bank)?))) {
-        let (bank, tx) = (world.title(bank), part.tx);
+        let bank = world.title(bank);
+        let tx = part.tx;
         return t!("{bank} voted Yes on {tx} and can't get the decision from any node it asks.", bank, tx);
     }
     best_placed(world).map_or_else(

@@ -107,7 +107,8 @@ fn view_coordinator(coordinator: &Coordinator, out: &mut NodeView) {
 
 /// Describes a transaction's phase, such as `T1: asking for the decision`.
 fn phase(run: &ActiveTransaction) -> String {
-    let (tx, all) = (run.tx, run.transfer.participants().count());
+    let tx = run.tx;
+    let all = run.transfer.participants().count();
     let full = |those: Tally| (vote_dots(those.count(), all), those.count());
     match run.phase {
         Phase::Voting { yes } => {
@@ -119,7 +120,8 @@ fn phase(run: &ActiveTransaction) -> String {
             t!("{tx}: {places} {count} of {all} committable", tx, places, count, all)
         }
         Phase::Leading(ballot) => {
-            let (number, phase) = (ballot.number, if ballot.is_in_phase_2() { 2 } else { 1 });
+            let number = ballot.number;
+            let phase = if ballot.is_in_phase_2() { 2 } else { 1 };
             t!("{tx}: ballot {number}, phase {phase}", tx, number, phase)
         }
         Phase::Asking { .. } => t!("{tx}: asking for the decision", tx),

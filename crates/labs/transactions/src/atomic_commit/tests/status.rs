@@ -23,7 +23,8 @@ fn try_every_transfer(world: &mut dyn Sim) -> Experience {
         |kind| nodes.iter().filter(move |it| it.kind == kind && it.health == Health::Up).map(|it| it.id);
     let pairs = running("participant").flat_map(|from| running("participant").map(move |to| (from, to)));
     let commits = |coordinator, (from, to): (NodeId, NodeId)| {
-        let (mut copy, names) = (world.fork(), world.node_names());
+        let mut copy = world.fork();
+        let names = world.node_names();
         let args = [("from", &*names[from.index()]), ("to", &*names[to.index()]), ("amount", "3")];
         apply(&mut *copy, &run_command(coordinator, "transfer", &args));
         run_for(&mut *copy, 10_000 * MS);

@@ -22,7 +22,9 @@ fn run(config: &Config, commands: &[Input], seed: u64) -> (World<Node>, Micros, 
     for command in commands {
         world.apply_input(command, Some(&mut trace)).expect("a client accepts every valid command");
     }
-    let (mut total, mut before, mut open) = (0, 0, commands.len());
+    let mut total = 0;
+    let mut before = 0;
+    let mut open = commands.len();
     while let Some(now) = advance(&mut world, 60_000 * MS, Some(&mut trace)) {
         total += (now - before) * open as u64;
         before = now;

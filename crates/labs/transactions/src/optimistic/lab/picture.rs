@@ -20,7 +20,8 @@ const LINES: usize = 4;
 
 pub fn picture(world: &World) -> Picture {
     let clients: Vec<NodeId> = world.ids().filter(|node| *node > ORACLE).collect();
-    let (is_crowded, issued) = (clients.len() > 2, stamp(world.node(ORACLE).disk.issued));
+    let is_crowded = clients.len() > 2;
+    let issued = stamp(world.node(ORACLE).disk.issued);
     let oracle = Card { icon: Icon::Clock, ..world.card(ORACLE) };
     let oracle = if is_crowded {
         Card { status: issued, width: 200, ..oracle }
@@ -82,7 +83,8 @@ pub fn columns(me: NodeId, row: &crate::optimistic::Row) -> [Column; 3] {
 }
 
 fn table(me: NodeId, row: &crate::optimistic::Row) -> Table {
-    let ([data, lock, write], locked) = (columns(me, row), row.held().map(|lock| lock.start));
+    let locked = row.held().map(|lock| lock.start);
+    let [data, lock, write] = columns(me, row);
     // More than one could push the balance out of the table.
     let rollback = row.rollbacks().max();
     let mut times: Vec<Timestamp> = data.iter().chain(&write).map(|(at, _)| *at).chain(rollback).collect();

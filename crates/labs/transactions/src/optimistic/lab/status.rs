@@ -23,7 +23,8 @@ struct StrandedLock {
 }
 
 pub fn status(world: &World) -> Status {
-    let (mut outlook, stranded) = (outlook_of(world), stranded_lock(world));
+    let mut outlook = outlook_of(world);
+    let stranded = stranded_lock(world);
     let can_clean_up = world.config.clean_up && world.config.respect_locks;
     let mut status = match stranded {
         Some(lock) if !can_clean_up && !outlook.served.is_empty() => {

@@ -106,7 +106,8 @@ fn orders_card(world: &World, saga: Option<Saga>) -> Card {
 }
 
 fn progress(world: &World, orders: &Disk, saga: Saga) -> Part {
-    let (is_over, is_aborted) = (orders.is_over(saga), orders.is_aborted(saga));
+    let is_over = orders.is_over(saga);
+    let is_aborted = orders.is_aborted(saga);
     if !is_over && world.node(ORDER_SERVICE).state.is_none() {
         return Part::Value(t!("unfinished").to_owned(), None);
     }

@@ -98,7 +98,8 @@ fn haste() -> &'static str {
 /// Describes a broken hop, together with the others from the same sender.
 fn severed(world: &World, hop: (NodeId, NodeId)) -> String {
     let broken = hops(world).into_iter().filter(|(from, to)| *from == hop.0 && !delivers(world, *from, *to));
-    let (from, receivers): (_, NodeSet) = (world.title(hop.0), broken.map(|(_, to)| to).collect());
+    let from: _ = world.title(hop.0);
+    let receivers: NodeSet = broken.map(|(_, to)| to).collect();
     if receivers.len() == Step::ALL.len() {
         t!("{from} can't reach any service.", from)
     } else {
@@ -169,7 +170,8 @@ fn unserved(world: &World, now: &Outlook) -> Status {
     if world.running(Kind::Customer).next().is_none() {
         return Status::new(Blocked, t!("No customer can place an order."), outages(world, world.ids()));
     }
-    let (count, customers) = (now.unserved.len() as u64, names(world, now.unserved.iter()));
+    let count = now.unserved.len() as u64;
+    let customers = names(world, now.unserved.iter());
     let cause = if world.config.lamps == 0 {
         t!("The shop is out of stock.").to_owned()
     } else if !can_trade(world) {

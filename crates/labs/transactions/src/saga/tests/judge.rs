@@ -17,11 +17,13 @@ pub const JUDGE: Judge = Judge {
 
 fn customers_pay_for_what_they_get(run: &Run) -> Vec<Ruling> {
     let cast = Participants::of(&*run.world);
-    let (services, customers) = (cast.with("service"), cast.with("customer"));
+    let services = cast.with("service");
+    let customers = cast.with("customer");
     let judge = |buyers: &[NodeId], booked: i64| {
         let orders = || run.world.client_operations().iter().filter(|order| buyers.contains(&order.client));
         let count = |outcome| orders().filter(|order| has_succeeded(order) == outcome).count() as i64;
-        let (confirmed, unknown) = (count(Some(true)), count(None));
+        let confirmed = count(Some(true));
+        let unknown = count(None);
         let properties: &[&str] = if booked < confirmed {
             &["Nothing Half Done"]
         } else {

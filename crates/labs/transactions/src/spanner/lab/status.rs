@@ -81,7 +81,8 @@ fn stuck_holder(world: &World) -> Option<NodeId> {
 fn will_deadlock(world: &World) -> bool {
     let open =
         |world: &World| CLIENTS.map(|client| open_transaction(world, client).map(|open| open.txn.born));
-    let (now, horizon) = (open(world), 7 * RESEND + usual_duration(world));
+    let now = open(world);
+    let horizon = 7 * RESEND + usual_duration(world);
     if world.config.wound_wait || now.contains(&None) || !CLIENTS.iter().all(|it| reaches_shards(world, *it))
     {
         return false;

@@ -75,7 +75,8 @@ fn clocks(world: &World) -> IntervalChart {
     let axis = Axis { middle: 0, reach };
     let bars =
         readings.into_iter().filter(|(node, _)| world.node(*node).state.is_some()).map(|(node, now)| {
-            let (shard, epsilon) = (world.title(node), ms(now.epsilon()));
+            let shard = world.title(node);
+            let epsilon = ms(now.epsilon());
             if can_poll(world, node) || !world.config.uncertainty || world.config.drift_bound == 0 {
                 axis.reading(now, format!("{shard}: ε = {epsilon} ms"), Tone::Follow)
             } else {
@@ -95,7 +96,8 @@ fn clocks(world: &World) -> IntervalChart {
 
 /// Shows the coordinator's interval sliding past s, and then the interval of the next reader.
 fn commit_wait(world: &World, ObservedWait { shard, wait, span, reader }: ObservedWait) -> IntervalChart {
-    let (s, timestamp) = (wait.s, ms(wait.s));
+    let s = wait.s;
+    let timestamp = ms(wait.s);
     // The scale stays the same when ε shrinks, so that a short wait looks short.
     let axis = Axis { middle: s, reach: (s - wait.first.earliest).max(2 * world.config.epsilon as i64) };
     let shade = |from, to, caption| IntervalBar {
@@ -104,7 +106,8 @@ fn commit_wait(world: &World, ObservedWait { shard, wait, span, reader }: Observ
         ends: None,
         tone: Tone::Lead,
     };
-    let (shard, mark) = (world.title(shard), t!("commit timestamp s = {timestamp}", timestamp));
+    let shard = world.title(shard);
+    let mark = t!("commit timestamp s = {timestamp}", timestamp);
     if world.config.commit_wait && !wait.is_over {
         // During the wait, only what remains of it matters.
         let now = wait.last;

@@ -40,7 +40,8 @@ impl Trial for DoubleSpending {
     };
 
     fn run(&self, seed: u64) -> Vec<Sample> {
-        let (share, confirmations) = (self.share, self.confirmations);
+        let share = self.share;
+        let confirmations = self.confirmations;
         let config = Config { miners: 2, share, confirmations, rate: 16, ..Config::default() };
         let network = NetworkConfig { delay_min: 0, delay_max: 0, ..NetworkConfig::default() };
         let mut world = World::<Node>::new(config, network, seed).without_monitors();

@@ -63,8 +63,11 @@ impl Trial for Demers {
     };
 
     fn run(&self, seed: u64) -> Vec<Sample> {
-        let (nodes, mode, feedback, counter, k) =
-            (self.nodes, self.mode, self.feedback, self.counter, self.k);
+        let nodes = self.nodes;
+        let mode = self.mode;
+        let feedback = self.feedback;
+        let counter = self.counter;
+        let k = self.k;
         let config = Config {
             nodes,
             spread: Spread::RumourMongering,

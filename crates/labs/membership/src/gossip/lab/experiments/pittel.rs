@@ -43,7 +43,9 @@ impl Trial for Pittel {
     };
 
     fn run(&self, seed: u64) -> Vec<Sample> {
-        let (nodes, mode, fanout) = (self.nodes, self.mode, self.fanout);
+        let nodes = self.nodes;
+        let mode = self.mode;
+        let fanout = self.fanout;
         let config =
             Config { nodes, spread: Spread::AntiEntropy, mode, fanout, period: PERIOD, ..Config::default() };
         let mut world = world(config, seed);

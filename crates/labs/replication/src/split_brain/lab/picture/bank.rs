@@ -52,7 +52,8 @@ pub fn rejected_token(world: &World, worker: NodeId) -> Option<u64> {
 }
 
 fn rejection(world: &World, entry: &Entry) -> Option<String> {
-    let (worker, token) = (world.title(entry.right.holder), entry.right.token);
+    let worker = world.title(entry.right.holder);
+    let token = entry.right.token;
     Some(match entry.verdict {
         Verdict::Done => return None,
         Verdict::Rejected(newest) if newest.token == token => {

@@ -99,7 +99,8 @@ fn lock(database: &Database, row: acid::Row) -> Option<Cell> {
 /// Shows the newest log records. A crash takes those that haven't been forced to disk.
 pub fn log_card(world: &World) -> Card {
     let node = world.node(DATABASE);
-    let (disk, is_up) = (node.disk, node.state.is_some());
+    let disk = node.disk;
+    let is_up = node.state.is_some();
     let forced = disk.log.forced();
     let end = if is_up { disk.log.len() } else { forced };
     let first = end.saturating_sub(RECORDS);

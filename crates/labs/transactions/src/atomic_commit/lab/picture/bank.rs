@@ -8,7 +8,8 @@ use netsplit_sim::{Card, Icon, NodeId, Note, Part, Row, STOPWATCH, Tone};
 use netsplit_text::t;
 
 pub fn card(world: &World, node: NodeId) -> Card {
-    let (disk, card) = (world.node(node).disk, world.card(node));
+    let disk = world.node(node).disk;
+    let card = world.card(node);
     let bank = match world.node(node).state {
         Some(Commit::Participant(bank)) => Some(bank),
         _ => None,
@@ -54,7 +55,8 @@ pub fn card(world: &World, node: NodeId) -> Card {
 
 /// Says what a bank does, or has done, about a transaction that three-phase commit couldn't finish as usual.
 fn termination(world: &World, bank: NodeId, voted: Option<&Participation>) -> Option<Note> {
-    let (config, me) = (world.config, world.node(bank));
+    let config = world.config;
+    let me = world.node(bank);
     if !config.is_three_phase() || me.state.is_none() {
         return None;
     }
@@ -90,7 +92,8 @@ fn status(part: &Participation, role: &str, config: &Config) -> String {
 
 /// Says where a bank stands after its Yes vote in two-phase commit, and for how long it has held the lock.
 fn waiting(part: &Participation) -> Note {
-    let (time, tx) = (STOPWATCH, part.tx);
+    let time = STOPWATCH;
+    let tx = part.tx;
     match part.rounds {
         _ if !part.locked => Note::toned(t!("Voted Yes, but holds no lock."), Tone::Bad),
         0 => Note::new(t!("Locked for {time}. Voted Yes on {tx}.", time, tx)),

@@ -10,7 +10,8 @@ use netsplit_text::t;
 
 /// Returns a coordinator's card, all of which is about one transaction.
 pub fn card(world: &World, node: NodeId) -> Card {
-    let (me, config) = (world.node(node), world.config);
+    let me = world.node(node);
+    let config = world.config;
     let unfinished = match me.state {
         Some(Commit::Coordinator(coordinator)) => &coordinator.active[..],
         _ => &[],
@@ -87,7 +88,8 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     let config = world.config;
     let banks = tx.and_then(|tx| world.monitors.transfer(tx)).map(|transfer| transfer.participants());
     let voters = banks.map_or(config.participants, Tally::count);
-    let (all, none) = (banks.unwrap_or_default(), Replies::default());
+    let all = banks.unwrap_or_default();
+    let none = Replies::default();
     let mut replies = match (tx.and_then(|tx| world.monitors.replies(node, tx)), active.map(|run| &run.phase))
     {
         (Some(replies), _) => replies,

@@ -24,7 +24,8 @@ pub fn risk(config: &Config) -> Option<&'static str> {
 pub fn disagreement(world: &World, forecast: &Forecast) -> Option<Status> {
     let (tx, [committer, aborter]) = forecast.disagreement.filter(|_| has_elections(world.config))?;
     let has_committed = world.node(committer).disk.decision(tx) == Some(Decision::Commit);
-    let (committer, aborter) = (world.title(committer), world.title(aborter));
+    let committer = world.title(committer);
+    let aborter = world.title(aborter);
     let detail = if has_committed {
         t!("{committer} has committed {tx}, but {aborter} aborts it.", committer, tx, aborter)
     } else {
@@ -63,7 +64,8 @@ pub fn why_divided(world: &World, forecast: &Forecast) -> Option<String> {
 
 /// Says why the termination protocol can't free the banks that are stuck.
 pub fn why_stuck(world: &World, forecast: &Forecast) -> Option<String> {
-    let (count, banks) = (forecast.stuck.len() as u64, names(world, forecast.stuck.iter()));
+    let count = forecast.stuck.len() as u64;
+    let banks = names(world, forecast.stuck.iter());
     let has_crashed = |bank| doubt(world, bank).is_some_and(|part| !part.operational);
     if !has_elections(world.config) {
         None
