@@ -289,6 +289,30 @@ fn comments_contain_no_long_quotations() {
     report(&complaints);
 }
 
+#[test]
+fn no_let_binds_a_tuple_only_to_save_a_line() {
+    let mut complaints = Vec::new();
+    for source in sources_in(WITH_COMMENTS) {
+        for number in source.packed_lets().into_iter().filter(|number| !source.excused(*number)) {
+            complaints.push(format!("{}:{number}: give each value its own `let`", source.path));
+        }
+    }
+    report(&complaints);
+}
+
+#[test]
+fn packed_lets_are_told_from_useful_tuples() {
+    let found = |statement: &str| Source::new("src/main.rs", format!("\nlet {statement}")).packed_lets();
+    for packed in ["(a, b) = (x, y);", "(a, b): (u8, char) =\n    (f(\")\"), ')');"] {
+        assert_eq!(found(packed), [2], "{packed}");
+    }
+    for useful in
+        ["(a, b) = pair;", "(a, b) = (0..9).partition(f);", "(Some(a), 1) = (x, y) else { return };"]
+    {
+        assert!(found(useful).is_empty(), "{useful}");
+    }
+}
+
 /// These crates have `test = false`, so a test inside them would never run.
 #[test]
 fn crates_without_a_test_target_contain_no_tests() {

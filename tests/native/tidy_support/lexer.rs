@@ -112,3 +112,31 @@ pub fn first_segments(rest: &str) -> Vec<String> {
 fn name(text: &str) -> String {
     text.chars().take_while(|letter| letter.is_alphanumeric() || *letter == '_').collect()
 }
+
+/// Returns the line of each statement of the form `let (a, b) = (x, y);`, in code without comments.
+pub fn packed_lets(code: &str) -> Vec<usize> {
+    let statements = code.match_indices("let (").filter(|(at, _)| is_packed(&code[at + "let ".len()..]));
+    statements.map(|(at, _)| code[..at].matches('\n').count() + 1).collect()
+}
+
+/// Returns whether the text after a `let` takes apart a tuple that it has only just built. A pattern that can
+/// fail doesn't count, because `else` or a block follows it instead of a semicolon.
+fn is_packed(statement: &str) -> bool {
+    let Some((_, value)) = after_parentheses(statement).and_then(|rest| rest.split_once('=')) else {
+        return false;
+    };
+    after_parentheses(value.trim_start()).is_some_and(|rest| rest.starts_with(';'))
+}
+
+/// Returns the text after the parentheses that `text` starts with.
+fn after_parentheses(text: &str) -> Option<&str> {
+    let mut rest = text.strip_prefix('(')?;
+    let mut depth = 1;
+    while depth > 0 {
+        let first = rest.chars().next()?;
+        let length = if rest.starts_with("'('") || rest.starts_with("')'") { 3 } else { token(rest, first).0 };
+        depth += i32::from(first == '(') - i32::from(first == ')');
+        rest = &rest[length..];
+    }
+    Some(rest)
+}

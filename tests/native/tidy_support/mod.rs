@@ -157,6 +157,11 @@ impl Source {
         lexer::comments(&self.text)
     }
 
+    /// Returns the line of each `let` that binds a tuple only to save a line.
+    pub fn packed_lets(&self) -> Vec<usize> {
+        lexer::packed_lets(&self.code)
+    }
+
     /// Returns whether line `number` or the line above it has a `tidy-ok: ` marker.
     pub fn excused(&self, number: usize) -> bool {
         self.text
