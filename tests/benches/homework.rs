@@ -1,4 +1,4 @@
-//! Benchmarks marking: `cargo bench --bench homework`. The target is to mark 200 hand-ins in under a minute.
+//! Benchmarks marking: `cargo bench --bench homework`.
 //!
 //! To time the page or the command line on the same hand-ins, set `HAND_INS` to a folder to save them in.
 

@@ -1,5 +1,4 @@
-//! Benchmarks the history checkers: `cargo bench --bench judge`. The target is to check a history of 10,000
-//! operations over 10 keys in under a second.
+//! Benchmarks the history checkers: `cargo bench --bench judge`.
 
 #[path = "../native/random_histories/mod.rs"]
 mod random_histories;

@@ -1,4 +1,4 @@
-//! Benchmarks *Why?* on a minute of Raft with ten actions: `cargo bench --bench why`. The target is 300 ms.
+//! Benchmarks *Why?* on a minute of Raft with ten actions: `cargo bench --bench why`.
 
 use criterion::{Criterion, criterion_group, criterion_main};
 use netsplit_catalogue::labs::find_lab;

@@ -3,8 +3,7 @@ import { assert, hostTest, pageTest } from "./support/lib.mjs";
 import { eventually } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
-// In KiB, compressed with gzip. Each limit is a little above the size in docs/benchmarks.md, so that it catches a mistake but not ordinary
-// growth. Raising one needs a reason there.
+// In KiB, compressed with gzip. A limit can go down but never up: load the new part on demand, or take something else away.
 const LIMITS = { firstPage: 545, raft: 545, otherLabs: 612, embed: 540 };
 
 // Runs in the page, and notes when the first node appears, even inside an embed's shadow tree.
