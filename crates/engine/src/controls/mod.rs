@@ -367,7 +367,8 @@ impl Playback {
     /// Updates the player handles used by the throttled panels.
     fn update_throttled(&mut self) {
         self.throttled.clone_from(&self.current_players);
-        self.throttled_at = self.player().current_instant().at;
+        let now = self.player().current_instant().at;
+        self.throttled_at = now;
         self.throttled_age = 0.0;
     }
 
