@@ -5,33 +5,52 @@
 //! anticipate upcoming events. When the user acts, everything beyond the *edge* (the latest instant ever
 //! shown) is discarded.
 
+#[path = "timeline/branch.rs"]
 mod branch;
+#[path = "queries/causes.rs"]
 mod causes;
 mod compound;
+#[path = "pace/cues.rs"]
 mod cues;
 mod describe;
 mod edits;
+#[path = "queries/goal.rs"]
 mod goal;
+#[path = "pace/hurry.rs"]
 mod hurry;
+#[path = "timeline/injected.rs"]
 mod injected;
+#[path = "pace/key_moment.rs"]
 mod key_moment;
+#[path = "queries/marks.rs"]
 mod marks;
+#[path = "timeline/memory.rs"]
 mod memory;
 mod navigate;
 pub mod network_links;
+#[path = "narrator/outage.rs"]
 mod outage;
+#[path = "pace/speed.rs"]
 mod pace;
 mod pair;
 mod pictures;
+#[path = "queries/pseudocode.rs"]
 mod pseudocode;
+#[path = "timeline/retention.rs"]
 mod retention;
+#[path = "narrator/sentence.rs"]
 mod sentence;
 mod share;
 mod slices;
+#[path = "queries/stats.rs"]
 mod stats;
+#[path = "narrator/status.rs"]
 mod status;
+#[path = "narrator/sampling.rs"]
 mod status_log;
+#[path = "pace/wait.rs"]
 mod wait;
+#[path = "timeline/work.rs"]
 mod work;
 
 pub use branch::{Branch, Setup};
