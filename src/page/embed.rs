@@ -10,7 +10,7 @@ use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{labs, languages};
 use netsplit_engine::controls::host_events::EmbedHostEvent;
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, queries};
 use netsplit_lessons::embed_command::interpret_embed_command;
 use netsplit_playground::Program;
 use netsplit_sim::{Label, parse_fixed_point};
@@ -161,7 +161,7 @@ impl Engine {
 
     /// Returns the URL that opens the current moment on a standalone page.
     pub fn link(&self) -> String {
-        let address = self.look(|player| route::address(&player.to_scenario()));
+        let address = self.look(|player| route::address(&queries::to_scenario(&player.timeline)));
         platform::full_address(self.lesson.as_ref().unwrap_or(&address))
     }
 
@@ -229,9 +229,9 @@ fn state(player: &Player) -> Object {
         // The seed is a string because it can exceed the precision of a JavaScript number.
         ("seed", player.current_branch().setup.seed.to_string().into()),
         ("time", ms(player.current_instant().at)),
-        ("end", ms(player.recording_end().at)),
+        ("end", ms(player.timeline.recording_end().at)),
         ("events", (player.current_instant().events as f64).into()),
-        ("running", player.is_playing().into()),
+        ("running", player.pace.is_playing().into()),
     ])
 }
 

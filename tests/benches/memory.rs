@@ -27,7 +27,7 @@ fn busy(lab: &Lab) -> Settings {
 fn weigh(lab: &'static Lab, settings: Settings, minutes: &[u64]) -> (Vec<String>, u64) {
     let region = Region::new(HEAP);
     let mut player = Player::new(Setup::new(lab, settings, 1)).expect("a parameter's own values can be");
-    player.start_work();
+    player.timeline.start_work();
     let weighed = minutes.iter().map(|minute| {
         while player.current_instant().at < minute * 60 * SECOND {
             player.seek_time(player.current_instant().at + SECOND);

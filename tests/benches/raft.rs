@@ -94,7 +94,7 @@ fn seek(c: &mut Criterion) {
         let setup = Setup::new(labs::all()[0], settings, 1);
         let mut player = Player::new(setup).expect("valid settings");
         player.seek(When { at: Micros::MAX / 2, events: 1_000_000 });
-        let end = player.recording_end().at;
+        let end = player.timeline.recording_end().at;
         let mut place = 0;
         group.bench_function(name, |b| {
             b.iter(|| {

@@ -90,7 +90,7 @@ fn play(c: &mut Criterion) {
             let lab = labs::find("gossip").expect("the lab is in the catalogue");
             let mut player = Player::new(Setup::new(lab, settings(*nodes), 1)).expect("the settings fit");
             player.seek_time(150_000);
-            player.set_playing(true);
+            player.pace.set_playing(true);
             b.iter(|| player.advance_by_real_seconds(1.0 / 60.0));
         });
     }

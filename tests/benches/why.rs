@@ -11,7 +11,7 @@ use netsplit_sim::{MS, NodeId};
 /// Three crashes among seven harmless actions. They come early and never end, so the replays are long and many.
 fn blocked_run() -> Player {
     let mut player = Player::new(Setup::new(find_lab("raft").unwrap(), Vec::new(), 42)).unwrap();
-    player.start_work();
+    player.timeline.start_work();
     for number in 0..10_u16 {
         player.seek_time(u64::from(number + 1) * 2_000 * MS);
         let node = NodeId(number % 5);
@@ -23,7 +23,7 @@ fn blocked_run() -> Player {
 
 fn benches(c: &mut Criterion) {
     let player = blocked_run();
-    let sentence = Question::Sentence(player.story_line_count_at_playhead() - 1);
+    let sentence = Question::Sentence(player.timeline.story_line_count_at_playhead() - 1);
     let mut group = c.benchmark_group("why");
     group.sample_size(10);
     group.bench_function("the status", |b| {

@@ -3,7 +3,7 @@
 use netsplit_catalogue::labs::find;
 use netsplit_catalogue::{file, link, resolve, route};
 use netsplit_engine::lab::Lab;
-use netsplit_engine::player::{Player, StopReason};
+use netsplit_engine::player::{Player, StopReason, queries};
 use netsplit_engine::scenario::{Goal, Scenario, preset};
 use netsplit_engine::search::{Failure, SearchQuestion, Shrinker};
 use netsplit_kit::lab::{Aim, Challenge, GOAL_TIMEOUT};
@@ -28,7 +28,7 @@ pub fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)
     let scenario = preset::from_challenge(lab, challenge.id).expect("the challenge exists");
     let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
     assert_eq!(
-        player.goal_progress().map(|now| (now.actions, now.reached)),
+        queries::goal_progress(&player.timeline).map(|now| (now.actions, now.reached)),
         Some((0, None)),
         "{}",
         challenge.id
@@ -39,7 +39,7 @@ pub fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)
     }
     let end = actions.last().map_or(10_000 * MS, |(at, _)| at + GOAL_TIMEOUT);
     player.seek_time(end);
-    player.goal_progress()?.reached.map(|(_, actions)| actions)
+    queries::goal_progress(&player.timeline)?.reached.map(|(_, actions)| actions)
 }
 
 pub fn the_lab_has_challenges_sorted_by_par(lab: &'static Lab) {
@@ -114,15 +114,16 @@ fn playing_stops_where_the_goal_is_reached() {
             player.seek_time(at);
             player.act(&input).expect("a solution's actions are valid");
         }
-        player.set_playing(true);
+        player.pace.set_playing(true);
         let met = (0..10_000)
             .map(|_| player.advance_by_real_seconds(0.05))
             .find(|met| *met != StopReason::NotStopped);
         let wanted =
             if matches!(challenge.aim, Aim::Violate(_)) { StopReason::Violation } else { StopReason::Goal };
         assert_eq!(met, Some(wanted), "{}", challenge.id);
-        assert!(!player.is_playing());
-        let reached = player.goal_progress().and_then(|now| now.reached).expect("it is reached");
+        assert!(!player.pace.is_playing());
+        let reached =
+            queries::goal_progress(&player.timeline).and_then(|now| now.reached).expect("it is reached");
         assert_eq!(reached.0, player.current_instant(), "{}", challenge.id);
     }
 }
@@ -132,7 +133,7 @@ fn the_action_count_follows_undo_seeking_and_branches() {
     let challenge = raft().challenge("same-term").expect("the challenge exists");
     let scenario = preset::from_challenge(raft(), challenge.id).expect("the challenge exists");
     let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
-    let actions = |player: &Player| player.goal_progress().expect("it has a goal").actions;
+    let actions = |player: &Player| queries::goal_progress(&player.timeline).expect("it has a goal").actions;
     player.seek_time(500 * MS);
     player.act(&time_out(N2)).expect("it can be done");
     player.act(&time_out(N4)).expect("it can be done");
@@ -142,7 +143,7 @@ fn the_action_count_follows_undo_seeking_and_branches() {
     player.seek_time(400 * MS);
     assert_eq!(actions(&player), 0);
     player.act(&time_out(N5)).expect("it can be done");
-    assert_eq!((actions(&player), player.branches().len()), (1, 2));
+    assert_eq!((actions(&player), player.timeline.branches.all().len()), (1, 2));
     player.switch_branch(0);
     player.seek_time(600 * MS);
     assert_eq!(actions(&player), 1);
@@ -156,9 +157,9 @@ fn acting_before_the_given_inputs_are_done_drops_the_goal() {
     assert_eq!(player.current_instant().at, 100 * MS, "it begins when all that is given is done");
     player.seek_time(50 * MS);
     player.act(&time_out(N5)).expect("it can be done");
-    assert_eq!(player.goal_progress(), None);
+    assert_eq!(queries::goal_progress(&player.timeline), None);
     player.undo();
-    assert!(player.goal_progress().is_some());
+    assert!(queries::goal_progress(&player.timeline).is_some());
 }
 
 #[test]
@@ -171,12 +172,12 @@ fn a_goal_is_preserved_in_links_and_files() {
         player.act(&input).expect("a solution's actions are valid");
     }
     player.seek_time(1_000 * MS);
-    let shared = Scenario { caption: "<b>Mine</b>".to_owned(), ..player.to_scenario() };
+    let shared = Scenario { caption: "<b>Mine</b>".to_owned(), ..queries::to_scenario(&player.timeline) };
     let opened = link::decode(&link::encode(&shared)).expect("our own link");
     assert_eq!(opened, shared);
     let (theirs, faithful) = resolve::player(&opened).expect("it fits");
     assert!(faithful);
-    assert_eq!(theirs.goal_progress(), player.goal_progress());
+    assert_eq!(queries::goal_progress(&theirs.timeline), queries::goal_progress(&player.timeline));
     let text = file::write(&shared).expect("it fits its lab");
     assert!(text.contains("\"violate\": \"Leader Completeness\""), "{text}");
     assert_eq!(file::read(&text).expect("our own file").goal, shared.goal);

@@ -4,6 +4,7 @@ use crate::algorithm::algorithm_of;
 use crate::frames;
 use netsplit_catalogue::{labs, resolve, route};
 use netsplit_engine::lab::Lab;
+use netsplit_engine::player::queries;
 use netsplit_engine::scenario::Scenario;
 use netsplit_lab_folders::folder_of;
 use netsplit_lesson_format::{Chapter, Element, Inline, read_chapter};
@@ -78,7 +79,7 @@ pub fn three_questions_are_answered_by_their_runs(lab: &'static Lab) {
             "{}\nThe page says: {on_screen}",
             question.text
         );
-        links += &format!("{}\n", player.address());
+        links += &format!("{}\n", queries::address(&player.timeline));
     }
     let difference = golden_files::difference(folder_of(lab.about.id).answers(), &links);
     golden_files::assert_unchanged(&Vec::from_iter(difference));

@@ -47,11 +47,11 @@ fn default_runs_commit_or_elect_a_leader_within_ten_seconds() {
     for (id, milestone) in [("raft", "committed"), ("multi-paxos", "leader elected"), ("zab", "committed")] {
         let setup = Setup::new(lab(id), Vec::new(), preset::DEFAULT_SEED);
         let mut player = Player::new(setup).expect("a lab's own settings can be");
-        player.set_playing(true);
+        player.pace.set_playing(true);
         for _ in 0..100 {
             player.advance_by_real_seconds(0.1);
         }
-        let mut told = player.trace().story.iter().take(player.story_line_count_at_playhead());
+        let mut told = player.trace().story.iter().take(player.timeline.story_line_count_at_playhead());
         assert!(told.any(|told| told.line.has_id_or_milestone(milestone)), "{id}: not within ten seconds");
     }
 }

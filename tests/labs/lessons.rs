@@ -110,7 +110,7 @@ pub fn in_a_task_the_lesson_and_the_status_use_the_same_names(lab: &'static Lab)
         while !matches!(guide.state(), State::Tasked | State::Over | State::Stuck(_)) {
             guide.press(&mut player);
         }
-        let names = player.node_labels().into_iter().zip(player.node_titles());
+        let names = player.names().labels().into_iter().zip(player.node_titles());
         let others: Vec<_> = names
             .filter_map(|(label, title)| Some((label?, title)))
             .filter(|(label, title)| !label.trim_start_matches("the ").eq_ignore_ascii_case(title))
@@ -134,7 +134,9 @@ pub fn every_handout_has_all_steps_questions_and_answers_of_its_lesson(lab: &'st
         let questions =
             questions.filter(|one| matches!(one.what, netsplit_lesson_format::Action::Ask(_))).count();
         let mut player = netsplit_lessons::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
-        let sheets = handout::sheets(lesson, &mut player, |guide, player| (guide.step(), player.digest()));
+        let sheets = handout::sheets(lesson, &mut player, |guide, player| {
+            (guide.step(), player.timeline.playhead.digest())
+        });
         assert!(sheets.iter().map(|sheet| sheet.figure.0).eq(0..steps), "{id}");
         let asked: Vec<_> = sheets.iter().filter_map(|sheet| sheet.asked.as_ref()).collect();
         assert_eq!(asked.len(), questions, "{id}");
@@ -157,7 +159,9 @@ fn left<F>(sheet: &handout::Sheet<F>) -> &F {
 fn course(id: &str) -> (Vec<(usize, u64)>, Vec<bool>) {
     let lesson = lessons::find(id).expect("it was compiled");
     let mut player = netsplit_lessons::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
-    let sheets = handout::sheets(lesson, &mut player, |guide, player| (guide.step(), player.digest()));
+    let sheets = handout::sheets(lesson, &mut player, |guide, player| {
+        (guide.step(), player.timeline.playhead.digest())
+    });
     sheets.iter().map(|sheet| (*left(sheet), sheet.asked.is_some())).unzip()
 }
 
@@ -169,7 +173,7 @@ fn watch(guide: &mut Guide, player: &mut Player, place: &str) -> f64 {
     while matches!(guide.state(), State::Moving(_)) || guide.task_progress() == Some(TaskProgress::Showing) {
         let shown = guide.texts_shown();
         assert!(shown > 0, "{place} shows only its heading");
-        assert!(player.is_playing(), "{place} pauses on its way");
+        assert!(player.pace.is_playing(), "{place} pauses on its way");
         guide.fit_pace(player);
         player.advance_by_real_seconds(FRAME);
         guide.follow(player);

@@ -5,7 +5,7 @@ use netsplit_catalogue::resolve;
 use netsplit_engine::controls::Question;
 use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::lab::Lab;
-use netsplit_engine::player::{Cues, Player};
+use netsplit_engine::player::{Cues, Player, queries};
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_engine::why::explain;
 use netsplit_kit::script::{drift, kill};
@@ -16,8 +16,8 @@ use netsplit_test_support::effort::effort;
 /// Opens a scenario as the page does, with ongoing work after its script.
 fn open(scenario: &Scenario) -> Player {
     let (mut player, _) = resolve::player(scenario).expect("the scenario is the lab's own");
-    player.set_cues(Cues::Pace);
-    player.start_work();
+    player.pace.set_cues(Cues::Pace);
+    player.timeline.start_work();
     player
 }
 
@@ -87,10 +87,10 @@ pub fn the_status_agrees_with_what_goes_on_to_happen(lab: &'static Lab) {
 fn is_silence_explained(player: &mut Player) -> bool {
     let time = a_while(player);
     wait(player, time);
-    let lines = player.story_line_count_at_playhead();
+    let lines = player.timeline.story_line_count_at_playhead();
     let goes_on = (0..4).any(|_| {
         wait(player, time);
-        player.story_line_count_at_playhead() > lines
+        player.timeline.story_line_count_at_playhead() > lines
     });
     goes_on
         || player.status_report().is_some_and(|it| matches!(it.service.state, Finished | Blocked | Partial))
@@ -144,7 +144,7 @@ pub fn why_blames_the_fault_that_changed_the_status_and_no_harmless_action(lab: 
         Health::Crashed => Some(Input::Restart(node.id)),
         Health::Paused => Some(Input::Resume(node.id)),
     });
-    for repair in revivals.chain(start.inputs_that_heal()) {
+    for repair in revivals.chain(queries::inputs_that_heal(&start.timeline)) {
         start.act(&repair).expect("a repair is valid");
     }
     let time = a_while(&start);

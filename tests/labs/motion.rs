@@ -83,7 +83,7 @@ fn labels_move_calmly_through_an_election_and_three_writes() {
         player.act(&run_command(NodeId(client), "write", &[("key", "x"), ("value", "2")])).expect("a write");
     }
     // Labels fade only while a run plays.
-    player.set_playing(true);
+    player.pace.set_playing(true);
     for size in [SIZES[0], SIZES[2]] {
         let motion = measure(&mut player, size, (150 * MS, 300, 1_300));
         assert!(motion.jumps <= 10 && motion.pops <= 65, "{motion:?} on {size:?}");

@@ -126,12 +126,12 @@ fn thumbnail_differences(topic: &str, player: &Player) -> Vec<String> {
 /// has filled up.
 fn play_to_a_telling_instant(player: &mut Player, subject: &str) {
     const FRAMES_PER_SECOND: u32 = 30;
-    let first = player.story_line_count_at_playhead();
+    let first = player.timeline.story_line_count_at_playhead();
     for frame in 1..=10 * FRAMES_PER_SECOND {
         // A violation pauses playback, so resume it.
-        player.set_playing(true);
+        player.pace.set_playing(true);
         player.advance_by_real_seconds(1.0 / f64::from(FRAMES_PER_SECOND));
-        let count = player.story_line_count_at_playhead() - first;
+        let count = player.timeline.story_line_count_at_playhead() - first;
         let has_happened = player
             .trace()
             .story

@@ -4,7 +4,7 @@ use super::record::record;
 use netsplit_catalogue::{resolve, route};
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice, Playback};
 use netsplit_engine::lab::Lab;
-use netsplit_engine::player::{Player, SCENE_SECONDS, Setup, Side, SpeedMode, StopReason};
+use netsplit_engine::player::{Player, SCENE_SECONDS, Setup, Side, SpeedMode, StopReason, queries};
 use netsplit_engine::scenario::preset;
 use netsplit_kit::experiment::Plan;
 use netsplit_kit::lab::{Aim, Participants, Scene};
@@ -47,7 +47,7 @@ fn watch(player: &mut Player, until: Micros, happened: impl Fn(&Player) -> bool)
     let mut frames = 0;
     while !happened(player) && player.current_instant().at < until {
         // A violation pauses playback, so resume it.
-        player.set_playing(true);
+        player.pace.set_playing(true);
         player.advance_by_real_seconds(1.0 / 30.0);
         frames += 1;
     }
@@ -65,8 +65,9 @@ pub fn opened(lab: &Lab) -> Playback {
 pub fn the_lab_shows_a_non_routine_message_within_three_seconds(lab: &'static Lab) {
     let playback = opened(lab);
     let mut player = playback.player_mut();
-    let happens =
-        |player: &Player| player.messages_in_flight(0).iter().any(|(_, message)| !message.style.routine);
+    let happens = |player: &Player| {
+        player.timeline.messages_in_flight(0).iter().any(|(_, message)| !message.style.routine)
+    };
     let watched = watch(&mut player, 10_000 * MS, happens);
     assert!(watched <= ALIVE, "nothing happens for {watched:.1} s, until {}", player.current_instant());
 }
@@ -77,10 +78,13 @@ pub fn the_lab_opens_on_its_subject(lab: &'static Lab) {
     let subject = lab.about.opening.subject;
     let playback = opened(lab);
     let mut player = playback.player_mut();
-    let first = player.story_line_count_at_playhead();
+    let first = player.timeline.story_line_count_at_playhead();
     let told = |player: &Player| {
-        let mut lines =
-            player.trace().story.iter_from(first).take(player.story_line_count_at_playhead() - first);
+        let mut lines = player
+            .trace()
+            .story
+            .iter_from(first)
+            .take(player.timeline.story_line_count_at_playhead() - first);
         lines.any(|told| told.line.has_id_or_milestone(subject))
     };
     let watched = watch(&mut player, 60_000 * MS, told);
@@ -93,7 +97,7 @@ pub fn a_lab_does_not_pause_at_the_end_of_its_opening_scene(lab: &'static Lab) {
     let playback = opened(lab);
     let mut player = playback.player_mut();
     watch(&mut player, scene.until + MS, |player| {
-        assert_eq!(player.cue_here(), None, "{} pauses", lab.about.id);
+        assert_eq!(player.pace.cue_at_playhead(&player.timeline), None, "{} pauses", lab.about.id);
         false
     });
 }
@@ -102,11 +106,14 @@ pub fn a_lab_does_not_pause_at_the_end_of_its_opening_scene(lab: &'static Lab) {
 const POINT: f64 = 10.0;
 
 fn seconds_to_key_moment(player: &mut Player, scene: &Scene) -> f64 {
-    let first = player.story_line_count_at_playhead();
+    let first = player.timeline.story_line_count_at_playhead();
     let come = |player: &Player| match scene.point {
         Aim::Reach(name) => {
-            let told =
-                player.trace().story.iter_from(first).take(player.story_line_count_at_playhead() - first);
+            let told = player
+                .trace()
+                .story
+                .iter_from(first)
+                .take(player.timeline.story_line_count_at_playhead() - first);
             told.map(|told| &told.line).any(|line| line.has_id_or_milestone(name))
         }
         Aim::Violate(name) => {
@@ -128,7 +135,7 @@ pub fn every_scene_reaches_its_key_moment_within_ten_seconds(lab: &'static Lab) 
         let [unheld, held] = [false, true].map(|follows_reader| {
             let playback = resolve::playback(&scenario).expect("a scene can be opened");
             let mut player = playback.player_mut();
-            player.set_follows_reader(follows_reader);
+            player.pace.set_follows_reader(follows_reader);
             seconds_to_key_moment(&mut player, scene)
         });
         // The page can open a scene earlier, to show its fault. Holding the picture must not make it late.
@@ -218,7 +225,10 @@ pub fn every_challenge_pauses_for_the_reader_and_can_be_won_from_there(lab: &'st
             playback.advance_by_real_seconds(0.1, || 0.0);
             playback.refresh_after_change();
         }
-        assert!(playback.player().goal_progress().is_some_and(|now| now.reached.is_some()), "{name}");
+        assert!(
+            queries::goal_progress(&playback.player().timeline).is_some_and(|now| now.reached.is_some()),
+            "{name}"
+        );
     }
 }
 
@@ -227,7 +237,7 @@ pub fn undo_restores_the_previous_frame(lab: &'static Lab) {
     // Test at the start and at the first snapshot, where no events need to be replayed.
     for events in [0, 1_000] {
         player.seek_time(20_000 * MS);
-        player.seek(player.instant_after_event(events).unwrap_or_default());
+        player.seek(player.timeline.instant_after_event(events).unwrap_or_default());
         let before = player.world().frame();
         assert!(player.frame().nodes == before.nodes, "{} at {}", lab.about.id, player.current_instant());
         player.act(&Input::Crash(NodeId(0))).expect("it can be done");

@@ -7,7 +7,7 @@ use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{file, link, resolve};
 use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_engine::lab::{Lab, Settings};
-use netsplit_engine::player::{Player, Setup, Side, SpeedMode};
+use netsplit_engine::player::{Player, Setup, Side, SpeedMode, queries};
 use netsplit_engine::scenario::pair::{counterpart, from_start};
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_engine::search::SearchQuestion;
@@ -106,7 +106,7 @@ impl Viewer {
 
     fn here(&self) -> Seen {
         let player = self.playback.player();
-        (player.current_instant(), player.digest())
+        (player.current_instant(), player.timeline.playhead.digest())
     }
 
     fn lab(&self) -> &'static Lab {
@@ -121,15 +121,15 @@ impl Viewer {
     /// Performs an undoable action. Returns false if it was refused.
     fn change(&mut self, msg: Msg) -> bool {
         let player = self.playback.player();
-        let branch = player.current_branch_index();
-        let branches = player.branches().len();
+        let branch = player.timeline.branches.current_index();
+        let branches = player.timeline.branches.all().len();
         drop(player);
         let before = (branch, branches, self.here(), self.settings());
         self.ask(msg);
         if self.refused() {
             return false;
         }
-        let now = self.playback.player().current_branch_index();
+        let now = self.playback.player().timeline.branches.current_index();
         let (when, _) = before.2;
         if now == branch {
             self.seen[now].retain(|(seen, _)| *seen < when);
@@ -145,7 +145,7 @@ impl Viewer {
         match *step {
             Step::Play(time, slow) => {
                 for _ in 0..time {
-                    self.playback.player_mut().adapt_event_budget(if slow { 1e9 } else { 0.0 }, 0.01);
+                    self.playback.player_mut().pace.adapt_event_budget(if slow { 1e9 } else { 0.0 }, 0.01);
                     self.playback.set_playing(true);
                     self.playback.advance_by_real_seconds(0.01, || 0.0);
                 }
@@ -153,7 +153,7 @@ impl Viewer {
                 self.playback.refresh_after_change();
             }
             Step::Seek(part) => {
-                let edge = self.playback.player().recording_end().at;
+                let edge = self.playback.player().timeline.recording_end().at;
                 self.ask(Msg::SeekTime(edge * part / 1_000));
             }
             Step::Event(on) => {
@@ -162,7 +162,7 @@ impl Viewer {
             }
             Step::ToStart => self.ask(Msg::Seek(When::default())),
             Step::Return(number) => {
-                let seen = &self.seen[self.playback.player().current_branch_index()];
+                let seen = &self.seen[self.playback.player().timeline.branches.current_index()];
                 if let Some(seen) = pick(seen, number).copied() {
                     self.ask(Msg::Seek(seen.0));
                     prop_assert_eq!(self.here(), seen, "an instant that was shown is as it was");
@@ -189,7 +189,7 @@ impl Viewer {
             }
             Step::Undo => self.undo()?,
             Step::Switch(number) => {
-                let branch = number as usize % self.playback.player().branches().len();
+                let branch = number as usize % self.playback.player().timeline.branches.all().len();
                 self.ask(Msg::Branch(branch));
             }
             Step::NewRun => {
@@ -231,7 +231,7 @@ impl Viewer {
             preset::from_scene(lab, id).or_else(|_| preset::from_challenge(lab, id)).expect("it is there");
         // Sort first, because a file stores the settings in a different order.
         let sorted = |settings: &Settings| settings.iter().cloned().collect::<BTreeMap<_, _>>();
-        inputs(&scene) == inputs(&player.to_scenario())
+        inputs(&scene) == inputs(&queries::to_scenario(&player.timeline))
             && sorted(&scene.settings) == sorted(&player.current_branch().setup.settings)
     }
 
@@ -248,12 +248,15 @@ impl Viewer {
     }
 
     fn undo(&mut self) -> Outcome {
-        let undoable = self.playback.player().undo_description().is_some();
+        let undoable = self.playback.player().timeline.history.last_action().is_some();
         prop_assert_eq!(undoable, !self.before.is_empty());
         let Some((branch, branches, seen, settings)) = self.before.pop() else { return Ok(()) };
         self.ask(Msg::Undo);
         let player = self.playback.player();
-        prop_assert_eq!((player.current_branch_index(), player.branches().len()), (branch, branches));
+        prop_assert_eq!(
+            (player.timeline.branches.current_index(), player.timeline.branches.all().len()),
+            (branch, branches)
+        );
         drop(player);
         prop_assert_eq!((self.here(), self.settings()), (seen, settings), "undone");
         self.seen.truncate(branches);
@@ -265,7 +268,7 @@ impl Viewer {
     fn opened(&self, form: Form) -> Result<Player, TestCaseError> {
         let failed = |why: &dyn std::fmt::Display| TestCaseError::fail(format!("{form:?}: {why}"));
         let player = self.playback.player();
-        let scenario = player.to_scenario();
+        let scenario = queries::to_scenario(&player.timeline);
         let read = match form {
             Form::Link => match route::parse(&route::address(&scenario)).map_err(|why| failed(&why))? {
                 Route::Lab(read) => *read,
@@ -289,10 +292,10 @@ impl Viewer {
         let applied = player.trace().inputs.iter().map(|mark| &mark.input);
         let given = player.current_branch().inputs.iter().map(|stamped| &stamped.input);
         prop_assert!(applied.zip(given).all(|(applied, given)| applied == given), "inputs come in order");
-        let scenario = player.to_scenario();
+        let scenario = queries::to_scenario(&player.timeline);
         let checked = resolve::check(&scenario).map(|lab| lab.about.id).map_err(|why| why.to_string());
         prop_assert_eq!(checked, Ok(player.lab().about.id), "what was played can be shared");
-        self.seen[player.current_branch_index()].push(seen);
+        self.seen[player.timeline.branches.current_index()].push(seen);
         Ok(())
     }
 
@@ -300,14 +303,18 @@ impl Viewer {
     fn use_it(&self) -> Outcome {
         let player = self.playback.player();
         let (when, digest) = self.here();
-        let scenario = player.to_scenario();
+        let scenario = queries::to_scenario(&player.timeline);
         let lab = player.lab();
         let start = route::start_address(&scenario).and_then(|address| route::parse(&address));
         let Ok(Route::Lab(start)) = start else { return Err(TestCaseError::fail(format!("{start:?}"))) };
         if inputs(&start) == inputs(&scenario) {
             let (mut opened, _) = resolve::player(&start).expect("it was checked when it was parsed");
             opened.seek(when);
-            prop_assert_eq!(opened.digest(), digest, "from the start that its address leads to");
+            prop_assert_eq!(
+                opened.timeline.playhead.digest(),
+                digest,
+                "from the start that its address leads to"
+            );
         }
         let beside = counterpart(lab, &from_start(&scenario), lab, &[]);
         prop_assert!(matches!(beside, Ok((_, 0))), "all that was done can be done beside it: {:?}", beside);
@@ -351,7 +358,7 @@ fn fault(player: &Player, number: u64) -> Input {
     let world = player.world();
     let attack = &player.lab().about.fault_model;
     let mut rng = RandomStream::new(number, NodeId(0));
-    let flying = player.messages_in_flight(0);
+    let flying = player.timeline.messages_in_flight(0);
     if let Some((_, message)) = pick(&flying, number / 8).filter(|_| number.is_multiple_of(4)) {
         let name = message.name;
         return match rng.random_in_range(0, 3) {

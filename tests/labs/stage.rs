@@ -35,7 +35,11 @@ pub const LOW_EMBEDS: [(f64, f64); 2] = [(618.0, 310.0), (718.0, 310.0)];
 const PHONE_LESSON: (f64, f64) = (390.0, 496.0);
 
 fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
-    LayoutRequest::new(&staged(player), Viewport { size, insets: (8.0, 8.0), big: false }, &light.hidden)
+    LayoutRequest::new(
+        &staged(&player.moment()),
+        Viewport { size, insets: (8.0, 8.0), big: false },
+        &light.hidden,
+    )
 }
 
 pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
@@ -43,11 +47,18 @@ pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
 }
 
 pub fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
-    let picture = staged(player);
-    let cuts = Cuts::new(&CutsRequest::new(player, &picture), layout, None);
+    let picture = staged(&player.moment());
+    let cuts = Cuts::new(&CutsRequest::new(&player.moment(), &picture), layout, None);
     (
-        Stage { player, picture: &picture, layout, cuts: &cuts, light, attention: Attention::default() }
-            .draw(),
+        Stage {
+            moment: &player.moment(),
+            picture: &picture,
+            layout,
+            cuts: &cuts,
+            light,
+            attention: Attention::default(),
+        }
+        .draw(),
         cuts,
     )
 }
@@ -196,7 +207,7 @@ pub fn vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone(lab: &'s
     };
     // The key to the clocks and a warning take some of the stage's height.
     for size in [SIZES[1], (390.0, 445.0)] {
-        let picture = staged(&player);
+        let picture = staged(&player.moment());
         let layout = layout(&player, size);
         let cuts = Cuts::default();
         assert_eq!(request(&player, size, &light).arrange(), layout);
@@ -208,7 +219,7 @@ pub fn vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone(lab: &'s
         {
             let attention = Attention { node: Some(node), ..Attention::default() };
             let stage = Stage {
-                player: &player,
+                moment: &player.moment(),
                 picture: &picture,
                 layout: &layout,
                 cuts: &cuts,
@@ -339,7 +350,7 @@ pub fn links_join_only_kinds_of_node_that_exchange_messages(lab: &'static Lab) {
             let kind = |node: u16| frame.nodes.get(usize::from(node)).map(|node| node.kind);
             Some(BTreeSet::from([kind(a)?, kind(b)?]))
         };
-        let picture = staged(&player);
+        let picture = staged(&player.moment());
         drawn.extend(picture.links.iter().filter_map(|link| kinds(link.ends.0.0, link.ends.1.0)));
         player.seek_time(scene.until);
         let sent = player.trace().messages.iter().filter(|message| message.name.from != message.name.to);
@@ -383,11 +394,11 @@ fn cards_lose_detail_as_they_multiply_but_never_overlap() {
 fn a_selected_node_shows_its_whole_card_even_in_a_crowd() {
     let player = raft(&[("servers", 31)]);
     let light = Highlights::default();
-    let picture = staged(&player);
+    let picture = staged(&player.moment());
     let layout = layout(&player, SIZES[2]);
     let attention = Attention { node: Some(NodeId(8)), ..Attention::default() };
     let stage = Stage {
-        player: &player,
+        moment: &player.moment(),
         picture: &picture,
         layout: &layout,
         cuts: &Cuts::default(),

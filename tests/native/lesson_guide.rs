@@ -29,7 +29,7 @@ fn begin_with(text: &str) -> (Guide, Player) {
 /// Advances playback frame by frame until the lesson waits for the reader.
 fn watch(guide: &mut Guide, player: &mut Player) {
     for _ in 0..100_000 {
-        if !player.is_playing() {
+        if !player.pace.is_playing() {
             return;
         }
         let met = player.advance_by_real_seconds(0.016);
@@ -47,7 +47,7 @@ fn up(player: &Player, node: NodeId) -> bool {
 fn watching_and_skipping_reach_the_same_states() {
     let (mut watched, mut slow) = begin();
     let (mut skipped, mut quick) = begin();
-    slow.set_pace(SpeedMode::Fixed(0.0));
+    slow.pace.set_mode(SpeedMode::Fixed(0.0));
     while *skipped.state() != State::Over {
         watch(&mut watched, &mut slow);
         if matches!(skipped.state(), State::Moving(_)) {
@@ -55,7 +55,10 @@ fn watching_and_skipping_reach_the_same_states() {
             continue;
         }
         assert_eq!((watched.state(), watched.said()), (skipped.state(), skipped.said()));
-        assert_eq!((slow.current_instant(), slow.digest()), (quick.current_instant(), quick.digest()));
+        assert_eq!(
+            (slow.current_instant(), slow.timeline.playhead.digest()),
+            (quick.current_instant(), quick.timeline.playhead.digest())
+        );
         watched.press(&mut slow);
         skipped.press(&mut quick);
     }
@@ -67,14 +70,14 @@ fn returning_to_the_lesson_discards_the_readers_action() {
     let (mut guide, mut player) = begin();
     watch(&mut guide, &mut player);
     let rested = player.current_instant();
-    let digest = player.digest();
+    let digest = player.timeline.playhead.digest();
     let leader = guide.focus()[0];
     player.act(&Input::Crash(leader)).expect("a leader can be killed");
     assert_eq!(guide.off_script(&player), Some(OffScript::Branch));
     player.seek_time(rested.at + 2_000_000);
     guide.return_to_lesson(&mut player);
     assert_eq!(
-        (guide.off_script(&player), player.current_instant(), player.digest()),
+        (guide.off_script(&player), player.current_instant(), player.timeline.playhead.digest()),
         (None, rested, digest)
     );
     assert_eq!(guide.state(), &State::Resting);
@@ -104,11 +107,19 @@ fn a_lesson_that_cannot_continue_says_why() {
     for node in &others[..2] {
         player.act(&Input::Crash(*node)).expect("a node can be killed");
     }
-    let before = (player.current_instant(), player.current_branch_index(), player.digest());
+    let before = (
+        player.current_instant(),
+        player.timeline.branches.current_index(),
+        player.timeline.playhead.digest(),
+    );
     let why = guide.can_continue_from_here(&player).expect_err("two of five are no majority");
     assert!(netsplit_lessons::plain(&why).starts_with("Nobody leads without n"), "{why:?}");
     assert_eq!(
-        (player.current_instant(), player.current_branch_index(), player.digest()),
+        (
+            player.current_instant(),
+            player.timeline.branches.current_index(),
+            player.timeline.playhead.digest()
+        ),
         before,
         "it was only a trial"
     );
@@ -149,22 +160,22 @@ fn picking_a_node_as_the_answer_gives_immediate_feedback() {
 fn replaying_a_step_gives_the_same_result() {
     let (mut guide, mut player) = begin();
     watch(&mut guide, &mut player);
-    let first = (player.current_instant(), player.digest());
+    let first = (player.current_instant(), player.timeline.playhead.digest());
     guide.press(&mut player);
     guide.press(&mut player);
     watch(&mut guide, &mut player);
     assert_eq!((guide.step(), guide.state()), (1, &State::Resting));
-    let second = (player.current_instant(), player.digest());
+    let second = (player.current_instant(), player.timeline.playhead.digest());
     guide.go_to_step(1, &mut player);
     assert_eq!((guide.step(), guide.state()), (1, &State::Asking));
-    assert_eq!((player.current_instant(), player.digest()), first);
+    assert_eq!((player.current_instant(), player.timeline.playhead.digest()), first);
     guide.press(&mut player);
     watch(&mut guide, &mut player);
-    assert_eq!((player.current_instant(), player.digest()), second, "the same again");
+    assert_eq!((player.current_instant(), player.timeline.playhead.digest()), second, "the same again");
     guide.back(&mut player);
     assert_eq!(guide.step(), 0);
     watch(&mut guide, &mut player);
-    assert_eq!((player.current_instant(), player.digest()), first);
+    assert_eq!((player.current_instant(), player.timeline.playhead.digest()), first);
 }
 
 #[test]
@@ -201,7 +212,7 @@ fn playback_resumes_if_a_lesson_ends_by_showing_the_panels() {
     for (last, runs) in [("hide {others}", false), ("show panels", true)] {
         let (mut guide, mut player) = begin_with(&LESSON.replace("hide {others}", last));
         skip_to_the_end(&mut guide, &mut player);
-        assert_eq!(player.is_playing(), runs, "{last}");
+        assert_eq!(player.pace.is_playing(), runs, "{last}");
     }
 }
 
@@ -263,7 +274,11 @@ fn long_waits_are_skipped_in_slices_with_the_same_result() {
             guide.press(&mut player);
             longest = longest.max(player.current_instant().events - before);
             if !matches!(guide.state(), State::Moving(_)) {
-                rests.push((guide.state().clone(), player.digest(), guide.feedback(&player)));
+                rests.push((
+                    guide.state().clone(),
+                    player.timeline.playhead.digest(),
+                    guide.feedback(&player),
+                ));
             }
         }
         (rests, longest)
@@ -282,7 +297,7 @@ fn long_waits_are_skipped_in_slices_with_the_same_result() {
 #[test]
 fn a_handout_that_is_made_in_slices_has_the_same_sheets() {
     let lesson = netsplit_lesson_format::read(&LESSON.replace("do kill", "wait 60 s\ndo kill")).0;
-    let digest = |_: &Guide, player: &Player| player.digest();
+    let digest = |_: &Guide, player: &Player| player.timeline.playhead.digest();
     let contents = |sheet: handout::Sheet<u64>| {
         (
             sheet.said,

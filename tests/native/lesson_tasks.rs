@@ -1,6 +1,6 @@
 //! Tests the tasks in which a lesson hands over the controls.
 
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, queries};
 use netsplit_lessons::{Answer, Guide, State, TaskProgress, check, line};
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ fn at_task_of(text: &str) -> (Guide, Player) {
         guide.press(&mut player);
     }
     guide.reply(Answer::Choice(0), &mut player);
-    assert_eq!((guide.state(), player.is_playing()), (&State::Tasked, false));
+    assert_eq!((guide.state(), player.pace.is_playing()), (&State::Tasked, false));
     (guide, player)
 }
 
@@ -50,10 +50,13 @@ fn another_way_to_the_goal_counts_and_only_then_is_the_prediction_judged() {
 #[test]
 fn after_a_miss_the_reader_can_carry_on_or_start_again() {
     let (mut guide, mut player) = at_task();
-    let start = player.digest();
+    let start = player.timeline.playhead.digest();
     assert_eq!(attempt("kill {follower}", &mut guide, &mut player), Some(TaskProgress::Missed));
     guide.restart_task(&mut player);
-    assert_eq!((guide.task_progress(), player.digest()), (Some(TaskProgress::Waiting), start));
+    assert_eq!(
+        (guide.task_progress(), player.timeline.playhead.digest()),
+        (Some(TaskProgress::Waiting), start)
+    );
     assert_eq!(attempt("kill {follower}", &mut guide, &mut player), Some(TaskProgress::Missed));
     assert_eq!(attempt("kill {leader}", &mut guide, &mut player), Some(TaskProgress::Solved));
 }
@@ -61,23 +64,26 @@ fn after_a_miss_the_reader_can_carry_on_or_start_again() {
 #[test]
 fn the_solution_and_the_next_step_start_from_the_lessons_own_run() {
     let (mut guide, mut player) = at_task();
-    let start = player.digest();
+    let start = player.timeline.playhead.digest();
     attempt("kill {follower}", &mut guide, &mut player);
     guide.press(&mut player);
-    assert_eq!((guide.task_progress(), player.actions_so_far().count()), (Some(TaskProgress::Shown), 2));
+    assert_eq!(
+        (guide.task_progress(), queries::actions_so_far(&player.timeline).count()),
+        (Some(TaskProgress::Shown), 2)
+    );
     guide.press(&mut player);
-    assert_eq!((guide.state(), player.digest()), (&State::Over, start));
+    assert_eq!((guide.state(), player.timeline.playhead.digest()), (&State::Over, start));
 }
 
 #[test]
 fn a_task_can_be_tried_any_number_of_times() {
     let (mut guide, mut player) = at_task();
-    let start = player.digest();
+    let start = player.timeline.playhead.digest();
     for _ in 0..100 {
         player.act(&line::read("kill n1", &player).expect("n1 exists")).expect("n1 is up");
         guide.restart_task(&mut player);
     }
-    assert_eq!(player.digest(), start);
+    assert_eq!(player.timeline.playhead.digest(), start);
 }
 
 #[test]
@@ -120,10 +126,10 @@ fn undoing_the_only_action_reopens_the_task() {
 fn the_solution_never_lands_on_the_lessons_own_branch() {
     let (mut guide, mut player) = at_task();
     let start = player.current_instant();
-    let digest = player.digest();
+    let digest = player.timeline.playhead.digest();
     player.switch_branch(0);
     player.seek(start);
     guide.press(&mut player);
     guide.press(&mut player);
-    assert_eq!((guide.state(), player.digest()), (&State::Over, digest));
+    assert_eq!((guide.state(), player.timeline.playhead.digest()), (&State::Over, digest));
 }

@@ -5,7 +5,7 @@ use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{labs, resolve};
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice, Playback};
 use netsplit_engine::player::{
-    ActOutcome, Player, Setup, Side, SpeedMode, StepSize, StopReason, start_slice, stop_slicing,
+    ActOutcome, Player, Setup, Side, SpeedMode, StepSize, StopReason, queries, start_slice, stop_slicing,
 };
 use netsplit_engine::scenario::{EVENTS_MAX, Scenario};
 use netsplit_sim::*;
@@ -23,7 +23,7 @@ fn cut() -> Input {
 fn long_run(kept: u64) -> Player {
     let settings = vec![("rate".into(), 1_000), ("loss".into(), 100)];
     let mut player = Player::new(Setup::new(labs::all()[0], settings, 3)).expect("valid settings");
-    player.set_detailed_events_max(kept);
+    player.timeline.set_detailed_events_max(kept);
     let faults =
         [(20, Input::Crash(NodeId(0))), (40, Input::Restart(NodeId(0))), (60, cut()), (70, Input::HealAll)];
     for (at, input) in faults {
@@ -42,12 +42,21 @@ fn seen(player: &Player) -> String {
     let events = (when.events.saturating_sub(2_000)..=when.events).map(|n| trace.event(n));
     let told = trace
         .story_lines(
-            player.story_line_count_at_playhead().saturating_sub(100)..player.story_line_count_at_playhead(),
+            player.timeline.story_line_count_at_playhead().saturating_sub(100)
+                ..player.timeline.story_line_count_at_playhead(),
         )
         .collect::<Vec<_>>();
-    let shown =
-        (player.frame(), player.messages_in_flight(1_000), player.latest_story_line(), player.run_stats());
-    format!("{when} {:016x}\n{shown:?}\n{told:?}\n{:?}", player.digest(), events.collect::<Vec<_>>())
+    let shown = (
+        player.frame(),
+        player.timeline.messages_in_flight(1_000),
+        queries::latest_story_line(&player.timeline),
+        queries::run_stats(&player.timeline),
+    );
+    format!(
+        "{when} {:016x}\n{shown:?}\n{told:?}\n{:?}",
+        player.timeline.playhead.digest(),
+        events.collect::<Vec<_>>()
+    )
 }
 
 #[test]
@@ -79,16 +88,19 @@ fn playback_through_discarded_history_matches_a_full_recording() {
     let mut whole = long_run(u64::MAX);
     for player in [&mut thin, &mut whole] {
         player.seek_time(10 * SECOND);
-        player.set_pace(SpeedMode::Fixed(2.0));
-        player.set_playing(true);
+        player.pace.set_mode(SpeedMode::Fixed(2.0));
+        player.pace.set_playing(true);
     }
     while whole.current_instant().at < 121 * SECOND {
         thin.advance_by_real_seconds(0.016);
         whole.advance_by_real_seconds(0.016);
-        assert_eq!((thin.current_instant(), thin.digest()), (whole.current_instant(), whole.digest()));
         assert_eq!(
-            thin.messages_in_flight(0).len(),
-            whole.messages_in_flight(0).len(),
+            (thin.current_instant(), thin.timeline.playhead.digest()),
+            (whole.current_instant(), whole.timeline.playhead.digest())
+        );
+        assert_eq!(
+            thin.timeline.messages_in_flight(0).len(),
+            whole.timeline.messages_in_flight(0).len(),
             "at {}",
             thin.current_instant()
         );
@@ -123,13 +135,13 @@ fn actions_undo_and_links_work_in_discarded_history() {
     let mut links = Vec::new();
     for player in [&mut thin, &mut whole] {
         player.seek_time(25 * SECOND);
-        let before = (player.current_instant(), player.digest());
-        links.push(encode(&player.to_scenario()));
+        let before = (player.current_instant(), player.timeline.playhead.digest());
+        links.push(encode(&queries::to_scenario(&player.timeline)));
         assert_eq!(player.act(&Input::Crash(NodeId(3))), Ok(ActOutcome::Branched));
         player.seek_time(50 * SECOND);
-        links.push(encode(&player.to_scenario()));
+        links.push(encode(&queries::to_scenario(&player.timeline)));
         player.undo();
-        assert_eq!((player.current_instant(), player.digest()), before);
+        assert_eq!((player.current_instant(), player.timeline.playhead.digest()), before);
     }
     assert!(seen(&thin) == seen(&whole));
     assert_eq!(links[..2], links[2..]);
@@ -155,7 +167,7 @@ fn inactive_branches_are_compacted_and_restored_on_switching() {
         let events = &branch.whole_run_trace().events;
         events.len() - events.first_kept_index()
     };
-    let all: usize = player.branches().iter().map(kept).sum();
+    let all: usize = player.timeline.branches.all().iter().map(kept).sum();
     assert!(all < 250_000, "{all} events are kept");
     player.switch_branch(0);
     assert!(seen(&player) == first);
@@ -308,7 +320,7 @@ fn a_late_link_to_a_built_in_lab_opens_in_slices_with_the_same_result() {
     player.seek_time(60 * SECOND);
 
     start_slice(hasty);
-    let mut playback = resolve::playback(&player.to_scenario()).expect("valid");
+    let mut playback = resolve::playback(&queries::to_scenario(&player.timeline)).expect("valid");
     let mut slices = 1;
     while playback.is_catching_up() {
         playback.catch_up(0.0);
@@ -316,13 +328,16 @@ fn a_late_link_to_a_built_in_lab_opens_in_slices_with_the_same_result() {
     }
     stop_slicing();
     assert!(slices > 3, "{slices}");
-    assert_eq!((playback.player().digest(), &playback.notice), (player.digest(), &None));
+    assert_eq!(
+        (playback.player().timeline.playhead.digest(), &playback.notice),
+        (player.timeline.playhead.digest(), &None)
+    );
 }
 
 /// Catches up, and returns the number of slices that it took.
 fn slices_to_arrive(player: &mut Player) -> usize {
     let mut slices = 0;
-    while player.is_catching_up() {
+    while player.timeline.is_catching_up() {
         player.catch_up();
         slices += 1;
     }
@@ -338,7 +353,7 @@ fn a_crowded_run_rewinds_in_slices_with_the_same_result() {
     let seen = |player: &Player| {
         let last = player.current_instant().events;
         let events: Vec<_> = (last - 9_000..=last).map(|n| player.trace().event(n).expect("kept")).collect();
-        format!("{} {:?} {events:?}", player.digest(), player.frame())
+        format!("{} {:?} {events:?}", player.timeline.playhead.digest(), player.frame())
     };
     let moments = [20, 60, 79, 80].map(|second| {
         player.seek_time(second * SECOND);
@@ -359,7 +374,7 @@ fn a_crowded_run_rewinds_in_slices_with_the_same_result() {
 fn branches_that_do_not_fit_into_memory_are_computed_again() {
     let mut player = opened("#/gossip?nodes=10000").player().clone_with_current_branch_only();
     player.seek_time(100 * MS);
-    let checkpoint = (player.checkpoint(), seen(&player));
+    let checkpoint = (player.timeline.checkpoint(), seen(&player));
     player.act(&Input::Crash(NodeId(7))).expect("it is up");
     player.seek_time(200 * MS);
     let first = seen(&player);
@@ -368,7 +383,10 @@ fn branches_that_do_not_fit_into_memory_are_computed_again() {
             let setup = Setup { seed, ..player.current_branch().setup.clone() };
             player.add_run(setup, Vec::new()).expect("valid settings");
         }
-        assert!(player.branches()[0].whole_run_trace().events.is_empty(), "the oldest branch is freed");
+        assert!(
+            player.timeline.branches.all()[0].whole_run_trace().events.is_empty(),
+            "the oldest branch is freed"
+        );
     };
     crowd_out(&mut player);
     start_slice(hasty);

@@ -2,7 +2,8 @@
 
 use netsplit_catalogue::{link, resolve};
 use netsplit_engine::controls::Playback;
-use netsplit_engine::player::{Origin, Player};
+use netsplit_engine::player::{Player, queries};
+use netsplit_engine::scenario::Origin;
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_sim::{Input, MS, NodeId};
 use netsplit_test_support::runs::{lab, set};
@@ -16,7 +17,7 @@ fn scene(id: &str) -> Scenario {
 }
 
 fn inputs_from(origin: Origin, player: &Player) -> Vec<Input> {
-    let inputs = player.to_scenario().inputs.into_iter();
+    let inputs = queries::to_scenario(&player.timeline).inputs.into_iter();
     inputs
         .filter(|timed| player.current_branch().origin_of(timed) == origin)
         .map(|timed| timed.input)
@@ -34,23 +35,29 @@ fn work_follows_the_scene_and_a_link_replays_it() {
     assert!(work.len() > 5 && work.windows(2).all(|pair| pair[0] != pair[1]), "{work:?}");
     assert!(!player.current_branch().is_readers_own());
 
-    let shared = open(&link::decode(&link::encode(&player.to_scenario())).expect("the link can be read"));
-    assert_eq!(shared.player().digest(), player.digest());
+    let shared = open(
+        &link::decode(&link::encode(&queries::to_scenario(&player.timeline))).expect("the link can be read"),
+    );
+    assert_eq!(shared.player().timeline.playhead.digest(), player.timeline.playhead.digest());
     shared.player_mut().seek_time(5_000 * MS);
     player.seek_time(5_000 * MS);
-    assert_eq!(shared.player().digest(), player.digest(), "both runs go on in the same way");
+    assert_eq!(
+        shared.player().timeline.playhead.digest(),
+        player.timeline.playhead.digest(),
+        "both runs go on in the same way"
+    );
 }
 
 #[test]
 fn a_link_without_work_gets_none_before_its_moment() {
     let (mut old, _) = resolve::player(&scene("replication")).expect("the scenario is valid");
     old.seek_time(3_000 * MS);
-    let playback = open(&old.to_scenario());
+    let playback = open(&queries::to_scenario(&old.timeline));
     let mut player = playback.player_mut();
     player.seek_time(4_000 * MS);
     assert_ne!(inputs_from(Origin::Work, &player), []);
     player.seek_time(3_000 * MS);
-    assert_eq!(player.digest(), old.digest());
+    assert_eq!(player.timeline.playhead.digest(), old.timeline.playhead.digest());
 }
 
 #[test]
@@ -100,11 +107,11 @@ fn work_that_has_run_out_resumes_after_an_action_and_still_fits_in_a_link() {
         let limit = (0..500).find_map(|_| {
             let later = player.current_instant().at + 10_000 * MS;
             player.seek_time(later);
-            player.work_limit()
+            queries::work_limit(&player.timeline)
         });
         assert!(limit.is_some_and(|text| text.contains(advice)), "{limit:?}");
     }
-    assert!(link::decode(&link::encode(&player.to_scenario())).is_ok());
+    assert!(link::decode(&link::encode(&queries::to_scenario(&player.timeline))).is_ok());
 }
 
 #[test]
@@ -115,7 +122,7 @@ fn work_adds_little_to_a_link() {
         let mut player = playback.player_mut();
         let interval = player.world().work_interval().expect("the lab has work");
         player.seek_time(200 * interval);
-        let scenario = player.to_scenario();
+        let scenario = queries::to_scenario(&player.timeline);
         let payload = link::encode(&scenario);
         let count = scenario.inputs.len();
         assert_eq!(link::decode(&payload).expect("the link is valid"), scenario);

@@ -3,7 +3,7 @@
 use netsplit_catalogue::link::{decode, encode};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{labs, resolve};
-use netsplit_engine::player::{ActOutcome, Player, Setup, SpeedMode, StepSize};
+use netsplit_engine::player::{ActOutcome, Player, Setup, SpeedMode, StepSize, queries};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::payload::LinkError;
 use netsplit_sim::*;
@@ -21,12 +21,12 @@ fn player(seed: u64) -> Player {
 
 fn play(player: &mut Player, ms: u64) {
     let goal = player.current_instant().at + ms * MS;
-    player.set_pace(SpeedMode::Fixed(0.0));
-    player.set_playing(true);
+    player.pace.set_mode(SpeedMode::Fixed(0.0));
+    player.pace.set_playing(true);
     while player.current_instant().at < goal {
         player.advance_by_real_seconds(0.016);
     }
-    player.set_playing(false);
+    player.pace.set_playing(false);
 }
 
 fn cut() -> Input {
@@ -55,13 +55,13 @@ fn seeking_to_an_earlier_instant_restores_its_exact_state() {
             player.trace().story_index_after(player.current_instant()),
         ));
     }
-    let edge = player.recording_end();
+    let edge = player.timeline.recording_end();
     for step in 0..30 {
         let (when, digest, story) = seen[step * 17 % 30];
         player.seek(when);
         assert_eq!((player.current_instant(), player.world().digest()), (when, digest));
         assert_eq!(player.trace().story_index_after(when), story);
-        assert_eq!(player.recording_end(), edge);
+        assert_eq!(player.timeline.recording_end(), edge);
     }
 }
 
@@ -74,10 +74,10 @@ fn acting_in_the_past_creates_a_branch_and_keeps_the_original() {
     let first_end = player.current_instant();
     let first_digest = player.world().digest();
     player.seek_time(400 * MS);
-    assert!(player.is_rewound());
+    assert!(player.timeline.is_rewound());
     assert_eq!(player.act(&Input::Crash(N2)), Ok(ActOutcome::Branched));
-    assert!(!player.is_rewound());
-    assert_eq!((player.branches().len(), player.current_branch_index()), (2, 1));
+    assert!(!player.timeline.is_rewound());
+    assert_eq!((player.timeline.branches.all().len(), player.timeline.branches.current_index()), (2, 1));
     assert_eq!(player.current_branch().name, "n2 killed at 0.4 s");
     play(&mut player, 1_000);
     assert_eq!(player.frame().nodes[0].health, Health::Up, "n1 was killed in the other future");
@@ -86,8 +86,8 @@ fn acting_in_the_past_creates_a_branch_and_keeps_the_original() {
     assert_eq!((player.current_instant(), player.world().digest()), (first_end, first_digest));
     player.switch_branch(1);
     player.undo();
-    assert_eq!((player.branches().len(), player.current_instant().at), (1, 400 * MS));
-    assert_eq!(player.recording_end(), first_end);
+    assert_eq!((player.timeline.branches.all().len(), player.current_instant().at), (1, 400 * MS));
+    assert_eq!(player.timeline.recording_end(), first_end);
 }
 
 #[test]
@@ -116,7 +116,7 @@ fn an_invalid_input_changes_nothing() {
     let digest = player.world().digest();
     assert!(player.act(&Input::Crash(NodeId(77))).is_err());
     assert_eq!(player.world().digest(), digest);
-    assert!(player.undo_description().is_none() && player.current_branch().inputs.is_empty());
+    assert!(player.timeline.history.last_action().is_none() && player.current_branch().inputs.is_empty());
 }
 
 #[test]
@@ -146,15 +146,15 @@ fn a_violation_pauses_the_run_where_it_happens() {
     let route = route::parse("#/raft?scenario=figure-8-bug").expect("a scene");
     let Route::Lab(scenario) = route else { panic!("not a lab") };
     let (mut player, _) = resolve::player(&scenario).expect("a scene");
-    player.set_pace(SpeedMode::Fixed(0.0));
-    player.set_playing(true);
+    player.pace.set_mode(SpeedMode::Fixed(0.0));
+    player.pace.set_playing(true);
     for _ in 0..1_000 {
         player.advance_by_real_seconds(0.016);
     }
-    assert!(!player.is_playing());
+    assert!(!player.pace.is_playing());
     assert_eq!(player.current_branch().violations[0], player.current_instant());
     assert_eq!(player.world().violation_count(), 1);
-    player.set_playing(true);
+    player.pace.set_playing(true);
     for _ in 0..1_000 {
         player.advance_by_real_seconds(0.016);
     }
@@ -171,7 +171,7 @@ fn a_link_opens_to_the_same_world() {
     let write = CommandCall::new("write", &[("to", "n3"), ("key", "x"), ("value", "5")]);
     player.act(&Input::Command { node: NodeId(5), command: write }).expect("c1 can write");
     play(&mut player, 777);
-    let payload = encode(&player.to_scenario());
+    let payload = encode(&queries::to_scenario(&player.timeline));
     let scenario = decode(&payload).expect("our own link");
     let (opened, faithful) = resolve::player(&scenario).expect("our own link");
     assert!(faithful);
@@ -179,7 +179,7 @@ fn a_link_opens_to_the_same_world() {
         (opened.current_instant(), opened.world().digest()),
         (player.current_instant(), player.world().digest())
     );
-    assert_eq!(encode(&opened.to_scenario()), payload);
+    assert_eq!(encode(&queries::to_scenario(&opened.timeline)), payload);
     assert!(payload.len() < 160, "{} characters", payload.len());
 }
 
@@ -195,10 +195,10 @@ fn settings_changed_one_after_the_other_can_be_shared() {
     player.act(&set("delay_max", 100_000)).expect("the longest delay can be 100 ms");
     player.act(&set("delay_min", 50_000)).expect("then the shortest can be 50 ms");
     play(&mut player, 300);
-    let scenario = player.to_scenario();
-    let digest = player.digest();
+    let scenario = queries::to_scenario(&player.timeline);
+    let digest = player.timeline.playhead.digest();
     let (opened, faithful) = resolve::player(&scenario).expect("what was played can be opened");
-    assert!(faithful && opened.digest() == digest);
+    assert!(faithful && opened.timeline.playhead.digest() == digest);
 
     let turned = Scenario { inputs: scenario.inputs.iter().rev().cloned().collect(), ..scenario };
     let why = resolve::check(&turned)
@@ -220,7 +220,7 @@ fn a_scripted_input_that_conflicts_with_a_changed_setting_is_dropped() {
     play(&mut player, 1_000);
     assert_eq!(player.world().setting("timeout_max"), Some(600_000));
     assert_eq!(player.current_branch().inputs.len(), 2);
-    assert!(resolve::check(&player.to_scenario()).is_ok());
+    assert!(resolve::check(&queries::to_scenario(&player.timeline)).is_ok());
     assert!(player.undo() && player.current_branch().inputs.len() == 2, "it can be done again");
 }
 
@@ -241,7 +241,7 @@ fn a_scenario_with_10000_nodes_and_the_maximum_number_of_inputs_is_valid() {
 #[test]
 fn follow_mode_slows_down_for_notable_messages_and_speeds_through_the_rest() {
     let mut player = Player::new(Setup { settings: Vec::new(), ..setup(42) }).expect("valid settings");
-    player.set_playing(true);
+    player.pace.set_playing(true);
     let mut seconds = 0.0;
     while !player
         .trace()
@@ -253,17 +253,23 @@ fn follow_mode_slows_down_for_notable_messages_and_speeds_through_the_rest() {
         seconds += 1.0 / 60.0;
         let now = player.current_instant().at;
         let notable = player
+            .timeline
             .messages_in_flight(0)
             .iter()
             .any(|(_, m)| !m.style.routine && (m.sent + 300..m.ends).contains(&now));
-        assert!(!notable || player.speed() < 0.02, "{} at {}", player.speed(), player.current_instant());
+        assert!(
+            !notable || player.pace.speed() < 0.02,
+            "{} at {}",
+            player.pace.speed(),
+            player.current_instant()
+        );
     }
     assert!((3.0..9.0).contains(&seconds), "the first election took {seconds} s");
 }
 
 #[test]
 fn broken_links_are_refused_with_a_reason() {
-    let good = encode(&player(1).to_scenario());
+    let good = encode(&queries::to_scenario(&player(1).timeline));
     for (link, why) in [
         (String::new(), LinkError::Empty),
         (good[..good.len() - 3].to_owned(), LinkError::Damaged),
@@ -381,14 +387,14 @@ fn swarm(nodes: i64) -> Player {
 fn a_slow_machine_shows_the_same_run_more_slowly() {
     let mut slow = swarm(2_000);
     let mut quick = swarm(2_000);
-    slow.set_pace(SpeedMode::Fixed(0.0));
-    slow.set_playing(true);
+    slow.pace.set_mode(SpeedMode::Fixed(0.0));
+    slow.pace.set_playing(true);
     let mut capped = 0;
     for _ in 0..200 {
-        slow.adapt_event_budget(60.0, 0.016);
+        slow.pace.adapt_event_budget(60.0, 0.016);
         slow.advance_by_real_seconds(0.016);
-        capped += u64::from(slow.is_throttled());
-        assert!(slow.speed() <= 1.0);
+        capped += u64::from(slow.pace.is_throttled());
+        assert!(slow.pace.speed() <= 1.0);
     }
     let when = slow.current_instant();
     let passed = when.at - 150 * MS;
@@ -397,10 +403,10 @@ fn a_slow_machine_shows_the_same_run_more_slowly() {
     quick.seek(when);
     assert_eq!(slow.world().digest(), quick.world().digest());
     for _ in 0..100 {
-        slow.adapt_event_budget(1.0, 0.016);
+        slow.pace.adapt_event_budget(1.0, 0.016);
         slow.advance_by_real_seconds(0.016);
     }
-    assert!(!slow.is_throttled() && (slow.speed() - 1.0).abs() < 1e-9, "{}", slow.speed());
+    assert!(!slow.pace.is_throttled() && (slow.pace.speed() - 1.0).abs() < 1e-9, "{}", slow.pace.speed());
 }
 
 /// A swarm takes snapshots only rarely, but the player can still seek back to any instant.
@@ -419,7 +425,7 @@ fn a_run_with_2000_nodes_can_be_rewound_and_partitioned() {
     let half = |nodes: std::ops::Range<u16>| nodes.map(NodeId).collect::<NodeSet>();
     player.seek_to_end();
     player.act(&Input::Cut { sides: vec![half(0..900), half(900..2_000)], one_way: false }).expect("it fits");
-    assert_eq!(player.undo_description(), Some("split 900 nodes | 1100 nodes"));
+    assert_eq!(player.timeline.history.last_action(), Some("split 900 nodes | 1100 nodes"));
 }
 
 #[test]
@@ -435,11 +441,11 @@ fn a_replay_that_stops_at_a_command_does_not_delay_the_next_input() {
     player.act(&Input::Restart(N1)).expect("n1 is there");
     player.seek_time(510 * MS);
     let end = player.current_instant();
-    let digest = player.digest();
+    let digest = player.timeline.playhead.digest();
     // Seeking to the head would only copy it.
     player.seek_time(520 * MS);
     for when in [When::default(), When { events, ..end }, end] {
         player.seek(when);
     }
-    assert_eq!(player.digest(), digest);
+    assert_eq!(player.timeline.playhead.digest(), digest);
 }

@@ -5,7 +5,7 @@ use netsplit_catalogue::labs::{self, find_lab};
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route, comparison_address, of_comparison};
 use netsplit_engine::player::{
-    ActOutcome, InputOutcome, Player, PlayerPair, Side, SpeedMode, StepSize, StopReason,
+    ActOutcome, InputOutcome, Player, PlayerPair, Side, SpeedMode, StepSize, StopReason, queries,
 };
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::pair::{counterpart, restart_both};
@@ -31,13 +31,13 @@ fn pair(hash: &str) -> PlayerPair {
 /// Plays for `ms` simulated milliseconds, resuming whenever playback pauses.
 fn play(pair: &PlayerPair, ms: u64) {
     let goal = pair.player(Side::Left).current_instant().at + ms * MS;
-    pair.for_both(|player| player.set_pace(SpeedMode::Fixed(0.0)));
+    pair.for_both(|player| player.pace.set_mode(SpeedMode::Fixed(0.0)));
     while pair.player(Side::Left).current_instant().at < goal {
-        pair.for_both(|player| player.set_playing(true));
+        pair.for_both(|player| player.pace.set_playing(true));
         pair.tick(0.016);
         in_step(pair);
     }
-    pair.for_both(|player| player.set_playing(false));
+    pair.for_both(|player| player.pace.set_playing(false));
 }
 
 /// Asserts that both sides agree on the time, branch, playback state and undo state.
@@ -46,12 +46,12 @@ fn in_step(pair: &PlayerPair) {
     let right = pair.player(Side::Right);
     assert_eq!(left.current_instant().at, right.current_instant().at);
     assert_eq!(
-        (left.current_branch_index(), left.branches().len()),
-        (right.current_branch_index(), right.branches().len())
+        (left.timeline.branches.current_index(), left.timeline.branches.all().len()),
+        (right.timeline.branches.current_index(), right.timeline.branches.all().len())
     );
     assert_eq!(
-        (left.is_playing(), left.undo_description().is_some()),
-        (right.is_playing(), right.undo_description().is_some())
+        (left.pace.is_playing(), left.timeline.history.last_action().is_some()),
+        (right.pace.is_playing(), right.timeline.history.last_action().is_some())
     );
 }
 
@@ -86,18 +86,18 @@ fn the_nth_message_between_two_nodes_has_the_same_delay_on_both_sides() {
 #[test]
 fn both_sides_stay_in_step_when_one_is_throttled() {
     let pair = pair("#/compare?left=gossip&nodes=400&seed=3&right.nodes=100");
-    pair.for_both(|player| player.set_pace(SpeedMode::Fixed(1.0)));
-    pair.for_both(|player| player.set_playing(true));
+    pair.for_both(|player| player.pace.set_mode(SpeedMode::Fixed(1.0)));
+    pair.for_both(|player| player.pace.set_playing(true));
     let mut capped = 0;
     for _ in 0..60 {
-        pair.for_both(|player| player.adapt_event_budget(1_000.0, 0.016));
+        pair.for_both(|player| player.pace.adapt_event_budget(1_000.0, 0.016));
         let before = Side::BOTH.map(|side| pair.player(side).change_counter());
         pair.tick(0.016);
         in_step(&pair);
         for side in Side::BOTH {
             let player = pair.player(side);
             assert!(player.change_counter() <= before[side as usize] + 1, "shown once in a tick, {side:?}");
-            capped += u32::from(player.is_throttled());
+            capped += u32::from(player.pace.is_throttled());
         }
     }
     assert!(capped > 0, "the machine was slow enough");
@@ -117,7 +117,7 @@ fn identical_sides_stay_identical_after_a_crash_a_write_and_a_restart() {
         let [left, right] = digests(&pair);
         assert_eq!(left, right);
     }
-    let counts = Side::BOTH.map(|side| pair.player(side).run_stats());
+    let counts = Side::BOTH.map(|side| queries::run_stats(&pair.player(side).timeline));
     assert_eq!(counts[0], counts[1]);
     assert!(counts[0].answered > 0 && counts[0].traffic.lost > 0, "{:?}", counts[0]);
     assert!(counts[0].mean_latency_us <= counts[0].max_latency_us);
@@ -149,7 +149,7 @@ fn acting_in_the_past_branches_both_and_undo_takes_both_back() {
     let told = why.to_string();
     assert!(told.contains("`n4`") && told.contains("n1, n2, n3"), "{told}");
     in_step(&pair);
-    assert_eq!(pair.player(Side::Right).branches().len(), 2);
+    assert_eq!(pair.player(Side::Right).timeline.branches.all().len(), 2);
     assert_eq!(digests(&pair)[1], before[1], "nothing was done at the right");
     assert_ne!(digests(&pair)[0], before[0]);
     play(&pair, 300);
@@ -190,8 +190,8 @@ fn actions_match_nodes_across_sides_by_name_rather_than_index() {
 fn a_violation_on_one_side_pauses_both() {
     let pair = pair("#/compare?left=raft&scenario=figure-8-bug&right.commit_own_term=on");
     pair.for_both(|player| {
-        player.set_pace(SpeedMode::Fixed(0.0));
-        player.set_playing(true);
+        player.pace.set_mode(SpeedMode::Fixed(0.0));
+        player.pace.set_playing(true);
     });
     let mut met = [StopReason::NotStopped; 2];
     while met == [StopReason::NotStopped; 2] && pair.player(Side::Left).current_instant().at < 5_000 * MS {
@@ -277,7 +277,7 @@ fn every_comparison_can_be_opened_and_differs() {
             };
             let seen = |side: Side| {
                 let player = pair.player(side);
-                (player.run_stats(), player.world().violation_count(), marks(&player))
+                (queries::run_stats(&player.timeline), player.world().violation_count(), marks(&player))
             };
             assert_ne!(seen(Side::Left), seen(Side::Right), "{}: nothing differs", comparison.id);
         }
@@ -340,7 +340,7 @@ fn dependent_setting_changes_carry_over_to_the_other_side_in_order() {
     player.act(&set("delay_max", 100_000)).expect("the longest delay can be 100 ms");
     player.act(&set("delay_min", 50_000)).expect("then the shortest can be 50 ms");
     let lab = player.lab();
-    let run = player.to_scenario();
+    let run = queries::to_scenario(&player.timeline);
     let (made, left_out) = counterpart(lab, &run, lab, &[("prevote".into(), 1)]).expect("it can be");
     assert_eq!((left_out, made.inputs.len()), (0, 2));
     // 60 ms is valid with the current maximum delay, but not with the initial one.
@@ -394,7 +394,7 @@ fn invalid_comparison_addresses_are_refused_with_a_reason() {
 
 /// Counts the locks that the picture shows.
 fn held(player: &Player) -> usize {
-    let picture = player.picture().expect("both labs have one");
+    let picture = player.timeline.playhead.picture().expect("both labs have one");
     let parts = picture.cards.iter().flat_map(|card| &card.parts);
     parts.filter(|part| matches!(part, netsplit_sim::Part::Row(row) if row.is_locked)).count()
 }
@@ -418,7 +418,7 @@ fn a_coordinator_crash_blocks_two_phase_but_not_three_phase_commit() {
 fn three_phase_commit_costs_more_messages_and_latency_than_two_phase() {
     let pair = pair("#/compare?left=two-phase-commit&comparison=price");
     pair.seek_both_to_time(400 * MS);
-    let [two, three] = Side::BOTH.map(|side| pair.player(side).run_stats());
+    let [two, three] = Side::BOTH.map(|side| queries::run_stats(&pair.player(side).timeline));
     assert_eq!((two.traffic.messages, three.traffic.messages), (3 * 2, 5 * 2));
     assert_eq!((two.answered, three.answered), (1, 1));
     let two = two.mean_latency_us.expect("it was answered");

@@ -3,7 +3,7 @@
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::{file, resolve, route};
 use netsplit_draw::text_export::{self, NoVectorClocks};
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, queries};
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_test_support::golden_files;
 use std::collections::BTreeMap;
@@ -34,7 +34,7 @@ fn written(link: &str, option: &str) -> String {
 #[test]
 fn the_player_and_the_command_line_export_identical_traces() {
     let mut player = player(SPLIT);
-    let scenario = player.to_scenario();
+    let scenario = queries::to_scenario(&player.timeline);
     // Seek ahead and back, so that the recording extends past the exported instant.
     player.seek_time(scenario.shown.at + 2_000_000);
     player.seek(scenario.shown);

@@ -5,6 +5,7 @@
 
 pub mod controls;
 pub mod lab;
+pub mod moment;
 pub mod player;
 pub mod scenario;
 pub mod search;

@@ -115,7 +115,7 @@ impl Guide {
             step: 0,
             made: 0,
             at: player.current_instant(),
-            branch: player.current_branch_index(),
+            branch: player.timeline.branches.current_index(),
             told: 0,
             said: Vec::new(),
             earlier: None,
@@ -133,9 +133,13 @@ impl Guide {
             paced: None,
             summed_up: 0,
         };
-        let mut guide =
-            Guide { lesson, begun: vec![(current.clone(), player.checkpoint())], current, is_sliced };
-        player.make_branch_read_only();
+        let mut guide = Guide {
+            lesson,
+            begun: vec![(current.clone(), player.timeline.checkpoint())],
+            current,
+            is_sliced,
+        };
+        player.timeline.make_branch_read_only();
         guide.begin_step(player);
         guide
     }
@@ -225,7 +229,7 @@ impl Guide {
         if self.current.state == State::Over || at_rest && self.current.attempt.is_some() {
             return None;
         }
-        if player.current_branch_index() != self.current.branch {
+        if player.timeline.branches.current_index() != self.current.branch {
             Some(OffScript::Branch)
         } else if at_rest && player.current_instant() != self.current.at {
             Some(OffScript::Instant)
@@ -249,18 +253,18 @@ impl Guide {
 
     /// Continues the lesson from the branch and instant that the reader has chosen.
     pub fn continue_from_here(&mut self, player: &mut Player) {
-        player.keep_future_as_branch(t!("lesson continued"));
+        player.timeline.keep_future_as_branch(t!("lesson continued"));
         let left_at = std::mem::replace(&mut self.current.at, player.current_instant()).at;
-        self.current.branch = player.current_branch_index();
+        self.current.branch = player.timeline.branches.current_index();
         if let State::Moving(wait) = &mut self.current.state {
             let left = wait.until.saturating_sub(left_at);
             *wait = WaitCondition {
-                since: player.story_line_count_at_playhead(),
+                since: player.timeline.story_line_count_at_playhead(),
                 until: player.current_instant().at + left,
                 ..wait.clone()
             };
         }
-        player.make_branch_read_only();
+        player.timeline.make_branch_read_only();
         self.go_on(player);
     }
 
@@ -294,14 +298,14 @@ impl Guide {
             return self.follow_task(player);
         }
         let State::Moving(wait) = &self.current.state else { return };
-        if player.current_branch_index() != self.current.branch {
+        if player.timeline.branches.current_index() != self.current.branch {
             return;
         }
-        if player.is_wait_condition_met(wait) {
+        if wait.is_met(&player.timeline) {
             self.advance(player);
         } else if player.current_branch().violations.contains(&player.current_instant()) {
             // A violation normally pauses the run, but a lesson decides for itself when to discuss it.
-            player.set_playing(true);
+            player.pace.set_playing(true);
         } else if player.current_instant().at >= wait.until || player.world().is_stuck() {
             let why = match &self.lesson.steps[self.current.step].moves[self.current.made - 1].what {
                 Action::WaitFor { otherwise: Some(words), .. } => self.line(words, player),
@@ -330,12 +334,12 @@ impl Guide {
                 current.outcome = None;
                 current.preview = None;
                 current.paced = None;
-                self.begun.push((self.current.clone(), player.checkpoint()));
+                self.begun.push((self.current.clone(), player.timeline.checkpoint()));
                 self.begin_step(player);
             }
             State::Over if self.next_section().is_some() => {
                 self.current.summed_up += 1;
-                player.set_playing(false);
+                player.pace.set_playing(false);
             }
             State::Stuck(_) | State::Over => {}
         }
@@ -345,7 +349,7 @@ impl Guide {
     pub fn skip_wait(&mut self, player: &mut Player) -> bool {
         let is_met = |player: &Player| {
             self.is_sliced
-                && matches!(&self.current.state, State::Moving(wait) if player.is_wait_condition_met(wait))
+                && matches!(&self.current.state, State::Moving(wait) if wait.is_met(&player.timeline))
         };
         // The next move can take a whole slice by itself, so it doesn't start in one that is used up.
         let has_ended =
@@ -379,7 +383,7 @@ impl Guide {
         self.leave_task(player);
         self.current = current;
         player.restore_checkpoint(&moment);
-        player.set_node_labels(&self.current.named);
+        player.narrator.set_node_labels(&self.current.named);
         self.begin_step(player);
     }
 
@@ -392,8 +396,8 @@ impl Guide {
     pub(super) fn trial(&self, player: &Player) -> (Guide, Player) {
         let mut guide = self.clone();
         let mut trial = player.clone_with_current_branch_only();
-        guide.current.branch = trial.current_branch_index();
-        trial.set_pace(player.pace());
+        guide.current.branch = trial.timeline.branches.current_index();
+        trial.pace.set_mode(player.pace.mode());
         guide.go_on(&mut trial);
         (guide, trial)
     }
@@ -407,7 +411,7 @@ impl Guide {
     pub(super) fn advance(&mut self, player: &mut Player) {
         let lesson = self.lesson.clone();
         self.current.at = player.current_instant();
-        self.current.told = player.story_line_count_at_playhead();
+        self.current.told = player.timeline.story_line_count_at_playhead();
         while let Some(next) = lesson.steps[self.current.step].moves.get(self.current.made) {
             self.current.made += 1;
             match self.make(&next.what, player) {
@@ -434,19 +438,19 @@ impl Guide {
     /// Plays the run if the lesson is waiting for a condition, and pauses it otherwise.
     fn go_on(&mut self, player: &mut Player) {
         let State::Moving(wait) = self.current.state.clone() else { return self.rest(player) };
-        player.set_pause_condition(Some(wait));
-        player.set_playing(true);
+        player.pace.set_pause_condition(Some(wait));
+        player.pace.set_playing(true);
     }
 
     fn rest(&mut self, player: &mut Player) {
         self.current.at = player.current_instant();
         self.learn_late_outcome(player);
-        player.set_pause_condition(None);
-        player.set_haste(1.0);
+        player.pace.set_pause_condition(None);
+        player.pace.set_haste(1.0);
         // A lesson that ends by revealing the controls invites the reader to act, and actions have no effect
         // unless the run is playing.
         let handed_over = self.current.state == State::Over && (self.shows("panels") || self.shows("tools"));
         let has_tried = self.current.attempt.is_some() && self.current.state != State::Tasked;
-        player.set_playing(handed_over || has_tried);
+        player.pace.set_playing(handed_over || has_tried);
     }
 }

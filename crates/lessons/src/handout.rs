@@ -73,7 +73,7 @@ impl<F> SheetMaker<F> {
     /// Works on the next sheet. Returns `None` if the time slice ends first, or if there are no more sheets.
     pub fn next(&mut self, player: &mut Player, draw: impl Fn(&Guide, &Player) -> F) -> Option<Sheet<F>> {
         // The notes on the sides of a partition would answer the handout's questions.
-        player.set_status_hidden(true);
+        player.narrator.set_status_hidden(true);
         while !self.is_finished() {
             let guide = &mut self.guide;
             match guide.state() {

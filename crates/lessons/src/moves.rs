@@ -48,7 +48,7 @@ impl Guide {
             Action::Begin(settings) => self.begin_anew(settings, player)?,
             Action::Do(phrase) => {
                 let input = self.input(phrase, player)?;
-                player.act_without_undo(&input)?;
+                player.timeline.act_without_undo(&input)?;
             }
             Action::Task(task) => {
                 self.current.said.push(Said::Paragraph(self.line(&task.text, player)));
@@ -60,7 +60,7 @@ impl Guide {
             }
             Action::WaitFor { milestone, within, .. } => {
                 let wait = WaitCondition { aim: Some(aim(milestone)), since, until: now + within };
-                if !player.is_wait_condition_met(&wait) {
+                if !wait.is_met(&player.timeline) {
                     return Ok(Some(State::Moving(wait)));
                 }
             }
@@ -81,7 +81,7 @@ impl Guide {
                 let nodes = of.iter().map(|role| self.nodes(role, player)).collect::<Result<Vec<_>, _>>()?;
                 self.current.rings.push((nodes.concat(), word.clone()));
             }
-            Action::Pace(pace) => player.set_pace(speed(*pace)),
+            Action::Pace(pace) => player.pace.set_mode(speed(*pace)),
             Action::Call(role, name) => {
                 let node = self.nodes(role, player)?[0];
                 self.current.called.push((name.clone(), node));
@@ -90,7 +90,7 @@ impl Guide {
                 let node = self.nodes(role, player)?[0];
                 self.current.called.push((name.clone(), node));
                 self.current.named.push((node, name.clone()));
-                player.set_node_labels(&self.current.named);
+                player.narrator.set_node_labels(&self.current.named);
             }
         }
         Ok(None)
@@ -112,16 +112,16 @@ impl Guide {
         player.add_run(setup, Vec::new())?;
         // As in any newly opened run, all nodes should already have booted.
         player.seek(When::after_all_events_at(0));
-        player.make_branch_read_only();
+        player.timeline.make_branch_read_only();
         let current = &mut self.current;
-        current.branch = player.current_branch_index();
-        current.told = player.story_line_count_at_playhead();
+        current.branch = player.timeline.branches.current_index();
+        current.told = player.timeline.story_line_count_at_playhead();
         current.called = Vec::new();
         current.focus = Vec::new();
         current.hidden = Vec::new();
         current.named = Vec::new();
         current.rings = Vec::new();
-        player.set_node_labels(&[]);
+        player.narrator.set_node_labels(&[]);
         Ok(())
     }
 

@@ -67,7 +67,7 @@ impl Guide {
     pub fn fit_pace(&mut self, player: &mut Player) {
         if self.off_script(player).is_some() {
             self.current.paced = None;
-            return player.set_haste(1.0);
+            return player.pace.set_haste(1.0);
         }
         let shown = self.texts_shown();
         if !self.is_moving() || self.current.paced == Some(shown) || player.frame().is_swarm() {
@@ -75,7 +75,7 @@ impl Guide {
         }
         self.current.paced = Some(shown);
         let (mut guide, mut trial) = self.trial(player);
-        trial.set_playing(true);
+        trial.pace.set_playing(true);
         let mut frames = 0;
         while guide.is_moving() && guide.texts_shown() == shown && frames < TRIAL_MAX * FRAMES {
             trial.advance_by_real_seconds(1.0 / f64::from(FRAMES));
@@ -86,6 +86,6 @@ impl Guide {
                 break;
             }
         }
-        player.set_haste((f64::from(frames) / f64::from(FRAMES) / SILENCE).max(1.0));
+        player.pace.set_haste((f64::from(frames) / f64::from(FRAMES) / SILENCE).max(1.0));
     }
 }

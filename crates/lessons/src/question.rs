@@ -42,7 +42,7 @@ impl Guide {
         };
         let is_open = asks(self.step()) && self.answer().is_none();
         let is_exploring =
-            player.current_branch_index() != self.current.branch || self.task_progress().is_some();
+            player.timeline.branches.current_index() != self.current.branch || self.task_progress().is_some();
         is_open || !is_exploring && (asks(self.step() + 1) || !self.hidden().is_empty())
     }
 

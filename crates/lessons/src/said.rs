@@ -62,7 +62,7 @@ pub fn section_text(section: &Section) -> Vec<Said> {
 pub fn line_of(line: &[Inline], frame: &Frame, player: Option<&Player>, called: &NamedNodes) -> Vec<Speech> {
     let names = player.map_or(&[][..], Player::node_titles);
     let titled =
-        |words: &String| player.map_or_else(|| words.clone(), |player| player.with_node_titles(words));
+        |words: &String| player.map_or_else(|| words.clone(), |player| player.names().with_titles(words));
     let piece = |piece: &Inline| match piece {
         Inline::Text(words) => Speech::Words(titled(words)),
         Inline::Emphasis(words) => Speech::Emphasis(titled(words)),

@@ -7,7 +7,7 @@ use super::guide::{Guide, State};
 use super::moves::{ActionError, aim};
 use super::pacing::TRIAL_EVENTS_MIN;
 use super::said::{Said, Speech};
-use netsplit_engine::player::{Player, SpeedMode, WaitCondition, is_slice_over};
+use netsplit_engine::player::{Player, SpeedMode, WaitCondition, is_slice_over, queries};
 use netsplit_engine::status::service_status;
 use netsplit_lesson_format::{Action, Goal, Task};
 use netsplit_sim::{TimedInput, When};
@@ -55,7 +55,10 @@ impl Attempt {
     /// Returns the instants of the actions that have been taken in the task, up to the playhead.
     fn actions(&self, player: &Player) -> Vec<When> {
         let mut before = self.actions_before.iter();
-        player.actions_so_far().skip_while(|it| before.next() == Some(it)).map(|it| it.when).collect()
+        queries::actions_so_far(&player.timeline)
+            .skip_while(|it| before.next() == Some(it))
+            .map(|it| it.when)
+            .collect()
     }
 
     /// Returns the index of the first line of the story that can meet a goal.
@@ -96,14 +99,14 @@ impl Guide {
         self.current.attempt = Some(Attempt {
             progress: TaskProgress::Waiting,
             said: self.said().len() - 1,
-            left: (player.current_branch_index(), player.current_instant(), player.pace()),
-            actions_before: player.actions_so_far().cloned().collect(),
-            lines_before: player.story_line_count_at_playhead(),
+            left: (player.timeline.branches.current_index(), player.current_instant(), player.pace.mode()),
+            actions_before: queries::actions_so_far(&player.timeline).cloned().collect(),
+            lines_before: player.timeline.story_line_count_at_playhead(),
             actions_seen: 0,
         });
-        player.fork_for_reader();
-        player.set_pace(SpeedMode::Automatic);
-        self.current.branch = player.current_branch_index();
+        player.timeline.fork_for_reader();
+        player.pace.set_mode(SpeedMode::Automatic);
+        self.current.branch = player.timeline.branches.current_index();
     }
 
     /// Returns to the lesson's own run, if a task has left it.
@@ -111,10 +114,10 @@ impl Guide {
         let Some(Attempt { left: (branch, at, pace), .. }) = self.current.attempt.take() else { return };
         player.switch_branch(branch);
         player.seek(at);
-        player.set_pace(pace);
-        player.set_follows_reader(false);
-        player.make_branch_read_only();
-        self.current.branch = player.current_branch_index();
+        player.pace.set_mode(pace);
+        player.pace.set_follows_reader(false);
+        player.timeline.make_branch_read_only();
+        self.current.branch = player.timeline.branches.current_index();
     }
 
     /// Takes back everything that the reader has done in the open task.
@@ -122,7 +125,7 @@ impl Guide {
         if *self.state() == State::Tasked {
             self.leave_task(player);
             self.set_task(player);
-            player.set_playing(false);
+            player.pace.set_playing(false);
         }
     }
 
@@ -139,7 +142,7 @@ impl Guide {
             Goal::Event(name) => {
                 let wait =
                     WaitCondition { aim: Some(aim(name)), since: attempt.first_line(player), until: 0 };
-                player.is_wait_condition_met(&wait)
+                wait.is_met(&player.timeline)
             }
         })
     }
@@ -174,7 +177,7 @@ impl Guide {
         let is_held_up = self.is_on_way_to_goal()
             && player.current_branch().violations.contains(&player.current_instant());
         if actions.len() > seen || is_held_up {
-            player.set_playing(true);
+            player.pace.set_playing(true);
         }
         let is_late = actions.last().is_some_and(|last| player.current_instant().at >= last.at + within);
         let progress = match before {
@@ -190,13 +193,13 @@ impl Guide {
         };
         if has_acted || progress != before {
             // The way to the goal has the lesson's pace, and any other way has the lab's.
-            player.set_follows_reader(progress == TaskProgress::Missed);
-            player.set_haste(1.0);
+            player.pace.set_follows_reader(progress == TaskProgress::Missed);
+            player.pace.set_haste(1.0);
             self.current.paced = None;
         }
         self.set_task_progress(progress);
         if matches!(progress, TaskProgress::Solved | TaskProgress::Shown) {
-            self.current.branch = player.current_branch_index();
+            self.current.branch = player.timeline.branches.current_index();
             self.advance(player);
         }
     }
@@ -218,9 +221,9 @@ impl Guide {
             }
             return;
         }
-        let is_at_start = player.current_branch_index() == self.current.branch
+        let is_at_start = player.timeline.branches.current_index() == self.current.branch
             && player.current_instant() == self.current.at
-            && !player.is_rewound();
+            && !player.timeline.is_rewound();
         if self.task_progress() != Some(TaskProgress::Waiting) || !is_at_start {
             self.restart_task(player);
         }
@@ -234,7 +237,7 @@ impl Guide {
     /// Each role is looked up after the inputs before it, as it is in a row of `do` lines.
     fn apply_solution(&self, player: &mut Player) -> Result<(), ActionError> {
         for phrase in self.task().into_iter().flat_map(|task| &task.solution) {
-            player.act_without_undo(&self.input(phrase, player)?)?;
+            player.timeline.act_without_undo(&self.input(phrase, player)?)?;
         }
         Ok(())
     }

@@ -3,7 +3,7 @@
 use super::guide::{Guide, State};
 use super::said::{Said, plain, section_text};
 use super::task::TaskProgress;
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, queries};
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_lesson_format::Lesson;
 use netsplit_sim::{Micros, format_decimal};
@@ -13,7 +13,7 @@ use std::rc::Rc;
 /// Plays a lesson and returns its text and inputs, timestamped in ms, followed by the digest of the final
 /// world.
 pub fn print(lesson: Lesson, mut player: Player) -> String {
-    player.use_short_names();
+    player.narrator.use_short_names();
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     let mut out = format!("{}\n", guide.lesson().title);
     let mut step = usize::MAX;
@@ -52,8 +52,12 @@ pub fn print(lesson: Lesson, mut player: Player) -> String {
     }
     summary(guide.lesson(), &mut out);
     actions(&player, &mut out);
-    let _ =
-        writeln!(out, "\ndigest {:016x} after event {}", player.digest(), player.current_instant().events);
+    let _ = writeln!(
+        out,
+        "\ndigest {:016x} after event {}",
+        player.timeline.playhead.digest(),
+        player.current_instant().events
+    );
     out
 }
 
@@ -72,10 +76,10 @@ fn question(guide: &Guide, player: &Player, out: &mut String) {
 
 /// Presses *Show me*, and appends the inputs of the solution. They aren't on the lesson's own branch.
 fn solution(guide: &mut Guide, player: &mut Player, out: &mut String) {
-    let before = player.actions_so_far().count();
+    let before = queries::actions_so_far(&player.timeline).count();
     guide.press(player);
     let names = InputFormat { lab: player.lab(), nodes: player.node_names() };
-    for timed in player.actions_so_far().skip(before) {
+    for timed in queries::actions_so_far(&player.timeline).skip(before) {
         let _ = writeln!(out, "{:>11}  ! {}", ms(timed.when.at), names.print(&timed.input));
     }
 }

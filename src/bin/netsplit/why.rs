@@ -30,7 +30,7 @@ impl Explanation {
         let mut player = text_export::play_scenario(lab, &Scenario { shown, ..scenario.clone() })
             .map_err(|why| why.to_string())?;
         check_reached(player.world(), scenario.shown, "--until")?;
-        player.use_short_names();
+        player.narrator.use_short_names();
         let mut inquiry = Inquiry::new(&player, question(&player, what)?)
             .ok_or_else(|| t!("--why: there is nothing to explain about `{what}` in this run", what))?;
         let answer = inquiry
@@ -72,7 +72,7 @@ fn question(player: &Player, what: &str) -> Result<Question, String> {
     if let Some(verdict) = verdict.filter(|verdict| verdict.standing == PropertyStatus::Violated) {
         return Ok(Question::Property(verdict.property.label.id()));
     }
-    let mut story = player.trace().story_lines(0..player.story_line_count_at_playhead());
+    let mut story = player.trace().story_lines(0..player.timeline.story_line_count_at_playhead());
     if let Some((index, _)) = story.rfind(|(_, record)| record.line.milestone.is_some_and(has_name)) {
         return Ok(Question::Sentence(index));
     }

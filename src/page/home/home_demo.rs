@@ -12,7 +12,7 @@ use netsplit_catalogue::{resolve, route};
 use netsplit_draw::icons::{self, icon};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Playback, PlayerHandle, Tool};
-use netsplit_engine::player::{Cues, Player, Side, StepSize, StopReason};
+use netsplit_engine::player::{Cues, Player, Side, StepSize, StopReason, queries};
 use netsplit_engine::scenario::preset;
 use netsplit_sim::format_decimal;
 use netsplit_text::t;
@@ -166,7 +166,7 @@ impl Component for HomePageDemo {
         let links = links(&slow, &open);
         html! {
             <section class="hero" aria-label={t!("Try it")} data-lab={demo_lab().id} data-time={format_decimal(player.current_instant().at as i64, 3)}
-                data-events={player.current_instant().events.to_string()} data-running={player.is_playing().to_string()}>
+                data-events={player.current_instant().events.to_string()} data-running={player.pace.is_playing().to_string()}>
                 <div class="hero-top">
                     <p class="hero-hint">{ t!("Click a server to kill it, or drag a line across the picture to split the network.") }</p>
                     <div class="status-place">{ status_line_view(&player, Voice::Demo { is_touched: run.touched }, None) }</div>
@@ -244,12 +244,13 @@ impl Run {
         let scenario = preset::from_scene(labs::find(demo_lab().id)?, SCENE.0).ok()?;
         let (mut player, _) = resolve::player(&scenario).ok()?;
         let there = |player: &Player| {
-            player.latest_story_line().is_some_and(|line| line.line.has_id_or_milestone(SCENE.1))
+            queries::latest_story_line(&player.timeline)
+                .is_some_and(|line| line.line.has_id_or_milestone(SCENE.1))
         };
         while !there(&player) && player.step_forward(StepSize::Milestone) {}
-        player.set_cues(Cues::Pace);
-        player.set_follows_reader(true);
-        player.start_work();
+        player.pace.set_cues(Cues::Pace);
+        player.pace.set_follows_reader(true);
+        player.timeline.start_work();
         Some(Run { playback: Playback::from_player(player), wanted, touched: false })
     }
 
@@ -293,7 +294,7 @@ fn links(player: &PlayerHandle, open: &Callback<MouseEvent>) -> Html {
     let player = player.clone();
     let open = open.clone();
     memo_view_by_version((player.revision(), 1), move || {
-        let here = route::address(&player.get().to_scenario());
+        let here = route::address(&queries::to_scenario(&player.get().timeline));
         html! { <a class="btn" href={here} onclick={open.clone()}>{ t!("Open the lab") }</a> }
     })
 }

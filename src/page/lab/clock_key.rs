@@ -17,7 +17,7 @@ pub fn clock_key_view(playback: &Playback) -> Html {
     {
         return Html::default();
     }
-    let cards = player.picture().unwrap_or_default();
+    let cards = player.timeline.playhead.picture().unwrap_or_default();
     let servers = server_entries(&cards, titles.len());
     // The key names a node as its card does, which can differ from its name in a sentence.
     let entry = |nth: usize| {

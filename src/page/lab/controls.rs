@@ -25,7 +25,7 @@ use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route;
 use netsplit_draw::icons::{self, icon};
 use netsplit_engine::controls::{AdvanceOutcome, Dialog, Msg, Notice, Playback, Tool};
-use netsplit_engine::player::Side;
+use netsplit_engine::player::{Side, queries};
 use netsplit_text::t;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -129,7 +129,7 @@ impl LabPage {
         };
         let player = self.player();
         let has_room = self.playback.notice.is_none() && !player.world().holds_messages();
-        let is_due = self.active_lesson.is_none() && player.undo_description().is_none();
+        let is_due = self.active_lesson.is_none() && player.timeline.history.last_action().is_none();
         (has_room && is_due).then(|| html! { <p class="kill-hint">{ hint }</p> })
     }
 
@@ -204,14 +204,16 @@ impl LabPage {
     /// page.
     fn embed_bar(&self, embedding: &EmbedOptions, sentence: Html) -> Html {
         let ask = |msg: Msg| self.dispatch.reform(move |_: MouseEvent| msg.clone());
-        let undoable = self.player().undo_description().is_some();
+        let undoable = self.player().timeline.history.last_action().is_some();
         let player = self.playback.current_player(Side::Left).clone();
         let lesson = self.active_lesson.as_ref().map(|active_lesson| active_lesson.current_step_url());
         // Encoding the current moment as a URL is slow, so do it only when the link is pressed.
         let aim = Callback::from(move |event: MouseEvent| {
             let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
             let link = target.and_then(|target| target.closest("a").ok()?);
-            let address = lesson.clone().unwrap_or_else(|| route::address(&player.get().to_scenario()));
+            let address = lesson
+                .clone()
+                .unwrap_or_else(|| route::address(&queries::to_scenario(&player.get().timeline)));
             if let Some(link) = link {
                 let _ = link.set_attribute("href", &platform::full_address(&address));
             }

@@ -5,6 +5,7 @@ use netsplit_engine::controls::achievement::{
     describe_action_count, describe_challenge_result, describe_goal,
 };
 use netsplit_engine::controls::{PlayerHandle, caption_of_run};
+use netsplit_engine::player::queries;
 use netsplit_text::t;
 use yew::prelude::*;
 
@@ -12,9 +13,9 @@ use yew::prelude::*;
 /// plain text, never markup.
 pub fn goal_and_caption_view(handle: &PlayerHandle, away: bool, close: &Callback<()>) -> Html {
     let player = handle.get();
-    let caption = Some(player.with_node_titles(&caption_of_run(&player)))
+    let caption = Some(player.names().with_titles(&caption_of_run(&player)))
         .filter(|caption| !away && !caption.is_empty());
-    let goal = player.current_branch().setup.goal.as_ref().zip(player.goal_progress());
+    let goal = player.current_branch().setup.goal.as_ref().zip(queries::goal_progress(&player.timeline));
     if goal.is_none() && caption.is_none() {
         return html! { <div class="goal-place"></div> };
     }

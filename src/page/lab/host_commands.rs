@@ -3,7 +3,7 @@
 use super::{Event, LabPage};
 use gloo_timers::future::TimeoutFuture;
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice};
-use netsplit_engine::player::{Player, StepSize};
+use netsplit_engine::player::{Player, StepSize, look_for_step};
 use netsplit_lessons::embed_command::EmbedCommandAction;
 use netsplit_text::t;
 use std::collections::VecDeque;
@@ -110,7 +110,7 @@ impl LabPage {
 
     fn pause_and_look_for(&mut self, step: StepSize) -> bool {
         self.playback.set_playing(false);
-        self.playback.player_mut().look_for_step(step)
+        look_for_step(&mut self.playback.player_mut().timeline, step)
     }
 
     /// Performs the action immediately, or shows an error if no node has the required role.

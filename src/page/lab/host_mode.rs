@@ -107,7 +107,7 @@ impl EmbedOptions {
         playback.loop_after_us = self.repeat;
         // Don't pause at cues if the run loops or if there is no button to resume playback.
         if self.repeat.is_some() || self.controls == EmbedControls::None {
-            playback.player_mut().set_cues(Cues::Pace);
+            playback.player_mut().pace.set_cues(Cues::Pace);
         }
         if let Some(running) = self.running {
             playback.set_playing(running);

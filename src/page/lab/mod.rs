@@ -194,7 +194,7 @@ impl Component for LabPage {
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         // On a slow device, a moving run can keep Yew too busy to call `rendered`.
-        if self.player().is_playing() || self.playback.is_catching_up() {
+        if self.player().pace.is_playing() || self.playback.is_catching_up() {
             self.host_queue.send_replies();
         }
         start_slice(platform::now);
@@ -208,9 +208,13 @@ impl Component for LabPage {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let player = self.playback.player();
-        let is_computing = player.is_catching_up() || self.is_lesson_skipping();
+        let is_computing = player.timeline.is_catching_up() || self.is_lesson_skipping();
         let is_busy = self.is_loading() || is_computing;
-        let digest = if player.is_playing() || is_computing { None } else { player.quick_digest() };
+        let digest = if player.pace.is_playing() || is_computing {
+            None
+        } else {
+            player.timeline.playhead.quick_digest()
+        };
         let mut controls = CONTROLS.get().map(|controls| (controls.render)(self, ctx)).unwrap_or_default();
         let dialog = std::mem::take(&mut controls.dialog);
         let pseudocode = controls.pseudocode.take();
@@ -220,10 +224,10 @@ impl Component for LabPage {
             <div ref={self.root.clone()} class={self.classes()} tabindex="-1" id="lab" aria-busy={is_busy.then_some("true")}
                 data-lab={player.lab().short_id()}
                 data-time={format_decimal(player.current_instant().at as i64, 3)}
-                data-end={format_decimal(player.recording_end().at as i64, 3)}
+                data-end={format_decimal(player.timeline.recording_end().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()}
                 data-seed={player.current_branch().setup.seed.to_string()}
-                data-running={player.is_playing().to_string()}
+                data-running={player.pace.is_playing().to_string()}
                 data-digest={digest.map(|digest| format!("{digest:016x}"))}>
                 { match &self.place {
                     HostMode::Embedded(embedding) => self.embedded_view(ctx, embedding, controls),

@@ -45,7 +45,7 @@ impl LabPage {
         let until = self.player().current_instant().at + TIMEOUT;
         let awaited = CommandWaitingForRole { command, role: word(&role.0), until };
         self.playback.announce_to_screen_reader(awaited.waiting_text());
-        self.playback.player_mut().set_cues(Cues::Pace);
+        self.playback.player_mut().pace.set_cues(Cues::Pace);
         self.playback.set_playing(true);
         self.pending_commands.push(awaited);
     }

@@ -2,7 +2,7 @@
 
 use netsplit_draw::class::class;
 use netsplit_engine::controls::{Msg, PlayerHandle, Question};
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, queries};
 use netsplit_sim::SentencePart;
 use netsplit_text::t;
 use yew::prelude::*;
@@ -30,7 +30,7 @@ fn before_the_story(player: &Player) -> &'static str {
 pub fn Sentence(props: &SentenceProps) -> Html {
     let player = props.player.get();
     let Some(record) = player.sentence() else {
-        let text = player.latest_story_line().is_none().then(|| before_the_story(&player));
+        let text = queries::latest_story_line(&player.timeline).is_none().then(|| before_the_story(&player));
         return html! { <div class="latest"><p class="quiet">{ text }</p></div> };
     };
     let letters = record.line.plain_text(player.node_titles()).chars().count();

@@ -3,6 +3,7 @@
 
 use crate::page::run::playback_bar::rewound_notice_view;
 use netsplit_engine::controls::{Msg, PlayerHandle};
+use netsplit_engine::player::queries;
 use netsplit_sim::Input;
 use netsplit_text::{marked, t};
 use yew::prelude::*;
@@ -13,7 +14,7 @@ pub fn run_status_view((handle, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
         let param = player.lab().param(key).ok().zip(player.world().setting(key));
         param.map(|(param, value)| marked(param.format_plain(value))).unwrap_or_default()
     };
-    let repairs = player.inputs_that_heal();
+    let repairs = queries::inputs_that_heal(&player.timeline);
     let chip = |setting: &str, name: &'static str, value: String| {
         let is_injected =
             repairs.iter().any(|input| matches!(input, Input::Set { key, .. } if key == setting));
@@ -35,7 +36,7 @@ pub fn run_status_view((handle, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
             if player.is_computing() && player.lab().program().is_none() {
                 <span class="then">
                     <span class="chip past" role="status">{ t!("Computing the run…") }</span>
-                    if player.is_catching_up() {
+                    if player.timeline.is_catching_up() {
                         <button class="btn small" onclick={dispatch.reform(move |_| Msg::Seek(here))}>{ t!("Stop here") }</button>
                     }
                 </span>

@@ -9,7 +9,7 @@ use crate::platform;
 use netsplit_catalogue::labs;
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_engine::controls::{AdvanceOutcome, ComparisonTarget, Dialog, LessonAction, Msg, Notice};
-use netsplit_engine::player::Side;
+use netsplit_engine::player::{Side, queries};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -83,8 +83,9 @@ impl LabPage {
         if self.is_exercise_visit && self.active_lesson.is_none() {
             // A visit without a goal shows a marked answer.
             let has_goal = self.player().current_branch().setup.goal.is_some();
-            let is_open = has_goal && self.player().goal_progress().is_none_or(|goal| goal.reached.is_none());
-            self.playback.player_mut().set_status_hidden(is_open);
+            let is_open = has_goal
+                && queries::goal_progress(&self.player().timeline).is_none_or(|goal| goal.reached.is_none());
+            self.playback.player_mut().narrator.set_status_hidden(is_open);
         }
     }
 

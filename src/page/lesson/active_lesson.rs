@@ -148,7 +148,7 @@ impl GuidedLesson {
 
     /// Refreshes the status and the stage highlights from the guide, and invalidates the card.
     fn look(&mut self, player: &mut Player) {
-        player.set_status_hidden(self.guide.hides_status(player));
+        player.narrator.set_status_hidden(self.guide.hides_status(player));
         let light = stage_highlights_for_guide(&self.guide);
         if *self.light != light {
             self.light = Rc::new(light);
@@ -313,7 +313,7 @@ impl ActiveLesson for GuidedLesson {
         self.skip.take_if(|_| has_arrived);
         // With all controls shown, the reader sets the speed.
         if self.has_all_controls() || self.is_skipping() {
-            player.set_haste(1.0);
+            player.pace.set_haste(1.0);
         } else {
             self.guide().fit_pace(player);
         }

@@ -231,8 +231,8 @@ fn stage(guide: &Guide, player: &Player) -> Html {
     let light = stage_highlights_for_guide(guide);
     let (width, height) = SIZE;
     html! {
-        <svg class="drawing stage-view" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={about(player, &light)}>
-            { drawing(player, SIZE, INSETS, false, &light) }
+        <svg class="drawing stage-view" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={about(&player.moment(), &light)}>
+            { drawing(&player.moment(), SIZE, INSETS, false, &light) }
         </svg>
     }
 }

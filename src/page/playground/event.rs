@@ -3,7 +3,7 @@
 use netsplit_draw::describe;
 use netsplit_draw::numbers::thousands;
 use netsplit_engine::controls::Selection;
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, queries};
 use netsplit_sim::{DeliveryStatus, EventKind, NodeId, Value};
 use netsplit_text::t;
 use yew::prelude::*;
@@ -19,13 +19,15 @@ pub fn shown_event(player: &Player, selection: Option<Selection>) -> Option<u64>
         },
         _ => None,
     };
-    let latest = (!player.is_playing() && !player.is_catching_up()).then(|| player.current_instant().events);
-    selected.filter(|event| *event <= player.recording_end().events).or(latest)
+    let latest = (!player.pace.is_playing() && !player.timeline.is_catching_up())
+        .then(|| player.current_instant().events);
+    selected.filter(|event| *event <= player.timeline.recording_end().events).or(latest)
 }
 
 /// Returns a node's own fields after an event, excluding the clocks that the simulator adds.
 fn fields_after(player: &Player, event: u64, node: NodeId) -> Vec<(&'static str, String)> {
-    let fields = player.world_after_event(event).map(|world| world.inspect_node(node).fields);
+    let fields =
+        queries::world_after_event(&player.timeline, event).map(|world| world.inspect_node(node).fields);
     let own = fields.into_iter().flatten().filter_map(|field| match field.value {
         Value::Text(text) => Some((field.name, text)),
         _ => None,

@@ -64,7 +64,7 @@ type RunSize = (usize, usize);
 
 fn run_size(ctx: &Context<Workbench>) -> RunSize {
     let player = ctx.props().player.get();
-    (player.branches().len(), player.current_branch().inputs.len())
+    (player.timeline.branches.all().len(), player.current_branch().inputs.len())
 }
 
 fn program(ctx: &Context<Workbench>) -> &'static Program {
@@ -164,7 +164,7 @@ impl Component for Workbench {
         let mistake = self.mistake(ctx);
         let event = shown_event(&player.get(), *selection).filter(|_| mistake.is_none()).map(|event| {
             let player = player.clone();
-            let version = if player.get().is_playing() {
+            let version = if player.get().pace.is_playing() {
                 program(ctx).source.as_ptr() as u64
             } else {
                 player.revision()
@@ -172,7 +172,7 @@ impl Component for Workbench {
             memo_view_by_version((version, event), move || event_view(&player.get(), event))
         });
         // A mistake in the picture is noticed when the picture is made, and the stage might be rendered later.
-        _ = player.get().picture();
+        _ = player.get().timeline.playhead.picture();
         let hint = program(ctx).missing_field().or_else(|| program(ctx).picture_mistake());
         let hint = hint.map(|hint| ("code-hint", (hint.line, hint.explanation())));
         let remark = mistake.map(|mistake| ("code-mistake", mistake)).or(hint);
@@ -270,7 +270,7 @@ impl Workbench {
 
     fn outcome_text(&self, ctx: &Context<Self>) -> Option<String> {
         let player = ctx.props().player.get();
-        if player.is_catching_up() {
+        if player.timeline.is_catching_up() {
             return Some(t!("Computing the run…").to_owned());
         }
         let outcome = self

@@ -8,6 +8,7 @@ use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::{link, route};
 use netsplit_checkers::slices::advance;
 use netsplit_engine::controls::PlayerHandle;
+use netsplit_engine::player::queries;
 use netsplit_engine::scenario::Scenario;
 use netsplit_maelstrom::lab::LabId;
 use netsplit_maelstrom::probe::{Detection, Reason, detect};
@@ -150,7 +151,7 @@ fn replay_address(id: &LabId) -> Option<String> {
     let (run, plays) = if let Some(player) = ON_STAGE.with_borrow(Clone::clone) {
         let player = player.get();
         // If the old build stopped the run, the reader wants to see the new one get further.
-        (player.to_scenario(), player.is_playing() || player.world().is_stuck())
+        (queries::to_scenario(&player.timeline), player.pace.is_playing() || player.world().is_stuck())
     } else {
         let run = link::decode(platform::hash().strip_prefix("#/m/")?.split('?').next()?).ok()?;
         let plays = run.digest.is_none();

@@ -315,7 +315,7 @@ async fn measure(link: &Scope<BenchmarkPage>) -> Option<()> {
             let Ok(mut player) = Player::new(Setup::new(lab, owned(settings), 1)) else { continue };
             record(&mut player, link).await?;
             let (median, worst) = seeks(&mut player, link).await?;
-            let events = player.recording_end().events;
+            let events = player.timeline.recording_end().events;
             let load = tr(load);
             tell(
                 t!(
@@ -389,7 +389,7 @@ async fn record(player: &mut Player, link: &Scope<BenchmarkPage>) -> Option<()> 
 
 /// Seeks to instants spread across the run, and returns the median and worst seek times in ms.
 async fn seeks(player: &mut Player, link: &Scope<BenchmarkPage>) -> Option<(f64, f64)> {
-    let end = player.recording_end();
+    let end = player.timeline.recording_end();
     let begun = platform::now();
     let mut times = Vec::new();
     for i in 0..41 {

@@ -8,7 +8,7 @@ use crate::platform;
 use netsplit_draw::icons::{self, icon};
 use netsplit_engine::controls::resizing::{SizeChange, resizing, size_changes};
 use netsplit_engine::controls::{Dialog, Msg, Playback, PlayerHandle, Selection, Tool};
-use netsplit_engine::player::Side;
+use netsplit_engine::player::{Side, queries};
 use netsplit_sim::{Health, Input};
 use netsplit_text::t;
 use yew::prelude::*;
@@ -66,7 +66,7 @@ pub fn actions_view(props: &ActionsProps) -> Html {
         }
         kill.clone()
     });
-    let repairs = player.inputs_that_heal();
+    let repairs = queries::inputs_that_heal(&player.timeline);
     // A disabled button would lose the keyboard's focus as soon as it has been pressed.
     let is_whole = repairs.is_empty();
     let heal = (!is_whole).then(|| ask(Msg::ActAll(repairs)));

@@ -6,7 +6,7 @@ use netsplit_catalogue::incidents;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::{Dialog, Msg};
-use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::player::{Player, Setup, queries};
 use netsplit_engine::scenario::RoleBinding;
 use netsplit_kit::lab::{Incident, IncidentKind, RemedySource};
 use netsplit_text::{t, tr};
@@ -42,7 +42,7 @@ pub fn incident_view(player: &Player, place: Place, dispatch: &Callback<Msg>) ->
         scene: branch.setup.scene,
         what_to_watch: what_to_watch(player)?,
         has_reader_acted: branch.is_readers_own(),
-        is_paused_at_violation: !player.is_playing() && player.is_at_violation(),
+        is_paused_at_violation: !player.pace.is_playing() && queries::is_at_violation(&player.timeline),
         place,
         dispatch: dispatch.clone(),
     };
@@ -82,7 +82,7 @@ pub fn dateline(incident: &Incident) -> String {
 fn what_to_watch(player: &Player) -> Option<String> {
     let Setup { lab, settings, seed, scene, .. } = &player.current_branch().setup;
     let scene = lab.scene((*scene)?)?;
-    Some(player.with_node_titles(&RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about))))
+    Some(player.names().with_titles(&RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about))))
 }
 
 #[component]

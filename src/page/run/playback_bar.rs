@@ -19,7 +19,7 @@ pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> 
     let runs = playback.players_for_controls();
     let time = playback.playhead_time_us();
     let player = runs[0].get();
-    let running = player.is_playing();
+    let running = player.pace.is_playing();
     let has_vectors = playback.shows_vector_clocks
         || matches!(
             player.world().clock_display(),
@@ -73,7 +73,7 @@ fn scale(player: &Player, edge: u64) -> u64 {
 
 /// Renders the scrubber with its colours and marks.
 fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html {
-    let edge = runs.iter().map(|run| run.get().recording_end().at).max().unwrap_or_default();
+    let edge = runs.iter().map(|run| run.get().timeline.recording_end().at).max().unwrap_or_default();
     let scale = scale(&runs[0].get(), edge);
     let seek = dispatch.reform(|ms: f64| Msg::SeekTime((ms * 1_000.0).max(0.0) as u64));
     let ms = time / 1_000.0;
@@ -187,7 +187,7 @@ fn TimeSlider(props: &RailProps) -> Html {
 
 /// Renders the speed slider, *By hand* and, once the reader has moved the slider, the button that returns to automatic speed.
 pub fn speed_control_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let pace = player.pace();
+    let pace = player.pace.mode();
     let shown = pace_words(player);
     let exponent = match pace {
         SpeedMode::Automatic => -1.9,
@@ -199,7 +199,7 @@ pub fn speed_control_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     });
     let follow = dispatch.reform(|_: MouseEvent| Msg::Pace(SpeedMode::Automatic));
     let is_automatic = pace == SpeedMode::Automatic;
-    let label = if is_automatic && !player.is_throttled() { t!("Speed: auto") } else { &shown };
+    let label = if is_automatic && !player.pace.is_throttled() { t!("Speed: auto") } else { &shown };
     let is_by_hand = player.world().holds_messages();
     let label = if is_by_hand { t!("Speed") } else { label };
     html! {
@@ -219,10 +219,10 @@ pub fn speed_control_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
 
 /// Formats the playback speed. If the machine can't keep up, shows the actual speed prefixed with `≤`.
 fn pace_words(player: &Player) -> String {
-    if player.is_throttled() {
-        return format!("≤{}", speed_text(player.speed(), SpeedMode::Automatic));
+    if player.pace.is_throttled() {
+        return format!("≤{}", speed_text(player.pace.speed(), SpeedMode::Automatic));
     }
-    speed_text(player.speed(), player.pace())
+    speed_text(player.pace.speed(), player.pace.mode())
 }
 
 /// Formats a speed factor, such as `1/80×` or `2×`.
@@ -242,14 +242,14 @@ fn branches(player: &Player, dispatch: &Callback<Msg>) -> Html {
         Msg::Branch(usize::try_from(chosen).unwrap_or_default())
     });
     let option = |(i, branch): (usize, &netsplit_engine::player::Branch)| {
-        html! { <option key={i} data-branch={branch.name.clone()} selected={i == player.current_branch_index()}>{ branch.name.clone() }</option> }
+        html! { <option key={i} data-branch={branch.name.clone()} selected={i == player.timeline.branches.current_index()}>{ branch.name.clone() }</option> }
     };
     html! {
         <div class="branches">
-            if player.branches().len() > 1 {
+            if player.timeline.branches.all().len() > 1 {
                 <span class="branch-icon">{ icon(icons::BRANCH) }</span>
                 <select class="field" aria-label={t!("Branch")} title={player.current_branch().name.clone()} onchange={change}>
-                    { for player.branches().iter().enumerate().map(option) }
+                    { for player.timeline.branches.all().iter().enumerate().map(option) }
                 </select>
             }
         </div>
@@ -260,8 +260,10 @@ fn branches(player: &Player, dispatch: &Callback<Msg>) -> Html {
 /// that returns to the present.
 pub fn rewound_notice_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     let player = player.get();
-    let past =
-        player.is_rewound().then(|| (player.recording_end().at - player.current_instant().at) as f64 / 1e6);
+    let past = player
+        .timeline
+        .is_rewound()
+        .then(|| (player.timeline.recording_end().at - player.current_instant().at) as f64 / 1e6);
     let back = dispatch.reform(|_: MouseEvent| Msg::SeekToEnd);
     let ago = |seconds: f64| {
         let time = if seconds < 0.001 {

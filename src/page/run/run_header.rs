@@ -59,7 +59,7 @@ fn menu_entries(page: RunPage, player: &Player, dispatch: &Callback<Msg>) -> Htm
         html! { <button type="button" onclick={ask(msg)}>{ icon(path) }{ label }</button> }
     };
     let open = |dialog: Dialog| Msg::Dialog(Some(dialog));
-    let undoable = player.undo_description().map(|action| t!("Undo: {action}", action));
+    let undoable = player.timeline.history.last_action().map(|action| t!("Undo: {action}", action));
     html! {
         <>
             <div class="menu-group">

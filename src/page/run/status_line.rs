@@ -47,7 +47,7 @@ pub fn status_line_view(player: &Player, voice: Voice<'_>, dispatch: Option<&Cal
         dispatch: dispatch.cloned(),
     });
     // The states that a seek passes through aren't news.
-    let parts = (!player.is_catching_up())
+    let parts = (!player.timeline.is_catching_up())
         .then(|| line.as_ref().map(|line| spoken_parts(line, voice)).unwrap_or_default());
     let line = line.map(|line| memo_view(line, line_view)).unwrap_or_default();
     let has_role = !matches!(voice, Voice::Demo { .. });

@@ -2,7 +2,8 @@
 
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::number;
-use netsplit_engine::player::{Player, Stretch, TimelineMark, rough_duration};
+use netsplit_engine::player::queries::{self, TimelineMark};
+use netsplit_engine::player::{Player, Stretch, rough_duration};
 use netsplit_sim::{Micros, ServiceState};
 use netsplit_text::t;
 use yew::prelude::*;
@@ -75,7 +76,7 @@ pub fn stretches_view((runs, scale): &(Vec<Vec<Stretch>>, Micros)) -> Html {
 pub fn marks_view(player: &Player, scale: Micros, has_labels: bool) -> Html {
     let mut shapes = Vec::new();
     let mut labelled = Vec::<(f64, f64)>::new();
-    for (at, mark) in player.timeline_marks() {
+    for (at, mark) in queries::timeline_marks(&player.timeline) {
         let share = at as f64 / scale as f64;
         let (class, bottom) = match mark {
             TimelineMark::Milestone => ("milestone", "-2"),

@@ -4,11 +4,11 @@ use crate::page::widgets::lazy_view::lazy_view;
 use crate::platform;
 use gloo_timers::future::TimeoutFuture;
 use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_draw::causes::{Cause, describe_causes};
 use netsplit_draw::class::class;
-use netsplit_draw::describe::{self, Cause};
 use netsplit_draw::numbers::seconds;
 use netsplit_engine::controls::{ComparisonTarget, Msg, Playback, PlayerHandle, Question, Selection};
-use netsplit_engine::player::{Player, is_slice_over, start_slice};
+use netsplit_engine::player::{Player, is_slice_over, queries, start_slice};
 use netsplit_engine::why::{Answer, Inquiry, Progress, Step, StepKind};
 use netsplit_sim::When;
 use netsplit_text::t;
@@ -90,7 +90,7 @@ impl Component for AnswerPanel {
         let Some(inquiry) = &mut self.inquiry else { return false };
         start_slice(platform::now);
         // A module's processes can serve only one run at a time.
-        let is_free = !ctx.props().player.get().is_catching_up();
+        let is_free = !ctx.props().player.get().timeline.is_catching_up();
         let Some(answer) = is_free.then(|| inquiry.advance(&is_slice_over)).flatten() else {
             ctx.link().send_future(TimeoutFuture::new(0));
             let is_noticeable = platform::now() - self.asked_at_ms >= NOTICEABLE_MS;
@@ -191,7 +191,10 @@ fn events_behind(player: &Player, event: u64) -> Vec<Step> {
         text,
         kind: if event.is_some() { StepKind::Consequence } else { StepKind::Action },
     };
-    describe::causes(player, &player.causes_to_replay(event, CHAIN_MAX)).into_iter().map(step).collect()
+    describe_causes(player, &queries::causes_to_replay(&player.timeline, event, CHAIN_MAX))
+        .into_iter()
+        .map(step)
+        .collect()
 }
 
 fn step_view(step: &Step, is_now: bool, dispatch: &Callback<Msg>) -> Html {

@@ -35,7 +35,7 @@ fn plan<'a>(
     detail: Detail,
 ) -> ChunkContext<'a> {
     let trace = player.trace();
-    let edge = player.recording_end();
+    let edge = player.timeline.recording_end();
     let names = player.node_names();
     ChunkContext {
         trace,
@@ -61,8 +61,8 @@ fn exactly_the_recorded_events_have_dots() {
     let mut player = run();
     player.seek_time(700_000);
     let lanes = lanes(&player);
-    let edge = player.recording_end();
-    assert!(player.is_rewound() && player.trace().events.len() as u64 >= edge.events);
+    let edge = player.timeline.recording_end();
+    assert!(player.timeline.is_rewound() && player.trace().events.len() as u64 >= edge.events);
     let all = pieces(&plan(&player, &lanes, &Highlighter::Off, Detail::Full));
     let numbers: Vec<u64> = all.iter().flat_map(|scene| scene.dots.iter().map(|dot| dot.n)).collect();
     assert_eq!(numbers, (1..=edge.events).collect::<Vec<_>>());
@@ -95,10 +95,10 @@ fn merged_detail_keeps_every_event_and_density_draws_columns() {
 fn causal_highlighting_agrees_with_the_vector_clocks() {
     let player = run();
     let trace = player.trace();
-    let n = player.recording_end().events / 2;
+    let n = player.timeline.recording_end().events / 2;
     let clock = &trace.event(n).expect("a half of all").clock;
-    let highlighter = Highlighter::new(&Focus::Event(n), trace, player.recording_end().events);
-    for m in 1..=player.recording_end().events {
+    let highlighter = Highlighter::new(&Focus::Event(n), trace, player.timeline.recording_end().events);
+    for m in 1..=player.timeline.recording_end().events {
         let event = trace.event(m).expect("up to the edge");
         let wanted = match event.clock.compare(clock) {
             Causality::Same => Emphasis::Here,
@@ -137,19 +137,19 @@ fn lost_messages_end_short_of_their_lane() {
 fn hit_testing_finds_the_event_under_the_pointer() {
     let player = run();
     let lanes = lanes(&player);
-    let window = Window::new(View::Follow, player.playhead_time_us(), SCALE, 900.0, false);
+    let window = Window::new(View::Follow, player.timeline.playhead.time_us(), SCALE, 900.0, false);
     let span = (window.left as u64, window.time(900.0) as u64);
-    let (first, end) = events_between(player.trace(), player.recording_end(), span.0, span.1);
+    let (first, end) = events_between(player.trace(), player.timeline.recording_end(), span.0, span.1);
     assert!(end > first + 3);
     for n in first..end {
         let event = player.trace().event(n).unwrap();
         let place = (window.x(event.at as f64), lanes.y(event.node).unwrap());
-        let found = pick(player.trace(), player.recording_end(), window, &lanes, place, 12.0);
+        let found = pick(player.trace(), player.timeline.recording_end(), window, &lanes, place, 12.0);
         let Some(Pick::Event(found)) = found else { panic!("nothing at event {n}") };
         let found = player.trace().event(found).unwrap();
         assert_eq!((found.at, found.node), (event.at, event.node));
     }
-    let none = pick(player.trace(), player.recording_end(), window, &lanes, (890.0, 100.0), 12.0);
+    let none = pick(player.trace(), player.timeline.recording_end(), window, &lanes, (890.0, 100.0), 12.0);
     assert_eq!(none, None, "nothing is there beyond the playhead");
 }
 
@@ -160,12 +160,13 @@ fn a_crash_tints_its_lane_and_is_marked() {
     let y = lanes.y(NodeId(0)).unwrap();
     let (from, until) = chunk_span(0, SCALE);
     let span = (from, until * 20);
-    let all = stretches(player.trace(), player.recording_end(), &lanes, span.0, span.1);
+    let all = stretches(player.trace(), player.timeline.recording_end(), &lanes, span.0, span.1);
     let crashed = all.iter().find(|stretch| stretch.tint == Tint::Crashed).expect("it was killed");
     assert_eq!((crashed.from, crashed.until, crashed.y), (1_000_000, span.1, y));
-    let later = stretches(player.trace(), player.recording_end(), &lanes, 1_500_000, 1_600_000);
+    let later = stretches(player.trace(), player.timeline.recording_end(), &lanes, 1_500_000, 1_600_000);
     assert!(later.iter().any(|stretch| stretch.tint == Tint::Crashed && stretch.from == 1_500_000));
-    let marks = marks(player.trace(), player.recording_end(), &lanes, player.node_names(), span, SCALE);
+    let marks =
+        marks(player.trace(), player.timeline.recording_end(), &lanes, player.node_names(), span, SCALE);
     assert_eq!((marks.len(), marks[0].sign, marks[0].at), (1, MarkSymbol::Crash(y), 1_000_000));
     assert!(marks[0].shown && marks[0].words.ends_with("killed"));
     let before = When { at: 900_000, events: 1 };
@@ -187,7 +188,7 @@ fn a_search_wraps_around_in_both_directions() {
     let player = run();
     let trace = player.trace();
     let names = player.node_names();
-    let edge = player.recording_end().events;
+    let edge = player.timeline.recording_end().events;
     let of_first = |n: &u64| trace.event(*n).unwrap().node == NodeId(0);
     let query = names[0].as_str();
     let find =

@@ -16,8 +16,8 @@ fn messages_in_flight_are_drawn_as_dots_inside_the_stage() {
     let mut player = player(1_000);
     player.seek_time(400_000);
     let grid = Grid::new(1_000, (843.0, 470.0), (50.0, 8.0));
-    let flying: Vec<_> = player.messages_in_flight(0).iter().map(|(number, _)| *number).collect();
-    let air = swarm_messages(&player, &grid, flying.first().copied(), false);
+    let flying: Vec<_> = player.timeline.messages_in_flight(0).iter().map(|(number, _)| *number).collect();
+    let air = swarm_messages(&player.moment(), &grid, flying.first().copied(), false);
     assert!(!flying.is_empty() && air.dots.len() >= flying.len());
     assert!(air.wanted.is_some() && air.streaks.is_empty(), "nothing is quick while time stands");
     let stage = netsplit_draw::stage::geometry::Rect::new(0.0, 0.0, 843.0, 470.0);

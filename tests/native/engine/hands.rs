@@ -5,7 +5,7 @@ use netsplit_engine::controls::requests::main_work;
 use netsplit_engine::controls::resizing::size_changes;
 use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::controls::{Msg, Notice, Playback, next_by_hand};
-use netsplit_engine::player::{Player, Setup, Side, StepSize};
+use netsplit_engine::player::{Player, Setup, Side, StepSize, queries};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, NodeId};
 
@@ -85,7 +85,7 @@ fn by_hand_a_delivery_takes_no_time_and_leaving_can_be_shared_and_undone() {
 
     ask(&mut playback, Msg::TogglePlay);
     assert!(playback.is_playing() && held(&playback) == 0);
-    assert!(resolve::player(&playback.player().to_scenario()).unwrap().1);
+    assert!(resolve::player(&queries::to_scenario(&playback.player().timeline)).unwrap().1);
 
     ask(&mut playback, Msg::Undo);
     playback.advance_by_real_seconds(0.1, || 0.0);

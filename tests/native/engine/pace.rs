@@ -1,7 +1,7 @@
 //! Tests what is on the screen from second to second: the sentence, and the pace after the reader's actions.
 
 use netsplit_engine::controls::Playback;
-use netsplit_engine::player::{Player, SpeedMode};
+use netsplit_engine::player::{Player, SpeedMode, queries};
 use netsplit_engine::scenario::preset;
 use netsplit_kit::script::cut;
 use netsplit_sim::{Input, MS, NodeId, ServiceState};
@@ -17,7 +17,7 @@ fn opened(id: &str) -> Playback {
 /// Plays for up to `seconds`, and returns whether `is_done` ended that early.
 fn watch(player: &mut Player, seconds: f64, mut is_done: impl FnMut(&Player) -> bool) -> bool {
     (0..(seconds / FRAME) as u32).any(|_| {
-        player.set_playing(true);
+        player.pace.set_playing(true);
         player.advance_by_real_seconds(FRAME);
         is_done(player)
     })
@@ -77,13 +77,13 @@ fn the_nodes_in_a_sentence_still_look_as_they_did_when_it_happened() {
 fn a_fixed_speed_neither_holds_the_picture_nor_lets_the_sentence_lag() {
     let playback = opened("raft");
     let mut player = playback.player_mut();
-    player.set_pace(SpeedMode::Fixed(-1.0));
+    player.pace.set_mode(SpeedMode::Fixed(-1.0));
     player.act(&Input::Crash(NodeId(0))).expect("the node exists");
-    let mut expected = player.playhead_time_us();
+    let mut expected = player.timeline.playhead.time_us();
     watch(&mut player, 10.0, |player| {
         expected += FRAME * 1e5;
-        assert!((player.playhead_time_us() - expected).abs() < 1.0);
-        let latest = player.latest_story_line().expect("the crash has a line");
+        assert!((player.timeline.playhead.time_us() - expected).abs() < 1.0);
+        let latest = queries::latest_story_line(&player.timeline).expect("the crash has a line");
         assert!(player.sentence().is_none_or(|told| told.when == latest.when));
         false
     });
@@ -118,8 +118,9 @@ fn a_blocked_bank_is_shown_within_five_seconds() {
     let mut player = playback.player_mut();
     // The banks were blocked in the opening scene too, which doesn't make that routine.
     player.seek_time(4_200 * MS);
-    let has_voted =
-        |player: &Player| player.latest_story_line().is_some_and(|told| told.line.id == "commit.votes-yes");
+    let has_voted = |player: &Player| {
+        queries::latest_story_line(&player.timeline).is_some_and(|told| told.line.id == "commit.votes-yes")
+    };
     assert!(watch(&mut player, 30.0, has_voted));
     assert_consequence(&mut player, &Input::Crash(NodeId(0)), &["blocked"]);
 }
@@ -129,7 +130,7 @@ fn speedup_after(crashes: usize) -> f64 {
     let [following, plain] = [true, false].map(|follows_reader| {
         let playback = opened("raft");
         let mut player = playback.player_mut();
-        player.set_follows_reader(follows_reader);
+        player.pace.set_follows_reader(follows_reader);
         player.seek_time(1_000 * MS);
         for node in
             [with_role(&player, "leader"), with_role(&player, "follower")].concat().into_iter().take(crashes)
@@ -164,7 +165,9 @@ fn clients_do_not_wait_for_long_after_a_failover() {
     player.seek_time(1_000 * MS);
     let leader = with_role(&player, "leader")[0];
     assert_consequence(&mut player, &Input::Crash(leader), &["leader elected"]);
-    let is_served = |player: &Player| (5..7).all(|client| player.waiting_since(NodeId(client)).is_none());
+    let is_served = |player: &Player| {
+        (5..7).all(|client| queries::waiting_since(&player.timeline, NodeId(client)).is_none())
+    };
     assert!(watch(&mut player, 15.0, is_served));
 }
 
@@ -190,13 +193,13 @@ fn a_rewound_link_keeps_its_later_work_when_it_is_opened_and_after_an_undo() {
     let original = opened("raft");
     original.player_mut().seek_time(3_000 * MS);
     original.player_mut().seek_time(1_050 * MS);
-    let link = original.player().to_scenario();
+    let link = queries::to_scenario(&original.player().timeline);
     let playback = Playback::open(lab("raft"), &link).expect("the link is valid");
     let mut player = playback.player_mut();
-    assert_eq!(player.to_scenario().inputs.len(), link.inputs.len());
+    assert_eq!(queries::to_scenario(&player.timeline).inputs.len(), link.inputs.len());
     player.act(&Input::Crash(NodeId(0))).expect("the node exists");
     player.undo();
-    assert_eq!(player.to_scenario().inputs.len(), link.inputs.len());
+    assert_eq!(queries::to_scenario(&player.timeline).inputs.len(), link.inputs.len());
 }
 
 #[test]
@@ -211,7 +214,7 @@ fn a_decision_is_not_told_once_a_bank_has_voted_on_the_next_transfer() {
     watch(&mut player, 30.0, |player| {
         if let Some(told) = player.sentence().filter(|told| told.line.id == "commit.decides-commit") {
             was_told = true;
-            let mut story = player.trace().story_lines(0..player.story_line_count_at_playhead());
+            let mut story = player.trace().story_lines(0..player.timeline.story_line_count_at_playhead());
             assert!(!story.any(|(_, it)| it.when > told.when && it.line.id == "commit.votes-yes"));
         }
         false

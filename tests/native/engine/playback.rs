@@ -4,7 +4,7 @@ use netsplit_catalogue::{labs, resolve};
 use netsplit_engine::controls::{
     AdvanceOutcome, Dialog, Msg, Notice, Playback, Question, Selection, host_events,
 };
-use netsplit_engine::player::{Player, Setup, Side, StepSize, StopReason};
+use netsplit_engine::player::{Player, Setup, Side, StepSize, StopReason, queries};
 use netsplit_engine::scenario::preset;
 use netsplit_engine::why::explain;
 use netsplit_kit::script::run_command;
@@ -61,7 +61,7 @@ fn acting_in_the_past_shows_a_branch_notice_and_can_be_undone() {
     playback.handle_msg(Side::Left, Msg::Act(Input::Crash(NodeId(0))));
     assert_eq!(playback.notice, Some(Notice::Branched(0)));
     playback.handle_msg(Side::Left, Msg::Undo);
-    assert_eq!((playback.notice.as_ref(), playback.player().current_branch_index()), (None, 0));
+    assert_eq!((playback.notice.as_ref(), playback.player().timeline.branches.current_index()), (None, 0));
     playback.handle_msg(Side::Left, Msg::Act(Input::Crash(NodeId(99))));
     assert!(playback.notice.as_ref().is_some_and(Notice::is_error));
 }
@@ -177,7 +177,7 @@ fn playback_loops_unless_the_user_has_acted() {
 
 #[test]
 fn announcements_in_a_comparison_name_the_left_and_right_runs() {
-    let scenario = player().to_scenario();
+    let scenario = queries::to_scenario(&player().timeline);
     let (pair, _) = resolve::pair(&[scenario.clone(), scenario]).expect("they fit");
     let mut playback = Playback::new(Box::new(pair));
     assert!(playback.url_fragment().starts_with("#/compare"));

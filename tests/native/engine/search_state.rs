@@ -72,12 +72,12 @@ fn a_failure_is_shrunk_and_can_be_replayed() {
         .play_scenario_as_new_branch(labs::all()[0], &run, "Broken".to_owned(), search.replay_start_instant())
         .expect("the run fits its lab");
     assert!(player.current_instant() < run.shown && player.current_branch().name == "Broken");
-    assert_eq!(player.recording_end(), run.shown);
-    while player.is_playing() {
+    assert_eq!(player.timeline.recording_end(), run.shown);
+    while player.pace.is_playing() {
         player.advance_by_real_seconds(0.1);
     }
     assert_eq!((player.current_instant(), player.world().violation_count()), (run.shown, 1));
-    assert!(player.undo() && player.branches().len() == 1);
+    assert!(player.undo() && player.timeline.branches.all().len() == 1);
 }
 
 #[test]

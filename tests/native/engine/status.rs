@@ -2,7 +2,8 @@
 
 use netsplit_catalogue::labs;
 use netsplit_engine::controls::host_events::{EmbedHostEvent, EmbedHostReporter};
-use netsplit_engine::player::{Player, Setup, TimelineMark};
+use netsplit_engine::player::queries::{self, TimelineMark};
+use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::preset;
 use netsplit_engine::status::status_of;
 use netsplit_sim::ServiceState::{self, Blocked, Recovering, Working};
@@ -44,7 +45,7 @@ fn outage() -> Player {
 fn the_status_is_cached_during_playback_and_exact_after_an_action() {
     let mut player = player("raft");
     let before = player.status();
-    player.set_playing(true);
+    player.pace.set_playing(true);
     player.advance_by_real_seconds(0.01);
     assert!(Rc::ptr_eq(&before, &player.status()));
     to_majority(&mut player, Input::Crash);
@@ -56,7 +57,8 @@ fn the_status_is_cached_during_playback_and_exact_after_an_action() {
 #[test]
 fn the_timeline_of_a_link_shows_the_outage_and_the_status_gives_its_cost() {
     let mut played = outage();
-    let (mut opened, _) = Player::from_scenario(played.lab(), &played.to_scenario()).expect("it is valid");
+    let (mut opened, _) =
+        Player::from_scenario(played.lab(), &queries::to_scenario(&played.timeline)).expect("it is valid");
     let states = timeline(&mut opened);
     assert_eq!(states, timeline(&mut played));
     assert_eq!(
@@ -67,7 +69,10 @@ fn the_timeline_of_a_link_shows_the_outage_and_the_status_gives_its_cost() {
     assert!(cost.starts_with("The disruption lasted 1."), "{cost}");
     opened.seek_time(1_500 * MS);
     assert_eq!(opened.outage_cost(), None);
-    assert!(played.timeline_marks().contains(&(1_000 * MS, TimelineMark::Action(Some("you killed")))));
+    assert!(
+        queries::timeline_marks(&played.timeline)
+            .contains(&(1_000 * MS, TimelineMark::Action(Some("you killed"))))
+    );
 }
 
 #[test]
@@ -89,7 +94,7 @@ fn the_timeline_follows_branching_and_undo() {
 fn a_hidden_status_gives_nothing_away() {
     let mut player = outage();
     timeline(&mut player);
-    player.set_status_hidden(true);
+    player.narrator.set_status_hidden(true);
     assert!(
         player.status().text().is_empty() && player.stretches().is_empty() && player.outage_cost().is_none()
     );
@@ -148,7 +153,7 @@ fn the_cost_of_an_outage_leaves_out_an_earlier_failover() {
 #[test]
 fn the_cost_of_an_outage_goes_after_a_while() {
     let mut player = outage();
-    player.set_playing(true);
+    player.pace.set_playing(true);
     for _ in 0..210 {
         player.advance_by_real_seconds(0.1);
     }

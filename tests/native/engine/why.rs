@@ -21,7 +21,7 @@ impl Cluster {
     fn new(lab: &str, seed: u64) -> Self {
         let lab = find_lab(lab).unwrap();
         let mut player = Player::new(Setup::new(lab, vec![("servers".to_owned(), 5)], seed)).unwrap();
-        player.start_work();
+        player.timeline.start_work();
         player.seek_time(2_000 * MS);
         Cluster { player }
     }
@@ -49,7 +49,8 @@ impl Cluster {
 
     /// Returns the latest line with this milestone, and the node that it is about.
     fn latest(&self, milestone: &str) -> (Question, NodeId) {
-        let mut story = self.player.trace().story_lines(0..self.player.story_line_count_at_playhead());
+        let mut story =
+            self.player.trace().story_lines(0..self.player.timeline.story_line_count_at_playhead());
         let (index, record) = story.rfind(|(_, record)| record.line.has_id_or_milestone(milestone)).unwrap();
         (Question::Sentence(index), record.node.unwrap())
     }
@@ -191,7 +192,7 @@ fn the_run_without_a_cut_still_heals_the_later_cut() {
         .unwrap()
         .each_ref()
         .map(|it| Player::from_scenario(run.player.lab(), &Scenario { shown, ..it.clone() }).unwrap().0);
-    assert_eq!(with.digest(), run.player.digest());
+    assert_eq!(with.timeline.playhead.digest(), run.player.timeline.playhead.digest());
     assert!(without.frame().cuts.is_empty() && without.status().unserved.is_empty());
 }
 
@@ -227,7 +228,7 @@ fn the_crashes_that_stop_paxos_and_pbft_are_found_among_harmless_actions() {
     for (id, victims) in [("paxos", ["a1", "a2"]), ("pbft", ["r1", "r2"])] {
         for seed in 0..10 {
             let mut player = Player::new(Setup::new(find_lab(id).unwrap(), Vec::new(), seed)).unwrap();
-            player.start_work();
+            player.timeline.start_work();
             let [a, b] = victims
                 .map(|name| NodeId::from(player.node_names().iter().position(|it| it == name).unwrap()));
             let mut run = Cluster { player };

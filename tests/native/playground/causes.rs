@@ -3,7 +3,8 @@
 use super::compare_and_set::REGISTER;
 use super::{command, scripted, search};
 use netsplit_catalogue::{link, resolve};
-use netsplit_draw::describe;
+use netsplit_draw::causes::describe_causes;
+use netsplit_engine::player::queries;
 use netsplit_engine::scenario::Scenario;
 use netsplit_sim::Input;
 
@@ -12,7 +13,8 @@ fn explained(run: &Scenario) -> (String, Vec<String>) {
     let (player, _) = resolve::player(run).expect("it fits");
     let violation =
         player.world().verdicts().into_iter().find_map(|verdict| verdict.violation).expect("it fails");
-    let causes = describe::causes(&player, &player.causes_to_replay(violation.when.events, 7));
+    let causes =
+        describe_causes(&player, &queries::causes_to_replay(&player.timeline, violation.when.events, 7));
     (violation.line.plain_text(player.node_names()), causes.into_iter().map(|cause| cause.text).collect())
 }
 

@@ -3,7 +3,7 @@
 use super::{lab, scenario};
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
-use netsplit_engine::player::{EditReplayer, Player};
+use netsplit_engine::player::{EditReplayer, Player, queries};
 use netsplit_playground::Program;
 use netsplit_sim::{CommandCall, Input, MS, NodeId};
 
@@ -34,17 +34,17 @@ fn an_edit_keeps_the_faults_and_the_current_time() {
     EditReplayer::default().replay(&mut player, lab(&COUNTER.replace("+= 1", "+= 2"))).expect("it fits");
     assert_eq!((count(player.world()), player.current_instant().at), ("10".to_owned(), 55 * MS));
     assert_eq!(player.current_branch().inputs[0].input, Input::Crash(NodeId(2)));
-    assert!(player.change_counter() > revision && !player.is_playing());
+    assert!(player.change_counter() > revision && !player.pace.is_playing());
 }
 
 #[test]
 fn half_finished_code_does_not_lose_the_run() {
     let mut player = paused_run();
     let mut replayer = EditReplayer::default();
-    let digest = player.digest();
+    let digest = player.timeline.playhead.digest();
     for (from, to) in [("+= 1", "+= missing"), ("nodes = 3", "nodes = 1"), ("", "")] {
         replayer.replay(&mut player, lab(&COUNTER.replace(from, to))).expect("it fits");
-        assert_eq!(player.digest() == digest, from.is_empty(), "{to}");
+        assert_eq!(player.timeline.playhead.digest() == digest, from.is_empty(), "{to}");
     }
 }
 
@@ -55,9 +55,9 @@ fn actions_between_edits_are_replayed() {
     replayer.replay(&mut player, lab(COUNTER)).expect("it fits");
     player.act(&Input::Crash(NodeId(1))).expect("n2 exists");
     player.seek_time(85 * MS);
-    let digest = player.digest();
+    let digest = player.timeline.playhead.digest();
     replayer.replay(&mut player, lab(&format!("{COUNTER}\n// A comment"))).expect("it fits");
-    assert_eq!(player.digest(), digest);
+    assert_eq!(player.timeline.playhead.digest(), digest);
 }
 
 #[test]
@@ -71,7 +71,11 @@ fn events_at_the_same_time_each_have_their_own_handler_and_state() {
     let program = Program::of(player.lab()).expect("it's a program");
     let seen = [tick, tick + 1].map(|event| {
         let handler = program.handler_of_event(player.trace(), event).expect("it has one");
-        (handler.name, handler.line, count(&*player.world_after_event(event).expect("it has happened")))
+        (
+            handler.name,
+            handler.line,
+            count(&*queries::world_after_event(&player.timeline, event).expect("it has happened")),
+        )
     });
     assert_eq!(seen, [("tick", 4, "6".to_owned()), ("reset", 6, "0".to_owned())]);
 }
@@ -79,11 +83,12 @@ fn events_at_the_same_time_each_have_their_own_handler_and_state() {
 #[test]
 fn a_link_carries_the_code_the_faults_and_the_moment() {
     let player = paused_run();
-    let Ok(Route::Lab(opened)) = route::parse(&route::address(&player.to_scenario())) else {
+    let Ok(Route::Lab(opened)) = route::parse(&route::address(&queries::to_scenario(&player.timeline)))
+    else {
         panic!("it's a lab's link")
     };
     let (copy, is_faithful) = resolve::player(&opened).expect("it fits");
-    assert!(is_faithful && copy.digest() == player.digest());
+    assert!(is_faithful && copy.timeline.playhead.digest() == player.timeline.playhead.digest());
     assert_eq!(Program::of(copy.lab()).map(|program| program.source), Some(COUNTER));
     let refusal =
         route::parse("#/playground?example=nothing").expect_err("there is no such example").to_string();

@@ -2,8 +2,8 @@
 
 use super::{first_failure, search};
 use netsplit_catalogue::{link, resolve};
-use netsplit_draw::describe;
-use netsplit_engine::player::describe_input;
+use netsplit_draw::causes::describe_causes;
+use netsplit_engine::player::{describe_input, queries};
 use netsplit_engine::scenario::Scenario;
 use netsplit_playground::samples::exercise;
 use netsplit_sim::{EventKind, Input, NodeId, TimedInput};
@@ -55,7 +55,7 @@ fn the_causes_of_a_violation_include_both_elections() {
     let leaders: Vec<_> =
         frame.nodes.iter().filter(|node| node.glyph.role.id() == "leader").map(|node| node.id).collect();
     assert_eq!((violation.nodes.len(), &violation.nodes), (2, &leaders));
-    let causes = player.causes_to_replay(violation.when.events, 7);
+    let causes = queries::causes_to_replay(&player.timeline, violation.when.events, 7);
     let events = causes.iter().filter_map(|event| player.trace().event(*event));
     let winners: Vec<_> =
         events.filter(|event| event.glyph.role.id() == "leader").map(|event| event.node).collect();
@@ -74,7 +74,7 @@ fn the_causes_of_a_violation_list_the_faults_before_it_but_not_one_after_it() {
     let mut run = link::decode(&failure.link).expect("the search wrote it");
     let faults = |run: &Scenario| {
         let (player, _) = resolve::player(run).expect("it fits");
-        let causes = describe::causes(&player, &[run.shown.events]);
+        let causes = describe_causes(&player, &[run.shown.events]);
         causes.into_iter().filter(|cause| cause.event.is_none()).collect::<Vec<_>>()
     };
     let before = faults(&run);
@@ -91,7 +91,7 @@ fn the_causes_of_a_violation_show_the_vote_that_was_counted_twice() {
     let run = link::decode(&failure.link).expect("the search wrote it");
     let (player, _) = resolve::player(&run).expect("it fits");
     let trace = player.trace();
-    let causes = player.causes_to_replay(run.shown.events, 7);
+    let causes = queries::causes_to_replay(&player.timeline, run.shown.events, 7);
     let receipt = |event: &u64| {
         let record = trace.event(*event)?;
         let EventKind::Deliver(message) = record.kind else { return None };
@@ -108,8 +108,8 @@ fn the_causes_name_both_acknowledgements_and_the_request_behind_each() {
     let failure = first_failure(&search(start, None), 200).expect("it counts one replica twice");
     let run = link::decode(&failure.link).expect("the search wrote it");
     let (player, _) = resolve::player(&run).expect("it fits");
-    let events = player.causes_to_replay(run.shown.events, 7);
-    let causes = describe::causes(&player, &events);
+    let events = queries::causes_to_replay(&player.timeline, run.shown.events, 7);
+    let causes = describe_causes(&player, &events);
     let (last_receipt, _) =
         causes.last().and_then(|last| last.text.split_once(". ")).expect("it says what follows");
     assert!(last_receipt.starts_with("c1 receives Ack"), "{causes:?}");

@@ -233,7 +233,7 @@ fn a_message_label_shows_a_second_field_only_if_it_stays_short() {
         node.send('n2', 'Reply', { number: 1, phase: 'Query' }); node.send('n2', 'Reply', { term: 1, ok: true }); } };";
     let (player, _) = resolve::player(&scenario(lab(source))).expect("it's a fresh run");
     let mut labels: Vec<String> =
-        player.messages_in_flight(0).iter().map(|(_, message)| message.label.to_string()).collect();
+        player.timeline.messages_in_flight(0).iter().map(|(_, message)| message.label.to_string()).collect();
     labels.sort();
     assert_eq!(labels, ["Reply number=1 …", "Reply term=1 ok=true"]);
 }

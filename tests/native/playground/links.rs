@@ -3,7 +3,7 @@
 use super::{lab, scenario, scripted};
 use netsplit_catalogue::{link, resolve, route};
 use netsplit_engine::controls::Notice;
-use netsplit_engine::player::{start_slice, stop_slicing};
+use netsplit_engine::player::{queries, start_slice, stop_slicing};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::payload::{self, LinkError};
 use netsplit_sim::{Input, When};
@@ -53,7 +53,7 @@ fn a_link_to_a_failure_opens_with_its_violation() {
             if is_sliced {
                 start_slice(hasty);
             }
-            let mut playback = resolve::playback(&player.to_scenario()).expect("it fits");
+            let mut playback = resolve::playback(&queries::to_scenario(&player.timeline)).expect("it fits");
             assert_eq!(playback.is_catching_up(), is_sliced);
             while playback.is_catching_up() {
                 playback.catch_up(0.0);

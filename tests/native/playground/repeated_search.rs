@@ -7,7 +7,7 @@ use netsplit_catalogue::resolve;
 use netsplit_engine::controls::search::SearchState;
 use netsplit_engine::controls::{Msg, Playback};
 use netsplit_engine::lab::{Lab, Settings};
-use netsplit_engine::player::{EditReplayer, Side};
+use netsplit_engine::player::{EditReplayer, Side, queries};
 use netsplit_engine::scenario::Scenario;
 use netsplit_playground::samples::EXERCISES;
 use netsplit_sim::{Input, MS, TimedInput, When};
@@ -47,7 +47,7 @@ fn the_users_settings_carry_over_to_a_new_search_but_injected_faults_do_not() {
         let chosen = [("duplicate".to_owned(), 3_000)];
         assert_eq!(searched_settings(&playback, false), chosen);
         playback.handle_msg(Side::Left, Msg::NewRun);
-        assert_eq!(playback.player().settings(), chosen);
+        assert_eq!(queries::settings(&playback.player().timeline), chosen);
     }
 }
 
@@ -57,9 +57,9 @@ fn an_edit_or_a_reload_does_not_turn_a_fault_into_a_setting() {
     EditReplayer::default()
         .replay(&mut edited.player_mut(), lab("export const nodes = 3;"))
         .expect("it fits");
-    let reloaded = resolve::playback(&edited.player().to_scenario()).expect("it fits");
+    let reloaded = resolve::playback(&queries::to_scenario(&edited.player().timeline)).expect("it fits");
     for playback in [edited, reloaded] {
-        assert_ne!(playback.player().settings(), []);
+        assert_ne!(queries::settings(&playback.player().timeline), []);
         assert_eq!(searched_settings(&playback, false), []);
     }
 }
@@ -88,8 +88,8 @@ fn an_injected_maximum_delay_stays_if_the_users_minimum_needs_it() {
 fn healing_ends_injected_faults_but_keeps_the_users_settings() {
     let mut playback = after_a_search(lab(IDLE));
     playback.handle_msg(Side::Left, Msg::Act(set("duplicate")));
-    let repairs = playback.player().inputs_that_heal();
+    let repairs = queries::inputs_that_heal(&playback.player().timeline);
     assert_eq!(repairs, [Input::Set { key: "loss".to_owned(), value: 0 }]);
     playback.handle_msg(Side::Left, Msg::ActAll(repairs));
-    assert_eq!(playback.player().inputs_that_heal(), []);
+    assert_eq!(queries::inputs_that_heal(&playback.player().timeline), []);
 }

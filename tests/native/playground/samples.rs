@@ -2,8 +2,9 @@
 
 use super::{first_failure, lab, run, search};
 use netsplit_catalogue::{link, resolve};
-use netsplit_draw::describe;
+use netsplit_draw::causes::describe_causes;
 use netsplit_engine::controls::Notice;
+use netsplit_engine::player::queries;
 use netsplit_engine::search::Shrinker;
 use netsplit_playground::samples::{EXAMPLES, EXERCISES, example, exercise};
 use netsplit_playground::{Mistake, Program};
@@ -142,6 +143,6 @@ fn a_liveness_violation_is_replayed_from_the_start_and_explained() {
     };
     assert!(text.contains("hasn't delivered message"), "{text}");
     let player = playback.player();
-    let causes = describe::causes(&player, &player.causes_to_replay(*event, 7));
+    let causes = describe_causes(&player, &queries::causes_to_replay(&player.timeline, *event, 7));
     assert!(causes.iter().any(|cause| cause.text.contains("delivers")), "{causes:?}");
 }

@@ -4,7 +4,7 @@ use super::edits::{COUNTER, paused_run};
 use super::{lab, scenario};
 use netsplit_catalogue::resolve;
 use netsplit_engine::controls::{Msg, Notice, Playback};
-use netsplit_engine::player::{EditReplayer, Side, SpeedMode, StepSize, start_slice, stop_slicing};
+use netsplit_engine::player::{EditReplayer, Side, SpeedMode, StepSize, queries, start_slice, stop_slicing};
 use netsplit_engine::scenario::Scenario;
 use netsplit_playground::steps_so_far;
 use netsplit_sim::{CommandCall, Input, MS, NodeId, When};
@@ -48,7 +48,7 @@ fn slow_link() -> Scenario {
         player.act(&Input::Command { node: NodeId(0), command }).expect("it has this command");
     }
     player.seek_time(20 * MS);
-    player.to_scenario()
+    queries::to_scenario(&player.timeline)
 }
 
 #[test]
@@ -57,12 +57,15 @@ fn a_slow_link_opens_in_slices_and_keeps_its_address() {
     for (digest, notice) in [(link.digest, None), (Some(1), Some(Notice::OtherVersion))] {
         let mut playback =
             in_a_slice(|| resolve::playback(&Scenario { digest, ..link.clone() })).expect("it fits");
-        let meanwhile = playback.player().to_scenario();
+        let meanwhile = queries::to_scenario(&playback.player().timeline);
         assert_eq!((meanwhile.shown, meanwhile.digest, &playback.notice), (link.shown, digest, &None));
         catch_up(&mut playback);
-        assert_eq!((playback.player().to_scenario(), &playback.notice), (link.clone(), &notice));
+        assert_eq!(
+            (queries::to_scenario(&playback.player().timeline), &playback.notice),
+            (link.clone(), &notice)
+        );
         in_a_slice(|| playback.handle_msg(Side::Left, Msg::SeekTime(19 * MS)));
-        in_a_slice(|| playback.player().world_after_event(link.shown.events));
+        in_a_slice(|| queries::world_after_event(&playback.player().timeline, link.shown.events));
     }
 }
 
@@ -72,7 +75,7 @@ fn a_comparison_opens_in_slices() {
     let (pair, _) = in_a_slice(|| resolve::pair(&[link.clone(), link.clone()])).expect("it fits");
     let mut playback = Playback::new(Box::new(pair));
     catch_up(&mut playback);
-    assert_eq!(playback.current_player(Side::Right).get().to_scenario(), link);
+    assert_eq!(queries::to_scenario(&playback.current_player(Side::Right).get().timeline), link);
 }
 
 #[test]
@@ -107,7 +110,7 @@ fn edits_in_slices_keep_the_moment_even_if_one_interrupts_another() {
     let mut playback = Playback::from_player(paused_run());
     let mut replayer = EditReplayer::default();
     playback.handle_msg(Side::Left, Msg::SeekTime(45 * MS));
-    let digest = playback.player().digest();
+    let digest = playback.player().timeline.playhead.digest();
     let fails_late = COUNTER.replace("+= 1", "+= node.count < 3 ? 1 : missing");
     let checked = format!("{COUNTER} export const properties = {{ Small: (all) => all[0].count < 4 }};");
     for (source, waits) in [(&*fails_late, true), (COUNTER, false), (&checked, true)] {
@@ -121,7 +124,7 @@ fn edits_in_slices_keep_the_moment_even_if_one_interrupts_another() {
     }
     let outcome = replayer.outcome().expect("it has caught up");
     assert_eq!(
-        (outcome.until, outcome.violated, playback.player().digest()),
+        (outcome.until, outcome.violated, playback.player().timeline.playhead.digest()),
         (55 * MS, Some("Small"), digest)
     );
     assert!(matches!(playback.notice, Some(Notice::Violation { .. })));
@@ -134,5 +137,5 @@ fn a_seek_to_just_before_many_commands_does_not_run_them_again() {
     in_a_slice(|| player.seek(link.inputs[0].when));
     let mut expected = lab(SLOW).build(&[], 1).expect("the default settings are valid");
     Scenario { shown: When::after_all_events_at(10 * MS), ..link }.play(&mut *expected, None);
-    assert_eq!(player.digest(), expected.digest());
+    assert_eq!(player.timeline.playhead.digest(), expected.digest());
 }

@@ -57,7 +57,7 @@ fn player(source: &str) -> Player {
 }
 
 fn request(player: &Player, size: (f64, f64)) -> LayoutRequest {
-    LayoutRequest::new(&staged(player), Viewport { size, insets: (8.0, 8.0), big: false }, &[])
+    LayoutRequest::new(&staged(&player.moment()), Viewport { size, insets: (8.0, 8.0), big: false }, &[])
 }
 
 #[test]
@@ -102,10 +102,10 @@ fn no_value_in_a_picture_makes_the_stage_fail() {
         let mut player = player(&source);
         for round in 0..effort(12, 700) {
             player.seek_time((100 * round + 35 + round % 4 * 10) * MS);
-            let picture = staged(&player);
+            let picture = staged(&player.moment());
             let layout = request(&player, SIZES[round as usize % 2]).arrange();
             let stage = Stage {
-                player: &player,
+                moment: &player.moment(),
                 picture: &picture,
                 layout: &layout,
                 cuts: &cuts,

@@ -132,7 +132,8 @@ pub fn tick(nth: u64, x: f64, label: Option<String>, lanes: &Lanes) -> Html {
 /// because the reader didn't issue the commands or change the settings.
 pub fn marks(player: &Player, edge: When, area: &Area) -> Html {
     let seen = |mark: &Mark| {
-        !player.is_branch_read_only() || !matches!(mark.sign, MarkSymbol::Tick | MarkSymbol::Tell(_))
+        !player.timeline.branches.is_current_read_only()
+            || !matches!(mark.sign, MarkSymbol::Tick | MarkSymbol::Tell(_))
     };
     let mut marks =
         lanes::marks(player.trace(), edge, &area.lanes, player.node_titles(), area.span(), area.scale);

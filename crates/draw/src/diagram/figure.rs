@@ -60,14 +60,14 @@ pub fn drawing(
 ) -> (Html, f64) {
     let nodes = player.node_names().len();
     let lanes = Rc::new(Lanes::new(nodes, &SortedSet::default(), height));
-    let gutter = gutter(player.node_titles(), &player.node_labels());
+    let gutter = gutter(player.node_titles(), &player.names().labels());
     let window = window(player, (width - gutter).max(50.0), span);
     let flight_max = player.world().network_config().delay_max as f64 * 1.2;
     let (first, last) = window.chunks(flight_max);
     let area = Area { scale: window.scale, lanes: lanes.clone(), first, last, id: id.to_owned().into() };
-    let now = window.x(player.playhead_time_us());
+    let now = window.x(player.timeline.playhead.time_us());
     let lane = |(row, (node, y)): (usize, (NodeId, f64))| {
-        let words = lanes.words(&player.node_titles()[node.index()], player.node_label(node));
+        let words = lanes.words(&player.node_titles()[node.index()], player.names().label(node));
         layers::lane(y, (gutter, width), (row % lanes.named_every() == 0).then_some(words), None)
     };
     let layers = Layers {
@@ -91,8 +91,8 @@ pub fn drawing(
 fn window(player: &Player, width: f64, span: Option<(Micros, Micros)>) -> Window {
     let Some((from, until)) = span else {
         let scale = first_scale(player.world().network_config());
-        let left = player.playhead_time_us() - PLAYHEAD * width / scale;
-        return Window::new(View::Panned(left), player.playhead_time_us(), scale, width, false);
+        let left = player.timeline.playhead.time_us() - PLAYHEAD * width / scale;
+        return Window::new(View::Panned(left), player.timeline.playhead.time_us(), scale, width, false);
     };
     let scale = clamp_scale((width - 2.0 * MARGIN) / until.saturating_sub(from).max(1) as f64);
     Window { left: from as f64 - MARGIN / scale, scale, width }

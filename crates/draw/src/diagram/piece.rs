@@ -114,7 +114,8 @@ pub fn newest(player: &Player, window: Window, lanes: &Lanes) -> Html {
     let n = player.current_instant().events;
     let Some(event) = player.trace().event(n) else { return Html::default() };
     let x = window.x(event.at as f64);
-    let Some(y) = lanes.y(event.node).filter(|_| window.x(player.playhead_time_us()) - x < 6.0) else {
+    let Some(y) = lanes.y(event.node).filter(|_| window.x(player.timeline.playhead.time_us()) - x < 6.0)
+    else {
         return Html::default();
     };
     html! { <circle class="st-dot plain" cx={px(x)} cy={px(y)} r="3.2" /> }

@@ -149,7 +149,8 @@ fn parts(player: &Player, how: &FigureOptions) -> Result<Vec<Part>, FigureError>
     let mut parts = Vec::new();
     if how.what != FigureContent::Diagram {
         let class = if how.big { "stage-view drawing big" } else { "stage-view drawing" };
-        let drawing = stage::drawing(player, how.size, stage::INSETS, how.big, &Highlights::default());
+        let drawing =
+            stage::drawing(&player.moment(), how.size, stage::INSETS, how.big, &Highlights::default());
         parts.push(Part { class, sheets: &style::STAGE, ground: "--paper", drawing, height: how.size.1 });
     }
     if how.what != FigureContent::Stage {
@@ -171,7 +172,7 @@ fn parts(player: &Player, how: &FigureOptions) -> Result<Vec<Part>, FigureError>
 fn about(player: &Player, how: &FigureOptions) -> String {
     let mut about = String::new();
     if how.what != FigureContent::Diagram {
-        about += &stage::about(player, &Highlights::default());
+        about += &stage::about(&player.moment(), &Highlights::default());
     }
     if how.what != FigureContent::Stage {
         about += &format!(" {}", diagram::about(player));

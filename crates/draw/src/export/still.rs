@@ -16,7 +16,7 @@ pub fn still(player: &Player, size: (f64, f64), insets: (f64, f64)) -> String {
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"drawing\" viewBox=\"0 0 {width} {height}\">\n"
     );
-    write(&mut out, &drawing(player, size, insets, false, &Highlights::default()));
+    write(&mut out, &drawing(&player.moment(), size, insets, false, &Highlights::default()));
     out + "</svg>\n"
 }
 

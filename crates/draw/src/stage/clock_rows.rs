@@ -7,8 +7,8 @@ use super::geometry::{Point, Rect, nearest_place};
 use super::layout::{Detail, Layout, Spot};
 use super::shape::{Align, Shapes};
 use super::text::Font;
-use netsplit_engine::player::{OFFSTAGE_WIDTH, Player};
-use netsplit_sim::{CardForm, NodeId, Picture};
+use netsplit_engine::moment::{Moment, OFFSTAGE_WIDTH};
+use netsplit_sim::{CardForm, NodeId, NodeSet, Picture};
 
 /// How many events are searched, backwards from the playhead, for the one before a node's latest.
 const EVENTS_SEARCHED: u64 = 400;
@@ -35,8 +35,9 @@ pub fn server_entries(picture: &Picture, nodes: usize) -> usize {
 
 /// What the rows on a stage have in common.
 pub struct ClockRows<'a> {
-    player: &'a Player,
+    moment: &'a Moment<'a>,
     layout: &'a Layout,
+    on_stage: NodeSet,
     /// How many entries a row shows. Where room is short, the clients at the end are left out.
     pub entries: usize,
     /// The width that the entry of each node on the stage needs, in px.
@@ -47,17 +48,18 @@ pub struct ClockRows<'a> {
 }
 
 impl<'a> ClockRows<'a> {
-    pub fn new(player: &'a Player, picture: &Picture, layout: &'a Layout) -> Self {
-        let nodes = player.node_names().len();
-        let own = |node: usize| player.world().vector_clock(node.into()).get(node).copied();
+    pub fn new(moment: &'a Moment<'a>, picture: &Picture, layout: &'a Layout) -> Self {
+        let nodes = moment.names.short.len();
+        let own = |node: usize| moment.world.vector_clock(node.into()).get(node).copied();
         let width = |node| Font::SmallBold.width(&own(node).unwrap_or(0).to_string()) + 4.0;
-        let widths: Vec<f64> = player.nodes_on_stage().iter().map(|node| width(node.index())).collect();
+        let on_stage = (moment.on_stage)();
+        let widths: Vec<f64> = on_stage.iter().map(|node| width(node.index())).collect();
         let entry_width = widths.iter().copied().fold(0.0, f64::max);
         let room = layout.spots.iter().take(nodes).map(|spot| spot.body.width).fold(0.0, f64::max);
         let servers = server_entries(picture, nodes);
         let is_short = nodes as f64 * entry_width.max(ROOMY_ENTRY) > room - 16.0;
         let entries = if is_short || widths.len() < nodes { servers } else { nodes };
-        ClockRows { player, layout, entries, widths, entry_width, is_crowd: servers > ROWS_MAX }
+        ClockRows { moment, layout, on_stage, entries, widths, entry_width, is_crowd: servers > ROWS_MAX }
     }
 
     /// Returns the most width that a row can need, which changes less often than its actual width.
@@ -173,23 +175,22 @@ impl<'a> ClockRows<'a> {
 
     /// Returns a node's clock for screen readers, with a name before each entry.
     pub fn spoken(&self, node: NodeId) -> String {
-        let entries = self.player.node_titles().iter().zip(self.player.world().vector_clock(node));
+        let entries = self.moment.names.titles.iter().zip(self.moment.world.vector_clock(node));
         entries.map(|(name, entry)| format!("{name}, {entry}")).collect::<Vec<_>>().join(", ")
     }
 
     /// Draws the first `count` entries. The node's own is filled, and those that its latest event has changed
     /// are outlined.
     fn cells(&self, out: &mut Shapes, node: NodeId, place: Rect, (count, columns): (usize, usize)) {
-        let player = self.player;
-        let last = self.player.current_instant().events;
-        let recent = (last.saturating_sub(EVENTS_SEARCHED) + 1..=last)
-            .rev()
-            .filter_map(|nth| player.trace().event(nth));
+        let moment = self.moment;
+        let last = moment.when.events;
+        let recent =
+            (last.saturating_sub(EVENTS_SEARCHED) + 1..=last).rev().filter_map(|nth| moment.trace.event(nth));
         let before = recent.filter(|event| event.node == node).nth(1);
         let mut row = Shapes::default();
         row.rect(place.widened(1.0), 4.0, ("hollow", ""));
-        let entries = player.world().vector_clock(node).iter().enumerate();
-        let shown = entries.filter(|(nth, _)| player.is_on_stage((*nth).into()));
+        let entries = moment.world.vector_clock(node).iter().enumerate();
+        let shown = entries.filter(|(nth, _)| self.on_stage.contains((*nth).into()));
         for (position, (nth, entry)) in shown.take(count).enumerate() {
             let line = position / columns;
             let column = position % columns;
@@ -203,7 +204,7 @@ impl<'a> ClockRows<'a> {
             row.rect(cell, 3.0, (if has_changed { "entry changed" } else { "entry" }, ground));
             row.text(&entry.to_string(), (cell.middle(), Align::Middle), Font::SmallBold, (ink, ""));
         }
-        let name = player.node_names()[node.index()].clone();
+        let name = moment.names.short[node.index()].clone();
         let is_whole = count == self.widths.len();
         out.group(
             vec![

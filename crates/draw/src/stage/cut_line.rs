@@ -7,7 +7,7 @@ use super::lane_cuts::Bands;
 use super::layout::{Layout, Spot};
 use super::route::Route;
 use super::tidy_cut;
-use netsplit_engine::player::CutStroke;
+use netsplit_engine::moment::CutStroke;
 use netsplit_sim::{Cut, NodeSet};
 
 /// The geometry of a cut.

@@ -12,7 +12,7 @@ use super::text::Font;
 use super::tidy_cut::field;
 use super::wires::Wire;
 use crate::numbers::{px, translate};
-use netsplit_engine::player::CutStroke;
+use netsplit_engine::moment::CutStroke;
 use netsplit_sim::{Axis, CardId, Cut, CutId, NodeId, NodeSet, SideNote};
 use netsplit_text::t;
 

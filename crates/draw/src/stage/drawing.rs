@@ -18,7 +18,7 @@ use super::text::Font;
 use super::tokens::{self, Placer, Token, Wanted};
 use super::waiting::with_waiting_time;
 use super::{gaps, groups, links, side_notes};
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{
     CardId, Frame, Health, MessageRecord, NodeId, Part, Payload, PayloadContent, Picture, Tone,
 };
@@ -42,7 +42,7 @@ pub struct Attention {
 /// Everything that a drawing depends on.
 #[derive(Clone, Copy)]
 pub struct Stage<'a> {
-    pub player: &'a Player,
+    pub moment: &'a Moment<'a>,
     pub picture: &'a Picture,
     pub layout: &'a Layout,
     pub cuts: &'a Cuts,
@@ -73,16 +73,16 @@ pub struct Drawing {
 }
 
 impl CutsRequest {
-    pub fn new(player: &Player, picture: &Picture) -> Self {
-        let frame = player.frame();
+    pub fn new(moment: &Moment, picture: &Picture) -> Self {
+        let frame = moment.frame;
         if frame.cuts.is_empty() {
             return CutsRequest::default();
         }
         CutsRequest {
             cuts: frame.cuts.clone(),
             nodes: frame.nodes.len(),
-            strokes: player.cut_strokes().to_vec(),
-            notes: side_notes::of(player, picture),
+            strokes: moment.cut_strokes.to_vec(),
+            notes: side_notes::of(moment, picture),
             down: frame
                 .nodes
                 .iter()
@@ -170,14 +170,14 @@ pub fn draw_figures(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     let flights = draw_backdrop(stage, out);
     out.backdrop.remove_text_under(&stage.cuts.notes);
     stage.cuts.draw_lines(&mut out.backdrop);
-    if shows_clocks(stage.player, stage.light) {
+    if shows_clocks(stage.moment, stage.light) {
         draw_clocks(stage, out);
     }
     flights
 }
 
 fn draw_clocks(stage: &Stage, out: &mut Drawing) {
-    let rows = ClockRows::new(stage.player, stage.picture, stage.layout);
+    let rows = ClockRows::new(stage.moment, stage.picture, stage.layout);
     let selected = stage.attention.node;
     let loose = out.backdrop.texts().into_iter().chain(stage.cuts.shapes.texts()).map(Text::bounds);
     let mut taken: Vec<Rect> =
@@ -186,7 +186,7 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
     taken.extend(&stage.cuts.buttons);
     let people = out.cards.iter().flatten().filter(|card| card.is_person);
     taken.extend(people.flat_map(|card| &card.attachments).map(|bubble| bubble.inflated(3.0)));
-    let others = (0..stage.player.node_names().len())
+    let others = (0..stage.moment.names.short.len())
         .map(NodeId::from)
         .filter(|node| Some(*node) != selected && (!rows.is_crowd || stage.light.named.contains(node)));
     for node in selected.into_iter().chain(others).filter(|node| !stage.light.dims(*node)) {
@@ -207,7 +207,7 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
     // A crowd shows at least one clock, or the switch would seem to do nothing.
     if rows.is_crowd && out.cards.iter().flatten().all(|card| card.spoken_clock.is_none()) {
         for (node, card) in (0..ROWS_MAX).map(NodeId::from).zip(&mut out.cards) {
-            let is_up = stage.player.frame().nodes[node.index()].health == Health::Up;
+            let is_up = stage.moment.frame.nodes[node.index()].health == Health::Up;
             let Some(card) = card.as_mut().filter(|_| is_up && !stage.light.dims(node)) else { continue };
             if let Some(place) = rows.draw_beside(&mut out.messages, node, card.body, &taken) {
                 card.spoken_clock = Some(rows.spoken(node));
@@ -219,15 +219,15 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
 }
 
 fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
-    let Stage { player, picture, layout, light, .. } = *stage;
+    let Stage { moment, picture, layout, light, .. } = *stage;
     figures::draw(
         &mut out.backdrop,
-        FigureContext { player, picture, layout, cards: &out.cards, cuts: stage.cuts },
+        FigureContext { moment, picture, layout, cards: &out.cards, cuts: stage.cuts },
     );
     let chosen = stage.attention.node.or(light.pointed.first().copied());
     let margin =
-        if light.vector_clocks { ClockRows::new(player, picture, layout).lane_margin() } else { 0.0 };
-    if let Some(steps) = sequence::Steps::new(player, picture, layout, chosen, margin) {
+        if light.vector_clocks { ClockRows::new(moment, picture, layout).lane_margin() } else { 0.0 };
+    if let Some(steps) = sequence::Steps::new(moment, picture, layout, chosen, margin) {
         out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout, stage.cuts));
         // The bands would hide the rings' labels.
         groups::rings(&mut out.backdrop, &light.rings, layout);
@@ -240,7 +240,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
             stage.flights(&|number, message| route(layout, message).filter(|_| is_shown(number)));
         for flight in &mut flights {
             flight.has_own_line = true;
-            if player.trace().message(flight.number).is_some_and(MessageRecord::is_held) {
+            if moment.trace.message(flight.number).is_some_and(MessageRecord::is_held) {
                 flight.queue_up();
             } else {
                 flight.keep_off_the_ends();
@@ -248,7 +248,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
         }
         return Some(flights);
     }
-    let diagram = Plan::new(player, picture, layout, stage.cuts, light.vector_clocks)?;
+    let diagram = Plan::new(moment, picture, layout, stage.cuts, light.vector_clocks)?;
     out.solids.extend(causal_order::draw(&mut out.backdrop, &diagram, (picture, layout), light));
     let mut flights = stage.flights(&|_, message| diagram.route(message));
     causal_order::park_held_messages(&mut flights, &diagram, &out.solids);
@@ -271,25 +271,20 @@ impl Stage<'_> {
     }
 
     fn draw_fitted(&self, figures: Option<DrawFigures>) -> Drawing {
-        let Stage { player, picture, layout, light, .. } = *self;
-        let frame = player.frame();
-        let time = player.playhead_time_us();
+        let Stage { moment, picture, layout, light, .. } = *self;
+        let frame = moment.frame;
+        let time = moment.time_us;
         let can_flash = |part: &Part| match part {
             Part::Row(row) => !row.value.is_empty(),
             part => matches!(part, Part::Value(..)),
         };
         let flashes = layout.detail < Detail::Header
             && picture.cards.iter().flat_map(|card| &card.parts).any(can_flash);
-        let earlier = flashes.then(|| player.earlier_picture()).flatten();
-        let cards = cards(
-            (picture, layout),
-            (&frame, player.node_names()),
-            earlier.as_deref(),
-            time,
-            &self.cuts.notes,
-        );
-        let mut out = Drawing { cards, close_up: self.close_up(&frame), ..Drawing::default() };
-        self.show_waiting_times(&mut out.cards, &frame);
+        let earlier = flashes.then(&moment.earlier_picture).flatten();
+        let cards =
+            cards((picture, layout), (frame, moment.names.short), earlier.as_deref(), time, &self.cuts.notes);
+        let mut out = Drawing { cards, close_up: self.close_up(frame), ..Drawing::default() };
+        self.show_waiting_times(&mut out.cards, frame);
         self.shield_words_from_cuts(&mut out.cards);
         groups::draw(&mut out.backdrop, &picture.groups, layout);
         for (nth, (card, drawn)) in picture.cards.iter().zip(&out.cards).enumerate() {
@@ -308,15 +303,15 @@ impl Stage<'_> {
             let mut flights = self.flights(&|number, message| self.route(number, message, &out.cards));
             // A leader resends its entries for as long as a fault lasts, which would drown everything else.
             for flight in flights.iter_mut().filter(|flight| has_log(flight.name.from, &out.cards)) {
-                flight.face.routine |= flight.is_lost_again(player);
+                flight.face.routine |= flight.is_lost_again(moment);
             }
             for flight in flights.iter_mut().filter(|flight| self.ends_at_arrowhead(flight, &out.cards)) {
                 flight.keep_off_the_ends();
             }
             let words = gaps::for_text(&out.backdrop);
-            let traffic = in_flight::link_traffic(player);
+            let traffic = in_flight::link_traffic(moment);
             out.links =
-                links::draw((picture, layout), (&frame, self.cuts), (&flights, &traffic), light, &words);
+                links::draw((picture, layout), (frame, self.cuts), (&flights, &traffic), light, &words);
             flights
         });
         self.messages(&mut out, flights);
@@ -337,14 +332,14 @@ impl Stage<'_> {
     }
 
     fn show_waiting_times(&self, cards: &mut [Option<CardDrawing>], frame: &Frame) {
-        let Stage { player, picture, layout, .. } = *self;
+        let Stage { moment, picture, layout, .. } = *self;
         let grid = LogGrid::default();
         for (id, spot) in layout.shown() {
             let nth = id.index();
             if let Some(card) =
-                picture.cards.get(nth).and_then(|card| with_waiting_time(card, nth.into(), player))
+                picture.cards.get(nth).and_then(|card| with_waiting_time(card, nth.into(), moment))
             {
-                let cx = context(nth, frame, player.node_names(), &grid, player.playhead_time_us());
+                let cx = context(nth, frame, moment.names.short, &grid, moment.time_us);
                 cards[nth] = Some(CardDrawing::new(&card, spot, layout.detail, cx));
             }
         }
@@ -354,14 +349,13 @@ impl Stage<'_> {
     fn close_up(&self, frame: &Frame) -> Option<CardDrawing> {
         let node = self.attention.node.filter(|_| self.layout.detail > Detail::Full)?;
         let card = netsplit_sim::Card { queue: None, ..self.picture.cards.get(node.index())?.clone() };
-        let card = with_waiting_time(&card, node, self.player).unwrap_or(card);
+        let card = with_waiting_time(&card, node, self.moment).unwrap_or(card);
         let size = CardSize::of(&card);
         let grid = LogGrid::of(self.picture);
         let room = size.spot(self.layout.spot(node)?.middle(), Detail::Full, 1.0).room;
         let spot = size.spot(room.pushed_inside(self.layout.size, 4.0).middle(), Detail::Full, 1.0);
         let spot = fitted(&card, spot, Detail::Full);
-        let cx =
-            context(node.index(), frame, self.player.node_names(), &grid, self.player.playhead_time_us());
+        let cx = context(node.index(), frame, self.moment.names.short, &grid, self.moment.time_us);
         Some(CardDrawing::new(&card, &spot, Detail::Full, cx))
     }
 
@@ -377,7 +371,7 @@ impl Stage<'_> {
             return None;
         };
         // A cell waits outside a paused node, because in a slot it would look stored.
-        let is_paused = self.player.frame().nodes.get(node.index())?.health == Health::Paused;
+        let is_paused = self.moment.frame.nodes.get(node.index())?.health == Health::Paused;
         let card = cards.get(node.index())?.as_ref().filter(|_| !is_paused)?;
         Some(card.log?.slot(cells.first()?.index?)?.moved(card.body.at))
     }
@@ -438,7 +432,7 @@ impl Stage<'_> {
     /// The simulator keeps no payload for a message that it will lose, so such a message borrows the words of
     /// another copy of the same broadcast.
     fn words_of_twin(&self, flight: &Flight) -> Option<&PayloadContent> {
-        let trace = self.player.trace();
+        let trace = self.moment.trace;
         let lost = trace.message(flight.number).filter(|_| flight.is_lost())?;
         self.picture.payloads.iter().find_map(|(number, Payload { content, .. })| {
             let other = matches!(content, PayloadContent::Text(_)).then(|| trace.message(*number))??;
@@ -451,7 +445,7 @@ impl Stage<'_> {
         let is_followed =
             self.attention.node.is_none_or(|node| [flight.name.from, flight.name.to].contains(&node));
         let has_clock = is_followed && !(flight.face.routine && flight.is_lost());
-        let event = self.player.trace().event(flight.sent_by).filter(|_| has_clock)?;
+        let event = self.moment.trace.event(flight.sent_by).filter(|_| has_clock)?;
         Some(event.clock.vector.iter().copied().take(entries).collect())
     }
 
@@ -471,17 +465,17 @@ impl Stage<'_> {
             clock: clock_entries.and_then(|entries| self.clock(flight, entries)),
             slot: slot.map(|slot| (slot.width, slot.height)),
             is_chosen,
-            is_fleeting: self.player.is_playing()
+            is_fleeting: self.moment.is_playing
                 && self
-                    .player
-                    .trace()
+                    .moment
+                    .trace
                     .message(number)
-                    .is_some_and(|message| is_quick(message, 2.0 * self.player.speed())),
+                    .is_some_and(|message| is_quick(message, 2.0 * self.moment.speed)),
         }
     }
 
     fn flights(&self, route: &dyn Fn(u64, &MessageRecord) -> Option<Route>) -> Vec<Flight> {
-        let mut flights = in_flight::flights(self.player, &self.cuts.lines, self.attention.steps, route);
+        let mut flights = in_flight::flights(self.moment, &self.cuts.lines, self.attention.steps, route);
         for flight in &mut flights {
             flight.dim = self.light.dims_link(flight.link());
             match self.payload(flight.number).map(|payload| &payload.content) {
@@ -494,22 +488,22 @@ impl Stage<'_> {
                 Some(PayloadContent::Dot) if flight.face.tone != Tone::Bad => flight.face.tone = Tone::Follow,
                 _ => {}
             }
-            flight.label = self.player.with_node_titles(&flight.label).into();
+            flight.label = self.moment.names.with_titles(&flight.label).into();
         }
         flights
     }
 
     fn messages(&self, out: &mut Drawing, flights: Vec<Flight>) {
-        let Stage { player, attention, .. } = *self;
-        let entries = shows_clocks(player, self.light)
-            .then(|| ClockRows::new(player, self.picture, self.layout).entries);
+        let Stage { moment, attention, .. } = *self;
+        let entries = shows_clocks(moment, self.light)
+            .then(|| ClockRows::new(moment, self.picture, self.layout).entries);
         let wanted: Vec<Wanted> =
             flights.iter().map(|flight| self.wanted(flight, &out.cards, entries)).collect();
         let tokens: Vec<Token> =
             if wanted.is_empty() { Vec::new() } else { self.placer(out).tokens(&wanted) };
         for (flight, token) in flights.iter().zip(&tokens) {
             let layer = if token.is_dot() { &mut out.dots } else { &mut out.messages };
-            tokens::draw(layer, flight, token, player.node_names(), attention.message == Some(flight.number));
+            tokens::draw(layer, flight, token, moment.names.short, attention.message == Some(flight.number));
         }
         out.flights = flights.into_iter().zip(tokens.iter().map(|token| token.bounds)).collect();
     }
@@ -532,7 +526,7 @@ impl Stage<'_> {
             cuts: &self.cuts.lines,
             texts,
             labels: Vec::new(),
-            is_still: !self.player.is_playing(),
+            is_still: !self.moment.is_playing,
             is_terse: self.layout.lanes().is_some() || self.attention.steps,
         }
     }

@@ -11,7 +11,7 @@ use super::swarm;
 use crate::class::class;
 use crate::describe;
 use crate::numbers::{number, translate};
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{Cut, Health, NodeSet};
 use netsplit_text::{t, tn};
 use std::rc::Rc;
@@ -21,16 +21,16 @@ use yew::prelude::*;
 pub const INSETS: (f64, f64) = (8.0, 8.0);
 
 /// Describes the stage in words, leaving out anything that the lesson hides.
-pub fn about(player: &Player, light: &Highlights) -> String {
-    let frame = player.frame();
-    let names = player.node_names();
+pub fn about(moment: &Moment, light: &Highlights) -> String {
+    let frame = moment.frame;
+    let names = moment.names.short;
     if frame.is_swarm() {
-        return format!("{}.", swarm::marks::census(&frame));
+        return format!("{}.", swarm::marks::census(frame));
     }
     let nodes = frame.nodes.iter().filter(|node| !light.hides(node.id));
     let nodes = nodes.map(|node| spoken(node, &names[node.id.index()]));
     let mut out = format!("{}.", nodes.collect::<Vec<_>>().join("; "));
-    let mut flights = player.messages_in_flight(0);
+    let mut flights = moment.messages_in_flight(0);
     flights.retain(|(_, message)| !light.hides_link((message.name.from, message.name.to)));
     let (routine, others): (Vec<_>, Vec<_>) =
         flights.into_iter().map(|(_, message)| message).partition(|message| message.style.routine);
@@ -62,17 +62,17 @@ fn cut_words(cut: &Cut, names: &[String]) -> String {
 
 /// Draws the stage at the current instant. `size` is in pixels, `insets` are the top and bottom margins,
 /// `big` enlarges the drawing for a slide, and `light` holds the lesson's highlights.
-pub fn drawing(player: &Player, size: (f64, f64), insets: (f64, f64), big: bool, light: &Highlights) -> Html {
-    let frame = player.frame();
+pub fn drawing(moment: &Moment, size: (f64, f64), insets: (f64, f64), big: bool, light: &Highlights) -> Html {
+    let frame = moment.frame;
     if frame.is_swarm() {
-        return swarm::figure::figure(player, size, insets, big);
+        return swarm::figure::figure(moment, size, insets, big);
     }
-    let picture = staged(player);
+    let picture = staged(moment);
     let layout =
         Rc::new(LayoutRequest::new(&picture, Viewport { size, insets, big }, &light.hidden).arrange());
-    let cuts = Cuts::new(&CutsRequest::new(player, &picture), &layout, None);
+    let cuts = Cuts::new(&CutsRequest::new(moment, &picture), &layout, None);
     let stage = Stage {
-        player,
+        moment,
         picture: &picture,
         layout: &layout,
         cuts: &cuts,

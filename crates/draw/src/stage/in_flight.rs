@@ -3,7 +3,7 @@
 use super::cut_line::CutLine;
 use super::flight::{MessageDot, is_quick, is_shown, message_dot, stepped};
 use super::route::{APPROACH, Route};
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{
     DeliveryStatus, LossReason, MessageId, MessageRecord, MessageStyle, Micros, NodeId, SortedMap,
     first_index_where,
@@ -47,7 +47,7 @@ impl Flight {
     }
 
     /// Returns whether the message is lost, just like the previous one of its kind on its link.
-    pub fn is_lost_again(&self, player: &Player) -> bool {
+    pub fn is_lost_again(&self, moment: &Moment) -> bool {
         let earlier = (self.number.saturating_sub(COMPARED)..self.number).rev();
         let is_alike = |other: &&MessageRecord| {
             (other.name.from, other.name.to) == (self.name.from, self.name.to)
@@ -56,7 +56,7 @@ impl Flight {
         };
         self.is_lost()
             && earlier
-                .filter_map(|nth| player.trace().message(nth))
+                .filter_map(|nth| moment.trace.message(nth))
                 .find(is_alike)
                 .is_some_and(|other| other.fate == self.fate)
     }
@@ -113,19 +113,19 @@ const WINDOW: f64 = 0.8;
 /// Returns the messages to draw individually. `route` gives the route of the message with a number, or `None`
 /// if it isn't shown. If `steps` is true, messages jump instead of gliding.
 pub fn flights(
-    player: &Player,
+    moment: &Moment,
     cut_lines: &[CutLine],
     steps: bool,
     route: &dyn Fn(u64, &MessageRecord) -> Option<Route>,
 ) -> Vec<Flight> {
     // Each frame of a seek would show other messages, and drawing them can take longer than the seek itself.
-    if player.is_catching_up() {
+    if moment.is_catching_up {
         return Vec::new();
     }
-    let time = player.playhead_time_us();
-    let events = player.current_instant().events;
-    let factor = if player.is_playing() { player.speed() } else { 0.0 };
-    let linger = player.world().network_config().delay_max / 2 + 5_000;
+    let time = moment.time_us;
+    let events = moment.when.events;
+    let factor = moment.speed;
+    let linger = moment.world.network_config().delay_max / 2 + 5_000;
     let flight = |(number, message): (u64, &MessageRecord)| {
         if !is_shown(message, time, events) || is_quick(message, factor) {
             return None;
@@ -136,7 +136,7 @@ pub fn flights(
         let is_blocked = message.is_held() || message.fate == DeliveryStatus::Lost(LossReason::Cut);
         let crossing =
             blocking.filter(|_| is_blocked).filter_map(|line| line.crossing(&route)).min_by(f64::total_cmp);
-        let held = message.is_held() || player.world().holds_messages();
+        let held = message.is_held() || moment.world.holds_messages();
         let duration = message.due.saturating_sub(message.sent).max(1) as f64;
         let progress = if held { 0.0 } else { (time - message.sent as f64) / duration };
         Some(Flight {
@@ -156,20 +156,20 @@ pub fn flights(
             route,
         })
     };
-    player.messages_in_flight(linger).into_iter().filter_map(flight).take(DRAWN).collect()
+    moment.messages_in_flight(linger).into_iter().filter_map(flight).take(DRAWN).collect()
 }
 
 /// Measures each link's traffic, counting only messages that are too fast to draw.
-pub fn link_traffic(player: &Player) -> LinkTraffic {
+pub fn link_traffic(moment: &Moment) -> LinkTraffic {
     let mut counts: SortedMap<(NodeId, NodeId), u32> = SortedMap::default();
-    let factor = if player.is_playing() { player.speed() } else { 0.0 };
+    let factor = moment.speed;
     if factor <= 0.0 {
         return LinkTraffic::default();
     }
-    let time = player.playhead_time_us();
-    let events = player.current_instant().events;
+    let time = moment.time_us;
+    let events = moment.when.events;
     let since = (time - factor * 1e6 * WINDOW).max(0.0) as Micros;
-    let messages = &player.trace().messages;
+    let messages = &moment.trace.messages;
     let end = first_index_where(messages.len(), |i| {
         messages.get(i).is_some_and(|message| message.sent as f64 > time)
     });

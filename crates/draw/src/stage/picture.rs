@@ -1,16 +1,16 @@
 //! The picture that the stage shows: the protocol's own, with what a lesson has added to it.
 
 use super::look::Highlights;
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{CardForm, Figure, NodeId, Picture};
 use netsplit_text::capital;
 use std::rc::Rc;
 
 /// Returns the picture to draw. It is empty for a swarm that has none.
-pub fn staged(player: &Player) -> Rc<Picture> {
-    let Some(mut picture) = player.picture() else { return Rc::default() };
-    for node in (0..player.node_names().len()).map(NodeId::from) {
-        if let Some(label) = player.node_label(node) {
+pub fn staged(moment: &Moment) -> Rc<Picture> {
+    let Some(mut picture) = (moment.picture)() else { return Rc::default() };
+    for node in (0..moment.names.short.len()).map(NodeId::from) {
+        if let Some(label) = moment.names.label(node) {
             let Picture { cards, figures, .. } = Rc::make_mut(&mut picture);
             let card = &mut cards[node.index()];
             rename(figures, node, &card.title, label);
@@ -50,6 +50,6 @@ fn rename(figures: &mut [Figure], node: NodeId, title: &str, label: &str) {
 }
 
 /// Returns whether the stage adds vector clocks. A lab whose nodes keep their own clocks shows those instead.
-pub fn shows_clocks(player: &Player, light: &Highlights) -> bool {
-    light.vector_clocks && player.world().clock_display().is_none()
+pub fn shows_clocks(moment: &Moment, light: &Highlights) -> bool {
+    light.vector_clocks && moment.world.clock_display().is_none()
 }

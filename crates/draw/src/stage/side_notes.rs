@@ -9,7 +9,7 @@ use super::text::Font;
 use super::tidy_cut::field;
 use super::tokens::NARROW;
 use super::wires::Wire;
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{CardForm, Cut, Health, NodeId, NodeSet, Picture, SideNote};
 use netsplit_text::t;
 
@@ -24,13 +24,13 @@ const FORMS: [(Font, f64, f64); 4] = [
 const GAPS: [f64; 4] = [9.0, 4.0, 18.0, 31.0];
 
 /// Returns the notes of the status, or else says which sides have a majority of the picture's voters.
-pub fn of(player: &Player, picture: &Picture) -> Vec<SideNote> {
-    let frame = player.frame();
+pub fn of(moment: &Moment, picture: &Picture) -> Vec<SideNote> {
+    let frame = moment.frame;
     let has_side = |cut: &Cut, node| cut.sides.iter().any(|side| side.contains(node));
     let is_server = |node: &NodeId| match &picture.voters {
         Some(voters) => voters.contains(*node),
         // The services of a module are on no side, and pass no messages on.
-        None if player.lab().module().is_some() => frame.nodes[node.index()].kind == "server",
+        None if moment.lab.module().is_some() => frame.nodes[node.index()].kind == "server",
         None => picture
             .cards
             .get(node.index())
@@ -41,7 +41,7 @@ pub fn of(player: &Player, picture: &Picture) -> Vec<SideNote> {
     if frame.cuts.iter().any(|cut| cut.one_way || !servers().all(|node| has_side(cut, node))) {
         return Vec::new();
     }
-    let mut notes = player.status().sides.clone();
+    let mut notes = (moment.status)().sides.clone();
     notes.retain(|note| note.nodes.iter().any(|node| frame.cuts.iter().any(|cut| has_side(cut, node))));
     let (true, Some(voters), [cut]) = (notes.is_empty(), &picture.voters, &frame.cuts[..]) else {
         return notes;

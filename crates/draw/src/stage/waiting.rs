@@ -1,6 +1,6 @@
 //! A speech bubble that ends in a [`STOPWATCH`] turns red once the client's request is overdue, and counts up.
 
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{Bubble, Card, MS, NodeId, Operation, STOPWATCH};
 use netsplit_text::marked;
 
@@ -8,11 +8,11 @@ use netsplit_text::marked;
 const DELAYS_MAX: u64 = 8;
 
 /// Returns a client's card with its stopwatch filled in, if it has one.
-pub fn with_waiting_time(card: &Card, client: NodeId, player: &Player) -> Option<Card> {
+pub fn with_waiting_time(card: &Card, client: NodeId, moment: &Moment) -> Option<Card> {
     let words = card.bubble.as_ref()?.text.strip_suffix(STOPWATCH)?.trim_end();
-    let waited = player.playhead_time_us()
-        - Operation::latest_of(player.world().client_operations(), client)?.invoked as f64;
-    let bubble = if waited > (DELAYS_MAX * player.world().network_config().delay_max).max(100 * MS) as f64 {
+    let waited =
+        moment.time_us - Operation::latest_of(moment.world.client_operations(), client)?.invoked as f64;
+    let bubble = if waited > (DELAYS_MAX * moment.world.network_config().delay_max).max(100 * MS) as f64 {
         let seconds = match waited as u64 / (100 * MS) {
             tenths @ 0..100 => marked(format!("{}.{}", tenths / 10, tenths % 10)),
             tenths => (tenths / 10).to_string(),

@@ -1,6 +1,6 @@
 //! Exports the trace as JSON.
 
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, queries};
 use netsplit_sim::{DeliveryStatus, EventKind, Micros, NodeId};
 use serde_json::{Value, json};
 
@@ -50,7 +50,7 @@ pub fn json(player: &Player) -> String {
     });
     let out = json!({
         "lab": player.lab().short_id(), "seed": player.current_branch().setup.seed, "nodes": names,
-        "link": player.address(),
+        "link": queries::address(&player.timeline),
         "events": events.collect::<Vec<_>>(), "messages": messages.collect::<Vec<_>>(),
         "story": story.collect::<Vec<_>>(),
     });

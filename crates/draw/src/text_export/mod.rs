@@ -9,7 +9,7 @@ pub use json::json;
 pub use shiviz::{NoVectorClocks, shiviz};
 
 use netsplit_engine::lab::Lab;
-use netsplit_engine::player::{Player, stop_slicing};
+use netsplit_engine::player::{Player, queries, stop_slicing};
 use netsplit_engine::scenario::{Scenario, ScenarioError};
 use netsplit_sim::When;
 
@@ -21,7 +21,7 @@ pub fn play_scenario(lab: &'static Lab, scenario: &Scenario) -> Result<Player, S
     stop_slicing();
     let start = Scenario { shown: When::default(), digest: None, ..scenario.clone() };
     let (mut player, _) = Player::from_scenario(lab, &start)?;
-    player.set_detailed_events_max(u64::MAX);
+    player.timeline.set_detailed_events_max(u64::MAX);
     player.seek(scenario.shown);
     Ok(player)
 }
@@ -31,6 +31,7 @@ pub fn play_scenario(lab: &'static Lab, scenario: &Scenario) -> Result<Player, S
 pub fn again(player: &Player) -> Option<Player> {
     let forgotten = player.trace().events.first_kept_index() > 0;
     forgotten.then(|| {
-        play_scenario(player.lab(), &player.to_scenario()).expect("what is played can be played again")
+        play_scenario(player.lab(), &queries::to_scenario(&player.timeline))
+            .expect("what is played can be played again")
     })
 }

@@ -2,7 +2,7 @@
 //! actions.
 
 use crate::lab::Lab;
-use crate::player::Player;
+use crate::player::{Player, queries};
 use netsplit_kit::lab::Aim;
 use netsplit_sim::Input;
 use netsplit_text::{t, tn, tr};
@@ -15,11 +15,11 @@ pub fn describe_achievement(player: &Player) -> Option<String> {
         let violated =
             verdicts.iter().filter_map(|verdict| Some((verdict, verdict.violation.as_ref()?.when)));
         let (verdict, when) = violated.min_by_key(|(_, when)| *when)?;
-        let before = &player.current_branch().inputs[..player.input_count_before(when)];
+        let before = &player.current_branch().inputs[..queries::input_count_before(&player.timeline, when)];
         let actions = before.iter().filter(|timed| !matches!(timed.input, Input::Work { .. })).count();
         return Some(describe_broken_property(player, verdict.property.label.text(), actions));
     };
-    let (_, actions) = player.goal_progress()?.reached?;
+    let (_, actions) = queries::goal_progress(&player.timeline)?.reached?;
     Some(match &goal.aim {
         Aim::Violate(name) => describe_broken_property(player, name, actions),
         Aim::Reach(name) => {

@@ -1,51 +1,66 @@
 //! Decides when to make screen reader announcements. The wording is in `screen_reader`.
 
-use super::{Playback, PlayerHandle, describe_current_moment, describe_events_since};
+use super::handle::PlayerHandle;
+use super::screen_reader::{describe_current_moment, describe_events_since};
 use crate::player::Side;
+use netsplit_text::{capital, tr};
 
 /// The shortest time between two announcements.
 const ANNOUNCEMENT_INTERVAL_SECONDS: f64 = 1.0;
 
-impl Playback {
-    /// Announces `words` to screen readers immediately.
-    pub fn announce_to_screen_reader(&mut self, words: String) {
-        self.announcement = words;
-        self.mark_announced();
+/// Prefixes a sentence with the side's name if there are two runs.
+pub fn on_side(runs: &[PlayerHandle], side: Side, sentence: String) -> String {
+    if runs.len() == 1 { sentence } else { format!("{}: {sentence}", capital(tr(side.as_str()))) }
+}
+
+pub struct Announcer {
+    pub text: String,
+    /// How many lines of the story have already been announced for each side.
+    line_counts: Vec<usize>,
+    /// The time since the last announcement.
+    pub age_seconds: f64,
+}
+
+impl Announcer {
+    pub fn new(sides: usize) -> Self {
+        Announcer { text: String::new(), line_counts: vec![0; sides], age_seconds: 0.0 }
     }
 
-    /// Marks everything that has happened so far as announced.
-    fn mark_announced(&mut self) {
-        self.announced =
-            self.current_players.iter().map(|run| run.get().story_line_count_at_playhead()).collect();
-        self.speech_age = 0.0;
+    /// Announces `words` immediately.
+    pub fn announce(&mut self, runs: &[PlayerHandle], words: String) {
+        self.text = words;
+        self.mark_announced(runs);
     }
 
     /// Announces the playhead's position after a step. Sighted users can see the position from the latest
     /// line of the story.
-    pub(super) fn announce_position(&mut self) {
-        let words = self.sides().map(|(side, run)| self.on_side(side, describe_current_moment(&run.get())));
-        let words = words.collect::<Vec<_>>().join(" ");
-        self.announce_to_screen_reader(words);
-    }
-
-    fn sides(&self) -> impl Iterator<Item = (Side, &PlayerHandle)> {
-        Side::BOTH.into_iter().zip(&self.current_players)
+    pub fn announce_position(&mut self, runs: &[PlayerHandle]) {
+        let sides = Side::BOTH.into_iter().zip(runs);
+        let words = sides.map(|(side, run)| on_side(runs, side, describe_current_moment(&run.get())));
+        self.announce(runs, words.collect::<Vec<_>>().join(" "));
     }
 
     /// Announces new events, at most once a second. Returns whether the announcement changed.
-    pub(super) fn announce_news(&mut self) -> bool {
-        if self.speech_age < ANNOUNCEMENT_INTERVAL_SECONDS {
+    pub fn announce_news(&mut self, runs: &[PlayerHandle]) -> bool {
+        if self.age_seconds < ANNOUNCEMENT_INTERVAL_SECONDS {
             return false;
         }
         let news = |((side, run), told): ((Side, &PlayerHandle), &usize)| {
-            Some(self.on_side(side, describe_events_since(&run.get(), *told)?))
+            Some(on_side(runs, side, describe_events_since(&run.get(), *told)?))
         };
-        let said = self.sides().zip(&self.announced).filter_map(news).collect::<Vec<_>>().join(" ");
-        self.mark_announced();
-        let new = !said.is_empty() && said != self.announcement;
-        if new {
-            self.announcement = said;
+        let sides = Side::BOTH.into_iter().zip(runs);
+        let said = sides.zip(&self.line_counts).filter_map(news).collect::<Vec<_>>().join(" ");
+        self.mark_announced(runs);
+        let is_new = !said.is_empty() && said != self.text;
+        if is_new {
+            self.text = said;
         }
-        new
+        is_new
+    }
+
+    /// Marks everything that has happened so far as announced.
+    fn mark_announced(&mut self, runs: &[PlayerHandle]) {
+        self.line_counts = runs.iter().map(|run| run.get().timeline.story_line_count_at_playhead()).collect();
+        self.age_seconds = 0.0;
     }
 }

@@ -17,7 +17,7 @@ fn is_cut_off(frame: &Frame, message: MessageId) -> bool {
 pub fn next_by_hand(player: &Player, selection: Option<Selection>) -> Option<(MessageId, bool)> {
     let world = player.world();
     let frame = player.frame();
-    let flights = world.holds_messages().then(|| player.messages_in_flight(0))?;
+    let flights = world.holds_messages().then(|| player.timeline.messages_in_flight(0))?;
     let can_arrive = |(name, _): &(MessageId, bool)| {
         frame.nodes[name.to.index()].health != Health::Paused
             && !is_cut_off(&frame, *name)
@@ -38,20 +38,34 @@ fn switch_input(player: &Player, is_on: bool) -> Input {
     }
 }
 
+/// Whether `input` changes a lab's own setting for holding messages.
+pub(super) fn is_own_setting(input: &Input) -> bool {
+    matches!(input, Input::Set { key, .. } if key == OWN_SETTING)
+}
+
+/// If a run no longer holds messages, delivers those that still wait, as part of the last action.
+pub(super) fn release_held_messages(player: &mut Player) {
+    if !player.world().holds_messages() {
+        let mut held = player.world().held_messages();
+        held.retain(|message| !is_cut_off(player.timeline.frame(), *message));
+        player.timeline.deliver_with_last_action(&held);
+    }
+}
+
 impl Playback {
     pub(super) fn set_by_hand(&mut self, side: Side, is_on: bool) {
         let input = switch_input(&self.current_player(side).get(), is_on);
         self.has_chosen_by_hand |= is_on;
         self.set_playing(!is_on);
         self.act(side, &[input]);
-        self.release_held_messages();
+        self.for_each_player(release_held_messages);
     }
 
     pub(super) fn choose_speed(&mut self, side: Side, pace: SpeedMode) {
         if self.is_time_stopped() {
             self.set_by_hand(side, false);
         }
-        self.for_each_player(|player| player.set_pace(pace));
+        self.for_each_player(|player| player.pace.set_mode(pace));
     }
 
     /// Whether the reader has stopped time. Scenes, lessons and replays can hold messages too, but they need time
@@ -60,26 +74,7 @@ impl Playback {
         let player = self.player();
         self.has_chosen_by_hand
             && player.world().holds_messages()
-            && !player.is_rewound()
-            && !player.is_branch_read_only()
-    }
-
-    /// Lets the waiting messages go if `input` has just turned off a lab's own setting for holding them.
-    pub(super) fn follow_own_setting(&self, input: &Input) {
-        if matches!(input, Input::Set { key, .. } if key == OWN_SETTING) {
-            self.release_held_messages();
-        }
-    }
-
-    /// Delivers what still waits in each run that no longer holds messages, as part of the last action.
-    fn release_held_messages(&self) {
-        self.for_each_player(|player| {
-            if !player.world().holds_messages() {
-                let mut held = player.world().held_messages();
-                let frame = player.frame();
-                held.retain(|message| !is_cut_off(&frame, *message));
-                player.deliver_with_last_action(&held);
-            }
-        });
+            && !player.timeline.is_rewound()
+            && !player.timeline.branches.is_current_read_only()
     }
 }

@@ -5,14 +5,14 @@ use super::{AdvanceOutcome, Notice, PANEL_REFRESH_SECONDS, Playback};
 impl Playback {
     /// Returns whether any run has yet to reach the requested instant.
     pub fn is_catching_up(&self) -> bool {
-        self.current_players.iter().any(|run| run.get().is_catching_up())
+        self.current_players.iter().any(|run| run.get().timeline.is_catching_up())
     }
 
     /// Spends the rest of the time slice catching up, and shows any resulting notice once the target is
     /// reached. `seconds` is the time since the last call.
     pub fn catch_up(&mut self, seconds: f64) -> AdvanceOutcome {
-        self.speech_age += seconds;
-        self.for_each_player(|player| player.age_status(seconds));
+        self.announcer.age_seconds += seconds;
+        self.for_each_player(|player| player.narrator.age_status(seconds));
         for run in self.runs.player_handles() {
             let Some(arrival) = run.get_mut().catch_up() else { continue };
             let fell_short = Notice::fell_short(&run.get(), arrival.asked);

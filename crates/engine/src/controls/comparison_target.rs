@@ -1,7 +1,7 @@
 //! The targets that a run can be compared with, and the URL of each comparison.
 
 use crate::lab::{Lab, Settings};
-use crate::player::Player;
+use crate::player::{Player, queries};
 use crate::scenario::pair::{counterpart, from_start};
 use crate::scenario::{Scenario, ScenarioError, payload};
 use std::rc::Rc;
@@ -25,11 +25,13 @@ impl ComparisonTarget {
     pub fn comparison_url(&self, player: &Player) -> Result<String, ScenarioError> {
         let runs = match self {
             ComparisonTarget::Lab(lab, changes) => {
-                let run = player.to_scenario();
+                let run = queries::to_scenario(&player.timeline);
                 let (right, _) = counterpart(player.lab(), &run, lab, changes)?;
                 [from_start(&run), right]
             }
-            ComparisonTarget::Branch(branch) => player.branch_comparison_scenarios(*branch),
+            ComparisonTarget::Branch(branch) => {
+                queries::branch_comparison_scenarios(&player.timeline, *branch)
+            }
             ComparisonTarget::Runs(runs) => (**runs).clone(),
         };
         Ok(payload::comparison_address(&runs, player.lab().compression()))

@@ -52,7 +52,7 @@ impl From<&Player> for EmbedHostReporter {
     fn from(player: &Player) -> Self {
         EmbedHostReporter {
             when: player.current_instant(),
-            lines: player.story_line_count_at_playhead(),
+            lines: player.timeline.story_line_count_at_playhead(),
             violated: violations(player).map(|(label, _)| label.id()).collect(),
             ..EmbedHostReporter::default()
         }
@@ -62,7 +62,9 @@ impl From<&Player> for EmbedHostReporter {
 impl EmbedHostReporter {
     /// Emits the status if it differs from the last one.
     fn emit_new_status(&mut self, player: &Player, tell: &dyn Fn(EmbedHostEvent<'_>)) {
-        let Some(report) = player.status_report().filter(|_| !player.is_catching_up()) else { return };
+        let Some(report) = player.status_report().filter(|_| !player.timeline.is_catching_up()) else {
+            return;
+        };
         let status = Some((report.status.state, report.status.text(), report.broken_assumptions.clone()));
         if self.status != status {
             self.status = status;
@@ -80,9 +82,9 @@ impl EmbedHostReporter {
         tell: &dyn Fn(EmbedHostEvent<'_>),
     ) {
         let now = player.current_instant();
-        let running = player.is_playing();
+        let running = player.pace.is_playing();
         let story = &player.trace().story;
-        let end = player.story_line_count_at_playhead();
+        let end = player.timeline.story_line_count_at_playhead();
         let start = self.lines.min(player.trace().story_index_after(self.when));
         self.lines = end;
         for i in start.max(end.saturating_sub(LINES_MAX))..end {

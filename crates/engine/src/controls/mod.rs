@@ -37,10 +37,11 @@ pub use runs::{RunController, SingleRun};
 pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
 
 use crate::lab::Lab;
-use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices};
+use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices, queries};
 use crate::scenario::{Scenario, ScenarioError};
+use announcements::{Announcer, on_side};
 use netsplit_sim::{Input, Micros, SortedSet, When};
-use netsplit_text::{capital, t, tr};
+use netsplit_text::{t, tr};
 use questions::StepReplay;
 use std::cell::{Ref, RefMut};
 use std::rc::Rc;
@@ -74,7 +75,7 @@ pub enum AdvanceOutcome {
 type GoalStatus = (Option<(When, usize)>, bool);
 
 fn goal_status(player: &Player) -> GoalStatus {
-    player.goal_progress().map_or((None, false), |now| (now.reached, now.missed))
+    queries::goal_progress(&player.timeline).map_or((None, false), |now| (now.reached, now.missed))
 }
 
 /// One run, or two runs in lockstep, along with the user's selection, tool and notices.
@@ -120,10 +121,7 @@ pub struct Playback {
     step_replay: Option<StepReplay>,
     /// The goal's status at the last check.
     goal: GoalStatus,
-    announcement: String,
-    /// How many lines of the story have already been announced for each side.
-    announced: Vec<usize>,
-    speech_age: f64,
+    announcer: Announcer,
     /// Whether the run is catching up after an edit. If so, any violation still needs to be shown.
     is_replaying_edit: bool,
     /// The instant at which the run was opened.
@@ -141,7 +139,7 @@ impl Playback {
         Playback {
             runs,
             throttled: now.clone(),
-            announced: vec![0; now.len()],
+            announcer: Announcer::new(now.len()),
             current_players: now,
             throttled_at: first.current_instant().at,
             throttled_age: 0.0,
@@ -165,10 +163,8 @@ impl Playback {
             is_paused_by_violation: false,
             step_replay: None,
             goal: goal_status(&first),
-            announcement: String::new(),
-            speech_age: 0.0,
             is_replaying_edit: false,
-            opened_at: first.destination(),
+            opened_at: first.timeline.destination(),
             loop_after_us: None,
         }
     }
@@ -193,17 +189,17 @@ impl Playback {
         // A link doesn't record who changed the network. In the playground, a link with network changes
         // usually comes from a student reloading a failing schedule.
         if player.lab().program().is_some() {
-            player.mark_as_injected(&scenario.inputs);
+            player.timeline.injected.add(&scenario.inputs);
         } else if let Some(module) = lab.module() {
-            player.mark_as_injected(module.test_inputs(&scenario.inputs));
+            player.timeline.injected.add(module.test_inputs(&scenario.inputs));
         }
-        player.set_cues(Cues::PaceAndPause);
-        player.set_follows_reader(true);
+        player.pace.set_cues(Cues::PaceAndPause);
+        player.pace.set_follows_reader(true);
         // Until the reader acts, a link with only a seed and settings is the run that the command line computes.
         if scenario.scene.is_some() || !scenario.inputs.is_empty() || lab.module().is_some() {
-            player.start_work();
+            player.timeline.start_work();
         }
-        player.set_playing(scenario.digest.is_none() && fell_short.is_none());
+        player.pace.set_playing(scenario.digest.is_none() && fell_short.is_none());
         let violation = Notice::for_violation_here(&player);
         let mut playback = Playback::from_player(player);
         playback.notice =
@@ -254,17 +250,17 @@ impl Playback {
 
     /// Returns the playhead's time in fractional µs.
     pub fn playhead_time_us(&self) -> f64 {
-        self.player().playhead_time_us()
+        self.player().timeline.playhead.time_us()
     }
 
     pub fn is_playing(&self) -> bool {
-        self.player().is_playing()
+        self.player().pace.is_playing()
     }
 
     /// Starts or pauses playback.
     pub fn set_playing(&mut self, running: bool) {
         self.cancel_resuming();
-        self.for_each_player(|player| player.set_playing(running));
+        self.for_each_player(|player| player.pace.set_playing(running));
     }
 
     /// Makes the current pause the reader's own.
@@ -285,7 +281,12 @@ impl Playback {
 
     /// Returns the current screen reader announcement.
     pub fn screen_reader_text(&self) -> &str {
-        &self.announcement
+        &self.announcer.text
+    }
+
+    /// Announces `words` to screen readers immediately.
+    pub fn announce_to_screen_reader(&mut self, words: String) {
+        self.announcer.announce(&self.current_players, words);
     }
 
     /// Returns the URL fragment that reopens the current view.
@@ -312,8 +313,8 @@ impl Playback {
     /// Like [`Playback::advance_by_real_seconds`], but never catches up. A page that calls this doesn't need
     /// the code for catching up before its first frame.
     pub fn play_for(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
-        self.speech_age += seconds;
-        self.for_each_player(|player| player.age_status(seconds));
+        self.announcer.age_seconds += seconds;
+        self.for_each_player(|player| player.narrator.age_status(seconds));
         if self.question.is_some() && self.is_playing() {
             self.close_question();
         }
@@ -321,27 +322,31 @@ impl Playback {
             return self.advance_step_replay(seconds);
         }
         if !self.is_playing() {
-            return if self.announce_news() { AdvanceOutcome::TimePassed } else { AdvanceOutcome::Unchanged };
+            return if self.announcer.announce_news(&self.current_players) {
+                AdvanceOutcome::TimePassed
+            } else {
+                AdvanceOutcome::Unchanged
+            };
         }
         if self.is_time_stopped() {
             self.set_playing(false);
             return AdvanceOutcome::Jumped;
         }
-        let had_work = self.player().work_limit().is_none();
+        let had_work = queries::work_limit(&self.player().timeline).is_none();
         let begun = clock();
         let met = self.runs.tick(seconds);
         let took = clock() - begun;
-        self.for_each_player(|player| player.adapt_event_budget(took, seconds));
+        self.for_each_player(|player| player.pace.adapt_event_budget(took, seconds));
         for (met, side) in met.into_iter().zip(Side::BOTH) {
             self.report_stop(met, side);
         }
         if let Some(met) = met.into_iter().find(|met| *met != StopReason::NotStopped) {
             // A lesson decides for itself when its run continues.
             self.is_paused_by_violation =
-                met == StopReason::Violation && !self.player().is_branch_read_only();
+                met == StopReason::Violation && !self.player().timeline.branches.is_current_read_only();
             return AdvanceOutcome::Stopped(met);
         }
-        let limit = self.player().work_limit();
+        let limit = queries::work_limit(&self.player().timeline);
         if had_work && let Some(text) = limit {
             self.notice = Some(Notice::WorkStopped(text));
             return AdvanceOutcome::Jumped;
@@ -351,7 +356,7 @@ impl Playback {
         }
         self.current_players = self.runs.player_handles();
         self.address_age += seconds;
-        self.announce_news();
+        self.announcer.announce_news(&self.current_players);
         self.throttled_age += seconds;
         if self.throttled_age < PANEL_REFRESH_SECONDS {
             return AdvanceOutcome::TimePassed;
@@ -379,7 +384,7 @@ impl Playback {
             StopReason::Violation => {
                 let mut notice = Notice::for_latest_violation(&self.current_player(side).get());
                 if let Some(Notice::Violation { text, .. }) = &mut notice {
-                    *text = self.on_side(side, std::mem::take(text));
+                    *text = on_side(&self.current_players, side, std::mem::take(text));
                 }
                 self.notice = notice;
             }
@@ -399,25 +404,18 @@ impl Playback {
         }
     }
 
-    /// Prefixes a sentence with the side's name if there are two sides.
-    fn on_side(&self, side: Side, sentence: String) -> String {
-        if self.current_players.len() == 1 {
-            sentence
-        } else {
-            format!("{}: {sentence}", capital(tr(side.as_str())))
-        }
-    }
-
     /// Rewinds to the opening instant if it is time to loop, and returns whether it rewound. A run never
     /// loops once the user has acted in it.
     fn repeat_if_due(&self) -> bool {
         let Some(length) = self.loop_after_us else { return false };
         let mut player = self.player_mut();
-        if player.undo_description().is_some() || player.current_instant().at < self.opened_at.at + length {
+        if player.timeline.history.last_action().is_some()
+            || player.current_instant().at < self.opened_at.at + length
+        {
             return false;
         }
         player.seek(self.opened_at);
-        player.set_playing(true);
+        player.pace.set_playing(true);
         true
     }
 
@@ -429,14 +427,16 @@ impl Playback {
         self.current_players = self.runs.player_handles();
         self.update_throttled();
         self.address_age = f64::INFINITY;
-        self.announce_news();
+        self.announcer.announce_news(&self.current_players);
         reached
     }
 
     /// Clears the notice about a scripted pause or a halt once that is over.
     fn drop_past_cue(&mut self) {
         let is_past = match self.notice {
-            Some(Notice::SceneEnd) => self.is_playing() || self.player().cue_here().is_none(),
+            Some(Notice::SceneEnd) => {
+                self.is_playing() || self.player().pace.cue_at_playhead(&self.player().timeline).is_none()
+            }
             Some(Notice::ReadersTurn) => self.is_playing(),
             Some(Notice::ModuleHalted(_)) => {
                 !self.current_players.iter().any(|run| run.get().world().is_stuck())
@@ -483,14 +483,14 @@ impl Playback {
             Msg::Seek(when) => {
                 self.set_playing(false);
                 self.runs.seek(side, when);
-                self.announce_position();
+                self.announcer.announce_position(&self.current_players);
                 self.say_stuck();
             }
             Msg::SeekTime(at) => self.pause_at(at),
             Msg::SeekToEnd => self.runs.seek_to_end(),
             Msg::Forward(step) => {
                 if self.runs.step_to_next(step) {
-                    self.announce_position();
+                    self.announcer.announce_position(&self.current_players);
                 } else {
                     self.notice = Some(Notice::Error(tr(notice::NO_NEXT_STEP).to_owned()));
                     self.say_stuck();
@@ -498,7 +498,7 @@ impl Playback {
             }
             Msg::Back(step) => {
                 self.runs.step_to_previous(step);
-                self.announce_position();
+                self.announcer.announce_position(&self.current_players);
             }
             Msg::Pace(pace) => self.choose_speed(side, pace),
             Msg::ByHand(is_on) => self.set_by_hand(side, is_on),
@@ -588,7 +588,7 @@ impl Playback {
         for (nth, input) in inputs.iter().enumerate() {
             match self.runs.act(side, input) {
                 Ok(notice) if nth > 0 => {
-                    self.for_each_player(Player::join_last_two_actions);
+                    self.for_each_player(|player| player.timeline.history.join_last_two_actions());
                     self.notice = self.notice.take().or(notice);
                 }
                 Ok(notice) => {
@@ -599,7 +599,9 @@ impl Playback {
                     return;
                 }
             }
-            self.follow_own_setting(input);
+            if by_hand::is_own_setting(input) {
+                self.for_each_player(by_hand::release_held_messages);
+            }
         }
         if !self.is_playing() && matches!(inputs, [Input::Deliver(_)]) {
             // A message delivered by hand should arrive immediately, even while playback is paused.
@@ -618,7 +620,7 @@ impl Playback {
             self.report_stop(StopReason::Violation, Side::BOTH[side]);
         }
         self.say_stuck();
-        self.speech_age = f64::INFINITY;
+        self.announcer.age_seconds = f64::INFINITY;
     }
 
     fn violation_counts(&self) -> Vec<usize> {

@@ -1,7 +1,7 @@
 //! Notices shown in the banner over a run.
 
 use super::achievement;
-use crate::player::Player;
+use crate::player::{Player, queries};
 use crate::scenario::verdict::describe_causes;
 use netsplit_kit::lab::{Aim, Challenge};
 use netsplit_sim::{Cause, Micros, Violation};
@@ -76,7 +76,8 @@ impl Notice {
                 time = clock(at as f64)
             ))
         };
-        Notice::for_stuck_run(player).or_else(|| (at < asked && !player.is_catching_up()).then(too_far))
+        Notice::for_stuck_run(player)
+            .or_else(|| (at < asked && !player.timeline.is_catching_up()).then(too_far))
     }
 
     /// Explains the vector clocks on the cards, or why the switch adds none.
@@ -99,7 +100,7 @@ impl Notice {
     /// Returns a notice if the goal has been reached as of the instant shown.
     pub fn for_reached_goal(player: &Player) -> Option<Notice> {
         let goal = player.current_branch().setup.goal.as_ref()?;
-        let (when, actions) = player.goal_progress()?.reached?;
+        let (when, actions) = queries::goal_progress(&player.timeline)?.reached?;
         Some(Notice::GoalReached {
             text: achievement::describe_challenge_result(actions, goal.par),
             event: when.events,
@@ -114,7 +115,7 @@ impl Notice {
             .setup
             .goal
             .as_ref()
-            .filter(|_| player.goal_progress().is_some_and(|now| now.missed))?;
+            .filter(|_| queries::goal_progress(&player.timeline).is_some_and(|now| now.missed))?;
         Some(Notice::GoalMissed(match &goal.aim {
             Aim::Violate(property) => {
                 t!(
@@ -134,7 +135,9 @@ impl Notice {
 
     /// Returns a notice if the run is paused at a violation, as it is when a link to a failure opens.
     pub fn for_violation_here(player: &Player) -> Option<Notice> {
-        let is_due = !player.is_playing() && !player.is_catching_up() && player.is_at_violation();
+        let is_due = !player.pace.is_playing()
+            && !player.timeline.is_catching_up()
+            && queries::is_at_violation(&player.timeline);
         if is_due { Notice::for_latest_violation(player) } else { None }
     }
 
@@ -147,7 +150,7 @@ impl Notice {
         let describe = |causes: &[Cause]| {
             describe_causes(player.lab(), &causes[..causes.len().min(CAUSES_MAX)], player.node_titles())
         };
-        if let Some(verdict) = player.missed_deadline() {
+        if let Some(verdict) = queries::missed_deadline(&player.timeline) {
             let label = verdict.property.label;
             let event = player.current_instant().events;
             let missing =
@@ -165,7 +168,7 @@ impl Notice {
             property,
             text: describe_violation(property, newest, player),
             cause: describe(&verdict.causes),
-            event: player.event_behind(newest),
+            event: queries::event_behind(&player.timeline, newest),
         })
     }
 
@@ -243,6 +246,7 @@ pub fn caption_of_run(player: &Player) -> String {
     }
     let ours = player.lab().about.comparisons.iter().map(|ours| ours.about).find(|ours| *ours == own);
     // A comparison's caption tells how its script ends, which the reader's actions can change.
-    let has_acted = || player.undo_description().is_some() && player.current_branch().is_readers_own();
+    let has_acted =
+        || player.timeline.history.last_action().is_some() && player.current_branch().is_readers_own();
     ours.map_or(own, |ours| if has_acted() { String::new() } else { tr(ours).to_owned() })
 }

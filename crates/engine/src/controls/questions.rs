@@ -61,7 +61,7 @@ impl Playback {
     pub(super) fn ask(&mut self, side: Side, question: Question) {
         let was_playing = self.is_playing() || self.is_paused_by_question;
         self.step_replay = None;
-        self.for_each_player(|player| player.set_playing(false));
+        self.for_each_player(|player| player.pace.set_playing(false));
         let serial = self.current_player(side).get().change_counter();
         self.question = Some(OpenQuestion { question, side, serial });
         self.is_paused_by_question = was_playing;

@@ -3,7 +3,7 @@
 
 use super::{Msg, Notice, PlayerHandle};
 use crate::lab::Settings;
-use crate::player::{ActOutcome, Player, Setup, Side, StepSize, StopReason};
+use crate::player::{ActOutcome, Player, Setup, Side, StepSize, StopReason, queries};
 use crate::scenario::preset;
 use netsplit_sim::{Input, Micros, TimedInput, When};
 
@@ -79,8 +79,8 @@ impl RunController for SingleRun {
 
     fn act(&self, _: Side, input: &Input) -> Result<Option<Notice>, String> {
         let mut player = self.0.get_mut();
-        let first = player.current_branch_index();
-        let input = player.adjusted(input);
+        let first = player.timeline.branches.current_index();
+        let input = queries::adjusted(&player.timeline, input);
         let acted = player.act(&input).map_err(|why| why.to_string())?;
         Ok((acted == ActOutcome::Branched).then_some(Notice::Branched(first)))
     }
@@ -99,7 +99,7 @@ impl RunController for SingleRun {
     }
 
     fn url_fragment(&self) -> String {
-        self.0.get().address()
+        queries::address(&self.0.get().timeline)
     }
 }
 
@@ -134,7 +134,8 @@ fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>
 /// didn't ask for that. Any changes that the scene has yet to make to the settings are therefore applied too.
 pub(super) fn settings_for_new_run(player: &Player) -> Settings {
     let branch = player.current_branch();
-    let mut settings = player.scenario_without_injected_faults().settings_at(player.current_instant());
+    let mut settings =
+        queries::scenario_without_injected_faults(&player.timeline).settings_at(player.current_instant());
     let now = player.current_instant().at;
     for pending in branch.inputs.iter().filter(|input| branch.setup.is_opening && input.when.at > now) {
         if let Input::Set { key, value } = &pending.input {

@@ -1,6 +1,6 @@
 //! The wording of screen reader announcements during a run.
 
-use crate::player::Player;
+use crate::player::{Player, queries};
 use netsplit_sim::When;
 use netsplit_text::{clock, shown, t};
 
@@ -28,7 +28,7 @@ pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
 /// Describes the current time and the latest line of the story.
 pub fn describe_current_moment(player: &Player) -> String {
     let time = clock(player.current_instant().at as f64);
-    match player.latest_story_line() {
+    match queries::latest_story_line(&player.timeline) {
         Some(newest) => {
             t!("{time}: {sentence}", time, sentence = newest.line.plain_text(player.node_titles()))
         }

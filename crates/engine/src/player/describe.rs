@@ -1,18 +1,16 @@
 //! Short descriptions of actions, used for branch names and the *Undo* label.
 
-use super::Player;
+use crate::lab::Lab;
 use netsplit_sim::{Config, Input, MessageId, NetworkConfig, NodeId, format_decimal};
 use netsplit_text::{marked, t, tr};
 
-impl Player {
-    /// Like [`describe_input`], but calls a rule by its label.
-    pub(super) fn describe(&self, input: &Input) -> String {
-        let rule = |key| self.lab().param(key).ok().filter(|param| param.rule).map(|param| tr(param.label));
-        match input {
-            Input::Set { key, value: 0 } if let Some(rule) = rule(key) => t!("without “{rule}”", rule),
-            Input::Set { key, .. } if let Some(rule) = rule(key) => t!("with “{rule}”", rule),
-            _ => describe_input(input, self.node_titles()),
-        }
+/// Like [`describe_input`], but calls a rule by its label.
+pub(super) fn describe_action(lab: &Lab, input: &Input, names: &[String]) -> String {
+    let rule = |key| lab.param(key).ok().filter(|param| param.rule).map(|param| tr(param.label));
+    match input {
+        Input::Set { key, value: 0 } if let Some(rule) = rule(key) => t!("without “{rule}”", rule),
+        Input::Set { key, .. } if let Some(rule) = rule(key) => t!("with “{rule}”", rule),
+        _ => describe_input(input, names),
     }
 }
 

@@ -1,10 +1,10 @@
-//! Replays a run after its code has been edited, and reconstructs the world at individual events.
+//! Replays a run after its code has been edited.
 
-use super::Player;
-use super::retention::replay_inputs_until;
+use super::player::Player;
+use super::queries::to_scenario;
 use crate::lab::Lab;
 use crate::scenario::{Scenario, ScenarioError};
-use netsplit_sim::{Micros, PropertyStatus, Sim, When};
+use netsplit_sim::{Micros, PropertyStatus, When};
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -43,26 +43,27 @@ impl EditReplayer {
     /// # Errors
     /// Fails if the run's settings conflict in the new lab. The player is then left unchanged.
     pub fn replay(&mut self, player: &mut Player, lab: &'static Lab) -> Result<(), ScenarioError> {
-        let current = player.to_scenario();
+        let current = to_scenario(&player.timeline);
         let last = self.last.take().filter(|last| is_same_run(&last.result, &current));
-        let until =
-            player.recording_end().max(current.shown).at.max(last.as_ref().map_or(0, |last| last.until));
+        let until = player
+            .timeline
+            .recording_end()
+            .max(current.shown)
+            .at
+            .max(last.as_ref().map_or(0, |last| last.until));
         let (wanted, was_playing) = match last {
             Some(last)
                 if last.finished.get().map_or(last.result.shown, |(shown, _)| shown) == current.shown =>
             {
                 (last.wanted, last.was_playing)
             }
-            Some(last) => (Scenario { shown: current.shown, ..last.wanted }, player.is_playing()),
-            None => (current, player.is_playing()),
+            Some(last) => (Scenario { shown: current.shown, ..last.wanted }, player.pace.is_playing()),
+            None => (current, player.pace.is_playing()),
         };
         let whole = Scenario { shown: When::after_all_events_at(until), ..wanted.clone() };
         let (mut replayed, _) = Player::from_scenario(lab, &whole.replayed_in(lab))?;
-        replayed.pace = player.pace;
-        replayed.cues = player.cues;
-        replayed.revision = player.revision + replayed.revision;
-        replayed.injected_faults = std::mem::take(&mut player.injected_faults);
-        replayed.set_playing(was_playing);
+        replayed.take_over_from(player);
+        replayed.pace.set_playing(was_playing);
         let finished = Rc::new(Cell::new(None));
         let at = wanted.shown.at;
         let result = finished.clone();
@@ -71,11 +72,12 @@ impl EditReplayer {
             if at < outcome.until {
                 player.seek_time(at);
             }
-            player.set_playing(player.is_playing() && !player.world().is_stuck());
+            player.pace.set_playing(player.pace.is_playing() && !player.world().is_stuck());
             result.set(Some((player.current_instant(), outcome)));
         });
         *player = replayed;
-        self.last = Some(Replay { wanted, was_playing, until, result: player.to_scenario(), finished });
+        self.last =
+            Some(Replay { wanted, was_playing, until, result: to_scenario(&player.timeline), finished });
         Ok(())
     }
 
@@ -100,19 +102,4 @@ fn is_same_run(a: &Scenario, b: &Scenario) -> bool {
     let mut pairs = a.inputs.iter().zip(&b.inputs);
     (a.seed, &a.settings, a.inputs.len()) == (b.seed, &b.settings, b.inputs.len())
         && pairs.all(|(a, b)| a.when.at == b.when.at && a.input == b.input)
-}
-
-impl Player {
-    /// The world just after event `n`, before any action that follows it.
-    pub fn world_after_event(&self, n: u64) -> Option<Box<dyn Sim>> {
-        let branch = self.current_branch();
-        let after = self.instant_after_event(n)?;
-        let before = When { events: n - 1, ..after };
-        let earlier = &branch.inputs[..branch.inputs.partition_point(|timed| timed.when <= before)];
-        let snapshot = branch.last_snapshot(|snapshot| snapshot.world.when() <= before);
-        let mut world = snapshot.world.fork();
-        let mut seen = snapshot.inputs;
-        replay_inputs_until(&mut *world, &mut seen, earlier, after, None);
-        Some(world)
-    }
 }

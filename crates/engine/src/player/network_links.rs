@@ -1,7 +1,7 @@
 //! Builds the inputs that cut or restore an individual link, or send a message over it. Used by the link
 //! table and by click and drag gestures.
 
-use super::Player;
+use super::player::Player;
 use netsplit_sim::{CommandCall, Cut, Input, NodeId, NodeSet};
 
 /// Returns the command for a drag from one node to another, if the lab defines one.

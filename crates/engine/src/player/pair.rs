@@ -4,8 +4,13 @@
 //! invalid on one side, that run continues without it, but still forks whenever the other side does. Once the
 //! reader has acted, each lab chooses its own ongoing work.
 
-use super::work::Partner;
-use super::{ActOutcome, Player, Setup, StepSize, StopReason, describe_input};
+use super::describe::describe_input;
+use super::pace::StopReason;
+use super::player::{ActOutcome, Player};
+use super::queries::{adjusted, to_scenario};
+use super::steps::{self, StepSize};
+use super::tick::Tick;
+use super::timeline::{Partner, Setup};
 use crate::lab::Lab;
 use crate::scenario::pair::{TranslateError, Translation};
 use crate::scenario::text::InputFormat;
@@ -72,8 +77,8 @@ impl PlayerPair {
         let right = Player::from_scenario(labs[1], right)?;
         let faithful = left.1 && right.1;
         let pair = PlayerPair { sides: [left.0, right.0].map(|player| Rc::new(RefCell::new(player))) };
-        pair.for_both(|player| player.partner = Some(Partner::default()));
-        let at = Side::BOTH.map(|side| pair.player(side).destination().at);
+        pair.for_both(|player| player.timeline.partner = Some(Partner::default()));
+        let at = Side::BOTH.map(|side| pair.player(side).timeline.destination().at);
         if at[0] != at[1] {
             pair.seek_both_to_time(at[0].max(at[1]));
         }
@@ -107,12 +112,12 @@ impl PlayerPair {
     }
 
     pub fn is_playing(&self) -> bool {
-        self.player(Side::Left).is_playing()
+        self.player(Side::Left).pace.is_playing()
     }
 
     /// Returns both sides' scenarios at the current time.
     pub fn scenarios(&self) -> [Scenario; 2] {
-        Side::BOTH.map(|side| self.player(side).to_scenario())
+        Side::BOTH.map(|side| to_scenario(&self.player(side).timeline))
     }
 
     /// Advances both runs by `seconds` of real time at the slower side's speed. If one pauses, both do.
@@ -121,34 +126,14 @@ impl PlayerPair {
         if !self.is_playing() {
             return [StopReason::NotStopped; 2];
         }
-        let met = if Side::BOTH.iter().any(|side| self.player(*side).is_recording_full()) {
-            [StopReason::RecordingFull; 2]
-        } else {
-            self.advance(seconds)
-        };
+        let met = Tick::run_both([
+            self.player_mut(Side::Left).tick(seconds),
+            self.player_mut(Side::Right).tick(seconds),
+        ]);
         if met != [StopReason::NotStopped; 2] {
-            self.for_both(|player| player.set_playing(false));
+            self.for_both(|player| player.pace.set_playing(false));
         }
         met
-    }
-
-    fn advance(&self, seconds: f64) -> [StopReason; 2] {
-        let wishes = Side::BOTH.map(|side| self.player_mut(side).target_speed());
-        let wish = (wishes[0].0.min(wishes[1].0), wishes[0].1.min(wishes[1].1));
-        let targets = Side::BOTH.map(|side| self.player_mut(side).tick_target_time_us(seconds, wish));
-        let target = targets[0].min(targets[1]);
-        let stops = Side::BOTH.map(|side| self.player_mut(side).next_auto_pause(target));
-        let first = stops.iter().flatten().map(|(when, _)| when.at).min();
-        // Each side has an event budget per tick, so advance only as far as both can get.
-        let reached = Side::BOTH.map(|side| self.player(side).time_within_event_budget_us(target));
-        let reached = reached[0].min(reached[1]);
-        for side in Side::BOTH {
-            let own = stops[side as usize].filter(|(when, _)| Some(when.at) == first);
-            let instant = own.map(|(when, _)| when).or(first.map(When::after_all_events_at));
-            self.player_mut(side).advance_playhead_to(reached, target, instant);
-            self.player_mut(side).finish_tick(seconds);
-        }
-        Side::BOTH.map(|side| self.player(side).stop_reason(stops[side as usize]))
     }
 
     /// Moves both playheads to just after the last event at time `at`.
@@ -159,30 +144,34 @@ impl PlayerPair {
     /// Moves one side to `when`, and the other side to just after its last event at that time.
     pub fn seek_both_to_instant_of_side(&self, side: Side, when: When) {
         self.player_mut(side).seek(when);
-        let at = self.player(side).destination().at;
+        let at = self.player(side).timeline.destination().at;
         self.player_mut(side.other()).seek_time(at);
     }
 
     /// Returns the end time of the longer recording.
     pub fn recording_end(&self) -> Micros {
-        self.player(Side::Left).recording_end().at.max(self.player(Side::Right).recording_end().at)
+        self.player(Side::Left)
+            .timeline
+            .recording_end()
+            .at
+            .max(self.player(Side::Right).timeline.recording_end().at)
     }
 
     /// Pauses and moves to the next stopping point of this kind on either side. Returns `false` if there is
     /// none within the lookahead.
     pub fn step_forward(&self, step: StepSize) -> bool {
-        self.for_both(|player| player.set_playing(false));
+        self.for_both(|player| player.pace.set_playing(false));
         loop {
-            let stops = Side::BOTH.map(|side| self.player(side).next_step_target(step));
+            let stops = Side::BOTH.map(|side| steps::next_recorded(&self.player(side).timeline, step));
             if let Some(at) = stops.iter().flatten().map(|stop| stop.at).min() {
                 // The other side might have an earlier stopping point that hasn't been recorded yet.
-                self.for_both(|player| player.record_until_time(at));
-                let stops = Side::BOTH.map(|side| self.player(side).next_step_target(step));
+                self.for_both(|player| player.timeline.record_until(When::after_all_events_at(at)));
+                let stops = Side::BOTH.map(|side| steps::next_recorded(&self.player(side).timeline, step));
                 let first = stops.iter().flatten().map(|stop| stop.at).min().unwrap_or(at);
                 self.show_stops(&stops, first, |end, _| end);
                 return true;
             }
-            let further = Side::BOTH.map(|side| self.player_mut(side).extend_recording_for_step());
+            let further = Side::BOTH.map(|side| steps::record_further(&mut self.player_mut(side).timeline));
             if further == [false; 2] {
                 return false;
             }
@@ -192,8 +181,8 @@ impl PlayerPair {
     /// Pauses and moves to the previous stopping point of this kind on either side, or to the start if there
     /// is none.
     pub fn step_back(&self, step: StepSize) {
-        self.for_both(|player| player.set_playing(false));
-        let stops = Side::BOTH.map(|side| self.player(side).previous_step_target(step));
+        self.for_both(|player| player.pace.set_playing(false));
+        let stops = Side::BOTH.map(|side| steps::previous(&self.player(side).timeline, step));
         match stops.iter().flatten().map(|stop| stop.at).max() {
             Some(at) => self.show_stops(&stops, at, When::min),
             None => self.for_both(|player| player.seek(When::default())),
@@ -217,25 +206,25 @@ impl PlayerPair {
     /// # Errors
     /// Fails if the input is invalid on both sides. Both runs are then left unchanged.
     pub fn act(&self, from: Side, input: &Input) -> Result<(ActOutcome, [InputOutcome; 2]), TranslateError> {
-        let input = &self.player(from).adjusted(input);
+        let input = &adjusted(&self.player(from).timeline, input);
         let inputs = Side::BOTH.map(|side| self.translate_input(from, side, input));
         if let [Err(left), Err(right)] = &inputs {
             return Err(if from == Side::Left { left } else { right }.clone());
         }
-        let branching = Side::BOTH.iter().any(|side| self.player(*side).is_rewound());
+        let branching = Side::BOTH.iter().any(|side| self.player(*side).timeline.is_rewound());
         let effect = |side: Side| {
             let work_interval = self.player(side.other()).world().work_interval();
             let found = &inputs[side as usize];
             let mut player = self.player_mut(side);
-            player.partner = Some(Partner { work_interval });
+            player.timeline.partner = Some(Partner { work_interval });
             let name = describe_input(found.as_ref().unwrap_or(input), player.node_names());
-            match (player.apply_change(&name, found.as_ref().ok(), branching), found) {
-                (_, Err(why)) => {
-                    player.hand_over(input);
+            match found {
+                Ok(input) if player.apply(&name, input, branching) => InputOutcome::Applied,
+                Ok(_) => InputOutcome::NoEffect,
+                Err(why) => {
+                    player.leave_out(&name, input, branching);
                     InputOutcome::Refused(why.clone())
                 }
-                (true, Ok(_)) => InputOutcome::Applied,
-                (false, Ok(_)) => InputOutcome::NoEffect,
             }
         };
         Ok((

@@ -3,6 +3,7 @@
 mod dry_run;
 mod goal;
 mod nearest;
+mod origin;
 pub mod pair;
 pub mod payload;
 pub mod preset;
@@ -17,5 +18,6 @@ pub mod verdict;
 
 pub use dry_run::DryRun;
 pub use goal::{CAPTION_MAX, Goal};
+pub use origin::Origin;
 pub use role_binding::RoleBinding;
 pub use scenario::{EVENTS_MAX, INPUTS_MAX, Scenario, ScenarioError, has_reached};

@@ -3,7 +3,8 @@
 use super::outcome::Outcome;
 use crate::controls::primary_protocol_command;
 use crate::lab::Settings;
-use crate::player::{Origin, Player, Setup};
+use crate::player::{Player, Setup};
+use crate::scenario::Origin;
 use crate::scenario::preset;
 use netsplit_sim::{
     Cause, CommandIssuer, Input, Micros, NetworkConfig, NodeId, Param, Sim, TimedInput, Verdict,
@@ -114,7 +115,7 @@ pub fn find(
             _ => {}
         }
         let change = Change::Input(place, timed.input.clone());
-        let mut action = Action::new(change, timed.when.at, player.is_by_reader(timed));
+        let mut action = Action::new(change, timed.when.at, player.timeline.is_by_reader(timed));
         let index = actions.len();
         for earlier in actions.iter_mut().filter(|it| !it.is_repair && it.ended_by.is_none()) {
             if ends(&timed.input, earlier, &cuts, start) {

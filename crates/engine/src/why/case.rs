@@ -4,7 +4,7 @@ use super::actions::{self, Action, Change};
 use super::outcome::{Outcome, Subject};
 use super::progress::Progress;
 use crate::lab::Settings;
-use crate::player::{Player, Setup};
+use crate::player::{Player, Setup, queries};
 use crate::scenario::{DryRun, Scenario};
 use netsplit_sim::{Input, MS, Micros, ServiceState, Sim, TimedInput, Trace, When};
 use netsplit_text::t;
@@ -22,7 +22,7 @@ pub struct Case {
     pub inputs: Vec<TimedInput>,
     /// Elsewhere, an action is an index into this list.
     pub actions: Vec<Action>,
-    /// See [`Player::snapshots`].
+    /// See [`queries::snapshots`].
     pub snapshots: Vec<(Rc<dyn Sim>, usize)>,
     pub trace: Trace,
     pub names: Vec<String>,
@@ -40,7 +40,7 @@ impl Case {
             matches!(timed.input, Input::Work { .. })
                 || timed.input.command().is_some_and(|(_, command)| work.contains(&command.name.as_str()))
         };
-        let snapshots = player.snapshots();
+        let snapshots = queries::snapshots(&player.timeline);
         Case {
             setup: branch.setup.clone(),
             inputs: before.iter().cloned().chain(after.iter().filter(is_work).map(by_time)).collect(),

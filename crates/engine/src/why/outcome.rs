@@ -1,7 +1,7 @@
 //! What a question is about, and what counts as the same outcome in another run.
 
 use crate::controls::Question;
-use crate::player::Player;
+use crate::player::{Player, queries};
 use crate::scenario::verdict::describe_missed_deadline;
 use crate::status::service_status;
 use netsplit_sim::{
@@ -114,7 +114,7 @@ impl Subject {
 
     fn at_playhead(player: &Player, outcome: Outcome, title: String, conclusion: String) -> Self {
         let when = player.current_instant();
-        let inputs = player.applied_input_count();
+        let inputs = player.timeline.applied_inputs().len();
         Subject {
             outcome,
             title,
@@ -156,7 +156,7 @@ impl Subject {
     }
 
     fn waiting(player: &Player, client: NodeId) -> Option<Self> {
-        let since = player.waiting_since(client)?;
+        let since = queries::waiting_since(&player.timeline, client)?;
         let name = &player.node_titles()[client.index()];
         let status = service_status(player.world());
         let outcome = Outcome::Waiting { client, since, is_stranded: status.unserved.contains(client) };
@@ -187,7 +187,7 @@ impl Subject {
             title,
             when: violation.when,
             inputs: player.current_branch().inputs.partition_point(|timed| timed.when <= violation.when),
-            event: player.event_behind(violation),
+            event: queries::event_behind(&player.timeline, violation),
             nodes: violation.nodes.clone().into(),
             witnesses: player
                 .lab()
@@ -224,11 +224,15 @@ impl Subject {
         let is_behind = |verdict: &Verdict| {
             verdict.violation.as_ref().is_some_and(|violation| violation.when.events == event)
         };
-        let overdue = || player.missed_deadline().filter(|_| player.current_instant().events == event);
-        if let Some(verdict) = player.recorded_verdicts().into_iter().rfind(is_behind).or_else(overdue) {
+        let overdue = || {
+            queries::missed_deadline(&player.timeline).filter(|_| player.current_instant().events == event)
+        };
+        if let Some(verdict) =
+            queries::recorded_verdicts(&player.timeline).into_iter().rfind(is_behind).or_else(overdue)
+        {
             return Subject::violation(player, &verdict);
         }
-        let end = player.trace().story_index_after(player.instant_after_event(event)?);
+        let end = player.trace().story_index_after(player.timeline.instant_after_event(event)?);
         let lines = player.trace().story_lines(0..end).rev().map(|(_, record)| record);
         let own = lines.take_while(|it| it.when.events == event).filter(|it| it.event == Some(event));
         Some(Subject::sentence(player, own.min_by_key(|record| record.line.milestone.is_none())?))

@@ -5,7 +5,7 @@ use super::case::Case;
 use super::outcome::{Outcome, SentenceKind};
 use super::replay;
 use super::words::{action_sentence, nodes_in_words};
-use crate::player::was_under_way;
+use crate::player::queries::was_under_way;
 use netsplit_sim::{
     Cut, DeliveryStatus, FormattedMs, Input, LossReason, MS, MessageRecord, NodeId, NodeSet, StoryRecord,
     When, first_index_where,

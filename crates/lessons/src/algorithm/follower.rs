@@ -1,7 +1,7 @@
 //! Chooses the event whose lines are marked.
 
 use netsplit_engine::controls::Selection;
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, queries};
 use netsplit_lesson_format::algorithm::{Algorithm, Line};
 use netsplit_sim::{EventKind, Execution, Input, When};
 
@@ -51,30 +51,35 @@ impl Follower {
 
     /// Catches up with the player. A selected node or event takes precedence. `now` is the real time in seconds.
     pub fn update(&mut self, algorithm: &Algorithm, player: &Player, selection: Option<Selection>, now: f64) {
-        if player.is_catching_up() || (player.is_playing() && player.is_slow_to_replay()) {
+        if player.timeline.is_catching_up()
+            || (player.pace.is_playing() && queries::is_slow_to_replay(&player.timeline))
+        {
             self.execution = None;
             return;
         }
         let here = player.current_instant();
         let valid = first_event_of_this_listing(algorithm, player)..=here.events;
-        let is_same_run = std::mem::replace(&mut self.branch, player.current_branch_index()) == self.branch;
+        let is_same_run =
+            std::mem::replace(&mut self.branch, player.timeline.branches.current_index()) == self.branch;
         self.execution.take_if(|it| !(is_same_run && valid.contains(&it.when.events)));
-        let narrated = player.sentence().and_then(|line| line.event).filter(|_| player.is_playing());
+        let narrated = player.sentence().and_then(|line| line.event).filter(|_| player.pace.is_playing());
         let news = narrated.filter(|event| self.narrated.replace(*event) != narrated);
-        if player.is_playing() && news.is_none() && now < self.stays_until {
+        if player.pace.is_playing() && news.is_none() && now < self.stays_until {
             return;
         }
         self.stays_until = now + READING_SECONDS * if news.is_some() { 2.0 } else { 1.0 };
         let is_followed = |node| !matches!(selection, Some(Selection::Node(chosen)) if chosen != node);
-        let is_step = !player.is_playing()
+        let is_step = !player.pace.is_playing()
             && player.trace().event(here.events).is_some_and(|it| it.at == here.at && is_followed(it.node));
         let step = self.step(player);
         self.execution = match selection {
-            Some(Selection::Event(event)) if valid.contains(&event) => player.execution_of(event),
-            _ if is_step && !valid.is_empty() => player.execution_of(step),
+            Some(Selection::Event(event)) if valid.contains(&event) => {
+                queries::execution_of(&player.timeline, event)
+            }
+            _ if is_step && !valid.is_empty() => queries::execution_of(&player.timeline, step),
             _ => {
                 let first = here.events.saturating_sub(EVENTS_CONSIDERED).max(*valid.start());
-                let mut recent = player.executions(first, here);
+                let mut recent = queries::executions(&player.timeline, first, here);
                 recent.retain(|it| is_followed(it.node));
                 recent.iter().find(|it| Some(it.when.events) == news).or(recent.last()).cloned()
             }
@@ -84,7 +89,7 @@ impl Follower {
 
 /// Earlier events ran under other rules or in another variant, so their marks would be wrong in the present listing.
 fn first_event_of_this_listing(algorithm: &Algorithm, player: &Player) -> u64 {
-    let changes = player.actions_so_far().filter(|timed| {
+    let changes = queries::actions_so_far(&player.timeline).filter(|timed| {
         let Input::Set { key, .. } = &timed.input else { return false };
         let depends = |line: &Line| line.rule == Some(key) || line.conditions.iter().any(|it| it.key == key);
         algorithm.lines.iter().any(depends)

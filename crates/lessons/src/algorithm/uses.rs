@@ -3,7 +3,7 @@
 use super::{has_run, settings_of};
 use crate::recipe;
 use netsplit_engine::lab::Lab;
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, queries};
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_lesson_format::algorithm::Algorithm;
 use netsplit_sim::{Execution, SWARM_THRESHOLD, Sim, Trace, When};
@@ -27,10 +27,10 @@ pub fn find_use(algorithm: &Algorithm, index: usize, player: &mut Player) -> Opt
     let is_wanted = |execution: &Execution, world: &dyn Sim| {
         has_run(algorithm, index, execution, &settings_of(lab, world))
     };
-    if let Some(when) = player.next_execution(&is_wanted) {
+    if let Some(when) = queries::next_execution(&mut player.timeline, &is_wanted) {
         return Some(Use::Ahead(when));
     }
-    if player.is_guided() {
+    if queries::is_guided(&player.timeline) {
         return None;
     }
     let (alike, others): (Vec<_>, Vec<_>) =

@@ -5,7 +5,7 @@ use super::{CROWD, gist};
 use crate::cluster::{Exchange, Node};
 use crate::services::RECENT_KEYS;
 use crate::{Reply, Request};
-use netsplit_engine::player::OFFSTAGE_WIDTH;
+use netsplit_engine::moment::OFFSTAGE_WIDTH;
 use netsplit_own_runs::printable;
 use netsplit_sim::{Bubble, Card, Icon, NodeId, Note, Part, PictureContext, Row, Tone};
 use netsplit_text::{t, tn};

@@ -11,7 +11,7 @@ use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::controls::{AdvanceOutcome, Dialog, Msg, Notice, Playback};
-use netsplit_engine::player::{Side, in_slices, start_slice};
+use netsplit_engine::player::{Side, in_slices, queries, start_slice};
 use netsplit_engine::scenario::Scenario;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -81,7 +81,7 @@ impl Component for ComparePage {
             in_slices(|| resolve::pair(runs)).expect("the route was checked when it was parsed");
         let titles = Side::BOTH.map(|side| pair.player(side).lab().about.title);
         platform::set_title(&format!("{} · Netsplit", view::comparison_title(titles)));
-        pair.for_both(|player| player.set_follows_reader(true));
+        pair.for_both(|player| player.pace.set_follows_reader(true));
         let mut playback = Playback::new(Box::new(pair));
         playback.set_playing(fresh);
         playback.notice = (!faithful).then_some(Notice::OtherVersion);
@@ -131,7 +131,7 @@ impl Component for ComparePage {
                 // Drop the caption, because it describes the comparison rather than this run.
                 let alone = Scenario {
                     caption: String::new(),
-                    ..self.playback.current_player(side).get().to_scenario()
+                    ..queries::to_scenario(&self.playback.current_player(side).get().timeline)
                 };
                 self.leave(&route::address(&alone));
             }

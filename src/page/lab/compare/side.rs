@@ -12,7 +12,8 @@ use netsplit_draw::class::class;
 use netsplit_draw::numbers::{capital, seconds, shown, thousands};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::{Msg, PlayerHandle};
-use netsplit_engine::player::{Player, RunStats, Side};
+use netsplit_engine::player::queries::{self, RunStats};
+use netsplit_engine::player::{Player, Side};
 use netsplit_engine::scenario::verdict::{describe_given_up, describe_status};
 use netsplit_sim::{Micros, format_decimal};
 use netsplit_text::{t, tn, tr};
@@ -26,18 +27,18 @@ impl ComparePage {
     /// Renders one side as a labelled region.
     pub(super) fn side_view(&self, ctx: &Context<Self>, side: Side) -> Html {
         let player = self.playback.current_player(side).get();
-        let running = player.is_playing();
+        let running = player.pace.is_playing();
         let alone = ctx.link().callback(move |_: MouseEvent| Event::Alone(side));
         let title = format!("{}: {}", capital(tr(side.as_str())), tr(player.lab().about.title));
         html! {
             <section class="side-view" aria-label={title.clone()} data-side={side.as_str()}
                 data-lab={player.lab().short_id()}
                 data-time={format_decimal(player.current_instant().at as i64, 3)}
-                data-end={format_decimal(player.recording_end().at as i64, 3)}
+                data-end={format_decimal(player.timeline.recording_end().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()}
                 data-seed={player.current_branch().setup.seed.to_string()}
                 data-running={running.to_string()}
-                data-digest={(!running).then(|| format!("{:016x}", player.digest()))}>
+                data-digest={(!running).then(|| format!("{:016x}", player.timeline.playhead.digest()))}>
                 <header class="side-head">
                     <h2>{ title }</h2>{ self.differing(side) }
                     <button class="btn ghost small" onclick={alone}>{ t!("Open this run") }</button>
@@ -56,7 +57,7 @@ impl ComparePage {
 
     fn drawing(&self, side: Side) -> Html {
         let player = self.playback.current_player(side).clone();
-        let time = player.get().playhead_time_us();
+        let time = player.get().timeline.playhead.time_us();
         let named = if self.shown.is_presenting() { player.get().nodes_in_sentence() } else { Vec::new() };
         stage_view(StageProps {
             player,
@@ -108,8 +109,8 @@ fn differing(own: &Player, other: &Player) -> Html {
 fn facts(own: &PlayerHandle, other: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     let own = own.get();
     let other = other.get();
-    let mine = rows(&own.run_stats());
-    let theirs = rows(&other.run_stats());
+    let mine = rows(&queries::run_stats(&own.timeline));
+    let theirs = rows(&queries::run_stats(&other.timeline));
     let asked = !own.world().client_operations().is_empty() || !other.world().client_operations().is_empty();
     let counts = mine.iter().zip(&theirs).filter(|(row, _)| asked || !row.of_clients);
     html! {

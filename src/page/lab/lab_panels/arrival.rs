@@ -9,7 +9,7 @@ use crate::platform;
 use netsplit_catalogue::incidents;
 use netsplit_catalogue::route::ExerciseVisit;
 use netsplit_engine::controls::Playback;
-use netsplit_engine::player::{Player, Side, SpeedMode};
+use netsplit_engine::player::{Player, Side, SpeedMode, queries};
 use netsplit_engine::scenario::query;
 use std::rc::Rc;
 
@@ -22,7 +22,8 @@ impl LoadedLabPanels {
         if let Some(speed) = value("speed").and_then(|speed| speed.parse::<i32>().ok()) {
             playback
                 .player_mut()
-                .set_pace(SpeedMode::Fixed((f64::from(speed) / SPEED_SCALE).clamp(-3.0, 2.0)));
+                .pace
+                .set_mode(SpeedMode::Fixed((f64::from(speed) / SPEED_SCALE).clamp(-3.0, 2.0)));
             playback.refresh_after_change();
         }
         // The reader is coming back or is after something else, so an incident needs no introduction.
@@ -74,14 +75,18 @@ impl LoadedLabPanels {
 /// Returns the link to the moment, together with what a shared link leaves out.
 fn bookmark(player: &Player) -> String {
     let mut query = Vec::new();
-    if player.is_playing() {
+    if player.pace.is_playing() {
         query.push("playing=on".to_owned());
     }
     if player.current_branch().setup.is_opening {
         query.push("opening=on".to_owned());
     }
-    if let SpeedMode::Fixed(speed) = player.pace() {
+    if let SpeedMode::Fixed(speed) = player.pace.mode() {
         query.push(format!("speed={}", (speed * SPEED_SCALE).round() as i32));
     }
-    if query.is_empty() { player.address() } else { format!("{}?{}", player.address(), query.join("&")) }
+    if query.is_empty() {
+        queries::address(&player.timeline)
+    } else {
+        format!("{}?{}", queries::address(&player.timeline), query.join("&"))
+    }
 }

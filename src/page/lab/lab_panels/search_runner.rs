@@ -13,6 +13,7 @@ use netsplit_engine::controls::search::{
     PROGRAM_RUNS, SearchCardAction, SearchPhase, SearchRequest, SearchState, WorkerInstruction,
 };
 use netsplit_engine::controls::{Msg, Notice, Playback};
+use netsplit_engine::player::queries;
 use netsplit_engine::scenario::payload;
 use netsplit_engine::search::JobUpdate;
 use netsplit_playground::Program;
@@ -176,8 +177,11 @@ impl LoadedLabPanels {
 
     /// Runs the search on the main thread.
     fn search_without_workers(&mut self, playback: &Playback) {
-        let Some(run) =
-            self.search.state.searched_scenario().or_else(|| Some(playback.player().to_scenario()))
+        let Some(run) = self
+            .search
+            .state
+            .searched_scenario()
+            .or_else(|| Some(queries::to_scenario(&playback.player().timeline)))
         else {
             return;
         };

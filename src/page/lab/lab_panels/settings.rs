@@ -15,7 +15,7 @@ pub fn memo_key(player: &Player) -> u64 {
     let settings = player.lab().params().filter_map(|param| player.world().setting(param.key));
     // In the playground, an edit replaces the lab.
     let lab = std::ptr::from_ref(player.lab()) as u64;
-    settings.fold(lab ^ player.current_branch_index() as u64, |sum, value| {
+    settings.fold(lab ^ player.timeline.branches.current_index() as u64, |sum, value| {
         sum.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ value as u64
     })
 }

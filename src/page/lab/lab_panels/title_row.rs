@@ -65,7 +65,7 @@ impl TitleRow {
             topic,
             version: (
                 std::ptr::from_ref(run.lab()) as u64,
-                run.current_branch_index(),
+                run.timeline.branches.current_index(),
                 run.current_branch().is_readers_own(),
             ),
             lesson: lesson.map(|lesson| (lesson.title().to_owned(), lesson.has_all_controls())),
@@ -111,7 +111,9 @@ fn scenario_menu(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let scene = |scene: &'static Scene| {
         let is_current = current == Some(scene.id);
         let about = if is_current {
-            player.with_node_titles(&RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about)))
+            player
+                .names()
+                .with_titles(&RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about)))
         } else {
             tr(scene.about).to_owned()
         };

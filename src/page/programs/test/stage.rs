@@ -38,7 +38,7 @@ pub fn seek(outcome: &Outcome, at: Option<Micros>, playback: &mut Playback) {
         (setup.lab.about.id, setup.seed) == (&scenario.lab, scenario.seed)
             && inputs.starts_with(&scenario.inputs)
     };
-    let branch = playback.player().branches().iter().rposition(is_replay);
+    let branch = playback.player().timeline.branches.all().iter().rposition(is_replay);
     match branch {
         Some(branch) => _ = playback.handle_msg(Side::Left, Msg::Branch(branch)),
         None => play(outcome, playback),

@@ -7,6 +7,7 @@ use netsplit_draw::diagram::scale::{CHUNK, Lanes, chunk_span};
 use netsplit_draw::diagram::scene::{ChunkContext, Detail, Scene, detail, events_between, room};
 use netsplit_draw::numbers::px;
 use netsplit_engine::controls::PlayerHandle;
+use netsplit_engine::player::queries;
 use netsplit_sim::{LogicalClockDisplay, SortedMap};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -43,12 +44,12 @@ pub fn VisibleDiagramChunks(props: &ChunksProps) -> Html {
     let kept = use_mut_ref(Kept::default);
     let player = props.player.get();
     let trace = player.trace();
-    let edge = player.recording_end();
+    let edge = player.timeline.recording_end();
     let span = (chunk_span(props.first, props.scale).0, chunk_span(props.last, props.scale).1);
     let (first, end) = events_between(trace, edge, span.0, span.1);
     let highlighter = Highlighter::new(&props.focus, trace, end);
     let offstage: Vec<usize> = (0..player.node_names().len())
-        .filter(|node| props.shows_vector_clocks && !player.is_on_stage((*node).into()))
+        .filter(|node| props.shows_vector_clocks && !queries::is_on_stage(&player.timeline, (*node).into()))
         .collect();
     let plan = ChunkContext {
         trace,
@@ -72,7 +73,7 @@ pub fn VisibleDiagramChunks(props: &ChunksProps) -> Html {
         },
     };
     let of = (
-        player.current_branch_index(),
+        player.timeline.branches.current_index(),
         props.scale,
         props.lanes.clone(),
         props.focus.clone(),

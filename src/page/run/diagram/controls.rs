@@ -106,7 +106,7 @@ fn Find(props: &FindProps) -> Html {
             let found = {
                 let player = player.get();
                 let from = from.unwrap_or(player.current_instant().events);
-                let edge = player.recording_end().events;
+                let edge = player.timeline.recording_end().events;
                 let n = netsplit_draw::diagram::find::next(
                     player.trace(),
                     player.node_titles(),
@@ -115,7 +115,7 @@ fn Find(props: &FindProps) -> Html {
                     edge,
                     forward,
                 );
-                n.and_then(|n| Some((n, player.instant_after_event(n)?)))
+                n.and_then(|n| Some((n, player.timeline.instant_after_event(n)?)))
             };
             missed.set(found.is_none());
             if let Some((n, when)) = found {

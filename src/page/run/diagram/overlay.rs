@@ -47,7 +47,7 @@ pub fn selection_overlay(
 }
 
 fn event_ring(player: &Player, window: Window, lanes: &Lanes, n: u64, class: &'static str) -> Html {
-    let Some(event) = player.trace().event(n).filter(|_| n <= player.recording_end().events) else {
+    let Some(event) = player.trace().event(n).filter(|_| n <= player.timeline.recording_end().events) else {
         return Html::default();
     };
     let Some(y) = lanes.y(event.node) else { return Html::default() };
@@ -57,13 +57,13 @@ fn event_ring(player: &Player, window: Window, lanes: &Lanes, n: u64, class: &'s
 
 fn message_line(player: &Player, window: Window, lanes: &Lanes, n: u64, class: &'static str) -> Html {
     let message =
-        player.trace().message(n).filter(|message| message.sent_by <= player.recording_end().events);
+        player.trace().message(n).filter(|message| message.sent_by <= player.timeline.recording_end().events);
     let Some([t0, y0, t1, y1]) =
         message.and_then(|message| message_endpoints(player.trace(), lanes, message))
     else {
         return Html::default();
     };
-    let edge = (player.recording_end().at as f64).max(t0);
+    let edge = (player.timeline.recording_end().at as f64).max(t0);
     let share = if t1 > edge { (edge - t0) / (t1 - t0) } else { 1.0 };
     let x1 = window.x(t0 + (t1 - t0) * share);
     let y1 = y0 + (y1 - y0) * share;
@@ -134,7 +134,7 @@ fn words(
     let trace = player.trace();
     match pick {
         Pick::Event(n) => {
-            let event = trace.event(n).filter(|_| n <= player.recording_end().events)?;
+            let event = trace.event(n).filter(|_| n <= player.timeline.recording_end().events)?;
             let [mut first, second] = describe::event_caption(trace, n, player.node_titles())?;
             if selected {
                 first = format!("{first} · {}", describe::lamport(trace, n));
@@ -142,10 +142,11 @@ fn words(
             Some((vec![first, second], window.x(event.at as f64), lanes.y(event.node)?))
         }
         Pick::Message(n) => {
-            let message =
-                trace.message(n).filter(|message| message.sent_by <= player.recording_end().events)?;
+            let message = trace
+                .message(n)
+                .filter(|message| message.sent_by <= player.timeline.recording_end().events)?;
             let [t0, y0, t1, y1] = message_endpoints(trace, lanes, message)?;
-            let middle = f64::midpoint(t0, t1.min(player.recording_end().at as f64).max(t0));
+            let middle = f64::midpoint(t0, t1.min(player.timeline.recording_end().at as f64).max(t0));
             let y = if t1 > t0 { y0 + (y1 - y0) * (middle - t0) / (t1 - t0) } else { y0 };
             let text = describe::message_caption(message, player.node_titles()).into();
             Some((text, window.x(middle), y))

@@ -100,7 +100,7 @@ impl DiagramPointerHandler {
         let place = self.place(event).filter(|(x, _)| *x >= -6.0)?;
         let radius = if event.pointer_type() == "touch" { RADIUS.1 } else { RADIUS.0 };
         let player = self.player.get();
-        hit::pick(player.trace(), player.recording_end(), self.window, &self.lanes, place, radius)
+        hit::pick(player.trace(), player.timeline.recording_end(), self.window, &self.lanes, place, radius)
     }
 
     pub fn on_pointer_down(&self, event: &PointerEvent) {
@@ -204,7 +204,8 @@ impl DiagramPointerHandler {
     fn handle_at(&self, (x, y): (f64, f64)) -> Option<NodeId> {
         let player = self.player.get();
         let drag = player.world().command_gestures().drag;
-        let near = drag.is_some() && (self.playhead_x(player.playhead_time_us()) - x).abs() <= RADIUS.0;
+        let near =
+            drag.is_some() && (self.playhead_x(player.timeline.playhead.time_us()) - x).abs() <= RADIUS.0;
         let lane = self.lane_at(y).filter(|(_, far)| near && *far <= RADIUS.0);
         lane.map(|(node, _)| node)
     }
@@ -262,13 +263,13 @@ fn selection(pick: Pick) -> Selection {
 /// playback.
 fn choose(player: &Player, pick: Pick) -> Vec<Msg> {
     let go = match pick {
-        Pick::Event(n) => player.instant_after_event(n).map(Msg::Seek),
+        Pick::Event(n) => player.timeline.instant_after_event(n).map(Msg::Seek),
         Pick::Message(n) => {
             let now = player.current_instant();
             let message = player.trace().message(n);
             let in_air = |m: &netsplit_sim::MessageRecord| m.sent_by <= now.events && m.ends > now.at;
             match message.filter(|message| !in_air(message)) {
-                Some(message) => player.instant_after_event(message.sent_by).map(Msg::Seek),
+                Some(message) => player.timeline.instant_after_event(message.sent_by).map(Msg::Seek),
                 None => Some(Msg::SetRunning(false)),
             }
         }

@@ -17,7 +17,7 @@ use netsplit_draw::diagram::scene::{events_between, room};
 use netsplit_draw::numbers::px;
 use netsplit_draw::stage::text::Font;
 use netsplit_engine::controls::{Msg, Playback, PlayerHandle, Selection};
-use netsplit_engine::player::{Player, Side};
+use netsplit_engine::player::{Player, Side, queries};
 use netsplit_sim::{EventKind, MS, SWARM_THRESHOLD, SortedSet};
 use netsplit_text::{clock, counted, t, tn};
 use std::cell::{Cell, RefCell};
@@ -156,7 +156,7 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let svg = use_node_ref();
 
     let nodes = props.player.get().node_names().len();
-    let branch = props.player.get().current_branch_index();
+    let branch = props.player.get().timeline.branches.current_index();
     let base = use_memo((branch, props.player.ignoring_revision()), |_| {
         first_scale(props.player.get().world().network_config())
     });
@@ -165,8 +165,9 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let swarm = nodes > SWARM_THRESHOLD;
     let pinned = use_pinned(props.selection, &props.player);
     // The lanes of nodes that are off the stage start out hidden, so for them the menu works the other way round.
-    let offstage = (0..nodes as u16)
-        .filter(|node| !swarm && !props.player.get().is_on_stage(netsplit_sim::NodeId(*node)));
+    let offstage = (0..nodes as u16).filter(|node| {
+        !swarm && !queries::is_on_stage(&props.player.get().timeline, netsplit_sim::NodeId(*node))
+    });
     let left_out = offstage.fold((*hidden).clone(), |set, node| toggled(&set, node));
     let chosen = if swarm { (*pinned).clone() } else { left_out.clone() };
     let lanes = use_memo((nodes, chosen, height.to_bits()), |(nodes, chosen, _)| {
@@ -174,14 +175,14 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
             if swarm { Lanes::only(*nodes, chosen, height) } else { Lanes::new(*nodes, chosen, height) };
         lanes.squeezed_into(height)
     });
-    let labels = props.player.get().node_labels();
+    let labels = props.player.get().names().labels();
     let labels = use_memo(labels, Clone::clone);
     let gutter = use_memo((labels.clone(), props.player.ignoring_revision()), |(labels, player)| {
         gutter(player.get().node_titles(), labels)
     });
     let gutter = gutter.max(if lanes.named_every() > 1 { KIND_GUTTER } else { 0.0 });
     let width = (props.size.0 - gutter).max(50.0);
-    let running = props.player.get().is_playing();
+    let running = props.player.get().pace.is_playing();
     // Once the reader has moved or zoomed the view, the scale is theirs.
     if *view == View::Follow && zoom.is_none() {
         state.borrow_mut().exchange_zoom = props.zoom_for_exchange(width / *base);
@@ -403,7 +404,8 @@ fn picture(picture: &Picture) -> Html {
     let now = pointer.playhead_x(props.time);
     let (top, bottom) = props.cropped();
     let is_waiting = now < window.x(props.time);
-    let edge = if is_waiting { now } else { window.x((player.recording_end().at as f64).max(props.time)) };
+    let edge =
+        if is_waiting { now } else { window.x((player.timeline.recording_end().at as f64).max(props.time)) };
     let total = (window.width + pointer.gutter, lanes.height());
     let on = |act: fn(&DiagramPointerHandler, &PointerEvent)| {
         let pointer = (*pointer).clone();
@@ -458,12 +460,12 @@ struct Backdrop {
 
 fn tints(from: &Backdrop) -> Html {
     let player = from.player.get();
-    backdrop::tints(&player, player.recording_end(), &from.area)
+    backdrop::tints(&player, player.timeline.recording_end(), &from.area)
 }
 
 fn marks(from: &Backdrop) -> Html {
     let player = from.player.get();
-    backdrop::marks(&player, player.recording_end(), &from.area)
+    backdrop::marks(&player, player.timeline.recording_end(), &from.area)
 }
 
 impl Picture<'_> {

@@ -37,7 +37,8 @@ fn others(player: &Player) -> Vec<Other> {
     let labs = labs::cards()
         .filter(|card| card.id != own.id && card.is_comparable(own) && !saved_file::lacks_lab(card.id))
         .map(Other::Lab);
-    let branches = (0..player.branches().len()).filter(|branch| *branch != player.current_branch_index());
+    let branches = (0..player.timeline.branches.all().len())
+        .filter(|branch| *branch != player.timeline.branches.current_index());
     std::iter::once(Other::Same).chain(labs).chain(branches.map(Other::Branch)).collect()
 }
 
@@ -55,7 +56,7 @@ fn label(player: &Player, other: Other) -> String {
     match other {
         Other::Same => t!("This lab with other settings").to_owned(),
         Other::Lab(card) => tr(card.title).to_owned(),
-        Other::Branch(branch) => t!("Branch “{name}”", name = player.branches()[branch].name),
+        Other::Branch(branch) => t!("Branch “{name}”", name = player.timeline.branches.all()[branch].name),
     }
 }
 

@@ -4,6 +4,7 @@ use super::save::{Download, SaveButton};
 use crate::platform::{self, site_files};
 use netsplit_draw::snippet::{Form, Look, default_height, snippet};
 use netsplit_engine::controls::PlayerHandle;
+use netsplit_engine::player::queries;
 use netsplit_text::{msg, spoken, t, tr};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -34,7 +35,7 @@ const PSEUDOCODE: [(&str, &str); 2] = [("off", msg!("Hidden")), ("on", msg!("Sho
 fn addresses(props: &Props) -> Vec<(&'static str, String)> {
     use netsplit_catalogue::route;
     let player = props.player.get();
-    let scenario = player.to_scenario();
+    let scenario = queries::to_scenario(&player.timeline);
     let lesson = props.lesson.clone().map(|address| (t!("The lesson, from this step"), address));
     let start = route::start_address(&scenario).ok().map(|address| (t!("The run, from its start"), address));
     lesson.into_iter().chain([(t!("This moment"), route::address(&scenario))]).chain(start).collect()

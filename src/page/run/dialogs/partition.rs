@@ -3,6 +3,7 @@
 use netsplit_draw::icons::{self, icon};
 use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::controls::{Msg, PlayerHandle, Tool};
+use netsplit_engine::player::queries;
 use netsplit_sim::{Frame, Input, NodeId, NodeSet, SWARM_THRESHOLD, StagePosition};
 use netsplit_text::t;
 use web_sys::HtmlInputElement;
@@ -127,7 +128,7 @@ pub fn PartitionForm(props: &Props) -> Html {
     let mut chosen = groups[..listed].to_vec();
     chosen.resize(groups.len(), groups[0]);
     let mut sides = sides(&chosen);
-    player.adjust_cut(&mut sides);
+    queries::adjust_cut(&player.timeline, &mut sides);
     let names = player.node_titles();
     let shown: Vec<_> = sides.iter().map(|side| side.names_or_count(names)).collect();
     let ready = sides.len() > 1;

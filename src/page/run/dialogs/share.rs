@@ -8,6 +8,7 @@ use netsplit_draw::class::class;
 use netsplit_draw::qr::{self, Qr};
 use netsplit_engine::controls::achievement::describe_achievement;
 use netsplit_engine::controls::{Dialog, Msg, PlayerHandle};
+use netsplit_engine::player::queries;
 use netsplit_engine::scenario::{CAPTION_MAX, EVENTS_MAX, Scenario};
 use netsplit_text::{t, tn};
 use web_sys::HtmlInputElement;
@@ -43,9 +44,11 @@ struct Texts {
 /// Builds the links and text to share, with `caption` included in the link.
 fn texts(Props { player, beside, lesson, .. }: &Props, caption: &str) -> Texts {
     let player = player.get();
-    let scenario = Scenario { caption: caption.trim().to_owned(), ..player.to_scenario() };
+    let scenario = Scenario { caption: caption.trim().to_owned(), ..queries::to_scenario(&player.timeline) };
     let address = match beside {
-        Some(beside) => route::comparison_address(&[scenario.clone(), beside.get().to_scenario()]),
+        Some(beside) => {
+            route::comparison_address(&[scenario.clone(), queries::to_scenario(&beside.get().timeline)])
+        }
         None => route::address(&scenario),
     };
     let start = if beside.is_none() { route::start_address(&scenario).ok() } else { None };

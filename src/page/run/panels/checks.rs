@@ -7,7 +7,7 @@ use netsplit_draw::class::class;
 use netsplit_draw::describe::name;
 use netsplit_draw::numbers::{seconds, thousands};
 use netsplit_engine::controls::{Msg, PlayerHandle, Question};
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, queries};
 use netsplit_engine::scenario::verdict::{
     causes_heading, describe_given_up, describe_missed_deadline, describe_status, holds_without_guarantee,
 };
@@ -96,7 +96,7 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
     // A lab's clients are often waiting for a moment, so this line would flicker while all is well.
     let is_wait_shown = match verdict.standing {
         PropertyStatus::Holds | PropertyStatus::Pending => {
-            player.lab().program().is_some() || !player.is_playing()
+            player.lab().program().is_some() || !player.pace.is_playing()
         }
         PropertyStatus::Unknown => true,
         PropertyStatus::Violated => false,
@@ -171,7 +171,7 @@ fn violation(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Ht
     }
     let Some(violation) = &verdict.violation else { return Html::default() };
     let when = violation.when;
-    let event = player.event_behind(violation);
+    let event = queries::event_behind(&player.timeline, violation);
     let onclick = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {

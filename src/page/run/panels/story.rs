@@ -23,7 +23,7 @@ pub fn StoryPanel(props: &PanelProps) -> Html {
     let more = use_state_eq(|| 0_usize);
     let list = use_node_ref();
     let player = props.player.get();
-    let end = player.trace().story_index_after(player.recording_end());
+    let end = player.trace().story_index_after(player.timeline.recording_end());
     let here = player.trace().story_index_after(player.current_instant());
     {
         let list = list.clone();
@@ -69,7 +69,7 @@ pub fn story_line_views(
 ) -> Vec<Html> {
     let names = player.node_titles();
     let glossary = labs::words_of(player.lab());
-    let branch = player.current_branch_index();
+    let branch = player.timeline.branches.current_index();
     let line = |(i, StoryRecord { when, line, .. }): (usize, &StoryRecord)| {
         let tale = StoryLineProps {
             index: i,

@@ -109,7 +109,7 @@ impl Audience {
         let told =
             told.unwrap_or_else(|| RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about)));
         self.scene = Some((scene.id, *seed, told.clone()));
-        player.with_node_titles(&told)
+        player.names().with_titles(&told)
     }
 }
 
@@ -176,7 +176,7 @@ fn presentation_status(
         about,
         lesson,
         at: player.current_instant().at,
-        running: player.is_playing(),
+        running: player.pace.is_playing(),
         black: window.black,
         spot: window.spot.map(|node| node.0),
         newest: player.sentence().map(|line| line.line.plain_text(names)),

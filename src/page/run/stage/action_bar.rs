@@ -9,6 +9,7 @@ use netsplit_draw::stage::in_flight::Flight;
 use netsplit_draw::stage::layout::Layout;
 use netsplit_engine::controls::{Dialog, Msg, PlayerHandle, Question, Selection, disk_actions};
 use netsplit_engine::player::network_links::isolate_node_input;
+use netsplit_engine::player::queries;
 use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, MessageId, Micros, NodeId};
 use netsplit_text::{msg, t, tr};
 use std::rc::Rc;
@@ -119,8 +120,8 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
         )
     };
     let is_waiting = health == Health::Up
-        && !props.player.get().is_status_hidden()
-        && props.player.get().waiting_since(node).is_some();
+        && !props.player.get().narrator.is_status_hidden()
+        && queries::waiting_since(&props.player.get().timeline, node).is_some();
     let more = use_state(|| false);
     let shows_faults = use_state(|| false);
     let is_disk_open = use_state(|| false);

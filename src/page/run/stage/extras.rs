@@ -9,14 +9,14 @@ use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{DrawFigures, Drawing, draw_figures};
 use netsplit_draw::stage::geometry::Rect;
 use netsplit_draw::stage::layout::Layout;
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{CutId, Picture};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 #[derive(Clone, Copy)]
 pub struct Extras {
-    pub cuts_request: fn(&Player, &Picture) -> CutsRequest,
+    pub cuts_request: fn(&Moment, &Picture) -> CutsRequest,
     pub cuts: fn(&CutsRequest, &Layout, Option<CutId>) -> Cuts,
     pub figures: DrawFigures,
     pub action_bar: fn(&StageProps, &Drawing, &Layout, Callback<Rect>) -> Html,

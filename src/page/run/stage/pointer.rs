@@ -12,6 +12,7 @@ use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::links::nearest_link;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
 use netsplit_engine::player::network_links::command_for_drag;
+use netsplit_engine::player::queries;
 use netsplit_sim::{Frame, Health, Input, NodeId, SWARM_THRESHOLD};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -175,7 +176,7 @@ impl PointerContext {
 
     fn divide(&self, stroke: &Stroke) -> Option<DrawnCut> {
         let mut cut = lane_cuts::divide(stroke, &self.layout, self.frame.nodes.len())?;
-        self.player.get().adjust_cut(&mut cut.sides);
+        queries::adjust_cut(&self.player.get().timeline, &mut cut.sides);
         Some(cut)
     }
 

@@ -41,6 +41,8 @@ impl StageProps {
         let has_rows = || {
             let player = self.player.get();
             player
+                .timeline
+                .playhead
                 .picture()
                 .is_some_and(|picture| server_entries(&picture, player.node_names().len()) <= ROWS_MAX)
         };

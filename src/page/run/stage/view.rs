@@ -65,7 +65,7 @@ fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDr
 /// Lays out the cuts, once the code for that has loaded.
 #[hook]
 fn use_cuts(props: &StageProps, picture: &Picture, layout: &Rc<Layout>, extras: Option<Extras>) -> Rc<Cuts> {
-    let request = extras.map(|extras| (extras.cuts_request)(&props.player.get(), picture));
+    let request = extras.map(|extras| (extras.cuts_request)(&props.player.get().moment(), picture));
     use_memo((request, layout.clone(), selected_cut(props.selection)), |(request, layout, selected)| {
         match (extras, request) {
             (Some(extras), Some(request)) => (extras.cuts)(request, layout, *selected),
@@ -94,11 +94,12 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let placed = use_callback(bar_place.setter(), |place: Rect, bar_place| bar_place.set(Some(place)));
     let (stop, callbacks) = use_node_callbacks(props, &svg);
     let player = &*props.player.get();
+    let moment = &player.moment();
     let light = &*props.light;
     let (width, height) = props.size;
     let frame = player.frame();
     let names = player.node_names();
-    let picture = use_memo((props.player.clone(), props.light.clone()), |_| staged(player));
+    let picture = use_memo((props.player.clone(), props.light.clone()), |_| staged(moment));
     let layout = use_layout(&picture, props, &offsets);
     let (extras, failure) = use_extras(width > 0.0);
     let is_loading = width > 0.0 && extras.is_none() && failure.is_none();
@@ -111,7 +112,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
         bar: bar_place.filter(|_| props.selection.is_some()).map(|bar| bar.scaled(1.0 / layout.scale)),
         steps: props.reduced,
     };
-    let stage = Stage { player, picture: &picture, layout: &layout, cuts: &cuts, light, attention };
+    let stage = Stage { moment, picture: &picture, layout: &layout, cuts: &cuts, light, attention };
     let drawing = stage.draw_with(extras.map(|extras| extras.figures));
     let bar =
         extras.filter(|_| !hands.busy).map(|extras| (extras.action_bar)(props, &drawing, &layout, placed));

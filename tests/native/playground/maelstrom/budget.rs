@@ -57,11 +57,11 @@ fn a_test_can_limit_the_memory_of_all_nodes_together() {
 fn a_large_branch_is_freed_and_computed_again() {
     let mut player = repeating(write_a_megabyte);
     player.seek_time(1_900 * MS);
-    let digest = player.digest();
+    let digest = player.timeline.playhead.digest();
     player.seek_time(10 * MS);
     player.act(&Input::Crash(NodeId(0))).unwrap();
-    assert!(player.branches()[0].whole_run_trace().events.is_empty());
+    assert!(player.timeline.branches.all()[0].whole_run_trace().events.is_empty());
     player.undo();
     player.seek_to_end();
-    assert_eq!(player.digest(), digest);
+    assert_eq!(player.timeline.playhead.digest(), digest);
 }

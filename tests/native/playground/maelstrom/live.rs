@@ -28,7 +28,7 @@ impl Reader {
     fn opens(program: Program, options: Options) -> Self {
         let lab = install(program, Options { concurrency: 3, ..options }).open().expect("it is installed");
         let mut reader = Reader(Player::new(Setup::new(lab, Vec::new(), 1)).expect("there are no settings"));
-        reader.0.start_work();
+        reader.0.timeline.start_work();
         reader.waits(2_100 * MS);
         reader
     }
@@ -213,7 +213,7 @@ fn act_at_random(reader: &mut Reader, spared: u64, random: &mut RandomStream) {
     let node = NodeId(below(10) as u16);
     let mortal = NodeId((spared + below(10 - spared)) as u16);
     let set = |key: &str, value: u64| Input::Set { key: key.to_owned(), value: value as i64 };
-    let flight = reader.0.messages_in_flight(0).first().map(|(_, message)| message.name);
+    let flight = reader.0.timeline.messages_in_flight(0).first().map(|(_, message)| message.name);
     let rest = (0..10).map(NodeId).filter(|other| *other != node).collect();
     let input = match (below(16), flight) {
         (0, _) => Input::Crash(mortal),

@@ -2,7 +2,7 @@
 
 use super::fakes::{kind, program};
 use super::options;
-use netsplit_engine::player::{Player, Setup, StepSize, start_slice, stop_slicing};
+use netsplit_engine::player::{Player, Setup, StepSize, queries, start_slice, stop_slicing};
 use netsplit_maelstrom::cluster::{Cluster, Command};
 use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
 use netsplit_maelstrom::runtime::{Forward, Program, Rewindable, Runtime};
@@ -49,7 +49,7 @@ pub fn open(program: Program) -> Player {
     let lab = LabId::new(module, options(Workload::GCounter)).open().unwrap();
     let mut player = Player::new(Setup::new(lab, Vec::new(), 1)).unwrap();
     player.seek_time(10 * MS);
-    (0..3).for_each(|server| player.act_without_undo(&add(server)).unwrap());
+    (0..3).for_each(|server| player.timeline.act_without_undo(&add(server)).unwrap());
     player
 }
 
@@ -57,7 +57,7 @@ pub fn open(program: Program) -> Player {
 fn in_slices(player: &mut Player, action: impl FnOnce(&mut Player)) -> u32 {
     let first = STEPS.get();
     let mut action = Some(action);
-    while action.is_some() || player.is_catching_up() {
+    while action.is_some() || player.timeline.is_catching_up() {
         let before = STEPS.get();
         start_slice(|| STEPS.get().into());
         match action.take() {
@@ -76,7 +76,7 @@ fn seek(player: &mut Player, at: Micros) -> u32 {
 
 #[track_caller]
 fn assert_matches_fresh_run(player: &Player, program: &Program) {
-    let scenario = player.to_scenario();
+    let scenario = queries::to_scenario(&player.timeline);
     // The simulator copies a node whose disk has stalled.
     let runtime: Rc<dyn Runtime> = if scenario.inputs.iter().any(|it| matches!(it.input, Input::Stall(_))) {
         Rc::new(Rewindable::new(program.clone()))
@@ -86,7 +86,7 @@ fn assert_matches_fresh_run(player: &Player, program: &Program) {
     let mut world = Cluster::world(&options(Workload::GCounter), runtime, 1);
     scenario.play(&mut world, None);
     assert_eq!(player.world().stuck_explanation(), None);
-    assert_eq!((player.current_instant(), player.digest()), (world.when(), world.digest()));
+    assert_eq!((player.current_instant(), player.timeline.playhead.digest()), (world.when(), world.digest()));
 }
 
 fn act_at_random(program: &Program, turns: u64, stride: Micros) {
@@ -115,7 +115,7 @@ fn act_at_random(program: &Program, turns: u64, stride: Micros) {
         match below(6) {
             0 | 1 => assert_eq!(seek(&mut player, later - below(later / 2)), 0),
             2 => _ = player.undo(),
-            3 => player.switch_branch(below(player.branches().len() as u64) as usize),
+            3 => player.switch_branch(below(player.timeline.branches.all().len() as u64) as usize),
             _ => {}
         }
     }
@@ -154,7 +154,7 @@ fn a_stalled_disk_blocks_a_program_only_when_it_writes() {
     let mut player = open(chatty());
     for (at, input, is_blocked) in [(SECOND, Input::Stall(NodeId(0)), false), (2 * SECOND, add(0), true)] {
         seek(&mut player, at);
-        player.act_without_undo(&input).unwrap();
+        player.timeline.act_without_undo(&input).unwrap();
         seek(&mut player, at + SECOND);
         assert_eq!(player.frame().nodes[0].is_blocked, is_blocked);
     }

@@ -4,7 +4,8 @@ use super::fakes::{central, gossip, isolated, program};
 use super::{options, run, test};
 use netsplit_checkers::slices::finish;
 use netsplit_engine::controls::Playback;
-use netsplit_engine::player::{Player, PlayerPair, Side, TimelineMark};
+use netsplit_engine::player::queries::{self, TimelineMark};
+use netsplit_engine::player::{Player, PlayerPair, Side};
 use netsplit_engine::scenario::{Scenario, payload};
 use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
 use netsplit_maelstrom::runtime::Program;
@@ -45,7 +46,7 @@ fn replay(program: Program, report: &Report) -> Player {
     let scenario = payload::decode(&link, None).expect("the link is intact");
     let lab = LabId::parse(&scenario.lab).and_then(LabId::open).expect("the module is installed");
     let (player, is_faithful) = Player::from_scenario(lab, &scenario).expect("the scenario is valid");
-    assert_eq!((player.digest(), is_faithful), (report.digest, true));
+    assert_eq!((player.timeline.playhead.digest(), is_faithful), (report.digest, true));
     player
 }
 
@@ -138,10 +139,10 @@ fn acting_in_a_comparison_ends_the_test_that_it_replays() {
 fn the_faults_of_a_reopened_test_are_not_the_readers() {
     let options = Options { nemeses: vec![Nemesis::Partition], rate: 5.0, ..options(Workload::Broadcast) };
     let player = replay(gossip(None), &run(gossip(None), options));
-    let scenario = player.to_scenario();
+    let scenario = queries::to_scenario(&player.timeline);
     let playback = Playback::open(player.lab(), &scenario).expect("the scenario is valid");
     playback.player_mut().seek(scenario.shown);
-    let marks = playback.player().timeline_marks();
+    let marks = queries::timeline_marks(&playback.player().timeline);
     assert!(marks.iter().any(|(_, mark)| *mark == TimelineMark::Fault), "{marks:?}");
     assert!(!marks.iter().any(|(_, mark)| matches!(mark, TimelineMark::Action(_))), "{marks:?}");
 }

@@ -1,7 +1,7 @@
 //! How a module's lab looks and plays.
 
 use super::fakes::{gossip, isolated, kind, program};
-use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::player::{Player, Setup, queries};
 use netsplit_maelstrom::cluster::{Cluster, Command};
 use netsplit_maelstrom::lab::{LabId, Module, ModuleHash};
 use netsplit_maelstrom::runtime::{Forward, Program};
@@ -42,7 +42,7 @@ fn a_card_marks_the_value_that_its_last_read_lacked() {
     for (program, state) in
         [(isolated(Workload::Broadcast), CellState::Missing), (gossip(None), CellState::Solid)]
     {
-        let picture = played(program).picture().expect("a cluster has a picture");
+        let picture = played(program).timeline.playhead.picture().expect("a cluster has a picture");
         assert!(
             matches!(&picture.cards[1].parts[0], Part::Cells { cells, .. } if cells[0].text.ends_with('7') && cells[0].state == state)
         );
@@ -57,7 +57,7 @@ fn a_card_marks_the_value_that_its_last_read_lacked() {
 fn a_card_shows_a_read_as_soon_as_the_node_answers_it() {
     let mut player = player(gossip(None));
     player.seek_time(30 * SECOND + 150);
-    let cards = &player.picture().expect("a cluster has a picture").cards;
+    let cards = &player.timeline.playhead.picture().expect("a cluster has a picture").cards;
     assert!(cards[usize::from(CLIENTS[1])].bubble.as_ref().is_some_and(|it| it.text == "read …"));
     assert!(matches!(&cards[1].parts[0], Part::Cells { cells, .. } if cells.len() == 1));
 }
@@ -67,7 +67,7 @@ fn a_card_shows_both_ends_of_a_long_id() {
     let player = played(program(|node, _| {
         node.send(&json!("c1"), &json!({ "type": "generate_ok", "id": "n0-é1798761600250042" }));
     }));
-    let cards = &player.picture().expect("a cluster has a picture").cards;
+    let cards = &player.timeline.playhead.picture().expect("a cluster has a picture").cards;
     assert!(matches!(&cards[0].parts[1], Part::Note(note) if note.text == "generate_ok n0-é17…250042"));
 }
 
@@ -107,12 +107,12 @@ fn playback_shows_each_request_and_skips_endless_chatter() {
             node.wake_at = Some(node.now + MS);
         }
     }));
-    player.set_playing(true);
+    player.pace.set_playing(true);
     let mut frames_with_request = 0;
     for _ in 0..400 {
         player.advance_by_real_seconds(0.05);
         frames_with_request +=
-            player.messages_in_flight(0).iter().filter(|(_, it)| &*it.label == "read").count();
+            player.timeline.messages_in_flight(0).iter().filter(|(_, it)| &*it.label == "read").count();
     }
     assert!((14..24).contains(&frames_with_request), "{frames_with_request} by {}", player.current_instant());
 }
@@ -127,7 +127,7 @@ fn a_partition_keeps_clients_with_their_nodes_and_spares_the_services() {
     let set = |nodes: &[u16]| nodes.iter().copied().map(NodeId).collect::<NodeSet>();
     let isolated = |node| {
         let mut sides = [set(&[node]), (0..10).filter(|other| *other != node).map(NodeId).collect()];
-        player.adjust_cut(&mut sides);
+        queries::adjust_cut(&player.timeline, &mut sides);
         sides
     };
     assert_eq!(isolated(0), [set(&[0, 7]), set(&[1, 2, 8, 9])]);
@@ -146,7 +146,7 @@ fn a_large_partition_counts_no_clients_as_nodes() {
     for (node, sizes) in [(0, [1, 4]), (9, [1, 5])] {
         let mut sides: [NodeSet; 2] =
             [vec![NodeId(node)].into(), (0..14).filter(|other| *other != node).map(NodeId).collect()];
-        player.adjust_cut(&mut sides);
+        queries::adjust_cut(&player.timeline, &mut sides);
         assert_eq!(sides.map(|side| side.len()), sizes);
     }
 }

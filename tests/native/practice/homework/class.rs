@@ -1,6 +1,7 @@
 //! Imaginary students, for the tests and the benchmark.
 
 use netsplit_catalogue::{resolve, route};
+use netsplit_engine::player::queries;
 use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::GOAL_TIMEOUT;
 use netsplit_practice::homework::{ChallengeItem, HandIn, Homework, Marking, StudentId, Variant};
@@ -15,7 +16,7 @@ pub fn shared_run(item: &ChallengeItem, actions: &[(Micros, Input)]) -> String {
         player.act(input).unwrap();
     }
     player.seek_time(player.current_instant().at + GOAL_TIMEOUT);
-    format!("https://example.org/{}", route::address(&player.to_scenario()))
+    format!("https://example.org/{}", route::address(&queries::to_scenario(&player.timeline)))
 }
 
 /// Returns a student's hand-in. `is_right` is given the index of a task and of a part.

@@ -59,13 +59,13 @@ pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {
 }
 
 pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
-    let FigureContext { layout, player, cuts, .. } = cx;
+    let FigureContext { layout, moment, cuts, .. } = cx;
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
     taken.extend(cuts.shapes.texts().iter().map(|text| text.bounds()).chain(cuts.buttons.iter().copied()));
     let mut idle = Shapes::default();
     let mut busy = Shapes::default();
     let mut trays = Shapes::default();
-    let flights = player.messages_in_flight(0);
+    let flights = moment.messages_in_flight(0);
     let lanes: Vec<_> =
         channels.iter().filter_map(|it| Some((it, lane(layout, it.from, it.to, (LANE, LANE))?))).collect();
     // Coloured trays get the first choice of place.

@@ -39,9 +39,9 @@ pub fn draw(out: &mut Shapes, bars: &[OperationBar], rect: Rect, cx: FigureConte
     let breadth = lanes.across(Point::new(cx.layout.size.0, cx.layout.size.1));
     let to_edge = lanes.shown().map(|lane| lane.min(breadth - lane)).fold(thickest, f64::min);
     let thickness = thickest.min(apart.min(2.0 * to_edge) - 4.0);
-    let network = cx.player.world().network_config();
+    let network = cx.moment.world.network_config();
     let round_trip = (network.delay_min + network.delay_max).max(1) as f64;
-    let (places, now) = places(bars, cx.player.playhead_time_us(), round_trip, lanes, thickness);
+    let (places, now) = places(bars, cx.moment.time_us, round_trip, lanes, thickness);
     let start = (span.0 + 4.0).min(span.1 - if is_tall { TIP.1 } else { TIP.0 } - now * length);
     for (operation, (from, to)) in bars.iter().zip(places) {
         let from = (start + from * length).max(span.0);

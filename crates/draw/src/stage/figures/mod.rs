@@ -23,7 +23,7 @@ use super::cuts::Cuts;
 use super::layout::{Extent, Layout};
 use super::route::Route;
 use super::shape::Shapes;
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{Figure, MessageRecord, Picture};
 use netsplit_text::{t, tr};
 
@@ -83,7 +83,7 @@ pub fn one_way_routes(picture: &Picture, layout: &Layout) -> Option<FindRoute> {
 /// What a figure can look at.
 #[derive(Clone, Copy)]
 pub struct FigureContext<'a> {
-    pub player: &'a Player,
+    pub moment: &'a Moment<'a>,
     pub picture: &'a Picture,
     pub layout: &'a Layout,
     pub cards: &'a [Option<CardDrawing>],
@@ -95,7 +95,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
         let Some(rect) = *rect else { continue };
         let mut shapes = Shapes::default();
         match figure {
-            Figure::Note(words) => note(&mut shapes, words, rect, true, cx.player.playhead_time_us()),
+            Figure::Note(words) => note(&mut shapes, words, rect, true, cx.moment.time_us),
             Figure::LogAxis { name, first } => axis::draw(&mut shapes, name, *first, rect, cx.cards),
             Figure::History(bars) => history::draw(&mut shapes, bars, rect, cx),
             Figure::Chain { captions, cells } => chain::draw(&mut shapes, captions, cells, rect),
@@ -114,9 +114,9 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout, cx.cuts),
             Figure::Channels(all) => channels::draw(&mut shapes, all, cx),
             Figure::Stairs { since } => stairs::draw(&mut shapes, *since, cx),
-            Figure::Plot(curves) => plot::draw(&mut shapes, curves, rect, cx.player.playhead_time_us()),
+            Figure::Plot(curves) => plot::draw(&mut shapes, curves, rect, cx.moment.time_us),
             Figure::Intervals(chart) => intervals::draw(&mut shapes, chart, rect),
-            Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx.player.node_titles()),
+            Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx.moment.names.titles),
         }
         out.group(accessible_name(figure), shapes);
     }

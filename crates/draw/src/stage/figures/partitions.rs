@@ -8,7 +8,7 @@ use crate::stage::layout::Layout;
 use crate::stage::lifelines::Lifelines;
 use crate::stage::route::Route;
 use crate::stage::shape::Shapes;
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{Cut, CutId, DeliveryStatus, Input, LossReason, MessageRecord, Micros, When};
 
 pub struct Partition {
@@ -21,14 +21,14 @@ pub struct Partition {
 
 /// Returns the partitions that are in sight, including healed ones. `place_of` finds an instant on the lanes.
 pub fn visible(
-    player: &Player,
+    moment: &Moment,
     lanes: &Lifelines,
     layout: &Layout,
     place_of: &dyn Fn(When) -> f64,
 ) -> Vec<Partition> {
     let mut cuts: Vec<(Cut, When, Option<When>)> = Vec::new();
-    let now = player.current_instant().at;
-    for timed in player.current_branch().inputs.iter().take_while(|timed| timed.when.at <= now) {
+    let now = moment.when.at;
+    for timed in moment.inputs.iter().take_while(|timed| timed.when.at <= now) {
         match &timed.input {
             Input::Cut { sides, one_way } => {
                 let cut = Cut { id: cuts.len() as CutId + 1, sides: sides.clone(), one_way: *one_way };

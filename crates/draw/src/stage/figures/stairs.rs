@@ -34,14 +34,14 @@ pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {
 }
 
 pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
-    let FigureContext { player, layout, .. } = cx;
+    let FigureContext { moment, layout, .. } = cx;
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
     steps(out, &taken);
     taken.extend(cx.cuts.notes.iter().chain(&cx.cuts.buttons));
     routine_paths(out, cx);
-    let time = player.playhead_time_us();
-    let events = player.current_instant().events;
-    let all = &player.trace().messages;
+    let time = moment.time_us;
+    let events = moment.when.events;
+    let all = &moment.trace.messages;
     let end = first_index_where(all.len(), |nth| all.get(nth).is_some_and(|it| it.sent_by > events));
     let recent = (end.saturating_sub(MESSAGES_READ)..end).rev().filter_map(|nth| all.get(nth));
     let arrows = worth_an_arrow(recent.filter(|message| message.sent >= since || message.ends > since), time);
@@ -101,7 +101,7 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
 /// A heartbeat leaves no arrow, but it needs a path while it travels.
 fn routine_paths(out: &mut Shapes, cx: FigureContext) {
     let mut paths = Shapes::default();
-    for (_, message) in cx.player.messages_in_flight(0) {
+    for (_, message) in cx.moment.messages_in_flight(0) {
         if let Some(route) = route(cx.layout, message).filter(|_| message.style.routine) {
             let crossing = cx.cuts.stop(message.name.from, message.name.to, &route);
             arrow(&mut paths, &crossing.map_or(route, |share| up_to(route, share)), None, false);

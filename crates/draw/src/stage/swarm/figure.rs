@@ -7,20 +7,20 @@ use super::marks::{Dot, SwarmNodeLook, groups, swarm_messages};
 use super::outline::{self, Pen, is_solid, outline, sign};
 use crate::numbers::{number, px};
 use crate::stage::geometry::{Point, path};
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{Cut, Frame, Health, MessageRole, Tone};
 use yew::prelude::*;
 
 /// Draws the swarm at the current instant. `size` is in pixels, `insets` are the top and bottom margins, and
 /// `big` enlarges the drawing for a slide.
-pub fn figure(player: &Player, size: (f64, f64), insets: (f64, f64), big: bool) -> Html {
-    let frame = player.frame();
+pub fn figure(moment: &Moment, size: (f64, f64), insets: (f64, f64), big: bool) -> Html {
+    let frame = moment.frame;
     let grid = Grid::new(frame.nodes.len(), size, insets);
     let widen = if big { 1.4 } else { 1.0 };
-    let dots = swarm_messages(player, &grid, None, false).dots;
+    let dots = swarm_messages(moment, &grid, None, false).dots;
     html! {
         <>
-            { for groups(faces(&frame)).iter().map(|(face, nodes)| nodes_like(*face, nodes, &grid, widen)) }
+            { for groups(faces(frame)).iter().map(|(face, nodes)| nodes_like(*face, nodes, &grid, widen)) }
             { for frame.cuts.iter().map(|cut| cut_line(cut, &grid)) }
             { for groups(dots.into_iter()).iter().map(|(dot, places)| dots_like(*dot, places, &grid, widen)) }
         </>

@@ -5,7 +5,7 @@ use super::grid::Grid;
 use crate::stage::flight::{MessageDot, is_quick, is_shown, message_dot};
 use crate::stage::geometry::Point;
 use crate::stage::route::Route;
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{
     DeliveryStatus, Frame, GlyphShape, Health, LossReason, MessageRole, Micros, NodeFrame, SortedMap, Tone,
     first_index_where,
@@ -64,14 +64,14 @@ const SEEN: f64 = 0.25;
 
 /// Returns the messages in flight at the current instant. `wanted` is the number of a message to locate, and
 /// `steps` enables reduced motion.
-pub fn swarm_messages(player: &Player, grid: &Grid, wanted: Option<u64>, steps: bool) -> SwarmMessages {
-    let time = player.playhead_time_us();
-    let events = player.current_instant().events;
-    let factor = if player.is_playing() { player.speed() } else { 0.0 };
-    let linger = player.world().network_config().delay_max / 2 + 5_000;
-    let frame = player.frame();
-    let mut air = SwarmMessages { streaks: streaks(player, grid, factor), ..SwarmMessages::default() };
-    for (number, message) in player.messages_in_flight(linger) {
+pub fn swarm_messages(moment: &Moment, grid: &Grid, wanted: Option<u64>, steps: bool) -> SwarmMessages {
+    let time = moment.time_us;
+    let events = moment.when.events;
+    let factor = moment.speed;
+    let linger = moment.world.network_config().delay_max / 2 + 5_000;
+    let frame = moment.frame;
+    let mut air = SwarmMessages { streaks: streaks(moment, grid, factor), ..SwarmMessages::default() };
+    for (number, message) in moment.messages_in_flight(linger) {
         if !is_shown(message, time, events) || is_quick(message, factor) {
             continue;
         }
@@ -98,14 +98,14 @@ pub fn swarm_messages(player: &Player, grid: &Grid, wanted: Option<u64>, steps: 
 }
 
 /// Returns the paths of recently sent messages that are too fast to paint individually.
-fn streaks(player: &Player, grid: &Grid, factor: f64) -> Vec<(Point, Point)> {
-    let time = player.playhead_time_us();
-    let events = player.current_instant().events;
+fn streaks(moment: &Moment, grid: &Grid, factor: f64) -> Vec<(Point, Point)> {
+    let time = moment.time_us;
+    let events = moment.when.events;
     if factor <= 0.0 {
         return Vec::new();
     }
     let since = (time - factor * 1e6 * SEEN).max(0.0) as Micros;
-    let messages = &player.trace().messages;
+    let messages = &moment.trace.messages;
     let sent_after = |at: f64| {
         first_index_where(messages.len(), |i| messages.get(i).is_some_and(|message| message.sent as f64 > at))
     };

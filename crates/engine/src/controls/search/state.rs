@@ -3,7 +3,7 @@
 
 use super::describe;
 use crate::lab::{Lab, UserProgram};
-use crate::player::Player;
+use crate::player::{Player, queries};
 use crate::scenario::{Scenario, payload};
 use crate::search::{Failure, Job, JobProgress, JobUpdate, SearchProgress, SearchQuestion};
 use netsplit_sim::{Micros, NetworkConfig, When};
@@ -149,9 +149,9 @@ impl SearchState {
     /// report, and permanent message loss would excuse a lack of progress.
     pub fn scenario_to_search(&self, player: &Player) -> Scenario {
         if self.form.from_shown {
-            return player.to_scenario();
+            return queries::to_scenario(&player.timeline);
         }
-        let mut run = player.scenario_without_injected_faults();
+        let mut run = queries::scenario_without_injected_faults(&player.timeline);
         // An exercise is always marked on the default network.
         if player.lab().program().is_some_and(UserProgram::is_exercise) {
             run.settings = run.settings_at(run.shown);

@@ -4,8 +4,11 @@
 //! known in advance: playback holds back until an important sentence has been read, and any other sentence is
 //! skipped if it would only flash by.
 
-use super::{Player, SpeedMode};
+use crate::player::pace::{Pace, SpeedMode};
+use crate::player::queries::latest_story_line;
+use crate::player::timeline::Timeline;
 use netsplit_sim::{Label, NodeId, StoryRecord, Trace, Value, When, first_index_where};
+use std::ops::Range;
 
 /// How long a sentence takes to read, in seconds: a fixed time, plus some for each letter.
 const READING_SECONDS: (f64, f64) = (0.9, 0.025);
@@ -93,134 +96,128 @@ fn reading_seconds(told: &StoryRecord) -> f64 {
     seconds.min(if told.event.is_none() { FAULT_SECONDS } else { READING_SECONDS_MAX })
 }
 
-impl Player {
-    /// Returns the line of the story to show beside the picture, if there is one that is still true.
-    pub fn sentence(&self) -> Option<&StoryRecord> {
-        let count = self.story_line_count_at_playhead();
-        let is_chosen = self.narration.line_count == Some(count);
-        let index = if is_chosen { self.narration.index? } else { count.checked_sub(1)? };
-        let (_, told) = self.trace().story_lines(index..count).next()?;
-        self.is_true_at(self.current_instant(), index, told).then_some(told)
-    }
+fn is_true_at(trace: &Trace, when: When, index: usize, told: &StoryRecord) -> bool {
+    superseded_at(trace, index, told).is_none_or(|end| end > when)
+}
 
-    /// Returns the nodes that the sentence names.
-    pub fn nodes_in_sentence(&self) -> Vec<NodeId> {
-        self.sentence().map(|told| told.line.named_nodes().collect()).unwrap_or_default()
-    }
-
-    fn is_true_at(&self, when: When, index: usize, told: &StoryRecord) -> bool {
-        superseded_at(self.trace(), index, told).is_none_or(|end| end > when)
-    }
-
-    fn is_important(&self, told: &StoryRecord) -> bool {
-        let is_news =
-            milestone_kind(self.trace(), told).is_some_and(|kind| !self.narration.familiar.contains(&kind));
-        told.event.is_none()
-            || is_news
-                && !self.is_leftover(told)
-                && !self.is_old_news(told)
-                && self.can_hold_at(told.when.at)
-                && !self.hurries_past(told.when.at)
-    }
-
-    /// Tells of the action that the reader has just taken.
-    pub(super) fn narrate_action(&mut self) {
-        let line_count = Some(self.story_line_count_at_playhead().saturating_sub(1));
-        self.narration = Narration { line_count, index: line_count, ..Narration::default() };
+impl Narration {
+    /// Begins with the action that the reader has just taken.
+    pub fn of_action(timeline: &Timeline) -> Self {
+        let line_count = Some(timeline.story_line_count_at_playhead().saturating_sub(1));
         // What becomes of the reader's request is worth reading, even if it is only queued or refused.
-        let own = self.latest_story_line().filter(|told| told.inputs == self.inputs_at_playhead as u64);
-        if let Some(seconds) = own.map(reading_seconds) {
-            self.narration.is_important = true;
-            self.narration.unread_seconds = seconds;
+        let own =
+            latest_story_line(timeline).filter(|told| told.inputs == timeline.applied_inputs().len() as u64);
+        Narration {
+            line_count,
+            index: line_count,
+            unread_seconds: own.map_or(0.0, reading_seconds),
+            is_important: own.is_some(),
+            familiar: Vec::new(),
         }
-        self.narrate(0.0);
     }
 
-    /// Chooses the sentence after a tick that lasted `seconds`.
-    pub(super) fn narrate(&mut self, seconds: f64) {
-        if self.pace != SpeedMode::Automatic {
-            self.narration = Narration::default();
-            return;
+    /// Returns the line of the story to show beside the picture, if there is one that is still true.
+    pub fn sentence<'a>(&self, timeline: &'a Timeline) -> Option<&'a StoryRecord> {
+        let count = timeline.story_line_count_at_playhead();
+        let is_chosen = self.line_count == Some(count);
+        let index = if is_chosen { self.index? } else { count.checked_sub(1)? };
+        let (_, told) = timeline.trace().story_lines(index..count).next()?;
+        is_true_at(timeline.trace(), timeline.current_instant(), index, told).then_some(told)
+    }
+
+    /// Chooses the sentence after a tick that lasted `seconds`. Returns whether it has chosen a new one.
+    pub fn choose(&mut self, timeline: &Timeline, pace: &Pace, seconds: f64) -> bool {
+        if pace.mode() != SpeedMode::Automatic {
+            *self = Narration::default();
+            return false;
         }
-        let count = self.story_line_count_at_playhead();
-        let first_new = self.narration.line_count.replace(count).unwrap_or_else(|| {
-            self.narration.index = count.checked_sub(1);
+        let count = timeline.story_line_count_at_playhead();
+        let first_new = self.line_count.replace(count).unwrap_or_else(|| {
+            self.index = count.checked_sub(1);
             count
         });
-        self.narration.unread_seconds -= seconds;
-        let important = self.important_line(first_new, count);
-        let Some((index, told)) = important.or_else(|| self.ordinary_line(count)) else { return };
-        let is_important = important.is_some();
-        let unread_seconds = reading_seconds(told);
-        let kind = milestone_kind(self.trace(), told);
-        match kind {
-            Some(kind) if is_important => self.narration.familiar.push(kind),
-            None if is_important => self.narration.familiar.clear(),
-            _ => {}
+        self.unread_seconds -= seconds;
+        let important = self.important_line(timeline, pace, first_new..count);
+        let Some((index, told)) = important.or_else(|| self.ordinary_line(timeline, pace, count)) else {
+            return false;
+        };
+        self.index = Some(index);
+        self.is_important = important.is_some();
+        if self.is_important {
+            match milestone_kind(timeline.trace(), told) {
+                Some(kind) => self.familiar.push(kind),
+                None => self.familiar.clear(),
+            }
         }
         // A module's picture moves on faster than its sentences, which are short and much alike, would take to read.
-        let is_glance = !is_important && self.lab().module().is_some();
-        let unread_seconds = if is_glance { GLANCE_SECONDS } else { unread_seconds };
-        let it = &mut self.narration;
-        it.index = Some(index);
-        it.is_important = is_important;
-        it.unread_seconds = unread_seconds;
-        self.revision += 1;
-    }
-
-    fn important_line(&self, first: usize, count: usize) -> Option<(usize, &StoryRecord)> {
-        let mut lines = self.trace().story_lines(first..count).rev().take(SEARCHED_MAX);
-        lines.find(|(index, told)| {
-            self.is_important(told) && self.is_true_at(self.current_instant(), *index, told)
-        })
-    }
-
-    /// Once the sentence has been read or has gone, returns a later line that will last. Milestones come first.
-    fn ordinary_line(&self, count: usize) -> Option<(usize, &StoryRecord)> {
-        if self.narration.unread_seconds > 0.0 && self.sentence().is_some() {
-            return None;
-        }
-        let soon = self.current_instant().at + (GLANCE_SECONDS * self.speed() * 1e6) as u64;
-        if self.next_important_instant().is_some_and(|next| next.at <= soon) {
-            return None;
-        }
-        let first =
-            self.narration.index.map_or(0, |index| index + 1).max(count.saturating_sub(CANDIDATES_MAX));
-        let lines = self.trace().story_lines(first..count);
-        // The picture and the status have moved on from a line that playback hurried past a while ago.
-        let recent = self.current_instant().at.saturating_sub(self.world().network_config().delay_max);
-        let is_overtaken = |told: &StoryRecord| told.when.at < recent && self.hurries_past(told.when.at);
-        lines
-            .filter(|(_, told)| !self.is_leftover(told) && !is_overtaken(told))
-            .filter(|(index, told)| self.is_true_at(When::after_all_events_at(soon), *index, told))
-            .max_by_key(|(_, told)| told.line.milestone.is_some())
-    }
-
-    fn next_important_instant(&self) -> Option<When> {
-        let later = self.trace().story_lines(self.story_line_count_at_playhead()..usize::MAX);
-        later.take(SEARCHED_MAX).find(|(_, told)| self.is_important(told)).map(|(_, told)| told.when)
+        let is_glance = !self.is_important && timeline.lab().module().is_some();
+        self.unread_seconds = if is_glance { GLANCE_SECONDS } else { reading_seconds(told) };
+        true
     }
 
     /// Returns how far towards the time `target` (µs) a tick of `seconds` can go. It stops at the next important
     /// line, and spreads the time for which an important sentence stays over the seconds needed to read it.
-    pub(super) fn hold_for_reading(&mut self, target: f64, seconds: f64) -> f64 {
-        let now = self.playhead_time_us();
-        let next = self.next_important_instant();
-        let stop = next.filter(|next| self.can_hold_at(next.at));
-        let mut held = stop.map_or(target, |stop| target.min(stop.at as f64));
-        let Narration { index, unread_seconds, is_important, .. } = self.narration;
-        if is_important
-            && unread_seconds > seconds
-            && self.can_hold_at(self.current_instant().at)
-            && let Some((index, told)) = index.zip(self.sentence())
-            && let Some(end) = superseded_at(self.trace(), index, told).into_iter().chain(next).min()
+    pub fn hold_for_reading(&self, timeline: &Timeline, pace: &Pace, target: f64, seconds: f64) -> f64 {
+        let now = timeline.playhead.time_us();
+        let next = self.next_important_instant(timeline, pace);
+        let stop = next.filter(|next| pace.can_hold_at(next.at));
+        let held = stop.map_or(target, |stop| target.min(stop.at as f64));
+        if self.is_important
+            && self.unread_seconds > seconds
+            && pace.can_hold_at(timeline.current_instant().at)
+            && let Some((index, told)) = self.index.zip(self.sentence(timeline))
+            && let Some(end) = superseded_at(timeline.trace(), index, told).into_iter().chain(next).min()
         {
-            held = held.min(now + (end.at as f64 - now) * seconds / unread_seconds);
-        }
-        let held = held.max(now);
-        if held < target {
-            self.spend_on_holding(seconds * (target - held) / (target - now));
+            return held.min(now + (end.at as f64 - now) * seconds / self.unread_seconds);
         }
         held
+    }
+
+    fn is_important(&self, timeline: &Timeline, pace: &Pace, told: &StoryRecord) -> bool {
+        let is_news =
+            milestone_kind(timeline.trace(), told).is_some_and(|kind| !self.familiar.contains(&kind));
+        told.event.is_none() || is_news && pace.can_hold_for(timeline, told)
+    }
+
+    fn important_line<'a>(
+        &self,
+        timeline: &'a Timeline,
+        pace: &Pace,
+        among: Range<usize>,
+    ) -> Option<(usize, &'a StoryRecord)> {
+        let trace = timeline.trace();
+        trace.story_lines(among).rev().take(SEARCHED_MAX).find(|(index, told)| {
+            self.is_important(timeline, pace, told)
+                && is_true_at(trace, timeline.current_instant(), *index, told)
+        })
+    }
+
+    /// Once the sentence has been read or has gone, returns a later line that will last. Milestones come first.
+    fn ordinary_line<'a>(
+        &self,
+        timeline: &'a Timeline,
+        pace: &Pace,
+        count: usize,
+    ) -> Option<(usize, &'a StoryRecord)> {
+        if self.unread_seconds > 0.0 && self.sentence(timeline).is_some() {
+            return None;
+        }
+        let soon = timeline.current_instant().at + (GLANCE_SECONDS * pace.speed() * 1e6) as u64;
+        if self.next_important_instant(timeline, pace).is_some_and(|next| next.at <= soon) {
+            return None;
+        }
+        let first = self.index.map_or(0, |index| index + 1).max(count.saturating_sub(CANDIDATES_MAX));
+        let trace = timeline.trace();
+        trace
+            .story_lines(first..count)
+            .filter(|(_, told)| !pace.has_left_behind(timeline, told))
+            .filter(|(index, told)| is_true_at(trace, When::after_all_events_at(soon), *index, told))
+            .max_by_key(|(_, told)| told.line.milestone.is_some())
+    }
+
+    fn next_important_instant(&self, timeline: &Timeline, pace: &Pace) -> Option<When> {
+        let later = timeline.trace().story_lines(timeline.story_line_count_at_playhead()..usize::MAX);
+        let (_, told) = later.take(SEARCHED_MAX).find(|(_, told)| self.is_important(timeline, pace, told))?;
+        Some(told.when)
     }
 }

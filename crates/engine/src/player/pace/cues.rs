@@ -2,10 +2,11 @@
 //! follow and pauses at its end. A challenge pauses while it can still be won. These cues stop applying once
 //! the reader acts.
 
-use super::{Branch, Player, Setup, StopReason, pace};
-use crate::lab::Playhead;
+use super::speed::{self, FRAME, Speed};
+use super::stop_reason::StopReason;
+use crate::player::timeline::{Branch, Timeline, first_fault};
 use netsplit_kit::lab::Scene;
-use netsplit_sim::{Input, MS, Micros, TimedInput, When};
+use netsplit_sim::{Micros, When};
 
 /// The minimum time that a scene takes to watch, in seconds.
 pub const SCENE_SECONDS: f64 = 8.0;
@@ -14,8 +15,6 @@ pub const SCENE_SECONDS: f64 = 8.0;
 const SCENE_EVENTS: u64 = 20_000;
 /// The minimum screen time before the first fault, in seconds.
 const CALM_SECONDS: f64 = 1.2;
-/// How much simulated time, in µs, is shown before a fault that precedes the scene's `opens` time.
-const CALM: Micros = 5 * MS;
 /// The approximate screen time, in seconds, for fast-forwarding from an early fault to the scene's `opens`
 /// time.
 const RUSH_SECONDS: f64 = 2.0;
@@ -31,125 +30,72 @@ pub enum Cues {
     PaceAndPause,
 }
 
-/// Returns the time of the first crash, pause, disk fault or cut. Inputs at time 0 count as setup and are ignored.
-fn first_fault(inputs: &[TimedInput]) -> Option<Micros> {
-    let is_fault = |input: &Input| {
-        matches!(
-            input,
-            Input::Crash(_) | Input::Pause(_) | Input::Wipe(_) | Input::Stall(_) | Input::Cut { .. }
-        )
-    };
-    inputs.iter().find(|done| done.when.at > 0 && is_fault(&done.input)).map(|done| done.when.at)
-}
-
-impl Setup {
-    /// Returns the instant at which to open a run for a reader. A scene opens before its first fault.
-    pub fn opening_for_reader(&self, inputs: &[TimedInput]) -> When {
-        let opens = self.initial_playhead_position(inputs);
-        let fault = first_fault(inputs).filter(|fault| self.goal.is_none() && *fault <= opens.at);
-        fault.map_or(opens, |fault| When::after_all_events_at(fault.saturating_sub(CALM)))
-    }
-}
-
-impl Player {
-    pub fn set_cues(&mut self, cues: Cues) {
-        self.cues = cues;
-    }
-
-    /// If a cue pauses playback at the current instant, returns the reason.
-    pub fn cue_here(&self) -> Option<StopReason> {
-        self.cue().filter(|(at, _)| *at == self.current_instant().at).map(|(_, why)| why)
-    }
-
+impl Cues {
     /// Returns the time at which a cue pauses playback, and the reason.
-    pub(super) fn cue(&self) -> Option<(Micros, StopReason)> {
-        if self.cues != Cues::PaceAndPause {
+    pub(super) fn pause(self, branch: &Branch) -> Option<(Micros, StopReason)> {
+        if self != Cues::PaceAndPause {
             return None;
         }
-        let scene = self.untouched_scene().filter(|_| !self.current_branch().setup.is_opening);
+        let scene = branch.untouched_scene().filter(|_| !branch.setup.is_opening);
         let end = scene.map(|scene| (scene.until, StopReason::SceneEnd));
-        end.or_else(|| Some((self.first_move()?, StopReason::ReadersTurn)))
+        end.or_else(|| Some((first_move(branch)?, StopReason::ReadersTurn)))
     }
 
-    /// Returns the current scene, unless the reader has acted in it.
-    pub(super) fn untouched_scene(&self) -> Option<&'static Scene> {
-        let branch = self.current_branch();
-        let scene = self.lab().scene(branch.setup.scene?)?;
-        (branch.parent.is_none() && !branch.is_readers_own()).then_some(scene)
+    fn scene_paced_at(self, branch: &Branch, at: Micros) -> Option<&'static Scene> {
+        branch.untouched_scene().filter(|scene| self != Cues::None && at < scene.until)
     }
 
-    /// Returns the time of the first move in the challenge's known solution, unless the reader has already
-    /// acted.
-    fn first_move(&self) -> Option<Micros> {
-        let branch = self.current_branch();
-        let challenge = self.lab().challenge(branch.setup.scene?)?;
-        let untouched = branch.inputs.len() == branch.setup.goal.as_ref()?.given as usize;
-        (challenge.solution)().first().map(|(at, _)| *at).filter(|_| untouched)
-    }
-
-    /// Returns the automatic playback speed, and the simulated time (µs) at which it must be recomputed.
-    pub(super) fn following_speed(&mut self) -> (f64, f64) {
-        if let Some(module) = self.lab().module().filter(|_| !self.world().holds_messages()) {
-            // Its speeds are too far apart to ease from one to the next.
-            self.speed = 0.0;
-            let branch = self.current_branch();
-            return module.speed(&Playhead {
-                world: self.world(),
-                frame: &self.frame,
-                state: self.status().state,
-                inputs: &branch.inputs,
-                trace: self.trace(),
-                recorded_until: branch.last_recorded_instant().at,
-            });
-        }
-        if let Some(scene) = self.scene_paced_at(self.current_instant().at) {
-            self.measure_tempo(scene);
-        }
-        self.plan_key_moment();
-        self.hurried_speed(self.cued_speed_at(self.playhead_time_us()))
-    }
-
-    fn scene_paced_at(&self, at: Micros) -> Option<&'static Scene> {
-        self.untouched_scene().filter(|scene| self.cues != Cues::None && at < scene.until)
-    }
-
-    /// Like [`pace::automatic_speed_at`], but follows the scene's cues.
-    pub(super) fn cued_speed_at(&self, time: f64) -> (f64, f64) {
+    /// Like [`speed::automatic_speed_at`], but follows the scene's cues.
+    pub(super) fn speed_at(self, timeline: &Timeline, time: f64) -> Speed {
         let at = time as Micros;
-        let (usual, limit) = pace::automatic_speed_at(self.trace(), self.world(), time);
-        let Some(scene) = self.scene_paced_at(at) else { return (usual, limit) };
-        let branch @ Branch { setup, inputs, .. } = self.current_branch();
+        let branch = timeline.current_branch();
+        let automatic = speed::automatic_speed_at(timeline.trace(), timeline.world(), time);
+        let Some(scene) = self.scene_paced_at(branch, at) else { return automatic };
+        let until_us = automatic.until_us;
         // The tempo is measured without the work that follows the scene, so rushing there would cut the scene short.
-        let is_work_next = limit.is_finite() && limit > scene.until as f64 && branch.next_work().is_some();
-        let usual = if is_work_next && !setup.is_opening { pace::idle_speed(self.world()) } else { usual };
-        let speed = usual * branch.tempo.unwrap_or(1.0);
-        let start = setup.opening_for_reader(inputs).at;
-        match first_fault(inputs) {
+        let is_work_next =
+            until_us.is_finite() && until_us > scene.until as f64 && branch.next_work().is_some();
+        let usual = if is_work_next && !branch.setup.is_opening {
+            speed::idle_speed(timeline.world())
+        } else {
+            automatic.factor
+        };
+        let factor = usual * branch.tempo.unwrap_or(1.0);
+        let start = branch.setup.opening_for_reader(&branch.inputs).at;
+        match first_fault(&branch.inputs) {
             Some(fault) if (start..fault).contains(&at) => {
-                (speed.min((fault - start) as f64 / 1e6 / CALM_SECONDS), limit)
+                Speed { factor: factor.min((fault - start) as f64 / 1e6 / CALM_SECONDS), until_us }
             }
             Some(fault) if (fault..scene.opens).contains(&at) => {
                 // The speed grows by a factor of e⁴ (about 50) over this stretch. Playback therefore covers
                 // the whole stretch in the allotted time if it is given a head start of 1/50 of the distance.
                 let covered = time - fault as f64 + (scene.opens - fault) as f64 / 50.0;
-                (usual.max(covered / 1e6 * 4.0 / RUSH_SECONDS), scene.opens as f64)
+                Speed { factor: usual.max(covered / 1e6 * 4.0 / RUSH_SECONDS), until_us: scene.opens as f64 }
             }
-            _ => (speed, limit),
+            _ => Speed { factor, until_us },
         }
     }
 
-    /// Measures a scene's playback speed as a fraction of the usual speed. The result is less than 1 if the
-    /// scene would otherwise end too quickly.
-    fn measure_tempo(&mut self, scene: &Scene) {
-        if self.current_branch().tempo.is_some() {
+    /// Measures the scene's playback speed as a fraction of the usual speed, unless that is known. The result is
+    /// less than 1 if the scene would otherwise end too quickly.
+    pub(super) fn measure_tempo(self, timeline: &mut Timeline) {
+        let here = timeline.current_instant();
+        let branch = timeline.current_branch();
+        let Some(scene) = self.scene_paced_at(branch, here.at).filter(|_| branch.tempo.is_none()) else {
             return;
-        }
-        let events = self.current_instant().events + SCENE_EVENTS;
-        self.branches[self.active].record_until(When { at: scene.until, events });
-        let is_recorded = self.current_branch().last_recorded_instant().at >= scene.until;
-        let frames = pace::frames(self.trace(), self.world(), scene.opens, scene.until);
-        let seconds = frames.take((SCENE_SECONDS / pace::FRAME) as usize).count() as f64 * pace::FRAME;
+        };
+        timeline.record_until(When { at: scene.until, events: here.events + SCENE_EVENTS });
+        let is_recorded = timeline.current_branch().last_recorded_instant().at >= scene.until;
+        let frames = speed::frames(timeline.trace(), timeline.world(), scene.opens, scene.until);
+        let seconds = frames.take((SCENE_SECONDS / FRAME) as usize).count() as f64 * FRAME;
         let tempo = if is_recorded { (seconds / SCENE_SECONDS).clamp(0.01, 1.0) } else { 1.0 };
-        self.branches[self.active].tempo = Some(tempo);
+        timeline.branches.current_mut().tempo = Some(tempo);
     }
+}
+
+/// Returns the time of the first move in the challenge's known solution, unless the reader has already acted.
+fn first_move(branch: &Branch) -> Option<Micros> {
+    let challenge = branch.setup.lab.challenge(branch.setup.scene?)?;
+    let untouched = branch.inputs.len() == branch.setup.goal.as_ref()?.given as usize;
+    (challenge.solution)().first().map(|(at, _)| *at).filter(|_| untouched)
 }

@@ -12,6 +12,26 @@ pub enum SpeedMode {
     Fixed(f64),
 }
 
+/// The speed that playback should have.
+#[derive(Clone, Copy)]
+pub struct Speed {
+    /// In simulated seconds per real second.
+    pub factor: f64,
+    /// The simulated time at which the speed must be chosen again.
+    pub until_us: f64,
+}
+
+impl Speed {
+    pub fn steady(factor: f64) -> Self {
+        Speed { factor, until_us: f64::INFINITY }
+    }
+
+    /// Returns the simulated time (µs) that playback reaches from `now_us` in `seconds`, having eased to `factor`.
+    pub fn time_after(self, now_us: f64, seconds: f64, factor: f64) -> f64 {
+        (now_us + seconds * factor * 1e6).min(self.until_us.max(now_us + 1.0))
+    }
+}
+
 /// How long a message stays on screen if it changes state, in seconds.
 const FLIGHT_SCREEN_SECONDS: f64 = 1.5;
 /// The minimum time that a message stays on screen when many are in flight, in seconds.
@@ -31,9 +51,11 @@ const LOOKAHEAD_MEAN_DELAYS: f64 = 100.0;
 /// A module's timers have nothing to do with its delays.
 pub(super) const MODULE_LOOKAHEAD_US: Micros = 500_000;
 /// The frame duration used to estimate viewing time, in seconds.
-pub(super) const FRAME: f64 = 1.0 / 30.0;
+pub const FRAME: f64 = 1.0 / 30.0;
 /// How many earlier messages to examine when looking for a previous loss on the same link.
 const REPEATED_LOSS_LOOKBACK_MESSAGES: u64 = 64;
+/// When playback speeds up, its speed grows by a factor of e this many times a second.
+const ACCELERATION_PER_SECOND: f64 = 6.0;
 
 /// The mean one-way delay, in µs.
 pub(super) fn mean_delay(world: &dyn Sim) -> f64 {
@@ -53,9 +75,8 @@ pub(super) fn idle_speed(world: &dyn Sim) -> f64 {
         / 1e6
 }
 
-/// Returns the speed at `time`, in simulated seconds per real second, and the time at which it must be
-/// recomputed.
-pub(super) fn automatic_speed_at(trace: &Trace, world: &dyn Sim, time: f64) -> (f64, f64) {
+/// Returns the speed at `time` (µs).
+pub(super) fn automatic_speed_at(trace: &Trace, world: &dyn Sim, time: f64) -> Speed {
     let cruise = idle_speed(world);
     let at = time as Micros;
     let lengths =
@@ -65,16 +86,11 @@ pub(super) fn automatic_speed_at(trace: &Trace, world: &dyn Sim, time: f64) -> (
     if count > 0 {
         let seconds = (FLIGHT_SCREEN_SECONDS * FLIGHTS_BEFORE_SPEEDUP / f64::from(count))
             .clamp(FLIGHT_SCREEN_SECONDS_MIN, FLIGHT_SCREEN_SECONDS);
-        return (shortest as f64 / 1e6 / seconds, f64::INFINITY);
+        return Speed::steady(shortest as f64 / 1e6 / seconds);
     }
-    let next = next_notable(trace, at);
-    match next {
-        Some(next) => {
-            let gap = (next as f64 - time).max(0.0) / 1e6 / IDLE_GAP_SCREEN_SECONDS;
-            (gap.max(cruise), next as f64)
-        }
-        None => (cruise, f64::INFINITY),
-    }
+    let Some(next) = next_notable(trace, at) else { return Speed::steady(cruise) };
+    let gap = (next as f64 - time).max(0.0) / 1e6 / IDLE_GAP_SCREEN_SECONDS;
+    Speed { factor: gap.max(cruise), until_us: next as f64 }
 }
 
 /// Iterates over the messages in flight at time `at` that are worth slowing down for.
@@ -85,21 +101,21 @@ pub(super) fn notable_flights(trace: &Trace, at: Micros) -> impl Iterator<Item =
 }
 
 /// Iterates over the simulated times (µs) that playback from `from` to `to` would show, one per [`FRAME`].
-pub(super) fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -> impl Iterator<Item = f64> {
+pub fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -> impl Iterator<Item = f64> {
     frames_at(move |time| automatic_speed_at(trace, world, time), from, to)
 }
 
 /// Like [`frames`], but `speed_at` chooses the speed.
 pub(super) fn frames_at(
-    speed_at: impl Fn(f64) -> (f64, f64),
+    speed_at: impl Fn(f64) -> Speed,
     from: Micros,
     to: Micros,
 ) -> impl Iterator<Item = f64> {
-    let mut speed = 0.0;
+    let mut factor = 0.0;
     let next = move |time: &f64| {
-        let (wish, limit) = speed_at(*time);
-        speed = ease_speed(speed, wish, FRAME);
-        Some((time + FRAME * speed * 1e6).min(limit.max(time + 1.0)))
+        let wish = speed_at(*time);
+        factor = ease_speed(factor, wish.factor, FRAME);
+        Some(wish.time_after(*time, FRAME, factor))
     };
     std::iter::successors(Some(from as f64), next).take_while(move |time| *time < to as f64)
 }
@@ -133,5 +149,25 @@ pub(super) fn ease_speed(old: f64, new: f64, seconds: f64) -> f64 {
     if old <= 0.0 || new <= old {
         return new;
     }
-    (old * libm::exp(seconds * 6.0)).min(new)
+    (old * libm::exp(seconds * ACCELERATION_PER_SECOND)).min(new)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn playback_speeds_up_gradually_and_slows_down_immediately() {
+        let faster = ease_speed(1.0, 100.0, FRAME);
+        assert!(1.0 < faster && faster < 2.0, "{faster}");
+        assert_eq!(ease_speed(100.0, 1.0, FRAME), 1.0);
+        assert_eq!(ease_speed(0.0, 100.0, FRAME), 100.0);
+    }
+
+    #[test]
+    fn a_frame_stops_where_the_speed_must_be_chosen_again() {
+        let speed_at =
+            |time| if time < 500.0 { Speed { factor: 1.0, until_us: 500.0 } } else { Speed::steady(1.0) };
+        assert_eq!(frames_at(speed_at, 0, 1_000).collect::<Vec<_>>(), [0.0, 500.0]);
+    }
 }

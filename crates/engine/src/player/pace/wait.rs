@@ -1,7 +1,7 @@
 //! Plays a run until a condition is met, and pauses at exactly that instant.
 
-use super::Player;
-use super::slices::{EVENTS_BETWEEN_CHECKS, is_slice_over};
+use crate::player::queries::{first_line_with_milestone, lines_with_milestone, violation_instant};
+use crate::player::timeline::Timeline;
 use netsplit_kit::lab::Aim;
 use netsplit_sim::{Micros, When};
 
@@ -16,74 +16,29 @@ pub struct WaitCondition {
     pub until: Micros,
 }
 
-impl Player {
-    /// Sets the condition that pauses playback. `None` clears it.
-    pub fn set_pause_condition(&mut self, wait: Option<WaitCondition>) {
-        self.wait = wait;
-        self.revision += 1;
-    }
-
-    /// Returns the number of lines in the story up to the instant shown.
-    pub fn story_line_count_at_playhead(&self) -> usize {
-        self.trace().story_index_after(self.current_instant())
-    }
-
+impl WaitCondition {
     /// Returns whether the condition has been met as of the instant shown.
-    pub fn is_wait_condition_met(&self, wait: &WaitCondition) -> bool {
-        match &wait.aim {
-            None => self.current_instant().at >= wait.until,
-            Some(Aim::Reach(name)) => self.first_story_line_with_milestone(wait.since, name).is_some(),
-            Some(Aim::Violate(name)) => self.violation_instant(name).is_some(),
+    pub fn is_met(&self, timeline: &Timeline) -> bool {
+        match &self.aim {
+            None => timeline.current_instant().at >= self.until,
+            Some(Aim::Reach(name)) => first_line_with_milestone(timeline, self.since, name).is_some(),
+            Some(Aim::Violate(name)) => violation_instant(timeline, name).is_some(),
         }
     }
 
-    /// Returns the first instant after `here` at which the wait ends, judging by the part of the branch
+    /// Returns the first instant after the playhead at which the wait ends, judging by the part of the branch
     /// recorded so far.
-    pub(super) fn next_wait_end(&self, here: When) -> Option<When> {
-        let wait = self.wait.as_ref()?;
-        let in_vain = (wait.until > here.at).then(|| When::after_all_events_at(wait.until));
-        let mark = match &wait.aim {
+    pub(crate) fn next_end(&self, timeline: &Timeline) -> Option<When> {
+        let in_vain =
+            (self.until > timeline.current_instant().at).then(|| When::after_all_events_at(self.until));
+        let mark = match &self.aim {
             Some(Aim::Reach(name)) => {
-                let since = self.trace().story_index_after(here).max(wait.since);
-                self.story_lines_with_milestone(since, name).next().map(|(_, line)| line.when)
+                let since = timeline.story_line_count_at_playhead().max(self.since);
+                lines_with_milestone(timeline.trace(), since, name).next().map(|(_, line)| line.when)
             }
             // A violation pauses the run anyway.
             Some(Aim::Violate(_)) | None => None,
         };
         mark.into_iter().chain(in_vain).min()
-    }
-
-    /// Jumps to the end of the wait, or to an earlier violation. If `is_sliced`, it might instead stop at the
-    /// end of the time slice and return `false`.
-    pub fn skip_to_wait_end(&mut self, is_sliced: bool) -> bool {
-        let Some(until) = self.wait.as_ref().map(|wait| wait.until) else { return true };
-        self.catch_up = None;
-        self.fraction = 0.0;
-        let has_ended = loop {
-            let here = self.current_instant();
-            let piece = When { at: until, events: here.events + EVENTS_BETWEEN_CHECKS };
-            let branch = &mut self.branches[self.active];
-            // A command counts as an event, so the playhead might end up a little beyond `piece`.
-            let known = When { events: piece.events + EVENTS_BETWEEN_CHECKS, ..piece };
-            branch.record_until(known);
-            let recorded = branch.last_recorded_instant();
-            let violation = branch.violations.iter().find(|violation| **violation > here).copied();
-            let stop = self.next_wait_end(here).into_iter().chain(violation).min();
-            if recorded.events < known.events || stop.is_none_or(|stop| stop.events <= known.events) {
-                if let Some(stop) = stop {
-                    self.move_playhead(stop, false);
-                }
-                break true;
-            }
-            self.run_world_to(piece);
-            // With a long recording ahead, only the playhead can tell that the time is up.
-            let is_time_up = self.current_instant().events < piece.events;
-            if is_time_up || is_sliced && is_slice_over() {
-                break is_time_up;
-            }
-        };
-        self.rebuild_frame();
-        self.set_playing(!has_ended);
-        has_ended
     }
 }

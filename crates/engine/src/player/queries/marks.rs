@@ -1,7 +1,7 @@
 //! The moments that the timeline marks.
 
-use super::Player;
-use super::status_log::is_disturbance;
+use crate::player::input_kinds::is_disturbance;
+use crate::player::timeline::Timeline;
 use netsplit_sim::{Input, Micros, TimedInput};
 use netsplit_text::t;
 
@@ -33,40 +33,37 @@ fn action_label(input: &Input) -> Option<&'static str> {
     })
 }
 
-impl Player {
-    /// Returns the marks of the recording with their times. Actions are listed newest first.
-    pub fn timeline_marks(&self) -> Vec<(Micros, TimelineMark)> {
-        let branch = self.current_branch();
-        let end = self.recording_end();
-        let trace = branch.whole_run_trace();
-        let lines = trace.story_lines(0..trace.story_index_after(end)).rev();
-        let milestones: Vec<_> = lines
-            .filter_map(|(_, line)| Some((line.when.at, line.line.milestone?.id())))
-            .take(MARKS_MAX)
-            .collect();
-        let is_rare = |id: &str| milestones.iter().filter(|(_, other)| *other == id).count() <= REPEATS_MAX;
-        let rare =
-            milestones.iter().filter(|(_, id)| is_rare(id)).map(|(at, _)| (*at, TimelineMark::Milestone));
-        let had_effect = |place: usize| trace.inputs.get(place).is_some_and(|record| record.applied);
-        let inputs = branch
-            .inputs
-            .iter()
-            .enumerate()
-            .rev()
-            .filter(|(place, timed)| timed.when <= end && had_effect(*place));
-        let inputs = inputs.filter_map(|(_, timed)| Some((timed.when.at, self.mark_for(timed)?)));
-        let violations = branch.violations.iter().filter(|when| **when <= end);
-        rare.chain(inputs.take(MARKS_MAX))
-            .chain(violations.map(|when| (when.at, TimelineMark::Violation)))
-            .collect()
-    }
+/// Returns the marks of the recording with their times. Actions are listed newest first.
+pub fn timeline_marks(timeline: &Timeline) -> Vec<(Micros, TimelineMark)> {
+    let branch = timeline.current_branch();
+    let end = timeline.recording_end();
+    let trace = branch.whole_run_trace();
+    let lines = trace.story_lines(0..trace.story_index_after(end)).rev();
+    let milestones: Vec<_> = lines
+        .filter_map(|(_, line)| Some((line.when.at, line.line.milestone?.id())))
+        .take(MARKS_MAX)
+        .collect();
+    let is_rare = |id: &str| milestones.iter().filter(|(_, other)| *other == id).count() <= REPEATS_MAX;
+    let rare = milestones.iter().filter(|(_, id)| is_rare(id)).map(|(at, _)| (*at, TimelineMark::Milestone));
+    let had_effect = |place: usize| trace.inputs.get(place).is_some_and(|record| record.applied);
+    let inputs = branch
+        .inputs
+        .iter()
+        .enumerate()
+        .rev()
+        .filter(|(place, timed)| timed.when <= end && had_effect(*place));
+    let inputs = inputs.filter_map(|(_, timed)| Some((timed.when.at, mark_for(timeline, timed)?)));
+    let violations = branch.violations.iter().filter(|when| **when <= end);
+    rare.chain(inputs.take(MARKS_MAX))
+        .chain(violations.map(|when| (when.at, TimelineMark::Violation)))
+        .collect()
+}
 
-    fn mark_for(&self, timed: &TimedInput) -> Option<TimelineMark> {
-        if self.is_by_reader(timed) {
-            let is_routine = matches!(timed.input, Input::Deliver(_) | Input::Hold(_));
-            (!is_routine).then(|| TimelineMark::Action(action_label(&timed.input)))
-        } else {
-            is_disturbance(&timed.input).then_some(TimelineMark::Fault)
-        }
+fn mark_for(timeline: &Timeline, timed: &TimedInput) -> Option<TimelineMark> {
+    if timeline.is_by_reader(timed) {
+        let is_routine = matches!(timed.input, Input::Deliver(_) | Input::Hold(_));
+        (!is_routine).then(|| TimelineMark::Action(action_label(&timed.input)))
+    } else {
+        is_disturbance(&timed.input).then_some(TimelineMark::Fault)
     }
 }

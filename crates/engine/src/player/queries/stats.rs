@@ -1,6 +1,6 @@
 //! Traffic and latency statistics up to the instant shown, used to compare two runs.
 
-use super::Player;
+use crate::player::timeline::Timeline;
 use netsplit_sim::{Micros, Traffic};
 
 /// The traffic and latency statistics of a run.
@@ -22,30 +22,25 @@ pub struct RunStats {
     pub oldest_pending_age_us: Option<Micros>,
 }
 
-impl Player {
-    /// Returns the statistics of the current run up to the instant shown.
-    pub fn run_stats(&self) -> RunStats {
-        let world = self.world();
-        let now = self.current_instant().at;
-        let mut ended = world.pruned_operations().ended_stats();
-        let mut counts = RunStats::default();
-        for operation in
-            world.pruned_operations().pending_operations().chain(world.client_operations().iter())
-        {
-            ended.add_if_ended(operation);
-            if operation.ended.is_none() {
-                counts.open += 1;
-                counts.oldest_pending_age_us =
-                    counts.oldest_pending_age_us.max(Some(now - operation.invoked));
-            }
+/// Returns the statistics of the current run up to the instant shown.
+pub fn run_stats(timeline: &Timeline) -> RunStats {
+    let world = timeline.world();
+    let now = timeline.current_instant().at;
+    let mut ended = world.pruned_operations().ended_stats();
+    let mut counts = RunStats::default();
+    for operation in world.pruned_operations().pending_operations().chain(world.client_operations().iter()) {
+        ended.add_if_ended(operation);
+        if operation.ended.is_none() {
+            counts.open += 1;
+            counts.oldest_pending_age_us = counts.oldest_pending_age_us.max(Some(now - operation.invoked));
         }
-        RunStats {
-            traffic: self.trace().traffic_totals_at(world.message_count(), now),
-            answered: ended.answered,
-            mean_latency_us: ended.total_latency_us.checked_div(ended.answered),
-            max_latency_us: (ended.answered > 0).then_some(ended.max_latency_us),
-            given_up: ended.given_up,
-            ..counts
-        }
+    }
+    RunStats {
+        traffic: timeline.trace().traffic_totals_at(world.message_count(), now),
+        answered: ended.answered,
+        mean_latency_us: ended.total_latency_us.checked_div(ended.answered),
+        max_latency_us: (ended.answered > 0).then_some(ended.max_latency_us),
+        given_up: ended.given_up,
+        ..counts
     }
 }

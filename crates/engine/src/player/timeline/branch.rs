@@ -1,93 +1,30 @@
-//! A branch: one possible timeline of a run, with its inputs, its trace and snapshots for rewinding.
+//! A branch: one possible course of a run, with its inputs, its trace and snapshots for rewinding.
 
-use super::retention::{RerecordedTraceSection, detailed_events_max};
-use super::slices::is_slice_over;
+use super::memory::bytes_of;
+use super::replay::Replay;
+use super::retention::{Traces, end_of_details, prune_trace};
+use super::setup::Setup;
+use super::snapshots::{Snapshot, Snapshots};
 use super::status_log::StatusLog;
-use super::work::WorkSchedule;
-use crate::lab::{Lab, Settings};
-use crate::scenario::{DryRun, Goal, Scenario, has_reached, preset};
-use netsplit_sim::{Input, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
+use super::work::{WorkSchedule, work_limit};
+use crate::player::input_kinds::is_work;
+use crate::player::slices::is_slice_over;
+use crate::scenario::{DryRun, Origin, Scenario, has_reached, preset};
+use netsplit_kit::lab::Scene;
+use netsplit_sim::{Micros, RunOutcome, SettingError, TimedInput, Trace, When};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 
-/// The initial number of events between snapshots. The spacing doubles whenever there are too many snapshots.
-const SNAPSHOT_EVENTS: u64 = 1_000;
-/// The initial snapshot spacing in [steps](Sim::steps_taken), for protocols that count steps. This
-/// corresponds to about a hundred ordinary events, or a single slow one.
-const SNAPSHOT_STEPS: u64 = 1_500_000;
-/// The minimum number of events between snapshots, per node. In a swarm, a snapshot costs as much as
-/// thousands of events.
-const SNAPSHOT_EVENTS_A_NODE: u64 = 2;
-/// The maximum number of snapshots per branch. Large worlds get fewer (`memory.rs`).
-const SNAPSHOTS_MAX: usize = 128;
-/// If snapshots are more events apart than this, replaying from one of them takes several frames.
-const SPARSE_SNAPSHOT_EVENTS: u64 = 50_000;
+/// A large branch that isn't shown keeps one in this many of its snapshots.
+const INACTIVE_SNAPSHOT_SPACING: usize = 4;
 
-/// The initial conditions of a run.
-#[derive(Clone)]
-pub struct Setup {
-    pub lab: &'static Lab,
-    /// The settings that differ from the lab's defaults.
-    pub settings: Settings,
-    pub seed: u64,
-    /// The scene or challenge that the run started from, if any.
-    pub scene: Option<&'static str>,
-    /// The text shown beside the run.
-    pub caption: String,
-    /// The goal that the reader is trying to reach, if any.
-    pub goal: Option<Goal>,
-    /// See [`Scenario::is_opening`].
-    pub is_opening: bool,
-}
-
-impl Setup {
-    /// A plain run, with no scene or goal.
-    pub fn new(lab: &'static Lab, settings: Settings, seed: u64) -> Self {
-        Setup { lab, settings, seed, scene: None, caption: String::new(), goal: None, is_opening: false }
-    }
-
-    /// Extracts the setup from a scenario.
-    pub fn from_scenario(lab: &'static Lab, scenario: &Scenario) -> Self {
-        Setup {
-            lab,
-            settings: scenario.settings.clone(),
-            seed: scenario.seed,
-            scene: scenario.scene.as_deref().and_then(|id| lab.titled(id)).map(|(id, _)| id),
-            caption: scenario.caption.clone(),
-            goal: scenario.goal.clone(),
-            is_opening: scenario.is_opening,
-        }
-    }
-
-    /// Returns the instant at which to open a run with these inputs. This is when the run's challenge begins
-    /// or, if the run has no goal, when its scene opens.
-    pub fn initial_playhead_position(&self, inputs: &[TimedInput]) -> When {
-        let scene = || self.scene.and_then(|id| self.lab.scene(id));
-        let opens = || When::after_all_events_at(scene().map_or(0, |scene| scene.opens));
-        self.goal.as_ref().map_or_else(opens, |goal| goal.begins(inputs))
-    }
-}
-
-/// A saved world state to replay from.
-#[derive(Clone)]
-pub(super) struct Snapshot {
-    pub world: Rc<dyn Sim>,
-    /// The number of inputs applied to `world`.
-    pub inputs: usize,
-    /// The earliest seek target for which this snapshot can be used. Back-to-back inputs are replayed as a
-    /// group, so this is the instant at which the group began.
-    pub reached_from: When,
-    /// An empty continuation trace, used to re-record the run from this snapshot.
-    pub trace: Trace,
-}
-
-/// One possible timeline of a run.
+/// One possible course of a run.
 pub struct Branch {
     pub setup: Setup,
     /// The display name, usually the action that created the branch, e.g. `n1 killed at 3.14 s`.
     pub name: String,
     /// The nodes' readable names, indexed by id.
-    pub(super) titles: Rc<[String]>,
+    pub(crate) titles: Rc<[String]>,
     /// The index of the parent branch and the instant of the fork.
     pub parent: Option<(usize, When)>,
     /// If this is an example for a line of pseudocode, the index of the branch that the reader came from.
@@ -96,47 +33,36 @@ pub struct Branch {
     /// stamped with a time only, and its event count is filled in when it is applied.
     pub inputs: Vec<TimedInput>,
     /// The inputs that came with the scene or challenge.
-    pub(super) script: Rc<[TimedInput]>,
+    pub(crate) script: Rc<[TimedInput]>,
     pub(super) work: Option<WorkSchedule>,
     /// Violations found so far, in order.
     pub violations: Vec<When>,
     /// The places of the inputs that themselves violated a property.
-    pub(super) violating_inputs: Vec<usize>,
-    pub(super) status_log: StatusLog,
-    pub(super) recorded: Trace,
-    /// The re-recorded trace around the playhead, if that part of the run has been pruned.
-    pub(super) replayed: Option<RerecordedTraceSection>,
-    /// The maximum number of events to keep in full detail.
-    pub(super) detailed_events_max: u64,
-    pub(super) head: Box<dyn Sim>,
-    pub(super) head_inputs: usize,
+    pub(crate) violating_inputs: Vec<usize>,
+    pub(crate) status_log: StatusLog,
+    pub(crate) traces: Traces,
+    pub(crate) snapshots: Snapshots,
+    /// The world that records the run, slightly ahead of the playhead.
+    pub(crate) head: Replay,
+    /// The latest instant ever shown.
     pub(super) recording_end: When,
+    /// Where the playhead is, or was when the reader left this branch.
     pub(super) cursor: When,
-    pub(super) snapshots: Vec<Snapshot>,
-    events_between_snapshots: u64,
-    steps_between_snapshots: u64,
     /// The instants before and after the most recent group of back-to-back inputs.
     latest_inputs: Option<(When, When)>,
     /// Whether the head's most recent stop was caused by its time slice running out.
-    pub(super) is_interrupted: bool,
+    pub(crate) is_interrupted: bool,
     /// How many times in a row the head has had to wait for a module's process to be restored.
-    pub(super) waits: u32,
-    /// The scene's playback speed as a fraction of the usual speed, or `None` until it has been computed.
-    pub(super) tempo: Option<f64>,
+    pub(crate) waits: u32,
+    /// The scene's playback speed as a fraction of the usual speed, once the pace has measured it.
+    pub(crate) tempo: Option<f64>,
 }
 
+/// Creating and rewriting a branch.
 impl Branch {
     /// Creates a branch at the start of a run.
     pub(super) fn new(setup: Setup, inputs: Vec<TimedInput>) -> Result<Self, SettingError> {
-        let head = setup.lab.build(&setup.settings, setup.seed)?;
-        let start = Snapshot {
-            world: Rc::from(head.fork()),
-            inputs: 0,
-            reached_from: When::default(),
-            trace: Trace::default(),
-        };
-        let detailed_events_max = detailed_events_max(setup.lab);
-        let nodes = head.node_names().len();
+        let world = setup.lab.build(&setup.settings, setup.seed)?;
         let titled = setup.scene.and_then(|id| setup.lab.titled(id));
         let name = match titled {
             Some((_, title)) => tr(title).to_owned(),
@@ -149,25 +75,20 @@ impl Branch {
         Ok(Branch {
             script,
             work: None,
+            traces: Traces::new(setup.lab),
             setup,
             name,
-            titles: head.node_titles().into(),
+            titles: world.node_titles().into(),
             parent: None,
             returns_to: None,
             inputs,
             violations: Vec::new(),
             violating_inputs: Vec::new(),
             status_log: StatusLog::default(),
-            recorded: Trace::default(),
-            replayed: None,
-            detailed_events_max,
-            head,
-            head_inputs: 0,
+            snapshots: Snapshots::new(&*world),
+            head: Replay { world, inputs: 0 },
             recording_end: When::default(),
             cursor: When::default(),
-            snapshots: vec![start],
-            events_between_snapshots: SNAPSHOT_EVENTS.max(SNAPSHOT_EVENTS_A_NODE * nodes as u64),
-            steps_between_snapshots: SNAPSHOT_STEPS,
             latest_inputs: None,
             is_interrupted: false,
             waits: 0,
@@ -189,37 +110,26 @@ impl Branch {
         }
     }
 
-    /// Returns a copy of the world at the start of the run.
-    pub(super) fn initial_world(&self) -> Box<dyn Sim> {
-        self.snapshots[0].world.fork()
-    }
-
-    /// Forks a new branch at `world`, which has received the first `inputs` inputs. `number` is the index of
-    /// the branch being forked.
-    pub(super) fn fork_at(&self, world: &dyn Sim, inputs: usize, name: String, number: usize) -> Self {
-        let when = world.when();
+    /// Forks a new branch at `shown`. `number` is the index of the branch being forked.
+    pub(super) fn fork_at(&self, shown: &Replay, name: String, number: usize) -> Self {
+        let when = shown.when();
         let mut branch = Branch {
             setup: self.setup.clone(),
             name,
             titles: self.titles.clone(),
             parent: Some((number, when)),
             returns_to: self.returns_to,
-            inputs: self.inputs[..inputs].to_vec(),
+            inputs: self.inputs[..shown.inputs].to_vec(),
             script: self.script.clone(),
             work: self.work.map(|work| work.forked_at(when.at)),
             violations: self.violations.clone(),
             violating_inputs: self.violating_inputs.clone(),
             status_log: self.status_log.before(when.at),
-            recorded: self.trace_around_playhead().clone(),
-            replayed: None,
-            detailed_events_max: self.detailed_events_max,
-            head: world.fork(),
-            head_inputs: inputs,
+            traces: self.traces.fork(),
+            snapshots: self.snapshots.clone(),
+            head: shown.fork(),
             recording_end: when,
             cursor: when,
-            snapshots: self.snapshots.clone(),
-            events_between_snapshots: self.events_between_snapshots,
-            steps_between_snapshots: self.steps_between_snapshots,
             latest_inputs: None,
             is_interrupted: false,
             waits: 0,
@@ -227,33 +137,32 @@ impl Branch {
         };
         // A branch that forks before the end of the challenge's scripted inputs no longer counts as that
         // challenge.
-        branch.setup.goal = branch.setup.goal.filter(|goal| goal.given as usize <= inputs);
-        branch.truncate(world.fork(), inputs, Vec::new());
+        branch.setup.goal = branch.setup.goal.filter(|goal| goal.given as usize <= shown.inputs);
+        branch.truncate(shown.fork());
         branch
     }
 
-    /// Rewinds the branch to `world`, which has received `seen` inputs, and discards everything after that
-    /// point. The `later` inputs are rescheduled by time alone.
-    pub(super) fn truncate(&mut self, world: Box<dyn Sim>, seen: usize, later: Vec<TimedInput>) {
-        let when = world.when();
-        self.inputs.truncate(seen);
-        self.snapshots.retain(|snapshot| snapshot.inputs <= seen && snapshot.world.when() <= when);
+    /// Makes `head` the head, and discards everything recorded after it. The inputs that it hasn't received
+    /// are rescheduled by time alone.
+    pub(super) fn truncate(&mut self, head: Replay) {
+        let when = head.when();
+        let later = self.inputs.split_off(head.inputs);
+        self.snapshots.truncate(&head);
         self.violations.retain(|violation| *violation <= when);
         self.status_log = self.status_log.before(when.at);
-        self.violating_inputs.retain(|place| *place < seen);
-        self.head_inputs = seen;
-        self.head = world;
+        self.violating_inputs.retain(|place| *place < head.inputs);
+        self.head = head;
         self.cursor = when;
         self.latest_inputs.take_if(|(_, after)| *after != when);
         self.rerecord_pruned_details();
-        if let Some(replayed) = self.replayed.take() {
-            self.recorded = replayed.trace;
+        if let Some(section) = self.traces.section.take() {
+            self.traces.whole = section.trace;
         }
-        self.head.truncate_trace(&mut self.recorded);
+        self.head.world.truncate_trace(&mut self.traces.whole);
         let by_time =
             |stamped: TimedInput| TimedInput { when: When::after_all_events_at(stamped.when.at), ..stamped };
         // The lab chooses its work afresh for the new future.
-        let is_kept = |timed: &TimedInput| self.work.is_none() || !matches!(timed.input, Input::Work { .. });
+        let is_kept = |timed: &TimedInput| self.work.is_none() || !is_work(timed);
         self.inputs.extend(later.into_iter().filter(is_kept).map(by_time));
         self.schedule_work();
     }
@@ -266,10 +175,102 @@ impl Branch {
         if later.is_empty() {
             return;
         }
-        let mut run = DryRun::from(self.setup.lab, self.head.fork());
+        let mut run = DryRun::from(self.setup.lab, self.head.world.fork());
         let possible = |stamped: &TimedInput| run.input(&stamped.input).is_ok();
         let inputs = self.inputs.split_off(place).into_iter().chain(later);
         self.inputs.extend(inputs.filter(possible));
+    }
+}
+
+/// Reading a branch.
+impl Branch {
+    /// Returns the trace of the whole run. The details of its earliest events might have been pruned.
+    pub fn whole_run_trace(&self) -> &Trace {
+        &self.traces.whole
+    }
+
+    pub fn origin_of(&self, timed: &TimedInput) -> Origin {
+        Origin::of(timed, &self.script)
+    }
+
+    /// Whether the reader has acted in this run.
+    pub fn is_readers_own(&self) -> bool {
+        self.inputs.iter().any(|timed| self.origin_of(timed) == Origin::Reader)
+    }
+
+    /// Returns the run's scene, unless the reader has acted in it.
+    pub(crate) fn untouched_scene(&self) -> Option<&'static Scene> {
+        let scene = self.setup.lab.scene(self.setup.scene?)?;
+        (self.parent.is_none() && !self.is_readers_own()).then_some(scene)
+    }
+
+    /// Returns the scenario that reproduces this branch from the start.
+    pub(crate) fn scenario(&self) -> Scenario {
+        Scenario {
+            lab: self.setup.lab.about.id.to_owned(),
+            settings: self.setup.settings.clone(),
+            seed: self.setup.seed,
+            scene: self.setup.scene.map(str::to_owned),
+            inputs: self.inputs.iter().filter(|timed| !self.is_unseen_work(timed)).cloned().collect(),
+            caption: self.setup.caption.clone(),
+            goal: self.setup.goal.clone(),
+            ..Scenario::default()
+        }
+    }
+
+    /// Returns the inputs that the head has received, whose instants are therefore known exactly.
+    pub(crate) fn recorded_inputs(&self) -> &[TimedInput] {
+        &self.inputs[..self.head.inputs]
+    }
+
+    /// Returns the last instant in the trace around the playhead.
+    pub(crate) fn last_recorded_instant(&self) -> When {
+        self.traces.section.as_ref().map_or(&self.head, |section| &section.replay).when()
+    }
+
+    pub(crate) fn first_violation_after(&self, when: When) -> Option<When> {
+        self.violations.iter().copied().find(|violation| *violation > when)
+    }
+
+    /// Returns whether the run is stuck, so that time can't advance past the end of the recording.
+    pub(crate) fn is_stuck(&self) -> bool {
+        self.traces.section.is_none() && self.head.world.is_stuck()
+    }
+
+    /// Returns whether replaying from a snapshot can take too long for one frame.
+    pub(crate) fn has_sparse_snapshots(&self) -> bool {
+        self.snapshots.are_sparse() && !self.has_slow_events()
+    }
+
+    /// Whether a single event can take a noticeable amount of time.
+    pub(crate) fn has_slow_events(&self) -> bool {
+        self.head.world.steps_taken().is_some()
+    }
+
+    /// Whether events are slow even the second time. A module's are memoised.
+    pub(crate) fn has_slow_replays(&self) -> bool {
+        self.setup.lab.program().is_some()
+    }
+}
+
+/// Recording.
+impl Branch {
+    /// Extends the trace around the playhead to at least `until`, or as far as the run can go.
+    pub(super) fn record_until(&mut self, until: When) {
+        if self.traces.section.is_none() || until > self.head.when() {
+            self.simulate_until(until);
+        }
+        let until = until.min(self.head.when());
+        self.traces.extend_section(until, &self.inputs[..self.head.inputs], self.cursor);
+    }
+
+    /// Replays from a snapshot if the details around the playhead have been pruned.
+    pub(super) fn rerecord_pruned_details(&mut self) {
+        self.traces.choose_section(self.cursor, &self.snapshots);
+        if self.traces.section.is_some() {
+            self.record_until(self.cursor);
+            self.record_until(end_of_details(self.cursor, self.head.when()));
+        }
     }
 
     /// Runs the head until `until`, recording the trace and applying inputs as they fall due. A slow run
@@ -280,30 +281,31 @@ impl Branch {
         let mut is_waiting = false;
         self.is_interrupted = false;
         loop {
-            let mut pause = self.prune_old_details().min(self.next_snapshot());
+            let mut pause = self.prune_old_details().min(self.snapshots.next_due_at_event());
             if is_slow && (is_waiting || self.head.when().events > events) {
-                self.snapshot_if_slow_to_replay();
+                if self.snapshots.is_due_by_steps(&*self.head.world) {
+                    self.snapshot();
+                }
                 events = self.head.when().events;
                 self.waits = if is_waiting { self.waits + 1 } else { 0 };
-                self.is_interrupted = !self.head.is_stuck() && is_slice_over();
+                self.is_interrupted = !self.head.world.is_stuck() && is_slice_over();
                 if self.is_interrupted {
                     return;
                 }
             }
             let next =
-                self.inputs.get(self.head_inputs).map(|stamped| stamped.when).or_else(|| self.next_work());
+                self.inputs.get(self.head.inputs).map(|stamped| stamped.when).or_else(|| self.next_work());
             let goal = next.map_or(until, |next| next.min(until));
             // An input stamped only with a time might never be reached, so cap the goal at the event count of
             // `until`.
             let goal = When { events: goal.events.min(until.events), ..goal };
             if is_slow {
-                let ready = self.setup.lab.prepare_slow_events(&mut *self.head, goal);
+                let ready = self.setup.lab.prepare_slow_events(&mut *self.head.world, goal);
                 pause = pause.min(ready);
                 is_waiting = ready == events;
             }
             let piece = When { at: goal.at, events: goal.events.min(pause) };
-            let stop = self.head.run(piece, Some(&mut self.recorded));
-            match stop {
+            match self.head.world.run(piece, Some(&mut self.traces.whole)) {
                 RunOutcome::Violated => {
                     self.violations.push(self.head.when());
                     continue;
@@ -311,40 +313,35 @@ impl Branch {
                 RunOutcome::Stuck => return,
                 RunOutcome::ReachedTarget => {}
             }
-            if self.head.when().events >= self.next_snapshot() {
+            if self.head.when().events >= self.snapshots.next_due_at_event() {
                 self.snapshot();
             }
             // The last slow event has to be counted too.
             if self.head.when().events >= pause && (is_slow || self.head.when().events < goal.events) {
                 continue;
             }
-            let Some(next) = next.filter(|next| has_reached(&mut *self.head, *next)) else { return };
-            if self.head_inputs < self.inputs.len() { self.apply_next(next) } else { self.add_work() }
+            let Some(next) = next.filter(|next| has_reached(&mut *self.head.world, *next)) else { return };
+            if self.head.inputs < self.inputs.len() { self.apply_next(next) } else { self.add_work() }
         }
-    }
-
-    /// Returns whether replaying from a snapshot can take too long for one frame.
-    pub(super) fn has_sparse_snapshots(&self) -> bool {
-        self.events_between_snapshots > SPARSE_SNAPSHOT_EVENTS && !self.has_slow_events()
     }
 
     /// Applies the input that is due at the head.
     fn apply_next(&mut self, when: When) {
         let here = self.head.when();
         debug_assert!(here.at <= when.at);
-        let violated = self.head.violation_count();
-        let stamped = &mut self.inputs[self.head_inputs];
+        let violated = self.head.world.violation_count();
+        let stamped = &mut self.inputs[self.head.inputs];
         stamped.when = here;
         // The input was already validated, either when it was made or when the run was opened.
-        let _ = self.head.apply_input(&stamped.input, Some(&mut self.recorded));
-        self.head_inputs += 1;
+        let _ = self.head.world.apply_input(&stamped.input, Some(&mut self.traces.whole));
+        self.head.inputs += 1;
         // The input might have changed the setting that kept the lab from giving work.
         if self.next_work().is_none() {
             self.schedule_work();
         }
         self.latest_inputs = Some((self.start_of_inputs_ending_at(here), self.head.when()));
-        if self.head.violation_count() > violated {
-            self.violating_inputs.push(self.head_inputs - 1);
+        if self.head.world.violation_count() > violated {
+            self.violating_inputs.push(self.head.inputs - 1);
             self.violations.push(self.head.when());
         }
     }
@@ -355,51 +352,109 @@ impl Branch {
         self.latest_inputs.filter(|(_, after)| *after == when).map_or(when, |(before, _)| before)
     }
 
-    /// Whether a single event can take a noticeable amount of time.
-    pub(super) fn has_slow_events(&self) -> bool {
-        self.head.steps_taken().is_some()
-    }
-
-    /// Whether events are slow even the second time. A module's are memoised.
-    pub(super) fn has_slow_replays(&self) -> bool {
-        self.setup.lab.program().is_some()
-    }
-
-    fn snapshot_if_slow_to_replay(&mut self) {
-        let last = self.snapshots.last().and_then(|snapshot| snapshot.world.steps_taken());
-        if self
-            .head
-            .steps_taken()
-            .zip(last)
-            .is_some_and(|(now, last)| now - last >= self.steps_between_snapshots)
-        {
-            self.snapshot();
-        }
-    }
-
-    fn next_snapshot(&self) -> u64 {
-        self.snapshots.last().map_or(0, |snapshot| snapshot.world.when().events)
-            + self.events_between_snapshots
-    }
-
     fn snapshot(&mut self) {
-        let world = Rc::from(self.head.fork());
-        let trace = self.recorded.empty_continuation();
-        let reached_from = self.start_of_inputs_ending_at(self.head.when());
-        self.snapshots.push(Snapshot { world, inputs: self.head_inputs, reached_from, trace });
-        while self.snapshots.len() > SNAPSHOTS_MAX || self.are_snapshots_too_large() {
-            let mut place = 0;
-            self.snapshots.retain(|_| {
-                place += 1;
-                place % 2 == 1
-            });
-            self.events_between_snapshots *= 2;
-            self.steps_between_snapshots *= 2;
+        self.snapshots.push(Snapshot {
+            world: Rc::from(self.head.world.fork()),
+            inputs: self.head.inputs,
+            reached_from: self.start_of_inputs_ending_at(self.head.when()),
+            trace: self.traces.whole.empty_continuation(),
+        });
+    }
+
+    /// Prunes the oldest details when there are too many. Returns the event count at which to check again.
+    fn prune_old_details(&mut self) -> u64 {
+        prune_trace(&mut self.traces.whole, self.traces.detailed_events_max, self.cursor);
+        self.head.world.prune_operations(self.traces.client_operations_max());
+        self.head.when().events.saturating_add(self.traces.events_between_prunings())
+    }
+}
+
+/// Ongoing work.
+impl Branch {
+    /// Starts the ongoing work, but not until after the time `after`. A challenge gets none, because work could
+    /// win or spoil it.
+    pub(crate) fn start_work(&mut self, after: Micros) {
+        if self.setup.goal.is_none() {
+            self.work = Some(WorkSchedule::new(after, &*self.head.world, &self.inputs));
         }
     }
 
-    /// Returns the last snapshot that satisfies `is_early_enough`, falling back to the start of the run.
-    pub(super) fn last_snapshot(&self, is_early_enough: impl Fn(&Snapshot) -> bool) -> &Snapshot {
-        &self.snapshots[self.snapshots.partition_point(is_early_enough).saturating_sub(1)]
+    pub(crate) fn next_work(&self) -> Option<When> {
+        self.work?.next()
+    }
+
+    /// If the ongoing work has run out, returns the explanation for the reader.
+    pub(crate) fn work_limit(&self) -> Option<&'static str> {
+        self.work.filter(|work| work.next().is_none()).and_then(|_| work_limit(&self.inputs))
+    }
+
+    fn schedule_work(&mut self) {
+        if let Some(work) = &mut self.work {
+            work.plan_next(&*self.head.world, &self.inputs);
+        }
+    }
+
+    /// Adds the work that is due at the head. While messages wait to be delivered by hand, the reader gives the work.
+    fn add_work(&mut self) {
+        let world = &self.head.world;
+        if !world.holds_messages() {
+            let when = When::after_all_events_at(world.when().at);
+            self.inputs.extend(world.ongoing_work().into_iter().map(|input| TimedInput { when, input }));
+        }
+        self.schedule_work();
+    }
+
+    /// Whether the head has only added this input ahead of what the reader has seen.
+    fn is_unseen_work(&self, timed: &TimedInput) -> bool {
+        timed.when > self.recording_end && self.work.is_some_and(|work| work.has_added(timed))
+    }
+}
+
+/// Freeing memory while the branch isn't shown.
+impl Branch {
+    /// Frees the details, unless they fit into `room` events. They are restored when the reader returns to the
+    /// branch. Returns the remaining room.
+    pub(super) fn free_details_beyond(&mut self, room: u64) -> u64 {
+        self.status_log.replay = None;
+        self.traces.section = None;
+        let trace = &mut self.traces.whole;
+        let events = (trace.events.len() - trace.events.first_kept_index()) as u64;
+        if events > room {
+            trace.prune_before_event(u64::MAX);
+            self.snapshots.keep_one_in(INACTIVE_SNAPSHOT_SPACING);
+        }
+        room.checked_sub(events).unwrap_or(room)
+    }
+
+    /// Estimates how much of a module's memo this branch needs and `other` doesn't. A module counts the bytes of its
+    /// memo as [steps](netsplit_sim::Sim::steps_taken).
+    pub(super) fn memo_bytes_beyond(&self, other: &Branch) -> usize {
+        let Some(all) = self.setup.lab.module().and(self.head.world.steps_taken()) else { return 0 };
+        let shared = self.snapshots.last_shared_with(&other.snapshots);
+        (all - shared.and_then(|snapshot| snapshot.world.steps_taken()).unwrap_or(0)) as usize
+    }
+
+    /// Frees the worlds, unless they fit into `room` bytes. Returns the remaining room.
+    pub(super) fn free_worlds_beyond(&mut self, room: usize, memo_bytes: usize) -> usize {
+        if let Some(left) =
+            room.checked_sub(bytes_of(&*self.head.world) + self.snapshots.bytes() + memo_bytes)
+        {
+            return left;
+        }
+        // A program's worlds are small, and slow to compute again.
+        if !self.is_freed()
+            && !self.has_slow_replays()
+            && let Ok(placeholder) = self.setup.lab.build(&[], 0)
+        {
+            self.head.world = placeholder;
+            self.snapshots.free();
+            self.traces.whole = Trace::default();
+        }
+        room
+    }
+
+    /// Whether the branch has kept only its inputs, and must be [restarted](Branch::restart) before use.
+    pub(super) fn is_freed(&self) -> bool {
+        self.snapshots.all().is_empty()
     }
 }

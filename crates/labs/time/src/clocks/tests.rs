@@ -284,7 +284,8 @@ fn delivering_a_held_message_is_immediate_and_can_be_undone() {
     player.seek_time(100 * MS);
     let waits =
         |player: &netsplit_engine::player::Player, name| player.world().message_fields(name).is_some();
-    let first = player.messages_in_flight(0).first().map(|(_, message)| message.name).expect("three wait");
+    let first =
+        player.timeline.messages_in_flight(0).first().map(|(_, message)| message.name).expect("three wait");
     player.act(&netsplit_sim::Input::Deliver(first)).expect("it can be delivered");
     player.seek_time(100 * MS);
     assert!(player.current_instant().at == 100 * MS && !waits(&player, first));

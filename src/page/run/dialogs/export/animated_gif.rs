@@ -194,7 +194,7 @@ async fn render_gif(
         // Yield between frames so that the page can repaint and respond to *Cancel*.
         TimeoutFuture::new(0).await;
         player.seek_time(at);
-        while player.is_catching_up() && !stop.get() {
+        while player.timeline.is_catching_up() && !stop.get() {
             TimeoutFuture::new(0).await;
             start_slice(platform::now);
             player.catch_up();

@@ -86,7 +86,7 @@ impl Component for AlgorithmPanel {
             let link = ctx.link().clone();
             self.observer = SizeObserver::new(&scroller, move |_, _| link.send_message(Event::Resized));
         }
-        let is_playing = ctx.props().player.get().is_playing();
+        let is_playing = ctx.props().player.get().pace.is_playing();
         let event =
             self.follower.execution().filter(|_| self.is_translated).map(|it| (it.when.events, is_playing));
         let may_scroll = !(self.is_touched && is_playing);
@@ -126,7 +126,7 @@ impl AlgorithmPanel {
         let when = match found {
             Some(Use::Ahead(when)) => when,
             Some(Use::Elsewhere(run)) if player.get_mut().add_example(&run).is_ok() => {
-                let to = player.get().current_branch_index();
+                let to = player.get().timeline.branches.current_index();
                 // This clears whatever the page was saying about the previous run.
                 dispatch.emit(Msg::Branch(to));
                 run.shown

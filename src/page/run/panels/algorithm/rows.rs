@@ -23,7 +23,7 @@ impl Listing<'_> {
         let has_run = section.rows.iter().any(|row| row.has_run);
         let has_rule_off = section.rows.iter().filter_map(|row| row.switch).any(|rule| !self.is_on(rule));
         // Folds that opened and closed during playback would make the listing jump.
-        let open = !section.is_folded || has_rule_off || (has_run && !self.player.is_playing());
+        let open = !section.is_folded || has_rule_off || (has_run && !self.player.pace.is_playing());
         html! {
             <details {open} class={class!(has_run.then_some("has-run"))}>
                 <summary>{ section.title }</summary>

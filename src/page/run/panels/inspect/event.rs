@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub fn event_details_view(player: &Player, n: u64, dispatch: &Callback<Msg>) -> Html {
     let trace = player.trace();
     let names = player.node_titles();
-    let Some(event) = trace.event(n).filter(|_| n <= player.recording_end().events) else {
+    let Some(event) = trace.event(n).filter(|_| n <= player.timeline.recording_end().events) else {
         return missing_selection_view(t!("This event hasn't happened on this branch."));
     };
     let who = describe::name(names, event.node);
@@ -40,7 +40,9 @@ pub fn event_details_view(player: &Player, n: u64, dispatch: &Callback<Msg>) -> 
 
 fn cause(player: &Player, event: &EventRecord, dispatch: &Callback<Msg>) -> Html {
     let Some(cause) = event.cause else { return html! { <span>{ t!("no earlier event") }</span> } };
-    let Some(when) = player.instant_after_event(cause) else { return html! { <span>{ "–" }</span> } };
+    let Some(when) = player.timeline.instant_after_event(cause) else {
+        return html! { <span>{ "–" }</span> };
+    };
     let text = describe::cause(player.trace(), cause, player.node_titles());
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

@@ -17,7 +17,7 @@ const OFFERED: u64 = 40;
 pub fn event_comparison_view(player: &Player, a: u64, b: u64, dispatch: &Callback<Msg>) -> Html {
     let trace = player.trace();
     let names = player.node_titles();
-    let edge = player.recording_end().events;
+    let edge = player.timeline.recording_end().events;
     let known = |n: u64| trace.event(n).filter(|_| n <= edge);
     let (Some(first), Some(second)) = (known(a), known(b)) else {
         return missing_selection_view(t!("One of these events hasn't happened on this branch."));
@@ -62,7 +62,7 @@ pub fn event_comparison_view(player: &Player, a: u64, b: u64, dispatch: &Callbac
 /// Renders a drop-down list of nearby events to compare with `a`.
 pub fn comparison_event_picker(player: &Player, a: u64, b: Option<u64>, dispatch: &Callback<Msg>) -> Html {
     let trace = player.trace();
-    let edge = player.recording_end().events;
+    let edge = player.timeline.recording_end().events;
     let around = a.saturating_sub(OFFERED).max(1)..=(a + OFFERED).min(edge);
     let offered = around.filter(|n| *n != a && trace.event(*n).is_some_and(counts));
     let option = |n: u64| {
@@ -84,7 +84,7 @@ pub fn comparison_event_picker(player: &Player, a: u64, b: Option<u64>, dispatch
 
 /// Renders a button that selects two events that are concurrent even though C(a) < C(b).
 pub fn find_concurrent_pair_button(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let found = ordered_yet_concurrent(player.trace(), player.recording_end().events);
+    let found = ordered_yet_concurrent(player.trace(), player.timeline.recording_end().events);
     let msg = match found {
         Some((a, b)) => Msg::Select(Some(Selection::Pair(a, b))),
         None => Msg::ShowError(

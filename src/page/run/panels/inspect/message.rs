@@ -20,8 +20,10 @@ pub fn message_details_view(handle: &PlayerHandle, number: u64, dispatch: &Callb
     let player = handle.get();
     let names = player.node_titles();
     let now = player.current_instant();
-    let Some(message) =
-        player.trace().message(number).filter(|message| message.sent_by <= player.recording_end().events)
+    let Some(message) = player
+        .trace()
+        .message(number)
+        .filter(|message| message.sent_by <= player.timeline.recording_end().events)
     else {
         return missing_selection_view(t!("This message hasn't been sent on this branch."));
     };

@@ -65,7 +65,7 @@ fn latest(player: &Player, dispatch: &Callback<Msg>) -> Html {
 
 /// Returns the hint to show while the story is still empty.
 fn quiet(player: &Player) -> &'static str {
-    if player.playhead_time_us() > 0.0 {
+    if player.timeline.playhead.time_us() > 0.0 {
         t!("Nothing notable has happened yet. Let the run continue, or kill a node.")
     } else {
         t!("Press Play to start the run. You can follow the story here.")

@@ -6,8 +6,8 @@ use super::message::DELAY_MS;
 use netsplit_draw::describe::{condition, name};
 use netsplit_draw::words::contains;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
-use netsplit_engine::player::Player;
 use netsplit_engine::player::network_links::{cut_link_input, is_link_cut, restore_link_inputs};
+use netsplit_engine::player::{Player, queries};
 use netsplit_sim::{Cut, Health, Input, MS, NodeFrame, NodeId};
 use netsplit_text::{t, tn};
 use web_sys::{Element, HtmlInputElement};
@@ -84,8 +84,12 @@ fn nodes(player: &Player, query: &str, find: Callback<InputEvent>, dispatch: &Ca
         let word = query.trim();
         word.is_empty() || contains(name(names, node.id), word) || contains(node.glyph.role.text(), word)
     };
-    let meant: Vec<&NodeFrame> =
-        frame.nodes.iter().filter(|node| player.is_on_stage(node.id)).filter(is_meant).collect();
+    let meant: Vec<&NodeFrame> = frame
+        .nodes
+        .iter()
+        .filter(|node| queries::is_on_stage(&player.timeline, node.id))
+        .filter(is_meant)
+        .collect();
     let rows: Vec<Html> = meant.iter().take(ROWS_MAX).map(|node| node_row(node, names, dispatch)).collect();
     html! {
         <>
@@ -137,7 +141,7 @@ fn messages(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let names = player.node_titles();
     let now = player.current_instant().at;
     let flights: Vec<_> =
-        player.messages_in_flight(0).into_iter().filter(|(_, message)| message.ends > now).collect();
+        player.timeline.messages_in_flight(0).into_iter().filter(|(_, message)| message.ends > now).collect();
     if flights.is_empty() {
         return html! { <p class="empty">{ t!("No messages are in flight at this moment.") }</p> };
     }

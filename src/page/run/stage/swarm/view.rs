@@ -55,7 +55,7 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
     let faces = use_memo(props.player.clone(), |_| faces(&frame).map(|(face, _)| face).collect::<Vec<_>>());
     let words = use_memo(props.player.clone(), |_| census(&frame));
     let wanted = selected_message(props.selection);
-    let air = swarm_messages(&props.player.get(), &grid, wanted, props.reduced);
+    let air = swarm_messages(&props.player.get().moment(), &grid, wanted, props.reduced);
     let on_press =
         crate::page::run::stage::pointer::use_node_click_handler(&props.player, props.tool, &props.dispatch);
     let hands = use_pointer_handlers(SwarmPointerContext {

@@ -8,7 +8,7 @@ use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, Style};
 use crate::stage::text::Font;
-use netsplit_engine::player::Origin;
+use netsplit_engine::scenario::Origin;
 use netsplit_sim::{Causality, EventKind, EventRecord, Input, LogicalClockDisplay};
 use netsplit_text::t;
 use std::cmp::Ordering;
@@ -27,7 +27,7 @@ fn is_cramped(plan: &Plan) -> bool {
 /// Returns where an event's label goes: outside the outer lanes, and otherwise away from the event's arrow.
 fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
     let (lamport, vector) = plan.label_widths(placed.event.displayed_logical_clock());
-    let trace = plan.player.trace();
+    let trace = plan.moment.trace;
     let own = plan.lanes.of(placed.event.node).unwrap_or_default();
     let sender = trace.message_received_by(placed.number).map(|message| message.name.from);
     let peer = sender.or_else(|| trace.messages_sent_by(placed.number).next().map(|(_, sent)| sent.name.to));
@@ -114,7 +114,7 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
 
 fn name(plan: &Plan, event: &EventRecord) -> String {
     let node = event.node.index();
-    format!("{}{}", plan.player.node_names()[node], event.clock.vector[node])
+    format!("{}{}", plan.moment.names.short[node], event.clock.vector[node])
 }
 
 /// Draws each event's name across the lane from its timestamp, and returns the areas that the names cover.
@@ -129,7 +129,7 @@ pub fn names(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
         let beside = dot - label_area(plan, placed, layout).middle();
         let (side, reach) = if plan.lanes.is_tall { (beside.x, width) } else { (beside.y, height) };
         // An arrow comes from earlier in time or leads to later, so the other direction is free.
-        let trace = plan.player.trace();
+        let trace = plan.moment.trace;
         let is_receipt = trace.message_received_by(placed.number).is_some();
         let is_send = trace.messages_sent_by(placed.number).next().is_some();
         let ahead = if plan.lanes.is_tall { 4.0 } else { 9.0 } * (f64::from(is_receipt) - f64::from(is_send));
@@ -150,13 +150,13 @@ fn is_free(area: &Rect, plan: &Plan, layout: &Layout, taken: &[Rect]) -> bool {
 
 /// Whether the reader caused an event, in a run where the lab causes events too.
 fn is_readers(plan: &Plan, event: &EventRecord) -> bool {
-    let branch = plan.player.current_branch();
-    let mut since = branch.inputs.iter().rev().take_while(|timed| timed.when.at >= event.at);
+    let moment = plan.moment;
+    let mut since = moment.inputs.iter().rev().take_while(|timed| timed.when.at >= event.at);
     since.any(|timed| {
         timed.when.at == event.at
             && matches!(timed.input, Input::Command { node, .. } if node == event.node)
-            && branch.origin_of(timed) == Origin::Reader
-    }) && branch.inputs.iter().any(|timed| matches!(timed.input, Input::Work { .. }))
+            && Origin::of(timed, moment.script) == Origin::Reader
+    }) && moment.inputs.iter().any(|timed| matches!(timed.input, Input::Work { .. }))
 }
 
 /// Labels each restart and each of the reader's own events, on whichever side of its lane has room.
@@ -202,7 +202,7 @@ pub fn partition(out: &mut Shapes, plan: &Plan, start: Point, layout: &Layout, t
 
 /// Points out an event whose vector is concurrent with the latest one, and how a receipt got its timestamp.
 pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, taken: &mut Vec<Rect>) {
-    let messages = plan.events.iter().flat_map(|placed| plan.player.trace().messages_sent_by(placed.number));
+    let messages = plan.events.iter().flat_map(|placed| plan.moment.trace.messages_sent_by(placed.number));
     let arrows: Vec<Route> = messages.filter_map(|(_, message)| plan.route(message)).collect();
     let mut write = |placed: &Placed, partner: Option<&Placed>, lines: &[String], style: Style| {
         let width = lines.iter().map(|line| Font::Small.width(line)).fold(0.0, f64::max);
@@ -293,7 +293,7 @@ fn concurrent<'a, 'b>(plan: &'a Plan<'b>, latest: &Placed) -> Option<(&'a Placed
         let theirs = &other.event.displayed_logical_clock().vector;
         let entry = |order: Ordering| {
             let nth = (0..ours.len().min(theirs.len())).find(|nth| ours[*nth].cmp(&theirs[*nth]) == order)?;
-            Some((format!("{}: {}", plan.player.node_titles().get(nth)?, ours[nth]), theirs[nth]))
+            Some((format!("{}: {}", plan.moment.names.titles.get(nth)?, ours[nth]), theirs[nth]))
         };
         let (more, than) = entry(Ordering::Greater)?;
         let (less, beside) = entry(Ordering::Less)?;
@@ -303,7 +303,7 @@ fn concurrent<'a, 'b>(plan: &'a Plan<'b>, latest: &Placed) -> Option<(&'a Placed
 
 /// Says how a receipt got its timestamp, provided that the node did take the maximum.
 fn receipt_rule(plan: &Plan, receipt: &Placed) -> Option<String> {
-    let trace = plan.player.trace();
+    let trace = plan.moment.trace;
     let sent = trace.event(trace.message_received_by(receipt.number)?.sent_by)?.displayed_logical_clock();
     let before = receipt.previous?.displayed_logical_clock();
     let now = receipt.event.displayed_logical_clock();

@@ -27,7 +27,7 @@ const LANE_CLEARANCE: f64 = 18.0;
 
 /// Moves each held message to a place on its arrow where it hides nothing, so that the reader can pick it.
 pub fn park_held_messages(flights: &mut [Flight], plan: &Plan, solids: &[Rect]) {
-    let is_held = |number| plan.player.trace().message(number).is_some_and(MessageRecord::is_held);
+    let is_held = |number| plan.moment.trace.message(number).is_some_and(MessageRecord::is_held);
     let mut taken = solids.to_vec();
     for flight in flights.iter_mut().filter(|flight| is_held(flight.number)) {
         let route = flight.route;
@@ -55,8 +55,8 @@ pub fn draw(
     };
     let mut shapes = Shapes::default();
     let mut taken = lanes(&mut shapes, plan, (picture, layout), &is_past);
-    let trace = plan.player.trace();
-    let partitions = partitions::visible(plan.player, &plan.lanes, layout, &|when| plan.place_of(when));
+    let trace = plan.moment.trace;
+    let partitions = partitions::visible(plan.moment, &plan.lanes, layout, &|when| plan.place_of(when));
     for partition in &partitions {
         partition.draw(&mut shapes, &plan.lanes);
     }
@@ -100,7 +100,7 @@ fn lanes(
     (picture, layout): (&Picture, &Layout),
     is_past: &dyn Fn(&EventRecord) -> bool,
 ) -> Vec<Rect> {
-    let frame = plan.player.frame();
+    let frame = plan.moment.frame;
     let mut last_end = None;
     for node in &frame.nodes {
         let (Some(across), Some(spot)) = (plan.lanes.of(node.id), layout.spot(node.id)) else { continue };
@@ -146,7 +146,7 @@ fn lanes(
 
 /// Only a message to a crashed node ends on a lane. Any other would seem to have arrived there.
 fn place_of_loss(plan: &Plan, message: &MessageRecord, route: &Route) -> Point {
-    let end = message_dot(message, plan.player.playhead_time_us(), route, None, false).at;
+    let end = message_dot(message, plan.moment.time_us, route, None, false).at;
     let [from, to] = [route.at(0.0), end].map(|at| plan.lanes.across(at));
     let is_in_the_way =
         |lane: &f64| (lane - to).abs() < LANE_CLEARANCE && (lane - from).abs() > LANE_CLEARANCE;
@@ -169,8 +169,8 @@ fn arrow(
     let Some(route) = plan.route(message) else { return };
     let from = route.at(0.0);
     let to = route.at(1.0);
-    let time = plan.player.playhead_time_us();
-    let events = plan.player.current_instant().events;
+    let time = plan.moment.time_us;
+    let events = plan.moment.when.events;
     // The send might have scrolled out of sight, which mustn't move the loss.
     let whole = Route::Straight(send, to);
     let end = partitions

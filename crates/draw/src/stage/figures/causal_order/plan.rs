@@ -10,7 +10,7 @@ use crate::stage::layout::Layout;
 use crate::stage::lifelines::Lifelines;
 use crate::stage::route::Route;
 use crate::stage::text::Font;
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, LossReason,
     MessageRecord, NodeId, Picture, When,
@@ -34,7 +34,7 @@ pub struct Placed<'a> {
 }
 
 pub struct Plan<'a> {
-    pub player: &'a Player,
+    pub moment: &'a Moment<'a>,
     pub cuts: &'a Cuts,
     pub display: LogicalClockDisplay,
     pub has_names: bool,
@@ -46,7 +46,7 @@ pub struct Plan<'a> {
 impl<'a> Plan<'a> {
     /// Plans the picture's diagram, if it has one on the stage. `vector_clocks` is the reader's switch.
     pub fn new(
-        player: &'a Player,
+        moment: &'a Moment<'a>,
         picture: &Picture,
         layout: &Layout,
         cuts: &'a Cuts,
@@ -57,11 +57,11 @@ impl<'a> Plan<'a> {
         let rect = layout.figures.get(figure).copied().flatten()?;
         let chosen = if vector_clocks { LogicalClockDisplay::Vector } else { LogicalClockDisplay::Hidden };
         let mut plan = Plan {
-            player,
+            moment,
             cuts,
-            display: player.world().clock_display().unwrap_or(chosen),
+            display: moment.world.clock_display().unwrap_or(chosen),
             has_names: picture.figures[figure] == Figure::CausalOrder { has_names: true },
-            lanes: Lifelines::from_cards(layout, rect, player.node_names().len(), &|_| true),
+            lanes: Lifelines::from_cards(layout, rect, moment.names.short.len(), &|_| true),
             events: Vec::new(),
         };
         plan.place_events();
@@ -70,8 +70,8 @@ impl<'a> Plan<'a> {
     }
 
     fn place_events(&mut self) {
-        let trace = self.player.trace();
-        let last = self.player.current_instant().events;
+        let trace = self.moment.trace;
+        let last = self.moment.when.events;
         let mut latest: Vec<Option<&EventRecord>> = vec![None; self.lanes.places.len()];
         for number in last.saturating_sub(EVENTS_PLACED) + 1..=last {
             let Some(event) = trace.event(number).filter(|event| self.lanes.of(event.node).is_some()) else {
@@ -125,9 +125,9 @@ impl<'a> Plan<'a> {
         let Some(last) = self.events.last() else { return };
         let length = self.length(last.event);
         let ahead = length.max(self.steps().1);
-        let duration = (self.player.world().network_config().delay_max as f64 / 2.0).max(1.0);
+        let duration = (self.moment.world.network_config().delay_max as f64 / 2.0).max(1.0);
         let left = |placed: &Placed| {
-            1.0 - within((self.player.playhead_time_us() - placed.event.at as f64) / duration, 0.0, 1.0)
+            1.0 - within((self.moment.time_us - placed.event.at as f64) / duration, 0.0, 1.0)
         };
         let lag: f64 =
             self.events.windows(2).map(|pair| (pair[1].along - pair[0].along) * left(&pair[1])).sum();
@@ -217,7 +217,7 @@ impl<'a> Plan<'a> {
     fn fanned(&self, message: &MessageRecord) -> f64 {
         let earlier =
             self.events.iter().filter(|placed| message.is_held() && placed.number <= message.sent_by);
-        let sent = earlier.flat_map(|placed| self.player.trace().messages_sent_by(placed.number));
+        let sent = earlier.flat_map(|placed| self.moment.trace.messages_sent_by(placed.number));
         sent.filter(|(_, other)| other.is_held()).take(6).count() as f64 * self.steps().1
     }
 
@@ -232,7 +232,6 @@ impl<'a> Plan<'a> {
 
     /// Returns whether a message has been lost by now.
     pub fn is_lost(&self, message: &MessageRecord) -> bool {
-        matches!(message.fate, DeliveryStatus::Lost(_))
-            && message.ends as f64 <= self.player.playhead_time_us()
+        matches!(message.fate, DeliveryStatus::Lost(_)) && message.ends as f64 <= self.moment.time_us
     }
 }

@@ -38,7 +38,7 @@ impl Taken {
 }
 
 pub fn draw(out: &mut Shapes, ring: &HashRing, room: Rect, cx: FigureContext) {
-    let frame = cx.player.frame();
+    let frame = cx.moment.frame;
     let member = |&RingNode { node, place, successor }: &RingNode| {
         let is_crashed = frame.nodes.get(node.index())?.health == Health::Crashed;
         Some(Member {
@@ -66,14 +66,7 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, room: Rect, cx: FigureContext) {
         lookup::wanted_key(&mut words, (*position, name), depth, &circle, &mut taken);
     }
     lines.path(path(&circle.arc(0.0, 1.0), true), ("rule", ""));
-    arcs::draw(
-        &mut lines,
-        ring,
-        cx.picture,
-        &|node| is_unavailable(&frame, node.into()),
-        &circle,
-        &mut taken,
-    );
+    arcs::draw(&mut lines, ring, cx.picture, &|node| is_unavailable(frame, node.into()), &circle, &mut taken);
     successors::draw(&mut lines, &members, &circle, &frame.cuts);
     lookup::draw([&mut lines, &mut words], ring, &members, &circle, &mut taken);
     for shapes in [lines, words] {

@@ -78,12 +78,12 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &Cuts) -> Ve
         lane(&mut lines, steps, node, layout);
     }
     cut::draw(&mut lines, steps);
-    let partitions = partitions::visible(steps.player, &steps.lanes, layout, &|when| steps.place_of(when));
+    let partitions = partitions::visible(steps.moment, &steps.lanes, layout, &|when| steps.place_of(when));
     for partition in &partitions {
         partition.draw(&mut lines, &steps.lanes);
     }
-    let time = steps.player.playhead_time_us();
-    let events = steps.player.current_instant().events;
+    let time = steps.moment.time_us;
+    let events = steps.moment.when.events;
     // The newest steps get the first choice of room for their words.
     for (nth, step) in steps.all.iter().enumerate().rev() {
         let shows_all = steps.bypasses_inbox(nth);
@@ -131,7 +131,7 @@ fn lane(out: &mut Shapes, steps: &Steps, node: NodeId, layout: &Layout) {
     };
     let (first, last) = steps.lanes.span;
     let mut stretches: Vec<_> = steps.all.iter().filter_map(change).filter(|(end, _)| *end > first).collect();
-    let is_down = steps.player.frame().nodes[node.index()].health == Health::Crashed;
+    let is_down = steps.moment.frame.nodes[node.index()].health == Health::Crashed;
     stretches.push((last, if is_down { "pending" } else { up }));
     steps.lanes.draw(out, start, &stretches);
 }
@@ -194,8 +194,8 @@ fn message(
     partitions: &[Partition],
     shows_all: bool,
 ) {
-    let time = steps.player.playhead_time_us();
-    let events = steps.player.current_instant().events;
+    let time = steps.moment.time_us;
+    let events = steps.moment.when.events;
     let phase = steps.phase(sent);
     let inbox = steps.inbox(sent);
     let marked = phase.and_then(|phase| phase.marked.as_ref()).filter(|(tone, _)| *tone == sent.style.tone);
@@ -250,7 +250,7 @@ fn message(
         let ahead = if (route.at(1.0) - from).x > 0.0 { 1.0 } else { -1.0 };
         words.write(&Note::toned(t!("lost"), Tone::Bad), end, &[(ahead, 0.0), (0.0, 1.0), (0.0, -1.0)]);
     }
-    let label = steps.player.with_node_titles(&sent.label);
+    let label = steps.moment.names.with_titles(&sent.label);
     let mut places = LABEL_PLACES.map(|share| pill_area(&label, from.towards(end, share)));
     if !steps.diagram.cut.is_empty() {
         // In the middle, the label would hide where the arrow crosses the cut.

@@ -7,7 +7,7 @@ use crate::numbers::within;
 use crate::stage::layout::Layout;
 use crate::stage::lifelines::Lifelines;
 use crate::stage::route::Route;
-use netsplit_engine::player::Player;
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{
     DeliveryStatus, EventKind, Figure, Health, Inbox, LossReason, MessageRecord, Micros, NodeId, Note,
     PhaseBand, Picture, SequenceDiagram, When, first_index_where,
@@ -55,8 +55,8 @@ fn is_same_way(a: &MessageRecord, b: &MessageRecord) -> bool {
 }
 
 /// Returns the first inbox's node among those that partitions cut off from the fewest voters.
-fn best_connected(player: &Player, diagram: &SequenceDiagram) -> Option<NodeId> {
-    let frame = player.frame();
+fn best_connected(moment: &Moment, diagram: &SequenceDiagram) -> Option<NodeId> {
+    let frame = moment.frame;
     let phase = diagram.phases.iter().find(|phase| !phase.inboxes.is_empty())?;
     let nodes = || {
         phase
@@ -70,7 +70,7 @@ fn best_connected(player: &Player, diagram: &SequenceDiagram) -> Option<NodeId> 
 }
 
 pub struct Steps<'a> {
-    pub player: &'a Player,
+    pub moment: &'a Moment<'a>,
     pub diagram: &'a SequenceDiagram,
     /// The node that the reader or a lesson points at, or else the best connected one.
     chosen: Option<NodeId>,
@@ -83,7 +83,7 @@ impl<'a> Steps<'a> {
     /// Plans the picture's sequence diagram, if it has one on the stage. Bands leave `margin` px free
     /// at the start of the lanes.
     pub fn new(
-        player: &'a Player,
+        moment: &'a Moment<'a>,
         picture: &'a Picture,
         layout: &Layout,
         chosen: Option<NodeId>,
@@ -93,15 +93,15 @@ impl<'a> Steps<'a> {
             (Figure::Sequence(diagram), Some(rect)) => Some((diagram, rect)),
             _ => None,
         })?;
-        let mut lanes = Lifelines::from_cards(layout, *rect, player.node_names().len(), &|_| true);
+        let mut lanes = Lifelines::from_cards(layout, *rect, moment.names.short.len(), &|_| true);
         if !diagram.phases.is_empty() {
             lanes.span.0 += margin;
         }
         let has_inbox = |node: &NodeId| {
             diagram.phases.iter().flat_map(|phase| &phase.inboxes).any(|inbox| inbox.node == *node)
         };
-        let chosen = chosen.filter(has_inbox).or_else(|| best_connected(player, diagram));
-        let mut steps = Steps { player, diagram, chosen, lanes, all: Vec::new() };
+        let chosen = chosen.filter(has_inbox).or_else(|| best_connected(moment, diagram));
+        let mut steps = Steps { moment, diagram, chosen, lanes, all: Vec::new() };
         steps.read_trace();
         steps.drop_setup();
         steps.place();
@@ -117,14 +117,14 @@ impl<'a> Steps<'a> {
     }
 
     fn read_trace(&mut self) {
-        let player = self.player;
+        let moment = self.moment;
         let diagram = self.diagram;
-        let trace = player.trace();
-        let last = player.current_instant().events;
-        let frame = player.frame();
+        let trace = moment.trace;
+        let last = moment.when.events;
+        let frame = moment.frame;
         let first = (last / EVENTS_READ).saturating_sub(1) * EVENTS_READ + 1;
         let changes = &trace.appearances;
-        let told = player.story_line_count_at_playhead();
+        let told = trace.story_index_after(moment.when);
         let start =
             first_index_where(changes.len(), |nth| changes.get(nth).is_some_and(|it| it.events >= first));
         let mut changes = changes.iter_from(start).peekable();
@@ -172,8 +172,8 @@ impl<'a> Steps<'a> {
 
     /// Returns the recent band that a message can join: one of its kind, after the message that caused it.
     fn band_for(&self, message: &MessageRecord) -> Option<usize> {
-        let cause = self.player.trace().message_received_by(message.sent_by).map(|cause| cause.name);
-        let open_for = BAND_DELAYS * self.player.world().network_config().delay_max;
+        let cause = self.moment.trace.message_received_by(message.sent_by).map(|cause| cause.name);
+        let open_for = BAND_DELAYS * self.moment.world.network_config().delay_max;
         let is_open = |step: &Step| {
             self.has_bands()
                 && step.at + open_for >= message.sent
@@ -193,7 +193,7 @@ impl<'a> Steps<'a> {
     pub fn is_resent(&self, step: usize) -> bool {
         self.all[step].messages().iter().all(|(_, sent)| {
             let mut earlier = self.all[..step].iter().flat_map(Step::messages);
-            self.player.trace().message_received_by(sent.sent_by).is_some_and(|cause| cause.style.routine)
+            self.moment.trace.message_received_by(sent.sent_by).is_some_and(|cause| cause.style.routine)
                 && earlier.any(|(_, other)| other.label == sent.label)
         })
     }
@@ -221,9 +221,9 @@ impl<'a> Steps<'a> {
         };
         let length = |step: &Step| if step.messages().is_empty() { remark } else { message };
         // The move for a new message is over before the message is halfway.
-        let duration = (self.player.world().network_config().delay_min as f64 / 2.0).max(1.0);
+        let duration = (self.moment.world.network_config().delay_min as f64 / 2.0).max(1.0);
         let lag = self.all.last().filter(|last| !last.messages().is_empty()).map_or(0.0, |last| {
-            message * within(1.0 - (self.player.playhead_time_us() - last.at as f64) / duration, 0.0, 1.0)
+            message * within(1.0 - (self.moment.time_us - last.at as f64) / duration, 0.0, 1.0)
         });
         let excess = (self.all.iter().map(length).sum::<f64>() - lag - room).max(0.0);
         let mut along = self.lanes.span.0 - excess + if self.has_bands() { 0.0 } else { 12.0 };

@@ -1,8 +1,8 @@
 //! Describes an event of a playground program for a list of causes. A program's own story rarely says which
 //! message a node is reacting to, or what was unusual about it.
 
-use super::name;
-use netsplit_engine::player::Player;
+use crate::describe::name;
+use netsplit_engine::player::{Player, queries};
 use netsplit_sim::{MessageId, MessageRecord, MessageRole, Operation, Outcome, Trace};
 use netsplit_text::t;
 
@@ -14,7 +14,7 @@ pub fn complete(told: &mut Vec<String>, player: &Player, event: u64, listed: &[u
     let trace = player.trace();
     let names = player.node_titles();
     let mut operations = Vec::new();
-    for operation in player.recorded_operations().iter() {
+    for operation in queries::recorded_operations(&player.timeline).iter() {
         let client = name(names, operation.client);
         operations.extend((operation.events.0 == event).then(|| invocation(operation, client)));
         operations.extend((operation.events.1 == event).then(|| response(operation, client)));

@@ -1,0 +1,52 @@
+//! Describes the causes of an event, as a list for *Why?*.
+
+mod program_event;
+
+use crate::describe::{cause, told};
+use netsplit_engine::player::Player;
+use netsplit_sim::When;
+
+/// An entry in the list of an event's causes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cause {
+    /// The instant just after the cause.
+    pub when: When,
+    /// The event number, or `None` for a fault.
+    pub event: Option<u64>,
+    /// What the story says about the cause, or else a generic description.
+    pub text: String,
+}
+
+/// The maximum number of faults in a list of causes.
+const FAULTS_MAX: usize = 8;
+
+/// Describes `events`, earliest first. If the lab runs a user's program, the most recent faults leading up to
+/// those events are listed too. A pause or a partition isn't an event, but it's usually what a student has to
+/// understand.
+pub fn describe_causes(player: &Player, events: &[u64]) -> Vec<Cause> {
+    let trace = player.trace();
+    let names = player.node_titles();
+    let of_event = |&event: &u64| {
+        let mut told = told(trace, event, names);
+        if player.lab().program().is_some() {
+            program_event::complete(&mut told, player, event, events);
+        }
+        let text = if told.is_empty() { cause(trace, event, names) } else { told.join(" ") };
+        Some(Cause { when: player.timeline.instant_after_event(event)?, event: Some(event), text })
+    };
+    let mut all: Vec<Cause> = events.iter().filter_map(of_event).collect();
+    let Some(end) = all.last().map(|last| last.when).filter(|_| player.lab().program().is_some()) else {
+        return all;
+    };
+    let earlier = (0..trace.story_index_after(end)).rev().map_while(|index| trace.story.get(index));
+    // A fault injected right after the last event shares that event's instant, but can't be a cause.
+    let faults: Vec<_> =
+        earlier.filter(|line| line.event.is_none() && line.when < end).take(FAULTS_MAX).collect();
+    all.extend(faults.iter().rev().map(|line| Cause {
+        when: line.when,
+        event: None,
+        text: line.line.plain_text(names),
+    }));
+    all.sort_by_key(|cause| cause.when);
+    all
+}

@@ -1,0 +1,102 @@
+//! One instant of a run, as plain data. The stage draws a [`Moment`] and knows nothing of the player that made it.
+
+use crate::lab::Lab;
+use netsplit_sim::{
+    Frame, MessageRecord, Micros, NodeId, NodeSet, Picture, Sim, Status, TimedInput, Trace, When,
+};
+use std::rc::Rc;
+
+/// A line that the reader has drawn, as fractions of the stage's width and height.
+pub type CutStroke = Vec<(f64, f64)>;
+
+/// The width of a card whose node takes no part in the run, such as a service that a module doesn't use.
+pub const OFFSTAGE_WIDTH: u16 = 0;
+
+/// A value that is costly to work out, and that many frames don't need.
+pub type OnDemand<'a, T> = Box<dyn Fn() -> T + 'a>;
+
+/// Everything that the stage can know about a run.
+pub struct Moment<'a> {
+    pub lab: &'static Lab,
+    pub when: When,
+    /// The time in fractional µs, for smooth animation between events.
+    pub time_us: f64,
+    pub world: &'a dyn Sim,
+    pub frame: &'a Frame,
+    /// The trace and the inputs can go on beyond `when`.
+    pub trace: &'a Trace,
+    pub inputs: &'a [TimedInput],
+    /// The inputs that came with the scene or challenge.
+    pub script: &'a [TimedInput],
+    pub names: NodeNames<'a>,
+    /// The lines along which the reader has cut the network, newest first.
+    pub cut_strokes: &'a [CutStroke],
+    pub is_playing: bool,
+    /// The speed in simulated seconds per real second, which is 0 while the run is paused.
+    pub speed: f64,
+    /// Whether this moment is only a stop on the way to a distant one.
+    pub is_catching_up: bool,
+    /// The protocol's picture. Only a swarm can lack one.
+    pub picture: OnDemand<'a, Option<Rc<Picture>>>,
+    /// The picture as it was one message delay ago, unless that would take too long to find out.
+    pub earlier_picture: OnDemand<'a, Option<Rc<Picture>>>,
+    /// The nodes that take part in the run.
+    pub on_stage: OnDemand<'a, NodeSet>,
+    pub status: OnDemand<'a, Rc<Status>>,
+}
+
+impl Moment<'_> {
+    /// Returns the messages in flight, with their numbers, and those that arrived or were lost within the last
+    /// `linger` µs.
+    pub fn messages_in_flight(&self, linger: Micros) -> Vec<(u64, &MessageRecord)> {
+        messages_in_flight(self.trace, self.when, linger)
+    }
+}
+
+pub(crate) fn messages_in_flight(trace: &Trace, when: When, linger: Micros) -> Vec<(u64, &MessageRecord)> {
+    let mut flights = trace.messages_in_flight(when.at, linger);
+    flights.retain(|(_, message)| message.sent_by <= when.events);
+    flights
+}
+
+/// What the nodes are called.
+#[derive(Clone, Copy)]
+pub struct NodeNames<'a> {
+    /// The names that links and commands use, such as `n1`, indexed by id.
+    pub short: &'a [String],
+    /// The names to show to the reader, such as `Bank A`, indexed by id.
+    pub titles: &'a [String],
+    /// The friendly names that a lesson has given to nodes, such as `your bank`. A later one replaces an earlier one.
+    pub given: &'a [(NodeId, String)],
+}
+
+impl<'a> NodeNames<'a> {
+    /// Returns the friendly name that a lesson has given a node.
+    pub fn label(self, node: NodeId) -> Option<&'a str> {
+        self.given.iter().rev().find(|(named, _)| *named == node).map(|(_, label)| &**label)
+    }
+
+    /// Returns each node's friendly name, if any, indexed by id.
+    pub fn labels(self) -> Vec<Option<String>> {
+        (0..self.short.len()).map(|node| self.label(NodeId::from(node)).map(str::to_owned)).collect()
+    }
+
+    /// Replaces the short names in a text with the titles.
+    pub fn with_titles(self, text: &str) -> String {
+        let is_gap = |letter: char| letter.is_ascii() && !letter.is_ascii_alphanumeric() || letter == '’';
+        let mut out = String::with_capacity(text.len());
+        for piece in text.split_inclusive(is_gap) {
+            let word = piece.trim_end_matches(is_gap);
+            out += self.title_for(word).unwrap_or(word);
+            out += &piece[word.len()..];
+        }
+        out
+    }
+
+    /// A name such as `master` is left alone, because it reads well as it is and might be an ordinary word.
+    fn title_for(self, word: &str) -> Option<&'a str> {
+        let (name, title) = self.short.iter().zip(self.titles).find(|(name, _)| *name == word)?;
+        let is_word = name.len() > 2 && name.bytes().all(|letter| letter.is_ascii_alphabetic());
+        (!is_word).then_some(title.as_str())
+    }
+}

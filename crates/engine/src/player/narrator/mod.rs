@@ -1,0 +1,144 @@
+//! The narrator: what the reader is told about the instant shown. That is a sentence from the story, the status,
+//! and the names of the nodes in both.
+
+mod outage;
+mod sampling;
+mod sentence;
+mod status;
+
+pub use outage::rough_duration;
+pub(crate) use sampling::is_status_log_behind;
+pub use status::StatusReport;
+
+use super::pace::Pace;
+use super::timeline::{Stretch, Timeline};
+use crate::moment::NodeNames;
+use netsplit_sim::{NodeId, ServiceState, Status, StoryRecord};
+use sentence::Narration;
+use status::StatusCache;
+use std::rc::Rc;
+
+#[derive(Default)]
+pub struct Narrator {
+    narration: Narration,
+    status: StatusCache,
+    is_status_hidden: bool,
+    /// Friendly names that a lesson has given to nodes.
+    labels: Vec<(NodeId, String)>,
+    uses_short_names: bool,
+    revision: u64,
+}
+
+/// The names.
+impl Narrator {
+    pub(super) fn names<'a>(&'a self, timeline: &'a Timeline) -> NodeNames<'a> {
+        let short = timeline.world().node_names();
+        let titles = if self.uses_short_names { short } else { &timeline.current_branch().titles };
+        NodeNames { short, titles, given: &self.labels }
+    }
+
+    /// Uses the short names as titles, as the command line does.
+    pub fn use_short_names(&mut self) {
+        self.uses_short_names = true;
+    }
+
+    /// Sets the friendly names that are shown beside the nodes' own names.
+    pub fn set_node_labels(&mut self, labels: &[(NodeId, String)]) {
+        labels.clone_into(&mut self.labels);
+        self.revision += 1;
+    }
+
+    /// Returns a counter that increases whenever the sentence, the names or the status's visibility change.
+    pub(super) fn revision(&self) -> u64 {
+        self.revision
+    }
+}
+
+/// The sentence.
+impl Narrator {
+    pub(super) fn sentence<'a>(&self, timeline: &'a Timeline) -> Option<&'a StoryRecord> {
+        self.narration.sentence(timeline)
+    }
+
+    /// Returns how far towards the time `target` (µs) a tick of `seconds` can go without rushing the reader.
+    pub(super) fn hold_for_reading(
+        &self,
+        timeline: &Timeline,
+        pace: &Pace,
+        target: f64,
+        seconds: f64,
+    ) -> f64 {
+        self.narration.hold_for_reading(timeline, pace, target, seconds)
+    }
+
+    pub(super) fn after_tick(&mut self, timeline: &Timeline, pace: &Pace, seconds: f64) {
+        let is_new = self.narration.choose(timeline, pace, seconds);
+        self.revision += u64::from(is_new);
+    }
+
+    pub(super) fn after_action(&mut self, timeline: &Timeline, pace: &Pace) {
+        self.narration = Narration::of_action(timeline);
+        self.after_tick(timeline, pace, 0.0);
+    }
+
+    pub(super) fn after_jump(&mut self) {
+        self.narration = Narration::default();
+    }
+}
+
+/// The status.
+impl Narrator {
+    pub fn is_status_hidden(&self) -> bool {
+        self.is_status_hidden
+    }
+
+    /// Hides the status, the notes on the sides of a partition and the timeline's colours. They all tell the
+    /// future, so they would give away the answer to a question.
+    pub fn set_status_hidden(&mut self, is_hidden: bool) {
+        self.revision += u64::from(is_hidden != self.is_status_hidden);
+        self.is_status_hidden = is_hidden;
+    }
+
+    /// Notes that real time has passed, so that the status also catches up while the picture stands still.
+    pub fn age_status(&mut self, seconds: f64) {
+        self.status.age(seconds);
+    }
+
+    pub(super) fn status_report(&self, timeline: &Timeline, pace: &Pace) -> Option<Rc<StatusReport>> {
+        (!self.is_status_hidden).then(|| self.status.report(timeline, pace, self.names(timeline).titles))
+    }
+
+    pub(super) fn status(&self, timeline: &Timeline, pace: &Pace) -> Rc<Status> {
+        let blank = || Rc::new(Status::new(ServiceState::Unknown, "", ""));
+        self.status_report(timeline, pace).map_or_else(blank, |report| report.status.clone())
+    }
+
+    pub(super) fn outage_cost(&self, timeline: &Timeline, pace: &Pace) -> Option<String> {
+        let report = self.status_report(timeline, pace)?;
+        (pace.seconds_since_change() < outage::SHOWN_SECONDS)
+            .then(|| outage::cost(timeline, &report.service))?
+    }
+
+    pub(super) fn stretches(&self, timeline: &Timeline) -> Vec<Stretch> {
+        if self.is_status_hidden { Vec::new() } else { timeline.current_branch().status_log.stretches() }
+    }
+
+    pub(super) fn extend_status_log(&self, timeline: &mut Timeline, pace: &Pace) -> bool {
+        if self.is_status_hidden || !sampling::is_affordable(timeline) {
+            timeline.branches.current_mut().status_log.replay = None;
+            return false;
+        }
+        let Some(at) = sampling::next_sample_time(timeline) else { return false };
+        let end = timeline.recording_end().at;
+        let can_wait = at > end
+            && pace.is_playing()
+            && self.status_report(timeline, pace).map(|report| report.service.state)
+                == timeline.current_branch().status_log.state();
+        if can_wait {
+            timeline.branches.current_mut().status_log.known_until = end;
+        } else {
+            sampling::work_towards_sample(timeline, at.min(end));
+        }
+        !can_wait
+    }
+}

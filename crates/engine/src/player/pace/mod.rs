@@ -1,0 +1,337 @@
+//! The pace: which instant to show next. It records ahead of the playhead, so that it can slow down for what is
+//! worth watching and pause at exactly the right event.
+
+mod consequence;
+mod cues;
+mod hurry;
+mod key_moment;
+mod speed;
+mod stop_reason;
+mod wait;
+
+pub use cues::{Cues, SCENE_SECONDS};
+pub use speed::SpeedMode;
+pub(super) use speed::{FRAME, Speed, frames};
+pub use stop_reason::StopReason;
+pub use wait::WaitCondition;
+
+use super::queries::next_goal_instant;
+use super::slices::EVENTS_BETWEEN_CHECKS;
+use super::timeline::Timeline;
+use crate::lab::Playhead;
+use hurry::Hurry;
+use key_moment::KeyMoment;
+use netsplit_sim::{Input, Micros, ServiceState, StoryRecord, When};
+
+/// The maximum length of a tick, in seconds. Longer ticks, such as the first one after the tab has been
+/// hidden, are clamped to this.
+pub(super) const TICK_MAX_SECONDS: f64 = 0.1;
+/// The maximum number of events per tick, so that a big cluster at 100× speed doesn't freeze the page.
+const TICK_EVENTS: u64 = 40_000;
+/// The minimum event budget per tick, however slow the machine is.
+const TICK_EVENTS_MIN: u64 = 20;
+/// The fraction of a frame that a tick can use. The rest is left for drawing.
+const TICK_SHARE: f64 = 0.36;
+/// The shortest frame time to assume, in seconds, so that a faster display doesn't shrink a tick's budget.
+const FRAME_MIN: f64 = 1.0 / 60.0;
+
+/// An instant at which playback must pause, and the reason.
+pub(super) type Stop = (When, StopReason);
+
+pub struct Pace {
+    is_playing: bool,
+    mode: SpeedMode,
+    /// The speed of the last tick, in simulated seconds per real second.
+    speed: f64,
+    /// A multiplier applied on top of `speed`.
+    haste: f64,
+    /// See [`Pace::set_follows_reader`].
+    follows_reader: bool,
+    cues: Cues,
+    /// The condition that will pause playback, if any.
+    wait: Option<WaitCondition>,
+    /// This is `None` from a jump of the playhead until the next tick.
+    key_moment: Option<KeyMoment>,
+    hurry: Hurry,
+    /// The maximum number of events in the next tick.
+    event_budget: u64,
+    /// Whether the last tick ran out of budget before reaching its target time.
+    is_throttled: bool,
+    revision: u64,
+}
+
+/// The settings.
+impl Pace {
+    pub(super) fn new() -> Self {
+        Pace {
+            is_playing: false,
+            mode: SpeedMode::Automatic,
+            speed: 0.0,
+            haste: 1.0,
+            follows_reader: false,
+            cues: Cues::None,
+            wait: None,
+            key_moment: None,
+            hurry: Hurry::default(),
+            event_budget: TICK_EVENTS,
+            is_throttled: false,
+            revision: 0,
+        }
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.is_playing
+    }
+
+    /// Starts or pauses playback.
+    pub fn set_playing(&mut self, is_playing: bool) {
+        self.is_playing = is_playing;
+        self.revision += 1;
+    }
+
+    pub fn mode(&self) -> SpeedMode {
+        self.mode
+    }
+
+    pub fn set_mode(&mut self, mode: SpeedMode) {
+        self.mode = mode;
+        self.revision += 1;
+    }
+
+    /// Returns the current speed, in simulated seconds per real second.
+    pub fn speed(&self) -> f64 {
+        self.speed * self.haste
+    }
+
+    /// Multiplies the playback speed by `haste`. Slow passages stay slow relative to the rest.
+    pub fn set_haste(&mut self, haste: f64) {
+        self.haste = haste;
+    }
+
+    /// Sets whether the automatic speed waits for sentences and hurries to the consequences of the reader's
+    /// actions. Lessons leave this off, because they have their own timing.
+    pub fn set_follows_reader(&mut self, follows_reader: bool) {
+        self.follows_reader = follows_reader;
+    }
+
+    pub(super) fn cues(&self) -> Cues {
+        self.cues
+    }
+
+    pub fn set_cues(&mut self, cues: Cues) {
+        self.cues = cues;
+    }
+
+    /// If a cue pauses playback at the playhead, returns the reason.
+    pub fn cue_at_playhead(&self, timeline: &Timeline) -> Option<StopReason> {
+        let (at, why) = self.cues.pause(timeline.current_branch())?;
+        (at == timeline.current_instant().at).then_some(why)
+    }
+
+    pub(super) fn pause_condition(&self) -> Option<&WaitCondition> {
+        self.wait.as_ref()
+    }
+
+    /// Sets the condition that pauses playback. `None` clears it.
+    pub fn set_pause_condition(&mut self, wait: Option<WaitCondition>) {
+        self.wait = wait;
+        self.revision += 1;
+    }
+
+    /// Whether playback is slower than intended because there are too many events to process.
+    pub fn is_throttled(&self) -> bool {
+        self.is_playing && self.is_throttled
+    }
+
+    /// Adapts the event budget so that ticks fit their share of a frame. `ms` is how long the last tick took,
+    /// and `seconds` is the length of its frame.
+    pub fn adapt_event_budget(&mut self, ms: f64, seconds: f64) {
+        let part = TICK_SHARE * 1_000.0 * seconds.clamp(FRAME_MIN, TICK_MAX_SECONDS);
+        let slower = (self.event_budget as f64 * part / ms.max(part)) as u64;
+        let next = if ms > part { slower } else { self.event_budget + self.event_budget / 8 };
+        self.event_budget = next.clamp(TICK_EVENTS_MIN, TICK_EVENTS);
+    }
+
+    /// Makes playback feel its way up to a full budget, because the run's events have turned out to be slow.
+    pub(super) fn expect_slow_events(&mut self) {
+        self.event_budget = self.event_budget.min(EVENTS_BETWEEN_CHECKS);
+    }
+
+    /// Notes that the reader has just applied `input`.
+    pub(super) fn after_action(&mut self, timeline: &Timeline, input: &Input) {
+        self.key_moment = Some(KeyMoment::default());
+        self.hurry.expect_consequence(timeline, input);
+    }
+
+    /// Drops all plans, because the playhead has jumped.
+    pub(super) fn after_jump(&mut self) {
+        self.speed = 0.0;
+        self.key_moment = None;
+        self.hurry = Hurry::default();
+    }
+
+    /// Returns a counter that increases whenever a setting that the page shows changes.
+    pub(super) fn revision(&self) -> u64 {
+        self.revision
+    }
+}
+
+/// The steps of a tick, in order.
+impl Pace {
+    /// Returns the speed that playback should have now. `state` is asked only if the lab chooses its own speed.
+    pub(super) fn wanted_speed(
+        &mut self,
+        timeline: &mut Timeline,
+        state: impl FnOnce(&Timeline, &Pace) -> ServiceState,
+    ) -> Speed {
+        self.record_ahead(timeline);
+        if let SpeedMode::Fixed(exponent) = self.mode {
+            return Speed::steady(libm::pow(10.0, exponent));
+        }
+        if let Some(module) = timeline.lab().module().filter(|_| !timeline.world().holds_messages()) {
+            // Its speeds are too far apart to ease from one to the next.
+            self.speed = 0.0;
+            let branch = timeline.current_branch();
+            let (factor, until_us) = module.speed(&Playhead {
+                world: timeline.world(),
+                frame: timeline.frame(),
+                state: state(timeline, self),
+                inputs: &branch.inputs,
+                trace: timeline.trace(),
+                recorded_until: branch.last_recorded_instant().at,
+            });
+            return Speed { factor, until_us };
+        }
+        self.cues.measure_tempo(timeline);
+        if self.follows_reader && self.key_moment.is_none() {
+            self.key_moment = Some(KeyMoment::plan(timeline, self.cues));
+        }
+        let usual = self.cues.speed_at(timeline, timeline.playhead.time_us());
+        self.hurry.plan(timeline, self.follows_reader);
+        self.hurry.speed(timeline, usual)
+    }
+
+    /// Records far enough ahead of the playhead for the automatic speed to anticipate upcoming messages.
+    fn record_ahead(&self, timeline: &mut Timeline) {
+        let here = timeline.current_instant();
+        let ahead = if timeline.lab().module().is_some() {
+            speed::MODULE_LOOKAHEAD_US
+        } else {
+            speed::lookahead_us(timeline.world())
+        };
+        let head = timeline.current_branch().last_recorded_instant();
+        if head.at < here.at + ahead && head.events < here.events + TICK_EVENTS {
+            let events = (here.events + TICK_EVENTS).min(head.events + self.event_budget);
+            timeline.record_until(When { at: here.at + 2 * ahead, events });
+        }
+    }
+
+    /// Eases the speed towards `wish`, and returns the time (µs) that a tick of `seconds` should reach.
+    /// `hold` is given that time and the tick's length with haste, and can choose an earlier time.
+    pub(super) fn target_time_us(
+        &mut self,
+        timeline: &Timeline,
+        wish: Speed,
+        seconds: f64,
+        hold: impl FnOnce(&Pace, f64, f64) -> f64,
+    ) -> f64 {
+        let seconds = seconds * self.haste;
+        self.speed = speed::ease_speed(self.speed, wish.factor, seconds);
+        let now = timeline.playhead.time_us();
+        let target = wish.time_after(now, seconds, self.speed);
+        let held = hold(self, target, seconds).max(now);
+        if held < target
+            && let Some(key_moment) = &mut self.key_moment
+        {
+            key_moment.spend(seconds * (target - held) / (target - now));
+        }
+        held
+    }
+
+    /// Records up to the time `target` (µs), and returns the first stop on the way.
+    pub(super) fn next_stop(&self, timeline: &mut Timeline, target: f64) -> Option<Stop> {
+        let here = timeline.current_instant();
+        let budget = self.tick_limit(timeline, target);
+        timeline.record_until(budget);
+        let branch = timeline.current_branch();
+        let cue = self.cues.pause(branch).filter(|(at, _)| *at > here.at);
+        let stops = [
+            branch.first_violation_after(here).map(|when| (when, StopReason::Violation)),
+            next_goal_instant(timeline).map(|when| (when, StopReason::Goal)),
+            self.wait
+                .as_ref()
+                .and_then(|wait| wait.next_end(timeline))
+                .map(|when| (when, StopReason::WaitEnded)),
+            cue.map(|(at, why)| (When::after_all_events_at(at), why)),
+        ];
+        stops.into_iter().flatten().min_by_key(|(when, _)| *when).filter(|(when, _)| when.at <= budget.at)
+    }
+
+    /// Returns how far towards `target` a tick can get within the event budget, as a time in µs.
+    pub(super) fn time_within_budget_us(&self, timeline: &Timeline, target: f64) -> f64 {
+        let budget = within_recorded_slice(timeline, self.tick_limit(timeline, target));
+        let last = timeline.trace().event(budget.events).filter(|event| event.at < target as Micros);
+        last.map_or(target, |event| event.at as f64)
+    }
+
+    /// Moves the playhead to `stop` if given, or else towards `target` as far as the budget allows. If the
+    /// playhead falls short of `wished`, playback is marked as throttled.
+    pub(super) fn advance(&mut self, timeline: &mut Timeline, target: f64, wished: f64, stop: Option<When>) {
+        let from = timeline.playhead.time_us();
+        let when = within_recorded_slice(timeline, stop.unwrap_or_else(|| self.tick_limit(timeline, target)));
+        timeline.play_to(when, stop.is_none().then_some(target));
+        self.is_throttled = stop.is_none() && timeline.current_instant().at < wished as Micros;
+        if self.is_throttled {
+            self.speed *= (timeline.playhead.time_us() - from) / (wished - from).max(1.0);
+        }
+    }
+
+    /// Notes that the reader has watched for another `seconds`.
+    pub(super) fn finish_tick(&mut self, timeline: &mut Timeline, seconds: f64) {
+        self.hurry.count_seconds(timeline, seconds, self.follows_reader);
+    }
+
+    /// Returns the furthest instant on the way to `target` that a tick can reach within the event budget.
+    fn tick_limit(&self, timeline: &Timeline, target: f64) -> When {
+        When { at: target as Micros, events: timeline.current_instant().events + self.event_budget }
+    }
+}
+
+/// What the narrator needs to know.
+impl Pace {
+    /// Whether the picture can be held for a sentence at time `at`.
+    pub(super) fn can_hold_at(&self, at: Micros) -> bool {
+        self.follows_reader
+            && self.mode == SpeedMode::Automatic
+            && self.key_moment.unwrap_or_default().allows_holding_at(at)
+    }
+
+    /// Whether the picture can be held for a milestone without putting off the consequence of the reader's action.
+    pub(super) fn can_hold_for(&self, timeline: &Timeline, told: &StoryRecord) -> bool {
+        !self.hurry.is_leftover(timeline.trace(), told)
+            && !self.hurry.is_old_news(told)
+            && self.can_hold_at(told.when.at)
+            && !self.hurry.hurries_past(told.when.at)
+    }
+
+    /// Whether the picture and the status have moved on from a line, because it is left over from before the
+    /// reader's action or because playback hurried past it a while ago.
+    pub(super) fn has_left_behind(&self, timeline: &Timeline, told: &StoryRecord) -> bool {
+        let recent =
+            timeline.current_instant().at.saturating_sub(timeline.world().network_config().delay_max);
+        self.hurry.is_leftover(timeline.trace(), told)
+            || told.when.at < recent && self.hurry.hurries_past(told.when.at)
+    }
+
+    /// Returns the seconds played since the reader's last fault or repair, or since the playhead jumped.
+    pub(super) fn seconds_since_change(&self) -> f64 {
+        self.hurry.seconds_since_change()
+    }
+}
+
+/// Clamps `when` to the head if the time slice ran out, because it isn't yet known whether later events should
+/// pause playback.
+fn within_recorded_slice(timeline: &Timeline, when: When) -> When {
+    let branch = timeline.current_branch();
+    if branch.is_interrupted { when.min(branch.head.when()) } else { when }
+}

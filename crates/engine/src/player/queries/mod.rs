@@ -1,0 +1,29 @@
+//! Questions about a run, which change nothing that the reader can see.
+
+mod causes;
+mod goal;
+mod healing;
+mod marks;
+mod nodes;
+mod pseudocode;
+mod share;
+mod so_far;
+mod stats;
+
+pub(crate) use causes::{USUAL_DELAYS, recorded_verdicts, snapshots, was_under_way};
+pub use causes::{causes_to_replay, event_behind, recorded_operations, waiting_since};
+pub use goal::{GoalProgress, goal_progress};
+pub(super) use goal::{is_in_challenge_prologue, next_goal_instant};
+pub use healing::{inputs_that_heal, scenario_without_injected_faults};
+pub use marks::{TimelineMark, timeline_marks};
+pub(crate) use nodes::adjusted;
+pub use nodes::{adjust_cut, is_on_stage, nodes_on_stage};
+pub use pseudocode::{
+    execution_of, executions, is_guided, is_slow_to_replay, next_execution, world_after_event,
+};
+pub use share::{address, branch_comparison_scenarios, settings, to_scenario};
+pub use so_far::{
+    actions_so_far, input_count_before, is_at_violation, latest_story_line, missed_deadline, work_limit,
+};
+pub(super) use so_far::{first_line_with_milestone, lines_with_milestone, violation_instant};
+pub use stats::{RunStats, run_stats};

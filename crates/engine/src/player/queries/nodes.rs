@@ -1,0 +1,34 @@
+//! Which nodes take part in a run, and what that means for a cut.
+
+use crate::moment::OFFSTAGE_WIDTH;
+use crate::player::timeline::Timeline;
+use netsplit_sim::{Input, NodeId, NodeSet};
+
+/// Whether a node takes part in the run; see [`OFFSTAGE_WIDTH`].
+pub fn is_on_stage(timeline: &Timeline, node: NodeId) -> bool {
+    let picture = timeline.lab().module().and_then(|_| timeline.playhead.picture());
+    picture.is_none_or(|it| it.cards.get(node.index()).is_some_and(|card| card.width != OFFSTAGE_WIDTH))
+}
+
+pub fn nodes_on_stage(timeline: &Timeline) -> NodeSet {
+    (0..timeline.world().node_names().len())
+        .map(NodeId::from)
+        .filter(|node| is_on_stage(timeline, *node))
+        .collect()
+}
+
+/// See [`UserModule::adjust_cut`](crate::lab::UserModule::adjust_cut).
+pub fn adjust_cut(timeline: &Timeline, sides: &mut [NodeSet]) {
+    if let Some(module) = timeline.lab().module() {
+        module.adjust_cut(&nodes_on_stage(timeline), sides);
+    }
+}
+
+/// Returns the input that the reader means; see [`adjust_cut`].
+pub fn adjusted(timeline: &Timeline, input: &Input) -> Input {
+    let mut input = input.clone();
+    if let Input::Cut { sides, .. } = &mut input {
+        adjust_cut(timeline, sides);
+    }
+    input
+}
