@@ -13,7 +13,8 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("scenario", &["lab"]),
     ("search", &["lab", "scenario"]),
     ("status", &["lab"]),
-    ("player", &["lab", "scenario", "status"]),
+    ("moment", &["lab"]),
+    ("player", &["lab", "scenario", "status", "moment"]),
     ("controls", &["lab", "scenario", "search", "status", "player"]),
     ("why", &["lab", "scenario", "status", "player", "controls"]),
     // The catalogue.
@@ -60,6 +61,7 @@ const PROTOCOL_BLIND: &[&str] = &[
     "sim",
     "status",
     "why",
+    "moment",
     "player",
     "lessons",
     "controls",
@@ -71,6 +73,9 @@ const PROTOCOL_BLIND: &[&str] = &[
 
 /// Layers so large that their own modules must also be free of dependency cycles.
 const LARGE: &[&str] = &["controls", "draw", "page"];
+
+/// A type with more methods than this is doing several jobs.
+const ENGINE_METHODS_MAX: usize = 60;
 
 /// The directories that contain Rust files.
 const WITH_COMMENTS: &[&str] = &["src", "crates", "tests", "examples", "xtask"];
@@ -178,6 +183,53 @@ fn no_folder_of_draw_has_an_import_cycle() {
     assert!(folders["stage/"]["card"].contains("layout"), "imports are found");
     for (folder, uses) in &folders {
         assert_eq!(tidy_support::circle(uses), None, "modules in {folder} use each other in a circle");
+    }
+}
+
+#[test]
+fn no_type_in_the_engine_has_too_many_methods() {
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    for source in sources().iter().filter(|source| source.path.starts_with("crates/engine/")) {
+        for (name, methods) in source.inherent_impls() {
+            *counts.entry(name).or_default() += methods;
+        }
+    }
+    assert!(counts["Player"] > 10, "methods are found");
+    counts.retain(|_, count| *count > ENGINE_METHODS_MAX);
+    assert!(counts.is_empty(), "give one of their jobs a type of its own: {counts:?}");
+}
+
+#[test]
+fn the_files_of_the_player_have_no_import_cycle() {
+    let sources = sources_in(&["crates/engine/src/player"]);
+    let imports = tidy_support::imports(&sources);
+    assert!(imports["player::pace"].contains("player::timeline"), "imports are found");
+    assert_eq!(tidy_support::circle(&imports), None);
+    // A file can call the methods that another file adds to a type without importing it, which would hide a cycle.
+    for source in &sources {
+        for (name, _) in source.inherent_impls() {
+            assert!(source.defines(&name), "{}: methods of `{name}` belong beside its fields", source.path);
+        }
+    }
+}
+
+#[test]
+fn the_stage_and_what_it_uses_know_nothing_of_the_player() {
+    let sources = sources_in(&["crates/draw/src"]);
+    let imports = tidy_support::imports(&sources);
+    let mut waiting: Vec<&String> = imports.keys().filter(|module| module.starts_with("stage")).collect();
+    let mut used = BTreeSet::new();
+    while let Some(module) = waiting.pop() {
+        if used.insert(module) {
+            waiting.extend(&imports[module]);
+        }
+    }
+    assert!(used.contains(&"describe".to_owned()), "imports are found");
+    for source in sources.iter().filter(|source| used.contains(&source.module())) {
+        let is_player =
+            |path: &String| tidy_support::has_word(path, "player") || path.starts_with("controls");
+        let path = source.paths_after("netsplit_engine::").into_iter().find(is_player);
+        assert_eq!(path, None, "{}: the stage draws a `Moment`", source.path);
     }
 }
 
@@ -499,6 +551,20 @@ fn the_tidy_helpers_detect_names_colours_imports_and_cycles() {
     assert_eq!(tidy_support::circle(&uses(&[("a", "b"), ("b", "c")])), None);
     let circle = tidy_support::circle(&uses(&[("a", "b"), ("b", "c"), ("c", "b")]));
     assert_eq!(circle.expect("there is one"), ["b", "c", "b"]);
+}
+
+#[test]
+fn the_tidy_helpers_count_methods_and_find_a_cycle_through_a_parent_module() {
+    let file = |path: &str, code: &str| Source::new(&format!("crates/engine/src/{path}"), code.to_owned());
+    let code = "impl<'a> Tick<'a> {\n    fn a() {}\n    pub(super) const fn b() {}\n}\nimpl Drop for Tick {\n    fn c() {}\n}";
+    assert_eq!(file("a.rs", code).inherent_impls(), [("Tick".to_owned(), 2)]);
+    let sources = [
+        file("player/mod.rs", "pub use pace::{speed::Speed, Pace};"),
+        file("player/pace/mod.rs", "mod speed;"),
+        file("player/pace/speed.rs", "use super::super::{Player};"),
+    ];
+    let circle = tidy_support::circle(&tidy_support::imports(&sources));
+    assert_eq!(circle.expect("there is one"), ["player", "player::pace::speed", "player"]);
 }
 
 #[test]

@@ -134,7 +134,8 @@ fn after_parentheses(text: &str) -> Option<&str> {
     let mut depth = 1;
     while depth > 0 {
         let first = rest.chars().next()?;
-        let length = if rest.starts_with("'('") || rest.starts_with("')'") { 3 } else { token(rest, first).0 };
+        let length =
+            if rest.starts_with("'('") || rest.starts_with("')'") { 3 } else { token(rest, first).0 };
         depth += i32::from(first == '(') - i32::from(first == ')');
         rest = &rest[length..];
     }

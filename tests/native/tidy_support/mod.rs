@@ -1,10 +1,12 @@
 //! Helpers that read source files and style sheets for `tidy.rs`.
 
 mod css;
+mod items;
 mod lexer;
 mod quotations;
 
 pub use css::{contrast, system_dark, themes};
+pub use items::imports;
 pub use quotations::quotation;
 
 use std::collections::{BTreeMap, BTreeSet};
