@@ -3,10 +3,8 @@
 mod achievement;
 mod hands;
 mod input_text;
-mod pace;
 mod playback;
 mod role_binding;
 mod schedule;
 mod search_state;
-mod status;
 mod why;

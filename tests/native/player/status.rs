@@ -1,4 +1,4 @@
-//! Tests the player's cache of the status, and the timeline.
+//! Tests the narrator's status: its cache, the colours of the timeline, and the cost of an outage.
 
 use netsplit_catalogue::labs;
 use netsplit_engine::controls::host_events::{EmbedHostEvent, EmbedHostReporter};

@@ -1,34 +1,86 @@
-//! Tests what is on the screen from second to second: the sentence, and the pace after the reader's actions.
+//! Tests the pace: where playback pauses, how fast it goes, and how soon it shows what an action has caused.
 
-use netsplit_engine::controls::Playback;
-use netsplit_engine::player::{Player, SpeedMode, queries};
-use netsplit_engine::scenario::preset;
+use super::{FRAME, opened, says, setup, swarm, watch, with_role};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::{self, Route};
+use netsplit_engine::player::{Player, Setup, SpeedMode, queries};
 use netsplit_kit::script::cut;
 use netsplit_sim::{Input, MS, NodeId, ServiceState};
-use netsplit_test_support::runs::lab;
 
-const FRAME: f64 = 1.0 / 30.0;
-
-fn opened(id: &str) -> Playback {
-    let opening = preset::from_opening(lab(id)).expect("the lab has its opening scene");
-    Playback::open(lab(id), &opening).expect("the opening is valid")
+#[test]
+fn a_violation_pauses_the_run_where_it_happens() {
+    let route = route::parse("#/raft?scenario=figure-8-bug").expect("a scene");
+    let Route::Lab(scenario) = route else { panic!("not a lab") };
+    let (mut player, _) = resolve::player(&scenario).expect("a scene");
+    player.pace.set_mode(SpeedMode::Fixed(0.0));
+    player.pace.set_playing(true);
+    for _ in 0..1_000 {
+        player.advance_by_real_seconds(0.016);
+    }
+    assert!(!player.pace.is_playing());
+    assert_eq!(player.current_branch().violations[0], player.current_instant());
+    assert_eq!(player.world().violation_count(), 1);
+    player.pace.set_playing(true);
+    for _ in 0..1_000 {
+        player.advance_by_real_seconds(0.016);
+    }
+    assert_eq!(player.world().violation_count(), 2, "it can be played on");
 }
 
-/// Plays for up to `seconds`, and returns whether `is_done` ended that early.
-fn watch(player: &mut Player, seconds: f64, mut is_done: impl FnMut(&Player) -> bool) -> bool {
-    (0..(seconds / FRAME) as u32).any(|_| {
-        player.pace.set_playing(true);
-        player.advance_by_real_seconds(FRAME);
-        is_done(player)
-    })
+#[test]
+fn follow_mode_slows_down_for_notable_messages_and_speeds_through_the_rest() {
+    let mut player = Player::new(Setup { settings: Vec::new(), ..setup(42) }).expect("valid settings");
+    player.pace.set_playing(true);
+    let mut seconds = 0.0;
+    while !player
+        .trace()
+        .story
+        .iter()
+        .any(|line| line.line.milestone.is_some() && line.when <= player.current_instant())
+    {
+        player.advance_by_real_seconds(1.0 / 60.0);
+        seconds += 1.0 / 60.0;
+        let now = player.current_instant().at;
+        let notable = player
+            .timeline
+            .messages_in_flight(0)
+            .iter()
+            .any(|(_, m)| !m.style.routine && (m.sent + 300..m.ends).contains(&now));
+        assert!(
+            !notable || player.pace.speed() < 0.02,
+            "{} at {}",
+            player.pace.speed(),
+            player.current_instant()
+        );
+    }
+    assert!((3.0..9.0).contains(&seconds), "the first election took {seconds} s");
 }
 
-fn says(player: &Player, id: &str) -> bool {
-    player.sentence().is_some_and(|told| told.line.has_id_or_milestone(id))
-}
-
-fn with_role(player: &Player, role: &str) -> Vec<NodeId> {
-    player.frame().nodes.iter().filter(|node| node.glyph.role.id() == role).map(|node| node.id).collect()
+/// After a slow tick, later ticks simulate less time, but the run itself is unchanged.
+#[test]
+fn a_slow_machine_shows_the_same_run_more_slowly() {
+    let mut slow = swarm(2_000);
+    let mut quick = swarm(2_000);
+    slow.pace.set_mode(SpeedMode::Fixed(0.0));
+    slow.pace.set_playing(true);
+    let mut capped = 0;
+    for _ in 0..200 {
+        slow.pace.adapt_event_budget(60.0, 0.016);
+        slow.advance_by_real_seconds(0.016);
+        capped += u64::from(slow.pace.is_throttled());
+        assert!(slow.pace.speed() <= 1.0);
+    }
+    let when = slow.current_instant();
+    let passed = when.at - 150 * MS;
+    let wanted = 200 * 16 * MS;
+    assert!(capped > 60 && passed > 0 && passed * 10 < wanted * 7, "{capped} ticks, {passed} µs");
+    quick.seek(when);
+    assert_eq!(slow.world().digest(), quick.world().digest());
+    for _ in 0..100 {
+        slow.pace.adapt_event_budget(1.0, 0.016);
+        slow.advance_by_real_seconds(0.016);
+    }
+    assert!(!slow.pace.is_throttled() && (slow.pace.speed() - 1.0).abs() < 1e-9, "{}", slow.pace.speed());
 }
 
 fn assert_consequence(player: &mut Player, action: &Input, milestones: &[&str]) {
@@ -38,55 +90,6 @@ fn assert_consequence(player: &mut Player, action: &Input, milestones: &[&str]) 
     let is_shown = |player: &Player| milestones.iter().any(|id| says(player, id));
     assert!(watch(player, 5.0, is_shown), "{context} has no consequence in time");
     assert!(!watch(player, 1.5, |player| !is_shown(player)), "{context}: its consequence can't be read");
-}
-
-#[test]
-fn a_process_is_said_to_enter_the_critical_section_only_while_it_is_inside() {
-    let playback = opened("mutual-exclusion");
-    let mut frames = 0;
-    watch(&mut playback.player_mut(), 30.0, |player| {
-        if says(player, "entered") {
-            assert_eq!(player.nodes_in_sentence(), with_role(player, "printing"));
-            frames += 1;
-        }
-        false
-    });
-    assert!(f64::from(frames) * FRAME > 2.0);
-}
-
-#[test]
-fn the_nodes_in_a_sentence_still_look_as_they_did_when_it_happened() {
-    for id in ["raft", "paxos", "pbft", "mutual-exclusion", "two-phase-commit"] {
-        let playback = opened(id);
-        let past = opened(id);
-        let mut frames = 0;
-        watch(&mut playback.player_mut(), 20.0, |player| {
-            let Some(told) = player.sentence().filter(|told| told.event.is_some()) else { return false };
-            past.player_mut().seek(told.when);
-            for node in told.line.named_nodes() {
-                assert_eq!(player.world().glyph(node), past.player().world().glyph(node), "{}", told.line.id);
-            }
-            frames += 1;
-            false
-        });
-        assert!(f64::from(frames) * FRAME > 8.0, "{id} is mostly silent");
-    }
-}
-
-#[test]
-fn a_fixed_speed_neither_holds_the_picture_nor_lets_the_sentence_lag() {
-    let playback = opened("raft");
-    let mut player = playback.player_mut();
-    player.pace.set_mode(SpeedMode::Fixed(-1.0));
-    player.act(&Input::Crash(NodeId(0))).expect("the node exists");
-    let mut expected = player.timeline.playhead.time_us();
-    watch(&mut player, 10.0, |player| {
-        expected += FRAME * 1e5;
-        assert!((player.timeline.playhead.time_us() - expected).abs() < 1.0);
-        let latest = queries::latest_story_line(&player.timeline).expect("the crash has a line");
-        assert!(player.sentence().is_none_or(|told| told.when == latest.when));
-        false
-    });
 }
 
 #[test]
@@ -186,52 +189,6 @@ fn a_write_succeeds_soon_after_the_election() {
         };
         assert!(watch(&mut player, 9.0, is_served), "crash at {at} ms");
     }
-}
-
-#[test]
-fn a_rewound_link_keeps_its_later_work_when_it_is_opened_and_after_an_undo() {
-    let original = opened("raft");
-    original.player_mut().seek_time(3_000 * MS);
-    original.player_mut().seek_time(1_050 * MS);
-    let link = queries::to_scenario(&original.player().timeline);
-    let playback = Playback::open(lab("raft"), &link).expect("the link is valid");
-    let mut player = playback.player_mut();
-    assert_eq!(queries::to_scenario(&player.timeline).inputs.len(), link.inputs.len());
-    player.act(&Input::Crash(NodeId(0))).expect("the node exists");
-    player.undo();
-    assert_eq!(queries::to_scenario(&player.timeline).inputs.len(), link.inputs.len());
-}
-
-#[test]
-fn a_decision_is_not_told_once_a_bank_has_voted_on_the_next_transfer() {
-    let playback = opened("two-phase-commit");
-    let mut player = playback.player_mut();
-    for _ in 0..2 {
-        let work = player.world().work().expect("the coordinator is running");
-        player.act(&work.input).expect("the lab has offered it");
-    }
-    let mut was_told = false;
-    watch(&mut player, 30.0, |player| {
-        if let Some(told) = player.sentence().filter(|told| told.line.id == "commit.decides-commit") {
-            was_told = true;
-            let mut story = player.trace().story_lines(0..player.timeline.story_line_count_at_playhead());
-            assert!(!story.any(|(_, it)| it.when > told.when && it.line.id == "commit.votes-yes"));
-        }
-        false
-    });
-    assert!(was_told);
-}
-
-#[test]
-fn there_is_time_to_read_that_a_request_is_queued() {
-    let playback = opened("raft");
-    let mut player = playback.player_mut();
-    player.seek_time(1_000 * MS);
-    let work = player.world().work().expect("a client is running");
-    for _ in 0..2 {
-        player.act(&work.input).expect("the lab has offered it");
-    }
-    assert!(!watch(&mut player, 2.0, |player| !says(player, "client.queues")));
 }
 
 #[test]
