@@ -1,9 +1,10 @@
 //! Tests the pace: where playback pauses, how fast it goes, and how soon it shows what an action has caused.
 
-use super::{FRAME, opened, says, setup, swarm, watch, with_role};
+use super::{FRAME, opened, player, says, setup, swarm, watch, with_role};
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
-use netsplit_engine::player::{Player, Setup, SpeedMode, queries};
+use netsplit_engine::player::{Player, Setup, SpeedMode, WaitCondition, queries};
+use netsplit_kit::lab::Aim;
 use netsplit_kit::script::cut;
 use netsplit_sim::{Input, MS, NodeId, ServiceState};
 
@@ -201,4 +202,37 @@ fn the_first_step_of_a_recovery_is_shown() {
     player.seek_time(17_000 * MS);
     assert_consequence(&mut player, &Input::Restart(server), &["clock set", "runs slower"]);
     assert_eq!(player.status().state, ServiceState::Recovering);
+}
+
+#[test]
+fn playing_and_skipping_end_a_wait_at_the_same_event() {
+    let aim = Some(Aim::Reach("leader elected".to_owned()));
+    let wait = WaitCondition { aim, since: 0, until: 2_000 * MS };
+    let mut played = player(7);
+    let mut skipped = player(7);
+    for player in [&mut played, &mut skipped] {
+        player.pace.set_pause_condition(Some(wait.clone()));
+        assert!(!wait.is_met(&player.timeline));
+    }
+    assert!(watch(&mut played, 30.0, |player| !player.pace.is_playing()));
+    assert!(skipped.skip_to_wait_end(false));
+    assert_eq!(played.current_instant(), skipped.current_instant());
+    assert!(wait.is_met(&skipped.timeline) && says(&skipped, "leader elected"));
+}
+
+#[test]
+fn a_seek_ends_the_hurry_towards_a_consequence() {
+    let [hurried, sought] = [false, true].map(|seeks| {
+        let playback = opened("raft");
+        let mut player = playback.player_mut();
+        player.seek_time(1_000 * MS);
+        let leader = with_role(&player, "leader")[0];
+        player.act(&Input::Crash(leader)).expect("the node exists");
+        if seeks {
+            player.seek_to_end();
+        }
+        watch(&mut player, 3.0, |_| false);
+        player.current_instant().at
+    });
+    assert!(sought < hurried, "{sought} µs after a seek, {hurried} µs without");
 }

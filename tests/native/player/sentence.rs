@@ -1,7 +1,7 @@
 //! Tests that the narrator's sentence is true of the picture, and stays long enough to be read.
 
 use super::{FRAME, opened, says, watch, with_role};
-use netsplit_engine::player::{SpeedMode, queries};
+use netsplit_engine::player::{Player, SpeedMode, queries};
 use netsplit_sim::{Input, MS, NodeId};
 
 #[test]
@@ -83,4 +83,23 @@ fn there_is_time_to_read_that_a_request_is_queued() {
         player.act(&work.input).expect("the lab has offered it");
     }
     assert!(!watch(&mut player, 2.0, |player| !says(player, "client.queues")));
+}
+
+#[test]
+fn a_new_sentence_redraws_the_page_even_if_no_event_has_happened() {
+    let playback = opened("raft");
+    let mut player = playback.player_mut();
+    let shown = |player: &Player| player.sentence().map(|told| (told.when, told.line.id));
+    let mut before = (shown(&player), player.change_counter());
+    let mut changes = 0;
+    watch(&mut player, 20.0, |player| {
+        let now = (shown(player), player.change_counter());
+        if now.0.is_some() && now.0 != before.0 {
+            assert!(now.1 > before.1, "at {}", player.current_instant());
+            changes += 1;
+        }
+        before = now;
+        false
+    });
+    assert!(changes > 3, "{changes}");
 }

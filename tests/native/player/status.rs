@@ -173,3 +173,17 @@ fn a_restart_after_the_outage_has_ended_has_no_cost() {
         assert_eq!(player.outage_cost().is_some(), has_cost);
     }
 }
+
+#[test]
+fn another_branch_has_its_own_status_at_the_very_same_instant() {
+    let mut player = player("raft");
+    for seed in [1, 2] {
+        let setup = Setup::new(player.lab(), vec![("servers".to_owned(), 5)], seed);
+        player.add_run(setup, Vec::new()).expect("the settings are valid");
+    }
+    let when = player.current_instant();
+    let second = player.status();
+    player.switch_branch(1);
+    assert_eq!(player.current_instant(), when);
+    assert!(!Rc::ptr_eq(&second, &player.status()));
+}

@@ -1,8 +1,12 @@
 //! Tests the timeline: seeking, branching and undoing must all reproduce the same worlds.
 
 use super::{N1, N2, cut, play, player, swarm};
+use crate::long_runs::hasty;
 use netsplit_catalogue::labs;
-use netsplit_engine::player::{ActOutcome, Player, Setup, StepSize};
+use netsplit_engine::player::{
+    ActOutcome, Player, Setup, StepSize, in_slices, queries, start_slice, stop_slicing,
+};
+use netsplit_engine::scenario::Scenario;
 use netsplit_sim::*;
 
 #[test]
@@ -187,4 +191,21 @@ fn a_replay_that_stops_at_a_command_does_not_delay_the_next_input() {
         player.seek(when);
     }
     assert_eq!(player.timeline.playhead.digest(), digest);
+}
+
+#[test]
+fn a_new_seek_cancels_what_was_to_follow_an_unfinished_one() {
+    let mut player = player(3);
+    let shown = When::after_all_events_at(8_000 * MS);
+    let run = Scenario { shown, digest: None, ..queries::to_scenario(&player.timeline) };
+    let earliest = When::after_all_events_at(0);
+    start_slice(hasty);
+    in_slices(|| player.play_scenario_as_new_branch(player.lab(), &run, String::new(), earliest))
+        .expect("valid");
+    assert_eq!(player.timeline.destination(), earliest, "it is going to rewind to the lead-in");
+    in_slices(|| player.seek_time(12_000 * MS));
+    assert!(player.timeline.is_catching_up());
+    while player.catch_up().is_none() {}
+    stop_slicing();
+    assert_eq!(player.current_instant().at, 12_000 * MS);
 }
