@@ -4,7 +4,6 @@ use super::{Event, Finding, ImportError, NodeState, Run, shortened};
 use netsplit_sim::Micros;
 use std::collections::BTreeMap;
 
-/// The maximum number of lanes in a run.
 pub const LANES_MAX: usize = 1_000;
 /// The maximum number of distinct topics. Events with any further topic are stored without one.
 const TOPICS_MAX: usize = 48;
@@ -86,7 +85,6 @@ impl Builder {
         self.run.events[event as usize].is_unread = true;
     }
 
-    /// The time of the latest event.
     pub fn now(&self) -> Micros {
         self.run.events.last().map_or(0, |event| event.at)
     }
@@ -104,14 +102,14 @@ impl Builder {
 
     /// Records a finding, unless the limit for its kind has been reached.
     pub fn report(&mut self, finding: Finding) {
-        if self.run.findings.iter().filter(|known| known.kind == finding.kind).count() < FINDINGS_MAX {
+        if self.run.findings.iter().filter(|other| other.kind == finding.kind).count() < FINDINGS_MAX {
             self.run.findings.push(finding);
         }
     }
 
     /// Records a remark, unless the limit for its kind has been reached.
     pub fn remark(&mut self, remark: Finding) {
-        if self.run.remarks.iter().filter(|known| known.kind == remark.kind).count() < FINDINGS_MAX {
+        if self.run.remarks.iter().filter(|other| other.kind == remark.kind).count() < FINDINGS_MAX {
             self.run.remarks.push(remark);
         }
     }
@@ -133,14 +131,8 @@ impl Builder {
         }
         let ends = run.arrows.iter_mut().flat_map(|arrow| [&mut arrow.from, &mut arrow.to]);
         let sides = run.partitions.iter_mut().flat_map(|partition| &mut partition.sides).flatten();
-        for lane in run
-            .events
-            .iter_mut()
-            .map(|event| &mut event.lane)
-            .chain(ends)
-            .chain(sides)
-            .chain(&mut run.outside_lane)
-        {
+        let authors = run.events.iter_mut().map(|event| &mut event.lane);
+        for lane in authors.chain(ends).chain(sides).chain(&mut run.outside_lane) {
             *lane = places[usize::from(*lane)];
         }
         run.lanes = order.iter().map(|lane| std::mem::take(&mut run.lanes[usize::from(*lane)])).collect();

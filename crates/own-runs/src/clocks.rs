@@ -21,7 +21,6 @@ const FIRST_CLOCK_WITHIN: usize = 500;
 const TLC: &str =
     r#"^State \d+: <(?<event>\w*).*\n/\\ Host = "?(?<host>[^"\n]*)"?\n/\\ Clock = "(?<clock>.*)""#;
 
-/// One entry of the file.
 enum Entry<'a> {
     Event {
         line: u32,
@@ -39,8 +38,8 @@ enum Entry<'a> {
 pub async fn read(text: &str, progress: &Progress) -> Result<Log, ImportError> {
     let mut lines = text.lines().map(str::trim);
     let Some(source) = lines.next().filter(|line| line.contains("(?<clock>")) else {
-        let tlc = head(text, 100_000).contains("/\\ Clock = ").then(|| Pattern::new(TLC).ok()).flatten();
-        if let Some(pattern) = tlc
+        if head(text, 100_000).contains("/\\ Clock = ")
+            && let Ok(pattern) = Pattern::new(TLC)
             && let Ok(log) = executions(pattern_entries(text, &pattern), None, progress).await
         {
             return Ok(log);
@@ -72,7 +71,7 @@ pub async fn read_with(text: &str, pattern: &Pattern, progress: &Progress) -> Re
     let log =
         executions(pattern_entries(text, pattern).filter(|entry| entry.line() > header), None, progress)
             .await;
-    log.map_err(|why| if why == ImportError::Unrecognised { ImportError::NoMatch } else { why })
+    log.map_err(|error| if error == ImportError::Unrecognised { ImportError::NoMatch } else { error })
 }
 
 impl Entry<'_> {
@@ -119,27 +118,39 @@ fn usual_entries(text: &str, header: u32, text_comes_first: bool) -> impl Iterat
     let mut lines = lines.map(|(line, raw)| (line, raw, split_at_clock(raw))).peekable();
     std::iter::from_fn(move || {
         let (line, raw, found) = lines.next()?;
-        let is_bare = |[before, _, _, after]: [&str; 4]| {
-            after.is_empty() && before.bytes().all(|byte| byte.is_ascii_digit())
-        };
-        let ([_, node, clock, _], text) = match found {
-            Some(found) if is_bare(found) => {
+        let (found, text) = match found {
+            Some(found) if found.is_bare() => {
                 let next = lines.next_if(|(.., found)| !text_comes_first && found.is_none());
                 (found, [next.map_or("", |(_, raw, _)| raw), ""])
             }
-            Some(found) => (found, [found[0], found[3]]),
-            None => match lines.next_if(|(.., found)| text_comes_first && found.is_some_and(is_bare)) {
-                Some((.., Some(found))) => (found, [raw, ""]),
-                _ => return Some(Entry::Other(line, raw)),
-            },
+            Some(found) => (found, [found.before, found.after]),
+            None => {
+                match lines.next_if(|(.., found)| text_comes_first && found.is_some_and(ClockLine::is_bare)) {
+                    Some((.., Some(found))) => (found, [raw, ""]),
+                    _ => return Some(Entry::Other(line, raw)),
+                }
+            }
         };
-        Some(Entry::Event { line, node, clock, text, topic: "" })
+        Some(Entry::Event { line, node: found.node, clock: found.clock, text, topic: "" })
     })
 }
 
-/// Splits a line into the leading text, the node, its clock and the trailing text. The node is whichever of
-/// the clock's keys appears directly before the clock.
-fn split_at_clock(line: &str) -> Option<[&str; 4]> {
+#[derive(Clone, Copy)]
+struct ClockLine<'a> {
+    before: &'a str,
+    node: &'a str,
+    clock: &'a str,
+    after: &'a str,
+}
+
+impl ClockLine<'_> {
+    fn is_bare(self) -> bool {
+        self.after.is_empty() && self.before.bytes().all(|byte| byte.is_ascii_digit())
+    }
+}
+
+/// The node is whichever of the clock's keys appears directly before the clock.
+fn split_at_clock(line: &str) -> Option<ClockLine<'_>> {
     line.rmatch_indices('{').take(4).find_map(|(open, _)| {
         let close = open + line[open..].find('}')? + 1;
         let before = &line[..open];
@@ -157,7 +168,12 @@ fn split_at_clock(line: &str) -> Option<[&str; 4]> {
                 lead = rest;
             }
         }
-        (!node.is_empty()).then(|| [lead.trim_end_matches('[').trim(), node, clock, line[close..].trim()])
+        (!node.is_empty()).then(|| ClockLine {
+            before: lead.trim_end_matches('[').trim(),
+            node,
+            clock,
+            after: line[close..].trim(),
+        })
     })
 }
 
@@ -228,14 +244,8 @@ async fn executions<'a>(
                 Some(counts) => {
                     let lane = current.builder.lane(node)?;
                     let text = [text[0], text[1], "·", clock];
-                    current.events.push(Stamped {
-                        line,
-                        lane,
-                        clock: counts,
-                        text,
-                        topic,
-                        unread: Vec::new(),
-                    });
+                    let event = Stamped { line, lane, clock: counts, text, topic, unread: Vec::new() };
+                    current.events.push(event);
                 }
                 None => unread.push((line, clock)),
             },
@@ -289,13 +299,8 @@ impl Execution<'_> {
         for place in order {
             pause_sometimes(place).await;
             let Stamped { line, lane, text, topic, ref unread, .. } = events[place];
-            indices[place] = builder.event(
-                line,
-                links.steps[place] * Axis::STEP,
-                lane,
-                topic,
-                &text.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" "),
-            );
+            let text = text.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ");
+            indices[place] = builder.event(line, links.steps[place] * Axis::STEP, lane, topic, &text);
             for (line, raw) in unread {
                 builder.unread(*line, None, raw);
             }
@@ -314,12 +319,8 @@ impl Execution<'_> {
             let hint =
                 t!("A node must add 1 to its own entry at every event, and must never decrease any entry, \
                     even after a restart. Also check whether the file mixes several executions.");
-            builder.report(Finding::new(
-                "clock-goes-back",
-                vec![indices[earlier], indices[later]],
-                message,
-                hint,
-            ));
+            let pair = vec![indices[earlier], indices[later]];
+            builder.report(Finding::new("clock-goes-back", pair, message, hint));
         }
         // A clock that goes back makes many others look impossible.
         if links.contradictions.is_empty() {
@@ -398,12 +399,12 @@ fn sources(
     event: &Stamped,
     previous: Option<&Stamped>,
 ) -> Vec<usize> {
-    let known = |lane| previous.map_or(0, |previous| previous.count(lane));
-    let learned = event.clock.iter().filter(|(lane, count)| *lane != event.lane && *count > known(*lane));
+    let old_count = |lane| previous.map_or(0, |previous| previous.count(lane));
+    let learned = event.clock.iter().filter(|(lane, count)| *lane != event.lane && *count > old_count(*lane));
     let source = |&(lane, count): &(u16, u32)| {
         let own = &by_lane[usize::from(lane)];
         let sender = *own[..own.partition_point(|other| events[*other].count(lane) <= count)].last()?;
-        (events[sender].count(lane) > known(lane)).then_some(sender)
+        (events[sender].count(lane) > old_count(lane)).then_some(sender)
     };
     learned.filter_map(source).collect()
 }
@@ -426,7 +427,7 @@ impl Links {
         for (place, event) in events.iter().enumerate() {
             pause_sometimes(place).await;
             let previous = by_lane[usize::from(event.lane)].last().copied();
-            let known = |lane| previous.map_or(0, |previous| events[previous].count(lane));
+            let old_count = |lane| previous.map_or(0, |previous| events[previous].count(lane));
             let candidates = sources(events, &by_lane, event, previous.map(|previous| &events[previous]));
             let senders = direct_causes(events, candidates);
             links.steps.push(
@@ -434,7 +435,7 @@ impl Links {
             );
             links.messages.extend(senders.into_iter().map(|sender| (sender, place)));
             let goes_back = |previous: &usize| {
-                known(event.lane) >= event.count(event.lane)
+                old_count(event.lane) >= event.count(event.lane)
                     || events[*previous].clock.iter().any(|(lane, count)| *count > event.count(*lane))
             };
             links.contradictions.extend(previous.filter(goes_back).map(|previous| (previous, place)));

@@ -24,12 +24,8 @@ impl Run {
             let start =
                 shared(&|name| name.iter().zip(first).take_while(|(one, other)| one == other).count());
             let end = shared(&|name| {
-                name[start..]
-                    .iter()
-                    .rev()
-                    .zip(first.iter().rev())
-                    .take_while(|(one, other)| one == other)
-                    .count()
+                let backwards = name[start..].iter().rev().zip(first.iter().rev());
+                backwards.take_while(|(one, other)| one == other).count()
             });
             for lane in &lanes {
                 let name = &names[*lane];

@@ -135,11 +135,10 @@ async fn read_text_log(text: &str, progress: &Progress) -> Result<Log, ImportErr
     match clocks::read(text, progress).await {
         Err(ImportError::Unrecognised) => course::read(text, &[], progress).await,
         Ok(log) if 2 * log.unread_lines() > log.runs.iter().map(|run| run.events.len() as u64).sum() => {
-            Ok(course::read(text, &[], progress)
-                .await
-                .ok()
-                .filter(|course| course.unread_lines() < log.unread_lines())
-                .unwrap_or(log))
+            match course::read(text, &[], progress).await {
+                Ok(course) if course.unread_lines() < log.unread_lines() => Ok(course),
+                _ => Ok(log),
+            }
         }
         other => other,
     }

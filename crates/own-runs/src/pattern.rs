@@ -77,7 +77,7 @@ impl Pattern {
     }
 
     fn has_group(&self, name: &str) -> bool {
-        self.regex.capture_names().flatten().any(|known| known == name)
+        self.regex.capture_names().flatten().any(|group| group == name)
     }
 
     /// Splits `text` into entries, yielding each entry's line number, its first line and, if the expression
@@ -107,13 +107,13 @@ impl Pattern {
         let group = |names: &[&str]| {
             names.iter().find_map(|name| groups.name(name)).map_or("", |found| found.as_str().trim())
         };
-        let rest_of_line = groups
-            .name("event")
-            .filter(|_| self.has_open_end)
-            .and_then(|start| window[start.end()..].split(['\r', '\n']).next());
+        let event = match groups.name("event") {
+            Some(start) if self.has_open_end => window[start.end()..].split(['\r', '\n']).next()?.trim(),
+            _ => group(&["event", "text"]),
+        };
         let fields = Fields {
             node: group(&["node", "host"]),
-            event: rest_of_line.map_or_else(|| group(&["event", "text"]), str::trim),
+            event,
             clock: group(&["clock"]),
             time: group(&["time", "timestamp", "date"]),
             topic: group(&["topic"]),

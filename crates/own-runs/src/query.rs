@@ -73,13 +73,11 @@ impl Run {
     /// Returns a message that gives the valid range of times.
     pub fn event_at_time(&self, typed: &str) -> Result<u32, String> {
         let typed = unmarked(typed.trim());
+        let is_in_ticks = typed.len() == 6 && typed.starts_with('0') && !typed.contains('.');
         let (number, places) = match (typed.strip_suffix("ms"), typed.strip_suffix('s')) {
             (Some(number), _) => (number, 3),
             (None, Some(number)) => (number, 6),
-            _ => (
-                &*typed,
-                if typed.len() == 6 && typed.starts_with('0') && !typed.contains('.') { 2 } else { 3 },
-            ),
+            _ => (&*typed, if is_in_ticks { 2 } else { 3 }),
         };
         let (first, last) = self.extent();
         let at = parse_fixed_point(number.trim(), places)
@@ -117,12 +115,12 @@ impl TextFilter {
             }
             excludes_phrase = part.ends_with('-');
             // Arrows (`->`) and negative numbers are searched for literally.
-            terms.extend(part.trim_end_matches('-').split_whitespace().map(
-                |word| match word.strip_prefix('-') {
+            for word in part.trim_end_matches('-').split_whitespace() {
+                terms.push(match word.strip_prefix('-') {
                     Some(rest) if rest.starts_with(char::is_alphabetic) => (rest.to_owned(), false),
                     _ => (word.to_owned(), true),
-                },
-            ));
+                });
+            }
         }
         terms.retain(|(term, _)| !term.is_empty());
         TextFilter { terms }

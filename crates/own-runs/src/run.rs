@@ -40,7 +40,6 @@ impl Format {
         }
     }
 
-    /// Returns the format's display name.
     pub fn name(self) -> &'static str {
         match self {
             Format::Course => t!("Course log"),
@@ -65,7 +64,6 @@ impl Format {
         matches!(self, Format::Otlp | Format::Jaeger | Format::Zipkin)
     }
 
-    /// Returns whether the format is a client history.
     pub fn is_history(self) -> bool {
         matches!(self, Format::Jepsen | Format::Porcupine)
     }
@@ -74,12 +72,10 @@ impl Format {
 /// An imported file.
 #[derive(Debug)]
 pub struct Log {
-    /// The file's format.
     pub format: Format,
     /// One run for each test or execution. There is always at least one run, and every run has at least one
     /// event.
     pub runs: Vec<Run>,
-    /// The number of lines in the file.
     pub lines: u32,
     /// Whether the file is truncated JSON, of which only the beginning was imported.
     pub is_truncated: bool,
@@ -161,7 +157,6 @@ pub struct Run {
     pub lanes: Vec<String>,
     /// The lane for the test runner or for faults, if any. It isn't a node, and it always comes last.
     pub outside_lane: Option<u16>,
-    /// The names of the topics.
     pub topics: Vec<String>,
     /// The events, in order of time.
     pub events: Vec<Event>,
@@ -184,7 +179,6 @@ pub struct Run {
 }
 
 impl Run {
-    /// Returns the event at `index`.
     pub fn event(&self, index: u32) -> &Event {
         &self.events[index as usize]
     }
@@ -201,20 +195,16 @@ impl Run {
 
     /// Returns the time of the first event and the time at which the last event or bar ends.
     pub fn extent(&self) -> (Micros, Micros) {
-        let ends = self
-            .events
-            .last()
-            .map(|event| event.at)
-            .into_iter()
-            .chain(self.spans.iter().map(|span| span.until));
-        (self.events.first().map_or(0, |event| event.at), ends.max().unwrap_or(0))
+        let last = self.events.last().map_or(0, |event| event.at);
+        let end = self.spans.iter().map(|span| span.until).fold(last, Micros::max);
+        (self.events.first().map_or(0, |event| event.at), end)
     }
 
     /// Returns the state of a lane just after `event`.
     pub fn state(&self, lane: u16, event: u32) -> NodeState {
         let changes = &self.states[usize::from(lane)];
-        let known = changes.partition_point(|(changed, _)| *changed <= event);
-        changes[..known].last().map_or_else(NodeState::default, |(_, state)| *state)
+        let past = changes.partition_point(|(changed, _)| *changed <= event);
+        changes[..past].last().map_or_else(NodeState::default, |(_, state)| *state)
     }
 
     /// Returns the line numbers of `events` in the same order, without consecutive duplicates.
@@ -256,18 +246,15 @@ pub struct Arrow {
 }
 
 impl Arrow {
-    /// Returns the message's earliest known event.
     pub fn first_event(&self) -> u32 {
         self.sent.or(self.received).unwrap_or(0)
     }
 
-    /// Returns the message's latest known event.
     pub fn last_event(&self) -> u32 {
         self.received.or(self.sent).unwrap_or(0)
     }
 }
 
-/// A network partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Partition {
     /// The time from the split until it heals.
@@ -295,7 +282,6 @@ pub struct Span {
     pub label: Box<str>,
     /// The bar's row within its lane, chosen so that bars don't overlap.
     pub row: u8,
-    /// How the span ended.
     pub outcome: Outcome,
     /// The parent span, as an index into [`Run::spans`].
     pub parent: Option<u32>,
@@ -306,7 +292,6 @@ pub struct Span {
 /// How a [`Span`] ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// The span or operation succeeded.
     Ok,
     /// A span of a trace has the status *error*.
     Error,
@@ -411,13 +396,7 @@ impl Finding {
     pub(super) fn new(kind: &'static str, mut events: Vec<u32>, message: String, hint: &str) -> Self {
         events.sort_unstable();
         events.dedup();
-        Finding {
-            kind,
-            message,
-            hint: hint.to_owned(),
-            cause: None,
-            at: events.last().copied().unwrap_or(0),
-            events,
-        }
+        let at = events.last().copied().unwrap_or(0);
+        Finding { kind, message, hint: hint.to_owned(), cause: None, events, at }
     }
 }

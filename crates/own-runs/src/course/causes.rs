@@ -1,7 +1,7 @@
 //! Finds log lines that probably explain a violation. Logs are too imprecise for these lines to count as
 //! findings on their own.
 
-use super::facts::{CommitIndex, Facts, Role};
+use super::facts::{Facts, Role};
 use crate::Cause;
 use crate::builder::Builder;
 use netsplit_text::t;
@@ -50,20 +50,23 @@ impl Causes {
         if facts.fault.is_some() || matches!(role, Some(Role::Candidate | Role::Leader)) {
             self.logs.remove(&lane);
         } else if let Some(now) = facts.last_index {
-            let known = self.logs.get(&lane).copied();
-            let settled = known.filter(|log| log.term == term && log.has_grown).map(|log| log.last_index);
-            self.truncations.extend(settled.filter(|before| now < *before).map(|before| Truncation {
-                event,
-                before,
-                now,
-            }));
-            let has_grown = settled.is_some() || known.is_some_and(|log| log.last_index < now);
+            let previous = self.logs.get(&lane).copied();
+            let settled = previous.filter(|log| log.term == term && log.has_grown);
+            if let Some(log) = settled
+                && now < log.last_index
+            {
+                self.truncations.push(Truncation { event, before: log.last_index, now });
+            }
+            let has_grown = settled.is_some() || previous.is_some_and(|log| log.last_index < now);
             self.logs.insert(lane, FollowerLog { term, last_index: now, has_grown });
         }
         if role == Some(Role::Leader) {
             self.observe_leader(event, term, facts);
         }
-        if let Some(earlier) = facts.vote_from_term.filter(|of| *of < term && role == Some(Role::Candidate)) {
+        if role == Some(Role::Candidate)
+            && let Some(earlier) = facts.vote_from_term
+            && earlier < term
+        {
             self.stale_votes.insert((lane, term), (earlier, event));
         }
     }
@@ -72,10 +75,10 @@ impl Causes {
         if let Some(index) = facts.new_command_index {
             self.first_commands.entry(term).or_insert(index);
         }
-        let is_new = |commit: &CommitIndex| {
-            commit.is_update && self.commits.last().is_none_or(|last| last.index < commit.now)
-        };
-        if let Some(commit) = facts.commit.filter(is_new) {
+        if let Some(commit) = facts.commit
+            && commit.is_update
+            && self.commits.last().is_none_or(|last| last.index < commit.now)
+        {
             self.commits.push(Commit { event, index: commit.now, term });
         }
     }

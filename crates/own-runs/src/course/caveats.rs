@@ -73,11 +73,11 @@ fn tokens(text: &str) -> Vec<String> {
     let mut tokens: Vec<String> = Vec::new();
     let mut before = ' ';
     for letter in crate::head(text, LENGTH_MAX).chars() {
-        let goes_on = letter.is_ascii_digit() && before.is_ascii_digit()
+        let continues_token = letter.is_ascii_digit() && before.is_ascii_digit()
             || before.is_ascii_alphabetic() && letter.is_ascii_lowercase()
             || before.is_ascii_uppercase() && letter.is_ascii_uppercase();
         match tokens.last_mut() {
-            Some(token) if goes_on => token.push(letter.to_ascii_lowercase()),
+            Some(token) if continues_token => token.push(letter.to_ascii_lowercase()),
             _ if letter.is_ascii_alphanumeric() || !letter.is_ascii() => {
                 tokens.push(letter.to_ascii_lowercase().into());
             }
@@ -104,12 +104,12 @@ pub fn has_phrase(line: &str, phrases: &[&str]) -> bool {
 /// Returns whether a line is too unclear to support a finding of this kind.
 pub fn has_caveat(kind: &str, line: &str) -> bool {
     let tokens = tokens(line);
-    let mut phrases = CAVEATS.iter().filter(|(known, _)| *known == kind).flat_map(|(_, phrases)| *phrases);
+    let mut phrases = CAVEATS.iter().filter(|(listed, _)| *listed == kind).flat_map(|(_, phrases)| *phrases);
     // A voter can print its own term before it adopts the candidate's.
     let terms: BTreeSet<&String> = tokens
         .windows(3)
-        .filter(|three| three[1] == "term" && !matches!(&*three[0], "log" | "last"))
-        .map(|three| &three[2])
+        .filter(|words| words[1] == "term" && !matches!(&*words[0], "log" | "last"))
+        .map(|words| &words[2])
         .filter(|term| term.starts_with(char::is_numeric))
         .collect();
     phrases.any(|phrase| contains(&tokens, phrase)) || kind == TWO_VOTES && terms.len() > 1

@@ -10,7 +10,6 @@ use crate::builder::Builder;
 use crate::error::ImportError;
 use std::borrow::Cow;
 
-/// A log line, split into columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Columns<'a> {
     pub time: Option<Time>,
@@ -58,7 +57,6 @@ impl<'a> Node<'a> {
     }
 }
 
-/// Returns whether a character can separate two columns.
 fn is_separator(letter: char) -> bool {
     matches!(letter, ' ' | '\t' | '[' | ']' | '(' | ')' | '{' | '}' | '|' | ',' | '@')
 }
@@ -74,7 +72,9 @@ impl<'a> Columns<'a> {
     /// Consumes the next word if it fits a column that is still missing, and returns the rest of the line.
     fn take_one(&mut self) -> Option<&'a str> {
         let text = self.words.trim_start_matches(|letter| is_separator(letter) || letter == ':');
-        if let Some((term, rest)) = term(text).filter(|_| self.term.is_none()) {
+        if self.term.is_none()
+            && let Some((term, rest)) = term(text)
+        {
             self.term = Some(term);
             return Some(rest);
         }
@@ -98,7 +98,7 @@ impl<'a> Columns<'a> {
 pub fn is_testers(line: &str) -> bool {
     let start = crate::head(line, 120).to_ascii_lowercase();
     let mut words = start.split(|letter: char| !letter.is_ascii_alphabetic());
-    words.any(|word| FAULTS.iter().chain(&["test"]).any(|known| word.starts_with(known)))
+    words.any(|word| FAULTS.iter().chain(&["test"]).any(|stem| word.starts_with(stem)))
 }
 
 /// Returns whether a word looks like `VOTE` or `LOG1`.
@@ -133,8 +133,11 @@ fn term(text: &str) -> Option<(u64, &str)> {
     let text = ["term", "Term", "T"].iter().find_map(|prefix| text.strip_prefix(prefix))?;
     let text = text.trim_start_matches([':', '=', ' ']);
     let (digits, rest) = text.split_at(text.bytes().take_while(u8::is_ascii_digit).count());
-    let goes_on = ["-", ">", "<", "=", "!", "to "].iter().any(|sign| rest.trim_start().starts_with(sign));
-    Some((digits.parse().ok().filter(|_| !goes_on && !rest.starts_with(char::is_alphabetic))?, rest))
+    let is_change = ["-", ">", "<", "=", "!", "to "].iter().any(|sign| rest.trim_start().starts_with(sign));
+    if is_change || rest.starts_with(char::is_alphabetic) {
+        return None;
+    }
+    Some((digits.parse().ok()?, rest))
 }
 
 /// Strips terminal colour escape sequences from `text`.

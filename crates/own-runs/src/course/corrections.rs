@@ -25,19 +25,21 @@ pub struct Correction {
     pub word: Option<usize>,
 }
 
-/// A line and its words.
 #[derive(Clone, Copy)]
-struct Split<'a, 'w>(&'a str, &'w [Range<usize>]);
+struct Split<'a, 'w> {
+    text: &'a str,
+    words: &'w [Range<usize>],
+}
 
 impl<'a> Split<'a, '_> {
     fn word(self, place: usize) -> Option<&'a str> {
-        Some(&self.0[self.1.get(place)?.clone()])
+        Some(&self.text[self.words.get(place)?.clone()])
     }
 
     /// Returns the text between the word at `place` and the one before it.
     fn gap(self, place: usize) -> Option<&'a str> {
-        let start = place.checked_sub(1).and_then(|before| self.1.get(before)).map_or(0, |word| word.end);
-        Some(&self.0[start..self.1.get(place)?.start])
+        let start = place.checked_sub(1).and_then(|before| self.words.get(before)).map_or(0, |word| word.end);
+        Some(&self.text[start..self.words.get(place)?.start])
     }
 }
 
@@ -50,7 +52,7 @@ fn is_alike(one: &str, other: &str) -> bool {
 impl Correction {
     /// Returns how many words `line` has in common with the example, if that is enough for the correction to apply.
     fn fit(&self, line: Split, names: &BTreeSet<&str>) -> Option<usize> {
-        let example = Split(&self.example.text, &self.example.words);
+        let example = Split { text: &self.example.text, words: &self.example.words };
         let is_topic =
             |word: &str| word.len() > 2 && word.starts_with(char::is_alphabetic) && is_capitals(word);
         let is_shared = |place: usize| {
@@ -63,9 +65,9 @@ impl Correction {
                 || are_both(&|word| names.contains(word));
             Some(are_alike && is_alike(example.gap(place)?, line.gap(place)?))
         };
-        let shared = (0..line.1.len()).take_while(|place| is_shared(*place) == Some(true)).count();
+        let shared = (0..line.words.len()).take_while(|place| is_shared(*place) == Some(true)).count();
         let needed =
-            self.word.map_or(NAMELESS_WORDS.min(example.1.len()).max(1), |word| word.saturating_add(1));
+            self.word.map_or(NAMELESS_WORDS.min(example.words.len()).max(1), |word| word.saturating_add(1));
         (shared >= needed).then_some(shared)
     }
 }
@@ -84,7 +86,7 @@ pub async fn apply(corrections: &[Correction], lines: &mut [Line<'_>]) {
     for (place, line) in lines.iter_mut().filter(|line| line.runner.is_none()).enumerate() {
         pause_sometimes(place).await;
         let text = crate::head(line.text.trim(), LENGTH_MAX);
-        let split = Split(text, &words(text));
+        let split = Split { text, words: &words(text) };
         let fits =
             corrections.iter().filter_map(|correction| Some((correction.fit(split, &names)?, correction)));
         let Some((_, correction)) = fits.max_by_key(|(shared, _)| *shared) else { continue };
@@ -104,7 +106,8 @@ pub async fn apply(corrections: &[Correction], lines: &mut [Line<'_>]) {
 
 /// Returns the node that `name` stands for in a line that was so far on the lane of `inferred`.
 fn node<'a>(name: &'a str, inferred: Option<Node<'a>>, names: &BTreeSet<&str>) -> Node<'a> {
-    match (number(name).filter(|_| !names.contains(name)), inferred) {
+    match (number(name), inferred) {
+        _ if names.contains(name) => Node::Named(name),
         (None, _) => Node::Named(name),
         (Some(number), Some(Node::Client(client))) if number == client && !name.starts_with('S') => {
             Node::Client(client)

@@ -12,7 +12,6 @@ pub struct Counterpart {
     pub label: &'static str,
     /// A description of what the lab shows at that moment.
     pub description: &'static str,
-    /// The URL of the link.
     pub address: String,
 }
 
@@ -25,14 +24,14 @@ pub fn counterpart(run: &Run, event: u32) -> Counterpart {
     let is_leader_cut_off =
         states.iter().any(|state| state.glyph.tone == Tone::Lead && state.is_disconnected);
     let finding = run.findings.iter().find(|finding| finding.events.contains(&event));
-    let rivals = (
+    let split_vote = (
         "split-vote",
         212,
         t!("In our lab, several candidates split the vote in one term, and each \
             server votes only once."),
     );
     let (scenario, ms, description) = match finding.map(|finding| finding.kind) {
-        Some(TWO_LEADERS | TWO_VOTES) => rivals,
+        Some(TWO_LEADERS | TWO_VOTES) => split_vote,
         Some(DIFFERENT_COMMANDS) => (
             "figure-8",
             620,
@@ -57,7 +56,7 @@ pub fn counterpart(run: &Run, event: u32) -> Counterpart {
             t!("In our lab, the leader crashes and the other servers elect a new \
                 one."),
         ),
-        _ if count(Tone::Candidate) > 1 => rivals,
+        _ if count(Tone::Candidate) > 1 => split_vote,
         _ if count(Tone::Lead) == 0 => (
             "leader-dies",
             281,

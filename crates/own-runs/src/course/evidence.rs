@@ -68,7 +68,7 @@ pub struct Evidence {
     /// For each server, the events at which it mentions a different term as its own.
     terms: BTreeMap<u16, Vec<(u32, u64)>>,
     /// The events at which a server changes its role in a lower term than at its previous change.
-    falls: Vec<u32>,
+    term_drops: Vec<u32>,
     /// The events at which a server becomes the leader, with its term.
     elections: Vec<(u32, u64)>,
     /// For each server that is a candidate, the line on which it became one.
@@ -85,7 +85,7 @@ pub struct Evidence {
 
 impl Evidence {
     pub fn suspect(&mut self, suspicion: Suspicion) {
-        let alike = self.suspicions.iter().filter(|known| known.finding.kind == suspicion.finding.kind);
+        let alike = self.suspicions.iter().filter(|other| other.finding.kind == suspicion.finding.kind);
         if alike.count() < SUSPICIONS_MAX {
             self.suspicions.push(suspicion);
         }
@@ -103,7 +103,7 @@ impl Evidence {
             terms.push((event, term));
         }
         if becomes.is_some() && self.role_terms.insert(lane, term).is_some_and(|last| term < last) {
-            self.falls.push(event);
+            self.term_drops.push(event);
         }
     }
 
@@ -117,7 +117,9 @@ impl Evidence {
         match &self.opening {
             None => self.opening = Some((lane, words.to_owned())),
             Some((first, opening)) => {
-                self.reopenings.extend((*first == lane && opening == words).then_some(event));
+                if *first == lane && opening == words {
+                    self.reopenings.push(event);
+                }
             }
         }
     }
@@ -137,17 +139,18 @@ impl Evidence {
                 .or_else(|| self.unclear_line(run, &suspicion.finding, verdict));
         }
         let terms = |kind| -> Vec<u64> {
-            let firm = suspicions.iter().filter(|known| known.finding.kind == kind && known.doubt.is_none());
-            firm.filter_map(|known| Some(known.claims.first()?.term)).collect()
+            let firm = suspicions.iter().filter(|other| other.finding.kind == kind && other.doubt.is_none());
+            firm.filter_map(|other| Some(other.claims.first()?.term)).collect()
         };
         let two_leaders = terms(TWO_LEADERS);
         let two_votes = terms(TWO_VOTES);
-        let weighed = |Suspicion { finding, claims, doubt }| {
+        let mut weighed = Vec::new();
+        for Suspicion { finding, claims, doubt } in suspicions {
             // The tester looks for leaders only now and then, so it can miss two leaders that other lines confirm.
-            let is_confirmed = claims
-                .first()
-                .is_some_and(|claim| two_leaders.contains(&claim.term) && two_votes.contains(&claim.term))
-                || finding.kind == TWO_LEADERS && self.were_rivals(run, &claims);
+            let has_both =
+                |claim: &Claim| two_leaders.contains(&claim.term) && two_votes.contains(&claim.term);
+            let is_confirmed = claims.first().is_some_and(has_both)
+                || (finding.kind == TWO_LEADERS && self.were_rivals(run, &claims));
             // The tester never looks at a commit index, so passing says nothing about two lines that set it.
             let is_untested =
                 finding.kind == COMMIT_GOES_BACK && finding.events.len() > 1 && !self.elections.is_empty();
@@ -163,9 +166,9 @@ impl Evidence {
                 }
                 _ => None,
             };
-            (finding, doubt.or(objection.map(str::to_owned)))
-        };
-        suspicions.into_iter().map(weighed).collect()
+            weighed.push((finding, doubt.or(objection.map(str::to_owned))));
+        }
+        weighed
     }
 
     /// Returns whether two leaders were both candidates in the same election.
@@ -200,11 +203,13 @@ impl Evidence {
                 t!("They might be pre-votes, which a server can grant to several candidates.").to_owned(),
             );
         }
-        let is_confirmed = finding.kind == DIFFERENT_COMMANDS && verdict == Verdict::Diverged;
+        if finding.kind == DIFFERENT_COMMANDS && verdict == Verdict::Diverged {
+            return None;
+        }
         // It doesn't matter how a commit index got its earlier value.
         let is_relevant = |event: &&u32| finding.kind != COMMIT_GOES_BACK || **event == finding.at;
         let mut events = finding.events.iter().filter(is_relevant).map(|event| run.event(*event));
-        let unclear = events.find(|event| !is_confirmed && has_caveat(finding.kind, &event.text))?;
+        let unclear = events.find(|event| has_caveat(finding.kind, &event.text))?;
         Some(t!("Line {line} might mean something else.", line = unclear.line))
     }
 
@@ -229,12 +234,13 @@ impl Evidence {
             && self.elections.first().is_some_and(|(event, term)| *term == 1 && first < *event);
         let groups = group(run, first).zip(group(run, last));
         let title = run.title.to_lowercase();
-        let is_possible = any_between(&self.falls)
+        let is_sharded = groups.is_none() && SHARDED_TESTS.iter().any(|word| title.contains(word));
+
+        let is_possible = any_between(&self.term_drops)
             || any_between(&self.breaks)
-            || groups.is_none() && SHARDED_TESTS.iter().any(|word| title.contains(word))
-            || is_overtaken && verdict == Verdict::Unknown
+            || is_sharded
             || is_new_cluster
-            || is_far && verdict == Verdict::Unknown;
+            || (verdict == Verdict::Unknown && (is_overtaken || is_far));
         let is_other_group = groups.is_some_and(|(one, other)| one != other)
             || have_different_tags(&run.event(first).text, &run.event(last).text);
         (is_left_over || is_other_group || is_possible && verdict != Verdict::Diverged)
@@ -253,9 +259,7 @@ fn group(run: &Run, event: u32) -> Option<&str> {
         let label = label.trim_end_matches([' ', '=', ':', '-', '_', '[', '(', '"']);
         let label = label.strip_suffix("id").unwrap_or(label).trim_end_matches([' ', '-', '_']);
         let word = label.rsplit(|letter: char| !letter.is_alphabetic()).next()?;
-        line[at..]
-            .split(|letter: char| !letter.is_ascii_digit())
-            .next()
-            .filter(|_| GROUP_WORDS.contains(&word))
+        let number = line[at..].split(|letter: char| !letter.is_ascii_digit()).next()?;
+        GROUP_WORDS.contains(&word).then_some(number)
     })
 }

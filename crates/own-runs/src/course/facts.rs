@@ -12,7 +12,6 @@ use super::words::Words;
 /// How many bytes of a line are searched for a question mark.
 const QUESTION_MAX: usize = 80;
 
-/// A server's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     Follower,
@@ -20,7 +19,6 @@ pub enum Role {
     Leader,
 }
 
-/// A command that a node applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Applied<'a> {
     pub index: u64,
@@ -46,7 +44,6 @@ pub enum Rpc {
     InstallSnapshot,
 }
 
-/// A message mentioned in a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Message {
     pub peer: u16,
@@ -58,7 +55,6 @@ pub struct Message {
     pub previous_index: Option<u64>,
 }
 
-/// A commit index reported in a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CommitIndex {
     pub before: Option<u64>,
@@ -113,10 +109,10 @@ impl<'a> Facts<'a> {
         let (label, skipped) = label(words);
         let line = Line { words: &words.all[skipped..], own, lanes };
         let is_question = crate::head(words.text, QUESTION_MAX).contains('?');
-        let change = line.becomes().filter(|_| !is_question);
+        let change = if is_question { None } else { line.becomes() };
         let fault = line.fault();
         let becomes = change.map(|(role, _)| role);
-        let votes_for = line.votes_for().filter(|_| !is_question);
+        let votes_for = if is_question { None } else { line.votes_for() };
         let is_about_term = becomes.is_some()
             || votes_for.is_some()
             || fault == Some(Fault::Restart)
@@ -125,12 +121,10 @@ impl<'a> Facts<'a> {
         let is_vote_received = message
             .is_some_and(|message| !message.is_outgoing && message.rpc == Some(Rpc::RequestVote))
             && line.has(Grant)
-            && ![Not, No, Deny].into_iter().any(|word| line.has(word));
+            && !line.has_any(&[Not, No, Deny]);
         let is_about_itself = message
             .map_or(line.first_peer().is_none(), |message| message.is_outgoing && !message.is_reply)
-            && ![Entry, Command, Apply, Snapshot, Reply, Compared, Deny, From]
-                .into_iter()
-                .any(|word| line.has(word));
+            && !line.has_any(&[Entry, Command, Apply, Snapshot, Reply, Compared, Deny, From]);
         Facts {
             peer: line.first_peer().map(|(_, lane)| lane),
             becomes,
@@ -189,6 +183,10 @@ impl Line<'_> {
         self.words.contains(&word)
     }
 
+    fn has_any(&self, words: &[Word]) -> bool {
+        words.iter().any(|word| self.has(*word))
+    }
+
     fn follows(&self, first: Word, second: Word) -> bool {
         self.words.windows(2).any(|pair| pair == [first, second])
     }
@@ -237,8 +235,7 @@ impl Line<'_> {
     fn becomes(&self) -> Option<(Role, usize)> {
         let words = self.words;
         (0..words.len()).rev().find_map(|place| {
-            let is_after = |wanted: fn(Word) -> bool| place == 0 || wanted(words[place - 1]);
-            let (taken, rest) = match words[place..] {
+            let (new_role, rest) = match words[place..] {
                 // Ignore intentions (`to become leader`) and reports about other nodes (`leader elected`,
                 // `now leader 2`).
                 [Become, ..] if words[..place].ends_with(&[To]) => return None,
@@ -259,7 +256,7 @@ impl Line<'_> {
                 {
                     (role(word)?, rest)
                 }
-                [Arrow, word, ref rest @ ..] if is_after(|word| matches!(word, State | Number(_))) => {
+                [Arrow, word, ref rest @ ..] if matches!(words[..place], [] | [.., State | Number(_)]) => {
                     (role(word)?, rest)
                 }
                 [Elected, ref rest @ ..] if !rest.starts_with(&[Not]) => (Role::Leader, rest),
@@ -268,8 +265,8 @@ impl Line<'_> {
                 _ => return None,
             };
             let names_another = rest.first().is_some_and(|word| self.peer(*word).is_some());
-            let is_denied = matches!(rest, [Not | No, ..] | [Is, Not, ..]) && taken == Role::Leader;
-            (self.is_own_action(place) && !names_another && !is_denied).then_some((taken, place))
+            let is_denied = matches!(rest, [Not | No, ..] | [Is, Not, ..]) && new_role == Role::Leader;
+            (self.is_own_action(place) && !names_another && !is_denied).then_some((new_role, place))
         })
     }
 
@@ -294,18 +291,21 @@ impl Line<'_> {
     }
 
     fn fault(&self) -> Option<Fault> {
+        let is_about_peer = self.own.is_some() && self.first_peer().is_some();
+        if is_about_peer {
+            return None;
+        }
         let is_start = match self.words {
             _ if self.has(Timer) => false,
             [Started, Election | Command | Append | Foreign | Index, ..] => false,
             [Started | Up, ..] | [Read, State | From, ..] | [Start, Now | Node(_)] | [Start] => true,
-            _ => {
-                self.has(Restart) && ![Snapshot, Election, Append, Not].into_iter().any(|word| self.has(word))
-            }
+            _ => self.has(Restart) && !self.has_any(&[Snapshot, Election, Append, Not]),
         };
+        if is_start {
+            return Some(Fault::Restart);
+        }
         let others = [(Crash, Fault::Crash), (Disconnect, Fault::Disconnect), (Connect, Fault::Reconnect)];
-        let is_about_peer = self.own.is_some() && self.first_peer().is_some();
-        let other = others.into_iter().find(|(word, _)| self.has(*word) && !self.has(Not));
-        is_start.then_some(Fault::Restart).or(other.map(|(_, fault)| fault)).filter(|_| !is_about_peer)
+        others.into_iter().find(|(word, _)| self.has(*word) && !self.has(Not)).map(|(_, fault)| fault)
     }
 
     fn votes_for(&self) -> Option<u16> {
@@ -326,10 +326,8 @@ impl Line<'_> {
     fn commit(&self) -> Option<CommitIndex> {
         let words = self.words;
         let is_update = self.has(Update);
-        if self.has(Command)
-            || self.has(Not)
-            || !is_update && (self.has(Apply) || self.has(Append) || self.first_peer().is_some())
-        {
+        let is_aside = !is_update && (self.has_any(&[Apply, Append]) || self.first_peer().is_some());
+        if is_aside || self.has_any(&[Command, Not]) {
             return None;
         }
         (0..words.len())
@@ -382,8 +380,8 @@ impl Line<'_> {
         };
         let rpcs = [(Vote, Rpc::RequestVote), (Snapshot, Rpc::InstallSnapshot), (Append, Rpc::AppendEntries)];
         let rpc = rpcs.into_iter().find(|(word, _)| self.has(*word)).map(|(_, rpc)| rpc);
-        let is_reply =
-            is_vote || self.has(Reply) || is_outgoing && (self.has(Deny) || self.follows(No, Vote));
+        let is_refusal = is_outgoing && (self.has(Deny) || self.follows(No, Vote));
+        let is_reply = is_vote || is_refusal || self.has(Reply);
         let previous_index = (0..self.words.len()).find_map(|place| match self.words[place..] {
             [Previous, Number(index), ..]
             | [Previous, Index, Number(index), ..]
@@ -449,7 +447,8 @@ fn last_index(words: &Words) -> Option<u64> {
             }
             _ => None,
         });
-    index.map(|(_, now)| now).filter(|_| !all.contains(&Vote) && !all.contains(&Snapshot))
+    let (_, now) = index?;
+    (!all.contains(&Vote) && !all.contains(&Snapshot)).then_some(now)
 }
 
 /// Extracts the index and the command from a line that reports applying a command.
@@ -492,10 +491,10 @@ fn applied_command<'a>(words: &Words<'a>, verb: usize) -> Option<(usize, &'a str
         return (verb..all.len()).filter(is_named).find_map(after);
     }
     match all[verb + 1..] {
-        [Index, Number(_), ..] => {
-            after(verb + 2).filter(|_| words.text_after(verb + 2).trim_start().starts_with([':', '=']))
+        [Index, Number(_), ..] if words.text_after(verb + 2).trim_start().starts_with([':', '=']) => {
+            after(verb + 2)
         }
-        [Entry | Foreign | Append | Other, Index, ..] => None,
+        [Index, Number(_), ..] | [Entry | Foreign | Append | Other, Index, ..] => None,
         _ => {
             after(verb).filter(|(_, command)| words.text_after(verb).contains(&format!("{command} at index")))
         }

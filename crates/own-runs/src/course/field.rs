@@ -80,35 +80,40 @@ impl<'a> Field<'a> {
             }
         }
         let dictionary = Dictionary::default();
-        let candidates = tallies.into_iter().filter_map(|(place, Tally { mut names, mut sequence })| {
-            for (name, reason) in &mut names {
+        let candidates = tallies.into_iter().filter_map(|(place, mut tally)| {
+            for (name, reason) in &mut tally.names {
                 let is_small_number = name.len() < 3 && name.starts_with(char::is_numeric);
                 if objects.contains(name) && !is_small_number && !dictionary.knows(name) {
                     *reason = Reason::Addressed.max(*reason);
                 }
             }
-            names.retain(|_, reason| *reason > Reason::None);
-            sequence.retain(|name| names.contains_key(name));
-            let count = sequence.len();
-            let example = *sequence.first()?;
-            sequence.dedup();
-            let stem = Some(stem(example)).filter(|first| {
-                names.keys().all(|name| stem(name) == *first && name[first.len()..].parse::<u64>().is_ok())
-            });
-            let reason = *names.values().max()?;
-            let is_varied = sequence.len() > names.len() && (reason > Reason::Numbered || stem.is_some());
-            // Levels such as `[I]` and roles such as `[L]` take turns too, but nodes are lettered from the start.
-            let is_initial =
-                names.keys().all(|name| name.len() == 1 && name.starts_with(|letter| letter > 'B'));
-            let is_field = (is_varied && !is_initial || reason >= Reason::Declared)
-                && names.len() <= NODES_MAX
-                && count >= 2 * names.len()
-                && 3 * count >= 2 * lines.len();
-            let names = names.into_keys().collect();
-            let is_container = reason == Reason::Container;
-            is_field.then_some((reason, Field { place, names, stem, is_container, lines: count, example }))
+            Self::candidate(place, tally, lines.len())
         });
         candidates.rev().max_by_key(|(reason, field)| (*reason, field.lines)).map(|(_, field)| field)
+    }
+
+    /// Returns the field at `place` and its strongest reason, if its values look like node names.
+    fn candidate(place: Place<'a>, tally: Tally<'a>, all_lines: usize) -> Option<(Reason, Self)> {
+        let Tally { mut names, mut sequence } = tally;
+        names.retain(|_, reason| *reason > Reason::None);
+        sequence.retain(|name| names.contains_key(name));
+        let count = sequence.len();
+        let example = *sequence.first()?;
+        sequence.dedup();
+        let stem = Some(stem(example)).filter(|first| {
+            names.keys().all(|name| stem(name) == *first && name[first.len()..].parse::<u64>().is_ok())
+        });
+        let reason = *names.values().max()?;
+        let is_varied = sequence.len() > names.len() && (reason > Reason::Numbered || stem.is_some());
+        // Levels such as `[I]` and roles such as `[L]` take turns too, but nodes are lettered from the start.
+        let is_initial = names.keys().all(|name| name.len() == 1 && name.starts_with(|letter| letter > 'B'));
+        let is_field = (is_varied && !is_initial || reason >= Reason::Declared)
+            && names.len() <= NODES_MAX
+            && count >= 2 * names.len()
+            && 3 * count >= 2 * all_lines;
+        let names = names.into_keys().collect();
+        let is_container = reason == Reason::Container;
+        is_field.then_some((reason, Field { place, names, stem, is_container, lines: count, example }))
     }
 
     /// How many nodes the sample has.
@@ -177,13 +182,14 @@ fn values(line: &str) -> impl Iterator<Item = Value<'_>> {
             let word = &text[range.clone()];
             let key_start = before.start;
             before = range.clone();
-            position = position + 1;
+            position += 1;
             let is_object = matches!(key, "to" | "from") || gap.contains("->") || gap.contains(['→', '←']);
             let is_assigned = matches!(gap.trim_matches([' ', '"']), "=" | ":");
             let has_digit = word.ends_with(|letter: char| letter.is_ascii_digit());
+            let is_capital = word.len() == 1 && word.starts_with(char::is_uppercase);
             // In `raft: starting`, the colon introduces a message.
-            let is_value = is_assigned && (has_digit || gap.contains(['=', '"']))
-                || word.len() == 1 && word.starts_with(char::is_uppercase) && gap == " ";
+            let is_value =
+                (is_assigned && (has_digit || gap.contains(['=', '"']))) || (is_capital && gap == " ");
             // Requests and clients have IDs too, and theirs are long and random.
             let is_random = key.eq_ignore_ascii_case("id") && word.parse::<u64>().is_ok_and(|id| id > 0xffff);
             let is_source = source_end(&text[key_start..], key.len()).is_some();
@@ -198,9 +204,7 @@ fn values(line: &str) -> impl Iterator<Item = Value<'_>> {
                 let reason = match stem(word).trim_end_matches(['-', '_']) {
                     _ if is_container => Reason::Container,
                     _ if is_lettered_node(word) => Reason::Declared,
-                    _ if gap.ends_with('[') && word.len() == 1 && word.starts_with(char::is_uppercase) => {
-                        Reason::Addressed
-                    }
+                    _ if gap.ends_with('[') && is_capital => Reason::Addressed,
                     "" if gap.ends_with('[') && (3..=5).contains(&word.len()) => Reason::Numbered,
                     "" => Reason::None,
                     kind if is_quantity(kind) || is_thread(word) || word.contains('.') => Reason::None,

@@ -83,16 +83,19 @@ impl Head<'_> {
             }
             _ => None,
         };
-        Some((first.label, number(first)?, number(second)?)).filter(|_| first.label != Label::Usual)
+        (first.label != Label::Usual).then_some((first.label, number(first)?, number(second)?))
     }
 
     /// Keeps only the node of a [pair](Self::pair). `term_labels` are the labels that put the term first.
     /// Then adds the port, which would have hidden the pair.
     pub fn resolve_pair(&mut self, term_labels: &[Label]) {
         if let Some((label, first, _)) = self.pair() {
-            let is_term_first = term_labels.contains(&label);
-            self.slots.remove(usize::from(!is_term_first));
-            self.slots[0].term = is_term_first.then_some(first).or(self.slots[0].term);
+            if term_labels.contains(&label) {
+                self.slots.remove(0);
+                self.slots[0].term = Some(first);
+            } else {
+                self.slots.remove(1);
+            }
         }
         self.slots.splice(..0, self.port.take());
     }
@@ -100,7 +103,9 @@ impl Head<'_> {
     /// Keeps the group's number out of the slots if a server's number comes with it. A group by itself can be the node.
     pub fn separate_group(&mut self) {
         let is_member = |slot: &Slot| slot.words_before <= 1 && matches!(slot.node, Node::Server(0..10));
-        self.group = self.group.filter(|_| self.slots.iter().take(2).any(is_member));
+        if self.group.is_some() && !self.slots.iter().take(2).any(is_member) {
+            self.group = None;
+        }
         self.slots.retain(|slot| Some(slot.node) != self.group.map(Node::Server));
     }
 }

@@ -97,17 +97,17 @@ impl<'a> Layout<'a> {
     }
 
     fn of_labels(heads: &[(&'a str, Head<'a>)], is_possible: fn(&Tally<'a>, Label, usize) -> bool) -> Self {
-        let count = |taken: usize, is_wanted: &dyn Fn(&Slot) -> bool| {
+        let count = |limit: usize, is_wanted: &dyn Fn(&Slot) -> bool| {
             let mut tallies = BTreeMap::<Label, Tally>::new();
             for (line, head) in heads {
-                for slot in head.slots.iter().filter(|slot| is_wanted(slot)).take(taken) {
+                for slot in head.slots.iter().filter(|slot| is_wanted(slot)).take(limit) {
                     tallies.entry(slot.label).or_default().add(slot, line);
                 }
             }
             tallies
         };
-        let tally = |taken: usize, is_wanted: &dyn Fn(&Slot) -> bool| {
-            let mut tallies = count(taken, is_wanted);
+        let tally = |limit: usize, is_wanted: &dyn Fn(&Slot) -> bool| {
+            let mut tallies = count(limit, is_wanted);
             tallies.retain(|label, tally| is_possible(tally, *label, heads.len()));
             tallies
         };
@@ -142,12 +142,9 @@ impl<'a> Layout<'a> {
                 || 2 * tally.values.intersection(nodes).count() >= tally.values.len().min(nodes.len());
             let adds_rising_values =
                 !nodes.is_empty() && !tally.values.is_subset(nodes) && rises(&tally.sequence);
-            if is_usual
-                || agrees
-                    && !adds_rising_values
-                    && 6 * tally.lines >= total
-                    && (20 * tally.lines >= heads.len() || tally.is_roll_call())
-            {
+            let is_frequent =
+                6 * tally.lines >= total && (20 * tally.lines >= heads.len() || tally.is_roll_call());
+            if is_usual || (agrees && is_frequent && !adds_rising_values) {
                 nodes.extend(&tally.values);
                 layout.subjects += tally.subjects;
                 layout.lines += tally.lines;
@@ -217,8 +214,12 @@ impl<'a> Layout<'a> {
             return Some(columns);
         }
         let Some(place) = self.author(&slots) else {
-            let signs = usize::from(time.is_some()) + usize::from(!topic.is_empty());
-            return (is_fault || signs > usize::from(!self.examples.is_empty())).then_some(columns);
+            let has_columns = if self.examples.is_empty() {
+                time.is_some() || !topic.is_empty()
+            } else {
+                time.is_some() && !topic.is_empty()
+            };
+            return (is_fault || has_columns).then_some(columns);
         };
         let slot = &slots[place];
         let is_rival = |earlier: &Slot| {
@@ -236,7 +237,9 @@ impl<'a> Layout<'a> {
         columns.node = Some(slot.node);
         columns.role = slot.role;
         columns.term = slot.term;
-        if let (Some(group), Node::Server(server)) = (group.filter(|_| self.has_members), slot.node) {
+        if self.has_members
+            && let (Some(group), Node::Server(server)) = (group, slot.node)
+        {
             columns.node = Some(Node::Member { group, server });
         }
         columns.words = &line[slot.range.end..];
@@ -271,9 +274,6 @@ fn is_term_first(heads: &[(&str, Head)], label: Label) -> bool {
     if label == Label::Bracket && 2 * heads.iter().filter(is_alone).count() > pairs.clone().count() {
         return false;
     }
-    let changes = pairs.clone().zip(pairs.clone().skip(1));
-    let of_first = changes.clone().filter(|(one, next)| one.1 != next.1).count();
-    let of_second = changes.filter(|(one, next)| one.2 != next.2).count();
     let (firsts, seconds): (Vec<u64>, Vec<u64>) =
         pairs.clone().map(|(_, first, second)| (first, second)).unzip();
     if rises(&firsts) && !rises(&seconds) {
@@ -283,7 +283,8 @@ fn is_term_first(heads: &[(&str, Head)], label: Label) -> bool {
     let steps: Vec<_> =
         pairs.filter_map(|(_, first, second)| Some(first.cmp(&latest.insert(second, first)?))).collect();
     let count = |wanted| steps.iter().filter(|step| **step == wanted).count();
-    of_first < of_second
+    let changes = |values: &[u64]| values.windows(2).filter(|pair| pair[0] != pair[1]).count();
+    changes(&firsts) < changes(&seconds)
         && steps.len() >= latest.len()
         && 3 * count(Ordering::Less) <= count(Ordering::Greater)
 }
@@ -294,7 +295,7 @@ pub fn follow_indentation(lines: &mut [Line]) {
     let indentation = |line: &Line| line.text.bytes().take_while(|byte| *byte == b' ').count();
     let mut counts = BTreeMap::<(usize, Node), usize>::new();
     for line in lines.iter() {
-        if let Some(node) = line.node().filter(|_| line.time().is_none()) {
+        if let (Some(node), None) = (line.node(), line.time()) {
             *counts.entry((indentation(line), node)).or_default() += 1;
         }
     }

@@ -26,8 +26,8 @@ pub fn member_id(text: &str) -> Option<&str> {
 fn author(line: &str) -> Option<(&str, &str)> {
     if let Some((_, rest)) = line.split_once("Node at ") {
         let (name, role) = rest.split_once(" [")?;
-        let has_role = ["Follower]", "Candidate]", "Leader]"].iter().any(|known| role.starts_with(known));
-        return Some((name, line.find("entering ").map_or("", |at| &line[at..]))).filter(|_| has_role);
+        let has_role = ["Follower]", "Candidate]", "Leader]"].iter().any(|label| role.starts_with(label));
+        return has_role.then_some((name, line.find("entering ").map_or("", |at| &line[at..])));
     }
     let message_after = |markers: &[&str]| {
         markers.iter().flat_map(|marker| line.match_indices(*marker)).find_map(|(at, marker)| {
@@ -35,12 +35,16 @@ fn author(line: &str) -> Option<(&str, &str)> {
             Some(message.split_at(member_id(message)?.len()))
         })
     };
-    let others = ["newRaft ", "raft.node: ", "local-member-id\":\""];
-    message_after(&["raft: ", "INFO: ", "\"msg\":\"", "\t"])
-        .filter(|_| line.contains("raft"))
-        .or_else(|| Some((message_after(&others)?.0, "")))
-        // Programs that embed the library, and the system's journal, put their own columns first.
-        .or_else(|| message_after(&[": ", "] "]).filter(|(_, words)| words.contains(" term ")))
+    if let Some(author) = message_after(&["raft: ", "INFO: ", "\"msg\":\"", "\t"])
+        && line.contains("raft")
+    {
+        return Some(author);
+    }
+    if let Some((id, _)) = message_after(&["newRaft ", "raft.node: ", "local-member-id\":\""]) {
+        return Some((id, ""));
+    }
+    // Programs that embed the library, and the system's journal, put their own columns first.
+    message_after(&[": ", "] "]).filter(|(_, words)| words.contains(" term "))
 }
 
 /// Returns the words of a role change in the JSON of HashiCorp's logger, which leaves out the server's name.
@@ -119,7 +123,9 @@ pub async fn read<'a>(text: &'a str, progress: &Progress) -> Option<Vec<Line<'a>
                 lines[place].columns.iter_mut().for_each(|columns| columns.node = Some(node));
             }
         }
-        stream.waiting.extend(stream.author.is_none().then_some(lines.len()));
+        if stream.author.is_none() {
+            stream.waiting.push(lines.len());
+        }
         let columns = Columns {
             time: latest,
             topic: LEVELS.into_iter().find(|level| line.contains(level)).unwrap_or_default(),

@@ -48,9 +48,11 @@ impl Messages {
         if message.is_outgoing {
             // Some students print a call only when it has returned, so this line is the arrival of the reply.
             let link = self.link(own, peer);
-            let arrival =
-                link.unannounced.take().filter(|_| !link.prints_before_sending && !message.is_reply);
-            if let Some(sent) = arrival.filter(|arrival| age(builder, *arrival) < RETURNS_WITHIN) {
+            if let Some(sent) = link.unannounced.take()
+                && !link.prints_before_sending
+                && !message.is_reply
+                && age(builder, sent) < RETURNS_WITHIN
+            {
                 self.link(peer, own).handled = None;
                 builder.run.arrows.push(Arrow {
                     from: peer,
@@ -108,11 +110,10 @@ impl Messages {
             let sent = in_flight[*place].1;
             let event = sent_by(place);
             let is_same_rpc = line.rpc.zip(sent.rpc).is_none_or(|(one, other)| one == other);
+            let is_same_kind = line.rpc.is_some() && line.rpc == sent.rpc && line.is_reply == sent.is_reply;
             // Most old messages were lost, so only match one if nothing else explains the line.
-            let is_plausible = age(place) < LATE_AFTER
-                || age(place) < LOST_AFTER
-                    && (is_named(place)
-                        || line.rpc.is_some() && line.rpc == sent.rpc && line.is_reply == sent.is_reply);
+            let is_plausible =
+                age(place) < LATE_AFTER || (age(place) < LOST_AFTER && (is_same_kind || is_named(place)));
             let was_cut = [from, to].iter().any(|lane| builder.run.state(*lane, event).is_disconnected);
             is_same_rpc
                 && is_plausible

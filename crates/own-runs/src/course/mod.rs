@@ -73,7 +73,7 @@ impl<'a> Line<'a> {
     fn new(number: u32, text: &'a str, columns: Option<Columns<'a>>) -> Self {
         let has_node = columns.is_some_and(|columns| columns.node.is_some() && !columns.is_guess);
         let runner = runner::read(text, has_node);
-        Line { number, text, columns: columns.filter(|_| runner.is_none()), runner }
+        Line { number, text, columns: if runner.is_some() { None } else { columns }, runner }
     }
 
     fn time(&self) -> Option<Time> {
@@ -95,7 +95,9 @@ pub async fn read(text: &str, corrections: &[Correction], progress: &Progress) -
     let mut printed = Vec::new();
     for (number, line) in numbered(&text) {
         progress.reach(number, 0..10).await;
-        printed.extend(runner::read(line, true).is_none().then_some(line));
+        if runner::read(line, true).is_none() {
+            printed.push(line);
+        }
     }
     let layout = Layout::infer(&printed).await;
     let mut lines = Vec::new();
@@ -208,7 +210,9 @@ async fn read_lines<'a>(
     if runs.is_empty() {
         return Err(ImportError::Empty);
     }
-    runs.iter_mut().filter(|_| has_spread_times).for_each(spread_over_seconds);
+    if has_spread_times {
+        runs.iter_mut().for_each(spread_over_seconds);
+    }
     let node_examples = examples.iter().map(|example| super::builder::printable(example, 40)).collect();
     Ok(Log { node_examples, has_spread_times, ..Log::new(Format::Course, runs) })
 }
@@ -242,10 +246,8 @@ fn split_into_tests<'l, 'a>(lines: &'l [Line<'a>]) -> Vec<&'l [Line<'a>]> {
         let begins = match line.runner {
             Some(RunnerLine::Run(_)) => has_name || latest > 0,
             Some(RunnerLine::Title(_)) => !is_verbose && (has_name || has_ended),
-            _ => {
-                time.is_some_and(|time| time + DISORDER_MAX < latest)
-                    || line.columns.is_some() && !is_verbose && has_ended && place < last_boundary
-            }
+            _ if time.is_some_and(|time| time + DISORDER_MAX < latest) => true,
+            _ => line.columns.is_some() && !is_verbose && has_ended && place < last_boundary,
         };
         if begins {
             tests.push(&lines[start..place]);
@@ -303,7 +305,7 @@ impl Reader {
             return Ok(());
         };
         let lane = match columns.node {
-            Some(node) => self.builder.lane(&node.name())?,
+            Some(node) => node.lane(&mut self.builder)?,
             None => match words
                 .likely_author(names)
                 .filter(|node| names.prints(*node) && !columns.is_nameless && !columns::is_testers(line.text))
@@ -383,14 +385,16 @@ impl Reader {
             self.reason = Some(*event);
             self.verdict = Verdict::Failed;
         }
-        if let Some(event) = self.reason.filter(|_| self.has_failed()) {
-            let said = super::shortened(self.builder.run.event(event).text.trim(), 200);
-            self.reports.extend(reports::read_reason(&said).map(|report| (report, event)));
+        if self.has_failed()
+            && let Some(event) = self.reason
+        {
+            let reason = super::shortened(self.builder.run.event(event).text.trim(), 200);
+            self.reports.extend(reports::read_reason(&reason).map(|report| (report, event)));
             if self.reports.iter().any(|(report, _)| report.kind == DIFFERENT_COMMANDS && report.is_violation)
             {
                 self.verdict = Verdict::Diverged;
             }
-            let message = t!("The test failed: {said}", said);
+            let message = t!("The test failed: {said}", said = reason);
             self.builder.report(Finding::new(TEST_FAILED, vec![event], message, ""));
         }
         self.monitor.finish(&mut self.builder, self.verdict, &self.reports);

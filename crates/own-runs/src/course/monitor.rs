@@ -52,6 +52,22 @@ struct Server {
     prints_restarts: bool,
 }
 
+impl Server {
+    fn track_election(&mut self, facts: &Facts, mentioned: Option<u64>) {
+        let election = mentioned.map(|term| (term, facts.wording));
+        match (facts.becomes, self.role) {
+            (Some(Role::Candidate), _) => self.election = election,
+            (Some(Role::Leader), _) => {}
+            _ if facts.is_about_election && election.is_some() => self.election = election,
+            (_, Some(Role::Follower)) => self.election = None,
+            _ if mentioned > self.election.map(|(term, _)| term) => {
+                self.election = self.election.and(election);
+            }
+            _ => {}
+        }
+    }
+}
+
 #[derive(Default)]
 pub struct Monitor {
     servers: BTreeMap<u16, Server>,
@@ -88,31 +104,28 @@ impl Monitor {
         let lane = builder.run.event(event).lane;
         let mut state = builder.state(lane);
         let column = column.or(facts.label.and_then(|(_, term)| term));
-        let before = state.glyph.epoch.map(|epoch| epoch.number);
+        let old_term = state.glyph.epoch.map(|epoch| epoch.number);
         let stated = column.max(facts.term);
-        let term = stated.or(before);
+        let term = stated.or(old_term);
         if let Some(fault) = facts.fault {
             state = self.after_fault(lane, event, state, fault);
         }
         let server = self.servers.entry(lane).or_default();
-        let was = server.role;
+        let old_role = server.role;
         // A candidate that prints `-> S2 vote granted` has received that vote.
-        let vote = facts.votes_for.filter(|_| term > before || matches!(was, None | Some(Role::Follower)));
-        let is_deposed = vote.is_some() || was == Some(Role::Leader) && before.is_some() && term > before;
-        let label = facts.label.map(|(role, _)| role).filter(|_| facts.fault.is_none());
-        server.role = facts.becomes.or(is_deposed.then_some(Role::Follower)).or(label).or(was);
-        let mentioned = stated.max(facts.mentioned_term);
-        let election = mentioned.map(|term| (term, facts.wording));
-        match (facts.becomes, server.role) {
-            (Some(Role::Candidate), _) => server.election = election,
-            (Some(Role::Leader), _) => {}
-            _ if facts.is_about_election && election.is_some() => server.election = election,
-            (_, Some(Role::Follower)) => server.election = None,
-            _ if mentioned > server.election.map(|(term, _)| term) => {
-                server.election = server.election.and(election);
-            }
-            _ => {}
+        let can_vote = term > old_term || matches!(old_role, None | Some(Role::Follower));
+        let vote = if can_vote { facts.votes_for } else { None };
+        let is_deposed = old_role == Some(Role::Leader) && old_term.is_some() && term > old_term;
+        if facts.becomes.is_some() {
+            server.role = facts.becomes;
+        } else if vote.is_some() || is_deposed {
+            server.role = Some(Role::Follower);
+        } else if let (Some((role, _)), None) = (facts.label, facts.fault) {
+            server.role = Some(role);
         }
+
+        let mentioned = stated.max(facts.mentioned_term);
+        server.track_election(facts, mentioned);
         if let Some(term) = mentioned {
             self.evidence.note_term(Claim { lane, event, term }, facts.becomes);
         }
@@ -120,17 +133,19 @@ impl Monitor {
         if facts.becomes.is_some() {
             state.health = Health::Up;
         }
+
         let is_elected = server.role == Some(Role::Leader)
             && match facts.becomes {
-                Some(_) => was != server.role || term > before,
+                Some(_) => old_role != server.role || term > old_term,
                 // A label can be stale, so it counts only after an election.
-                None => matches!(was, None | Some(Role::Candidate)),
+                None => matches!(old_role, None | Some(Role::Candidate)),
             };
         let announced = column.or(facts.term).map(|term| (term, TermSource::Announcement));
         let earlier = server.election.map(|(term, wording)| (term, TermSource::Election(wording)));
         // A line without a term column can mention the terms of entries, which are lower than the election's.
         let is_earlier_better = column.is_none() && earlier.map(|(term, _)| term) > facts.term;
-        let won = if is_earlier_better { earlier } else { announced }.filter(|_| is_elected);
+        let best = if is_earlier_better { earlier } else { announced };
+        let won = if is_elected { best } else { None };
         let term = won.map(|(term, _)| term).or(term);
         state.glyph = glyph(role, term);
         if let Some((term, source)) = won {
@@ -138,6 +153,7 @@ impl Monitor {
             let source = if facts.is_role_certain { source } else { TermSource::Unclear };
             self.elected(builder, event, term, facts.becomes.map_or(TermSource::Label, |_| source));
         }
+
         if let Some(term) = term {
             self.causes.observe(lane, event, role, term, facts);
         }
@@ -149,7 +165,9 @@ impl Monitor {
             self.committed(builder, event, commit);
         }
         if let Some(Applied { index, command, is_index_uncertain }) = facts.applies {
-            self.evidence.uncertain_indexes.extend(is_index_uncertain.then_some(event));
+            if is_index_uncertain {
+                self.evidence.uncertain_indexes.push(event);
+            }
             self.applied(builder, event, index, command);
         } else if let Some(entry) = facts.applies_struct {
             self.applied_struct(builder, event, entry);
@@ -209,8 +227,8 @@ impl Monitor {
     }
 
     fn voted(&mut self, builder: &Builder, event: u32, candidate: u16, term: u64) {
-        let (other, earlier) =
-            *self.votes.entry((builder.run.event(event).lane, term)).or_insert((candidate, event));
+        let voter = builder.run.event(event).lane;
+        let (other, earlier) = *self.votes.entry((voter, term)).or_insert((candidate, event));
         if other != candidate {
             let node = node(builder, event);
             let first = builder.run.lane(other);
@@ -227,7 +245,6 @@ impl Monitor {
                     only when it sees a higher term (Raft paper, Figure 2)."
             );
             // If a candidate was already in a later term, the voter probably printed its own old term.
-            let voter = builder.run.event(event).lane;
             let claims = [(voter, earlier), (voter, event), (other, earlier), (candidate, event)];
             self.evidence.suspect(Suspicion {
                 finding: Finding::new(TWO_VOTES, vec![earlier, event], message, hint),
@@ -303,17 +320,17 @@ impl Monitor {
     fn applied(&mut self, builder: &Builder, event: u32, index: u64, command: &str) {
         self.apply_lines += 1;
         let key = (builder.run.event(event).topic, index);
-        let (known, earlier) = self.applied.entry(key).or_insert_with(|| (command.to_owned(), event));
+        let (stored, earlier) = self.applied.entry(key).or_insert_with(|| (command.to_owned(), event));
         // Two print statements can show one command in different forms.
         let form = |command: &str| {
             let type_name = command.split_once(['{', '[']).map(|(name, _)| name.to_owned());
             (type_name, command.starts_with('{') && command.contains(':'), command.parse::<i64>().is_ok())
         };
         let pair = (builder.run.event(*earlier).lane, builder.run.event(event).lane);
-        let missing = [(known.as_str(), *earlier), (command, event)]
+        let missing = [(stored.as_str(), *earlier), (command, event)]
             .map(|(command, event)| NO_COMMAND.contains(&command).then(|| builder.run.event(event)));
         let is_different = match missing {
-            [None, None] => known != command && form(known) == form(command),
+            [None, None] => stored != command && form(stored) == form(command),
             [Some(_), Some(_)] => false,
             _ => true,
         };
@@ -321,7 +338,7 @@ impl Monitor {
             return;
         }
         let [first, second] = [*earlier, event].map(|event| node(builder, event));
-        let [one, other] = [known.as_str(), command].map(|command| printable(command, 40));
+        let [one, other] = [stored.as_str(), command].map(|command| printable(command, 40));
         let message = t!(
             "Different commands at index {index}: {first} applies {one}, but {second} applies {other}.",
             index,
@@ -341,9 +358,11 @@ impl Monitor {
             Finding { cause, ..Finding::new(DIFFERENT_COMMANDS, vec![*earlier, event], message, hint) };
         let unclear =
             missing.into_iter().flatten().find(|event| has_phrase(&event.text, &NO_COMMAND_EXPECTED));
-        let doubt = (pair.0 == pair.1)
-            .then(|| t!("They might belong to different tests or different Raft groups.").to_owned())
-            .or_else(|| unclear.map(|event| t!("Line {line} might mean something else.", line = event.line)));
+        let doubt = if pair.0 == pair.1 {
+            Some(t!("They might belong to different tests or different Raft groups.").to_owned())
+        } else {
+            unclear.map(|event| t!("Line {line} might mean something else.", line = event.line))
+        };
         self.evidence.suspect(Suspicion { finding, claims: Vec::new(), doubt });
     }
 
@@ -410,7 +429,9 @@ impl Monitor {
             };
             builder.run.checks.push(Check { name: name.to_owned(), status, detail });
         }
-        if let Some(detail) = questions.remove(TWO_VOTES).filter(|_| !is_reported(builder, TWO_VOTES)) {
+        if !is_reported(builder, TWO_VOTES)
+            && let Some(detail) = questions.remove(TWO_VOTES)
+        {
             let name = t!("One vote per term").to_owned();
             builder.run.checks.push(Check { name, status: CheckStatus::Unknown, detail });
         }

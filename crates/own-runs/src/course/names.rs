@@ -64,8 +64,8 @@ impl<'a> Names<'a> {
     pub fn node_at(&self, text: &'a str, at: usize, word_end: usize) -> Option<(Node<'a>, usize)> {
         let bytes = text.as_bytes();
         let word = &text[at..word_end];
-        let until = |from: usize, goes_on: fn(&u8) -> bool| {
-            from + bytes[from..].iter().take_while(|byte| goes_on(byte)).count()
+        let until = |from: usize, accepts: fn(&u8) -> bool| {
+            from + bytes[from..].iter().take_while(|byte| accepts(byte)).count()
         };
         if self.servers.is_empty() && !self.named.is_empty() {
             let end = until(at, |byte| byte.is_ascii_alphanumeric() || b"_-.:".contains(byte));
@@ -78,8 +78,10 @@ impl<'a> Names<'a> {
         let digits =
             if word.len() > 1 { until(word_end, |byte| b" [(#=:-_".contains(byte)) } else { word_end };
         let end = until(digits, u8::is_ascii_digit);
-        let number = text[digits..end].parse().ok().filter(|_| digits <= word_end + 3)?;
-        if text[word_end..digits].ends_with('-') && digits > word_end + 1 {
+        let number = text[digits..end].parse().ok()?;
+        let gap = &text[word_end..digits];
+        let is_negative = gap.len() > 1 && gap.ends_with('-');
+        if gap.len() > 3 || is_negative {
             return None;
         }
         let is_usual = word.eq_ignore_ascii_case("s") || is_server_word(word);

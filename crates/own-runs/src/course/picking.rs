@@ -71,11 +71,13 @@ pub fn words(line: &str) -> Vec<Range<usize>> {
     let mut at = 0;
     while let Some(skipped) = line[at..].find(|letter: char| letter.is_ascii_alphanumeric()) {
         let start = at + skipped;
-        let rest = &line[at + skipped..];
+        let rest = &line[start..];
         let length =
             rest.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(byte)).count();
         at = start + address(rest).unwrap_or(rest[..length].trim_end_matches('-')).len();
-        words.extend((at <= clock.start || start >= clock.end).then_some(start..at));
+        if at <= clock.start || start >= clock.end {
+            words.push(start..at);
+        }
     }
     words
 }
@@ -129,7 +131,10 @@ fn generalised(text: &str) -> String {
         if letter.is_ascii_digit() || letter.is_whitespace() {
             out += if out.ends_with(class) { "" } else { class };
         } else {
-            out.extend(r"\.+*?()|[]{}^$".contains(letter).then_some('\\').into_iter().chain([letter]));
+            if r"\.+*?()|[]{}^$".contains(letter) {
+                out.push('\\');
+            }
+            out.push(letter);
         }
     }
     out

@@ -9,7 +9,6 @@ pub enum RunnerLine<'a> {
     Title(&'a str),
     /// The test has passed.
     End,
-    /// The test has failed.
     Failed,
     /// The closing `FAIL`, which says that at least one test has failed.
     FailedSummary,
@@ -38,15 +37,17 @@ pub fn is_between_runs(line: &str) -> bool {
 
 /// Returns whether a line is part of a Go stack trace, whose numbered goroutines would look like nodes.
 fn is_stack_trace(line: &str) -> bool {
-    line.starts_with("goroutine ") && line.ends_with("]:")
-        || line.starts_with("Goroutine ") && line.ends_with("created at:")
+    let is_between = |start: &str, end: &str| line.starts_with(start) && line.ends_with(end);
+    let is_heading = is_between("goroutine ", "]:")
+        || is_between("Goroutine ", "created at:")
         || line.starts_with("created by ")
-        || line.ends_with(':') && line.contains(" by goroutine ")
-        || line.starts_with('/')
-            && line.contains(".go:")
-            && line.split(' ').nth(1).is_none_or(|word| word.starts_with("+0x"))
-        || line.ends_with(')')
-            && line.split_once('(').is_some_and(|(name, _)| name.contains('.') && !name.contains([' ', ':']))
+        || (line.ends_with(':') && line.contains(" by goroutine "));
+    let is_location = line.starts_with('/')
+        && line.contains(".go:")
+        && line.split(' ').nth(1).is_none_or(|word| word.starts_with("+0x"));
+    let is_call = line.ends_with(')')
+        && line.split_once('(').is_some_and(|(name, _)| name.contains('.') && !name.contains([' ', ':']));
+    is_heading || is_location || is_call
 }
 
 /// Parses a line. If it seems to name the node that printed it (`has_node`), only wordings that students

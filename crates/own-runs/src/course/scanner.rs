@@ -19,7 +19,6 @@ const SLOTS_MAX: usize = 6;
 /// A longer number that is joined to a word is a hash or a time.
 const JOINED_DIGITS_MAX: usize = 5;
 
-/// Reads the start of a line.
 pub fn scan(line: &str) -> Head<'_> {
     let clock = time::clock(line);
     let head = Head { time: clock.as_ref().map(|clock| clock.time), body: line, ..Head::default() };
@@ -31,12 +30,12 @@ pub fn scan(line: &str) -> Head<'_> {
         .map_or(0..0, |clock| first.end + clock.range.start..first.end + clock.range.end);
     let mut at = 0;
     while at < text.len() && scanner.head.slots.len() < SLOTS_MAX {
-        at = match at {
-            _ if first.contains(&at) => scanner.skip_column(first.end),
-            _ if second.contains(&at) && scanner.words == 0 && scanner.head.slots.is_empty() => {
-                scanner.skip_column(second.end)
-            }
-            _ => scanner.step(at),
+        at = if first.contains(&at) {
+            scanner.skip_column(first.end)
+        } else if second.contains(&at) && scanner.is_at_start() {
+            scanner.skip_column(second.end)
+        } else {
+            scanner.step(at)
         };
     }
     scanner.head.separate_group();
@@ -61,9 +60,18 @@ struct Scanner<'a> {
 }
 
 impl<'a> Scanner<'a> {
-    fn until(&self, from: usize, goes_on: impl Fn(&u8) -> bool) -> usize {
+    fn until(&self, from: usize, accepts: impl Fn(&u8) -> bool) -> usize {
         let from = from.min(self.text.len());
-        from + self.text.as_bytes()[from..].iter().take_while(|byte| goes_on(byte)).count()
+        from + self.text.as_bytes()[from..].iter().take_while(|byte| accepts(byte)).count()
+    }
+
+    fn is_at_start(&self) -> bool {
+        self.words == 0 && self.head.slots.is_empty()
+    }
+
+    fn drop_label(&mut self) {
+        self.label = None;
+        self.object = 0;
     }
 
     fn skip_column(&mut self, end: usize) -> usize {
@@ -93,7 +101,7 @@ impl<'a> Scanner<'a> {
                 [b']' | b')' | b'}' | b'|', ..] => {
                     self.end_label();
                     self.words = 0;
-                    self.head.is_fault = self.head.is_fault && first == b')';
+                    self.head.is_fault &= first == b')';
                 }
                 // As in `==VOTE== 2 waits`.
                 [sign @ (b'=' | b'*' | b'#' | b'-' | b'>' | b'~' | b'!' | b'+' | b'@'), next, after, ..]
@@ -117,8 +125,7 @@ impl<'a> Scanner<'a> {
             if let Some(end) = source_end(&self.text[at..], end - at) {
                 return self.skip_column(at + end);
             }
-            if self.words == 0
-                && self.head.slots.is_empty()
+            if self.is_at_start()
                 && let Some(end) = self.logger_end(at, end)
             {
                 return self.skip_column(end);
@@ -171,7 +178,7 @@ impl<'a> Scanner<'a> {
         if let Some(end) = self.listed_values(at) {
             return end;
         }
-        let is_first = self.words == 0 && self.head.slots.is_empty();
+        let is_first = self.is_at_start();
         let has_number = self.text[end..].trim_start_matches([' ', ':', '=']).starts_with(char::is_numeric);
         // In the course's own format, a topic always follows the time, and `TERM` is one of its topics.
         let has_ticks = self.head.time.is_some_and(|time| !time.is_absolute());
@@ -193,7 +200,7 @@ impl<'a> Scanner<'a> {
         // In `started with ID 2`, the preposition has no node as its object.
         let object = if is_any(word, &["id"]) && is_any(self.tag, &["with"]) { 0 } else { object };
         self.label = Some(at..end);
-        self.words = self.words + 1;
+        self.words += 1;
         self.object = object;
         end
     }
@@ -217,12 +224,11 @@ impl<'a> Scanner<'a> {
         for (label, digits) in parts(at..labels_end).zip(parts(start..end)) {
             if let Ok(number) = self.text[digits.clone()].parse() {
                 self.label = Some(label);
-                self.words = self.words + 1;
+                self.words += 1;
                 self.value(Node::Server(number), digits.start..end);
             }
         }
-        self.label = None;
-        self.object = 0;
+        self.drop_label();
         Some(end)
     }
 
@@ -233,8 +239,7 @@ impl<'a> Scanner<'a> {
         }
         // Go prints a struct as `{3 1 true}`, without naming its fields.
         if self.text[..at].ends_with('{') && self.text[digits..].starts_with(' ') {
-            self.label = None;
-            self.object = 0;
+            self.drop_label();
             return self.until(at, |byte| *byte != b'}');
         }
         // Google's loggers print the thread's number before the place in the source code.
@@ -246,18 +251,15 @@ impl<'a> Scanner<'a> {
             return self.skip_column(end);
         }
         if let Some(length) = time::date_length(&self.text[at..]) {
-            self.label = None;
-            self.object = 0;
-            let is_column = self.words == 0 && self.head.slots.is_empty();
-            return if is_column { self.skip_column(at + length) } else { at + length };
+            self.drop_label();
+            return if self.is_at_start() { self.skip_column(at + length) } else { at + length };
         }
         if let Some(end) = self.bracketed_member(at..digits) {
             return end;
         }
         if let Some(name) = group_member(&self.text[at..]) {
             self.value(Node::Named(name), at..at + name.len());
-            self.label = None;
-            self.object = 0;
+            self.drop_label();
             return at + name.len();
         }
         let mut whole = self.until(at, |byte| byte.is_ascii_digit() || b".:".contains(byte));
@@ -266,17 +268,14 @@ impl<'a> Scanner<'a> {
             whole = unit;
         }
         // In `[2:7]` and `18454:0`, the numbers aren't minutes and seconds.
-        let is_no_minute =
-            digits - at == 1 && self.text[..at].ends_with('[') || digits - at > 3 && self.words == 0;
-        if is_no_minute && self.text[digits..].starts_with(':') {
+        let is_pair = digits - at == 1 && self.text[..at].ends_with('[');
+        let is_port = digits - at > 3 && self.words == 0;
+        if (is_pair || is_port) && self.text[digits..].starts_with(':') {
             whole = digits;
         }
         let word = self.text[at..whole].trim_end_matches(['.', ':']);
-        let is_time_field = word.len() >= 10
-            && self
-                .label
-                .clone()
-                .is_some_and(|label| is_any(&self.text[label], &["ts", "time", "timestamp"]));
+        let is_time_label = |label: Range<usize>| is_any(&self.text[label], &["ts", "time", "timestamp"]);
+        let is_time_field = word.len() >= 10 && self.label.clone().is_some_and(is_time_label);
         if (self.words == 0 || is_time_field)
             && self.head.slots.is_empty()
             && word.len() >= 3
@@ -298,12 +297,14 @@ impl<'a> Scanner<'a> {
         let is_dash = self.words == 1 && self.text[..at].strip_suffix(":-").is_some_and(is_server_word);
         let is_negative = !is_dash
             && self.text[..at].strip_suffix('-').is_some_and(|before| before.ends_with([' ', ':', '=', '[']));
-        if !is_negative && let Some(number) = self.text[at..digits].parse().ok().filter(|_| is_whole) {
+        if is_whole
+            && !is_negative
+            && let Ok(number) = self.text[at..digits].parse()
+        {
             self.start_sentence(at..digits);
             self.value(Node::Server(number), at..digits);
         }
-        self.label = None;
-        self.object = 0;
+        self.drop_label();
         if is_whole { digits } else { at + word.len() }
     }
 
@@ -335,8 +336,7 @@ impl<'a> Scanner<'a> {
         }
         self.head.group = self.head.group.or(Some(group));
         self.value(Node::Server(u64::from(server - b'0')), digits.start..digits.end + 2);
-        self.label = None;
-        self.object = 0;
+        self.drop_label();
         Some(digits.end + 2)
     }
 
@@ -402,24 +402,19 @@ impl<'a> Scanner<'a> {
             || is_initial && !["vote", "elect"].iter().any(|part| contains(self.text, part));
         // As in `the client gave me 101`.
         let is_pronoun = word == "me" && digits.len() > 1 && &self.text[range.end..digits.start] == " ";
-        let label = if is_any(word, &["t"]) || ends_with(word, "term") || word.ends_with("任期") {
-            if is_any(word, &["t", "term", "currentterm"]) && self.words == 1 {
-                self.term = self.term.or(number);
-            }
-            self.words = self.words - 1;
-            self.tag = "";
-            return;
-        } else if is_thread(word) {
-            self.words = self.words - 1;
+        if is_any(word, &["t", "term", "currentterm"]) && self.words == 1 {
+            self.term = self.term.or(number);
+        }
+        let is_term = is_any(word, &["t"]) || ends_with(word, "term") || word.ends_with("任期");
+        let label = if is_term || is_thread(word) {
+            self.words -= 1;
             self.tag = "";
             return;
         } else if is_any(word, &COUNTING) || is_joined && digits.len() > JOINED_DIGITS_MAX {
             return;
         } else if is_quantity(word) {
-            if self.words > 1
-                || !self.head.slots.is_empty()
-                || is_any(word, &["level", "role", "state", "status"])
-            {
+            let is_status = is_any(word, &["level", "role", "state", "status"]);
+            if is_status || self.words > 1 || !self.head.slots.is_empty() {
                 return;
             }
             Label::Quantity(packed(word))
@@ -440,7 +435,7 @@ impl<'a> Scanner<'a> {
         } else {
             Label::Word(packed(word))
         };
-        let node = number.filter(|_| is_client).map_or(node, Node::Client);
+        let node = if is_client { number.map_or(node, Node::Client) } else { node };
         self.slot(label, node, range.start..digits.end);
         if group.is_some() {
             self.head.group = group;

@@ -30,7 +30,7 @@ impl Strays {
         }
         let range = |(label, mut numbers): (Label, Vec<u64>)| {
             numbers.sort_unstable();
-            let consecutive = consecutive(&numbers).filter(|_| label == Label::Bare);
+            let consecutive = if label == Label::Bare { consecutive(&numbers) } else { None };
             Some((label, consecutive.or_else(|| around_median(&numbers))?))
         };
         Strays(numbers.into_iter().filter_map(range).collect())

@@ -56,9 +56,10 @@ pub fn parse(word: &str) -> Option<Time> {
         let minutes = u64::from(hours.parse::<u8>().ok()?) * 60 + u64::from(minutes.parse::<u8>().ok()?);
         return Some(Time::Absolute(minutes * 60_000 * MS + decimal(seconds, 6)?));
     }
-    let micros = word
-        .strip_suffix("ms")
-        .map_or_else(|| decimal(word.trim_end_matches('s'), 6), |millis| decimal(millis, 3))?;
+    let micros = match word.strip_suffix("ms") {
+        Some(millis) => decimal(millis, 3)?,
+        None => decimal(word.trim_end_matches('s'), 6)?,
+    };
     Some(if micros > TIME_MAX / 2 { Time::Absolute(micros) } else { Time::SinceStart(micros) })
 }
 
@@ -105,11 +106,15 @@ pub fn clock(line: &str) -> Option<Clock> {
     end += zones.into_iter().find(|zone| fits(end, zone)).map_or(0, <[u8]>::len);
     // C's `asctime` writes `Tue Mar  4 10:00:01 2025`.
     let is_weekday = |at: &usize| WEEKDAYS.iter().any(|day| bytes[*at..].starts_with(day.as_bytes()));
-    if let Some(weekday) = start.checked_sub(11).filter(is_weekday).filter(|_| fits(end, b" 0000")) {
+    if let Some(weekday) = start.checked_sub(11).filter(is_weekday)
+        && fits(end, b" 0000")
+    {
         return Some(Clock { range: weekday..end + 5, time, day: 0 });
     }
     // Go follows a `time.Time` with its zone and its monotonic reading: `+0800 CST m=+0.5`.
-    if let Some(reading) = crate::head(&line[end..], 16).find(" m=+").filter(|_| fits(end, b" -0000")) {
+    if let Some(reading) = crate::head(&line[end..], 16).find(" m=+")
+        && fits(end, b" -0000")
+    {
         end += reading + 4;
         end += bytes[end..].iter().take_while(|byte| byte.is_ascii_digit() || **byte == b'.').count();
     }

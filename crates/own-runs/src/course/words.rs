@@ -183,7 +183,6 @@ const LENGTH_MAX: usize = 300;
 /// The keywords of one line.
 #[derive(Default)]
 pub struct Words<'a> {
-    /// The original text of the line.
     pub text: &'a str,
     pub all: Vec<Word>,
     /// Where each word ends in `text`.
@@ -264,12 +263,12 @@ impl<'a> Words<'a> {
             .or_else(|| places_of(Arrow).find_map(|place| node(place.checked_sub(1)?).zip(node(place + 1))));
         let has_any = |words: &[Word]| self.all.iter().any(|word| words.contains(word));
         // A term or an index can go from 1 to 2 as well.
-        if let Some((sender, receiver)) =
-            ends.filter(|_| has_any(&[Append, Ask, Reply, Snapshot, Transfer, Vote]))
+        if let Some((sender, receiver)) = ends
+            && has_any(&[Append, Ask, Reply, Snapshot, Transfer, Vote])
         {
-            let says = |parts: &[&str]| parts.iter().any(|part| self.lower.contains(part));
-            let is_received = says(&["rece", "reci", "recv", "got", "handl", "accept", "收"])
-                || has_any(&[Reply, Grant]) && !says(&["send", "sent"]);
+            let mentions = |parts: &[&str]| parts.iter().any(|part| self.lower.contains(part));
+            let is_received = mentions(&["rece", "reci", "recv", "got", "handl", "accept", "收"])
+                || has_any(&[Reply, Grant]) && !mentions(&["send", "sent"]);
             return Some(if is_received { receiver } else { sender });
         }
         let is_agent = |place: &usize| [" by", " of"].iter().any(|word| self.word_ends_with(*place, word));
@@ -297,7 +296,6 @@ impl<'a> Words<'a> {
             && ["prevote", "pre-vote", "pre_vote"].iter().any(|word| self.lower.contains(word))
     }
 
-    /// The nodes that the line names.
     pub fn nodes(&self) -> impl Iterator<Item = Node<'a>> {
         self.nodes.iter().copied()
     }
@@ -321,8 +319,8 @@ impl<'a> Words<'a> {
 
     fn word_at(&mut self, text: &'a str, at: usize, names: &Names<'a>) -> (Option<Word>, usize) {
         let bytes = text.as_bytes();
-        let until = |from: usize, goes_on: fn(&u8) -> bool| {
-            from + bytes[from..].iter().take_while(|byte| goes_on(byte)).count()
+        let until = |from: usize, accepts: fn(&u8) -> bool| {
+            from + bytes[from..].iter().take_while(|byte| accepts(byte)).count()
         };
         match bytes[at..] {
             [b'-' | b'=', b'>', ..] => (Some(Word::Arrow), at + 2),

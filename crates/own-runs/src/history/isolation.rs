@@ -48,7 +48,9 @@ pub async fn judge(
                 Verdict::Violated => CheckStatus::Violated,
                 Verdict::Unknown => CheckStatus::Unknown,
             };
-            strongest = strongest.or((verdicts[level as usize] == CheckStatus::Holds).then_some(level));
+            if verdicts[level as usize] == CheckStatus::Holds {
+                strongest.get_or_insert(level);
+            }
             pause().await;
         }
     }
@@ -70,13 +72,16 @@ pub async fn judge(
         }
         None => t!("The history satisfies none of the isolation levels that Netsplit checks.").to_owned(),
     };
-    let asked = if stated.is_some() {
+    let requirement = if stated.is_some() {
         t!("According to the log, the test requires the level “{level}”.", level)
     } else {
         t!("The history doesn't say which level your test requires, so Netsplit assumes “{level}”.", level)
     };
-    let detail =
-        if strongest == Some(Level::StrictSerializable) { verified } else { format!("{verified} {asked}") };
+    let detail = if strongest == Some(Level::StrictSerializable) {
+        verified
+    } else {
+        format!("{verified} {requirement}")
+    };
     builder.run.checks.push(Check { name, status, detail });
     Ok(())
 }
@@ -116,28 +121,20 @@ pub async fn judge_level(
 async fn history(operations: &[Operation<'_>]) -> Result<History, String> {
     let mut records: Vec<_> =
         operations.iter().map(|operation| (operation.after, "invoke", operation.call)).collect();
-    let kind = |operation: &Operation| {
-        if operation.kind() == EventType::Ok {
-            "ok"
-        } else if operation.kind() == EventType::Fail {
-            "fail"
-        } else {
-            "info"
-        }
-    };
-    records.extend(
-        operations
-            .iter()
-            .filter_map(|operation| operation.end.map(|(event, end)| (event, kind(operation), end))),
-    );
+    for (event, end) in operations.iter().filter_map(|operation| operation.end) {
+        let kind = match end.kind {
+            EventType::Ok => "ok",
+            EventType::Fail => "fail",
+            _ => "info",
+        };
+        records.push((event, kind, end));
+    }
     records.sort_by_key(|(event, ..)| *event);
-    let line = |(_, kind, record): &(u32, &str, &super::Record)| {
-        format!("{}\n", json!({ "process": record.process, "type": kind, "f": "txn", "value": record.value }))
-    };
     let mut text = String::new();
-    for (round, record) in records.iter().enumerate() {
+    for (round, (_, kind, record)) in records.iter().enumerate() {
         pause_sometimes(round).await;
-        text += &line(record);
+        let line = json!({ "process": record.process, "type": kind, "f": "txn", "value": record.value });
+        text += &format!("{line}\n");
     }
     let file = transactions::file::read_in_slices(text.as_bytes()).await.map_err(|why| {
         t!(

@@ -33,14 +33,19 @@ pub async fn read(text: &str, progress: &Progress) -> Result<Log, ImportError> {
     if is_printed {
         for (line, raw) in numbered(text).filter(|(_, raw)| !raw.trim().is_empty()) {
             progress.reach(line, 0..60).await;
-            printed(line, raw).map_or_else(|| unread.push((line, raw)), |record| records.push(record));
+            match printed(line, raw) {
+                Some(record) => records.push(record),
+                None => unread.push((line, raw)),
+            }
         }
     } else {
         let lines = LineNumbers::new(text);
         for (line, raw) in maps(text).await.into_iter().map(|raw| (lines.of(raw), raw)) {
             progress.reach(line, 0..60).await;
-            let record = fields(raw).and_then(|fields| record(line, fields, raw));
-            record.map_or_else(|| unread.push((line, raw)), |record| records.push(record));
+            match fields(raw).and_then(|fields| record(line, fields, raw)) {
+                Some(record) => records.push(record),
+                None => unread.push((line, raw)),
+            }
         }
     }
     if records.iter().all(|record| record.process.is_none()) {
@@ -78,12 +83,14 @@ async fn maps(text: &str) -> Vec<&str> {
         if bracket == b'}' {
             pause_sometimes(found.len()).await;
             depth = depth.saturating_sub(1);
-            if let Some((start, _)) = open.take_if(|_| depth == 0) {
+            if depth == 0
+                && let Some((start, _)) = open.take()
+            {
                 end = at + 1;
                 // `#_` discards the next form.
-                found.extend(
-                    (!text[..start].trim_end_matches(' ').ends_with("#_")).then(|| &text[start..end]),
-                );
+                if !text[..start].trim_end_matches(' ').ends_with("#_") {
+                    found.push(&text[start..end]);
+                }
             }
             continue;
         }
@@ -180,9 +187,11 @@ fn record(
     let (_, kind) = TYPES.into_iter().find(|(name, _)| *name == kind)?;
     let value = value.unwrap_or_default();
     // Elle's own examples leave out the function.
-    let f = f
-        .map(plain)
-        .or_else(|| (kind != EventType::Invoke || is_transaction(&value)).then(|| "txn".to_owned()))?;
+    let f = match f {
+        Some(f) => plain(f),
+        None if kind != EventType::Invoke || is_transaction(&value) => "txn".to_owned(),
+        None => return None,
+    };
     // In Porcupine's key–value tests, an unwritten key reads as the empty string.
     let value = if value == "" && (f == "get" || f == "put") { Value::Null } else { value };
     Some(Record {
@@ -226,11 +235,8 @@ fn printed(line: u32, raw: &str) -> Option<Record> {
     // An error can follow the value.
     let value =
         parse(rest.trim_start().split('\t').next()?).or((process == ":nemesis").then_some(Value::Null))?;
-    record(
-        line,
-        [Some(process.into()), Some(kind.into()), Some(f.into()), Some(value), None, None, None],
-        raw,
-    )
+    let fields = [Some(process.into()), Some(kind.into()), Some(f.into()), Some(value), None, None, None];
+    record(line, fields, raw)
 }
 
 /// Splits keys from values if the test uses Jepsen's independent keys, where every value is a key–value pair,

@@ -24,11 +24,11 @@ pub fn model(operations: &[Operation]) -> Result<Model, String> {
     let reads_lists = operations
         .iter()
         .any(|operation| operation.end.is_some_and(|(_, end)| end.f == "read" && end.value.is_array()));
-    let knows = |model: Model, operation: &Operation| {
+    let supports = |model: Model, operation: &Operation| {
         model.functions().contains(&events::function(&operation.call.f))
     };
     let mut models = Model::ALL.into_iter().filter(|model| !reads_lists || *model == Model::Set);
-    models.find(|model| operations.iter().all(|operation| knows(*model, operation))).ok_or_else(|| {
+    models.find(|model| operations.iter().all(|operation| supports(*model, operation))).ok_or_else(|| {
         let mut names: Vec<&str> = operations.iter().map(|operation| &*operation.call.f).collect();
         names.sort_unstable();
         names.dedup();
@@ -74,13 +74,10 @@ fn start_at_zero(history: &mut History) -> bool {
         _ => false,
     };
     let mut written = vec![u64::MAX; history.keys.len()];
-    for op in history
-        .operations
-        .iter()
-        .rev()
-        .filter(|op| matches!(&op.call, Call::Write(to) | Call::Cas(_, to) if *to == zero))
-    {
-        written[op.key] = op.invoked;
+    for op in history.operations.iter().rev() {
+        if matches!(&op.call, Call::Write(to) | Call::Cas(_, to) if *to == zero) {
+            written[op.key] = op.invoked;
+        }
     }
     let ops = &mut history.operations;
     if history.model.initial() != Model::Register.initial()
@@ -189,7 +186,10 @@ async fn counterexample(
 /// Returns a link to the history on the consistency board, if the board can show it.
 fn board(operations: &[Operation], history: &History) -> Option<String> {
     let name = |number: u32| operations[number as usize].call.process.as_deref().unwrap_or_default();
-    let board = (history.operations.len() <= SHOWN_MAX).then(|| of_history(history, name).ok())??;
+    if history.operations.len() > SHOWN_MAX {
+        return None;
+    }
+    let board = of_history(history, name).ok()?;
     let bars = consistency_board::write(&board);
     consistency_board::read(&bars).is_ok().then(|| format!("#/board?model=linearizable&bars={bars}"))
 }

@@ -121,6 +121,9 @@ impl<'a> Operation<'a> {
     /// Returns a label such as `write x 3` or `read x → 3`.
     fn label(&self) -> String {
         let Record { f, key, value, label, .. } = self.call;
+        if let Some(label) = label {
+            return printable(label, 80);
+        }
         let value = match self.result() {
             Some(result) if is_transaction(value) || f == "send" || f == "poll" => format!(" {result}"),
             Some(result) if value.is_null() && (!result.is_null() || f == "read" || f == "get") => {
@@ -130,12 +133,8 @@ impl<'a> Operation<'a> {
             _ => format!(" {value}"),
         };
         let key = key.trim_matches('"');
-        printable(
-            &label
-                .clone()
-                .unwrap_or_else(|| format!("{f}{}{key}{value}", if key.is_empty() { "" } else { " " })),
-            80,
-        )
+        let space = if key.is_empty() { "" } else { " " };
+        printable(&format!("{f}{space}{key}{value}"), 80)
     }
 }
 
@@ -202,37 +201,29 @@ async fn add<'a>(
 }
 
 fn span(builder: &Builder, operation: &Operation) -> Span {
-    let (outcome, label) = match (operation.kind(), operation.label()) {
-        (EventType::Ok, label) => (Outcome::Ok, label),
-        (EventType::Fail, label) => (Outcome::Failed, t!("{label} (failed)", label)),
-        (EventType::Info | EventType::Invoke, label) => {
-            (Outcome::Unknown, t!("{label} (outcome unknown)", label))
-        }
+    let label = operation.label();
+    let (outcome, label) = match operation.kind() {
+        EventType::Ok => (Outcome::Ok, label),
+        EventType::Fail => (Outcome::Failed, t!("{label} (failed)", label)),
+        EventType::Info | EventType::Invoke => (Outcome::Unknown, t!("{label} (outcome unknown)", label)),
     };
     let until = operation.end.map_or(builder.now(), |(event, _)| builder.run.event(event).at);
-    Span {
-        event: operation.event,
-        until,
-        label: label.into(),
-        row: 0,
-        outcome,
-        parent: None,
-        trace: operation.event,
-    }
+    let event = operation.event;
+    Span { event, until, label: label.into(), row: 0, outcome, parent: None, trace: event }
 }
 
 /// Returns the lane name of each process. Jepsen replaces a process whenever an outcome is unknown, so a long
 /// history has hundreds of processes. A replacement's number is the old number plus the thread count, so such
 /// histories get one lane per thread.
 fn lane_names(records: &[Record]) -> BTreeMap<&str, String> {
-    let mut lives: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
-    for (place, process) in
-        records.iter().enumerate().filter_map(|(place, record)| Some((place, record.process.as_deref()?)))
-    {
-        lives.entry(process).or_insert((place, place)).1 = place;
+    let mut lifetimes: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
+    for (place, record) in records.iter().enumerate() {
+        if let Some(process) = record.process.as_deref() {
+            lifetimes.entry(process).or_insert((place, place)).1 = place;
+        }
     }
     let numbered: Option<BTreeMap<u64, _>> =
-        lives.iter().map(|(name, life)| Some((name.parse().ok()?, *life))).collect();
+        lifetimes.iter().map(|(name, life)| Some((name.parse().ok()?, *life))).collect();
     let threads = numbered.filter(|numbered| numbered.len() > OWN_LANES_MAX).and_then(|numbered| {
         (2..numbered.len().min(200) as u64).find(|threads| {
             let mut ends: BTreeMap<u64, usize> = BTreeMap::new();
@@ -246,5 +237,5 @@ fn lane_names(records: &[Record]) -> BTreeMap<&str, String> {
         (Ok(number), None) => t!("client {number}", number),
         (Err(_), _) => process.to_owned(),
     };
-    lives.into_keys().map(|process| (process, name(process))).collect()
+    lifetimes.into_keys().map(|process| (process, name(process))).collect()
 }

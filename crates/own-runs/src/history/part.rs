@@ -34,15 +34,15 @@ pub async fn smallest(history: &History, stuck: usize) -> Part {
     }
     let length = length.min(all);
     let mut core: Vec<usize> = (all - length..all).collect();
-    let mut share = core.len().div_ceil(2);
-    while share > 0 && shrinker.effort < EFFORT {
+    let mut chunk = core.len().div_ceil(2);
+    while chunk > 0 && shrinker.effort < EFFORT {
         let mut from = 0;
         while from < core.len() && shrinker.effort < EFFORT {
-            let until = (from + share).min(core.len());
+            let until = (from + chunk).min(core.len());
             let left = [&core[..from], &core[until..]].concat();
             if shrinker.is_proof(&left).await { core = left } else { from = until }
         }
-        share /= 2;
+        chunk /= 2;
     }
     shrinker.effort = 0;
     let whole = shrinker.closure(&core).await.unwrap_or_else(|| (0..all).collect());
@@ -65,12 +65,12 @@ impl Shrinker {
         let key = empty.key(&history.keys[stuck.key]);
         let begun =
             history.operations.iter().filter(|op| op.key == stuck.key && op.invoked < stuck.completed);
-        let as_it_stands = |op: &Op| match op.completed {
+        let truncated = |op: &Op| match op.completed {
             completed if completed <= stuck.completed => Op { key, ..op.clone() },
             _ => Op { key, answer: None, completed: u64::MAX, ..op.clone() },
         };
         let mut ops: Vec<Op> =
-            begun.map(as_it_stands).filter(|op| op.answer.is_some() || op.call != Call::Read).collect();
+            begun.map(truncated).filter(|op| op.answer.is_some() || op.call != Call::Read).collect();
         ops.sort_by_key(|op| if op.answer.is_some() { op.completed } else { op.invoked });
         Shrinker { empty, sources: vec![None; ops.len()], ops, effort: 0 }
     }
@@ -103,7 +103,9 @@ impl Shrinker {
             self.effort += sources.len() as u64;
             whole.extend(sources.iter().filter(|source| included.insert(**source)));
             next += 1;
-            (self.effort < EFFORT).then_some(())?;
+            if self.effort >= EFFORT {
+                return None;
+            }
         }
         Some(whole)
     }

@@ -80,10 +80,9 @@ impl Element {
 }
 
 pub async fn read(text: &str, progress: &crate::Progress) -> Result<Log, ImportError> {
-    let starts =
-        ["const data = ", "var data = "].into_iter().filter_map(|before| Some(text.split_once(before)?.1));
-    let json = starts
+    let json = ["const data = ", "var data = "]
         .into_iter()
+        .filter_map(|before| Some(text.split_once(before)?.1))
         .find(|json| crate::head(json, 200).contains("\"History\"") || json.starts_with("{\"Partitions\""));
     let json = json.ok_or(ImportError::Unrecognised)?;
     let line = LineNumbers::new(text).of(json);
@@ -94,13 +93,8 @@ pub async fn read(text: &str, progress: &crate::Progress) -> Result<Log, ImportE
     let mut notes = data.annotations.unwrap_or_default();
     // When the course's tester ends a fault that never began, it leaves an empty note dated 1970.
     notes.retain(|note| !note.note_text().is_empty());
-    use_one_scale(
-        partitions
-            .iter_mut()
-            .flat_map(|partition| partition.history.iter_mut().flatten())
-            .chain(&mut notes)
-            .collect(),
-    );
+    let histories = partitions.iter_mut().flat_map(|partition| partition.history.iter_mut().flatten());
+    use_one_scale(histories.chain(&mut notes).collect());
     let elements: Vec<&Element> =
         partitions.iter().flat_map(|partition| partition.history.iter().flatten()).collect();
     if elements.is_empty() && notes.is_empty() {
@@ -111,10 +105,8 @@ pub async fn read(text: &str, progress: &crate::Progress) -> Result<Log, ImportE
     let mut builder = Builder::default();
     let operations = add(&mut builder, &records, &[], progress).await?;
     if repaired.is_some() {
-        judge::unknown(
-            &mut builder,
-            t!("The Porcupine file is truncated, so some operations are missing.").to_owned(),
-        );
+        let why = t!("The Porcupine file is truncated, so some operations are missing.");
+        judge::unknown(&mut builder, why.to_owned());
     } else if elements.is_empty() {
         let why = t!("This page has notes but no client operations, so there is no history to check.");
         judge::unknown(&mut builder, why.to_owned());
@@ -148,6 +140,14 @@ fn parse(json: &str) -> Option<Data> {
     serde_json::from_str(json).ok()
 }
 
+/// What a record marks. Porcupine treats operations that touch as concurrent, so calls sort first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Mark {
+    Call,
+    Return,
+    Note,
+}
+
 /// Returns the records in time order, for each element the indices of its call and return records, and the
 /// notes with their places.
 fn records<'a>(
@@ -155,62 +155,61 @@ fn records<'a>(
     elements: &[&Element],
     notes: &'a [Element],
 ) -> (Vec<Record>, Vec<[u32; 2]>, Vec<Note<'a>>) {
-    // Porcupine treats operations that touch as concurrent, so at equal times calls come first.
-    let ends = elements
-        .iter()
-        .enumerate()
-        .flat_map(|(place, element)| [(element.times().0, 0, place), (element.times().1, 1, place)]);
-    let mut order: Vec<_> =
-        ends.chain(notes.iter().enumerate().map(|(place, note)| (note.times().0, 2, place))).collect();
+    let mut order = Vec::new();
+    for (place, element) in elements.iter().enumerate() {
+        let (start, end) = element.times();
+        order.extend([(start, Mark::Call, place), (end, Mark::Return, place)]);
+    }
+    order.extend(notes.iter().enumerate().map(|(place, note)| (note.times().0, Mark::Note, place)));
     order.sort_unstable();
+
     // Hand-written histories use times like 0, 1, 2 rather than nanoseconds.
     let origin = order[0].0;
     let last = notes.iter().map(|note| note.times().1).fold(order[order.len() - 1].0, i64::max);
     let has_times = last.abs_diff(origin) > 10_000 * order.len() as u64;
-    let note = |(event, (_, _, place)): (u32, &(i64, usize, usize))| {
-        let note = &notes[*place];
-        let end = note.times().1;
-        let until = if has_times {
-            (end.abs_diff(origin) / 1_000).min(TIME_MAX)
-        } else {
-            (order.partition_point(|(at, ..)| *at < end) as u64).max(event.into()) * Axis::STEP
-        };
-        Note { event, until, tag: &note.tag, description: &note.description, colour: &note.background_color }
-    };
-    let placed = (0..).zip(&order).filter(|(_, (_, side, _))| *side == 2).map(note).collect();
+    let mut records = Vec::with_capacity(order.len());
     let mut events = vec![[0; 2]; elements.len()];
-    let record = |(event, (at, side, place)): (u32, (i64, usize, usize))| {
-        let element = if side == 2 { &notes[place] } else { elements[place] };
+    let mut placed = Vec::new();
+    for (event, &(at, mark, place)) in (0_u32..).zip(&order) {
+        let element = if mark == Mark::Note { &notes[place] } else { elements[place] };
+        if mark == Mark::Note {
+            let note = &notes[place];
+            let end = note.times().1;
+            let until = if has_times {
+                (end.abs_diff(origin) / 1_000).min(TIME_MAX)
+            } else {
+                (order.partition_point(|(at, ..)| *at < end) as u64).max(event.into()) * Axis::STEP
+            };
+            let colour = &note.background_color;
+            placed.push(Note { event, until, tag: &note.tag, description: &note.description, colour });
+        } else {
+            events[place][mark as usize] = event;
+        }
+
         let described = &element.description;
         let (key, value) = key_value_operation(described).unwrap_or_default();
-        if side < 2 {
-            events[place][side] = event;
-        }
-        Record {
+        // An unwritten key reads as the empty string.
+        let is_unwritten = value.is_empty() && !described.starts_with("append");
+        records.push(Record {
             line,
             at: has_times.then(|| at.abs_diff(origin) / 1_000),
-            process: (side < 2).then(|| element.client_id.to_string()),
-            kind: if side == 0 { EventType::Invoke } else { EventType::Ok },
+            process: (mark != Mark::Note).then(|| element.client_id.to_string()),
+            kind: if mark == Mark::Call { EventType::Invoke } else { EventType::Ok },
             f: described.split(['(', ' ']).next().unwrap_or_default().to_lowercase(),
             key: Value::from(key).to_string(),
-            // An unwritten key reads as the empty string.
-            value: if value.is_empty() && !described.starts_with("append") {
-                Value::Null
-            } else {
-                value.into()
-            },
-            text: match side {
-                0 => described.split(" -> ").next().unwrap_or_default().to_owned() + " …",
-                1 => described.clone(),
-                _ => element.note_text(),
+            value: if is_unwritten { Value::Null } else { value.into() },
+            text: match mark {
+                Mark::Call => described.split(" -> ").next().unwrap_or_default().to_owned() + " …",
+                Mark::Return => described.clone(),
+                Mark::Note => element.note_text(),
             },
             label: Some(described.clone()),
             operation: Some(place),
             is_final: false,
-            tag: (side == 2).then(|| element.lane()),
-        }
-    };
-    ((0..).zip(order).map(record).collect(), events, placed)
+            tag: (mark == Mark::Note).then(|| element.lane()),
+        });
+    }
+    (records, events, placed)
 }
 
 /// Extracts the key and value from `get('k') -> 'v'`, `put('k', 'v')` or `append('k', 'v')`.

@@ -112,7 +112,7 @@ async fn add_and_judge(
 /// Adds the start and end of each operation in order of time, and returns their indices.
 async fn add_events(builder: &mut Builder, history: &[ClientOperation<'_>]) -> Result<Vec<[u32; 2]>, String> {
     let ends =
-        history.iter().enumerate().flat_map(|(index, it)| [(it.invoked, index, 0), (it.ended, index, 1)]);
+        history.iter().enumerate().flat_map(|(index, op)| [(op.invoked, index, 0), (op.ended, index, 1)]);
     let mut ends: Vec<_> = ends.collect();
     ends.sort_unstable();
     let mut events = vec![[0; 2]; history.len()];

@@ -85,10 +85,9 @@ struct Story {
 
 pub async fn read(text: &str, progress: &crate::Progress) -> Result<Log, ImportError> {
     let start = head(text.trim_start(), 2_000);
-    if !(start.starts_with('{')
-        && start.contains("\"events\"")
-        && (start.contains("\"at_ms\"") || start.contains("\"lab\"")))
-    {
+    let has_key = |key: &str| start.contains(key);
+    let is_trace = has_key("\"events\"") && (has_key("\"at_ms\"") || has_key("\"lab\""));
+    if !start.starts_with('{') || !is_trace {
         return Err(ImportError::Unrecognised);
     }
     let repaired = json::repaired(text);
@@ -125,23 +124,24 @@ async fn add_events(
         progress.reach(0, 0..0).await;
         messages.extend(json::element::<Message>(raw).map(|message| (message.number, message)));
     }
-    let mut told = BTreeMap::<u64, String>::new();
+    let mut stories = BTreeMap::<u64, String>::new();
     let mut faults = Vec::new();
     for (line, story) in
         file.story.iter().filter_map(|raw| Some((lines.of(raw.get()), json::element::<Story>(raw)?)))
     {
         progress.reach(0, 0..0).await;
         match story.event {
-            Some(event) => told.entry(event).or_default().extend([" · ", &story.text]),
+            Some(event) => stories.entry(event).or_default().extend([" · ", &story.text]),
             None => faults.push((line, story)),
         }
     }
     let mut faults = faults.into_iter().peekable();
     let mut indices = BTreeMap::new();
     for raw in &file.events {
-        progress.reach(lines.of(raw.get()), 0..100).await;
+        let line = lines.of(raw.get());
+        progress.reach(line, 0..100).await;
         let Some(event) = json::element::<Event>(raw) else {
-            builder.unread(lines.of(raw.get()), None, raw.get());
+            builder.unread(line, None, raw.get());
             continue;
         };
         while let Some((line, fault)) = faults.next_if(|(_, fault)| fault.at_ms <= event.at_ms) {
@@ -149,17 +149,14 @@ async fn add_events(
         }
         let message = event.what["deliver"].as_u64().and_then(|number| messages.get(&number));
         let (topic, what) = describe(&event.what, message);
-        let text = what + told.get(&event.number).map_or("", String::as_str);
+        let text = what + stories.get(&event.number).map_or("", String::as_str);
         let lane = builder.lane(&event.node)?;
-        let index = builder.event(lines.of(raw.get()), micros(event.at_ms), lane, topic, &text);
+        let index = builder.event(line, micros(event.at_ms), lane, topic, &text);
         // Otherwise a client would look like a server until its first event.
         let is_initial = builder.run.states[usize::from(lane)].is_empty()
             && (event.at_ms == 0.0 || event.role == "client");
-        builder.set_state(
-            lane,
-            if is_initial { 0 } else { index },
-            appearance::state(&event, file.epoch_name.as_deref()),
-        );
+        let state = appearance::state(&event, file.epoch_name.as_deref());
+        builder.set_state(lane, if is_initial { 0 } else { index }, state);
         indices.insert(event.number, index);
     }
     faults.for_each(|(line, fault)| add_fault(builder, line, &fault));

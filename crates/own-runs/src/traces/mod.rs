@@ -114,7 +114,7 @@ fn parents(spans: &[ReadSpan]) -> Vec<Option<u32>> {
         let halves = |id: &str| halves.get(&(id, &*span.trace)).copied().unwrap_or_default();
         let [server, client] = halves(&span.parent);
         let is_local = |place: &u32| spans[*place as usize].service == span.service;
-        let own_client = halves(&span.id)[1].filter(|_| !span.is_client);
+        let own_client = if span.is_client { None } else { halves(&span.id)[1] };
         own_client.or(server.filter(is_local)).or(client.filter(is_local)).or(server).or(client)
     };
     spans.iter().map(parent).collect()

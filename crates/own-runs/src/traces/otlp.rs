@@ -63,9 +63,9 @@ struct RawSpan<'a> {
 
 pub async fn read(text: &str, progress: &Progress) -> Result<Log, ImportError> {
     let start = head(text.trim_start(), 100_000);
-    let is_otlp =
+    let keys =
         ["\"resourceSpans\"", "\"resource_spans\"", "\"scopeSpans\"", "\"instrumentationLibrarySpans\""];
-    if !is_otlp.iter().any(|key| start.contains(key)) {
+    if !keys.iter().any(|key| start.contains(key)) {
         return Err(ImportError::Unrecognised);
     }
     let has_one_per_line = text.lines().skip(1).any(|line| line.starts_with("{\""));
@@ -104,9 +104,11 @@ fn service_name(resource: &Value) -> &str {
 fn span(raw: &RawValue, service: &str) -> Option<ReadSpan> {
     let raw: RawSpan = json::element(raw)?;
     let micros = |nanos: &Value| {
-        let nanos =
-            nanos.as_u64().or_else(|| nanos.as_str()?.parse().ok()).or_else(|| Some(nanos.as_f64()? as u64));
-        nanos.map(|nanos| nanos / 1_000)
+        let nanos = match nanos.as_str() {
+            Some(text) => text.parse().ok()?,
+            None => nanos.as_u64().or(nanos.as_f64().map(|nanos| nanos as u64))?,
+        };
+        Some(nanos / 1_000)
     };
     let from = micros(&raw.start_time_unix_nano)?;
     let until = micros(&raw.end_time_unix_nano)?;

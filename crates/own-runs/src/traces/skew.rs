@@ -28,15 +28,16 @@ pub fn report(builder: &mut Builder, spans: &[ReadSpan]) {
             && !child.is_detached
             && !parent.has_failed
             && child.until - child.from <= parent.until - parent.from;
-        let (is_behind, offset) =
-            match (parent.from.saturating_sub(child.from), child.until.saturating_sub(parent.until)) {
-                _ if caller == callee => continue,
-                (early @ OFFSET_MIN.., _) => (true, early),
-                (_, late @ OFFSET_MIN..) if has_waited => (false, late),
-                _ => continue,
-            };
-        let known = largest.entry((caller, callee, is_behind)).or_default();
-        *known = (*known).max((offset, place, bar.event));
+        let early = parent.from.saturating_sub(child.from);
+        let late = child.until.saturating_sub(parent.until);
+        let is_behind = early >= OFFSET_MIN;
+        let is_ahead = has_waited && late >= OFFSET_MIN;
+        if caller == callee || !(is_behind || is_ahead) {
+            continue;
+        }
+        let offset = if is_behind { early } else { late };
+        let worst = largest.entry((caller, callee, is_behind)).or_default();
+        *worst = (*worst).max((offset, place, bar.event));
     }
     let status = if largest.is_empty() { CheckStatus::Holds } else { CheckStatus::Violated };
     let detail = t!("Netsplit detects clock skew when a child span falls outside its parent, so a small \

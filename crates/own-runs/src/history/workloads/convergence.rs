@@ -66,10 +66,15 @@ pub async fn set(builder: &mut Builder, operations: &[Operation<'_>], source: So
             };
             builder.report(Finding::new("lost-message", events_of(&[update, read]), message, hint));
         }
-        unsent = unsent
-            .or_else(|| Some((read, members.iter().find(|member| !sent.contains(&member.to_string()))?)));
+        if unsent.is_none()
+            && let Some(value) = members.iter().find(|member| !sent.contains(&member.to_string()))
+        {
+            unsent = Some((read, value));
+        }
     }
-    if let Some((read, value)) = unsent.filter(|_| source == Source::Test) {
+    if source == Source::Test
+        && let Some((read, value)) = unsent
+    {
         let message = t!("A final read contains {value}, which no client sent.", value = shown(value));
         builder.report(Finding::new("never-sent", events_of(&[read]), message, ""));
     } else if let Some((read, value)) = unsent {
@@ -81,13 +86,11 @@ pub async fn set(builder: &mut Builder, operations: &[Operation<'_>], source: So
     if acknowledged.is_empty() && builder.run.findings.is_empty() {
         return Err(no_update());
     }
-    conclude_final_reads(
-        builder,
-        t!(
-            "Every acknowledged value must be in every final read. That is all Maelstrom asks for, so earlier \
-            reads can be stale."
-        ),
+    let detail = t!(
+        "Every acknowledged value must be in every final read. That is all Maelstrom asks for, so earlier \
+        reads can be stale."
     );
+    conclude_final_reads(builder, detail);
     Ok(())
 }
 

@@ -160,19 +160,15 @@ impl KeyLog<'_> {
                     value = shown(entry.message),
                     key
                 );
-                builder.report(Finding::new(
-                    "aborted-read",
-                    events_of(&[send, entry.operation]),
-                    message,
-                    "",
-                ));
+                let events = events_of(&[send, entry.operation]);
+                builder.report(Finding::new("aborted-read", events, message, ""));
             }
         }
     }
 
     /// Checks that offsets increase within each session, and that polls skip no offset known to be in use.
     async fn check_order(&self, builder: &mut Builder, sessions: &BTreeMap<u32, u32>) {
-        let known: BTreeMap<i64, &Entry> =
+        let by_offset: BTreeMap<i64, &Entry> =
             self.entries.iter().rev().map(|entry| (entry.offset, entry)).collect();
         let mut latest = BTreeMap::new();
         for (round, entry) in self.entries.iter().enumerate() {
@@ -205,7 +201,7 @@ impl KeyLog<'_> {
                 };
                 builder.report(finding("offset-goes-back", [previous, entry], message, ""));
             } else if entry.is_polled()
-                && let Some((offset, skipped)) = known.range((Excluded(from), Excluded(to))).next()
+                && let Some((offset, skipped)) = by_offset.range((Excluded(from), Excluded(to))).next()
             {
                 let message = t!(
                     "When {client} polls key {key}, it skips the message at offset {offset}.",
