@@ -56,8 +56,10 @@ pub fn judge_operations(run: &SharedVec<Operation>, model: Model, limit: u64) ->
 
 /// Returns the interval in which an operation can take effect.
 fn span(operation: &Operation, op: &Op) -> (Micros, Micros) {
-    let ended = operation.ended.as_ref().filter(|_| op.answer.is_some());
-    (operation.invoked, ended.map_or(Micros::MAX, |(at, _)| *at))
+    match &operation.ended {
+        Some((at, _)) if op.answer.is_some() => (operation.invoked, *at),
+        _ => (operation.invoked, Micros::MAX),
+    }
 }
 
 /// Picks one instant in each span, keeping the instants in order and spreading them over the available time.
@@ -65,8 +67,8 @@ fn span(operation: &Operation, op: &Op) -> (Micros, Micros) {
 /// such instants exist.
 pub fn effect_times(spans: &[(Micros, Micros)]) -> Vec<f64> {
     // An operation without a response must take effect by the last known time in the history.
-    let over = spans.iter().map(|(from, to)| if *to == Micros::MAX { *from } else { *to }).max().unwrap_or(0);
-    let mut latest = over;
+    let mut latest =
+        spans.iter().map(|(from, to)| if *to == Micros::MAX { *from } else { *to }).max().unwrap_or(0);
     // For each span, the latest possible instant, and how many spans from this one onwards share that limit.
     let mut until: Vec<(f64, f64)> = Vec::new();
     for (_, to) in spans.iter().rev() {

@@ -82,12 +82,10 @@ impl Reader {
         let f = function(word(event, "f")?);
         let call = call(self.file.history.model, f, event.get("value"))?;
         let key = key(event)?.unwrap_or_default();
-        let number = line;
         let process = self.processes.begin(name, self.drafts.len(), line)?;
         let place = self.file.history.key(&key);
         let invoked = line.into();
-        let completed = u64::MAX;
-        let op = Op { number, process, key: place, call, answer: None, invoked, completed };
+        let op = Op { number: line, process, key: place, call, answer: None, invoked, completed: u64::MAX };
         self.drafts.push(Draft { op, f: f.to_owned(), key, void: false });
         Ok(())
     }
@@ -100,7 +98,7 @@ impl Reader {
         event: &Map<String, Value>,
     ) -> Result<(), Reason> {
         let draft = &mut self.drafts[self.processes.end(&name)?];
-        draft.agrees(name, event)?;
+        draft.check_matches(name, event)?;
         match kind {
             EventType::Fail
                 if self.failed_cas == FailedCas::Compared && matches!(draft.op.call, Call::Cas(..)) =>
@@ -128,7 +126,7 @@ impl Reader {
 impl Draft {
     /// Checks that a completion event has the same function and key as its invocation. Omitted fields count
     /// as matching.
-    fn agrees(&self, process: String, event: &Map<String, Value>) -> Result<(), Reason> {
+    fn check_matches(&self, process: String, event: &Map<String, Value>) -> Result<(), Reason> {
         let line = self.op.number;
         if event.get("f").is_some_and(|f| !f.is_null()) {
             let f = function(word(event, "f")?);
@@ -233,8 +231,8 @@ pub fn write(run: &SharedVec<Operation>, names: &[String]) -> String {
             continue;
         }
         // A client that crashed can send a new request while its previous one is still unanswered.
-        if let Some(left) = open[client].replace(number).and_then(|left| run.get(left)) {
-            out += &event(process, "info", left, left.value.as_deref(), operation.invoked);
+        if let Some(old) = open[client].replace(number).and_then(|old| run.get(old)) {
+            out += &event(process, "info", old, old.value.as_deref(), operation.invoked);
         }
         out += &event(process, "invoke", operation, operation.value.as_deref(), operation.invoked);
     }
@@ -242,13 +240,13 @@ pub fn write(run: &SharedVec<Operation>, names: &[String]) -> String {
 }
 
 fn ended(process: &str, operation: &Operation) -> String {
-    let asked = operation.value.as_deref();
+    let input = operation.value.as_deref();
     match &operation.ended {
         None => String::new(),
-        Some((at, _)) if operation.is_refused() => event(process, "fail", operation, asked, *at),
-        Some((at, Outcome::Ok(answer))) => event(process, "ok", operation, answer.as_deref().or(asked), *at),
-        Some((at, Outcome::Fail(_))) => event(process, "fail", operation, asked, *at),
-        Some((at, Outcome::Unknown)) => event(process, "info", operation, asked, *at),
+        Some((at, _)) if operation.is_refused() => event(process, "fail", operation, input, *at),
+        Some((at, Outcome::Ok(answer))) => event(process, "ok", operation, answer.as_deref().or(input), *at),
+        Some((at, Outcome::Fail(_))) => event(process, "fail", operation, input, *at),
+        Some((at, Outcome::Unknown)) => event(process, "info", operation, input, *at),
     }
 }
 

@@ -11,7 +11,6 @@ use std::rc::Rc;
 pub struct Op {
     /// The operation's number in its source: an index into a run's operations, or a line number in a file.
     pub number: u32,
-    /// The process that invoked the operation.
     pub process: u32,
     /// The index of the key in the history's list of keys.
     pub key: usize,
@@ -50,7 +49,6 @@ pub struct History {
 }
 
 impl History {
-    /// Creates an empty history.
     pub fn new(model: Model) -> Self {
         History { model, keys: Vec::new(), operations: Vec::new(), places: SortedMap::default() }
     }

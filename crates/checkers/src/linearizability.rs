@@ -41,7 +41,7 @@ pub enum Judged {
 }
 
 /// The number of configurations examined per key in the first round. It doubles with each round.
-const SHARE: u64 = 10_000;
+const BUDGET: u64 = 10_000;
 /// The number of configurations examined between two pauses.
 const SLICE: u64 = 1_000;
 
@@ -60,28 +60,28 @@ pub async fn judge_in_slices(history: &History, limit: u64) -> Vec<Judged> {
     }
     let mut judged: Vec<Option<Judged>> = vec![None; searches.len()];
     let mut left = limit;
-    let mut share = SHARE;
+    let mut budget = BUDGET;
     loop {
         for (search, judged) in searches.iter_mut().zip(&mut judged).filter(|(_, judged)| judged.is_none()) {
-            let before = search.looked;
-            let until = search.looked.saturating_add(share.min(left));
+            let before = search.steps;
+            let until = search.steps.saturating_add(budget.min(left));
             loop {
-                *judged = search.run(SLICE.min(until - search.looked));
+                *judged = search.run(SLICE.min(until - search.steps));
                 pause().await;
-                if judged.is_some() || search.looked == until {
+                if judged.is_some() || search.steps == until {
                     break;
                 }
             }
-            left -= search.looked - before;
+            left -= search.steps - before;
         }
         let decided = judged.iter().any(|judged| matches!(judged, Some(Judged::Not { .. })));
         if decided || left == 0 || judged.iter().all(Option::is_some) {
             break;
         }
-        share *= 2;
+        budget *= 2;
     }
     let unknown =
-        |(judged, search): (Option<Judged>, Search)| judged.unwrap_or(Judged::Unknown(search.looked));
+        |(judged, search): (Option<Judged>, Search)| judged.unwrap_or(Judged::Unknown(search.steps));
     judged.into_iter().zip(searches).map(unknown).collect()
 }
 
@@ -123,7 +123,7 @@ struct Choice {
     state: State,
     /// Whether the operation is read-only and was placed eagerly, in which case it isn't a backtracking
     /// point.
-    looks: bool,
+    is_eager: bool,
 }
 
 /// The search over one key.
@@ -135,7 +135,7 @@ struct Search<'a> {
     here: Configuration,
     chosen: Vec<Choice>,
     seen: SeenConfigurations<State>,
-    looked: u64,
+    steps: u64,
     /// The list entry at which the search resumes. `must` selects whether the search tries completed
     /// operations or those with unknown outcomes.
     at: u32,
@@ -163,38 +163,44 @@ impl<'a> Search<'a> {
         let list = link(&mut ops);
         let at = list[HEAD as usize].after;
         let here = Configuration { must: Bits::default(), may: Bits::default(), state };
-        let best = (0, 0);
-        let best_order = Vec::new();
-        let seen = SeenConfigurations::default();
-        let chosen = Vec::new();
-        let looked = 0;
-        let mut search =
-            Search { list, ops, missing: must, here, chosen, seen, looked, at, must: true, best, best_order };
-        search.look_around();
-        search.begin();
+        let mut search = Search {
+            list,
+            ops,
+            missing: must,
+            here,
+            chosen: Vec::new(),
+            seen: SeenConfigurations::default(),
+            steps: 0,
+            at,
+            must: true,
+            best: (0, 0),
+            best_order: Vec::new(),
+        };
+        search.place_reads();
+        search.rewind();
         search
     }
 
     /// Restarts the scan at the head of the list. Completed operations are tried first, in call order, then
     /// those with unknown outcomes.
-    fn begin(&mut self) {
+    fn rewind(&mut self) {
         self.at = self.list[HEAD as usize].after;
         self.must = true;
     }
 
-    /// Resumes the search for at most `most` more configurations. Returns `None` if there is still no
+    /// Resumes the search for at most `limit` more configurations. Returns `None` if there is still no
     /// verdict.
-    fn run(&mut self, most: u64) -> Option<Judged> {
-        let until = self.looked.saturating_add(most);
+    fn run(&mut self, limit: u64) -> Option<Judged> {
+        let until = self.steps.saturating_add(limit);
         while self.missing > 0 {
             let entry = self.list[self.at as usize];
             if !entry.returns && self.at != HEAD {
-                if self.looked == until {
+                if self.steps == until {
                     return None;
                 }
-                let turn = self.ops[entry.op as usize].must() == self.must;
-                if turn && self.choose(entry.op) {
-                    self.begin();
+                let is_in_pass = self.ops[entry.op as usize].must() == self.must;
+                if is_in_pass && self.choose(entry.op) {
+                    self.rewind();
                 } else {
                     self.at = entry.after;
                 }
@@ -203,7 +209,7 @@ impl<'a> Search<'a> {
                 self.must = false;
             } else {
                 self.remember(self.at);
-                let Some(op) = self.take_back() else { return Some(self.impossible()) };
+                let Some(op) = self.undo() else { return Some(self.violation()) };
                 let candidate = &self.ops[op as usize];
                 self.at = self.list[candidate.call as usize].after;
                 self.must = candidate.must();
@@ -219,15 +225,15 @@ impl<'a> Search<'a> {
         let Some(state) = self.here.state.apply(&candidate.op.call, candidate.op.answer.as_ref()) else {
             return false;
         };
-        if self.is_idle(candidate, &state) {
+        if self.is_redundant(candidate, &state) {
             return false;
         }
-        self.looked += 1;
+        self.steps += 1;
         self.take(op, state, false);
-        self.look_around();
+        self.place_reads();
         let new = self.seen.insert(&self.here);
         if !new {
-            self.take_back();
+            self.undo();
         }
         new
     }
@@ -235,26 +241,27 @@ impl<'a> Search<'a> {
     /// Returns whether placing `next` is redundant, because the same state is reachable with fewer operations
     /// of unknown outcome. If several such operations have identical calls, only the first unused one is
     /// tried, and its effect must matter to the operation that immediately follows it.
-    fn is_idle(&self, next: &Candidate, state: &State) -> bool {
+    fn is_redundant(&self, next: &Candidate, state: &State) -> bool {
         if !next.must()
             && (*state == self.here.state || next.twin.is_some_and(|twin| !self.here.may.contains(twin)))
         {
             return true;
         }
-        let last = self.chosen.last().filter(|last| !last.looks && !self.ops[last.op as usize].must());
+        let last = self.chosen.last().filter(|last| !last.is_eager && !self.ops[last.op as usize].must());
         last.is_some_and(|last| {
             last.state.apply(&next.op.call, next.op.answer.as_ref()).as_ref() == Some(state)
         })
     }
 
     /// Places every read-only operation that can come next.
-    fn look_around(&mut self) {
+    fn place_reads(&mut self) {
         let mut at = self.list[HEAD as usize].after;
         while at != HEAD && !self.list[at as usize].returns {
             let Entry { before, after, op, .. } = self.list[at as usize];
-            let asked = self.ops[op as usize].op;
-            let right = || self.here.state.apply(&asked.call, asked.answer.as_ref()).is_some();
-            at = if asked.is_read_only() && right() {
+            let operation = self.ops[op as usize].op;
+            at = if operation.is_read_only()
+                && self.here.state.apply(&operation.call, operation.answer.as_ref()).is_some()
+            {
                 self.take(op, self.here.state.clone(), true);
                 self.list[before as usize].after
             } else {
@@ -264,7 +271,7 @@ impl<'a> Search<'a> {
     }
 
     /// Places an operation, making `state` the current state.
-    fn take(&mut self, op: u32, state: State, looks: bool) {
+    fn take(&mut self, op: u32, state: State, is_eager: bool) {
         let candidate = &self.ops[op as usize];
         if candidate.must() {
             self.here.must.insert(candidate.bit);
@@ -274,14 +281,14 @@ impl<'a> Search<'a> {
         }
         let before = std::mem::replace(&mut self.here.state, state);
         self.unlink(op);
-        self.chosen.push(Choice { op, state: before, looks });
+        self.chosen.push(Choice { op, state: before, is_eager });
     }
 
     /// Undoes the latest choice, along with the read-only operations placed after it. Returns the operation
     /// that was chosen.
-    fn take_back(&mut self) -> Option<u32> {
+    fn undo(&mut self) -> Option<u32> {
         loop {
-            let Choice { op, state, looks } = self.chosen.pop()?;
+            let Choice { op, state, is_eager } = self.chosen.pop()?;
             let candidate = &self.ops[op as usize];
             if candidate.must() {
                 self.here.must.remove(candidate.bit);
@@ -291,7 +298,7 @@ impl<'a> Search<'a> {
             }
             self.here.state = state;
             self.relink(op);
-            if !looks {
+            if !is_eager {
                 return Some(op);
             }
         }
@@ -328,7 +335,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    fn impossible(&self) -> Judged {
+    fn violation(&self) -> Judged {
         let (at, _) = self.best;
         let first = self.list[at as usize].op;
         let mut placed = vec![false; self.ops.len()];

@@ -11,55 +11,44 @@ use std::collections::BTreeMap;
 pub struct Unreadable {
     /// The line number, starting at 1.
     pub line: u32,
-    /// The problem with that line.
     pub why: Reason,
 }
 
 /// A problem with a line. Each message also suggests a fix.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
-    /// The line isn't valid UTF-8.
     #[error("this is not UTF-8 text: save the file as UTF-8")]
     NotText,
-    /// The line isn't valid JSON.
     #[error("this is not JSON ({0}): each line should be one event, such as {EXAMPLE}")]
     NotJson(String),
     /// The line is valid JSON but not an object.
     #[error("this is {0}, not an event: each line should be one object, such as {EXAMPLE}")]
     NotAnEvent(&'static str),
-    /// The file is a JSON array instead of one event per line.
     #[error("this is a JSON array: write one event a line, for example with `jq -c '.[]' FILE`")]
     Array,
     /// A field is missing or has the wrong type.
     #[error("`{field}` should be {wanted}, but {found}")]
     Field {
-        /// The name of the field.
         field: &'static str,
         /// A description of the expected value.
         wanted: String,
         /// A description of the actual value.
         found: String,
     },
-    /// The model has no such function.
     #[error("the model `{model}` has no `{f}`: it has {known}. Choose another with --model")]
     Function {
-        /// The function named in the file.
         f: String,
-        /// The name of the model.
         model: &'static str,
         /// The functions that the model supports.
         known: String,
     },
-    /// A process completes an operation that it never invoked.
     #[error("process {0} ends an operation that it never invoked: an `invoke` line must come first")]
     NotInvoked(String),
-    /// A process invokes an operation while its previous one is still open.
     #[error(
         "process {process} invokes an operation while its operation of line {line} is open: end that one with \
          `ok`, `fail` or `info` first, or give this one to another process"
     )]
     StillOpen {
-        /// The name of the process.
         process: String,
         /// The line on which the open operation was invoked.
         line: u32,
@@ -69,9 +58,7 @@ pub enum Reason {
         "`{field}` is {found}, but the operation that process {process} invoked in line {line} has {wanted}"
     )]
     Other {
-        /// The name of the field that differs.
         field: &'static str,
-        /// The name of the process.
         process: String,
         /// The line on which the operation was invoked.
         line: u32,
@@ -99,9 +86,7 @@ pub enum Reason {
          Let every write write a value of its own"
     )]
     Again {
-        /// The duplicated value.
         value: String,
-        /// The key that was written.
         key: String,
         /// The line of the first write.
         line: u32,
@@ -134,7 +119,6 @@ pub async fn each(
 /// The `type` field of an event: an invocation or one of three outcomes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum EventType {
-    /// The operation begins.
     Invoke,
     /// The operation took effect.
     Ok,
@@ -146,7 +130,6 @@ pub enum EventType {
 
 /// A parsed line of a history file.
 pub enum Line {
-    /// An empty line.
     Blank,
     /// An event from the nemesis (the fault injector), which isn't a client.
     Nemesis,
@@ -166,7 +149,7 @@ pub fn line(number: u32, bytes: &[u8]) -> Result<Line, Reason> {
     let event = match serde_json::from_str(text) {
         Ok(Value::Object(event)) => event,
         Ok(Value::Array(_)) => return Err(Reason::Array),
-        Ok(other) => return Err(Reason::NotAnEvent(sort(&other))),
+        Ok(other) => return Err(Reason::NotAnEvent(type_name(&other))),
         Err(_) if number == 1 && text.starts_with('[') => return Err(Reason::Array),
         Err(why) => return Err(Reason::NotJson(why.to_string())),
     };
@@ -224,7 +207,7 @@ impl Processes {
 }
 
 /// Describes the type of a JSON value, for error messages.
-fn sort(value: &Value) -> &'static str {
+fn type_name(value: &Value) -> &'static str {
     match value {
         Value::Null => "null",
         Value::Bool(_) => "true or false",

@@ -52,7 +52,7 @@ struct Process {
 
 /// An operation with an unknown outcome. It must follow the first `after` completed operations of its
 /// process.
-struct Loose {
+struct Pending {
     place: usize,
     process: usize,
     after: usize,
@@ -67,8 +67,8 @@ struct Fork {
 struct Search<'a> {
     history: &'a History,
     processes: Vec<Process>,
-    loose: Vec<Loose>,
-    /// For each operation, its process and, if its outcome is unknown, its index in `loose`.
+    pending: Vec<Pending>,
+    /// For each operation, its process and, if its outcome is unknown, its index in `pending`.
     lanes: Vec<(usize, Option<usize>)>,
     here: Configuration<Vec<State>>,
     /// The operations placed so far, each with the previous state of its key.
@@ -80,37 +80,44 @@ struct Search<'a> {
 
 impl<'a> Search<'a> {
     fn new(history: &'a History) -> Self {
-        let mut known = SortedMap::default();
+        let mut indices = SortedMap::default();
         let mut processes = Vec::<Process>::new();
-        let mut loose = Vec::new();
+        let mut pending = Vec::new();
         let mut lanes = Vec::new();
         for (place, op) in history.operations.iter().enumerate() {
-            let process = known.get(&op.process).copied().unwrap_or(processes.len());
+            let process = indices.get(&op.process).copied().unwrap_or(processes.len());
             if process == processes.len() {
-                known.insert(op.process, process);
+                indices.insert(op.process, process);
                 processes.push(Process::default());
             }
             if op.answer.is_some() {
                 lanes.push((process, None));
                 processes[process].must.push(place);
             } else {
-                lanes.push((process, Some(loose.len())));
-                loose.push(Loose { place, process, after: processes[process].must.len() });
+                lanes.push((process, Some(pending.len())));
+                pending.push(Pending { place, process, after: processes[process].must.len() });
             }
         }
         let state = vec![history.model.initial(); history.keys.len()];
         let here = Configuration { must: Bits::default(), may: Bits::default(), state };
-        let missing = history.operations.len() - loose.len();
-        let placed = Vec::new();
-        let best = Vec::new();
-        let unplaced = Vec::new();
-        Search { history, processes, loose, lanes, here, placed, missing, best, unplaced }
+        let missing = history.operations.len() - pending.len();
+        Search {
+            history,
+            processes,
+            pending,
+            lanes,
+            here,
+            placed: Vec::new(),
+            missing,
+            best: Vec::new(),
+            unplaced: Vec::new(),
+        }
     }
 
     fn run(mut self, limit: u64) -> Judged {
         let mut seen = SeenConfigurations::default();
-        let mut looked = 0;
-        self.settle();
+        let mut steps = 0;
+        self.place_reads();
         let mut forks = vec![self.fork()];
         while self.missing > 0 {
             let Some(fork) = forks.last_mut() else {
@@ -119,19 +126,19 @@ impl<'a> Search<'a> {
             let placed = fork.placed;
             let option = fork.options.pop();
             while self.placed.len() > placed {
-                self.take_back();
+                self.undo();
             }
             let Some(place) = option else {
                 self.remember();
                 forks.pop();
                 continue;
             };
-            looked += 1;
-            if looked > limit {
-                return Judged::Unknown(looked);
+            steps += 1;
+            if steps > limit {
+                return Judged::Unknown(steps);
             }
             self.place(place);
-            self.settle();
+            self.place_reads();
             if seen.insert(&self.here) {
                 forks.push(self.fork());
             }
@@ -163,11 +170,11 @@ impl<'a> Search<'a> {
     /// Collects the operations that can come next. They are tried in order of invocation, except that
     /// operations with unknown outcomes come last.
     fn fork(&self) -> Fork {
-        let ready = |(number, loose): &(usize, &Loose)| {
-            self.processes[loose.process].done >= loose.after && !self.here.may.contains(*number)
+        let ready = |(number, pending): &(usize, &Pending)| {
+            self.processes[pending.process].done >= pending.after && !self.here.may.contains(*number)
         };
-        let loose = self.loose.iter().enumerate().filter(ready).map(|(_, loose)| loose.place);
-        let mut options: Vec<usize> = loose.filter(|place| self.changes(*place)).collect();
+        let pending = self.pending.iter().enumerate().filter(ready).map(|(_, pending)| pending.place);
+        let mut options: Vec<usize> = pending.filter(|place| self.changes(*place)).collect();
         let heads: Vec<usize> = self.heads().filter(|place| self.apply(*place).is_some()).collect();
         options
             .extend(sorted_indices(heads.iter().map(|place| *place as u64)).iter().rev().map(|i| heads[*i]));
@@ -183,7 +190,7 @@ impl<'a> Search<'a> {
     }
 
     /// Places every read-only operation that can come next.
-    fn settle(&mut self) {
+    fn place_reads(&mut self) {
         for process in 0..self.processes.len() {
             while let Some(place) = self.processes[process].must.get(self.processes[process].done).copied() {
                 if self.apply(place).is_none() || !self.op(place).is_read_only() {
@@ -199,8 +206,8 @@ impl<'a> Search<'a> {
         let key = self.op(place).key;
         let before = std::mem::replace(&mut self.here.state[key], state);
         self.placed.push((place, before));
-        let (process, loose) = self.lanes[place];
-        if let Some(number) = loose {
+        let (process, pending) = self.lanes[place];
+        if let Some(number) = pending {
             self.here.may.insert(number);
         } else {
             self.here.must.insert(place);
@@ -209,12 +216,12 @@ impl<'a> Search<'a> {
         }
     }
 
-    fn take_back(&mut self) {
+    fn undo(&mut self) {
         let Some((place, before)) = self.placed.pop() else { return };
         let key = self.op(place).key;
         self.here.state[key] = before;
-        let (process, loose) = self.lanes[place];
-        if let Some(number) = loose {
+        let (process, pending) = self.lanes[place];
+        if let Some(number) = pending {
             self.here.may.remove(number);
         } else {
             self.here.must.remove(place);

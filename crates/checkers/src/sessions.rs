@@ -47,7 +47,6 @@ pub enum Guarantee {
 use Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
 
 impl Guarantee {
-    /// All four guarantees.
     pub const ALL: [Guarantee; 4] = [ReadYourWrites, MonotonicReads, WritesFollowReads, MonotonicWrites];
 
     /// Returns the display name, such as `read your writes`.
@@ -212,7 +211,7 @@ pub fn eventual(history: &History) -> GuaranteeVerdict {
 
 /// Checks whether a single write order explains the history under all the given guarantees.
 fn together(history: &History, under: &[Guarantee], limit: u64) -> GuaranteeVerdict {
-    match Reads::of(history).and_then(|reads| Sight::new(history, &reads, under).contradiction(limit)) {
+    match Reads::of(history).and_then(|reads| Constraints::new(history, &reads, under).contradiction(limit)) {
         Ok(None) => GuaranteeVerdict::Holds,
         Ok(Some(found)) => GuaranteeVerdict::Violated(found),
         Err(why) => GuaranteeVerdict::Unknown(why),
@@ -314,7 +313,7 @@ enum Newest {
 }
 
 /// The visibility and write-order constraints that a set of guarantees imposes on a history.
-struct Sight<'a> {
+struct Constraints<'a> {
     history: &'a History,
     reads: &'a Reads,
     /// For each operation, the operations that are directly visible to it.
@@ -324,28 +323,24 @@ struct Sight<'a> {
     before: Vec<Vec<(usize, usize)>>,
 }
 
-impl<'a> Sight<'a> {
+impl<'a> Constraints<'a> {
     fn new(history: &'a History, reads: &'a Reads, under: &[Guarantee]) -> Self {
-        let all = history.operations.len();
-        let sees = vec![Vec::new(); all];
-        let before = vec![Vec::new(); all];
-        let mut sight = Sight { history, reads, sees, before };
+        let count = history.operations.len();
+        let mut constraints =
+            Constraints { history, reads, sees: vec![Vec::new(); count], before: vec![Vec::new(); count] };
         // The latest read and the latest write of each session.
         let mut sessions: SortedMap<u32, (Option<usize>, Option<usize>)> = SortedMap::default();
         for (place, op) in history.operations.iter().enumerate() {
-            let newest = sessions.get_or_insert_default(op.process);
-            let (last_read, last_write) = *newest;
-            sight.add(place, last_read, last_write, under);
-            if op.answer.is_some() {
-                let reads = read(op).is_some();
-                let writes = written(op).is_some();
-                *newest = (
-                    if reads { Some(place) } else { last_read },
-                    if writes { Some(place) } else { last_write },
-                );
+            let (last_read, last_write) = sessions.get_or_insert_default(op.process);
+            constraints.add(place, *last_read, *last_write, under);
+            if op.answer.is_some() && read(op).is_some() {
+                *last_read = Some(place);
+            }
+            if op.answer.is_some() && written(op).is_some() {
+                *last_write = Some(place);
             }
         }
-        sight
+        constraints
     }
 
     /// Adds an operation, with its constraints relative to the latest read and write of its session.
@@ -368,17 +363,24 @@ impl<'a> Sight<'a> {
                 self.before[writer].push((place, place));
             }
         }
-        let tie = |sight: &mut Self, guarantee, applies: bool, earlier: Option<usize>, ordered: bool| {
-            let Some(earlier) = earlier.filter(|_| applies && under.contains(&guarantee)) else { return };
-            sight.sees[place].push(earlier);
-            if ordered {
-                sight.before[earlier].push((place, place));
+        let mut tie = |guarantee, earlier: Option<usize>, is_ordered: bool| {
+            if let Some(earlier) = earlier
+                && under.contains(&guarantee)
+            {
+                self.sees[place].push(earlier);
+                if is_ordered {
+                    self.before[earlier].push((place, place));
+                }
             }
         };
-        tie(self, ReadYourWrites, is_read, last_write, false);
-        tie(self, MonotonicReads, is_read, last_read, follow);
-        tie(self, WritesFollowReads, is_write, last_read, true);
-        tie(self, MonotonicWrites, is_write, last_write, true);
+        if is_read {
+            tie(ReadYourWrites, last_write, false);
+            tie(MonotonicReads, last_read, follow);
+        }
+        if is_write {
+            tie(WritesFollowReads, last_read, true);
+            tie(MonotonicWrites, last_write, true);
+        }
     }
 
     /// Returns a set of operations that contradict each other, if there is one.
@@ -435,34 +437,30 @@ impl<'a> Sight<'a> {
 
     /// Returns the operations on a cycle in the write order, along with the reads that imply its edges.
     fn cycle(&self) -> Option<Vec<usize>> {
-        let on_it = self.on_a_cycle()?;
-        // Find the shortest cycle through `on_it` by breadth-first search.
+        let start = self.on_a_cycle()?;
+        // Find the shortest cycle through `start` by breadth-first search.
         let mut came_from: Vec<Option<(usize, usize)>> = vec![None; self.before.len()];
-        let mut queue = std::collections::VecDeque::from([on_it]);
-        while let (Some(place), None) = (queue.pop_front(), came_from[on_it]) {
-            for (next, because) in &self.before[place] {
+        let mut queue = std::collections::VecDeque::from([start]);
+        while let (Some(place), None) = (queue.pop_front(), came_from[start]) {
+            for (next, cause) in &self.before[place] {
                 if came_from[*next].is_none() {
-                    came_from[*next] = Some((place, *because));
+                    came_from[*next] = Some((place, *cause));
                     queue.push_back(*next);
                 }
             }
         }
         let mut found = Vec::new();
-        let mut at = on_it;
-        while let Some((place, because)) = came_from[at] {
-            found.extend([place, because]);
+        let mut at = start;
+        while let Some((place, cause)) = came_from[at] {
+            found.extend([place, cause]);
             at = place;
-            if at == on_it {
+            if at == start {
                 break;
             }
         }
-        let mut sorted: Vec<usize> = Vec::new();
-        for place in found {
-            if let Err(at) = sorted.binary_search(&place) {
-                sorted.insert(at, place);
-            }
-        }
-        Some(sorted)
+        found.sort_unstable();
+        found.dedup();
+        Some(found)
     }
 
     /// Returns an operation that lies on a cycle, if any. Operations without predecessors are removed

@@ -12,7 +12,6 @@ pub struct Bits {
 }
 
 impl Bits {
-    /// Adds a number to the set.
     pub fn insert(&mut self, bit: usize) {
         let Some(word) = (bit / 64).checked_sub(self.full as usize) else { return };
         if self.rest.len() <= word {
@@ -37,7 +36,6 @@ impl Bits {
         }
     }
 
-    /// Returns whether the set contains `bit`.
     pub fn contains(&self, bit: usize) -> bool {
         match (bit / 64).checked_sub(self.full as usize) {
             None => true,
@@ -99,12 +97,12 @@ impl<S: Hash + Eq + Clone> SeenConfigurations<S> {
     }
 
     /// Returns a free slot for a configuration, or `None` if a visited configuration subsumes it.
-    fn free(&self, hash: u64, one: &Configuration<S>) -> Option<usize> {
+    fn free(&self, hash: u64, new: &Configuration<S>) -> Option<usize> {
         let mut place = hash as usize & (self.table.len() - 1);
         while self.table[place] != FREE {
             let (known_hash, known) = &self.known[self.table[place] as usize];
-            let same = *known_hash == hash && known.must == one.must && known.state == one.state;
-            if same && known.may.within(&one.may) {
+            let same = *known_hash == hash && known.must == new.must && known.state == new.state;
+            if same && known.may.within(&new.may) {
                 return None;
             }
             place = (place + 1) & (self.table.len() - 1);

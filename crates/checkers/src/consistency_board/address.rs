@@ -12,7 +12,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 /// The characters that are percent-encoded in names and values.
-const DISGUISED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
 /// The maximum length of a name or value, in characters.
 const NAME_MAX: usize = 40;
 /// The highest tick allowed.
@@ -63,7 +63,7 @@ pub enum AddressError {
 /// Formats a board as text, with the bars grouped by client.
 pub fn write(board: &Board) -> String {
     let mut text = String::new();
-    let name = |name: &str| utf8_percent_encode(name, DISGUISED).to_string();
+    let name = |name: &str| utf8_percent_encode(name, ESCAPED).to_string();
     let lane = |bar: &BoardOperation| u64::from(bar.from) + ((bar.client as u64) << 32);
     for (place, bar) in
         sorted_indices(board.bars.iter().map(lane)).into_iter().map(|place| &board.bars[place]).enumerate()
@@ -96,19 +96,18 @@ pub fn read(text: &str) -> Result<Board, AddressError> {
         let bar = bar(&mut board.clients, number, text)?;
         board.bars.push(bar);
     }
-    overlap(&board).map_or(Ok(board.clone()), |[one, other]| {
-        let client = &board.clients[board.bars[one].client];
-        Err(AddressError::Overlap(client.to_string(), one + 1, other + 1))
-    })
+    let Some([one, other]) = overlap(&board) else { return Ok(board) };
+    let client = &board.clients[board.bars[one].client];
+    Err(AddressError::Overlap(client.to_string(), one + 1, other + 1))
 }
 
 fn bar(clients: &mut Vec<Rc<str>>, number: usize, text: &str) -> Result<BoardOperation, AddressError> {
-    let broken = || AddressError::Bar(number, short(text));
+    let malformed = || AddressError::Bar(number, short(text));
     let mut parts = text.splitn(3, ':');
     let (Some(client), Some(time), Some(steps)) = (parts.next(), parts.next(), parts.next()) else {
-        return Err(broken());
+        return Err(malformed());
     };
-    let client = name(client).ok_or_else(broken)?;
+    let client = name(client).ok_or_else(malformed)?;
     let (from, to) = span(time).ok_or_else(|| AddressError::Time(number, short(time)))?;
     let step = |text: &str| step(text).ok_or_else(|| AddressError::Step(number, short(text)));
     let steps = steps.split(',').map(step).collect::<Result<_, _>>()?;
@@ -143,8 +142,8 @@ fn step(text: &str) -> Option<Step> {
 /// Percent-decodes and validates a name or value.
 fn name(text: &str) -> Option<Rc<str>> {
     let name = percent_decode_str(text).decode_utf8().ok()?;
-    let fine = !name.is_empty() && name.chars().count() <= NAME_MAX && !name.contains(char::is_control);
-    fine.then(|| name.into())
+    let is_valid = !name.is_empty() && name.chars().count() <= NAME_MAX && !name.contains(char::is_control);
+    is_valid.then(|| name.into())
 }
 
 /// Finds two overlapping bars of the same client. A bar without a reply doesn't block later bars.

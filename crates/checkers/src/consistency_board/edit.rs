@@ -19,12 +19,8 @@ impl BoardOperation {
 impl Board {
     /// Returns whether `client` is idle between two ticks, ignoring the bar at index `except`.
     pub fn is_free(&self, client: usize, (from, to): (u32, u32), except: Option<usize>) -> bool {
-        let others = self
-            .bars
-            .iter()
-            .enumerate()
-            .filter(|(place, bar)| bar.client == client && Some(*place) != except);
-        from < to && others.into_iter().all(|(_, bar)| bar.end() <= from || to <= bar.from)
+        let mut others = self.bars.iter().enumerate().filter(|(place, _)| Some(*place) != except);
+        from < to && others.all(|(_, bar)| bar.client != client || bar.end() <= from || to <= bar.from)
     }
 
     /// Adds a bar if its slot is free, and returns whether the bar was added.
@@ -40,8 +36,8 @@ impl Board {
     /// no room.
     pub fn shift(&mut self, place: usize, client: usize, from: u32) -> bool {
         let length = self.bars[place].end() - self.bars[place].from;
-        let near = (0..REACH).flat_map(|far| [from.checked_sub(far), Some(from + far)]).flatten();
-        let free = near.into_iter().find(|from| self.is_free(client, (*from, from + length), Some(place)));
+        let mut near = (0..REACH).flat_map(|far| [from.checked_sub(far), Some(from + far)]).flatten();
+        let free = near.find(|from| self.is_free(client, (*from, from + length), Some(place)));
         let Some(from) = free else { return false };
         let bar = &mut self.bars[place];
         bar.client = client;
@@ -117,8 +113,8 @@ impl Board {
 
     /// Adds a client with an unused name.
     pub fn add_client(&mut self) {
-        let known = |name: &String| self.clients.iter().any(|client| **client == **name);
-        let fresh = (1..=self.clients.len() + 1).map(|number| format!("c{number}")).find(|name| !known(name));
+        let taken = |name: &String| self.clients.iter().any(|client| **client == **name);
+        let fresh = (1..=self.clients.len() + 1).map(|number| format!("c{number}")).find(|name| !taken(name));
         self.clients.push(fresh.unwrap_or_default().into());
     }
 }

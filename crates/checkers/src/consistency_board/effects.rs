@@ -46,7 +46,7 @@ pub(super) const BEGINNING: usize = 0;
 pub(super) struct Effects {
     /// Every effect. The entry at [`BEGINNING`] is the initial state and has no bar on the board.
     pub all: Vec<Effect>,
-    pub looks: Vec<ReadSources>,
+    pub reads: Vec<ReadSources>,
     /// The effects that write each key: the initial state first, then the rest in order of invocation.
     pub writers: Vec<Vec<usize>>,
 }
@@ -155,25 +155,23 @@ impl Finder<'_> {
 
     /// Returns the writers that had been invoked by the time the read completed. No model allows reading from
     /// the future.
-    fn so_far(&self, writers: &[usize], reader: usize) -> Result<Vec<usize>, Reason> {
+    fn begun_writers(&self, writers: &[usize], reader: usize) -> Result<Vec<usize>, Reason> {
         let bar = |effect: usize| &self.board.bars[self.all[effect].spot.bar];
         let begun = |writer: &usize| !bar(reader).is_before(bar(*writer));
-        let known: Vec<usize> = writers.iter().copied().filter(begun).collect();
-        let earlier = self.all[writers[0]].spot;
-        let later = self.all[reader].spot;
-        if known.is_empty() {
-            Err(Reason { earlier, later, why: OrderReason::Afterwards })
-        } else {
-            Ok(known)
+        let sources: Vec<usize> = writers.iter().copied().filter(begun).collect();
+        if sources.is_empty() {
+            let earlier = self.all[writers[0]].spot;
+            return Err(Reason { earlier, later: self.all[reader].spot, why: OrderReason::Afterwards });
         }
+        Ok(sources)
     }
 
     fn finish(mut self) -> Result<Effects, Reason> {
-        let mut looks = Vec::new();
+        let mut reads = Vec::new();
         for (reader, value) in std::mem::take(&mut self.reads) {
             let from = match (&value.1, self.writes.get(&value)) {
                 (None, _) => vec![BEGINNING],
-                (_, Some(writers)) => self.so_far(writers, reader)?,
+                (_, Some(writers)) => self.begun_writers(writers, reader)?,
                 (_, None) => {
                     let later = self.all[reader].spot;
                     let replaced = self.replaced.get(&value).map(|writer| self.all[*writer].spot);
@@ -182,9 +180,9 @@ impl Finder<'_> {
                     return Err(Reason { earlier: replaced.unwrap_or(later), later, why });
                 }
             };
-            looks.push(ReadSources { reader, key: value.0, from });
+            reads.push(ReadSources { reader, key: value.0, from });
         }
-        Ok(Effects { all: self.all, looks, writers: self.writers })
+        Ok(Effects { all: self.all, reads, writers: self.writers })
     }
 }
 
@@ -199,16 +197,14 @@ impl Effects {
         later: usize,
     ) -> Option<(Tie, OrderReason)> {
         if earlier == BEGINNING || later == BEGINNING {
-            return (earlier != later && earlier == BEGINNING)
-                .then_some((Tie::Before, OrderReason::Beginning));
+            return (later != BEGINNING).then_some((Tie::Before, OrderReason::Beginning));
         }
         let one = &self.all[earlier];
         let other = &self.all[later];
         let first: &BoardOperation = &board.bars[one.spot.bar];
         let second: &BoardOperation = &board.bars[other.spot.bar];
         if one.spot.bar == other.spot.bar {
-            let halves = other.commits && !one.commits;
-            if halves {
+            if other.commits && !one.commits {
                 return Some((Tie::Before, OrderReason::Own));
             }
             if one.spot.step >= other.spot.step {

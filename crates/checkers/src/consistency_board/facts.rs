@@ -47,11 +47,8 @@ impl OrderReason {
 /// An ordering constraint between two operations, with its justification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reason {
-    /// The operation that must come first.
     pub earlier: Spot,
-    /// The operation that must come second.
     pub later: Spot,
-    /// The justification for this order.
     pub why: OrderReason,
 }
 
@@ -95,7 +92,7 @@ pub(super) struct Facts<'a> {
     /// The visibility relation, for models in which it differs from `order`.
     sees: Option<Order>,
     links: Vec<Link>,
-    tried: bool,
+    guessed: bool,
 }
 
 /// A link that would close a cycle, because its `later` effect already precedes its `earlier` effect.
@@ -109,14 +106,14 @@ impl<'a> Facts<'a> {
         let order = Order::new(size, |earlier, later| tie(earlier, later) == Some(Tie::Before));
         let sees = (rules.infer == Infer::Seen)
             .then(|| Order::new(size, |earlier, later| tie(earlier, later).is_some()));
-        Ok(Facts { board, rules, order, sees, effects, links: Vec::new(), tried: false })
+        Ok(Facts { board, rules, order, sees, effects, links: Vec::new(), guessed: false })
     }
 
     /// Applies the inference rules until they yield no new constraints.
     pub fn infer(&mut self) -> Result<(), Contradiction> {
-        for look in 0..self.effects.looks.len() {
-            if let [from] = self.effects.looks[look].from[..] {
-                self.read(from, self.effects.looks[look].reader)?;
+        for read in 0..self.effects.reads.len() {
+            if let [from] = self.effects.reads[read].from[..] {
+                self.link_read(from, self.effects.reads[read].reader)?;
             }
         }
         if self.rules.infer == Infer::Nothing {
@@ -124,8 +121,8 @@ impl<'a> Facts<'a> {
         }
         loop {
             let known = self.links.len();
-            for look in 0..self.effects.looks.len() {
-                self.look(look)?;
+            for read in 0..self.effects.reads.len() {
+                self.infer_from(read)?;
             }
             if self.rules.grain == Atomicity::Snapshots {
                 self.first_committer()?;
@@ -137,7 +134,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Orders a read after the write whose value it returned.
-    fn read(&mut self, from: usize, reader: usize) -> Result<(), Contradiction> {
+    fn link_read(&mut self, from: usize, reader: usize) -> Result<(), Contradiction> {
         let link = Link { earlier: from, later: reader, because: Because::Read };
         if self.sees.as_mut().is_some_and(|sees| !sees.put(from, reader)) {
             return Err(link);
@@ -157,10 +154,10 @@ impl<'a> Facts<'a> {
     }
 
     /// Infers the constraints that a read places on the other writes to its key.
-    fn look(&mut self, look: usize) -> Result<(), Contradiction> {
-        let reader = self.effects.looks[look].reader;
-        let key = self.effects.looks[look].key;
-        let [from] = self.effects.looks[look].from[..] else { return Ok(()) };
+    fn infer_from(&mut self, read: usize) -> Result<(), Contradiction> {
+        let reader = self.effects.reads[read].reader;
+        let key = self.effects.reads[read].key;
+        let [from] = self.effects.reads[read].from[..] else { return Ok(()) };
         for place in 0..self.effects.writers[key].len() {
             let other = self.effects.writers[key][place];
             if other == from || other == reader {
@@ -194,8 +191,8 @@ impl<'a> Facts<'a> {
 
     /// Returns a choice that inference has left open, if any.
     pub fn open(&self) -> Option<OpenQuestion> {
-        if let Some(look) = self.effects.looks.iter().position(|look| look.from.len() > 1) {
-            return Some(OpenQuestion::From(look, self.effects.looks[look].from[0]));
+        if let Some(read) = self.effects.reads.iter().position(|read| read.from.len() > 1) {
+            return Some(OpenQuestion::From(read, self.effects.reads[read].from[0]));
         }
         if self.rules.infer != Infer::OneOrder {
             return None;
@@ -205,22 +202,21 @@ impl<'a> Facts<'a> {
             let pairs =
                 (0..writers.len()).flat_map(|one| (one + 1..writers.len()).map(move |other| (one, other)));
             let mut pairs = pairs.map(|(one, other)| (writers[one], writers[other]));
-            pairs
-                .find(|(one, other)| undecided(*one, *other))
-                .map(|(one, other)| OpenQuestion::First(one, other))
+            let (one, other) = pairs.find(|(one, other)| undecided(*one, *other))?;
+            Some(OpenQuestion::First(one, other))
         })
     }
 
-    /// Guesses the answer to an open question; `way` selects one of the two options.
-    pub fn attempt(&mut self, open: OpenQuestion, way: bool) -> Result<(), Contradiction> {
-        self.tried = true;
+    /// Guesses the answer to an open question; `is_yes` selects the option.
+    pub fn attempt(&mut self, open: OpenQuestion, is_yes: bool) -> Result<(), Contradiction> {
+        self.guessed = true;
         match open {
-            OpenQuestion::From(look, from) => {
-                self.effects.looks[look].from.retain(|other| (*other == from) == way);
+            OpenQuestion::From(read, from) => {
+                self.effects.reads[read].from.retain(|other| (*other == from) == is_yes);
                 Ok(())
             }
             OpenQuestion::First(one, other) => {
-                let (earlier, later) = if way { (one, other) } else { (other, one) };
+                let (earlier, later) = if is_yes { (one, other) } else { (other, one) };
                 self.link(Link { earlier, later, because: Because::Tried })
             }
         }
@@ -230,19 +226,19 @@ impl<'a> Facts<'a> {
     /// returns just the writes.
     pub fn line(&self) -> Option<Vec<Spot>> {
         if self.rules.infer == Infer::OneOrder {
-            return Some(self.told(&OrderSearch::of(self)?));
+            return Some(self.spots(&OrderSearch::of(self)?));
         }
-        if self.effects.looks.iter().any(|look| look.from.len() > 1) {
+        if self.effects.reads.iter().any(|read| read.from.len() > 1) {
             return None;
         }
         let writes = |effect: &usize| self.effects.writers.iter().any(|writers| writers.contains(effect));
         let effects: Vec<usize> = (1..self.effects.all.len()).filter(writes).collect();
         let counts = effects.iter().map(|effect| self.order.count(*effect).into());
-        Some(self.told(&sorted_indices(counts).into_iter().map(|place| effects[place]).collect::<Vec<_>>()))
+        Some(self.spots(&sorted_indices(counts).into_iter().map(|place| effects[place]).collect::<Vec<_>>()))
     }
 
     /// Maps effects to spots on the board. Under snapshot isolation, each bar appears once, at its commit.
-    fn told(&self, line: &[usize]) -> Vec<Spot> {
+    fn spots(&self, line: &[usize]) -> Vec<Spot> {
         let all = line.iter().map(|effect| &self.effects.all[*effect]);
         all.filter(|effect| self.rules.grain != Atomicity::Snapshots || effect.commits)
             .map(|effect| effect.spot)
@@ -251,68 +247,70 @@ impl<'a> Facts<'a> {
 
     /// Explains a contradiction as a list of constraints, in which each constraint comes after the ones it
     /// depends on. The list is empty if the search made any guesses.
-    pub fn reasons(&self, circle: Contradiction) -> Vec<Reason> {
-        let mut told = Vec::new();
-        if !self.tried {
-            self.tell_way(circle.later, circle.earlier, self.links.len(), &mut told);
-            self.tell(circle, self.links.len(), &mut told);
+    pub fn reasons(&self, cycle: Contradiction) -> Vec<Reason> {
+        let mut reasons = Vec::new();
+        if !self.guessed {
+            self.explain_path(cycle.later, cycle.earlier, self.links.len(), &mut reasons);
+            self.explain(cycle, self.links.len(), &mut reasons);
         }
-        told
+        reasons
     }
 
-    /// Appends the justification of `link` to `told`. `known` is the number of links that existed when `link`
+    /// Appends the justification of `link` to `reasons`. `known` is the number of links that existed when `link`
     /// was inferred.
-    fn tell(&self, link: Link, known: usize, told: &mut Vec<Reason>) {
+    fn explain(&self, link: Link, known: usize, reasons: &mut Vec<Reason>) {
         let spot = |effect: usize| self.effects.all[effect].spot;
         let why = match link.because {
             Because::Read => OrderReason::Read,
             Because::Overwritten(reader) => {
-                self.tell_way(link.earlier, reader, known, told);
+                self.explain_path(link.earlier, reader, known, reasons);
                 OrderReason::Overwritten(spot(reader))
             }
             Because::Missed(from) => {
-                self.tell_way(from, link.later, known, told);
+                self.explain_path(from, link.later, known, reasons);
                 OrderReason::Missed
             }
             Because::FirstCommitter(snapshot, commit) => {
-                self.tell_way(snapshot, commit, known, told);
+                self.explain_path(snapshot, commit, known, reasons);
                 OrderReason::FirstCommitter
             }
             Because::Tried => return,
         };
-        note(Reason { earlier: spot(link.earlier), later: spot(link.later), why }, told);
+        note(Reason { earlier: spot(link.earlier), later: spot(link.later), why }, reasons);
     }
 
     /// Appends the reasons why `from` precedes `to`, following the shortest path through the model's ties and
     /// the first `known` links.
-    fn tell_way(&self, from: usize, to: usize, known: usize, told: &mut Vec<Reason>) {
-        let mut came: Vec<Option<(usize, Option<usize>)>> = vec![None; self.effects.all.len()];
+    fn explain_path(&self, from: usize, to: usize, known: usize, reasons: &mut Vec<Reason>) {
+        let mut parents: Vec<Option<(usize, Option<usize>)>> = vec![None; self.effects.all.len()];
         let mut queue = std::collections::VecDeque::from([from]);
-        while let (Some(at), None) = (queue.pop_front(), came[to]) {
+        while let (Some(at), None) = (queue.pop_front(), parents[to]) {
             let links = self.links[..known].iter().enumerate().filter(|(_, link)| link.earlier == at);
             let linked: Vec<_> = links.map(|(place, link)| (link.later, Some(place))).collect();
             let tied =
-                (1..came.len()).filter(|later| self.tie(at, *later).is_some()).map(|later| (later, None));
+                (1..parents.len()).filter(|later| self.tie(at, *later).is_some()).map(|later| (later, None));
             for (next, by) in tied.chain(linked) {
-                if came[next].is_none() && next != from {
-                    came[next] = Some((at, by));
+                if parents[next].is_none() && next != from {
+                    parents[next] = Some((at, by));
                     queue.push_back(next);
                 }
             }
         }
-        let mut way = Vec::new();
+        let mut path = Vec::new();
         let mut at = to;
-        while let Some((before, by)) = came[at].filter(|_| at != from) {
-            way.push((before, at, by));
+        while at != from
+            && let Some((before, by)) = parents[at]
+        {
+            path.push((before, at, by));
             at = before;
         }
-        for (earlier, later, by) in way.into_iter().rev() {
+        for (earlier, later, by) in path.into_iter().rev() {
             match (by, self.tie(earlier, later)) {
-                (Some(link), _) => self.tell(self.links[link], link, told),
+                (Some(link), _) => self.explain(self.links[link], link, reasons),
                 (None, Some(why)) if why != OrderReason::Beginning => {
                     let [earlier, later] = [earlier, later].map(|effect| self.effects.all[effect].spot);
                     if earlier != later {
-                        note(Reason { earlier, later, why }, told);
+                        note(Reason { earlier, later, why }, reasons);
                     }
                 }
                 _ => {}
@@ -325,8 +323,8 @@ impl<'a> Facts<'a> {
     }
 }
 
-fn note(reason: Reason, told: &mut Vec<Reason>) {
-    if !told.contains(&reason) {
-        told.push(reason);
+fn note(reason: Reason, reasons: &mut Vec<Reason>) {
+    if !reasons.contains(&reason) {
+        reasons.push(reason);
     }
 }

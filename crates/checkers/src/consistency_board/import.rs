@@ -117,7 +117,7 @@ impl Lanes {
         }
         let moments: SortedSet<u64> = self.bars.iter().flat_map(|(_, (from, to), _)| [*from, *to]).collect();
         let ticks: SortedMap<u64, u32> = moments.into_iter().map(|(moment, ())| moment).zip(0..).collect();
-        let tick = |moment: u64| ticks.get(&moment).copied().filter(|_| moment != u64::MAX);
+        let tick = |moment: u64| if moment == u64::MAX { None } else { ticks.get(&moment).copied() };
         let bar = |(client, (from, to), steps)| BoardOperation {
             client,
             from: tick(from).unwrap_or(0),
@@ -144,25 +144,25 @@ pub fn of_file(bytes: &[u8]) -> Result<Board, NotOnBoard> {
     }
     let file = file::read(bytes).map_err(|why| unreadable(&why))?;
     if file.history.objects == Objects::Lists
-        && file.history.transactions.iter().any(|one| !one.steps.is_empty())
+        && file.history.transactions.iter().any(|txn| !txn.steps.is_empty())
     {
         return Err(NotOnBoard::Lists);
     }
     let mut lanes = Lanes::default();
-    for (one, (said, ..)) in
-        file.history.transactions.iter().zip(&file.said).filter(|(one, _)| one.end != End::Aborted)
+    for (txn, (json, ..)) in
+        file.history.transactions.iter().zip(&file.said).filter(|(txn, _)| txn.end != End::Aborted)
     {
-        let steps = said.as_array().into_iter().flatten().filter_map(said_step);
-        let steps: Vec<Step> = steps.filter(|step| step.writes() || one.end == End::Committed).collect();
+        let steps = json.as_array().into_iter().flatten().filter_map(json_step);
+        let steps: Vec<Step> = steps.filter(|step| step.writes() || txn.end == End::Committed).collect();
         if !steps.is_empty() {
-            lanes.put(&file.processes[one.process as usize], (one.invoked, one.completed), steps);
+            lanes.put(&file.processes[txn.process as usize], (txn.invoked, txn.completed), steps);
         }
     }
     lanes.board()
 }
 
 /// Converts an already validated step from its JSON form, such as `["w","x",1]`.
-fn said_step(step: &serde_json::Value) -> Option<Step> {
+fn json_step(step: &serde_json::Value) -> Option<Step> {
     let text = |place: usize| {
         let value = step.get(place).filter(|value| !value.is_null())?.to_string();
         Some(Rc::<str>::from(plain(&value)))

@@ -36,8 +36,8 @@ pub enum UnknownReason {
 pub fn judge_all(board: &Board, limit: u32) -> [PropertyStatus; Consistency::ALL.len()] {
     let mut all = [PropertyStatus::Unknown; Consistency::ALL.len()];
     for (place, model) in Consistency::ALL.into_iter().enumerate() {
-        let stronger = EDGES.iter().filter(|edge| edge.weaker == model).map(|edge| edge.stronger.place());
-        all[place] = if stronger.into_iter().any(|place| all[place] == PropertyStatus::Holds) {
+        let mut stronger = EDGES.iter().filter(|edge| edge.weaker == model).map(|edge| edge.stronger.place());
+        all[place] = if stronger.any(|place| all[place] == PropertyStatus::Holds) {
             PropertyStatus::Holds
         } else {
             judge(board, model, limit).standing()
@@ -60,21 +60,21 @@ impl Judged {
 /// Checks a board against a model. Each guess costs one unit per bar, and the search gives up once the total
 /// exceeds `limit`.
 pub fn judge(board: &Board, model: Consistency, limit: u32) -> Judged {
-    let Consistency::Session(guarantee) = model else { return by(board, model.rules(), limit) };
+    let Consistency::Session(guarantee) = model else { return search(board, model.rules(), limit) };
     // Under any guarantee, a value can't be read before it is written.
-    let there = by(board, Consistency::Eventual.rules(), limit);
-    if !matches!(there, Judged::Allowed(_)) {
-        return there;
+    let eventual = search(board, Consistency::Eventual.rules(), limit);
+    if !matches!(eventual, Judged::Allowed(_)) {
+        return eventual;
     }
     if let Some(company) = guarantee.company() {
-        match by(board, alone(company), limit) {
-            Judged::Forbidden(_) if !can_break(board, guarantee) => return there,
+        match search(board, alone(company), limit) {
+            Judged::Forbidden(_) if !can_break(board, guarantee) => return eventual,
             Judged::Forbidden(_) => return Judged::Unknown(UnknownReason::Company(company)),
-            Judged::Unknown(doubt) => return Judged::Unknown(doubt),
+            Judged::Unknown(reason) => return Judged::Unknown(reason),
             Judged::Allowed(_) => {}
         }
     }
-    by(board, model.rules(), limit)
+    search(board, model.rules(), limit)
 }
 
 /// Returns whether some client has two steps that the guarantee constrains. A read that found nothing places
@@ -89,31 +89,31 @@ fn can_break(board: &Board, guarantee: Guarantee) -> bool {
     })
 }
 
-fn by(board: &Board, rules: Rules, limit: u32) -> Judged {
-    let mut now = match Facts::new(board, rules) {
+fn search(board: &Board, rules: Rules, limit: u32) -> Judged {
+    let mut facts = match Facts::new(board, rules) {
         Ok(facts) => facts,
         Err(reason) => return Judged::Forbidden(vec![reason]),
     };
     // The backtracking stack: each guess, with the facts that were known before it.
-    let mut tried = Vec::new();
-    let mut count = 0;
+    let mut guesses = Vec::new();
+    let mut cost = 0;
     let mut outcome: Result<(), Contradiction> = Ok(());
     loop {
-        if let Err(circle) = outcome.and_then(|()| now.infer()) {
-            let Some((before, open)) = tried.pop() else { return Judged::Forbidden(now.reasons(circle)) };
-            now = before;
-            outcome = now.attempt(open, false);
+        if let Err(cycle) = outcome.and_then(|()| facts.infer()) {
+            let Some((before, open)) = guesses.pop() else { return Judged::Forbidden(facts.reasons(cycle)) };
+            facts = before;
+            outcome = facts.attempt(open, false);
             continue;
         }
-        if let Some(line) = now.line() {
+        if let Some(line) = facts.line() {
             return Judged::Allowed(line);
         }
-        let open = now.open().expect("where every write has its place, going ahead finds an order");
-        count += board.bars.len() as u32;
-        if count > limit {
+        let open = facts.open().expect("where every write has its place, going ahead finds an order");
+        cost += board.bars.len() as u32;
+        if cost > limit {
             return Judged::Unknown(UnknownReason::Limit);
         }
-        tried.push((now.clone(), open));
-        outcome = now.attempt(open, true);
+        guesses.push((facts.clone(), open));
+        outcome = facts.attempt(open, true);
     }
 }

@@ -8,7 +8,7 @@ use super::model::Atomicity;
 pub(super) struct OrderSearch<'a> {
     effects: &'a Effects,
     /// The reads that each effect performs.
-    looks: Vec<Vec<&'a ReadSources>>,
+    reads: Vec<Vec<&'a ReadSources>>,
     /// The keys that each effect writes.
     keys: Vec<Vec<usize>>,
     /// The most recent writer of each key.
@@ -29,17 +29,17 @@ impl<'a> OrderSearch<'a> {
         let size = facts.effects.all.len();
         let mut line = OrderSearch {
             effects,
-            looks: vec![Vec::new(); size],
+            reads: vec![Vec::new(); size],
             keys: vec![Vec::new(); size],
             latest: vec![BEGINNING; effects.writers.len()],
             awaited: vec![vec![0; size]; effects.writers.len()],
             done: vec![0; size.div_ceil(64)],
             snapshots: facts.rules.grain == Atomicity::Snapshots,
         };
-        for look in &effects.looks {
-            line.looks[look.reader].push(look);
-            if let [from] = look.from[..] {
-                line.awaited[look.key][from] += 1;
+        for read in &effects.reads {
+            line.reads[read.reader].push(read);
+            if let [from] = read.from[..] {
+                line.awaited[read.key][from] += 1;
             }
         }
         for (key, writers) in effects.writers.iter().enumerate() {
@@ -62,13 +62,13 @@ impl<'a> OrderSearch<'a> {
 
     /// Whether an effect can come next.
     fn fits(&self, effect: usize) -> bool {
-        let looks = &self.looks[effect];
-        let right = looks.iter().all(|look| look.from.contains(&self.latest[look.key]));
+        let reads = &self.reads[effect];
+        let reads_match = reads.iter().all(|read| read.from.contains(&self.latest[read.key]));
         // Don't overwrite a value that other effects still have to read.
         let own =
-            |key: usize| looks.iter().filter(|look| look.key == key && look.from.len() == 1).count() as u32;
+            |key: usize| reads.iter().filter(|read| read.key == key && read.from.len() == 1).count() as u32;
         let free = |key: &usize| self.awaited[*key][self.latest[*key]] <= own(*key);
-        right && self.keys[effect].iter().all(free) && !(self.snapshots && self.must_wait(effect))
+        reads_match && self.keys[effect].iter().all(free) && !(self.snapshots && self.must_wait(effect))
     }
 
     /// Returns whether a snapshot must wait because an open transaction writes one of the same keys.
@@ -84,9 +84,9 @@ impl<'a> OrderSearch<'a> {
 
     fn take(&mut self, effect: usize) {
         self.done[effect / 64] |= 1 << (effect % 64);
-        for look in &self.looks[effect] {
-            if let [from] = look.from[..] {
-                self.awaited[look.key][from] -= 1;
+        for read in &self.reads[effect] {
+            if let [from] = read.from[..] {
+                self.awaited[read.key][from] -= 1;
             }
         }
         self.keys[effect].iter().for_each(|key| self.latest[*key] = effect);

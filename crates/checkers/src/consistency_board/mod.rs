@@ -28,8 +28,7 @@ pub use edges::{EDGES, Edge};
 pub use edit::DEFAULT_TICKS;
 pub use effects::Spot;
 pub use facts::{OrderReason, Reason};
-pub use import::of_file;
-pub use import::{NotOnBoard, of_history, of_run};
+pub use import::{NotOnBoard, of_file, of_history, of_run};
 pub use judge::{Judged, UnknownReason, judge, judge_all};
 pub use model::Consistency;
 pub use part::{ForbiddenPart, smallest_forbidden_part};
@@ -49,7 +48,6 @@ pub enum Step {
 }
 
 impl Step {
-    /// Returns the key that the step accesses.
     pub fn key(&self) -> &Rc<str> {
         match self {
             Step::Read(key, _) | Step::Write(key, _) => key,
@@ -64,7 +62,6 @@ impl Step {
         }
     }
 
-    /// Returns `true` if the step is a write.
     pub fn writes(&self) -> bool {
         matches!(self, Step::Write(..))
     }

@@ -53,10 +53,10 @@ impl Order {
         let words = self.words();
         let mut row = self.before[earlier * words..][..words].to_vec();
         row[earlier / 64] |= 1 << (earlier % 64);
-        for thing in 0..self.size {
-            if thing == later || self.has(later, thing) {
-                let known = &mut self.before[thing * words..][..words];
-                known.iter_mut().zip(&row).for_each(|(known, new)| *known |= new);
+        for element in 0..self.size {
+            if element == later || self.has(later, element) {
+                let target = &mut self.before[element * words..][..words];
+                target.iter_mut().zip(&row).for_each(|(word, new)| *word |= new);
             }
         }
         true

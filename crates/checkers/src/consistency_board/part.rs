@@ -29,18 +29,18 @@ pub fn smallest_forbidden_part(board: &Board, model: Consistency, limit: u32) ->
         part = mentioned;
         reasons = found;
     }
-    let mut share = part.len() / 2;
-    while share > 0 {
+    let mut chunk = part.len() / 2;
+    while chunk > 0 {
         let mut from = 0;
         while from < part.len() {
-            let until = (from + share).min(part.len());
+            let until = (from + chunk).min(part.len());
             let left = without(board, &part, &part[from..until]);
             match forbidden(&left) {
                 Some(found) => (part, reasons) = (left, found),
                 None => from = until,
             }
         }
-        share /= 2;
+        chunk /= 2;
     }
     let place =
         |spot: Spot| if spot == Spot::BEGINNING { spot } else { Spot { bar: part[spot.bar], ..spot } };
@@ -56,15 +56,10 @@ pub fn smallest_forbidden_part(board: &Board, model: Consistency, limit: u32) ->
 
 /// Returns the indices of the bars that `reasons` refer to.
 fn mentioned(reasons: &[Reason]) -> Vec<usize> {
-    let mut bars = SortedSet::default();
-    for reason in reasons {
-        let spots = [Some(reason.earlier), Some(reason.later), reason.why.reader()];
-        spots
-            .into_iter()
-            .flatten()
-            .filter(|spot| *spot != Spot::BEGINNING)
-            .for_each(|spot| bars.insert(spot.bar, ()));
-    }
+    let spots =
+        reasons.iter().flat_map(|reason| [Some(reason.earlier), Some(reason.later), reason.why.reader()]);
+    let bars: SortedSet<usize> =
+        spots.flatten().filter(|spot| *spot != Spot::BEGINNING).map(|spot| spot.bar).collect();
     bars.into_iter().map(|(bar, ())| bar).collect()
 }
 

@@ -15,7 +15,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The part of a transaction that an event represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// The whole transaction.
     Whole,
     /// The transaction's reads.
     Snapshot,
@@ -25,7 +24,6 @@ pub enum Part {
 
 /// A transaction, or half of one, that takes effect atomically.
 pub struct Event<'a> {
-    /// The transaction's number.
     pub number: u32,
     pub transaction: &'a Transaction,
     pub part: Part,
@@ -66,8 +64,10 @@ impl<'a> Events<'a> {
         let readers = vec![Vec::new(); keys + judged.writers.by.len()];
         let mut events = Events { all: Vec::new(), keys, readers };
         // Reading a list reveals the position of each of its values.
-        let lists = history.reads().filter(|_| history.objects == Objects::Lists);
-        let placed: BTreeSet<u32> = lists.flat_map(|(_, _, seen)| seen).copied().collect();
+        let placed: BTreeSet<u32> = match history.objects {
+            Objects::Lists => history.reads().flat_map(|(_, _, seen)| seen).copied().collect(),
+            Objects::Registers => BTreeSet::new(),
+        };
         let mut first = vec![0; history.transactions.len() + 1];
         for number in &judged.writers.live {
             pause_sometimes(*number as usize).await;

@@ -111,17 +111,17 @@ impl Reader {
         let answered =
             if kind == EventType::Ok { Some(self.steps(line, event.get("value"), true)?) } else { None };
         let transaction = &mut self.file.history.transactions[place];
-        let said = &mut self.file.said[place];
+        let (latest, first_line, last_line) = &mut self.file.said[place];
         if let Some(steps) = answered {
             let value = event.get("value").cloned().unwrap_or_default();
             if !same(&steps, &transaction.steps) {
                 let found = short(&value);
-                let wanted = short(&said.0);
+                let wanted = short(latest);
                 let process = name.to_owned();
-                return Err(Reason::Other { field: "value", process, line: said.1, found, wanted });
+                return Err(Reason::Other { field: "value", process, line: *first_line, found, wanted });
             }
             transaction.steps = steps;
-            said.0 = value;
+            *latest = value;
         } else {
             transaction.steps.retain(|step| matches!(step, Step::Write(..)));
         }
@@ -130,7 +130,7 @@ impl Reader {
             EventType::Fail => (End::Aborted, line.into()),
             EventType::Info | EventType::Invoke => return Ok(()),
         };
-        said.2 = Some(line);
+        *last_line = Some(line);
         Ok(())
     }
 
@@ -214,10 +214,10 @@ impl Objects {
 }
 
 /// Returns whether a completion has the same steps as its invocation, ignoring the values read.
-fn same(answer: &[Step], asked: &[Step]) -> bool {
-    let fits = |(answer, asked): (&Step, &Step)| match (answer, asked) {
+fn same(answer: &[Step], call: &[Step]) -> bool {
+    let fits = |(answer, call): (&Step, &Step)| match (answer, call) {
         (Step::Read(key, _), Step::Read(other, _)) => key == other,
-        (answer, asked) => answer == asked,
+        (answer, call) => answer == call,
     };
-    answer.len() == asked.len() && answer.iter().zip(asked).all(fits)
+    answer.len() == call.len() && answer.iter().zip(call).all(fits)
 }

@@ -60,9 +60,7 @@ pub enum Step {
 /// history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transaction {
-    /// The process that ran the transaction.
     pub process: u32,
-    /// The transaction's outcome.
     pub end: End,
     /// The logical time at which the transaction began.
     pub invoked: u64,
@@ -75,7 +73,6 @@ pub struct Transaction {
 /// The transactions that a database's clients ran.
 #[derive(Clone, Debug)]
 pub struct History {
-    /// The kind of object that the transactions use.
     pub objects: Objects,
     /// The key names, indexed by key number.
     pub keys: Vec<String>,
@@ -125,7 +122,7 @@ pub async fn judge_in_slices(history: &History) -> Judged<'_> {
         Objects::Lists => Versions::of_lists(history, &writers, &mut cases).await,
         Objects::Registers => Versions::of_registers(history, &writers, &mut cases).await,
     };
-    let graph = depend(history, &writers, &versions).await;
+    let graph = dependencies(history, &writers, &versions).await;
     pause().await;
     graph.phenomena().into_iter().for_each(|anomaly| cases.add(anomaly));
     pause().await;
@@ -220,8 +217,7 @@ struct Cases(BTreeMap<Phenomenon, Anomaly>);
 impl Cases {
     fn add(&mut self, anomaly: Anomaly) {
         let length = anomaly.cycle.len();
-        let known = self.0.get(&anomaly.phenomenon).is_some_and(|known| known.cycle.len() <= length);
-        if !known {
+        if self.0.get(&anomaly.phenomenon).is_none_or(|best| length < best.cycle.len()) {
             self.0.insert(anomaly.phenomenon, anomaly);
         }
     }
@@ -293,7 +289,7 @@ impl Writers {
     /// Reports reads of unwritten, duplicated, aborted or intermediate values, and lists in which a
     /// transaction's appends are out of order.
     fn judge(&self, history: &History, cases: &mut Cases) {
-        let mut met = vec![0; self.by.len()];
+        let mut last_read = vec![0; self.by.len()];
         for (read, (reader, key, seen)) in (1_usize..).zip(history.reads()) {
             let name = history.key(key);
             for value in seen {
@@ -302,11 +298,11 @@ impl Writers {
                     continue;
                 };
                 if history.objects == Objects::Lists
-                    && follows.is_some_and(|before| met[before as usize] != read)
+                    && follows.is_some_and(|before| last_read[before as usize] != read)
                 {
                     cases.between(Phenomenon::IncompatibleOrder, number, reader, name);
                 }
-                if std::mem::replace(&mut met[*value as usize], read) == read {
+                if std::mem::replace(&mut last_read[*value as usize], read) == read {
                     cases.between(Phenomenon::Duplicate, number, reader, name);
                 }
                 if !self.live.contains(&number) {
@@ -335,7 +331,7 @@ fn nearest(writers: &[u32], reader: u32, count: usize) -> &[u32] {
 }
 
 /// Builds the dependency graph of the transactions (Elle, §4.1; Adya, §3.1).
-async fn depend(history: &History, writers: &Writers, versions: &Versions) -> Graph {
+async fn dependencies(history: &History, writers: &Writers, versions: &Versions) -> Graph {
     let mut graph = Graph::default();
     let mut depend = |from, to, how, key| {
         graph.add_dependency(Edge { from, to, how, key: history.key(key).to_owned() });

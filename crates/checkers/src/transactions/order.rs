@@ -38,7 +38,7 @@ pub async fn find(events: &Events<'_>, real_time: bool, limit: u64) -> Outcome {
         let Some(event) = search.next(*untried) else {
             // Recording a dead end takes memory, so charge extra steps to make the limit bound memory use
             // too.
-            search.steps += 100 + events.all.len() as u64 / 16;
+            search.steps += STEPS_PER_DEAD_END + events.all.len() as u64 / 16;
             dead_ends.insert(search.done.clone());
             choices.pop();
             continue;
@@ -59,6 +59,8 @@ pub async fn find(events: &Events<'_>, real_time: bool, limit: u64) -> Outcome {
 /// The maximum number of events examined for a deadlock. Missing a deadlock only makes the search slower.
 const DEADLOCK_REACH: usize = 300;
 const STEPS_BETWEEN_PAUSES: u64 = 20_000;
+const STEPS_PER_EVENT: u64 = 40;
+const STEPS_PER_DEAD_END: u64 = 100;
 
 struct Search<'a> {
     events: &'a Events<'a>,
@@ -132,7 +134,7 @@ impl<'a> Search<'a> {
 
     fn take(&mut self, event: usize) {
         let Event { transaction, reads, writes, after, .. } = &self.events.all[event];
-        self.steps += 40 + after.len() as u64;
+        self.steps += STEPS_PER_EVENT + after.len() as u64;
         self.taken.push(event);
         self.done.insert(event);
         self.ready.remove(&event);
@@ -223,7 +225,7 @@ impl<'a> Search<'a> {
         let Events { all, readers, .. } = self.events;
         let rivals = &self.writers_left[write.key];
         let mut open: Vec<usize> = readers[write.version].iter().copied().take(DEADLOCK_REACH).collect();
-        let mut met = BTreeSet::new();
+        let mut visited = BTreeSet::new();
         let mut next = 0;
         while !rivals.is_empty() && next < open.len().min(DEADLOCK_REACH) {
             let event = open[next];
@@ -239,7 +241,7 @@ impl<'a> Search<'a> {
                 if rivals.contains(&(all[other].transaction.completed, other)) {
                     return true;
                 }
-                if met.insert(other) {
+                if visited.insert(other) {
                     open.push(other);
                 }
             }

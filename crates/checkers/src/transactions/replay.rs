@@ -16,7 +16,8 @@ pub fn explains(history: &History, order: &[&Event], real_time: bool) -> bool {
     let mut committed = 0;
     let mut last_begun = 0;
     for (place, Event { number, transaction, part, .. }) in (1_usize..).zip(order) {
-        if transaction.end == End::Aborted || real_time && transaction.completed < last_begun {
+        let is_too_late = real_time && transaction.completed < last_begun;
+        if transaction.end == End::Aborted || is_too_late {
             return false;
         }
         last_begun = last_begun.max(transaction.invoked);

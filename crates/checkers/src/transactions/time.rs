@@ -21,21 +21,21 @@ pub async fn time_cycle(history: &History, graph: &Graph) -> Option<Anomaly> {
     pause().await;
     let earliest = earliest(history, &before);
     let mut best: Option<Vec<&Edge>> = None;
-    let mut met = vec![0; count];
+    let mut visited = vec![0; count];
     for (start, transaction) in (1..).zip(&history.transactions) {
         pause_sometimes(start).await;
-        let most = best.as_ref().map_or(usize::MAX, |best| best.len() - 1);
-        if most == 0 {
+        let edges_max = best.as_ref().map_or(usize::MAX, |best| best.len() - 1);
+        if edges_max == 0 {
             break;
         }
         if earliest[start] < transaction.invoked {
-            let search = Search { history, after: &after, earliest: &earliest, start, most };
-            best = search.find(&mut met).or(best);
+            let search = Search { history, after: &after, earliest: &earliest, start, edges_max };
+            best = search.find(&mut visited).or(best);
         }
     }
-    let way = best?;
-    let from = way.last()?.to;
-    let to = way.first()?.from;
+    let path = best?;
+    let from = path.last()?.to;
+    let to = path.first()?.from;
     let process = |number: u32| history.transactions[number as usize - 1].process;
     let (phenomenon, how) = if process(from) == process(to) {
         (Phenomenon::Process, Dependency::Process)
@@ -43,18 +43,14 @@ pub async fn time_cycle(history: &History, graph: &Graph) -> Option<Anomaly> {
         (Phenomenon::RealTime, Dependency::RealTime)
     };
     let closing = Edge { from, to, how, key: String::new() };
-    Some(Anomaly { phenomenon, cycle: way.into_iter().cloned().chain([closing]).collect() })
+    Some(Anomaly { phenomenon, cycle: path.into_iter().cloned().chain([closing]).collect() })
 }
 
 /// Returns, for each transaction, the earliest time at which it or any transaction that depends on it ends.
 fn earliest(history: &History, before: &[Vec<usize>]) -> Vec<u64> {
     let mut earliest = vec![u64::MAX; before.len()];
-    let mut by_end: Vec<(u64, usize)> = history
-        .transactions
-        .iter()
-        .zip(1..)
-        .map(|(transaction, number)| (transaction.completed, number))
-        .collect();
+    let ends = history.transactions.iter().map(|transaction| transaction.completed);
+    let mut by_end: Vec<(u64, usize)> = ends.zip(1..).collect();
     by_end.sort_unstable();
     for (end, number) in by_end.into_iter().filter(|(end, _)| *end != u64::MAX) {
         let mut open = vec![number];
@@ -75,50 +71,54 @@ struct Search<'a> {
     earliest: &'a [u64],
     start: usize,
     /// The maximum number of edges in the path.
-    most: usize,
+    edges_max: usize,
 }
 
 impl<'a> Search<'a> {
     /// Returns the shortest path from `start` to a dependent transaction that ended before `start` began.
-    /// `met` records which search last visited each transaction.
-    fn find(&self, met: &mut [usize]) -> Option<Vec<&'a Edge>> {
+    /// `visited` records which search last visited each transaction.
+    fn find(&self, visited: &mut [usize]) -> Option<Vec<&'a Edge>> {
         let began = self.history.transactions[self.start - 1].invoked;
-        // The breadth-first queue. Each entry holds the path length, the last edge and the position of the
-        // parent entry.
-        let mut reached: Vec<(usize, &Edge, usize)> = Vec::new();
+        let mut reached: Vec<Visit> = Vec::new();
         let mut number = self.start;
         let mut edges = 0;
         let mut next = 0;
-        while edges < self.most {
+        while edges < self.edges_max {
             for edge in &self.after[number] {
                 let to = edge.to as usize;
-                if met[to] != self.start && self.earliest[to] < began {
-                    met[to] = self.start;
-                    reached.push((edges + 1, *edge, next));
+                if visited[to] != self.start && self.earliest[to] < began {
+                    visited[to] = self.start;
+                    reached.push(Visit { edge, depth: edges + 1, parent: next });
                     if self.history.transactions[to - 1].completed < began {
-                        return Some(way(&reached));
+                        return Some(path(&reached));
                     }
                 }
             }
-            let (far, edge, _) = reached.get(next)?;
-            number = edge.to as usize;
-            edges = *far;
-            next = next + 1;
+            let visit = reached.get(next)?;
+            number = visit.edge.to as usize;
+            edges = visit.depth;
+            next += 1;
         }
         None
     }
 }
 
-/// Returns the path to the last entry of `reached`. Each entry refers to its parent by 1-based position, with
-/// 0 for the start.
-fn way<'a>(reached: &[(usize, &'a Edge, usize)]) -> Vec<&'a Edge> {
-    let mut way = Vec::new();
+/// An entry of the breadth-first queue.
+struct Visit<'a> {
+    edge: &'a Edge,
+    depth: usize,
+    /// The parent's position in the queue, counted from 1, or 0 for the start.
+    parent: usize,
+}
+
+/// Returns the path to the last entry of `reached`.
+fn path<'a>(reached: &[Visit<'a>]) -> Vec<&'a Edge> {
+    let mut path = Vec::new();
     let mut at = reached.len();
     while at > 0 {
-        let (_, edge, before) = reached[at - 1];
-        way.push(edge);
-        at = before;
+        path.push(reached[at - 1].edge);
+        at = reached[at - 1].parent;
     }
-    way.reverse();
-    way
+    path.reverse();
+    path
 }

@@ -37,13 +37,13 @@ impl Versions {
     pub async fn of_lists(history: &History, writers: &Writers, cases: &mut Cases) -> Self {
         let mut longest: BTreeMap<u32, (u32, &[u32])> = BTreeMap::new();
         for (reader, key, seen) in history.reads() {
-            let known = longest.entry(key).or_insert((reader, seen));
-            let (short, long) = if seen.len() > known.1.len() { (known.1, seen) } else { (seen, known.1) };
-            if !long.starts_with(short) {
-                cases.between(Phenomenon::IncompatibleOrder, known.0, reader, history.key(key));
+            let entry = longest.entry(key).or_insert((reader, seen));
+            let (earlier, best) = *entry;
+            if !best.starts_with(seen) && !seen.starts_with(best) {
+                cases.between(Phenomenon::IncompatibleOrder, earlier, reader, history.key(key));
             }
-            if seen.len() > known.1.len() {
-                *known = (reader, seen);
+            if seen.len() > best.len() {
+                *entry = (reader, seen);
             }
         }
         pause().await;
@@ -92,7 +92,7 @@ impl Versions {
                 let before = read.get(&key).copied().flatten();
                 let writer = before.and_then(|value| writers.get(value));
                 let live = before.filter(|value| writers.live(*value).is_some());
-                if let Some(aborted) = writer.filter(|_| live.is_none()) {
+                if let (Some(aborted), None) = (writer, live) {
                     cases.between(Phenomenon::DirtyUpdate, aborted.number, *number, history.key(key));
                 }
                 let mut replaced = vec![live];
@@ -117,12 +117,12 @@ struct Sources {
     /// For each transaction, the transactions whose writes it read.
     read_from: BTreeMap<u32, BTreeSet<u32>>,
     /// The final value that each transaction wrote to each key.
-    left: BTreeMap<(u32, u32), u32>,
+    written: BTreeMap<(u32, u32), u32>,
 }
 
 impl Sources {
     async fn of(history: &History, writers: &Writers) -> Self {
-        let mut sources = Sources { read_from: BTreeMap::new(), left: BTreeMap::new() };
+        let mut sources = Sources { read_from: BTreeMap::new(), written: BTreeMap::new() };
         let mut flow = Graph::default();
         for (round, (to, _, seen)) in history.reads().enumerate() {
             pause_sometimes(round).await;
@@ -139,7 +139,7 @@ impl Sources {
             pause_sometimes(number as usize).await;
             for step in &transaction.steps {
                 if let Step::Write(key, value) = step {
-                    sources.left.insert((number, *key), *value);
+                    sources.written.insert((number, *key), *value);
                 }
             }
         }
@@ -149,18 +149,20 @@ impl Sources {
     /// Returns the values written to `key` by the nearest transactions that transaction `number` read from,
     /// directly or transitively.
     fn earlier_values(&self, number: u32, key: u32) -> Vec<u32> {
-        let mut met = vec![number];
+        let mut queue = vec![number];
         let mut next = 0;
         let mut values = Vec::new();
-        while let Some(reader) = met.get(next).copied() {
+        while let Some(reader) = queue.get(next).copied() {
             next += 1;
-            if let Some(value) = self.left.get(&(reader, key)).filter(|_| reader != number) {
+            if reader != number
+                && let Some(value) = self.written.get(&(reader, key))
+            {
                 values.push(*value);
                 continue;
             }
-            for source in self.read_from.get(&reader).into_iter().flatten().take(SOURCES_MAX - met.len()) {
-                if !met.contains(source) {
-                    met.push(*source);
+            for source in self.read_from.get(&reader).into_iter().flatten().take(SOURCES_MAX - queue.len()) {
+                if !queue.contains(source) {
+                    queue.push(*source);
                 }
             }
         }
