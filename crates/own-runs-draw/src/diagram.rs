@@ -26,9 +26,7 @@ const NAME_MAX: usize = 12;
 /// The visible time range of a run, in µs.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stretch {
-    /// The earliest time shown.
     pub from: f64,
-    /// The latest time shown.
     pub until: f64,
 }
 
@@ -85,7 +83,6 @@ impl Stretch {
     }
 }
 
-/// The layout of the diagram.
 pub struct Geometry {
     /// The time axis, to the right of the gutter.
     pub window: Window,
@@ -143,7 +140,6 @@ pub enum Visibility {
     Hidden,
     /// The event doesn't match the search.
     Faint,
-    /// The event is drawn normally.
     Shown,
 }
 
@@ -151,11 +147,11 @@ impl Diagram<'_> {
     /// Renders the contents of an `<svg>`. The `<svg>` must be inside an element with the class `st`.
     pub fn drawing(&self) -> Html {
         let Geometry { window, lanes, gutter } = self.geometry;
-        let chosen = self.selected.map(|event| self.geometry.x(self.run.event(event).at));
+        let selected_x = self.selected.map(|event| self.geometry.x(self.run.event(event).at));
         let labels = self.run.lane_labels(NAME_MAX);
         let each = |draw: &dyn Fn(u16, f64) -> Html| lanes.iter().map(|(node, y)| draw(node.0, y)).collect();
-        let [bands, terms]: [Html; 2] =
-            [each(&|lane, y| self.bands(lane, y)), each(&|lane, y| self.terms(lane, y))];
+        let bands: Html = each(&|lane, y| self.bands(lane, y));
+        let terms = each(&|lane, y| self.terms(lane, y));
         let layers = Layers {
             lanes: each(&|lane, y| self.lane(lane, y, &labels)),
             ticks: self.ticks().collect(),
@@ -168,7 +164,7 @@ impl Diagram<'_> {
                 terms,
             ]),
             marks: marks::rings(self),
-            cursors: chosen.map(|x| playhead(x, *window, lanes)).unwrap_or_default(),
+            cursors: selected_x.map(|x| playhead(x, *window, lanes)).unwrap_or_default(),
             ..Layers::default()
         };
         layers.view("own", *gutter, *window, lanes)
@@ -211,8 +207,8 @@ impl Diagram<'_> {
         let [first, last] = [MARGIN / 2.0, window.width - MARGIN].map(|x| window.time(x).max(0.0) as u64);
         (first.div_ceil(step)..=last / step).map(move |nth| {
             let at = nth * step;
-            let is_long = self.run.axis == Axis::Time && step >= 1_000_000;
-            let label = if is_long {
+            let is_in_seconds = self.run.axis == Axis::Time && step >= 1_000_000;
+            let label = if is_in_seconds {
                 marked(format!("{} s", format_decimal(at as i64, 6)))
             } else {
                 self.run.axis.label(at)
@@ -233,11 +229,8 @@ impl Diagram<'_> {
         let x = |event: u32| geometry.x(self.run.event(event).at);
         let first = changes.partition_point(|(event, _)| x(*event) <= 0.0).saturating_sub(1);
         let mut found: Vec<(f64, f64, K)> = Vec::new();
-        for (from, state) in changes[first..]
-            .iter()
-            .map(|(event, state)| (x(*event).max(0.0), state))
-            .take_while(|(from, _)| *from < end)
-        {
+        let starts = changes[first..].iter().map(|(event, state)| (x(*event).max(0.0), state));
+        for (from, state) in starts.take_while(|(from, _)| *from < end) {
             match (found.last_mut(), key(state)) {
                 (Some((.., last)), key) if *last == key => {}
                 (Some((start, _, last)), key) if from - *start < 1.0 => *last = key,

@@ -18,7 +18,7 @@ const OWN_DIAGRAM: [&str; 3] = [DIAGRAM[0], DIAGRAM[1], include_str!("../../../s
 /// Fails if the span is empty, or if a stage is requested and the run has none.
 pub fn own_run_svg(run: &Run, title: &str, event: u32, how: &FigureOptions) -> Result<SvgFile, FigureError> {
     let mut parts = Vec::new();
-    let mut about = Vec::new();
+    let mut sentences = Vec::new();
     if how.what != FigureContent::Diagram {
         if !stage::has_stage(run) {
             return Err(FigureError::NoStage);
@@ -31,7 +31,7 @@ pub fn own_run_svg(run: &Run, title: &str, event: u32, how: &FigureOptions) -> R
             drawing,
             height: how.size.1,
         });
-        about.push(stage::about(run, event) + ".");
+        sentences.push(stage::about(run, event) + ".");
     }
     if how.what != FigureContent::Stage {
         if how.span.is_some_and(|(from, until)| from >= until) {
@@ -47,13 +47,13 @@ pub fn own_run_svg(run: &Run, title: &str, event: u32, how: &FigureOptions) -> R
             Diagram { run, geometry, visibility, selected: None, cone: None, ringed: &ringed }.drawing();
         let height = geometry.lanes.height();
         parts.push(Part { class: "st st-svg", sheets: &OWN_DIAGRAM, ground: "--panel", drawing, height });
-        about.push(tn!(
+        sentences.push(tn!(
             run.events.len() as u64,
             "Space-time diagram of {nodes}, with {n} event.",
             "Space-time diagram of {nodes}, with {n} events.",
             nodes = run.lanes.join(", ")
         ));
-        about.extend(run.findings.iter().map(|finding| finding.message.clone()));
+        sentences.extend(run.findings.iter().map(|finding| finding.message.clone()));
     }
-    Ok(assembled(&parts, how, title, &about.join(" ")))
+    Ok(assembled(&parts, how, title, &sentences.join(" ")))
 }

@@ -48,19 +48,19 @@ pub fn dots(diagram: &Diagram) -> Html {
     let events = geometry.events(run, -5.0, geometry.window.width + 5.0).filter(has_dot);
     let is_dense = events.clone().nth(DOTS_MAX).is_some();
     let mut paths: SortedMap<(std::cmp::Reverse<Emphasis>, &str), String> = SortedMap::default();
-    // The column of each lane's last mark, and whether that mark was dim. Events are visited from left to
-    // right.
+    // Each lane's last mark, because events are visited from left to right.
     let mut last = vec![(i32::MIN, true); run.lanes.len()];
     for index in events {
         let event = run.event(index);
         let x = geometry.x(event.at);
         let light = emphasis(diagram, index);
-        let last = &mut last[usize::from(event.lane)];
-        let mark = ((x / 2.0) as i32, light == Emphasis::Dim);
-        if mark.0 == last.0 && (mark.1 || !last.1) {
+        let column = (x / 2.0) as i32;
+        let is_dim = light == Emphasis::Dim;
+        let (last_column, was_dim) = last[usize::from(event.lane)];
+        if column == last_column && (is_dim || !was_dim) {
             continue;
         }
-        *last = mark;
+        last[usize::from(event.lane)] = (column, is_dim);
         let Some(y) = geometry.y(event.lane) else { continue };
         let path = paths.get_or_insert_default((std::cmp::Reverse(light), topic_class(event.topic)));
         let _ = if is_dense {
@@ -103,12 +103,8 @@ pub fn arrows(diagram: &Diagram) -> Html {
         let x0 = if arrow.sent.is_some() { first } else { first - lean };
         let x1 = if arrow.received.is_some() { last } else { last + lean };
         let is_half = run.spans.is_empty() && arrow.sent.zip(arrow.received).is_none();
-        write_arrow(
-            paths.get_or_insert_default((light, is_half)),
-            Point::new(x0, y0),
-            Point::new(x1, y1),
-            has_heads,
-        );
+        let path = paths.get_or_insert_default((light, is_half));
+        write_arrow(path, Point::new(x0, y0), Point::new(x1, y1), has_heads);
     }
     html! {
         for ((light, is_half), d) in paths {
@@ -127,11 +123,13 @@ fn arrow_emphasis(diagram: &Diagram, arrow: &Arrow) -> Emphasis {
 
 /// Appends an arrow that stops just short of the dot at its end.
 fn write_arrow(out: &mut String, from: Point, to: Point, has_head: bool) {
-    let way = (to - from) * (1.0 / from.distance(to).max(1.0));
-    let tip = to - way * 4.0;
+    let direction = (to - from) * (1.0 / from.distance(to).max(1.0));
+    let tip = to - direction * 4.0;
     *out += &path(&[from, tip], false);
-    for side in [-3.0, 3.0].into_iter().filter(|_| has_head) {
-        *out += &path(&[tip, tip - way * 6.0 + way.turned() * side], false);
+    if has_head {
+        for side in [-3.0, 3.0] {
+            *out += &path(&[tip, tip - direction * 6.0 + direction.turned() * side], false);
+        }
     }
 }
 
@@ -145,24 +143,16 @@ fn placed_bars<'a>(diagram: &'a Diagram) -> impl Iterator<Item = (&'a Span, [f64
     }
     let end = geometry.events(run, 0.0, geometry.window.width).end;
     let begun = run.spans.iter().take_while(move |span| span.event < end);
-    begun.filter(|span| geometry.x(span.until) >= 0.0 && diagram.is_drawn(span.event)).filter_map(
-        move |span| {
-            let event = run.event(span.event);
-            let rows = f64::from(rows[usize::from(event.lane)]);
-            let height = within((geometry.lanes.gap - 6.0) / rows, 2.0, 20.0);
-            let top = geometry.y(event.lane)? + (f64::from(span.row) - rows / 2.0) * height;
-            let left = geometry.x(event.at).max(-4.0);
-            Some((
-                span,
-                [
-                    left,
-                    top,
-                    (geometry.x(span.until).min(geometry.window.width + 4.0) - left).max(2.0),
-                    height - 1.0,
-                ],
-            ))
-        },
-    )
+    let visible = begun.filter(|span| geometry.x(span.until) >= 0.0 && diagram.is_drawn(span.event));
+    visible.filter_map(move |span| {
+        let event = run.event(span.event);
+        let rows = f64::from(rows[usize::from(event.lane)]);
+        let height = within((geometry.lanes.gap - 6.0) / rows, 2.0, 20.0);
+        let top = geometry.y(event.lane)? + (f64::from(span.row) - rows / 2.0) * height;
+        let left = geometry.x(event.at).max(-4.0);
+        let right = geometry.x(span.until).min(geometry.window.width + 4.0);
+        Some((span, [left, top, (right - left).max(2.0), height - 1.0]))
+    })
 }
 
 pub fn bar_at(diagram: &Diagram, (x, y): (f64, f64)) -> Option<u32> {

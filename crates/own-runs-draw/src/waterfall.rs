@@ -24,7 +24,9 @@ pub fn waterfall(run: &Run, event: u32) -> Option<(SpanWaterfall, Vec<&Span>)> {
     let mut pending: Vec<(u32, u32)> = below(None, 0).collect();
     let mut bars = Vec::new();
     let mut spans = Vec::new();
-    while let Some((place, level)) = pending.pop().filter(|_| bars.len() < BARS_MAX) {
+    while bars.len() < BARS_MAX
+        && let Some((place, level)) = pending.pop()
+    {
         let span = &run.spans[place as usize];
         let tone = match span.outcome {
             Outcome::Error => Tone::Bad,
@@ -33,13 +35,8 @@ pub fn waterfall(run: &Run, event: u32) -> Option<(SpanWaterfall, Vec<&Span>)> {
         };
         let from = run.event(span.event).at as i64;
         let to = span.until as i64;
-        bars.push(WaterfallBar {
-            node: NodeId::from(bars.len()),
-            level: level.min(LEVEL_MAX),
-            from,
-            to,
-            tone,
-        });
+        let node = NodeId::from(bars.len());
+        bars.push(WaterfallBar { node, level: level.min(LEVEL_MAX), from, to, tone });
         spans.push(span);
         pending.extend(below(Some(place), level + 1));
     }

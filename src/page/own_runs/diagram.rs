@@ -35,9 +35,15 @@ struct Surface {
     svg: NodeRef,
 }
 
-/// The current press, if any: its x coordinate, the time range shown when it began, and whether the pointer
-/// has moved since.
-type Press = Rc<Cell<Option<(f64, Stretch, bool)>>>;
+#[derive(Clone, Copy)]
+struct Grab {
+    x: f64,
+    /// The time range that was shown when the press began.
+    stretch: Stretch,
+    has_moved: bool,
+}
+
+type Press = Rc<Cell<Option<Grab>>>;
 
 #[component]
 pub fn DiagramPanel(props: &Props) -> Html {
@@ -99,14 +105,8 @@ impl Surface {
         let geometry = &self.geometry();
         let visibility = &view.visibility;
         let cone = view.cone.as_ref();
-        read(&Diagram {
-            run,
-            geometry,
-            visibility,
-            selected: Some(view.selected),
-            cone,
-            ringed: view.marked(run),
-        })
+        let selected = Some(view.selected);
+        read(&Diagram { run, geometry, visibility, selected, cone, ringed: view.marked(run) })
     }
 
     fn stretch(&self) -> Stretch {
@@ -127,16 +127,16 @@ impl Surface {
     fn press(&self, press: &Press, event: &PointerEvent) {
         if event.button() == 0 {
             let _ = self.svg.cast::<Element>().map(|svg| svg.set_pointer_capture(event.pointer_id()));
-            press.set(Some((f64::from(event.client_x()), self.stretch(), false)));
+            press.set(Some(Grab { x: event.client_x().into(), stretch: self.stretch(), has_moved: false }));
         }
     }
 
     fn drag(&self, press: &Press, event: &PointerEvent) {
-        let Some((start, stretch, has_moved)) = press.get() else { return self.hover(event) };
-        let distance = f64::from(event.client_x()) - start;
-        if has_moved || distance.abs() > CLICK_SLACK {
-            press.set(Some((start, stretch, true)));
-            self.show(stretch.moved(-distance / self.geometry().window.scale));
+        let Some(grab) = press.get() else { return self.hover(event) };
+        let distance = f64::from(event.client_x()) - grab.x;
+        if grab.has_moved || distance.abs() > CLICK_SLACK {
+            press.set(Some(Grab { has_moved: true, ..grab }));
+            self.show(grab.stretch.moved(-distance / self.geometry().window.scale));
         }
     }
 
@@ -153,11 +153,9 @@ impl Surface {
     }
 
     fn release(&self, press: &Press, event: &PointerEvent) {
-        let has_clicked = press.take().is_some_and(|(.., has_moved)| !has_moved);
+        let has_clicked = press.take().is_some_and(|grab| !grab.has_moved);
         let point = self.point(event);
-        if let Some(event) =
-            self.with_diagram(|diagram| diagram.event_at(point, REACH)).filter(|_| has_clicked)
-        {
+        if has_clicked && let Some(event) = self.with_diagram(|diagram| diagram.event_at(point, REACH)) {
             self.part.act.emit(Action::Select(event));
         }
     }
@@ -165,18 +163,14 @@ impl Surface {
     /// Pans or zooms with the wheel. Without Ctrl, the wheel zooms only if there is nothing to scroll.
     fn wheel(&self, event: &WheelEvent) {
         let Geometry { window, lanes, .. } = self.geometry();
+        let fits = lanes.height() <= self.size.1 + 1.0;
         let unit = if event.delta_mode() == 0 { 1.0 } else { 30.0 };
         if event.delta_x().abs() > event.delta_y().abs() {
             self.show(self.stretch().moved(event.delta_x() * unit / window.scale));
-        } else if event.ctrl_key()
-            || lanes.height() <= self.size.1 + 1.0 && platform::media("(min-width: 901px)")
-        {
+        } else if event.ctrl_key() || (fits && platform::media("(min-width: 901px)")) {
             let factor = libm::exp(-(event.delta_y() * unit).clamp(-200.0, 200.0) / 200.0);
-            self.show(self.stretch().zoomed(
-                factor,
-                window.time(self.point(event).0),
-                self.part.opened.run(),
-            ));
+            let fixed = window.time(self.point(event).0);
+            self.show(self.stretch().zoomed(factor, fixed, self.part.opened.run()));
         } else {
             return;
         }

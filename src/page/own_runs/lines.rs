@@ -41,7 +41,10 @@ pub fn LineList(part: &PartProps) -> Html {
         let top = top.clone();
         let selected = view.place();
         move |_| {
-            let Some(list) = place.cast::<Element>().filter(|_| rows > 0) else { return };
+            let Some(list) = place.cast::<Element>() else { return };
+            if rows == 0 {
+                return;
+            }
             let first = (list.scroll_top().max(0) as usize).div_ceil(ROW);
             if !(first..first + rows.saturating_sub(1)).contains(&selected) {
                 list.set_scroll_top((selected.saturating_sub(rows / 2) * ROW) as i32);
@@ -71,7 +74,7 @@ fn row(part: &PartProps, place: usize) -> Html {
     let run = part.opened.run();
     let view = part.opened.view.borrow();
     let index = view.listed[place];
-    let event = run.event(view.listed[place]);
+    let event = run.event(index);
     let class = class!(
         run.spans.is_empty().then(|| topic_class(event.topic)),
         event.is_unread.then_some("unread"),

@@ -166,7 +166,7 @@ impl Component for OwnRunsPage {
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         self.error = None;
         // A click adds to the previous one, even while the file is still being parsed for that.
-        let parsing = self.task.as_deref().filter(|_| self.form == Some(Form::Nodes));
+        let parsing = if self.form == Some(Form::Nodes) { self.task.as_deref() } else { None };
         let mut hints =
             parsing.or(self.reading.as_ref().map(|reading| &reading.hints)).cloned().unwrap_or_default();
         if !matches!(event, Event::Advanced(_) | Event::Toggle(_)) {
@@ -201,10 +201,8 @@ impl Component for OwnRunsPage {
         if self.lead() == Lead::Overview {
             platform::set_address(OVERVIEW);
         } else if !self.is_loading {
-            platform::set_address(&address(
-                &self.pattern,
-                self.reading.as_ref().and_then(|reading| reading.source.from.as_deref()),
-            ));
+            let from = self.reading.as_ref().and_then(|reading| reading.source.from.as_deref());
+            platform::set_address(&address(&self.pattern, from));
         }
         true
     }
@@ -272,9 +270,10 @@ impl OwnRunsPage {
     fn show(&mut self, reading: Reading) {
         let opened = reading.result.as_ref().ok();
         let earlier = self.reading.as_ref().filter(|earlier| Rc::ptr_eq(&earlier.source, &reading.source));
-        let corrected = earlier
-            .and_then(|earlier| earlier.result.as_ref().ok())
-            .filter(|_| self.form == Some(Form::Nodes));
+        let corrected = match earlier {
+            Some(earlier) if self.form == Some(Form::Nodes) => earlier.result.as_ref().ok(),
+            _ => None,
+        };
         // One correction often leads to the next, so the reader keeps their place.
         if let Some((opened, corrected)) = opened.zip(corrected) {
             opened.reveal_line(corrected.selected().line);
@@ -373,11 +372,8 @@ async fn read_file(file: &File) -> Result<Source, String> {
     })?;
     // Yield so that the browser can paint the loading indicator.
     TimeoutFuture::new(20).await;
-    Ok(Source {
-        name,
-        text: netsplit_own_runs::decode(&js_sys::Uint8Array::new(&buffer).to_vec()).into(),
-        from: None,
-    })
+    let text = netsplit_own_runs::decode(&js_sys::Uint8Array::new(&buffer).to_vec()).into();
+    Ok(Source { name, text, from: None })
 }
 
 async fn fetch(path: String) -> Result<Source, String> {

@@ -27,7 +27,6 @@ impl Opened {
         Opened { name, unread_lines: log.unread_lines(), log, view }
     }
 
-    /// Returns the event that is currently selected.
     pub fn selected(&self) -> &Event {
         self.run().event(self.view.borrow().selected)
     }
@@ -41,13 +40,11 @@ impl Opened {
         }
     }
 
-    /// Returns the run that is currently shown.
     pub fn run(&self) -> &Run {
         &self.log.runs[self.view.borrow().run]
     }
 }
 
-/// An action that the reader takes in the viewer.
 #[derive(Clone)]
 pub enum Action {
     ShowRun(usize),
@@ -87,21 +84,19 @@ impl View {
     /// Creates a view of a run, positioned at its first finding, or at its start if it has none.
     fn new(log: &Log, index: usize) -> Self {
         let run = &log.runs[index];
-        let stretch = match log.format {
-            format if format.has_traces() => whole_trace(run, 0),
-            _ => Stretch::around(run, &[0], if run.spans.is_empty() { 4 * CONTEXT } else { CONTEXT / 2 }),
-        };
-        let (search, query, listed, visibility) = Default::default();
+        let context = if run.spans.is_empty() { 4 * CONTEXT } else { CONTEXT / 2 };
+        let stretch =
+            if log.format.has_traces() { whole_trace(run, 0) } else { Stretch::around(run, &[0], context) };
         let mut view = View {
             run: index,
             selected: 0,
             has_chosen: false,
             finding: None,
-            search,
-            query,
+            search: String::new(),
+            query: Query::default(),
             stretch,
-            listed,
-            visibility,
+            listed: Vec::new(),
+            visibility: Vec::new(),
             cone: None,
             version: 0,
         };
@@ -126,7 +121,10 @@ impl View {
             Action::Reveal(event) => self.reveal(run, event),
             Action::Step(by) => self.step(run, by),
             Action::ShowFinding(index) => self.show_finding(log, index),
-            Action::Search(typed) => (self.query.text, self.search) = (TextFilter::new(&typed), typed),
+            Action::Search(typed) => {
+                self.query.text = TextFilter::new(&typed);
+                self.search = typed;
+            }
             Action::ToggleLane(lane) => toggle(&mut self.query.hidden_lanes, lane),
             Action::ToggleTopic(topic) => toggle(&mut self.query.hidden_topics, topic),
             Action::ToggleWhy => self.query.causes_of = self.query.causes_of.xor(Some(self.selected)),
@@ -216,7 +214,7 @@ fn whole_trace(run: &Run, event: u32) -> Stretch {
 }
 
 fn toggle<T: PartialEq>(items: &mut Vec<T>, item: T) {
-    match items.iter().position(|known| *known == item) {
+    match items.iter().position(|other| *other == item) {
         Some(place) => drop(items.remove(place)),
         None => items.push(item),
     }
