@@ -36,135 +36,136 @@ pub struct Args {
 }
 
 /// One result of checking a file or a link.
-struct Looked {
+struct Entry {
     /// The file's name, or the first characters of the link.
     file: String,
     place: SourcePos,
-    found: Found,
+    outcome: Outcome,
 }
 
-enum Found {
-    /// A valid scenario.
+enum Outcome {
     Scenario {
         scenario: Box<Scenario>,
         /// Whether the replay matches the recorded digest; `None` if the scenario has no digest.
         faithful: Option<bool>,
     },
-    /// A valid lesson.
     Lesson(Box<Lesson>),
     /// A warning, which doesn't affect the exit code.
     Warning(String),
     /// A mistake, which makes the check fail.
-    ProblemKind(String),
+    Mistake(String),
 }
 
-/// The beginning of a file.
 const START: SourcePos = SourcePos { line: 1, column: 1 };
 
 /// Checks every file and link, and returns the text to print and the exit code. Without `--json`, mistakes
 /// and warnings go to standard error.
 pub fn check(args: &Args) -> Result<(String, ExitCode), String> {
-    let mut all = Vec::new();
+    let mut entries = Vec::new();
     for name in &args.files {
-        all.extend(look(name)?);
+        entries.extend(check_argument(name)?);
     }
-    let code = if all.iter().any(Looked::is_wrong) { ExitCode::from(1) } else { ExitCode::SUCCESS };
+    let code = if entries.iter().any(Entry::is_mistake) { ExitCode::from(1) } else { ExitCode::SUCCESS };
     if args.json {
-        let all: Vec<Value> = all.iter().map(to_json).collect();
-        return Ok((format!("{:#}\n", Value::Array(all)), code));
+        let entries: Vec<Value> = entries.iter().map(to_json).collect();
+        return Ok((format!("{:#}\n", Value::Array(entries)), code));
     }
     let mut out = String::new();
-    for Looked { file, place: SourcePos { line, column }, found } in &all {
-        match found {
-            Found::ProblemKind(why) => complain(format_args!("{file}:{line}:{column}: {why}")),
-            Found::Warning(why) => complain(format_args!("{file}:{line}:{column}: {}: {why}", t!("warning"))),
-            good => out += &format!("{file}:{line}: {}\n", words(good)),
+    for Entry { file, place: SourcePos { line, column }, outcome } in &entries {
+        match outcome {
+            Outcome::Mistake(why) => complain(format_args!("{file}:{line}:{column}: {why}")),
+            Outcome::Warning(why) => {
+                complain(format_args!("{file}:{line}:{column}: {}: {why}", t!("warning")));
+            }
+            good => out += &format!("{file}:{line}: {}\n", describe(good)),
         }
     }
     Ok((out, code))
 }
 
-impl Looked {
-    fn is_wrong(&self) -> bool {
-        matches!(self.found, Found::ProblemKind(_))
+impl Entry {
+    fn is_mistake(&self) -> bool {
+        matches!(self.outcome, Outcome::Mistake(_))
     }
 }
 
-fn has_ending(name: &str, ending: &str) -> bool {
-    Path::new(name).extension().is_some_and(|found| found.eq_ignore_ascii_case(ending))
+fn has_extension(name: &str, wanted: &str) -> bool {
+    Path::new(name).extension().is_some_and(|extension| extension.eq_ignore_ascii_case(wanted))
 }
 
-fn look(name: &str) -> Result<Vec<Looked>, String> {
+fn check_argument(name: &str) -> Result<Vec<Entry>, String> {
     if name.contains('#') && !Path::new(name).exists() {
         let short: String = name.chars().take(40).collect();
         return Ok(vec![link(name, &short, 1)]);
     }
     let text = std::fs::read_to_string(name).map_err(|why| format!("cannot read {name}: {why}"))?;
-    if has_ending(name, "md") {
+    if has_extension(name, "md") {
         return Ok(lesson(name, &text));
     }
-    if has_ending(name, "json") || text.trim_start().starts_with('{') {
+    if has_extension(name, "json") || text.trim_start().starts_with('{') {
         return Ok(scenario(name, &text));
     }
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
-    let links: Vec<Looked> = lines.map(|(line, text)| link(text.trim(), name, line)).collect();
-    let empty =
-        || Looked { file: name.to_owned(), place: START, found: Found::ProblemKind(EMPTY.to_owned()) };
-    Ok(if links.is_empty() { vec![empty()] } else { links })
+    let links: Vec<Entry> = lines.map(|(line, text)| link(text.trim(), name, line)).collect();
+    if links.is_empty() {
+        let why = "the file is empty; it should be a scenario (JSON) or have a link on each line";
+        return Ok(vec![Entry {
+            file: name.to_owned(),
+            place: START,
+            outcome: Outcome::Mistake(why.to_owned()),
+        }]);
+    }
+    Ok(links)
 }
 
-const EMPTY: &str = "the file is empty; it should be a scenario (JSON) or have a link on each line";
-
-fn scenario(name: &str, text: &str) -> Vec<Looked> {
-    let looked = |place, found| Looked { file: name.to_owned(), place, found };
+fn scenario(name: &str, text: &str) -> Vec<Entry> {
+    let entry = |place, outcome| Entry { file: name.to_owned(), place, outcome };
     if let Ok(scenario) = file::read(text) {
-        return vec![looked(START, opened(scenario))];
+        return vec![entry(START, replay(scenario))];
     }
-    problems(text).into_iter().map(|p| looked(p.place, Found::ProblemKind(p.why.to_string()))).collect()
+    problems(text).into_iter().map(|p| entry(p.place, Outcome::Mistake(p.why.to_string()))).collect()
 }
 
-fn lesson(name: &str, text: &str) -> Vec<Looked> {
-    let looked = |place, found| Looked { file: name.to_owned(), place, found };
-    let found = |Finding { place, why, warning }| {
-        looked(place, if warning { Found::Warning(why) } else { Found::ProblemKind(why) })
+fn lesson(name: &str, text: &str) -> Vec<Entry> {
+    let entry = |place, outcome| Entry { file: name.to_owned(), place, outcome };
+    let outcome = |Finding { place, why, warning }| {
+        entry(place, if warning { Outcome::Warning(why) } else { Outcome::Mistake(why) })
     };
-    let mut all: Vec<Looked> = findings(text).into_iter().map(found).collect();
-    if !all.iter().any(Looked::is_wrong) {
-        all.push(looked(START, Found::Lesson(Box::new(netsplit_lesson_format::read(text).0))));
+    let mut entries: Vec<Entry> = findings(text).into_iter().map(outcome).collect();
+    if !entries.iter().any(Entry::is_mistake) {
+        entries.push(entry(START, Outcome::Lesson(Box::new(netsplit_lesson_format::read(text).0))));
     }
-    all
+    entries
 }
 
-fn link(text: &str, file: &str, line: u32) -> Looked {
+fn link(text: &str, file: &str, line: u32) -> Entry {
     let hash = text.split_once('#').map(|(_, hash)| hash);
-    let found = match hash.map(route::parse) {
-        None => Found::ProblemKind(
+    let outcome = match hash.map(route::parse) {
+        None => Outcome::Mistake(
             "this is no link; one looks like `#/m/…`, alone or at the end of an address".to_owned(),
         ),
-        Some(Ok(Route::Lab(scenario))) => opened(*scenario),
-        Some(Ok(_)) => Found::ProblemKind(
-            "this address opens a page, no moment; `#/m/…` or `#/raft` would do".to_owned(),
-        ),
-        Some(Err(why)) => Found::ProblemKind(why.to_string()),
+        Some(Ok(Route::Lab(scenario))) => replay(*scenario),
+        Some(Ok(_)) => {
+            Outcome::Mistake("this address opens a page, no moment; `#/m/…` or `#/raft` would do".to_owned())
+        }
+        Some(Err(why)) => Outcome::Mistake(why.to_string()),
     };
-    Looked { file: file.to_owned(), place: SourcePos { line, column: 1 }, found }
+    Entry { file: file.to_owned(), place: SourcePos { line, column: 1 }, outcome }
 }
 
 /// Replays a valid scenario to see whether the run matches the recorded digest.
-fn opened(scenario: Scenario) -> Found {
-    let opened = scenario.digest.map(|_| resolve::player(&scenario)).transpose();
-    match opened {
-        Ok(opened) => {
-            Found::Scenario { scenario: Box::new(scenario), faithful: opened.map(|(_, faithful)| faithful) }
-        }
-        Err(why) => Found::ProblemKind(why.to_string()),
+fn replay(scenario: Scenario) -> Outcome {
+    let faithful = scenario.digest.map(|_| resolve::player(&scenario).map(|(_, faithful)| faithful));
+    match faithful.transpose() {
+        Ok(faithful) => Outcome::Scenario { scenario: Box::new(scenario), faithful },
+        Err(why) => Outcome::Mistake(why.to_string()),
     }
 }
 
-fn words(found: &Found) -> String {
-    match found {
-        Found::ProblemKind(why) | Found::Warning(why) => why.clone(),
-        Found::Lesson(lesson) => {
+fn describe(outcome: &Outcome) -> String {
+    match outcome {
+        Outcome::Mistake(why) | Outcome::Warning(why) => why.clone(),
+        Outcome::Lesson(lesson) => {
             t!(
                 "good: lesson “{title}” in {lab}, {steps} steps",
                 title = lesson.title,
@@ -172,7 +173,7 @@ fn words(found: &Found) -> String {
                 steps = lesson.steps.len()
             )
         }
-        Found::Scenario { scenario, faithful } => {
+        Outcome::Scenario { scenario, faithful } => {
             let Scenario { lab, seed, inputs, shown, .. } = &**scenario;
             let inputs = counted(inputs.len() as u64, noun!("input"));
             let good = if *shown == When::default() {
@@ -195,22 +196,22 @@ fn words(found: &Found) -> String {
     }
 }
 
-fn to_json(looked: &Looked) -> Value {
-    let SourcePos { line, column } = looked.place;
-    let file = &looked.file;
-    match &looked.found {
-        Found::Scenario { scenario, faithful } => json!({
+fn to_json(entry: &Entry) -> Value {
+    let SourcePos { line, column } = entry.place;
+    let file = &entry.file;
+    match &entry.outcome {
+        Outcome::Scenario { scenario, faithful } => json!({
             "file": file, "line": line, "ok": true, "lab": scenario.lab, "seed": scenario.seed,
             "inputs": scenario.inputs.len(), "shown_ms": scenario.shown.at as f64 / 1_000.0, "faithful": faithful,
         }),
-        Found::Lesson(lesson) => json!({
+        Outcome::Lesson(lesson) => json!({
             "file": file, "line": line, "ok": true, "lesson": lesson.title, "lab": lesson.lab,
             "steps": lesson.steps.len(),
         }),
-        Found::Warning(why) => json!({
+        Outcome::Warning(why) => json!({
             "file": file, "line": line, "column": column, "ok": true, "warning": why,
         }),
-        Found::ProblemKind(why) => json!({
+        Outcome::Mistake(why) => json!({
             "file": file, "line": line, "column": column, "ok": false, "error": why,
         }),
     }

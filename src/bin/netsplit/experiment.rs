@@ -38,15 +38,14 @@ pub struct Args {
     words: Vec<String>,
 }
 
-/// The parsed options of an experiment.
-struct Asked {
+struct Options {
     plan: Plan,
     jobs: usize,
     json: bool,
 }
 
 /// The number of trials that a thread claims at a time.
-const PORTION: u64 = 64;
+const BATCH_SIZE: u64 = 64;
 
 /// Runs an experiment, or lists the experiments, and returns the text to print.
 pub fn experiment(args: &Args) -> Result<String, String> {
@@ -55,16 +54,16 @@ pub fn experiment(args: &Args) -> Result<String, String> {
         _ => ("list", &args.words[..]),
     };
     if name == "list" {
-        return listed(settings);
+        return list(settings);
     }
     let experiment = find(name)?;
     if settings.iter().any(|word| word == "--help") {
         return Ok(details(experiment));
     }
-    let asked = read(experiment, settings)?;
-    let tallies = run(&asked.plan, asked.jobs);
-    let print = if asked.json { to_json } else { to_text };
-    Ok(print(&asked.plan, &tallies))
+    let options = read(experiment, settings)?;
+    let tallies = run(&options.plan, options.jobs);
+    let print = if options.json { to_json } else { to_text };
+    Ok(print(&options.plan, &tallies))
 }
 
 fn all() -> impl Iterator<Item = &'static Experiment> {
@@ -79,7 +78,7 @@ fn find(name: &str) -> Result<&'static Experiment, String> {
 }
 
 /// Parses options of the form `--key value` or `--key=value`.
-fn read(experiment: &'static Experiment, settings: &[String]) -> Result<Asked, String> {
+fn read(experiment: &'static Experiment, settings: &[String]) -> Result<Options, String> {
     let mut plan = Plan::new(experiment);
     let mut jobs = std::thread::available_parallelism().map_or(1, usize::from);
     let mut json = false;
@@ -105,32 +104,16 @@ fn read(experiment: &'static Experiment, settings: &[String]) -> Result<Asked, S
         }
     }
     plan.check().map_err(|why| why.to_string())?;
-    Ok(Asked { plan, jobs, json })
+    Ok(Options { plan, jobs, json })
 }
 
 /// Runs all trials on `jobs` threads. The result doesn't depend on which thread runs which trial.
 fn run(plan: &Plan, jobs: usize) -> Vec<Vec<Tally>> {
     progress::begin_counted("measuring", "trials", Some(plan.total()));
     let next = AtomicU64::new(0);
-    let work = || {
-        let mut tallies = plan.tallies();
-        loop {
-            let first = next.fetch_add(PORTION, Ordering::Relaxed);
-            if first >= plan.total() {
-                return tallies;
-            }
-            for number in first..plan.total().min(first + PORTION) {
-                if progress::is_interrupted() {
-                    return tallies;
-                }
-                plan.add(number, &mut tallies);
-                progress::advance(1);
-            }
-        }
-    };
     let mut merged = plan.tallies();
     std::thread::scope(|scope| {
-        let threads: Vec<_> = (0..jobs).map(|_| scope.spawn(work)).collect();
+        let threads: Vec<_> = (0..jobs).map(|_| scope.spawn(|| run_batches(plan, &next))).collect();
         for thread in threads {
             let part = thread.join().expect("a trial does not panic");
             merged.iter_mut().flatten().zip(part.iter().flatten()).for_each(|(all, part)| all.merge(part));
@@ -138,6 +121,24 @@ fn run(plan: &Plan, jobs: usize) -> Vec<Vec<Tally>> {
     });
     merged.iter_mut().flatten().for_each(Tally::sort);
     merged
+}
+
+/// One thread's share of the trials. `next` is the first trial that no thread has claimed yet.
+fn run_batches(plan: &Plan, next: &AtomicU64) -> Vec<Vec<Tally>> {
+    let mut tallies = plan.tallies();
+    loop {
+        let first = next.fetch_add(BATCH_SIZE, Ordering::Relaxed);
+        if first >= plan.total() {
+            return tallies;
+        }
+        for number in first..plan.total().min(first + BATCH_SIZE) {
+            if progress::is_interrupted() {
+                return tallies;
+            }
+            plan.add(number, &mut tallies);
+            progress::advance(1);
+        }
+    }
 }
 
 /// The percentiles in the JSON output.
@@ -157,30 +158,29 @@ fn percent(share: f64) -> String {
 
 fn to_text(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
     let about = plan.experiment.about;
-    let own = plan.params().filter(|param| param.key != about.axis);
-    let own = own.map(|param| vec![format!("  {}", param.key), setting(plan, param)]);
-    let mut out = format!("{} ({})\n{}", tr(about.title), about.id, table(&own.collect::<Vec<_>>(), 0..0));
-    for (place, measure) in plan.measures().iter().enumerate() {
+    let fixed = plan.params().filter(|param| param.key != about.axis);
+    let settings: Vec<_> =
+        fixed.map(|param| vec![format!("  {}", param.key), setting(plan, param)]).collect();
+    let mut out = format!("{} ({})\n{}", tr(about.title), about.id, table(&settings, 0..0));
+
+    for (index, measure) in plan.measures().iter().enumerate() {
         let unit = measure.kind.unit();
         let unit =
             if unit.is_empty() { String::new() } else { format!(", {}", t!("in {unit}", unit = tr(unit))) };
-        let point = |(point, tallies): (&i64, &Vec<Tally>)| {
-            let published = plan.published(*point, place);
-            let measured = row(measure.kind, &tallies[place], published);
-            let published = published.map_or_else(|| "–".to_owned(), |figure| shown(figure, measure.kind));
-            let count = tallies[place].count.to_string();
-            [plan.label(*point), count].into_iter().chain(measured).chain([published]).collect()
-        };
-        let rows = std::iter::once(head(measure.kind)).chain(plan.points().iter().zip(tallies).map(point));
-        let rows: Vec<Vec<String>> = rows.collect();
-        let _ = write!(
-            out,
-            "\n{} ({}){unit}\n{}",
-            tr(measure.label),
-            measure.key,
-            table(&rows, 1..rows[0].len() - 1)
-        );
+        let mut rows = vec![head(measure.kind)];
+        for (point, tallies) in plan.points().iter().zip(tallies) {
+            let published = plan.published(*point, index);
+            let mut cells = vec![plan.label(*point), tallies[index].count.to_string()];
+            cells.extend(row(measure.kind, &tallies[index], published));
+            cells.push(
+                published.map_or_else(|| "–".to_owned(), |figure| describe_figure(figure, measure.kind)),
+            );
+            rows.push(cells);
+        }
+        let results = table(&rows, 1..rows[0].len() - 1);
+        let _ = write!(out, "\n{} ({}){unit}\n{results}", tr(measure.label), measure.key);
     }
+
     let _ = writeln!(out, "\n{}: {}", t!("published"), about.source);
     if progress::is_interrupted() {
         let _ = writeln!(
@@ -223,14 +223,13 @@ fn row(kind: Kind, tally: &Tally, published: Option<PublishedFigure>) -> Vec<Str
         value.map_or_else(|| "–".to_owned(), |value| marked(format!("{value:.places$}")))
     };
     // The mean leaves out trials that timed out, so it is only a lower bound.
-    let over = if kind == Kind::Times && tally.never() > 0 && tally.happened > 0 { ">" } else { "" };
-    let mean = format!("{over}{}", value(tally.mean()));
+    let bound = if kind == Kind::Times && tally.never() > 0 && tally.happened > 0 { ">" } else { "" };
+    let mean = format!("{bound}{}", value(tally.mean()));
     let quantiles = [50, 95, 99].map(|at| value(tally.quantile(at)));
     std::iter::once(mean).chain(quantiles).chain([tally.never().to_string()]).collect()
 }
 
-/// A published figure in words.
-fn shown(figure: PublishedFigure, kind: Kind) -> String {
+fn describe_figure(figure: PublishedFigure, kind: Kind) -> String {
     match figure {
         PublishedFigure::Mean(mean) => {
             t!("mean {mean} {unit}", mean = marked(mean.to_string()), unit = tr(kind.unit()))
@@ -246,9 +245,9 @@ fn shown(figure: PublishedFigure, kind: Kind) -> String {
 
 fn to_json(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
     let about = plan.experiment.about;
-    let own = plan.params().filter(|param| !["trials", "seed"].contains(&param.key));
+    let params = plan.params().filter(|param| !["trials", "seed"].contains(&param.key));
     let parameters: Map<String, Value> =
-        own.map(|param| (param.key.to_owned(), json!(plan.show(param)))).collect();
+        params.map(|param| (param.key.to_owned(), json!(plan.show(param)))).collect();
     let series = plan.points().iter().zip(tallies).map(|(point, tallies)| point_json(plan, *point, tallies));
     let out = json!({
         "name": about.id, "title": about.title, "source": about.source, "parameters": parameters,
@@ -261,20 +260,22 @@ fn to_json(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
 /// One point as JSON. A single measure's fields go directly into the object; several measures go under
 /// `measures`, by key.
 fn point_json(plan: &Plan, point: i64, tallies: &[Tally]) -> Value {
-    let x = plan.axis().format_plain(point).parse::<f64>().ok();
+    let x = plan.axis().format_plain(point);
     let mut out = Map::new();
     out.insert("label".to_owned(), json!(plan.label(point)));
-    out.insert("x".to_owned(), json!(x.map_or_else(|| json!(plan.axis().format_plain(point)), |x| json!(x))));
+    out.insert("x".to_owned(), x.parse::<f64>().map_or_else(|_| json!(x), |number| json!(number)));
     out.insert("n".to_owned(), json!(tallies[0].count));
-    let measured = |place: usize, measure: &Measure| {
-        measured_json(measure.kind, &tallies[place], plan.published(point, place))
+    let measured = |index: usize, measure: &Measure| {
+        measured_json(measure.kind, &tallies[index], plan.published(point, index))
     };
     match plan.measures() {
         [only] => out.append(&mut measured(0, only)),
         several => {
-            let each = several.iter().enumerate();
-            let each = each.map(|(place, measure)| (measure.key.to_owned(), measured(place, measure).into()));
-            out.insert("measures".to_owned(), Value::Object(each.collect()));
+            let by_key = several
+                .iter()
+                .enumerate()
+                .map(|(index, measure)| (measure.key.to_owned(), measured(index, measure).into()));
+            out.insert("measures".to_owned(), Value::Object(by_key.collect()));
         }
     }
     Value::Object(out)
@@ -294,7 +295,7 @@ fn measured_json(kind: Kind, tally: &Tally, published: Option<PublishedFigure>) 
             })
         }
         Kind::Ways(ways) => {
-            let known = match published {
+            let expected = match published {
                 Some(PublishedFigure::Can(possibility)) => Some(possibility.word()),
                 _ => None,
             };
@@ -302,7 +303,7 @@ fn measured_json(kind: Kind, tally: &Tally, published: Option<PublishedFigure>) 
             json!({
                 "happened": tally.happened, "found": found.map(Possibility::word),
                 "agrees": found.and_then(|found| found.agrees(published)),
-                "published": { "found": known },
+                "published": { "found": expected },
             })
         }
         Kind::Times => {
@@ -338,7 +339,7 @@ fn quantiles(tally: &Tally) -> Map<String, Value> {
 }
 
 /// Lists the experiments and their parameters.
-fn listed(settings: &[String]) -> Result<String, String> {
+fn list(settings: &[String]) -> Result<String, String> {
     match settings {
         [] => Ok(all().map(details).collect()),
         [json] if json == "--json" => Ok(format!("{:#}\n", all().map(details_json).collect::<Value>())),

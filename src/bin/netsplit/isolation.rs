@@ -3,7 +3,7 @@
 use super::judge::{count, exit_code};
 use crate::table::field;
 use netsplit_checkers::transactions::file::{self, File};
-use netsplit_checkers::transactions::{End, Judged, Objects, Verdict, judge as judged};
+use netsplit_checkers::transactions::{self, End, Judged, Objects, Verdict};
 use netsplit_kit::transactions::{Anomaly, Dependency, Level};
 use netsplit_sim::PropertyStatus;
 use netsplit_text::{noun, t, tr};
@@ -14,16 +14,16 @@ use std::process::ExitCode;
 /// Parses the name of an isolation level, such as `snapshot-isolation`.
 pub fn level(name: &str) -> Result<Level, String> {
     let plain = name.to_lowercase().replace('-', " ").replace("serialisable", "serializable");
-    let known = || Level::ALL.map(|level| level.name().replace(' ', "-")).join(", ");
     let level = Level::ALL.into_iter().find(|level| level.name() == plain);
-    level.ok_or_else(|| format!("the levels are {}", known()))
+    let names = Level::ALL.map(|level| level.name().replace(' ', "-"));
+    level.ok_or_else(|| format!("the levels are {}", names.join(", ")))
 }
 
 /// The result of checking a history against an isolation level.
 struct Report<'a> {
     judged: Judged<'a>,
     level: Level,
-    standing: PropertyStatus,
+    status: PropertyStatus,
     /// An order in which the transactions could have committed.
     order: Vec<u32>,
     /// An explanation of the verdict, for cases in which no anomaly accounts for it.
@@ -42,8 +42,8 @@ pub fn judge(
 ) -> Result<(String, ExitCode), String> {
     let file = file::read(bytes).map_err(|why| format!("{shown}: {why}"))?;
     crate::progress::begin("checking the transactions");
-    let judged = judged(&file.history);
-    let (standing, order, why) = match judged.verdict(level, steps) {
+    let judged = transactions::judge(&file.history);
+    let (status, order, why) = match judged.verdict(level, steps) {
         Verdict::Holds(order) => (PropertyStatus::Holds, order, None),
         Verdict::Violated => {
             let why = t!("no single cycle shows it, but every order of the transactions has been ruled out");
@@ -54,13 +54,13 @@ pub fn judge(
             (PropertyStatus::Unknown, Vec::new(), Some(why))
         }
     };
-    let report = Report { strongest: judged.strongest(steps), judged, level, standing, order, why };
-    let print = if json { to_json(&file, &report) } else { to_text(shown, &file, &report) };
-    Ok((print, exit_code(standing)))
+    let report = Report { strongest: judged.strongest(steps), judged, level, status, order, why };
+    let output = if json { to_json(&file, &report) } else { to_text(shown, &file, &report) };
+    Ok((output, exit_code(status)))
 }
 
 /// The transactions in an anomaly's cycle, in order.
-fn concerned(anomaly: &Anomaly) -> Vec<u32> {
+fn cycle_members(anomaly: &Anomaly) -> Vec<u32> {
     let mut all = Vec::new();
     for transaction in anomaly.cycle.iter().flat_map(|edge| [edge.from, edge.to]) {
         if !all.contains(&transaction) {
@@ -70,7 +70,7 @@ fn concerned(anomaly: &Anomaly) -> Vec<u32> {
     all
 }
 
-fn how(dependency: Dependency) -> &'static str {
+fn abbreviation(dependency: Dependency) -> &'static str {
     match dependency {
         Dependency::WriteWrite => "ww",
         Dependency::WriteRead => "wr",
@@ -81,7 +81,7 @@ fn how(dependency: Dependency) -> &'static str {
 }
 
 fn to_json(file: &File, report: &Report) -> String {
-    let Report { judged, level, standing, order, why, strongest } = report;
+    let Report { judged, level, status, order, why, strongest } = report;
     let transaction = |number: u32| {
         let (value, line, answered) = &file.said[number as usize - 1];
         let process = file.history.transactions[number as usize - 1].process as usize;
@@ -92,18 +92,18 @@ fn to_json(file: &File, report: &Report) -> String {
         let cycle = anomaly
             .cycle
             .iter()
-            .map(|edge| json!({ "from": edge.from, "to": edge.to, "how": how(edge.how), "key": edge.key }));
+            .map(|edge| json!({ "from": edge.from, "to": edge.to, "how": abbreviation(edge.how), "key": edge.key }));
         let phenomenon = anomaly.phenomenon;
         let forbidden = Level::ALL.into_iter().filter(|level| level.forbids(phenomenon)).map(Level::name);
         json!({
             "name": phenomenon.name(), "title": phenomenon.title(), "said": anomaly.describe(),
             "forbidden_by": forbidden.collect::<Vec<_>>(), "cycle": cycle.collect::<Vec<_>>(),
-            "transactions": concerned(anomaly).into_iter().map(transaction).collect::<Vec<_>>(),
+            "transactions": cycle_members(anomaly).into_iter().map(transaction).collect::<Vec<_>>(),
         })
     };
     let out = json!({
         "model": "transactions", "objects": file.history.objects.one(), "level": level.name(),
-        "verdict": standing.as_str(), "why": why, "order": order, "strongest": strongest.map(Level::name),
+        "verdict": status.as_str(), "why": why, "order": order, "strongest": strongest.map(Level::name),
         "transactions": file.said.len(), "processes": file.processes.len(), "skipped_lines": file.skipped,
         "anomalies": judged.anomalies.iter().map(anomaly).collect::<Vec<_>>(),
     });
@@ -111,7 +111,7 @@ fn to_json(file: &File, report: &Report) -> String {
 }
 
 fn to_text(shown: &dyn Display, file: &File, report: &Report) -> String {
-    let Report { judged, level, standing, why, strongest, .. } = report;
+    let Report { judged, level, status, why, strongest, .. } = report;
     let ended = |end| file.history.transactions.iter().filter(|transaction| transaction.end == end).count();
     let mut out = String::new();
     let history = t!(
@@ -130,7 +130,7 @@ fn to_text(shown: &dyn Display, file: &File, report: &Report) -> String {
     };
     out += &field(t!("model"), model);
     let word = tr(level.name());
-    let verdict = match standing {
+    let verdict = match status {
         PropertyStatus::Holds => word.to_owned(),
         PropertyStatus::Violated => t!("not {word}", word),
         _ => t!("unknown whether {word}", word),
@@ -145,15 +145,14 @@ fn to_text(shown: &dyn Display, file: &File, report: &Report) -> String {
         let title = tr(anomaly.phenomenon.title());
         let name = if name == anomaly.phenomenon.title() { String::new() } else { format!(" ({name})") };
         let _ = writeln!(out, "\n{title}{name}\n  {}", anomaly.describe());
-        for number in concerned(anomaly) {
+        for number in cycle_members(anomaly) {
             out += &transaction(file, number);
         }
     }
     out
 }
 
-/// The maximum number of characters to show when printing a transaction's steps.
-const SHOWN: usize = 100;
+const STEPS_LETTERS_MAX: usize = 100;
 
 /// Formats a transaction as one line: its number, position in the file, process and steps.
 fn transaction(file: &File, number: u32) -> String {
@@ -165,7 +164,7 @@ fn transaction(file: &File, number: u32) -> String {
     );
     let process = &file.processes[file.history.transactions[number as usize - 1].process as usize];
     let value = value.to_string();
-    let short: String = value.chars().take(SHOWN).collect();
+    let short: String = value.chars().take(STEPS_LETTERS_MAX).collect();
     let more = if short.len() < value.len() { "…" } else { "" };
     format!("  {:<4} {lines:<15} {} {process:<6} {short}{more}\n", format!("T{number}"), t!("process"))
 }

@@ -37,8 +37,8 @@ pub struct Args {
     /// Choose the model that matches the operations in the history. `register` supports `read` and `write`,
     /// `cas` adds compare-and-set, and `kv` adds `append` on top of that. Each key is treated as a separate
     /// object. With `transactions`, each operation is a list of steps that read, write or append.
-    #[arg(long, value_name = "MODEL", value_parser = used)]
-    model: Used,
+    #[arg(long, value_name = "MODEL", value_parser = data_model)]
+    model: DataModel,
     /// The history file (one JSON object per line), or `-` for standard input.
     ///
     /// Each line is an event with the fields `process`, `type` (`invoke`, `ok`, `fail` or `info`), `f` (the
@@ -98,29 +98,28 @@ enum Consistency {
     Eventual,
 }
 
-/// The value of `--model`.
 #[derive(Clone, Copy)]
-enum Used {
+enum DataModel {
     /// Single operations on one object, or on one object per key.
     Objects(Model),
     /// Transactions, which can span several objects.
     Transactions,
 }
 
-fn used(name: &str) -> Result<Used, String> {
+fn data_model(name: &str) -> Result<DataModel, String> {
     if name == "transactions" {
-        return Ok(Used::Transactions);
+        return Ok(DataModel::Transactions);
     }
-    let known = || Model::ALL.map(Model::name).join(", ");
     let model = Model::ALL.into_iter().find(|model| model.name() == name);
-    model.map(Used::Objects).ok_or_else(|| format!("the models are {}, transactions", known()))
+    let names = Model::ALL.map(Model::name).join(", ");
+    model.map(DataModel::Objects).ok_or_else(|| format!("the models are {names}, transactions"))
 }
 
 /// The result for one key, for all keys together, or for one session guarantee.
 struct Part {
     /// The key as JSON if the history has keys, or the name of the guarantee.
     name: Option<Value>,
-    standing: PropertyStatus,
+    status: PropertyStatus,
     operations: usize,
     order: Vec<usize>,
     wrong: Vec<usize>,
@@ -132,14 +131,14 @@ pub fn judge(args: &Args) -> Result<(String, ExitCode), String> {
     let shown = args.file.display();
     let bytes = || bytes(args).map_err(|why| format!("cannot read {shown}: {why}"));
     match (args.model, args.consistency, args.level) {
-        (Used::Transactions, Some(_), _) => {
+        (DataModel::Transactions, Some(_), _) => {
             Err("--consistency doesn't apply to transactions. Use --level instead".to_owned())
         }
-        (Used::Transactions, None, level) => {
+        (DataModel::Transactions, None, level) => {
             isolation::judge(&shown, &bytes()?, level.unwrap_or(Level::Serializable), steps(args), args.json)
         }
-        (Used::Objects(_), _, Some(_)) => Err("--level is for --model transactions".to_owned()),
-        (Used::Objects(model), consistency, None) => {
+        (DataModel::Objects(_), _, Some(_)) => Err("--level is for --model transactions".to_owned()),
+        (DataModel::Objects(model), consistency, None) => {
             let failed_cas = if args.failed_cas_compared { FailedCas::Compared } else { FailedCas::NoEffect };
             let file =
                 events::read_with(&bytes()?, model, failed_cas).map_err(|why| format!("{shown}: {why}"))?;
@@ -155,8 +154,8 @@ fn steps(args: &Args) -> u64 {
 }
 
 /// Returns 0 if the property holds, 1 if it is violated, and 3 if the verdict is unknown.
-pub fn exit_code(standing: PropertyStatus) -> ExitCode {
-    ExitCode::from(match standing {
+pub fn exit_code(status: PropertyStatus) -> ExitCode {
+    ExitCode::from(match status {
         PropertyStatus::Holds => 0,
         PropertyStatus::Violated => 1,
         _ => 3,
@@ -166,28 +165,33 @@ pub fn exit_code(standing: PropertyStatus) -> ExitCode {
 fn operations(args: &Args, file: &File, consistency: Consistency) -> (String, ExitCode) {
     crate::progress::begin(format!("checking {} operations", file.history.operations.len()));
     let guarantee = |guarantee: Guarantee| {
-        let kept = sessions::judge_one(&file.history, guarantee, steps(args));
+        let verdict = sessions::judge_one(&file.history, guarantee, steps(args));
         let name = if args.json { guarantee.name() } else { guarantee.full_name() };
-        weaker(file, Some(name.into()), kept)
+        weak_part(file, Some(name.into()), verdict)
     };
     let parts = match consistency {
         Consistency::Linearizable => by_key(file, args.limit),
         Consistency::Sequential => {
             vec![part(None, file.history.operations.len(), sequential::judge(&file.history, args.limit))]
         }
-        Consistency::Causal => vec![weaker(file, None, sessions::causal(&file.history, steps(args)))],
+        Consistency::Causal => vec![weak_part(file, None, sessions::causal(&file.history, steps(args)))],
         Consistency::Sessions => Guarantee::ALL.map(guarantee).into(),
         Consistency::ReadYourWrites => vec![guarantee(Guarantee::ReadYourWrites)],
         Consistency::MonotonicReads => vec![guarantee(Guarantee::MonotonicReads)],
         Consistency::MonotonicWrites => vec![guarantee(Guarantee::MonotonicWrites)],
         Consistency::WritesFollowReads => vec![guarantee(Guarantee::WritesFollowReads)],
-        Consistency::Eventual => vec![weaker(file, None, sessions::eventual(&file.history))],
+        Consistency::Eventual => vec![weak_part(file, None, sessions::eventual(&file.history))],
     };
-    let any = |standing: &PropertyStatus| parts.iter().any(|part| part.standing == *standing);
-    let worst = [PropertyStatus::Violated, PropertyStatus::Unknown].into_iter().find(any);
-    let standing = worst.unwrap_or(PropertyStatus::Holds);
-    let print = if args.json { to_json } else { to_text };
-    (print(args, consistency, file, &parts, standing), exit_code(standing))
+
+    let has_part = |status: &PropertyStatus| parts.iter().any(|part| part.status == *status);
+    let worst = [PropertyStatus::Violated, PropertyStatus::Unknown].into_iter().find(has_part);
+    let status = worst.unwrap_or(PropertyStatus::Holds);
+    let output = if args.json {
+        to_json(consistency, file, &parts, status)
+    } else {
+        to_text(args, consistency, file, &parts, status)
+    };
+    (output, exit_code(status))
 }
 
 fn bytes(args: &Args) -> std::io::Result<Vec<u8>> {
@@ -204,9 +208,9 @@ fn by_key(file: &File, limit: u64) -> Vec<Part> {
     let counts = file.history.by_key();
     let keyed = file.history.keys.iter().zip(&counts).zip(judged);
     let mut parts: Vec<Part> =
-        keyed.map(|((key, places), judged)| part(key_of(key), places.len(), judged)).collect();
-    if parts.iter().any(|part| part.standing == PropertyStatus::Violated) {
-        for part in parts.iter_mut().filter(|part| part.standing == PropertyStatus::Unknown) {
+        keyed.map(|((key, indices), judged)| part(parse_key(key), indices.len(), judged)).collect();
+    if parts.iter().any(|part| part.status == PropertyStatus::Violated) {
+        for part in parts.iter_mut().filter(|part| part.status == PropertyStatus::Unknown) {
             part.why = Some(t!("not searched to the end: another key has decided").to_owned());
         }
     }
@@ -214,12 +218,12 @@ fn by_key(file: &File, limit: u64) -> Vec<Part> {
 }
 
 /// Parses a key back into the JSON value that appeared in the file.
-fn key_of(key: &str) -> Option<Value> {
+fn parse_key(key: &str) -> Option<Value> {
     serde_json::from_str(key).ok()
 }
 
 fn part(name: Option<Value>, operations: usize, judged: Judged) -> Part {
-    let (standing, order, wrong, why) = match judged {
+    let (status, order, wrong, why) = match judged {
         Judged::Linearizable(order) => (PropertyStatus::Holds, order, Vec::new(), None),
         Judged::Not { prefix, unplaced } => (PropertyStatus::Violated, prefix, unplaced, None),
         Judged::Unknown(looked) => {
@@ -230,12 +234,12 @@ fn part(name: Option<Value>, operations: usize, judged: Judged) -> Part {
             (PropertyStatus::Unknown, Vec::new(), Vec::new(), Some(why))
         }
     };
-    Part { name, standing, operations, order, wrong, why }
+    Part { name, status, operations, order, wrong, why }
 }
 
 /// The result for a consistency model that is weaker than sequential consistency.
-fn weaker(file: &File, name: Option<Value>, kept: GuaranteeVerdict) -> Part {
-    let (standing, wrong, why) = match kept {
+fn weak_part(file: &File, name: Option<Value>, verdict: GuaranteeVerdict) -> Part {
+    let (status, wrong, why) = match verdict {
         GuaranteeVerdict::Holds => (PropertyStatus::Holds, Vec::new(), None),
         GuaranteeVerdict::Violated(wrong) => (PropertyStatus::Violated, wrong, None),
         GuaranteeVerdict::Unknown(why) => {
@@ -247,7 +251,7 @@ fn weaker(file: &File, name: Option<Value>, kept: GuaranteeVerdict) -> Part {
             (PropertyStatus::Unknown, wrong, Some(why.to_string()))
         }
     };
-    Part { name, standing, operations: file.history.operations.len(), order: Vec::new(), wrong, why }
+    Part { name, status, operations: file.history.operations.len(), order: Vec::new(), wrong, why }
 }
 
 impl Consistency {
@@ -275,16 +279,15 @@ impl Consistency {
         !self.has_order() && !matches!(self, Consistency::Causal | Consistency::Eventual)
     }
 
-    /// The verdict in words.
-    fn verdict(self, standing: PropertyStatus) -> String {
+    fn verdict(self, status: PropertyStatus) -> String {
         let word = tr(self.word());
-        match (self, standing) {
+        match (self, status) {
             (Consistency::Sessions, PropertyStatus::Holds) => t!("the session guarantees hold").to_owned(),
             (Consistency::Sessions, PropertyStatus::Violated) => {
                 t!("a session guarantee is violated").to_owned()
             }
             (Consistency::Sessions, _) => t!("unknown whether the session guarantees hold").to_owned(),
-            _ if self.is_guarantee() => format!("{word}: {}", tr(standing.as_str())),
+            _ if self.is_guarantee() => format!("{word}: {}", tr(status.as_str())),
             (_, PropertyStatus::Holds) => word.to_owned(),
             (_, PropertyStatus::Violated) => t!("not {word}", word),
             _ => t!("unknown whether {word}", word),
@@ -292,54 +295,43 @@ impl Consistency {
     }
 }
 
-fn line(op: &Op) -> u32 {
-    op.number
-}
-
 /// The line on which an operation ends, if it has one.
 fn last_line(op: &Op) -> Option<u64> {
     Some(op.completed).filter(|line| *line != u64::MAX)
 }
 
-fn to_json(
-    _: &Args,
-    consistency: Consistency,
-    file: &File,
-    parts: &[Part],
-    standing: PropertyStatus,
-) -> String {
+fn op_json(file: &File, op: &Op) -> Value {
+    json!({
+        "line": op.number, "answered_in_line": last_line(op), "text": text(file, op),
+        "process": parse_key(&file.processes[op.process as usize]),
+    })
+}
+
+fn part_json(consistency: Consistency, file: &File, part: &Part) -> Value {
     let ops = &file.history.operations;
-    let lines = |places: &[usize]| places.iter().map(|place| line(&ops[*place])).collect::<Vec<_>>();
-    let told = |place: &usize| {
-        let op = &ops[*place];
-        json!({
-            "line": line(op), "answered_in_line": last_line(op), "text": text(file, op),
-            "process": key_of(&file.processes[op.process as usize]),
-        })
-    };
-    let part = |part: &Part| {
-        let field = match consistency {
-            Consistency::Linearizable => "key",
-            _ => "guarantee",
-        };
-        let mut out = serde_json::Map::new();
-        if consistency == Consistency::Linearizable || consistency.is_guarantee() {
-            out.insert(field.to_owned(), json!(part.name));
-        }
-        out.insert("verdict".to_owned(), json!(part.standing.as_str()));
-        out.insert("operations".to_owned(), json!(part.operations));
-        if consistency.has_order() {
-            out.insert("order".to_owned(), json!(lines(&part.order)));
-        }
-        let wrong = if consistency.has_order() { "unplaced" } else { "because" };
-        out.insert(wrong.to_owned(), part.wrong.iter().map(told).collect());
-        out.insert("why".to_owned(), json!(part.why));
-        Value::Object(out)
-    };
+    let mut out = json!({});
+    if consistency == Consistency::Linearizable {
+        out["key"] = json!(part.name);
+    } else if consistency.is_guarantee() {
+        out["guarantee"] = json!(part.name);
+    }
+    out["verdict"] = json!(part.status.as_str());
+    out["operations"] = json!(part.operations);
+    if consistency.has_order() {
+        out["order"] = part.order.iter().map(|index| ops[*index].number).collect();
+    }
+    let wrong = if consistency.has_order() { "unplaced" } else { "because" };
+    out[wrong] = part.wrong.iter().map(|index| op_json(file, &ops[*index])).collect();
+    out["why"] = json!(part.why);
+    out
+}
+
+fn to_json(consistency: Consistency, file: &File, parts: &[Part], status: PropertyStatus) -> String {
+    let ops = &file.history.operations;
     let out = json!({
-        "model": file.history.model.name(), "consistency": consistency.word(), "verdict": standing.as_str(),
+        "model": file.history.model.name(), "consistency": consistency.word(), "verdict": status.as_str(),
         "operations": ops.len(), "processes": file.processes.len(), "skipped_lines": file.skipped,
-        "parts": parts.iter().map(part).collect::<Vec<_>>(),
+        "parts": parts.iter().map(|part| part_json(consistency, file, part)).collect::<Value>(),
     });
     format!("{out:#}\n")
 }
@@ -347,18 +339,16 @@ fn to_json(
 /// A short form of the operation, such as `x? = 1`.
 fn text(file: &File, op: &Op) -> String {
     let name = &*file.history.keys[op.key];
-    let key = match key_of(name) {
+    let key = match parse_key(name) {
         Some(Value::String(key)) => key,
         _ => name.to_owned(),
     };
     let answer = match &op.answer {
         None => format!(", {}", t!("outcome unknown")),
         Some(Answer::Value(value)) => format!(" = {}", quoted(value)),
-        Some(Answer::Members(all)) => {
-            format!(
-                " = {{{}}}",
-                all.iter().map(|value| quoted(value).to_string()).collect::<Vec<_>>().join(", ")
-            )
+        Some(Answer::Members(members)) => {
+            let members: Vec<_> = members.iter().map(|value| quoted(value).to_string()).collect();
+            format!(" = {{{}}}", members.join(", "))
         }
         Some(answer) => format!(", {answer}"),
     };
@@ -384,14 +374,14 @@ fn quoted(value: &Datum) -> Datum {
 }
 
 /// The maximum number of operations to list for each key or guarantee.
-const LISTED: usize = 10;
+const LISTED_MAX: usize = 10;
 
 fn to_text(
     args: &Args,
     consistency: Consistency,
     file: &File,
     parts: &[Part],
-    standing: PropertyStatus,
+    status: PropertyStatus,
 ) -> String {
     let ops = &file.history.operations;
     let mut out = String::new();
@@ -406,34 +396,32 @@ fn to_text(
     );
     out += &field(t!("history"), history);
     out += &field(t!("model"), file.history.model.name());
-    out += &field(t!("verdict"), consistency.verdict(standing));
-    for part in parts.iter().filter(|part| part.standing != PropertyStatus::Holds || part.name.is_some()) {
+    out += &field(t!("verdict"), consistency.verdict(status));
+
+    for part in parts.iter().filter(|part| part.status != PropertyStatus::Holds || part.name.is_some()) {
         let name = match (&part.name, consistency) {
             (None, _) => t!(operations: "all").to_owned(),
             (Some(key), Consistency::Linearizable) => t!("key {key}", key),
             (Some(name), _) => tr(name.as_str().unwrap_or_default()).to_owned(),
         };
         let operations = count(part.operations, noun!("operation"));
-        let _ = writeln!(out, "\n{name}: {} ({operations})", tr(part.standing.as_str()));
+        let _ = writeln!(out, "\n{name}: {} ({operations})", tr(part.status.as_str()));
         if let Some(why) = &part.why {
             let _ = writeln!(out, "  {why}");
         }
-        if part.standing == PropertyStatus::Violated {
-            let _ = writeln!(out, "  {}", explained(consistency, part));
+        if part.status == PropertyStatus::Violated {
+            let _ = writeln!(out, "  {}", explanation(consistency, part));
         }
-        for place in part.wrong.iter().take(LISTED) {
-            let op = &ops[*place];
+        for index in part.wrong.iter().take(LISTED_MAX) {
+            let op = &ops[*index];
             let until = last_line(op).map_or_else(|| "…".to_owned(), |line| line.to_string());
-            let lines = t!("lines {line}–{until}", line = line(op), until);
+            let lines = t!("lines {line}–{until}", line = op.number, until);
             let process = &file.processes[op.process as usize];
             let _ = writeln!(out, "  {lines:<18} {} {process:<6} {}", t!("process"), text(file, op));
         }
-        if part.wrong.len() > LISTED {
-            let _ = writeln!(
-                out,
-                "  {}",
-                t!("… and {count} more (--json lists all)", count = part.wrong.len() - LISTED)
-            );
+        if part.wrong.len() > LISTED_MAX {
+            let more = t!("… and {count} more (--json lists all)", count = part.wrong.len() - LISTED_MAX);
+            let _ = writeln!(out, "  {more}");
         }
     }
     out
@@ -444,7 +432,7 @@ pub fn count(number: usize, noun: &str) -> String {
     counted(number as u64, noun)
 }
 
-fn explained(consistency: Consistency, part: &Part) -> String {
+fn explanation(consistency: Consistency, part: &Part) -> String {
     let placed = count(part.order.len(), noun!("operation"));
     match consistency {
         Consistency::Linearizable => t!(

@@ -72,7 +72,7 @@ fn details(lab: &Lab) -> String {
         (t!("Scenarios"), about.scenes.iter().map(|scene| named(scene.id, scene.title)).collect()),
         (
             t!("Experiments"),
-            about.experiments.iter().map(|one| named(one.about.id, one.about.title)).collect(),
+            about.experiments.iter().map(|entry| named(entry.about.id, entry.about.title)).collect(),
         ),
         // Lessons and scenario files name properties and milestones in English.
         (t!("Properties"), properties(lab).map(Label::english).map(plain).collect()),
@@ -91,14 +91,14 @@ fn world(lab: &Lab) -> Box<dyn Sim> {
 
 /// Returns the commands that the default settings don't offer, each with a setting that does.
 fn other_commands(lab: &Lab) -> Vec<(String, CommandUsage)> {
-    let mut known = world(lab).commands();
+    let mut seen = world(lab).commands();
     let mut others = Vec::new();
     for param in lab.params().filter(|param| matches!(param.unit, Unit::Choice(_))) {
         for value in param.min..=param.max {
             let Ok(world) = lab.build(&[(param.key.to_owned(), value)], 0) else { continue };
             for usage in command_usages(&*world) {
-                if known.iter().all(|spec| spec.name != usage.spec.name) {
-                    known.push(usage.spec);
+                if seen.iter().all(|spec| spec.name != usage.spec.name) {
+                    seen.push(usage.spec);
                     others.push((format!("{}={}", param.key, param.format_plain(value)), usage));
                 }
             }

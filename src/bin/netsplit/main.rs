@@ -208,19 +208,19 @@ fn main() -> ExitCode {
     playground::install_runtime();
     progress::start();
     let result = match command {
-        Verb::Experiment(args) => experiment::experiment(&args).map(fine),
-        Verb::List(args) => list::list(&args).map(fine),
-        Verb::Run(args) => run::run(&args).map(fine),
+        Verb::Experiment(args) => experiment::experiment(&args).map(with_success),
+        Verb::List(args) => list::list(&args).map(with_success),
+        Verb::Run(args) => run::run(&args).map(with_success),
         Verb::Explore(args) => explore::explore(&args),
         #[cfg(feature = "playground")]
         Verb::Test(args) => test::test(&args),
-        Verb::Split(args) => Ok(fine(split::split(&args))),
-        Verb::Lesson(args) => lesson::lesson(&args).map(fine),
-        Verb::Exam(args) => exam::exam(&args).map(fine),
-        Verb::Mark(args) => mark::mark(&args).map(fine),
-        Verb::Playground(args) => playground::playground(&args).map(fine),
-        Verb::Open(args) => open::open(&args).map(fine),
-        Verb::Render(args) => render::render(&args).map(fine),
+        Verb::Split(args) => Ok(with_success(split::split(&args))),
+        Verb::Lesson(args) => lesson::lesson(&args).map(with_success),
+        Verb::Exam(args) => exam::exam(&args).map(with_success),
+        Verb::Mark(args) => mark::mark(&args).map(with_success),
+        Verb::Playground(args) => playground::playground(&args).map(with_success),
+        Verb::Open(args) => open::open(&args).map(with_success),
+        Verb::Render(args) => render::render(&args).map(with_success),
         Verb::Check(args) => check::check(&args),
         Verb::Judge(args) => judge::judge(&args),
     };
@@ -233,7 +233,6 @@ fn main() -> ExitCode {
     })
 }
 
-/// Pairs a command's output with exit code 0.
-fn fine(output: String) -> (String, ExitCode) {
+fn with_success(output: String) -> (String, ExitCode) {
     (output, ExitCode::SUCCESS)
 }

@@ -26,7 +26,6 @@ Examples:
   # Ann has handed in twice: count her second file
   netsplit mark '#/homework?kinds=elections:2&seed=7' *.txt --choose ann-2.txt -o marks.csv";
 
-/// The number of common mistakes that the text report shows.
 const MISTAKES_SHOWN: usize = 5;
 
 #[derive(clap::Args)]
@@ -75,20 +74,22 @@ pub fn mark(args: &Args) -> Result<String, String> {
         while marking.step() {}
     }
     choose(&mut marking, &args.choose)?;
-    for (path, text) in
-        [(&args.output, csv::spreadsheet(&marking)), (&args.gradebook, csv::gradebook(&marking))]
-    {
-        if let Some(path) = path {
-            fs::write(path, text).map_err(|why| format!("cannot write {}: {why}", path.display()))?;
-        }
+
+    if let Some(path) = &args.output {
+        save(path, &csv::spreadsheet(&marking))?;
     }
-    // A script that wants only the gradebook might discard the report.
     if let Some(path) = &args.gradebook {
+        save(path, &csv::gradebook(&marking))?;
+        // A script that wants only the gradebook might discard the report.
         for warning in marking.gradebook_warnings() {
             say::complain(format_args!("netsplit: {}: {warning}", path.display()));
         }
     }
     Ok(if args.json { format!("{:#}\n", json_report(&marking)) } else { text_report(&marking) })
+}
+
+fn save(path: &Path, text: &str) -> Result<(), String> {
+    fs::write(path, text).map_err(|why| format!("cannot write {}: {why}", path.display()))
 }
 
 fn choose(marking: &mut Marking, files: &[String]) -> Result<(), String> {
@@ -120,7 +121,7 @@ fn list_files(path: &Path, files: &mut Vec<(PathBuf, Option<Refusal>)>) {
     }
     for entry in entries {
         let is_hidden = entry.file_name().to_string_lossy().starts_with('.');
-        if entry.file_type().is_ok_and(|kind| kind.is_file() || kind.is_dir() && !is_hidden) {
+        if entry.file_type().is_ok_and(|kind| kind.is_file() || (kind.is_dir() && !is_hidden)) {
             list_files(&entry.path(), files);
         } else {
             files.push((entry.path(), Some(Refusal::Skipped)));
@@ -141,42 +142,50 @@ fn text_report(marking: &Marking) -> String {
     for (index, title) in homework.task_titles().iter().enumerate() {
         let _ = writeln!(out, "  {}. {title}", index + 1);
     }
-    let numbers = (1..=homework.task_count()).map(|number| format!("{number}."));
-    let headings = [t!("Student ID"), t!("Points")].map(str::to_owned).into_iter().chain(numbers);
-    let mut rows: Vec<Vec<String>> = vec![headings.chain([t!("File").to_owned()]).collect()];
-    for it in marking.marked().iter().filter(|it| !it.status.is_superseded()) {
-        let points = [it.marks.total()].into_iter().chain(it.marks.by_task());
-        let cells = [it.hand_in.student.to_string()].into_iter().chain(points.map(|it| marked(it.number())));
-        rows.push(cells.chain([it.sources.join(", ")]).collect());
+
+    let mut headings = vec![t!("Student ID").to_owned(), t!("Points").to_owned()];
+    headings.extend((1..=homework.task_count()).map(|number| format!("{number}.")));
+    headings.push(t!("File").to_owned());
+    let mut rows = vec![headings];
+    for entry in marking.marked().iter().filter(|entry| !entry.status.is_superseded()) {
+        let mut row = vec![entry.hand_in.student.to_string(), marked(entry.marks.total().number())];
+        row.extend(entry.marks.by_task().into_iter().map(|points| marked(points.number())));
+        row.push(entry.sources.join(", "));
+        rows.push(row);
     }
     let _ = write!(out, "\n{}", table(&rows, 1..2 + homework.task_count()));
+
     let remarks = marking.remarks().into_iter().map(|(file, why)| format!("{file}: {why}"));
     section(&mut out, t!("Hand-ins to look at"), remarks);
-    section(
-        &mut out,
-        t!("Choose which hand-in counts"),
-        marking.conflicts().concat().into_iter().map(choice),
-    );
+    let choices = marking.conflicts().concat().into_iter().map(choice);
+    section(&mut out, t!("Choose which hand-in counts"), choices);
     let mistakes = marking.common_mistakes();
-    let mistake = |it: &CommonMistake| {
-        let example = it.typical.map(|(id, mistake)| format!("\n    {id}: {}", mistake.explanation));
-        format!("{}: {}{}", mistake_heading(homework, it), mistake_counts(it), example.unwrap_or_default())
-    };
-    section(&mut out, t!("The most common mistakes"), mistakes.iter().take(MISTAKES_SHOWN).map(mistake));
+    let mistakes = mistakes.iter().take(MISTAKES_SHOWN).map(|common| mistake_text(homework, common));
+    section(&mut out, t!("The most common mistakes"), mistakes);
     section(&mut out, t!("Check before you import the gradebook"), marking.gradebook_warnings().into_iter());
     out
 }
 
+fn mistake_text(homework: &Homework, common: &CommonMistake) -> String {
+    let example = common.typical.map(|(id, mistake)| format!("\n    {id}: {}", mistake.explanation));
+    format!(
+        "{}: {}{}",
+        mistake_heading(homework, common),
+        mistake_counts(common),
+        example.unwrap_or_default()
+    )
+}
+
 /// Describes one side of a conflict. The option is quoted for a shell, because students name their own files.
-fn choice(it: &Marked) -> String {
+fn choice(entry: &Marked) -> String {
     let line = format!(
         "{} ({}): --choose='{}'",
-        it.hand_in.student,
-        it.marks.total(),
-        it.sources[0].replace('\'', r"'\''")
+        entry.hand_in.student,
+        entry.marks.total(),
+        entry.sources[0].replace('\'', r"'\''")
     );
-    match it.note() {
-        Some(note) if it.status != Status::Undecided => format!("{line}\n    {note}"),
+    match entry.note() {
+        Some(note) if entry.status != Status::Undecided => format!("{line}\n    {note}"),
         _ => line,
     }
 }
@@ -194,18 +203,24 @@ fn number(points: Points) -> f64 {
     f64::from(points.halves) / 2.0
 }
 
+fn mistake_json(common: &CommonMistake) -> Value {
+    let typical = common.typical.map(|(id, mistake)| {
+        json!({
+            "id": id, "question": mistake.question, "answer": mistake.answer,
+            "explanation": mistake.explanation, "link": mistake.link,
+        })
+    });
+    json!({
+        "task": common.task + 1, "part": common.part.unwrap_or(0) + 1, "wrong": common.wrong,
+        "unanswered": common.unanswered, "typical": typical,
+    })
+}
+
 fn json_report(marking: &Marking) -> Value {
     let homework = marking.homework();
     let refused = marking.refused().iter();
-    let refused =
-        refused.map(|it| json!({ "file": it.source, "id": it.student, "reason": it.why.to_string() }));
-    let mistake = |it: &CommonMistake| {
-        let typical = it.typical.map(|(id, it)| {
-            json!({ "id": id, "question": it.question, "answer": it.answer, "explanation": it.explanation, "link": it.link })
-        });
-        let part = it.part.unwrap_or(0) + 1;
-        json!({ "task": it.task + 1, "part": part, "wrong": it.wrong, "unanswered": it.unanswered, "typical": typical })
-    };
+    let refused = refused
+        .map(|file| json!({ "file": file.source, "id": file.student, "reason": file.why.to_string() }));
     json!({
         "title": homework.heading(),
         "link": homework.address(),
@@ -214,7 +229,7 @@ fn json_report(marking: &Marking) -> Value {
         "marked": marking.marked().iter().map(json_marks).collect::<Vec<_>>(),
         "refused": refused.collect::<Vec<_>>(),
         "left_out": marking.left_out(),
-        "mistakes": marking.common_mistakes().iter().map(mistake).collect::<Vec<_>>(),
+        "mistakes": marking.common_mistakes().iter().map(mistake_json).collect::<Vec<_>>(),
     })
 }
 

@@ -10,6 +10,8 @@ use std::fmt::Write;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+const EVENT_LETTERS_MAX: usize = 140;
+
 const EXAMPLES: &str = "\
 Examples:
   # Summarise your log and list the problems in it
@@ -84,12 +86,10 @@ impl LogOptions {
         crate::progress::begin(format!("reading {} lines", text.lines().count()));
         let log = netsplit_own_runs::read(&text, pattern.as_ref()).map_err(|why| refusal(path, &why))?;
         let Some(wanted) = &self.run else { return Ok((log, None)) };
-        let by_number = wanted
-            .parse()
-            .ok()
-            .filter(|number| (1..=log.runs.len()).contains(number))
-            .map(|number: usize| number - 1);
-        let run = by_number.or_else(|| log.runs.iter().position(|run| run.title.contains(wanted.as_str())));
+        let run = match wanted.parse::<usize>() {
+            Ok(number) if (1..=log.runs.len()).contains(&number) => Some(number - 1),
+            _ => log.runs.iter().position(|run| run.title.contains(wanted.as_str())),
+        };
         let runs = count(log.runs.len(), noun!("run"));
         let run = run.ok_or_else(|| {
             t!("--run {wanted}: no such run. The file has {runs}, which `netsplit open` lists", wanted, runs)
@@ -131,13 +131,12 @@ pub fn open(args: &Args) -> Result<String, String> {
     let (log, only) = args.options.read(&args.file)?;
     let runs: Vec<(usize, &Run)> =
         log.runs.iter().enumerate().filter(|(index, _)| only.is_none_or(|only| only == *index)).collect();
-    let searches = [&args.find, &args.from, &args.until].iter().any(|option| option.is_some())
-        || !(args.node.is_empty() && args.topic.is_empty() && args.why.is_none());
-    Ok(match (searches, args.json) {
-        (true, _) => search(args, &runs)?,
-        (false, true) => to_json(&log, &runs),
-        (false, false) => to_text(&args.file, &log, &runs),
-    })
+    let has_range = args.from.is_some() || args.until.is_some() || args.why.is_some();
+    let has_filter = args.find.is_some() || !args.node.is_empty() || !args.topic.is_empty();
+    if has_range || has_filter {
+        return search(args, &runs);
+    }
+    Ok(if args.json { to_json(&log, &runs) } else { to_text(&args.file, &log, &runs) })
 }
 
 fn search(args: &Args, runs: &[(usize, &Run)]) -> Result<String, String> {
@@ -147,48 +146,47 @@ fn search(args: &Args, runs: &[(usize, &Run)]) -> Result<String, String> {
         |option, text: &Option<String>| text.as_deref().map(|text| parse_time(option, text)).transpose();
     let from = time("--from", &args.from)?;
     let until = time("--until", &args.until)?;
-    let others = |all: &[String], wanted: &[String]| -> Vec<u16> {
-        (0..)
-            .zip(all)
-            .filter(|(_, name)| !wanted.is_empty() && !wanted.contains(name))
-            .map(|(index, _)| index)
-            .collect()
-    };
+    if let Some(line) = args.why
+        && runs.iter().all(|(_, run)| event_on_line(run, line).is_none())
+    {
+        return Err(format!("--why {line}: no event starts on this line"));
+    }
+
     let mut found = Vec::new();
     for (_, run) in runs {
-        let causes_of = args
-            .why
-            .and_then(|line| (0..).zip(&run.events).find(|(_, event)| event.line == line))
-            .map(|(index, _)| index);
+        let causes_of = args.why.and_then(|line| event_on_line(run, line));
+        if args.why.is_some() && causes_of.is_none() {
+            continue;
+        }
+        // Naming a topic also hides the events that have none.
+        let no_topic = (!args.topic.is_empty()).then_some(None);
         let query = Query {
             text: TextFilter::new(args.find.as_deref().unwrap_or_default()),
-            hidden_lanes: others(&run.lanes, &args.node),
-            hidden_topics: others(&run.topics, &args.topic)
-                .into_iter()
-                .map(Some)
-                .chain((!args.topic.is_empty()).then_some(None))
-                .collect(),
+            hidden_lanes: hidden(&run.lanes, &args.node),
+            hidden_topics: hidden(&run.topics, &args.topic).into_iter().map(Some).chain(no_topic).collect(),
             from,
             until,
             causes_of,
         };
-        if causes_of.is_some() == args.why.is_some() {
-            found.extend(query.matches(run).into_iter().map(|event| (*run, event)));
-        }
+        found.extend(query.matches(run).into_iter().map(|event| (*run, event)));
     }
-    if let Some(line) = args
-        .why
-        .filter(|line| !runs.iter().any(|(_, run)| run.events.iter().any(|event| event.line == *line)))
-    {
-        return Err(format!("--why {line}: no event starts on this line"));
-    }
+
     if args.json {
-        return Ok(format!(
-            "{:#}\n",
-            found.into_iter().map(|(run, event)| event_json(run, event)).collect::<Value>()
-        ));
+        let events: Value = found.into_iter().map(|(run, event)| event_json(run, event)).collect();
+        return Ok(format!("{events:#}\n"));
     }
     Ok(found.into_iter().map(|(run, event)| line(run, event, usize::MAX)).collect())
+}
+
+fn event_on_line(run: &Run, line: u32) -> Option<u32> {
+    run.events.iter().position(|event| event.line == line).map(|index| index as u32)
+}
+
+fn hidden(names: &[String], wanted: &[String]) -> Vec<u16> {
+    if wanted.is_empty() {
+        return Vec::new();
+    }
+    (0..).zip(names).filter(|(_, name)| !wanted.contains(name)).map(|(index, _)| index).collect()
 }
 
 fn check_names(option: &str, wanted: &[String], mut known: Vec<&String>) -> Result<(), String> {
@@ -212,11 +210,9 @@ fn to_text(path: &Path, log: &Log, runs: &[(usize, &Run)]) -> String {
     let lines = count(log.lines as usize, noun!("line"));
     let unread = log.unread_lines();
     let mut out = field(t!("file"), path.display()) + &field(t!("format"), log.format.name());
-    let all = count(log.runs.len(), noun!("run"));
-    out += &field(
-        t!(summary: "read"),
-        t!("{lines} ({unread} not understood), {runs}", lines, unread, runs = all),
-    );
+    let run_count = count(log.runs.len(), noun!("run"));
+    let totals = t!("{lines} ({unread} not understood), {runs}", lines, unread, runs = run_count);
+    out += &field(t!(summary: "read"), totals);
     if !log.node_examples.is_empty() {
         let examples: Vec<String> = log.node_examples.iter().map(|text| t!("“{text}”", text)).collect();
         out += &field(
@@ -242,12 +238,19 @@ fn to_text(path: &Path, log: &Log, runs: &[(usize, &Run)]) -> String {
 fn run_text(log: &Log, number: usize, run: &Run) -> String {
     let mut out = format!("\n{}", field(&t!("run {number}", number), &run.title));
     out += &field(t!("nodes"), format!("{}: {}", run.nodes().len(), run.nodes().join(", ")));
+
     let mut counts = vec![count(run.events.len(), noun!("event"))];
-    counts.extend((!run.arrows.is_empty()).then(|| count(run.arrows.len(), noun!("message"))));
+    if !run.arrows.is_empty() {
+        counts.push(count(run.arrows.len(), noun!("message")));
+    }
     let span = if log.format.is_history() { noun!("operation") } else { noun!("span") };
     let notes = run.spans.iter().filter(|span| span.outcome == Outcome::Note).count();
-    counts.extend((run.spans.len() > notes).then(|| count(run.spans.len() - notes, span)));
-    counts.extend((notes > 0).then(|| count(notes, noun!("note"))));
+    if run.spans.len() > notes {
+        counts.push(count(run.spans.len() - notes, span));
+    }
+    if notes > 0 {
+        counts.push(count(notes, noun!("note")));
+    }
     let (from, until) = run.extent();
     let from = run.axis.label(from);
     let until = run.axis.label(until);
@@ -256,22 +259,28 @@ fn run_text(log: &Log, number: usize, run: &Run) -> String {
     if !run.topics.is_empty() {
         out += &field(t!("topics"), run.topics.join(", "));
     }
+
     for check in &run.checks {
         out += &field(tr(check.status.as_str()), format!("{}. {}", check.name, check.detail));
     }
     for finding in &run.findings {
         let _ = writeln!(out, "\n  {}", finding.message);
-        out.extend(finding.events.iter().map(|event| line(run, *event, 140)));
+        out.extend(finding.events.iter().map(|event| line(run, *event, EVENT_LETTERS_MAX)));
         if let Some(cause) = &finding.cause {
-            let _ =
-                write!(out, "    {}: {}\n{}", t!("Likely cause"), cause.message, line(run, cause.event, 140));
+            let _ = write!(
+                out,
+                "    {}: {}\n{}",
+                t!("Likely cause"),
+                cause.message,
+                line(run, cause.event, EVENT_LETTERS_MAX)
+            );
         } else if !finding.hint.is_empty() {
             let _ = writeln!(out, "    {}", finding.hint);
         }
     }
     for remark in &run.remarks {
         let _ = writeln!(out, "\n  {}: {}", t!("Also worth knowing"), remark.message);
-        out.extend(remark.events.iter().map(|event| line(run, *event, 140)));
+        out.extend(remark.events.iter().map(|event| line(run, *event, EVENT_LETTERS_MAX)));
     }
     out.extend(run.board.as_ref().map(|board| field(t!("board"), board)));
     out
@@ -284,29 +293,38 @@ fn event_json(run: &Run, event: u32) -> Value {
     json!({ "line": event.line, "at_ms": at, "node": run.lane(event.lane), "topic": topic, "text": event.text })
 }
 
-fn to_json(log: &Log, runs: &[(usize, &Run)]) -> String {
-    let run = |(index, run): &(usize, &Run)| {
-        let checks = run.checks.iter().map(
-            |check| json!({ "name": check.name, "status": check.status.as_str(), "detail": check.detail }),
-        );
-        let findings = run.findings.iter().map(|finding| {
-            let cause = finding.cause.as_ref().map(|cause| json!({ "message": cause.message, "line": run.event(cause.event).line }));
-            json!({ "kind": finding.kind, "message": finding.message, "hint": finding.hint, "cause": cause, "lines": run.lines_of(&finding.events) })
-        });
-        let remarks = run.remarks.iter().map(
-            |remark| json!({ "kind": remark.kind, "message": remark.message, "lines": run.lines_of(&remark.events) }),
-        );
+fn run_json(number: usize, run: &Run) -> Value {
+    let checks = run
+        .checks
+        .iter()
+        .map(|check| json!({ "name": check.name, "status": check.status.as_str(), "detail": check.detail }));
+    let findings = run.findings.iter().map(|finding| {
+        let cause = finding
+            .cause
+            .as_ref()
+            .map(|cause| json!({ "message": cause.message, "line": run.event(cause.event).line }));
         json!({
-            "remarks": remarks.collect::<Value>(),
-            "run": index + 1, "title": run.title, "nodes": run.nodes(), "topics": run.topics, "events": run.events.len(),
-            "messages": run.arrows.len(), "spans": run.spans.len(), "checks": checks.collect::<Value>(),
-            "findings": findings.collect::<Value>(), "board": run.board,
+            "kind": finding.kind, "message": finding.message, "hint": finding.hint, "cause": cause,
+            "lines": run.lines_of(&finding.events),
         })
-    };
+    });
+    let remarks = run.remarks.iter().map(
+        |remark| json!({ "kind": remark.kind, "message": remark.message, "lines": run.lines_of(&remark.events) }),
+    );
+    json!({
+        "remarks": remarks.collect::<Value>(),
+        "run": number, "title": run.title, "nodes": run.nodes(), "topics": run.topics, "events": run.events.len(),
+        "messages": run.arrows.len(), "spans": run.spans.len(), "checks": checks.collect::<Value>(),
+        "findings": findings.collect::<Value>(), "board": run.board,
+    })
+}
+
+fn to_json(log: &Log, runs: &[(usize, &Run)]) -> String {
+    let runs: Value = runs.iter().map(|(index, run)| run_json(index + 1, run)).collect();
     let out = json!({
         "format": log.format.id(), "lines": log.lines, "lines_not_understood": log.unread_lines(), "truncated": log.is_truncated,
         "node_examples": log.node_examples, "spread_times": log.has_spread_times,
-        "link": log.address, "runs": runs.iter().map(run).collect::<Value>(),
+        "link": log.address, "runs": runs,
     });
     format!("{out:#}\n")
 }

@@ -45,16 +45,19 @@ pub fn install_runtime() {
 pub fn playground(args: &Args) -> Result<String, String> {
     let Some(name) = &args.name else {
         let row = |kind: &str, id: &str, title: &str| [id, kind, tr(title)].map(str::to_owned).to_vec();
-        let examples = samples::EXAMPLES.iter().map(|one| row(t!("example"), one.id, one.title));
-        let rows: Vec<_> =
-            examples.chain(EXERCISES.iter().map(|one| row(t!("exercise"), one.id, one.title))).collect();
+        let examples = samples::EXAMPLES.iter().map(|sample| row(t!("example"), sample.id, sample.title));
+        let rows: Vec<_> = examples
+            .chain(EXERCISES.iter().map(|sample| row(t!("exercise"), sample.id, sample.title)))
+            .collect();
         return Ok(table(&rows, 0..0));
     };
-    let example = samples::example(name).map(|example| example.source.to_owned());
-    let exercise = || samples::exercise(name).map(|one| format!("{}\n{}", comment(tr(one.task)), one.start));
-    example.or_else(exercise).ok_or_else(|| {
+    if let Some(example) = samples::example(name) {
+        return Ok(example.source.to_owned());
+    }
+    let exercise = samples::exercise(name).ok_or_else(|| {
         format!("there is no example or exercise called `{name}`. `netsplit playground` lists them")
-    })
+    })?;
+    Ok(format!("{}\n{}", comment(tr(exercise.task)), exercise.start))
 }
 
 /// Formats text as a JavaScript comment, wrapping long lines.

@@ -123,8 +123,8 @@ fn lab_figure(args: &Args, scenario: &Scenario) -> Result<String, String> {
     let (player, _) = resolve::player(scenario).map_err(|why| why.to_string())?;
     crate::common::check_reached(player.world(), scenario.shown, "--at")?;
     // If the run got stuck, the moment of the error can still be drawn, but no later moment can.
-    if let Some(why) =
-        player.world().stuck_explanation().filter(|_| player.world().when().at < scenario.shown.at)
+    if player.world().when().at < scenario.shown.at
+        && let Some(why) = player.world().stuck_explanation()
     {
         return Err(why);
     }
@@ -142,17 +142,19 @@ fn log_figure(args: &Args, path: &Path) -> Result<String, String> {
         return lab_figure(args, &Scenario { shown, digest: None, ..*scenario });
     }
     let run = &log.runs[run.unwrap_or(log.first_run())];
-    let last_by = |at| run.events.partition_point(|event| event.at <= at).saturating_sub(1) as u32;
-    let event =
-        at.map(last_by).or(run.findings.first().map(|finding| finding.at)).unwrap_or(last_by(Micros::MAX));
+    let last_event_by = |at| run.events.partition_point(|event| event.at <= at).saturating_sub(1) as u32;
+    let event = match at {
+        Some(at) => last_event_by(at),
+        None => run.findings.first().map_or(last_event_by(Micros::MAX), |finding| finding.at),
+    };
     let title = if run.title.is_empty() { log.format.name() } else { &run.title };
     let figure =
         netsplit_own_runs_draw::own_run_svg(run, title, event, &options(args, FigureContent::Diagram)?);
     Ok(figure.map_err(|why| why.to_string())?.svg)
 }
 
-fn options(args: &Args, usual: FigureContent) -> Result<FigureOptions, String> {
-    let what = match args.show.unwrap_or(usual) {
+fn options(args: &Args, default: FigureContent) -> Result<FigureOptions, String> {
+    let what = match args.show.unwrap_or(default) {
         FigureContent::Stage => export::FigureContent::Stage,
         FigureContent::Diagram => export::FigureContent::Diagram,
         FigureContent::Both => export::FigureContent::Both,

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The exit code that a shell reports for a program killed by a broken pipe: 128 plus the number of
 /// `SIGPIPE`.
-const UNREAD: u8 = 128 + 13;
+const BROKEN_PIPE: u8 = 128 + 13;
 
 /// Prints a command's output and returns `code`, or another exit code if writing fails. A broken pipe isn't
 /// reported, because programs such as `head` close the pipe on purpose.
@@ -15,7 +15,7 @@ pub fn print(output: &str, code: ExitCode) -> ExitCode {
     let mut out = io::stdout().lock();
     match out.write_all(output.as_bytes()).and_then(|()| out.flush()) {
         Ok(()) => code,
-        Err(why) if why.kind() == ErrorKind::BrokenPipe => ExitCode::from(UNREAD),
+        Err(why) if why.kind() == ErrorKind::BrokenPipe => ExitCode::from(BROKEN_PIPE),
         Err(why) => {
             complain(format_args!("netsplit: cannot write: {why}"));
             ExitCode::from(2)

@@ -28,13 +28,12 @@ pub struct Args {
 
 /// Runs every replication strategy through the same network partition and returns the text to print.
 pub fn split(args: &Args) -> String {
-    let rows = STRATEGIES.iter().filter_map(|way| Some((way, way.run(args.seed)?)));
+    let results = STRATEGIES.iter().filter_map(|strategy| Some((strategy, strategy.run(args.seed)?)));
     if args.json {
-        return format!(
-            "{:#}\n",
-            rows.map(|(way, borne)| to_json(way, &borne, args.seed)).collect::<Value>()
-        );
+        let json: Value = results.map(|(strategy, result)| to_json(strategy, &result, args.seed)).collect();
+        return format!("{json:#}\n");
     }
+
     let heads = [
         t!("lab"),
         t!("strategy"),
@@ -44,22 +43,21 @@ pub fn split(args: &Args) -> String {
         t!("x afterwards"),
         t!("linearizable"),
     ];
-    let row = |(way, borne): (&Strategy, PartitionResult)| {
-        let linearizable = if borne.counterexample.is_none() { t!("no violation found") } else { t!("no") };
-        let answers = [borne.calm, borne.alone, borne.others].map(Answer::words);
-        [way.lab.to_owned(), tr(way.name).to_owned()]
-            .into_iter()
-            .chain(answers)
-            .chain([borne.afterwards(), linearizable.to_owned()])
-            .collect()
-    };
-    table(&std::iter::once(heads.map(str::to_owned).to_vec()).chain(rows.map(row)).collect::<Vec<_>>(), 0..0)
+    let mut rows = vec![heads.map(str::to_owned).to_vec()];
+    for (strategy, result) in results {
+        let linearizable = if result.counterexample.is_none() { t!("no violation found") } else { t!("no") };
+        let mut row = vec![strategy.lab.to_owned(), tr(strategy.name).to_owned()];
+        row.extend([result.calm, result.alone, result.others].map(Answer::words));
+        row.extend([result.afterwards(), linearizable.to_owned()]);
+        rows.push(row);
+    }
+    table(&rows, 0..0)
 }
 
-fn to_json(way: &Strategy, borne: &PartitionResult, seed: u64) -> Value {
+fn to_json(strategy: &Strategy, result: &PartitionResult, seed: u64) -> Value {
     json!({
-        "lab": way.lab, "strategy": way.name, "no_split": borne.calm, "alone": borne.alone, "others": borne.others,
-        "value": borne.value, "left": borne.left, "counterexample": borne.counterexample,
-        "link": way.scenario(seed).map(|scenario| route::address(&scenario)),
+        "lab": strategy.lab, "strategy": strategy.name, "no_split": result.calm, "alone": result.alone, "others": result.others,
+        "value": result.value, "left": result.left, "counterexample": result.counterexample,
+        "link": strategy.scenario(seed).map(|scenario| route::address(&scenario)),
     })
 }

@@ -153,12 +153,10 @@ impl Settings {
         let node_count = self.node_count.or(listed).unwrap_or(preset.node_count);
         let micros =
             |amount: Option<f64>, unit: Micros| amount.map(|amount| (amount * unit as f64) as Micros);
+        let default_concurrency = Concurrency::PerNode(preset.concurrency / preset.node_count);
         Ok(Options {
             node_count,
-            concurrency: match self
-                .concurrency
-                .unwrap_or(Concurrency::PerNode(preset.concurrency / preset.node_count))
-            {
+            concurrency: match self.concurrency.unwrap_or(default_concurrency) {
                 Concurrency::Total(count) => count,
                 Concurrency::PerNode(count) => count.saturating_mul(node_count),
             },

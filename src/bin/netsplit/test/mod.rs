@@ -65,9 +65,11 @@ fn run(args: &Args) -> Result<(String, ExitCode), String> {
     if let Some(path) = &args.record {
         output.recording = recording(&report).and_then(|text| save(path, &text));
     }
+
+    let recording_failed = args.record.is_some() && output.recording.is_none();
     let code = match output.summary.verdict {
         Verdict::Violation => 1,
-        Verdict::Pass if args.record.is_some() == output.recording.is_some() => 0,
+        Verdict::Pass if !recording_failed => 0,
         _ => 2,
     };
     Ok((if args.json { output.json() } else { output.text(args) }, ExitCode::from(code)))
@@ -84,7 +86,8 @@ fn plans(args: &Args) -> Result<Plans, String> {
 }
 
 fn link(subject: &Subject, summary: &Summary, report: &Report) -> Option<String> {
-    let module = subject.hash().filter(|_| summary.failure.is_some())?;
+    summary.failure.as_ref()?;
+    let module = subject.hash()?;
     summary.options.check_size_for_page().ok()?;
     let scenario = LabId::new(module, summary.options.clone()).scenario(report)?;
     Some(route::address(&scenario)).filter(|link| link.len() <= LINK_LETTERS_MAX)
@@ -111,11 +114,10 @@ impl Host for Terminal<'_> {
     }
 
     fn on_progress(&self, now: Progress) {
-        let before = self
-            .shown
-            .replace(Some(now))
-            .filter(|before| (before.phase, before.seed) == (now.phase, now.seed));
-        if let Some(passed) = before.and_then(|before| now.seconds.checked_sub(before.seconds)) {
+        if let Some(before) = self.shown.replace(Some(now))
+            && (before.phase, before.seed) == (now.phase, now.seed)
+            && let Some(passed) = now.seconds.checked_sub(before.seconds)
+        {
             return progress::advance(passed);
         }
         let (activity, unit) = match now.phase {

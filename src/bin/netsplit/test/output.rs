@@ -79,12 +79,9 @@ fn describe_error(error: &ProgramError) -> Vec<String> {
 
 fn describe_failure(failure: &Failure) -> Vec<String> {
     let mut lines = vec![failure.introduction()];
-    lines.extend(
-        failure
-            .story
-            .iter()
-            .map(|step| format!("{:>9.4} s  {}", step.at_us as f64 / SECOND as f64, step.text)),
-    );
+    for step in &failure.story {
+        lines.push(format!("{:>9.4} s  {}", step.at_us as f64 / SECOND as f64, step.text));
+    }
     lines.push(format!("{}\n{}", failure.message, failure.hint).trim_end().to_owned());
     lines
 }
