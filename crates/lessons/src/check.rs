@@ -31,26 +31,27 @@ pub struct Finding {
 /// from start to finish.
 pub fn findings(text: &str) -> Vec<Finding> {
     let (lesson, problems) = read(text);
-    let wrong = |place, why| Finding { place, why, warning: false };
-    let mut found: Vec<Finding> = problems.into_iter().map(|p| wrong(p.place, p.wrong.to_string())).collect();
+    let error = |place, why| Finding { place, why, warning: false };
+    let mut found: Vec<Finding> = problems.into_iter().map(|p| error(p.place, p.wrong.to_string())).collect();
     let readable = found.is_empty();
+    let [.., rule_place, terms_place] = lesson.places;
     match open::player(&lesson) {
         Ok(player) => {
-            found.extend(lesson.steps.iter().flat_map(|step| in_step(step, &player)));
-            found.extend(no_rule(&lesson, &player).map(|why| wrong(lesson.places[3], why)));
+            found.extend(lesson.steps.iter().flat_map(|step| check_step(step, &player)));
+            found.extend(unknown_rule(&lesson, &player).map(|why| error(rule_place, why)));
             found.extend(lesson.missing_terms().map(|term| Finding {
-                place: lesson.places[4],
+                place: terms_place,
                 why: format!(
                     "no step uses the term `{term}`; use it where its idea is seen, or remove it here"
                 ),
                 warning: true,
             }));
             if readable && found.iter().all(|finding| finding.warning) {
-                found.extend(given(lesson, player).map(|(place, why)| wrong(place, why)));
+                found.extend(play_through(lesson, player).map(|(place, why)| error(place, why)));
             }
         }
         Err(OpenError { place, why }) if place != SourcePos::default() => {
-            found.push(wrong(place, why.to_string()));
+            found.push(error(place, why.to_string()));
         }
         // The lesson's header table is missing, which has already been reported.
         Err(_) => {}
@@ -60,7 +61,7 @@ pub fn findings(text: &str) -> Vec<Finding> {
 }
 
 /// Plays a lesson without interference. If it gets stuck, returns the position and the reason.
-fn given(lesson: Lesson, mut player: Player) -> Option<(SourcePos, String)> {
+fn play_through(lesson: Lesson, mut player: Player) -> Option<(SourcePos, String)> {
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     loop {
         if let Some(why) = guide.flaw_of_task(&player) {
@@ -92,21 +93,21 @@ impl Guide {
 
     /// Returns the source position of the most recent move.
     fn place(&self) -> SourcePos {
-        self.lesson().steps[self.current.step].moves[self.current.made - 1].place
+        self.lesson().steps[self.current.step].moves[self.current.moves_made - 1].place
     }
 }
 
 /// Returns an error message if the lesson names a rule that can't be switched off in its lab.
-fn no_rule(lesson: &Lesson, player: &Player) -> Option<String> {
-    let named = lesson.rule.as_deref()?;
+fn unknown_rule(lesson: &Lesson, player: &Player) -> Option<String> {
+    let rule = lesson.rule.as_deref()?;
     let rules: Vec<&str> =
         player.lab().params().filter(|param| param.rule && param.live).map(|param| param.key).collect();
     let known = rules.join(", ");
-    (!rules.contains(&named)).then(|| format!("this lab has no rule `{named}`; it has {known}"))
+    (!rules.contains(&rule)).then(|| format!("this lab has no rule `{rule}`; it has {known}"))
 }
 
-fn in_step(step: &Step, player: &Player) -> Vec<Finding> {
-    let mut found: Vec<Finding> = step.moves.iter().flat_map(|one| in_move(one, player)).collect();
+fn check_step(step: &Step, player: &Player) -> Vec<Finding> {
+    let mut found: Vec<Finding> = step.moves.iter().flat_map(|item| check_move(item, player)).collect();
     let words: usize = step.moves.iter().map(Move::words).sum();
     if words > WORDS_MAX {
         let why = format!(
@@ -117,8 +118,8 @@ fn in_step(step: &Step, player: &Player) -> Vec<Finding> {
     found
 }
 
-fn in_move(one: &Move, player: &Player) -> Vec<Finding> {
-    let (phrases, errors): (&[Phrase], Vec<String>) = match &one.what {
+fn check_move(item: &Move, player: &Player) -> Vec<Finding> {
+    let (phrases, errors): (&[Phrase], Vec<String>) = match &item.what {
         Action::Do(phrase) => (std::slice::from_ref(phrase), Vec::new()),
         Action::WaitFor { milestone, .. } => (&[], unknown_event(milestone, player).into_iter().collect()),
         Action::Task(task) => {
@@ -126,12 +127,14 @@ fn in_move(one: &Move, player: &Player) -> Vec<Finding> {
         }
         _ => return Vec::new(),
     };
-    let format = InputFormat { lab: player.lab(), nodes: player.node_names() };
+
     let nodes = player.node_names();
+    let format = InputFormat { lab: player.lab(), nodes };
+    let finding = |why, warning| Finding { place: item.place, why, warning };
     let unreadable = phrases.iter().filter_map(|phrase| format.parse(&example(phrase, nodes)).err());
-    let errors = unreadable.map(|why| why.to_string()).chain(errors).map(|why| (why, false));
-    let warnings = phrases.iter().filter_map(|phrase| named(phrase, nodes)).map(|why| (why, true));
-    errors.chain(warnings).map(|(why, warning)| Finding { place: one.place, why, warning }).collect()
+    let errors = unreadable.map(|why| why.to_string()).chain(errors).map(|why| finding(why, false));
+    let warnings = phrases.iter().filter_map(|phrase| node_name_warning(phrase, nodes));
+    errors.chain(warnings.map(|why| finding(why, true))).collect()
 }
 
 fn unknown_goal(goal: &Goal, player: &Player) -> Option<String> {
@@ -172,7 +175,7 @@ fn example(phrase: &Phrase, names: &[String]) -> String {
 }
 
 /// Returns a warning if `phrase` refers to a node by name instead of by role.
-fn named(phrase: &Phrase, names: &[String]) -> Option<String> {
+fn node_name_warning(phrase: &Phrase, names: &[String]) -> Option<String> {
     let words = phrase.iter().filter_map(|piece| match piece {
         Piece::Text(words) => Some(words),
         Piece::Role(_) => None,

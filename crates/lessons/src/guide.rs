@@ -23,7 +23,6 @@ pub enum State {
     Resting,
     /// The step cannot continue, for the given reason.
     Stuck(Vec<Speech>),
-    /// The lesson has finished.
     Over,
 }
 
@@ -32,7 +31,6 @@ pub enum State {
 pub enum Answer {
     /// The choice with this zero-based index.
     Choice(usize),
-    /// The node that the reader picked.
     Node(NodeId),
     /// The reader asked to see the answer instead of guessing.
     Shown,
@@ -47,20 +45,18 @@ pub enum OffScript {
     Instant,
 }
 
-/// The current progress of a lesson.
 #[derive(Clone)]
 pub(super) struct LessonState {
     pub state: State,
     /// The zero-based index of the current step.
     pub step: usize,
-    /// The number of moves made so far in this step.
-    pub made: usize,
+    pub moves_made: usize,
     /// The instant of the most recent move.
     pub at: When,
     /// The branch on which the lesson runs.
     pub branch: usize,
     /// The number of story lines before the latest sequence of instantaneous moves began.
-    pub told: usize,
+    pub story_start: usize,
     pub said: Vec<Said>,
     /// The last block of text from the previous step.
     pub earlier: Option<Said>,
@@ -70,9 +66,9 @@ pub(super) struct LessonState {
     /// The precomputed outcome of the question.
     pub outcome: Option<Rc<Outcome>>,
     pub attempt: Option<Attempt>,
-    pub called: Vec<(String, NodeId)>,
+    pub aliases: Vec<(String, NodeId)>,
     /// The plain names shown as labels on nodes.
-    pub named: Vec<(NodeId, String)>,
+    pub labels: Vec<(NodeId, String)>,
     pub focus: Vec<NodeId>,
     /// Groups of nodes that are circled, each with its label.
     pub rings: Vec<(Vec<NodeId>, String)>,
@@ -82,8 +78,7 @@ pub(super) struct LessonState {
     pub preview: Option<Preview>,
     /// The number of pieces of text that had been shown when the pace was last adjusted.
     pub paced: Option<usize>,
-    /// The number of summary sections shown.
-    pub summed_up: usize,
+    pub sections_shown: usize,
 }
 
 /// A lesson in progress.
@@ -92,7 +87,7 @@ pub struct Guide {
     lesson: Rc<Lesson>,
     pub(super) current: LessonState,
     /// The lesson state and the run's checkpoint at the start of each step so far.
-    begun: Vec<(LessonState, Checkpoint)>,
+    step_starts: Vec<(LessonState, Checkpoint)>,
     /// Whether long work stops at the end of the time slice.
     pub(super) is_sliced: bool,
 }
@@ -113,29 +108,29 @@ impl Guide {
         let current = LessonState {
             state: State::Resting,
             step: 0,
-            made: 0,
+            moves_made: 0,
             at: player.current_instant(),
             branch: player.timeline.branches.current_index(),
-            told: 0,
+            story_start: 0,
             said: Vec::new(),
             earlier: None,
             question: None,
             answer: None,
             outcome: None,
             attempt: None,
-            called: Vec::new(),
-            named: Vec::new(),
+            aliases: Vec::new(),
+            labels: Vec::new(),
             focus: Vec::new(),
             rings: Vec::new(),
             hidden: Vec::new(),
             shown: Vec::new(),
             preview: None,
             paced: None,
-            summed_up: 0,
+            sections_shown: 0,
         };
         let mut guide = Guide {
             lesson,
-            begun: vec![(current.clone(), player.timeline.checkpoint())],
+            step_starts: vec![(current.clone(), player.timeline.checkpoint())],
             current,
             is_sliced,
         };
@@ -148,7 +143,6 @@ impl Guide {
         &self.lesson
     }
 
-    /// Returns the lesson's playback state.
     pub fn state(&self) -> &State {
         &self.current.state
     }
@@ -174,7 +168,6 @@ impl Guide {
         &self.current.said
     }
 
-    /// Returns the last block of text from the previous step.
     pub fn earlier(&self) -> Option<&Said> {
         self.current.earlier.as_ref()
     }
@@ -188,20 +181,18 @@ impl Guide {
     /// Returns the summary sections shown so far. The slice is empty until the reader continues past the last
     /// step.
     pub fn summary(&self) -> &[Section] {
-        self.lesson.summary.as_ref().map_or(&[], |all| &all[..self.current.summed_up])
+        self.lesson.summary.as_ref().map_or(&[], |all| &all[..self.current.sections_shown])
     }
 
     /// Returns the next summary section to reveal.
     pub fn next_section(&self) -> Option<&Section> {
-        self.lesson.summary.as_ref()?.get(self.current.summed_up)
+        self.lesson.summary.as_ref()?.get(self.current.sections_shown)
     }
 
-    /// Returns the highlighted nodes.
     pub fn focus(&self) -> &[NodeId] {
         &self.current.focus
     }
 
-    /// Returns the groups of circled nodes, each with its label.
     pub fn rings(&self) -> &[(Vec<NodeId>, String)] {
         &self.current.rings
     }
@@ -214,19 +205,19 @@ impl Guide {
     /// Returns whether the named part of the page is visible.
     pub fn shows(&self, part: &str) -> bool {
         self.current.shown.iter().any(|shown| shown == part)
-            || part == "tools" && self.current.attempt.is_some()
+            || (part == "tools" && self.current.attempt.is_some())
     }
 
     /// Renders a line, replacing each role with the nodes that currently hold it.
     pub fn line(&self, words: &[Inline], player: &Player) -> Vec<Speech> {
-        said::line_of(words, &player.frame(), Some(player), &self.current.called)
+        said::line_of(words, &player.frame(), Some(player), &self.current.aliases)
     }
 
     /// Returns how the reader has left the lesson's script, or `None` if they haven't.
     pub fn off_script(&self, player: &Player) -> Option<OffScript> {
         let at_rest = !matches!(self.current.state, State::Moving(_));
         // In a task and once the lesson is over, the reader is free to explore the run.
-        if self.current.state == State::Over || at_rest && self.current.attempt.is_some() {
+        if self.current.state == State::Over || (at_rest && self.current.attempt.is_some()) {
             return None;
         }
         if player.timeline.branches.current_index() != self.current.branch {
@@ -248,7 +239,7 @@ impl Guide {
         if !matches!(self.current.state, State::Moving(_)) {
             player.seek(self.current.at);
         }
-        self.go_on(player);
+        self.play_or_rest(player);
     }
 
     /// Continues the lesson from the branch and instant that the reader has chosen.
@@ -265,7 +256,7 @@ impl Guide {
             };
         }
         player.timeline.make_branch_read_only();
-        self.go_on(player);
+        self.play_or_rest(player);
     }
 
     /// Checks whether the rest of the lesson can be played from the reader's current position. A lesson that
@@ -307,7 +298,7 @@ impl Guide {
             // A violation normally pauses the run, but a lesson decides for itself when to discuss it.
             player.pace.set_playing(true);
         } else if player.current_instant().at >= wait.until || player.world().is_stuck() {
-            let why = match &self.lesson.steps[self.current.step].moves[self.current.made - 1].what {
+            let why = match &self.lesson.steps[self.current.step].moves[self.current.moves_made - 1].what {
                 Action::WaitFor { otherwise: Some(words), .. } => self.line(words, player),
                 _ => vec![Speech::Words(t!("What this step was waiting for didn't happen.").to_owned())],
             };
@@ -325,8 +316,8 @@ impl Guide {
             State::Resting => {
                 self.leave_task(player);
                 let current = &mut self.current;
-                current.step = current.step + 1;
-                current.made = 0;
+                current.step += 1;
+                current.moves_made = 0;
                 current.earlier = current.said.pop();
                 current.said = Vec::new();
                 current.question = None;
@@ -334,11 +325,11 @@ impl Guide {
                 current.outcome = None;
                 current.preview = None;
                 current.paced = None;
-                self.begun.push((self.current.clone(), player.timeline.checkpoint()));
+                self.step_starts.push((self.current.clone(), player.timeline.checkpoint()));
                 self.begin_step(player);
             }
             State::Over if self.next_section().is_some() => {
-                self.current.summed_up += 1;
+                self.current.sections_shown += 1;
                 player.pace.set_playing(false);
             }
             State::Stuck(_) | State::Over => {}
@@ -351,39 +342,41 @@ impl Guide {
             self.is_sliced
                 && matches!(&self.current.state, State::Moving(wait) if wait.is_met(&player.timeline))
         };
-        // The next move can take a whole slice by itself, so it doesn't start in one that is used up.
-        let has_ended =
-            is_met(player) || player.skip_to_wait_end(self.is_sliced) && !(is_met(player) && is_slice_over());
-        if has_ended {
-            self.follow(player);
+        if !is_met(player) {
+            let has_ended = player.skip_to_wait_end(self.is_sliced);
+            // The next move can take a whole slice by itself, so it doesn't start in one that is used up.
+            if !has_ended || (is_met(player) && is_slice_over()) {
+                return false;
+            }
         }
-        has_ended
+        self.follow(player);
+        true
     }
 
     /// Goes back to the start of the previous step, or hides the last summary section.
     pub fn back(&mut self, player: &mut Player) {
-        match self.current.summed_up {
+        match self.current.sections_shown {
             0 => self.go_to_step(self.current.step.saturating_sub(1), player),
             1 => self.close_summary(player),
-            _ => self.current.summed_up -= 1,
+            _ => self.current.sections_shown -= 1,
         }
     }
 
     /// Closes the summary, if it is open, and returns to the end of the last step.
     pub fn close_summary(&mut self, player: &mut Player) {
-        if std::mem::take(&mut self.current.summed_up) > 0 {
+        if std::mem::take(&mut self.current.sections_shown) > 0 {
             self.rest(player);
         }
     }
 
     /// Restarts a step that the reader has already reached.
     pub fn go_to_step(&mut self, step: usize, player: &mut Player) {
-        let Some((current, moment)) = self.begun.get(step).cloned() else { return };
-        self.begun.truncate(step + 1);
+        let Some((current, checkpoint)) = self.step_starts.get(step).cloned() else { return };
+        self.step_starts.truncate(step + 1);
         self.leave_task(player);
         self.current = current;
-        player.restore_checkpoint(&moment);
-        player.narrator.set_node_labels(&self.current.named);
+        player.restore_checkpoint(&checkpoint);
+        player.narrator.set_node_labels(&self.current.labels);
         self.begin_step(player);
     }
 
@@ -398,7 +391,7 @@ impl Guide {
         let mut trial = player.clone_with_current_branch_only();
         guide.current.branch = trial.timeline.branches.current_index();
         trial.pace.set_mode(player.pace.mode());
-        guide.go_on(&mut trial);
+        guide.play_or_rest(&mut trial);
         (guide, trial)
     }
 
@@ -411,19 +404,19 @@ impl Guide {
     pub(super) fn advance(&mut self, player: &mut Player) {
         let lesson = self.lesson.clone();
         self.current.at = player.current_instant();
-        self.current.told = player.timeline.story_line_count_at_playhead();
-        while let Some(next) = lesson.steps[self.current.step].moves.get(self.current.made) {
-            self.current.made += 1;
-            match self.make(&next.what, player) {
+        self.current.story_start = player.timeline.story_line_count_at_playhead();
+        while let Some(next) = lesson.steps[self.current.step].moves.get(self.current.moves_made) {
+            self.current.moves_made += 1;
+            match self.execute(&next.what, player) {
                 Ok(None) => {}
                 Ok(Some(state)) => {
                     self.current.state = state;
                     if self.current.state == State::Asking {
                         self.current.outcome = Some(Rc::new(self.try_out_question(player)));
                     }
-                    return self.go_on(player);
+                    return self.play_or_rest(player);
                 }
-                Err(hitch) => return self.stop_stuck(vec![Speech::Words(format!("{hitch}."))], player),
+                Err(why) => return self.stop_stuck(vec![Speech::Words(format!("{why}."))], player),
             }
         }
         self.end_step(player);
@@ -435,8 +428,7 @@ impl Guide {
         self.rest(player);
     }
 
-    /// Plays the run if the lesson is waiting for a condition, and pauses it otherwise.
-    fn go_on(&mut self, player: &mut Player) {
+    fn play_or_rest(&mut self, player: &mut Player) {
         let State::Moving(wait) = self.current.state.clone() else { return self.rest(player) };
         player.pace.set_pause_condition(Some(wait));
         player.pace.set_playing(true);

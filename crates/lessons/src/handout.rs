@@ -8,19 +8,16 @@ use std::rc::Rc;
 
 /// One step of a lesson in a handout.
 pub struct Sheet<F> {
-    /// The step's own heading, if it has one.
     pub heading: Option<String>,
     /// The text before the step's question, or all of its text if there is no question.
     pub said: Vec<Said>,
     /// The stage at the moment the question is asked, or at the end of the step if there is no question.
     pub figure: F,
-    /// The step's question, if any.
     pub asked: Option<Asked<F>>,
 }
 
 /// A question in a handout.
 pub struct Asked<F> {
-    /// The text of the question.
     pub text: Vec<Speech>,
     /// The answers to choose from. Empty if the answer is a node.
     pub choices: Vec<Vec<Speech>>,
@@ -55,7 +52,6 @@ pub struct SheetMaker<F> {
     guide: Guide,
     /// The figure for the current step's question, once that has been asked.
     asking: Option<F>,
-    /// Whether the current step's sheet has been made.
     is_step_done: bool,
 }
 
@@ -65,7 +61,6 @@ impl<F> SheetMaker<F> {
         SheetMaker { guide: Guide::begin_in_slices(lesson, player), asking: None, is_step_done: false }
     }
 
-    /// Returns whether the last sheet has been made.
     pub fn is_finished(&self) -> bool {
         self.is_step_done && *self.guide.state() != State::Resting
     }

@@ -9,7 +9,7 @@ use netsplit_lesson_format::{Phrase, Piece, Role, phrase};
 use netsplit_sim::Input;
 
 /// The actions that take nodes as arguments.
-const SAID_OF_NODES: [&str; 12] = [
+const NODE_ACTIONS: [&str; 12] = [
     "kill",
     "restart",
     "pause",
@@ -30,27 +30,30 @@ const SAID_OF_NODES: [&str; 12] = [
 /// Fails if no node holds a named role, or if the line isn't a valid input.
 pub fn read(line: &str, player: &Player) -> Result<Input, ActionError> {
     let names = player.node_names();
-    let of_nodes = line.split_whitespace().next().is_some_and(|verb| SAID_OF_NODES.contains(&verb));
+    let takes_nodes = line.split_whitespace().next().is_some_and(|verb| NODE_ACTIONS.contains(&verb));
     // A cut with only one side separates those nodes from all the others.
-    let alone = line.trim().starts_with("cut") && !line.contains('|');
-    let line = if alone { format!("{line} | others") } else { line.to_owned() };
+    let is_one_sided = line.trim().starts_with("cut") && !line.contains('|');
+    let line = if is_one_sided { format!("{line} | others") } else { line.to_owned() };
     // The last word of `byzantine r0 silent` is a behaviour, not a role.
-    let with_behaviour = line.trim().rsplit_once(' ').filter(|(start, _)| start.starts_with("byzantine "));
-    let (line, behaviour) = with_behaviour.filter(|(_, word)| may_be_role(word)).unwrap_or((&line, ""));
-    let mut whole = Phrase::new();
+    let (line, behaviour) = match line.trim().rsplit_once(' ') {
+        Some((start, word)) if start.starts_with("byzantine ") && may_be_role(word) => (start, word),
+        _ => (line.as_str(), ""),
+    };
+
+    let mut pieces = Phrase::new();
     for piece in phrase(line.trim())? {
         match piece {
-            Piece::Text(words) if of_nodes => whole.extend(bare(&words, names)),
-            piece => whole.push(piece),
+            Piece::Text(words) if takes_nodes => pieces.extend(bare_roles(&words, names)),
+            piece => pieces.push(piece),
         }
     }
-    let text = roles::fill(&whole, &player.frame(), names, &[])?;
+    let text = roles::fill(&pieces, &player.frame(), names, &[])?;
     Ok(InputFormat { lab: player.lab(), nodes: names }.parse(format!("{text} {behaviour}").trim())?)
 }
 
 /// Finds roles written without braces. Any alphabetic word that isn't an action or a node's name is treated
 /// as a role.
-fn bare(words: &str, names: &[String]) -> Phrase {
+fn bare_roles(words: &str, names: &[String]) -> Phrase {
     let piece = |word: &str| match word {
         "others" => Piece::Role(Role::Others),
         _ if may_be_role(word) && !names.iter().any(|name| name == word) => {
@@ -72,7 +75,7 @@ fn bare(words: &str, names: &[String]) -> Phrase {
 /// digits.
 fn may_be_role(word: &str) -> bool {
     let letters = !word.is_empty() && word.chars().all(|letter| letter.is_alphabetic() || letter == '-');
-    letters && !SAID_OF_NODES.contains(&word)
+    letters && !NODE_ACTIONS.contains(&word)
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use netsplit_engine::player::{Player, Setup, SpeedMode, WaitCondition};
 use netsplit_engine::scenario::preset;
 use netsplit_engine::scenario::text::{InputFormat, TextError};
 use netsplit_kit::lab::Aim;
-use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace as Written, Part, Phrase, Role};
+use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace, Part, Phrase, Role};
 use netsplit_sim::{Input, NodeId, SettingError, When};
 
 /// The prefix that marks a wait for a property violation rather than for a milestone.
@@ -17,16 +17,13 @@ const VIOLATION: &str = "violation of ";
 /// An error from executing a move.
 #[derive(Debug, thiserror::Error)]
 pub enum ActionError {
-    /// No node holds the role.
     #[error(transparent)]
     Nobody(#[from] RoleNotHeld),
     /// The text in braces isn't a valid role.
     #[error(transparent)]
     Role(#[from] netsplit_lesson_format::ProblemKind),
-    /// The input could not be parsed.
     #[error(transparent)]
     Text(#[from] TextError),
-    /// The run rejected the input.
     #[error(transparent)]
     Input(#[from] RejectedInput),
     /// The settings for a new run are invalid.
@@ -37,12 +34,16 @@ pub enum ActionError {
 impl Guide {
     /// Executes a move. Returns the new state if the lesson has to wait, or `None` if the next move can
     /// follow immediately.
-    pub(super) fn make(&mut self, what: &Action, player: &mut Player) -> Result<Option<State>, ActionError> {
+    pub(super) fn execute(
+        &mut self,
+        action: &Action,
+        player: &mut Player,
+    ) -> Result<Option<State>, ActionError> {
         let now = player.current_instant().at;
-        let since = self.current.told;
-        match what {
+        let since = self.current.story_start;
+        match action {
             Action::Say(block) => {
-                let said = said::block(block, &player.frame(), Some(player), &self.current.called);
+                let said = said::block(block, &player.frame(), Some(player), &self.current.aliases);
                 self.current.said.push(said);
             }
             Action::Begin(settings) => self.begin_anew(settings, player)?,
@@ -72,25 +73,22 @@ impl Guide {
             }
             Action::Show(parts) => parts.iter().try_for_each(|part| self.show(part, player))?,
             Action::Hide(parts) => parts.iter().try_for_each(|part| self.hide(part, player))?,
-            Action::Focus(of) => {
-                let nodes = of.iter().map(|role| self.nodes(role, player)).collect::<Result<Vec<_>, _>>()?;
-                self.current.focus = nodes.concat();
-            }
-            Action::Ring(of, _) if of.is_empty() => self.current.rings.clear(),
-            Action::Ring(of, word) => {
-                let nodes = of.iter().map(|role| self.nodes(role, player)).collect::<Result<Vec<_>, _>>()?;
-                self.current.rings.push((nodes.concat(), word.clone()));
+            Action::Focus(roles) => self.current.focus = self.all_nodes(roles, player)?,
+            Action::Ring(roles, _) if roles.is_empty() => self.current.rings.clear(),
+            Action::Ring(roles, label) => {
+                let nodes = self.all_nodes(roles, player)?;
+                self.current.rings.push((nodes, label.clone()));
             }
             Action::Pace(pace) => player.pace.set_mode(speed(*pace)),
             Action::Call(role, name) => {
                 let node = self.nodes(role, player)?[0];
-                self.current.called.push((name.clone(), node));
+                self.current.aliases.push((name.clone(), node));
             }
             Action::Name(role, name) => {
                 let node = self.nodes(role, player)?[0];
-                self.current.called.push((name.clone(), node));
-                self.current.named.push((node, name.clone()));
-                player.narrator.set_node_labels(&self.current.named);
+                self.current.aliases.push((name.clone(), node));
+                self.current.labels.push((node, name.clone()));
+                player.narrator.set_node_labels(&self.current.labels);
             }
         }
         Ok(None)
@@ -98,7 +96,7 @@ impl Guide {
 
     /// Returns the input that a phrase stands for at the playhead.
     pub(super) fn input(&self, phrase: &Phrase, player: &Player) -> Result<Input, ActionError> {
-        let text = roles::fill(phrase, &player.frame(), player.node_names(), &self.current.called)?;
+        let text = roles::fill(phrase, &player.frame(), player.node_names(), &self.current.aliases)?;
         Ok(InputFormat { lab: player.lab(), nodes: player.node_names() }.parse(&text)?)
     }
 
@@ -115,11 +113,11 @@ impl Guide {
         player.timeline.make_branch_read_only();
         let current = &mut self.current;
         current.branch = player.timeline.branches.current_index();
-        current.told = player.timeline.story_line_count_at_playhead();
-        current.called = Vec::new();
+        current.story_start = player.timeline.story_line_count_at_playhead();
+        current.aliases = Vec::new();
         current.focus = Vec::new();
         current.hidden = Vec::new();
-        current.named = Vec::new();
+        current.labels = Vec::new();
         current.rings = Vec::new();
         player.narrator.set_node_labels(&[]);
         Ok(())
@@ -127,7 +125,12 @@ impl Guide {
 
     /// Resolves a role to its nodes. Here, *others* means all nodes that aren't in focus.
     pub(super) fn nodes(&self, role: &Role, player: &Player) -> Result<Vec<NodeId>, RoleNotHeld> {
-        roles::find(role, &player.frame(), &self.current.called, &self.current.focus)
+        roles::find(role, &player.frame(), &self.current.aliases, &self.current.focus)
+    }
+
+    fn all_nodes(&self, roles: &[Role], player: &Player) -> Result<Vec<NodeId>, RoleNotHeld> {
+        let nodes: Result<Vec<_>, _> = roles.iter().map(|role| self.nodes(role, player)).collect();
+        Ok(nodes?.concat())
     }
 
     fn show(&mut self, part: &Part, player: &Player) -> Result<(), RoleNotHeld> {
@@ -155,10 +158,10 @@ impl Guide {
     }
 }
 
-fn speed(pace: Written) -> SpeedMode {
+fn speed(pace: Pace) -> SpeedMode {
     match pace {
-        Written::Follow => SpeedMode::Automatic,
-        Written::Fixed(over, under) => SpeedMode::Fixed(libm::log10(f64::from(over) / f64::from(under))),
+        Pace::Follow => SpeedMode::Automatic,
+        Pace::Fixed(over, under) => SpeedMode::Fixed(libm::log10(f64::from(over) / f64::from(under))),
     }
 }
 

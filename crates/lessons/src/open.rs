@@ -24,7 +24,6 @@ pub enum Why {
     /// The lab doesn't exist, or the scenario is not valid for it.
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
-    /// A setting is invalid.
     #[error(transparent)]
     Setting(#[from] SettingError),
     /// The lab has no such scenario. Holds the requested id and a list of the valid ids.

@@ -8,11 +8,9 @@ use netsplit_engine::player::{Player, is_slice_over};
 
 /// The longest the run may play without new text, in seconds. It is just under five, because real frames can
 /// differ from those of a trial run.
-const SILENCE: f64 = 4.7;
-/// The frame rate of a trial, in frames per second.
-const FRAMES: u32 = 30;
-/// The number of seconds after which a trial is abandoned.
-const TRIAL_MAX: u32 = 60;
+const SILENCE_SECONDS_MAX: f64 = 4.7;
+const FRAMES_PER_SECOND: u32 = 30;
+const TRIAL_SECONDS_MAX: u32 = 60;
 /// The number of events that a trial can run even after the time slice is over, so that an ordinary lesson
 /// has the same pace on every machine.
 pub(super) const TRIAL_EVENTS_MIN: u64 = 2_000;
@@ -29,7 +27,7 @@ pub enum Preview {
 impl Guide {
     /// Returns the step's upcoming text, as long as the step hasn't shown any text yet.
     pub fn preview(&self) -> Option<&Preview> {
-        self.current.preview.as_ref().filter(|_| self.moves_in_silence())
+        if self.moves_in_silence() { self.current.preview.as_ref() } else { None }
     }
 
     /// Returns the number of pieces of text that the step shows, counting prose, the question and the
@@ -56,10 +54,14 @@ impl Guide {
         }
         let (mut guide, mut trial) = self.trial(player);
         while guide.moves_in_silence() {
-            guide.skip_wait(&mut trial).then_some(())?;
+            if !guide.skip_wait(&mut trial) {
+                return None;
+            }
         }
-        let said = guide.around_question().0.first().cloned().map(Preview::Said);
-        said.or_else(|| Some(Preview::Question(guide.asked(&guide.question()?.text, &trial))))
+        match guide.around_question().0.first() {
+            Some(block) => Some(Preview::Said(block.clone())),
+            None => Some(Preview::Question(guide.asked(&guide.question()?.text, &trial))),
+        }
     }
 
     /// Speeds the run up uniformly if it would take too long to reach the next piece of text. This is only
@@ -74,11 +76,15 @@ impl Guide {
             return;
         }
         self.current.paced = Some(shown);
+
         let (mut guide, mut trial) = self.trial(player);
         trial.pace.set_playing(true);
         let mut frames = 0;
-        while guide.is_moving() && guide.texts_shown() == shown && frames < TRIAL_MAX * FRAMES {
-            trial.advance_by_real_seconds(1.0 / f64::from(FRAMES));
+        while guide.is_moving()
+            && guide.texts_shown() == shown
+            && frames < TRIAL_SECONDS_MAX * FRAMES_PER_SECOND
+        {
+            trial.advance_by_real_seconds(1.0 / f64::from(FRAMES_PER_SECOND));
             guide.follow(&mut trial);
             frames += 1;
             let events = trial.current_instant().events.saturating_sub(player.current_instant().events);
@@ -86,6 +92,8 @@ impl Guide {
                 break;
             }
         }
-        player.pace.set_haste((f64::from(frames) / f64::from(FRAMES) / SILENCE).max(1.0));
+        player
+            .pace
+            .set_haste((f64::from(frames) / f64::from(FRAMES_PER_SECOND) / SILENCE_SECONDS_MAX).max(1.0));
     }
 }

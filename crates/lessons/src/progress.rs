@@ -1,21 +1,19 @@
 //! The reader's progress in each lesson, stored as space-separated entries such as `leader-election:3` or
 //! `leader-election:done`.
 
-/// The reader's progress in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
     /// The lesson has never been opened.
     New,
     /// The reader has started this many steps.
     Begun(usize),
-    /// The reader has finished the lesson.
     Done,
 }
 
 /// Looks up the progress for lesson `id` in the stored string.
 pub fn of(stored: &str, id: &str) -> Progress {
-    let known = stored.split(' ').filter_map(|word| word.split_once(':')).find(|(known, _)| *known == id);
-    match known {
+    let entry = stored.split(' ').filter_map(|word| word.split_once(':')).find(|(key, _)| *key == id);
+    match entry {
         None => Progress::New,
         Some((_, "done")) => Progress::Done,
         Some((_, steps)) => steps.parse().map_or(Progress::New, Progress::Begun),
@@ -33,18 +31,14 @@ pub fn latest(stored: &str) -> Option<(&str, usize)> {
 /// Returns the stored string updated with the new progress, or `None` if the reader had already got this far.
 /// Progress never goes backwards.
 pub fn with(stored: &str, id: &str, now: Progress) -> Option<String> {
-    let further = match (of(stored, id), now) {
-        (Progress::Done, _) | (_, Progress::New) => false,
-        (Progress::Begun(before), Progress::Begun(now)) => now > before,
-        _ => true,
-    };
-    let word = match now {
-        Progress::Begun(steps) => format!("{id}:{steps}"),
-        Progress::Done => format!("{id}:done"),
-        Progress::New => return None,
+    let word = match (of(stored, id), now) {
+        (Progress::Done, _) | (_, Progress::New) => return None,
+        (Progress::Begun(before), Progress::Begun(steps)) if steps <= before => return None,
+        (_, Progress::Begun(steps)) => format!("{id}:{steps}"),
+        (_, Progress::Done) => format!("{id}:done"),
     };
     let others = stored.split(' ').filter(|word| !word.is_empty() && word.split(':').next() != Some(id));
-    further.then(|| others.chain([&*word]).collect::<Vec<_>>().join(" "))
+    Some(others.chain([&*word]).collect::<Vec<_>>().join(" "))
 }
 
 #[cfg(test)]

@@ -10,10 +10,9 @@ use std::rc::Rc;
 /// The outcome of a question, computed in advance by playing a copy of its step to the end. This lets the
 /// feedback refer to future events, such as which node becomes the leader.
 pub(super) struct Outcome {
-    /// The frame at the moment the question was asked.
-    asked: Rc<Frame>,
+    question_frame: Rc<Frame>,
     frame: Rc<Frame>,
-    called: Vec<(String, NodeId)>,
+    aliases: Vec<(String, NodeId)>,
     /// The correct nodes, if the answer is a node.
     right: Vec<NodeId>,
     /// Whether the step has been played to its end. If that takes too long, the feedback waits for the run.
@@ -28,9 +27,9 @@ impl Guide {
 
     /// Renders the text of a question or choice, resolving roles as they were when the question was asked.
     pub fn asked(&self, words: &[Inline], player: &Player) -> Vec<Speech> {
-        let frame =
-            self.current.outcome.as_ref().map_or_else(|| player.frame(), |outcome| outcome.asked.clone());
-        said::line_of(words, &frame, Some(player), &self.current.called)
+        let outcome = self.current.outcome.as_ref();
+        let frame = outcome.map_or_else(|| player.frame(), |outcome| outcome.question_frame.clone());
+        said::line_of(words, &frame, Some(player), &self.current.aliases)
     }
 
     /// Whether the status has to keep quiet. It tells the future, so it would spoil a question in this step or
@@ -43,10 +42,10 @@ impl Guide {
         let is_open = asks(self.step()) && self.answer().is_none();
         let is_exploring =
             player.timeline.branches.current_index() != self.current.branch || self.task_progress().is_some();
-        is_open || !is_exploring && (asks(self.step() + 1) || !self.hidden().is_empty())
+        let would_spoil = asks(self.step() + 1) || !self.hidden().is_empty();
+        is_open || (would_spoil && !is_exploring)
     }
 
-    /// Returns the reader's answer, if they have given one.
     pub fn answer(&self) -> Option<&Answer> {
         self.current.answer.as_ref()
     }
@@ -71,17 +70,23 @@ impl Guide {
     pub(super) fn learn_late_outcome(&mut self, player: &Player) {
         let is_answered = self.answer().is_some();
         if let Some(pending) = self.current.outcome.take_if(|outcome| is_answered && !outcome.is_known) {
-            self.current.outcome = Some(Rc::new(self.outcome_here(pending.asked.clone(), player)));
+            self.current.outcome = Some(Rc::new(self.outcome_here(pending.question_frame.clone(), player)));
         }
     }
 
-    fn outcome_here(&self, asked: Rc<Frame>, player: &Player) -> Outcome {
+    fn outcome_here(&self, question_frame: Rc<Frame>, player: &Player) -> Outcome {
         let is_known = !matches!(self.state(), State::Moving(_));
         let right = match self.question().map(|question| &question.answers) {
             Some(Answers::Node { right, .. }) if is_known => self.nodes(right, player).unwrap_or_default(),
             _ => Vec::new(),
         };
-        Outcome { asked, frame: player.frame(), called: self.current.called.clone(), right, is_known }
+        Outcome {
+            question_frame,
+            frame: player.frame(),
+            aliases: self.current.aliases.clone(),
+            right,
+            is_known,
+        }
     }
 
     /// Returns the correct nodes, if the answer to the question is a node.
@@ -100,8 +105,8 @@ impl Guide {
         let answer = self.answer()?;
         let outcome = self.revealed_outcome()?;
         let (right, words) = match (&question.answers, answer) {
-            (Answers::Choose(choices), Answer::Choice(place)) => {
-                let choice = choices.get(*place)?;
+            (Answers::Choose(choices), Answer::Choice(index)) => {
+                let choice = choices.get(*index)?;
                 (choice.right, &choice.feedback)
             }
             (Answers::Choose(choices), _) => (true, &choices.iter().find(|choice| choice.right)?.feedback),
@@ -111,15 +116,18 @@ impl Guide {
             }
             (Answers::Node { no, .. }, _) => (true, no),
         };
-        Some((right, said::line_of(words, &outcome.frame, Some(player), &outcome.called)))
+        Some((right, said::line_of(words, &outcome.frame, Some(player), &outcome.aliases)))
     }
 
     /// Returns the feedback for the correct choice if the reader picked a wrong choice.
     pub fn correction(&self, player: &Player) -> Option<Vec<Speech>> {
-        let (question, Answer::Choice(place)) = (self.question()?, self.answer()?) else { return None };
+        let Answer::Choice(index) = self.answer()? else { return None };
         let outcome = self.revealed_outcome()?;
-        let Answers::Choose(choices) = &question.answers else { return None };
-        let right = choices.iter().find(|choice| choice.right).filter(|_| !choices[*place].right)?;
-        Some(said::line_of(&right.feedback, &outcome.frame, Some(player), &outcome.called))
+        let Answers::Choose(choices) = &self.question()?.answers else { return None };
+        let right = choices.iter().find(|choice| choice.right)?;
+        if choices[*index].right {
+            return None;
+        }
+        Some(said::line_of(&right.feedback, &outcome.frame, Some(player), &outcome.aliases))
     }
 }

@@ -16,29 +16,34 @@ impl RoleNotHeld {
     /// Returns whether a node might take on the role without outside help. Nodes never crash or pause by
     /// themselves.
     pub fn may_come(&self) -> bool {
-        !matches!(&self.0, Role::One(name, _) if [Health::Crashed, Health::Paused].iter().any(|health| health.as_str() == name))
+        let Role::One(name, _) = &self.0 else { return true };
+        name != Health::Crashed.as_str() && name != Health::Paused.as_str()
     }
 }
 
-/// Resolves a role to its nodes. `named` lists the nodes mentioned elsewhere in the line, which *others*
+/// Resolves a role to its nodes. `mentioned` lists the nodes mentioned elsewhere in the line, which *others*
 /// excludes.
 pub fn find(
     role: &Role,
     frame: &Frame,
-    called: &NamedNodes,
-    named: &[NodeId],
+    aliases: &NamedNodes,
+    mentioned: &[NodeId],
 ) -> Result<Vec<NodeId>, RoleNotHeld> {
     let found: Vec<NodeId> = match role {
-        Role::One(name, nth) => one(name, *nth, frame, called).into_iter().collect(),
+        Role::One(name, nth) => one(name, *nth, frame, aliases).into_iter().collect(),
         Role::All(plural) => in_role(frame, |role| is_plural(plural, role)),
-        Role::Others => frame.nodes.iter().map(|node| node.id).filter(|node| !named.contains(node)).collect(),
+        Role::Others => {
+            frame.nodes.iter().map(|node| node.id).filter(|node| !mentioned.contains(node)).collect()
+        }
     };
     if found.is_empty() { Err(RoleNotHeld(role.clone())) } else { Ok(found) }
 }
 
-fn one(name: &str, nth: u32, frame: &Frame, called: &NamedNodes) -> Option<NodeId> {
-    let called = called.iter().rev().find(|(known, _)| known == name).map(|(_, node)| *node);
-    called.or_else(|| in_role(frame, |role| role == name).get(nth as usize - 1).copied())
+fn one(name: &str, nth: u32, frame: &Frame, aliases: &NamedNodes) -> Option<NodeId> {
+    match aliases.iter().rfind(|(alias, _)| alias == name) {
+        Some((_, node)) => Some(*node),
+        None => in_role(frame, |role| role == name).get(nth as usize - 1).copied(),
+    }
 }
 
 /// Returns whether `plural` is the plural of `role`, as in `followers` or `processes`.
@@ -48,11 +53,11 @@ fn is_plural(plural: &str, role: &str) -> bool {
 
 /// Returns the nodes whose role matches, ordered by descending epoch and then by id. A node that isn't up is
 /// matched by its health instead, such as `crashed`.
-fn in_role(frame: &Frame, fits: impl Fn(&str) -> bool) -> Vec<NodeId> {
-    let has = |node: &&NodeFrame| {
-        fits(if node.health == Health::Up { node.glyph.role.id() } else { node.health.as_str() })
+fn in_role(frame: &Frame, matches_role: impl Fn(&str) -> bool) -> Vec<NodeId> {
+    let holds_role = |node: &&NodeFrame| {
+        matches_role(if node.health == Health::Up { node.glyph.role.id() } else { node.health.as_str() })
     };
-    let nodes: Vec<&NodeFrame> = frame.nodes.iter().filter(has).collect();
+    let nodes: Vec<&NodeFrame> = frame.nodes.iter().filter(holds_role).collect();
     let age = |node: &&NodeFrame| u64::MAX - node.glyph.epoch.map_or(0, |epoch| epoch.number);
     sorted_indices(nodes.iter().map(age)).into_iter().map(|place| nodes[place].id).collect()
 }
@@ -76,17 +81,17 @@ pub fn fill(
     phrase: &Phrase,
     frame: &Frame,
     names: &[String],
-    called: &NamedNodes,
+    aliases: &NamedNodes,
 ) -> Result<String, RoleNotHeld> {
-    let mut named = Vec::new();
+    let mut mentioned = Vec::new();
     for piece in phrase {
         match piece {
             Piece::Role(role @ (Role::One(..) | Role::All(_))) => {
-                named.extend(find(role, frame, called, &[])?);
+                mentioned.extend(find(role, frame, aliases, &[])?);
             }
             Piece::Role(Role::Others) => {}
             Piece::Text(words) => {
-                named.extend(words.split_whitespace().filter_map(|word| by_name(word, names)));
+                mentioned.extend(words.split_whitespace().filter_map(|word| by_name(word, names)));
             }
         }
     }
@@ -95,7 +100,7 @@ pub fn fill(
         match piece {
             Piece::Text(words) => text += words,
             Piece::Role(role) => {
-                let nodes = find(role, frame, called, &named)?;
+                let nodes = find(role, frame, aliases, &mentioned)?;
                 let nodes: Vec<&str> = nodes.iter().map(|node| &*names[node.index()]).collect();
                 text += &nodes.join(" ");
             }

@@ -10,11 +10,8 @@ use netsplit_sim::Frame;
 pub enum Speech {
     /// Plain text, in which glossary terms may be explained.
     Words(String),
-    /// Italic text.
     Emphasis(String),
-    /// Bold text.
     Strong(String),
-    /// Inline code.
     Code(String),
     /// A link's URL and its text.
     Link(String, String),
@@ -43,8 +40,8 @@ impl Said {
 }
 
 /// Renders a block, replacing each role with the nodes that currently hold it.
-pub fn block(block: &Block, frame: &Frame, player: Option<&Player>, called: &NamedNodes) -> Said {
-    let line = |line: &Vec<Inline>| line_of(line, frame, player, called);
+pub fn block(block: &Block, frame: &Frame, player: Option<&Player>, aliases: &NamedNodes) -> Said {
+    let line = |line: &Vec<Inline>| line_of(line, frame, player, aliases);
     match block {
         Block::Paragraph(words) => Said::Paragraph(line(words)),
         Block::List(items) => Said::List(items.iter().map(line).collect()),
@@ -59,7 +56,7 @@ pub fn section_text(section: &Section) -> Vec<Said> {
 
 /// Renders a line, replacing each role with the nodes that currently hold it. If no node holds a role, the
 /// role's name is shown instead. Nodes get the readable names that they have in `player`.
-pub fn line_of(line: &[Inline], frame: &Frame, player: Option<&Player>, called: &NamedNodes) -> Vec<Speech> {
+pub fn line_of(line: &[Inline], frame: &Frame, player: Option<&Player>, aliases: &NamedNodes) -> Vec<Speech> {
     let names = player.map_or(&[][..], Player::node_titles);
     let titled =
         |words: &String| player.map_or_else(|| words.clone(), |player| player.names().with_titles(words));
@@ -69,7 +66,7 @@ pub fn line_of(line: &[Inline], frame: &Frame, player: Option<&Player>, called: 
         Inline::Strong(words) => Speech::Strong(titled(words)),
         Inline::Code(words) => Speech::Code(words.clone()),
         Inline::Link(to, words) => Speech::Link(to.clone(), words.clone()),
-        Inline::Role(role) => match roles::find(role, frame, called, &[]) {
+        Inline::Role(role) => match roles::find(role, frame, aliases, &[]) {
             Ok(nodes) => {
                 let nodes: Vec<&str> = nodes.iter().map(|node| &*names[node.index()]).collect();
                 Speech::Node(nodes.join(", "))

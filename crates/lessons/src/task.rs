@@ -40,9 +40,8 @@ pub enum TaskProgress {
 pub(super) struct Attempt {
     pub progress: TaskProgress,
     /// The place of the instruction among the step's blocks of text.
-    said: usize,
-    /// The lesson's own branch, and the instant and the pace at which the task left it.
-    left: (usize, When, SpeedMode),
+    instruction: usize,
+    fork: Fork,
     /// The actions before the task. A reader who rewinds can branch off ahead of some of them.
     actions_before: Vec<TimedInput>,
     /// How many lines of the story came before the task.
@@ -51,14 +50,21 @@ pub(super) struct Attempt {
     actions_seen: usize,
 }
 
+/// Where a task left the lesson's own run.
+#[derive(Clone)]
+struct Fork {
+    branch: usize,
+    at: When,
+    pace: SpeedMode,
+}
+
 impl Attempt {
     /// Returns the instants of the actions that have been taken in the task, up to the playhead.
     fn actions(&self, player: &Player) -> Vec<When> {
         let mut before = self.actions_before.iter();
-        queries::actions_so_far(&player.timeline)
-            .skip_while(|it| before.next() == Some(it))
-            .map(|it| it.when)
-            .collect()
+        let own =
+            queries::actions_so_far(&player.timeline).skip_while(|action| before.next() == Some(action));
+        own.map(|action| action.when).collect()
     }
 
     /// Returns the index of the first line of the story that can meet a goal.
@@ -82,7 +88,7 @@ impl Guide {
 
     /// Returns the instruction of the task that the current step has set. It is one of the blocks of [`Guide::said`].
     pub fn instruction(&self) -> Option<&Said> {
-        self.said().get(self.current.attempt.as_ref()?.said)
+        self.said().get(self.current.attempt.as_ref()?.instruction)
     }
 
     /// Whether the reader has yet to find out by experiment if their answer was right.
@@ -98,8 +104,12 @@ impl Guide {
     pub(super) fn set_task(&mut self, player: &mut Player) {
         self.current.attempt = Some(Attempt {
             progress: TaskProgress::Waiting,
-            said: self.said().len() - 1,
-            left: (player.timeline.branches.current_index(), player.current_instant(), player.pace.mode()),
+            instruction: self.said().len() - 1,
+            fork: Fork {
+                branch: player.timeline.branches.current_index(),
+                at: player.current_instant(),
+                pace: player.pace.mode(),
+            },
             actions_before: queries::actions_so_far(&player.timeline).cloned().collect(),
             lines_before: player.timeline.story_line_count_at_playhead(),
             actions_seen: 0,
@@ -111,10 +121,10 @@ impl Guide {
 
     /// Returns to the lesson's own run, if a task has left it.
     pub(super) fn leave_task(&mut self, player: &mut Player) {
-        let Some(Attempt { left: (branch, at, pace), .. }) = self.current.attempt.take() else { return };
-        player.switch_branch(branch);
-        player.seek(at);
-        player.pace.set_mode(pace);
+        let Some(Attempt { fork, .. }) = self.current.attempt.take() else { return };
+        player.switch_branch(fork.branch);
+        player.seek(fork.at);
+        player.pace.set_mode(fork.pace);
         player.pace.set_follows_reader(false);
         player.timeline.make_branch_read_only();
         self.current.branch = player.timeline.branches.current_index();
@@ -153,10 +163,9 @@ impl Guide {
         let mut future = player.clone_with_current_branch_only();
         (0..CHECKS_PER_SOLUTION).any(|_| {
             self.skip_to_next_check(&mut future);
-            self.is_at_goal(&future)
-                || self.is_sliced
-                    && future.current_instant().events > player.current_instant().events + TRIAL_EVENTS_MIN
-                    && is_slice_over()
+            let is_long =
+                future.current_instant().events > player.current_instant().events + TRIAL_EVENTS_MIN;
+            self.is_at_goal(&future) || (self.is_sliced && is_long && is_slice_over())
         })
     }
 
@@ -173,12 +182,14 @@ impl Guide {
         let before = attempt.progress;
         let seen = std::mem::replace(&mut attempt.actions_seen, actions.len());
         let has_acted = actions.len() != seen;
+
         // A violation pauses the run, but it can lie on the way to the goal.
         let is_held_up = self.is_on_way_to_goal()
             && player.current_branch().violations.contains(&player.current_instant());
         if actions.len() > seen || is_held_up {
             player.pace.set_playing(true);
         }
+
         let is_late = actions.last().is_some_and(|last| player.current_instant().at >= last.at + within);
         let progress = match before {
             _ if actions.is_empty() => TaskProgress::Waiting,
@@ -191,6 +202,7 @@ impl Guide {
             _ if self.will_reach_goal(player) => TaskProgress::Trying,
             _ => TaskProgress::Missed,
         };
+
         if has_acted || progress != before {
             // The way to the goal has the lesson's pace, and any other way has the lab's.
             player.pace.set_follows_reader(progress == TaskProgress::Missed);

@@ -17,24 +17,24 @@ pub fn print(lesson: Lesson, mut player: Player) -> String {
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     let mut out = format!("{}\n", guide.lesson().title);
     let mut step = usize::MAX;
-    let mut said = 0;
+    let mut printed = 0;
     let mut answered = false;
     loop {
         if guide.step() != step {
             step = guide.step();
-            said = 0;
+            printed = 0;
             answered = false;
             // Writing to a string cannot fail.
             let _ = writeln!(out, "\n{}. {}", step + 1, guide.heading().unwrap_or_default());
         }
-        if let Some((_, words)) = guide.feedback(&player).filter(|_| !answered) {
+        if !answered && let Some((_, words)) = guide.feedback(&player) {
             let _ = writeln!(out, "{:>11}  → {}", clock(&player), plain(&words));
             answered = true;
         }
-        for words in &guide.said()[said..] {
+        for words in &guide.said()[printed..] {
             let _ = writeln!(out, "{:>11}  {}", clock(&player), words.lines().join(" "));
         }
-        said = guide.said().len();
+        printed = guide.said().len();
         match guide.state().clone() {
             State::Asking => question(&guide, &player, &mut out),
             State::Stuck(why) => {

@@ -39,13 +39,19 @@ impl Follower {
     /// Returns the event that the reader has stepped to.
     fn step(&mut self, player: &Player) -> u64 {
         let here = player.current_instant();
-        let is_input = |n| {
-            player.trace().event(n).is_some_and(|it| matches!(it.kind, EventKind::Command | EventKind::Start))
+        let is_input = |number| {
+            let event = player.trace().event(number);
+            event.is_some_and(|event| matches!(event.kind, EventKind::Command | EventKind::Start))
         };
-        let is_reached =
-            |aim: &When| aim.at == here.at && *aim <= here && (aim.events + 1..=here.events).all(is_input);
-        let aim = self.aim.take_if(|aim| is_reached(aim));
-        self.reached = aim.map(|aim| (here, aim.events)).or(self.reached).filter(|(when, _)| *when == here);
+        if let Some(aim) = self.aim
+            && aim.at == here.at
+            && aim <= here
+            && (aim.events + 1..=here.events).all(is_input)
+        {
+            self.aim = None;
+            self.reached = Some((here, aim.events));
+        }
+        self.reached.take_if(|(when, _)| *when != here);
         self.reached.map_or(here.events, |(_, event)| event)
     }
 
@@ -59,18 +65,25 @@ impl Follower {
         }
         let here = player.current_instant();
         let valid = first_event_of_this_listing(algorithm, player)..=here.events;
-        let is_same_run =
-            std::mem::replace(&mut self.branch, player.timeline.branches.current_index()) == self.branch;
-        self.execution.take_if(|it| !(is_same_run && valid.contains(&it.when.events)));
-        let narrated = player.sentence().and_then(|line| line.event).filter(|_| player.pace.is_playing());
-        let news = narrated.filter(|event| self.narrated.replace(*event) != narrated);
+        let is_same_run = self.branch == player.timeline.branches.current_index();
+        self.branch = player.timeline.branches.current_index();
+        self.execution.take_if(|marked| !(is_same_run && valid.contains(&marked.when.events)));
+
+        let narrated = player.sentence().and_then(|line| line.event);
+        let mut news = None;
+        if player.pace.is_playing() && narrated.is_some() && narrated != self.narrated {
+            self.narrated = narrated;
+            news = narrated;
+        }
         if player.pace.is_playing() && news.is_none() && now < self.stays_until {
             return;
         }
         self.stays_until = now + READING_SECONDS * if news.is_some() { 2.0 } else { 1.0 };
+
         let is_followed = |node| !matches!(selection, Some(Selection::Node(chosen)) if chosen != node);
+        let latest = player.trace().event(here.events);
         let is_step = !player.pace.is_playing()
-            && player.trace().event(here.events).is_some_and(|it| it.at == here.at && is_followed(it.node));
+            && latest.is_some_and(|event| event.at == here.at && is_followed(event.node));
         let step = self.step(player);
         self.execution = match selection {
             Some(Selection::Event(event)) if valid.contains(&event) => {
@@ -80,8 +93,8 @@ impl Follower {
             _ => {
                 let first = here.events.saturating_sub(EVENTS_CONSIDERED).max(*valid.start());
                 let mut recent = queries::executions(&player.timeline, first, here);
-                recent.retain(|it| is_followed(it.node));
-                recent.iter().find(|it| Some(it.when.events) == news).or(recent.last()).cloned()
+                recent.retain(|execution| is_followed(execution.node));
+                recent.iter().find(|execution| Some(execution.when.events) == news).or(recent.last()).cloned()
             }
         };
     }
@@ -91,7 +104,9 @@ impl Follower {
 fn first_event_of_this_listing(algorithm: &Algorithm, player: &Player) -> u64 {
     let changes = queries::actions_so_far(&player.timeline).filter(|timed| {
         let Input::Set { key, .. } = &timed.input else { return false };
-        let depends = |line: &Line| line.rule == Some(key) || line.conditions.iter().any(|it| it.key == key);
+        let depends = |line: &Line| {
+            line.rule == Some(key) || line.conditions.iter().any(|condition| condition.key == key)
+        };
         algorithm.lines.iter().any(depends)
     });
     changes.last().map_or(1, |timed| timed.when.events.saturating_add(1))

@@ -60,16 +60,20 @@ pub fn listing(
                 execution.and_then(|execution| execution.lines.iter().rfind(|ran| line.id == Some(ran.id)));
             let values = ran.iter().flat_map(|ran| &ran.values).map(|value| value_text(value, player));
             let words = words_of(line, &values.collect::<Vec<_>>(), &setting);
-            let mut body = index + 1..index + algorithm.with_body(index).len();
-            let is_body_skipped = line.depth > 0
-                && !body.is_empty()
-                && execution.is_some_and(|it| !body.any(|inner| has_run(algorithm, inner, it, &setting)));
+            let is_body_skipped =
+                execution.is_some_and(|execution| skips_body(algorithm, index, execution, &setting));
             let switch = line.rule.filter(|rule| !switches.contains(rule));
             switches.extend(switch);
             section.rows.push(Row { index, words, has_run: execution.is_some(), is_body_skipped, switch });
         }
     }
     sections
+}
+
+fn skips_body(algorithm: &Algorithm, index: usize, execution: &Execution, setting: SettingLookup) -> bool {
+    let mut body = index + 1..index + algorithm.with_body(index).len();
+    let is_test = algorithm.lines[index].depth > 0 && !body.is_empty();
+    is_test && !body.any(|inner| has_run(algorithm, inner, execution, setting))
 }
 
 fn translated(line: &Line<'static>) -> &'static str {
