@@ -78,7 +78,7 @@ pub fn all_hold(conditions: &[Condition], setting: SettingLookup) -> bool {
 impl Variant<'_> {
     /// Returns the value of a setting, or an empty string if the variant doesn't give one.
     pub fn setting(&self, key: &str) -> String {
-        self.settings.iter().find(|(known, _)| *known == key).map_or("", |(_, value)| value).to_owned()
+        self.settings.iter().find(|(name, _)| *name == key).map_or("", |(_, value)| value).to_owned()
     }
 }
 
@@ -232,7 +232,7 @@ pub fn spans(text: &str) -> Vec<Span<'_>> {
         };
         spans.push(Span { words: &text[start..place], presence, value });
         start = place + length;
-        place = place + length;
+        place = start;
         presence = next;
     }
     spans.push(Span { words: &text[start..], presence, value: None });

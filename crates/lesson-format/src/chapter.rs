@@ -2,7 +2,7 @@
 //! `docs/chapters.md` for the author's guide.
 
 use crate::read::Reader;
-use crate::{Action, Block, Inline, Problem, ProblemKind, SourcePos, directive, length, prose};
+use crate::{Action, Block, Inline, Move, Problem, ProblemKind, SourcePos, directive, length, prose};
 
 /// A page of prose about one lab.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,7 +30,6 @@ pub struct ReviewQuestion {
     pub evidence: String,
 }
 
-/// A heading, a block of prose or a figure.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Element {
     Heading(String),
@@ -68,16 +67,18 @@ pub fn read_chapter(text: &str) -> Result<Chapter, Vec<Problem>> {
         };
         problems.extend(read.err().map(|wrong| Problem { place, wrong }));
     });
+
     if let Some([section, ..]) = lesson.summary.take() {
         let wrong = ProblemKind::Form(section.heading, "`##` before every heading but the title");
         problems.push(Problem { place: SourcePos { line: 1, column: 1 }, wrong });
     }
     for step in lesson.steps {
         placed.extend(step.heading.map(|heading| (step.place, Element::Heading(heading))));
-        placed.extend(step.moves.into_iter().filter_map(|one| match one.what {
-            Action::Say(block) => Some((one.place, Element::Prose(block))),
-            _ => None,
-        }));
+        for Move { place, what } in step.moves {
+            if let Action::Say(block) = what {
+                placed.push((place, Element::Prose(block)));
+            }
+        }
     }
     for (place, element) in &placed {
         if element.lines().iter().flatten().any(|piece| matches!(piece, Inline::Role(_))) {
@@ -86,6 +87,7 @@ pub fn read_chapter(text: &str) -> Result<Chapter, Vec<Problem>> {
             problems.push(Problem { place: *place, wrong });
         }
     }
+
     if !problems.is_empty() {
         problems.sort_by_key(|problem| problem.place);
         return Err(problems);
@@ -150,7 +152,6 @@ impl Chapter {
         self.elements.iter().flat_map(Element::lines).map(|line| length::words(line)).sum()
     }
 
-    /// Returns the figures in order.
     pub fn figures(&self) -> impl Iterator<Item = &Figure> {
         self.elements.iter().filter_map(|element| match element {
             Element::Figure(figure) => Some(figure),

@@ -26,7 +26,7 @@ const WAIT_MAX: u64 = 24 * 3_600_000_000;
 
 /// Parses a block of directives. `first` is the line number at which the block starts in the lesson.
 pub fn read(block: &str, first: u32, moves: &mut Vec<Move>, problems: &mut Vec<Problem>) {
-    let begun = moves.len();
+    let block_start = moves.len();
     for (line, number) in block.lines().zip(first..) {
         let text = line.trim();
         if text.is_empty() || text.starts_with("//") {
@@ -34,18 +34,24 @@ pub fn read(block: &str, first: u32, moves: &mut Vec<Move>, problems: &mut Vec<P
         }
         let indent = line.chars().take_while(|c| c.is_whitespace()).count() as u32;
         let place = SourcePos { line: number, column: indent + 1 };
-        let done = answer(text, || moves[begun..].last_mut())
-            .or_else(|| task::add_line(text, moves[begun..].last_mut()))
-            .unwrap_or_else(|| what(text).map(|what| moves.push(Move { place, what })));
-        problems.extend(done.err().map(|wrong| Problem { place, wrong }));
+        let last = moves[block_start..].last_mut();
+        let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
+        let rest = rest.trim();
+        let result = match word {
+            "-" | "answer" | "right" | "wrong" => add_answer(last, word, rest, text),
+            "goal" | "solution" => task::add_line(last, word, rest, text),
+            _ => action(word, rest, text).map(|what| moves.push(Move { place, what })),
+        };
+        problems.extend(result.err().map(|wrong| Problem { place, wrong }));
     }
-    for one in &moves[begun..] {
-        let wrong = match &one.what {
-            Action::Ask(asked) if !asked.can_be_answered() => ProblemKind::Answers,
+
+    for Move { place, what } in &moves[block_start..] {
+        let wrong = match what {
+            Action::Ask(question) if !question.can_be_answered() => ProblemKind::Answers,
             Action::Task(task) if task.goals.is_empty() || task.solution.is_empty() => ProblemKind::Task,
             _ => continue,
         };
-        problems.push(Problem { place: one.place, wrong });
+        problems.push(Problem { place: *place, wrong });
     }
 }
 
@@ -58,19 +64,10 @@ impl Question {
     }
 }
 
-/// Parses a line that belongs to a question. Returns `None` for any other kind of line.
-fn answer<'m>(text: &str, last: impl FnOnce() -> Option<&'m mut Move>) -> Option<Result<(), ProblemKind>> {
-    let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
-    if !matches!(word, "-" | "answer" | "right" | "wrong") {
-        return None;
-    }
-    let Some(Move { what: Action::Ask(question), .. }) = last() else {
-        return Some(Err(ProblemKind::Stray(text.to_owned())));
+fn add_answer(last: Option<&mut Move>, word: &str, rest: &str, line: &str) -> Result<(), ProblemKind> {
+    let Some(Move { what: Action::Ask(question), .. }) = last else {
+        return Err(ProblemKind::Stray(line.to_owned()));
     };
-    Some(add_answer(question, word, rest.trim(), text))
-}
-
-fn add_answer(question: &mut Question, word: &str, rest: &str, line: &str) -> Result<(), ProblemKind> {
     match (word, &mut question.answers) {
         ("-", Answers::Choose(choices)) => choices.push(choice(rest, line)?),
         ("answer", Answers::Choose(choices)) if choices.is_empty() => {
@@ -104,9 +101,7 @@ fn choice(rest: &str, line: &str) -> Result<Choice, ProblemKind> {
     Ok(Choice { right, text, feedback })
 }
 
-fn what(text: &str) -> Result<Action, ProblemKind> {
-    let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
-    let rest = rest.trim();
+fn action(word: &str, rest: &str, text: &str) -> Result<Action, ProblemKind> {
     let form = |form| ProblemKind::Form(text.to_owned(), form);
     match word {
         "say" if !rest.is_empty() => Ok(Action::Say(Block::Paragraph(prose::line(rest)?))),
@@ -140,10 +135,10 @@ fn what(text: &str) -> Result<Action, ProblemKind> {
         }
         "note" if !rest.is_empty() => Ok(Action::Note(prose::line(rest)?)),
         "note" => Err(form(msg!("`note` and your notes for the teacher"))),
-        "call" => call(rest)
+        "call" => alias(rest)
             .map(|(role, name)| Action::Call(role, name))
             .ok_or_else(|| form("`call {leader} the old leader`")),
-        "name" => call(rest)
+        "name" => alias(rest)
             .map(|(role, name)| Action::Name(role, name))
             .ok_or_else(|| form("`name {client} your phone`")),
         _ => Err(ProblemKind::Word(word.to_owned(), WORDS)),
@@ -173,11 +168,11 @@ pub fn time(text: &str) -> Option<u64> {
         Some(number) => (number, 1_000),
         None => (text.strip_suffix('s')?, 1_000_000),
     };
-    let (whole, part) = number.trim().split_once('.').unwrap_or((number.trim(), ""));
-    let digits = u32::try_from(part.len()).ok().filter(|digits| *digits <= 3)?;
-    let part: u64 = if part.is_empty() { 0 } else { part.parse().ok()? };
+    let (whole, fraction) = number.trim().split_once('.').unwrap_or((number.trim(), ""));
+    let digits = u32::try_from(fraction.len()).ok().filter(|digits| *digits <= 3)?;
+    let fraction: u64 = if fraction.is_empty() { 0 } else { fraction.parse().ok()? };
     let whole: u64 = whole.parse().ok()?;
-    let time = whole.checked_mul(scale)?.checked_add(part * scale / 10_u64.pow(digits))?;
+    let time = whole.checked_mul(scale)?.checked_add(fraction * scale / 10_u64.pow(digits))?;
     (1..=WAIT_MAX).contains(&time).then_some(time)
 }
 
@@ -234,11 +229,11 @@ fn pace(text: &str) -> Option<Action> {
         return Some(Action::Pace(Pace::Follow));
     }
     let text = text.trim_end_matches(['×', 'x']);
-    let (over, under) = text.split_once('/').unwrap_or((text, "1"));
-    let over = over.parse().ok()?;
-    let under = under.parse().ok()?;
-    let fine = (1..=100).contains(&over) && (1..=1_000).contains(&under);
-    fine.then_some(Action::Pace(Pace::Fixed(over, under)))
+    let (numerator, denominator) = text.split_once('/').unwrap_or((text, "1"));
+    let numerator = numerator.parse().ok()?;
+    let denominator = denominator.parse().ok()?;
+    let is_in_range = (1..=100).contains(&numerator) && (1..=1_000).contains(&denominator);
+    is_in_range.then_some(Action::Pace(Pace::Fixed(numerator, denominator)))
 }
 
 fn ring(text: &str) -> Option<Action> {
@@ -247,15 +242,17 @@ fn ring(text: &str) -> Option<Action> {
     }
     let (nodes, word) = text.split_at(text.rfind('}')? + 1);
     let word = word.trim();
-    let Some(Action::Focus(of)) = focus(nodes) else { return None };
-    (!word.is_empty()).then(|| Action::Ring(of, word.to_owned()))
+    let Some(Action::Focus(roles)) = focus(nodes) else { return None };
+    (!word.is_empty()).then(|| Action::Ring(roles, word.to_owned()))
 }
 
-fn call(text: &str) -> Option<(Role, String)> {
+fn alias(text: &str) -> Option<(Role, String)> {
     let end = text.find('}')? + 1;
     let (role, name) = text.split_at(end);
     let name = name.trim();
-    (!name.is_empty() && !name.contains(['{', '}'])).then_some(())?;
+    if name.is_empty() || name.contains(['{', '}']) {
+        return None;
+    }
     match role::only(role)? {
         role @ Role::One(..) => Some((role, name.to_owned())),
         _ => None,

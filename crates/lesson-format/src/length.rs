@@ -2,40 +2,36 @@
 
 use crate::{Action, Answers, Inline, Lesson, Move};
 
-/// The time that a learner spends on each word, in ms. This is twice as long as in ordinary reading.
-const WORD: usize = 500;
-/// The time that it takes to answer a question, in ms.
-const ANSWER: usize = 15_000;
-/// The time that it takes to carry out a task, in ms.
-const TASK: usize = 25_000;
-/// The time that it takes to watch a `wait` directive, in ms. A wait lasts a second or two on screen,
-/// regardless of its simulated duration.
-const WAIT: usize = 2_000;
-/// The time that it takes to move on to the next step, in ms.
-const STEP: usize = 3_000;
+/// A learner spends twice as long on each word as in ordinary reading.
+const WORD_MS: usize = 500;
+const ANSWER_MS: usize = 15_000;
+const TASK_MS: usize = 25_000;
+/// A wait lasts a second or two on screen, regardless of its simulated duration.
+const WAIT_MS: usize = 2_000;
+const STEP_MS: usize = 3_000;
 
 impl Lesson {
     /// Estimates how many minutes a first-time learner needs for the lesson, rounded up.
     pub fn minutes(&self) -> u32 {
         let moves = self.steps.iter().flat_map(|step| &step.moves);
-        let all = moves.map(time).sum::<usize>() + self.steps.len() * STEP;
-        all.div_ceil(60_000) as u32
+        let total_ms = moves.map(time).sum::<usize>() + self.steps.len() * STEP_MS;
+        total_ms.div_ceil(60_000) as u32
     }
 }
 
 /// Estimates the time that a learner spends on one move, in ms.
-fn time(one: &Move) -> usize {
-    match &one.what {
+fn time(item: &Move) -> usize {
+    match &item.what {
         Action::Ask(question) => {
             let answers = match &question.answers {
                 Answers::Choose(choices) => choices.iter().map(|choice| words(&choice.text)).sum(),
                 Answers::Node { .. } => 0,
             };
-            ANSWER + (words(&question.text) + answers) * WORD
+            ANSWER_MS + (words(&question.text) + answers) * WORD_MS
         }
-        Action::Task(task) => TASK + words(&task.text) * WORD,
-        Action::Wait(_) | Action::WaitFor { .. } => WAIT,
-        _ => one.words() * WORD,
+        Action::Task(task) => TASK_MS + words(&task.text) * WORD_MS,
+        Action::Wait(_) | Action::WaitFor { .. } => WAIT_MS,
+        _ => item.words() * WORD_MS,
     }
 }
 

@@ -12,7 +12,6 @@ pub struct SourcePos {
 /// A parsed lesson: its front matter, steps and summary.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lesson {
-    /// The title shown on the page.
     pub title: String,
     /// The heading under which the table of contents lists the lesson.
     pub topic: String,
@@ -26,7 +25,6 @@ pub struct Lesson {
     pub scenario: Option<String>,
     /// Overrides of the lab's default settings, as unparsed name–value pairs.
     pub settings: Vec<(String, String)>,
-    /// The random seed, if the lesson specifies one.
     pub seed: Option<u64>,
     /// The key of the lab rule that the reader is invited to switch off at the end.
     pub rule: Option<String>,
@@ -52,7 +50,6 @@ pub struct Section {
 pub struct Heading {
     /// The identifier used in links.
     pub id: String,
-    /// The title shown on the page.
     pub title: String,
     /// The heading under which the lesson is listed.
     pub topic: String,
@@ -62,9 +59,7 @@ pub struct Heading {
     pub lab: String,
     /// The id of the prerequisite lesson, if any.
     pub needs: Option<String>,
-    /// The number of steps in the lesson.
     pub steps: u32,
-    /// The estimated duration, in minutes.
     pub minutes: u32,
 }
 
@@ -81,11 +76,9 @@ impl Heading {
 /// The part of a lesson that plays between two presses of *Continue*.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Step {
-    /// The step's heading, if it has one.
     pub heading: Option<String>,
     /// The moves, in the order in which they play.
     pub moves: Vec<Move>,
-    /// The source position at which the step starts.
     pub place: SourcePos,
 }
 
@@ -96,7 +89,6 @@ pub struct Move {
     pub what: Action,
 }
 
-/// The action that a move performs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Action {
     /// Shows a block of prose.
@@ -109,7 +101,6 @@ pub enum Action {
     Wait(u64),
     /// Runs the simulation until the story reaches a milestone.
     WaitFor {
-        /// The id of the milestone to wait for.
         milestone: String,
         /// The timeout, in µs of simulated time.
         within: u64,
@@ -126,7 +117,6 @@ pub enum Action {
     Focus(Vec<Role>),
     /// Draws a labelled ring around the given nodes. An empty list removes all rings.
     Ring(Vec<Role>, String),
-    /// Sets the playback speed.
     Pace(Pace),
     /// Gives a node an alias, which keeps referring to that node even if its role changes.
     Call(Role, String),
@@ -186,7 +176,6 @@ pub struct Question {
     pub answers: Answers,
 }
 
-/// The way in which the reader answers a question.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Answers {
     /// The reader picks one of several choices.
@@ -205,7 +194,6 @@ pub enum Answers {
 /// One option in a multiple-choice question.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Choice {
-    /// Whether this choice is correct.
     pub right: bool,
     pub text: Vec<Inline>,
     /// The feedback shown to a reader who picks this choice.
@@ -236,13 +224,9 @@ impl Block {
 /// An inline element of a lesson's prose.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Inline {
-    /// Unformatted text.
     Text(String),
-    /// Italic text.
     Emphasis(String),
-    /// Bold text.
     Strong(String),
-    /// An inline code span.
     Code(String),
     /// A link's address and text. The address is either external (`https://…`) or within the app (`#/…`).
     Link(String, String),
@@ -253,10 +237,8 @@ pub enum Inline {
 /// The text of an input, with roles as placeholders for nodes.
 pub type Phrase = Vec<Piece>;
 
-/// A piece of a [`Phrase`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Piece {
-    /// Literal text.
     Text(String),
     /// A placeholder for the names of the nodes that have the role.
     Role(Role),

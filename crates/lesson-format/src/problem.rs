@@ -14,38 +14,31 @@ pub struct Problem {
 /// The kinds of error that a lesson's source text can contain.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum ProblemKind {
-    /// The front matter is missing.
     #[error(
         "{}",
         t!("the front matter is missing. Start the file with `---`, lines for `lab:`, `topic:` and `about:`, \
             and another `---`")
     )]
     NoFront,
-    /// A line in the front matter has no colon.
     #[error("{}", t!("`{line}` has no colon. Write `name: value`", line = .0))]
     FrontLine(String),
     /// The front matter has an unknown field. Holds the field's name and the list of valid names.
     #[error("{}", t!("there is no field called `{name}`. Available fields: {known}", name = .0, known = .1))]
     FrontName(String, String),
-    /// The front matter lacks a required field.
     #[error("{}", t!("the front matter is incomplete. Add a line `{name}: …`", name = .0))]
     FrontMissing(&'static str),
-    /// The seed isn't a valid `u64`.
     #[error(
         "{}",
         t!("`{found}` isn't a valid seed. Use a whole number from 0 to 18446744073709551615", found = .0)
     )]
     Seed(String),
-    /// The title is missing.
     #[error("{}", t!("the lesson has no title. Add a line such as `# Leader election`"))]
     NoTitle,
-    /// Another `#` heading follows the summary's heading.
     #[error(
         "{}",
         t!("only the title and the summary start with `#`. Use `##` for the heading of a step")
     )]
     ThirdTitle,
-    /// The summary doesn't have exactly three sections.
     #[error(
         "{}",
         t!(
@@ -57,13 +50,11 @@ pub enum ProblemKind {
     /// A section of the summary has no text. Holds the section's heading.
     #[error("{}", t!("there's no text below `{heading}`. Add a paragraph or a list", heading = .0))]
     EmptySection(String),
-    /// The summary contains a directive or a code block.
     #[error(
         "{}",
         t!("the summary can have only paragraphs and lists. Move this into a step, or remove it")
     )]
     InSummary,
-    /// The summary contains a role.
     #[error(
         "{}",
         t!(
@@ -72,10 +63,8 @@ pub enum ProblemKind {
         )
     )]
     RoleInSummary,
-    /// The lesson has no steps.
     #[error("{}", t!("the lesson has no steps. Add text or a `netsplit` block below the title"))]
     NoSteps,
-    /// The text uses markup that lessons don't support.
     #[error(
         "{}",
         t!(
@@ -85,14 +74,12 @@ pub enum ProblemKind {
         )
     )]
     Markup(&'static str),
-    /// A link's address has an unsupported prefix.
     #[error(
         "{}",
         t!("the link to `{address}` won't work. Start the address with `https://`, `http://` or, for a page \
             of Netsplit, `#/`", address = .0)
     )]
     Link(String),
-    /// A brace is unclosed, or a pair of braces is empty.
     #[error(
         "{}",
         t!(
@@ -102,13 +89,11 @@ pub enum ProblemKind {
         )
     )]
     Brace(String),
-    /// A line starts with an unknown directive.
     #[error("{}", t!("`{word}` isn't a directive. Start the line with {words}", word = .0, words = tr(.1)))]
     Word(String, &'static str),
     /// A directive is malformed. Holds the offending text and the expected form.
     #[error("{}", t!("can't read `{line}`. Expected: {form}", line = .0, form = tr(.1)))]
     Form(String, &'static str),
-    /// A directive names an unknown part of the page.
     #[error(
         "{}",
         t!(
@@ -118,10 +103,8 @@ pub enum ProblemKind {
         )
     )]
     Part(String),
-    /// An answer line doesn't follow a question.
     #[error("{}", t!("`{line}` doesn't belong to a question. Put it below an `ask` line", line = .0))]
     Stray(String),
-    /// A question's answers are incomplete or inconsistent.
     #[error(
         "{}",
         t!(
@@ -130,10 +113,8 @@ pub enum ProblemKind {
         )
     )]
     Answers,
-    /// A `goal` or `solution` line doesn't follow a task.
     #[error("{}", t!("`{line}` doesn't belong to a task. Put it below a `task` line", line = .0))]
     OutsideTask(String),
-    /// A task has no goal or no solution.
     #[error("{}", t!("this task is incomplete. Add a `goal` line and a `solution` line below it"))]
     Task,
     /// A step has something after its task that would have to be undone along with the reader's actions.

@@ -17,7 +17,7 @@ pub struct Style {
 /// supported inline content.
 pub fn add(event: &Event, style: &mut Style, line: &mut Vec<Inline>) -> Result<bool, ProblemKind> {
     match event {
-        Event::Text(text) => set(text, style, line)?,
+        Event::Text(text) => add_text(text, style, line)?,
         Event::Code(text) => line.push(Inline::Code(text.to_string())),
         Event::SoftBreak | Event::HardBreak => line.push(Inline::Text(" ".to_owned())),
         Event::Start(Tag::Emphasis) => style.emphasis += 1,
@@ -36,7 +36,7 @@ pub fn add(event: &Event, style: &mut Style, line: &mut Vec<Inline>) -> Result<b
     Ok(true)
 }
 
-fn set(text: &str, style: &Style, line: &mut Vec<Inline>) -> Result<(), ProblemKind> {
+fn add_text(text: &str, style: &Style, line: &mut Vec<Inline>) -> Result<(), ProblemKind> {
     for part in role::split(text)? {
         line.push(match (part, &style.link) {
             (Part::Role(role), _) => Inline::Role(role),

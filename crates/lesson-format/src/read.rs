@@ -53,9 +53,10 @@ pub struct Reader<'t> {
     style: Style,
     line: Vec<Inline>,
     items: Vec<Vec<Inline>>,
-    /// The raw text of the current code block, and the number of its first line.
-    verbatim: (String, u32),
-    front: bool,
+    /// The raw text of the current code block.
+    code: String,
+    code_first_line: u32,
+    has_front_matter: bool,
     /// The number of steps before the summary, or `None` if the summary hasn't started.
     summary: Option<usize>,
 }
@@ -89,8 +90,9 @@ impl<'t> Reader<'t> {
             style: Style::default(),
             line: Vec::new(),
             items: Vec::new(),
-            verbatim: (String::new(), 0),
-            front: false,
+            code: String::new(),
+            code_first_line: 0,
+            has_front_matter: false,
             summary: None,
         }
     }
@@ -101,7 +103,7 @@ impl<'t> Reader<'t> {
     fn front(&mut self) -> usize {
         let Some(rest) = self.text.strip_prefix("---\n") else { return 0 };
         let Some(end) = rest.find("\n---\n") else { return 0 };
-        self.front = true;
+        self.has_front_matter = true;
         front::read(&rest[..end], &mut self.lesson, &mut self.problems);
         self.text.len() - rest.len() + end + "\n---\n".len()
     }
@@ -130,10 +132,10 @@ impl<'t> Reader<'t> {
                 Ok(())
             }
             Event::Text(text) if matches!(self.inside, Inside::Directives | Inside::Code) => {
-                if self.verbatim.0.is_empty() {
-                    self.verbatim.1 = self.place(start).line;
+                if self.code.is_empty() {
+                    self.code_first_line = self.place(start).line;
                 }
-                self.verbatim.0 += text;
+                self.code += text;
                 Ok(())
             }
             event if prose::add(event, &mut self.style, &mut self.line)? => Ok(()),
@@ -172,13 +174,13 @@ impl<'t> Reader<'t> {
     fn finish(&mut self, tag: TagEnd) -> bool {
         match tag {
             TagEnd::Item => {
-                let item = self.taken();
+                let item = self.take_line();
                 self.items.push(item);
                 return true;
             }
             TagEnd::Paragraph if self.inside == Inside::List => return true,
             TagEnd::Paragraph => {
-                let line = self.taken();
+                let line = self.take_line();
                 self.say(Block::Paragraph(line));
             }
             TagEnd::List(_) => {
@@ -194,7 +196,7 @@ impl<'t> Reader<'t> {
     }
 
     fn heading(&mut self) {
-        let words = prose::plain(&self.taken());
+        let words = prose::plain(&self.take_line());
         if self.inside == Inside::Title {
             if self.lesson.title.is_empty() {
                 self.lesson.title = words;
@@ -206,7 +208,7 @@ impl<'t> Reader<'t> {
         self.begin_step(Some(words), offset);
     }
 
-    fn taken(&mut self) -> Vec<Inline> {
+    fn take_line(&mut self) -> Vec<Inline> {
         prose::joined(std::mem::take(&mut self.line))
     }
 
@@ -231,7 +233,8 @@ impl<'t> Reader<'t> {
 
     /// Finishes a code block, adding it as preformatted text or parsing it as directives.
     fn end_verbatim(&mut self) {
-        let (text, first) = std::mem::take(&mut self.verbatim);
+        let text = std::mem::take(&mut self.code);
+        let first = std::mem::take(&mut self.code_first_line);
         if self.inside == Inside::Code {
             return self.say(Block::Code(text.trim_end().to_owned()));
         }
@@ -244,10 +247,12 @@ impl<'t> Reader<'t> {
         if let Some(steps) = self.summary {
             self.lesson.summary = summary::from_steps(self.lesson.steps.split_off(steps), &mut self.problems);
         }
-        let missing =
-            [(!self.front, ProblemKind::NoFront), (self.lesson.title.is_empty(), ProblemKind::NoTitle)];
-        let missing = missing.into_iter().filter(|(missing, _)| *missing);
-        self.problems.extend(missing.map(|(_, wrong)| Problem { place: START, wrong }));
+        if !self.has_front_matter {
+            self.problems.push(Problem { place: START, wrong: ProblemKind::NoFront });
+        }
+        if self.lesson.title.is_empty() {
+            self.problems.push(Problem { place: START, wrong: ProblemKind::NoTitle });
+        }
         (self.lesson, self.problems)
     }
 }

@@ -7,25 +7,21 @@ use netsplit_text::msg;
 /// The most time that a goal can allow, in µs. The lesson looks this far ahead after every action.
 const WITHIN_MAX: u64 = 60_000_000;
 
-/// Adds a `goal` or `solution` line to the task before it. Returns `None` for any other kind of line.
-pub fn add_line(text: &str, last: Option<&mut Move>) -> Option<Result<(), ProblemKind>> {
-    let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
-    if !matches!(word, "goal" | "solution") {
-        return None;
-    }
-    let Some(Action::Task(task)) = last.map(|one| &mut one.what) else {
-        return Some(Err(ProblemKind::OutsideTask(text.to_owned())));
+/// Adds a `goal` or `solution` line to the task before it.
+pub fn add_line(last: Option<&mut Move>, word: &str, rest: &str, line: &str) -> Result<(), ProblemKind> {
+    let Some(Move { what: Action::Task(task), .. }) = last else {
+        return Err(ProblemKind::OutsideTask(line.to_owned()));
     };
-    let form = |form| ProblemKind::Form(text.to_owned(), form);
-    Some(match (word, rest.trim()) {
-        ("goal", rest) => add_goal(task, rest).ok_or_else(|| {
+    let form = |form| ProblemKind::Form(line.to_owned(), form);
+    match (word, rest) {
+        ("goal", _) => add_goal(task, rest).ok_or_else(|| {
             form(msg!(
                 "`goal status blocked within 1 s` or `goal leader elected within 5 s`, with at most 60 s"
             ))
         }),
         (_, "") => Err(form(msg!("`solution` and an action: `solution kill {leader}`"))),
-        (_, rest) => phrase(rest).map(|input| task.solution.push(input)),
-    })
+        _ => phrase(rest).map(|input| task.solution.push(input)),
+    }
 }
 
 fn add_goal(task: &mut Task, text: &str) -> Option<()> {
