@@ -33,8 +33,9 @@ pub fn of_violation(
         let ends = ends.filter(|end| (1..=event).contains(end));
         return ends.chain(causal_chain(trace, event, most)).collect();
     }
-    let own = trace.event(event).map(|record| record.node);
-    let others = violation.nodes.iter().filter(|node| Some(**node) != own).take(OTHER_NODES_MAX);
+
+    let violator = trace.event(event).map(|record| record.node);
+    let others = violation.nodes.iter().filter(|node| Some(**node) != violator).take(OTHER_NODES_MAX);
     let changes = others.filter_map(|node| {
         last_role_change(trace, *node, event).or_else(|| Some(earlier_events(trace, *node, event).next()?.0))
     });
@@ -61,8 +62,7 @@ fn repeated_receipts(trace: &Trace, event: u64) -> Vec<u64> {
     let Some(last) = trace.message_received_by(event) else { return Vec::new() };
     let request = trace.message_received_by(last.sent_by).filter(|request| request.name.from == last.name.to);
     let since = request.unwrap_or(last).sent_by;
-    let own = earlier_events(trace, last.name.to, event + 1).take_while(|(n, _)| *n > since);
-    let receipts = own.filter_map(|(n, _)| Some((n, trace.message_received_by(n)?)));
+    let receipts = receipts_between(trace, last.name.to, Some(since), event + 1);
     let is_related = |message: &MessageRecord| {
         message.style.kind == last.style.kind && (request.is_some() || message.sent_by == last.sent_by)
     };
@@ -84,10 +84,9 @@ fn repeated_receipts(trace: &Trace, event: u64) -> Vec<u64> {
 fn steps_towards(trace: &Trace, event: u64) -> Vec<u64> {
     let Some(node) = trace.event(event).map(|record| record.node) else { return Vec::new() };
     let since = last_role_change(trace, node, event);
-    let deciding = trace.message_received_by(event).map(|message| message.style.kind);
-    let own = earlier_events(trace, node, event).take_while(|(n, _)| Some(*n) > since);
-    let receipts = own.filter_map(|(n, _)| Some((n, trace.message_received_by(n)?)));
-    let alike = receipts.filter(|(_, message)| deciding.is_none_or(|kind| kind == message.style.kind));
+    let deciding_kind = trace.message_received_by(event).map(|message| message.style.kind);
+    let receipts = receipts_between(trace, node, since, event);
+    let alike = receipts.filter(|(_, message)| deciding_kind.is_none_or(|kind| kind == message.style.kind));
     alike.take(RECEIPTS_MAX).flat_map(|(n, message)| [message.sent_by, n]).chain(since).collect()
 }
 
@@ -97,29 +96,39 @@ fn overtakings(trace: &Trace, violation: &Violation) -> Vec<u64> {
     let is_harmless = |input: &Input| match input {
         Input::Set { key, .. } => key.starts_with("delay"),
         Input::Skew { offset, .. } => *offset == 0,
-        _ => matches!(
-            input,
-            Input::Command { .. }
-                | Input::Work { .. }
-                | Input::Postpone(..)
-                | Input::Rule(_)
-                | Input::ClearRules
-                | Input::Reseed(_)
-        ),
+        Input::Command { .. }
+        | Input::Work { .. }
+        | Input::Postpone(..)
+        | Input::Rule(_)
+        | Input::ClearRules
+        | Input::Reseed(_) => true,
+        _ => false,
     };
     let mut before = trace.inputs.iter().filter(|record| record.applied && record.when < violation.when);
     if !before.all(|record| is_harmless(&record.input)) {
         return Vec::new();
     }
+
     let event = violation.when.events;
-    let deciding = trace.message_received_by(event).map(|message| message.style.kind);
+    let deciding_kind = trace.message_received_by(event).map(|message| message.style.kind);
     let has_overtaken = |n: &u64| {
         let pair = trace.message_received_by(*n).zip(trace.message_overtaken_in(*n));
         pair.is_some_and(|(fast, slow)| {
-            deciding.is_none_or(|kind| [fast.style.kind, slow.style.kind].contains(&kind))
+            deciding_kind.is_none_or(|kind| [fast.style.kind, slow.style.kind].contains(&kind))
         })
     };
     (1..=event).rev().take(EVENTS_SEARCHED).filter(has_overtaken).take(OVERTAKINGS_MAX).collect()
+}
+
+/// Iterates over the messages that a node received between two events, latest first.
+fn receipts_between(
+    trace: &Trace,
+    node: NodeId,
+    since: Option<u64>,
+    before: u64,
+) -> impl Iterator<Item = (u64, &MessageRecord)> {
+    let events = earlier_events(trace, node, before).take_while(move |(n, _)| Some(*n) > since);
+    events.filter_map(move |(n, _)| Some((n, trace.message_received_by(n)?)))
 }
 
 /// Iterates over a node's events before event `before`, latest first.

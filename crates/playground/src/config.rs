@@ -12,7 +12,6 @@ pub struct ProgramConfig {
 }
 
 impl ProgramConfig {
-    /// Creates a configuration with the program's default settings.
     pub fn new(program: &'static Program) -> Self {
         ProgramConfig { program, values: program.params.iter().map(|param| param.default).collect() }
     }

@@ -13,7 +13,8 @@ const OPEN_PER_KEY_MAX: usize = 8;
 const OPEN_MAX: usize = 64;
 /// The steps charged to the run's budget per operation: a fixed part, and a part that quadruples with each
 /// open operation on the busiest key.
-const OPERATION_STEPS: (u64, u64) = (20_000, 40);
+const FIXED_STEPS: u64 = 20_000;
+const SEARCH_STEPS: u64 = 40;
 
 #[derive(Clone, Default)]
 pub struct HistoryMonitor {
@@ -39,8 +40,8 @@ impl HistoryMonitor {
         let begun = updates.history.iter_from(updates.first_new_operation as usize);
         self.open.extend(begun.map(|operation| operation.key.clone()));
         let open_on = |key: &String| self.open.iter().filter(|open| *open == key).count();
-        let most = self.open.iter().take(OPEN_MAX).map(open_on).max().unwrap_or(0);
-        if most > OPEN_PER_KEY_MAX || self.open.len() > OPEN_MAX {
+        let busiest = self.open.iter().take(OPEN_MAX).map(open_on).max().unwrap_or(0);
+        if busiest > OPEN_PER_KEY_MAX || self.open.len() > OPEN_MAX {
             self.has_given_up = true;
             report.mark_undecided(property);
             return 0;
@@ -50,7 +51,7 @@ impl HistoryMonitor {
                 self.open.swap_remove(index);
             }
         }
-        let steps = updates.ended.len() as u64 * (OPERATION_STEPS.0 + (OPERATION_STEPS.1 << (2 * most)));
+        let steps = updates.ended.len() as u64 * (FIXED_STEPS + (SEARCH_STEPS << (2 * busiest)));
         if steps <= steps_left {
             self.monitor.observe(Model::KeyValue, updates, property, report);
         }

@@ -201,8 +201,8 @@ fn read_function((name, line, line_count): Function) -> Handler {
 
 fn read_functions(export: &str, functions: Vec<Function>) -> Result<Vec<Handler>, Mistake> {
     check_count(export, functions.len())?;
-    let short = |(name, line, count): Function| (shortened(&name, 120), line, count);
-    Ok(functions.into_iter().map(short).map(read_function).collect())
+    let read = |(name, line, count): Function| read_function((shortened(&name, 120), line, count));
+    Ok(functions.into_iter().map(read).collect())
 }
 
 fn read_faults(list: &[Fault]) -> Result<Faults, Mistake> {

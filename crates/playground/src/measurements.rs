@@ -19,9 +19,13 @@ pub fn panel(nodes: &[NodeState<Node>], monitors: &Monitors, config: &ProgramCon
         return None;
     }
     let messages: u64 = nodes.iter().map(|node| node.disk.messages_sent).sum();
-    let (invoked, ended) = monitors.operations;
-    let operations =
-        if has_clients { invoked } else { nodes.iter().map(|node| node.disk.commands_handled).sum() };
+    let ended = monitors.ended;
+    let operations = if has_clients {
+        monitors.invoked
+    } else {
+        nodes.iter().map(|node| node.disk.commands_handled).sum()
+    };
+
     let mut rows = Vec::new();
     let mut add =
         |name: &str, value: Option<Value>| rows.push(vec![name.into(), value.unwrap_or(Value::None)]);

@@ -18,9 +18,8 @@ pub fn unassigned_names(source: &str) -> String {
     let mut read = Vec::new();
     let mut assigned = Vec::new();
     let mut start = 0;
-    for (end, _) in
-        source.bytes().enumerate().filter(|(_, byte)| !byte.is_ascii_alphanumeric() && *byte != b'_')
-    {
+    let gaps = source.bytes().enumerate().filter(|(_, byte)| !byte.is_ascii_alphanumeric() && *byte != b'_');
+    for (end, _) in gaps {
         let first = std::mem::replace(&mut start, end + 1);
         if first == end {
             continue;
@@ -28,10 +27,11 @@ pub fn unassigned_names(source: &str) -> String {
         let before = &source[..first];
         let name = &source[first..end];
         let after = source[end..].trim_ascii_start();
-        let is_set = after.starts_with('=') && !after.starts_with("==")
-            || ASSIGNMENTS.iter().any(|operator| after.starts_with(operator));
+
+        let is_plain_assignment = after.starts_with('=') && !after.starts_with("==");
+        let is_set = is_plain_assignment || ASSIGNMENTS.iter().any(|operator| after.starts_with(operator));
         let is_member = before.ends_with('.') && !after.starts_with('(');
-        let is_destructured = after.starts_with('}') || before.ends_with("{ ") && after.starts_with(',');
+        let is_destructured = after.starts_with('}') || (before.ends_with("{ ") && after.starts_with(','));
         if is_member && is_set && !before.ends_with("disk.") {
             assigned.push(name);
         } else if (is_member || is_destructured) && read.len() < 10 * NAMES_MAX && !read.contains(&name) {

@@ -30,7 +30,6 @@ const ABSENT: [&str; 12] = [
 
 const METHODS: [&str; 8] = ["send", "broadcast", "timer", "cancel", "random", "say", "invoke", "respond"];
 
-/// A mistake in a protocol's code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
     /// The line number, starting at 1, or 0 if the mistake has no specific line.
@@ -56,17 +55,17 @@ impl Mistake {
         }
         let undefined =
             message.strip_prefix("ReferenceError: ").and_then(|rest| rest.strip_suffix(" is not defined"));
-        let says = |words: &[&str]| words.iter().any(|words| message.contains(words));
+        let mentions = |words: &[&str]| words.iter().any(|words| message.contains(words));
         let mistake = match undefined {
             Some(name) if ABSENT.contains(&name) => Mistake::new("absent", &[name]),
-            _ if says(&["not extensible", "is read-only", "could not delete"]) => {
+            _ if mentions(&["not extensible", "is read-only", "could not delete"]) => {
                 Mistake::new("read-only", &[message])
             }
-            _ if says(&["could not load module"]) => Mistake::new("import", &[]),
-            _ if says(&["RegExp are not supported"]) => Mistake::new("unsupported", &[]),
-            _ if says(&["circular reference"]) => Mistake::new("circular", &[]),
-            _ if says(&["call stack size", "stack overflow"]) => Mistake::new("too-deep", &[]),
-            _ if says(&["SyntaxError: Unexpected identifier", "SyntaxError: expecting '}'"]) => {
+            _ if mentions(&["could not load module"]) => Mistake::new("import", &[]),
+            _ if mentions(&["RegExp are not supported"]) => Mistake::new("unsupported", &[]),
+            _ if mentions(&["circular reference"]) => Mistake::new("circular", &[]),
+            _ if mentions(&["call stack size", "stack overflow"]) => Mistake::new("too-deep", &[]),
+            _ if mentions(&["SyntaxError: Unexpected identifier", "SyntaxError: expecting '}'"]) => {
                 Mistake::new("punctuation", &[message])
             }
             _ => Mistake::new("thrown", &[message]),
@@ -78,15 +77,15 @@ impl Mistake {
     /// calls a method of `node` that isn't built in, that method is assumed to be the cause.
     #[must_use]
     pub(crate) fn naming_unknown_method(self, source: &str) -> Self {
-        let line = source
-            .lines()
-            .nth((self.line as usize).wrapping_sub(1))
-            .filter(|_| self.details == ["TypeError: not a function"]);
-        let called = suspect_calls(line.unwrap_or_default());
-        let own =
-            called.iter().find_map(|path| path.strip_prefix("node.").filter(|name| !name.contains('.')));
-        let has_unnamed_call = line.is_some_and(|line| line.contains("](") || line.contains(")("));
-        match (own, &called[..]) {
+        if self.details != ["TypeError: not a function"] {
+            return self;
+        }
+        let line = source.lines().nth((self.line as usize).wrapping_sub(1)).unwrap_or_default();
+        let callees = suspect_calls(line);
+        let method =
+            callees.iter().find_map(|path| path.strip_prefix("node.").filter(|name| !name.contains('.')));
+        let has_unnamed_call = line.contains("](") || line.contains(")(");
+        match (method, &callees[..]) {
             (Some(name), _) => Mistake::new("no-method", &[name, &METHODS.join(", ")]).or_at_line(self.line),
             (None, [path]) if !has_unnamed_call && !path.starts_with('.') => {
                 Mistake::new("not-callable", &[path]).or_at_line(self.line)
@@ -133,18 +132,15 @@ impl Mistake {
 
     /// Returns a message that describes the mistake and how to fix it, without the line number.
     pub fn explanation(&self) -> String {
-        let details =
+        let [first, second, third] =
             [0, 1, 2].map(|index| shortened(self.details.get(index).map_or("", String::as_str), 200));
-        let a = &*details[0];
-        let b = &*details[1];
-        let c = &*details[2];
-        let explained = in_exports(&self.code, a, b).or_else(|| in_handler(&self.code, a, b, c));
-        explained
-            .or_else(|| in_operation(&self.code, a))
-            .or_else(|| in_language(&self.code, a))
-            .or_else(|| in_picture(&self.code, a, b, c))
-            .or_else(|| over_a_limit(&self.code, a))
-            .unwrap_or_else(|| a.to_owned())
+        in_exports(&self.code, &first, &second)
+            .or_else(|| in_handler(&self.code, &first, &second, &third))
+            .or_else(|| in_operation(&self.code, &first))
+            .or_else(|| in_language(&self.code, &first))
+            .or_else(|| in_picture(&self.code, &first, &second, &third))
+            .or_else(|| over_a_limit(&self.code, &first))
+            .unwrap_or(first)
     }
 }
 

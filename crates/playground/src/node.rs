@@ -190,27 +190,18 @@ impl Protocol for Node {
             look: Rc::default(),
             mistake: None,
         };
-        match &program.load_mistake {
-            Some(mistake) => node.mistake = Some(Rc::new(mistake.clone())),
-            None => node.run(
-                &Event {
-                    table: "start",
-                    index: 0,
-                    handler: program.manifest.start.as_ref(),
-                    payload: "{}",
-                    from: None,
-                },
-                cx,
-            ),
+        if let Some(mistake) = &program.load_mistake {
+            node.mistake = Some(Rc::new(mistake.clone()));
+        } else {
+            let handler = program.manifest.start.as_ref();
+            node.run(&Event { table: "start", index: 0, handler, payload: "{}", from: None }, cx);
         }
         node
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context<Self>) {
-        self.run(
-            &Event { payload: &message.json, from: Some(from), ..Event::on(message.kind, cx.config) },
-            cx,
-        );
+        let event = Event::on(message.kind, cx.config);
+        self.run(&Event { payload: &message.json, from: Some(from), ..event }, cx);
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context<Self>) {
@@ -273,6 +264,7 @@ impl Node {
         if reply.read_seed {
             self.seed = draw_seed(cx);
         }
+
         let json = reply.result.as_ref().map_err(Clone::clone)?;
         let (memory, disk, effects, look, missing): Handled =
             serde_json::from_str(json).map_err(|_| tampered())?;
@@ -281,13 +273,17 @@ impl Node {
         if effects.iter().map(Effect::count).sum::<usize>() > EFFECTS_MAX {
             return Err(Mistake::new("effects", &[&EFFECTS_MAX.to_string()]));
         }
+
         let look = look.fitted();
         let has_changed = replace(&mut self.memory, memory.get()) | replace(&mut cx.disk.json, disk.get());
         let is_narrated = has_changed && !cx.config.program.tells_own_story;
-        if let (Some(from), Some(handler), true) = (from, event.handler, is_narrated) {
+        if is_narrated && let (Some(from), Some(handler)) = (from, event.handler) {
             narrate!(cx, RECEIVES, message_label(handler.name, payload), from);
         }
-        if let Some(role) = look.role().filter(|role| table != "start" && self.look.role() != Some(role)) {
+        if table != "start"
+            && look.role() != self.look.role()
+            && let Some(role) = look.role()
+        {
             narrate!(cx, BECOMES, role);
         }
         self.look = Rc::new(look);
@@ -300,11 +296,8 @@ impl Node {
     fn apply(&mut self, effect: Effect, is_narrated: bool, cx: &mut Context<Self>) -> Result<(), Mistake> {
         let manifest = &cx.config.program.manifest;
         let handler = |index: u16| {
-            manifest
-                .handlers
-                .get(usize::from(index))
-                .map(|handler| HandlerName { name: handler.name, index })
-                .ok_or_else(tampered)
+            let handler = manifest.handlers.get(usize::from(index));
+            handler.map(|handler| HandlerName { name: handler.name, index }).ok_or_else(tampered)
         };
         check_size(effect.bytes(), MESSAGE_BYTES_MAX, "message-size")?;
         cx.disk.steps += effect.count() as u64 * (EFFECT_STEPS + effect.bytes() as u64 * BYTE_STEPS);
@@ -352,9 +345,9 @@ impl Node {
                 check_size(self.operations.len() * 8, STATE_BYTES_MAX, "state-size")?;
             }
             // Ignore a second response, since a duplicated message can easily cause one.
-            Effect::Respond(own, value) => {
-                if let Some(index) = self.operations.iter().position(|(known, _)| *known == own) {
-                    let outcome = self.outcome(own, value)?;
+            Effect::Respond(operation, value) => {
+                if let Some(index) = self.operations.iter().position(|(open, _)| *open == operation) {
+                    let outcome = self.outcome(operation, value)?;
                     cx.end_operation(self.operations.remove(index).1, outcome);
                 }
             }

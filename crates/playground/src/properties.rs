@@ -79,7 +79,8 @@ pub struct Monitors {
     /// that runs with different clocks can share replies.
     reads_time: bool,
     /// The number of operations that clients have invoked, and the latencies of those that have ended.
-    pub operations: (u64, OperationStats),
+    pub invoked: u64,
+    pub ended: OperationStats,
 }
 
 impl Properties for Node {
@@ -99,32 +100,27 @@ impl Properties for Node {
         Some(monitors.steps_with(nodes))
     }
 
-    fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let program = seen.config.program;
+    fn check_after_event(monitors: &mut Monitors, cx: &MonitorContext<Self>, report: &mut PropertyReport) {
+        let program = cx.config.program;
         let no_errors = program.properties.len() - 1;
-        monitors.record(seen);
-        let own = seen.nodes[seen.node.index()].state.as_ref().and_then(|node| node.mistake.as_deref());
-        let checked = own.cloned().map_or(Ok(()), Err).and_then(|()| monitors.check_own(seen, report));
-        if let Err(mistake) = checked.and_then(|()| check_message_rate(seen)) {
-            report.add_violation(no_errors, &[seen.node], mistake.story_line());
+        monitors.record(cx);
+        if let Err(mistake) = monitors.check_event(cx, report) {
+            report.add_violation(no_errors, &[cx.node], mistake.story_line());
             return report.halt(mistake.story_line());
         }
-        let used = monitors.steps_with(seen.nodes);
+
+        let used = monitors.steps_with(cx.nodes);
         let mut cost = 0;
         if program.about.judged.is_some() {
-            cost = monitors.history.observe(
-                &seen.operations,
-                RUN_STEPS_MAX.saturating_sub(used),
-                no_errors - 1,
-                report,
-            );
+            let steps_left = RUN_STEPS_MAX.saturating_sub(used);
+            cost = monitors.history.observe(&cx.operations, steps_left, no_errors - 1, report);
             monitors.steps += cost;
             meter::count(cost);
         }
         if used + cost > RUN_STEPS_MAX {
             let reason = Mistake::new("run-steps", &[]).story_line();
-            if seen.when.at < EARLY {
-                report.add_violation(no_errors, &[seen.node], reason.clone());
+            if cx.when.at < EARLY {
+                report.add_violation(no_errors, &[cx.node], reason.clone());
             }
             report.halt(reason);
         }
@@ -185,9 +181,9 @@ fn explained(sentence: &str) -> StoryLine {
     }
 }
 
-fn check_message_rate(seen: &MonitorContext<Node>) -> Result<(), Mistake> {
-    let sent: u64 = seen.nodes.iter().map(|node| node.disk.messages_sent).sum();
-    if sent > MESSAGES_PER_SECOND_MAX * (1_000 + seen.when.at / MS) / 1_000 {
+fn check_message_rate(cx: &MonitorContext<Node>) -> Result<(), Mistake> {
+    let sent: u64 = cx.nodes.iter().map(|node| node.disk.messages_sent).sum();
+    if sent > MESSAGES_PER_SECOND_MAX * (1_000 + cx.when.at / MS) / 1_000 {
         return Err(Mistake::new("storm", &[&MESSAGES_PER_SECOND_MAX.to_string()]));
     }
     Ok(())
@@ -205,7 +201,9 @@ fn add_states<'a>(
 ) -> &'a mut Request {
     request.list(|states| {
         for (index, node) in nodes.iter().enumerate() {
-            if let Some(state) = node.state.as_ref().filter(|_| left_out != Some(NodeId::from(index))) {
+            if left_out != Some(NodeId::from(index))
+                && let Some(state) = node.state.as_ref()
+            {
                 states.number(index as i64).json(&state.memory).json(&node.disk.json);
             }
         }
@@ -232,15 +230,14 @@ fn mentions(sentence: &str, name: &str) -> bool {
 
 impl Monitors {
     /// Keeps what `figure` and the measurements need to know about the run.
-    fn record(&mut self, seen: &MonitorContext<Node>) {
-        self.now = seen.when.at;
+    fn record(&mut self, cx: &MonitorContext<Node>) {
+        self.now = cx.when.at;
         self.skewed_clocks.clear();
-        self.skewed_clocks.extend(seen.skewed_clocks());
-        self.operations.0 = seen.operations.history.len() as u64;
-        for ended in
-            seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number))
-        {
-            self.operations.1.add_if_ended(ended);
+        self.skewed_clocks.extend(cx.skewed_clocks());
+        let operations = &cx.operations;
+        self.invoked = operations.history.len() as u64;
+        for ended in operations.ended.iter().filter_map(|number| operations.operation_by_number(*number)) {
+            self.ended.add_if_ended(ended);
         }
     }
 
@@ -256,12 +253,12 @@ impl Monitors {
     fn run_properties(
         &self,
         judge: &ProgramConfig,
-        seen: &MonitorContext<Node>,
+        cx: &MonitorContext<Node>,
         notes: &str,
         left_out: Option<NodeId>,
     ) -> Rc<Reply> {
         let mut request = judge.request("check");
-        add_states(&mut request, seen.nodes, left_out).json(notes);
+        add_states(&mut request, cx.nodes, left_out).json(notes);
         add_clocks(&mut request, if self.reads_time { &self.skewed_clocks } else { &[] });
         sandbox::call(judge.program.source, request, Environment { now: self.now, seed: 0 })
     }
@@ -271,21 +268,33 @@ impl Monitors {
         self.steps + nodes.iter().map(|node| node.disk.steps).sum::<u64>()
     }
 
+    fn check_event(&mut self, cx: &MonitorContext<Node>, report: &mut PropertyReport) -> Result<(), Mistake> {
+        let state = cx.nodes[cx.node.index()].state.as_ref();
+        if let Some(mistake) = state.and_then(|node| node.mistake.as_deref()) {
+            return Err(mistake.clone());
+        }
+        self.check_own(cx, report)?;
+        check_message_rate(cx)
+    }
+
     /// Runs the properties that the program, or its examiner, exports.
-    fn check_own(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) -> Result<(), Mistake> {
-        let examiner = seen.config.program.examiner.map(ProgramConfig::new);
-        let judge = examiner.as_ref().unwrap_or(seen.config);
+    fn check_own(&mut self, cx: &MonitorContext<Node>, report: &mut PropertyReport) -> Result<(), Mistake> {
+        let examiner = cx.config.program.examiner.map(ProgramConfig::new);
+        let judge = examiner.as_ref().unwrap_or(cx.config);
         let Manifest { safety, liveness, .. } = &judge.program.manifest;
-        let is_booting = seen.nodes.iter().any(|node| node.health == Health::Up && node.state.is_none());
+        let is_booting = cx.nodes.iter().any(|node| node.health == Health::Up && node.state.is_none());
         if is_booting || safety.len() + liveness.len() == 0 {
             return Ok(());
         }
+
         let old_notes = self.notes.get_or_insert_with(|| "{}".into()).clone();
-        let mut reply = self.run_properties(judge, seen, &old_notes, None);
-        if reply.read_now && !std::mem::replace(&mut self.reads_time, true) {
-            reply = self.run_properties(judge, seen, &old_notes, None);
+        let mut reply = self.run_properties(judge, cx, &old_notes, None);
+        if reply.read_now && !self.reads_time {
+            self.reads_time = true;
+            reply = self.run_properties(judge, cx, &old_notes, None);
         }
         self.steps += u64::from(reply.steps);
+
         // The examiner's line numbers don't refer to the code in the editor.
         let blame = |mistake: &Mistake| Mistake {
             line: if examiner.is_some() { 0 } else { mistake.line },
@@ -301,36 +310,36 @@ impl Monitors {
         check_size(new_notes.get().len(), STATE_BYTES_MAX, "state-size")?;
         replace(self.notes.insert(old_notes.clone()), new_notes.get());
         self.last_reply = (json.len() <= KEPT_REPLY_BYTES_MAX).then(|| json.as_str().into());
+
         self.false_since.resize(safety.len() + liveness.len(), None);
         for (index, verdict) in verdicts.into_iter().enumerate().take(self.false_since.len()) {
-            let known = &mut self.false_since[index];
-            let since = known.as_ref().map(|(since, _)| *since);
-            *known =
-                verdict.map(|sentence| (since.unwrap_or(seen.when.at), shortened(&sentence, 300).into()));
-            if let Some((_, sentence)) = &known.clone().filter(|_| index < safety.len() && since.is_none()) {
-                // Rerunning isn't charged to the run's step budget, so it's only done for the first
-                // violation.
-                let may_rerun =
-                    reply.steps < CHEAP_STEPS && !std::mem::replace(&mut self.has_been_violated, true);
-                let holds_without = |node: NodeId| {
-                    let reply = self.run_properties(judge, seen, &old_notes, Some(node));
-                    let checked = reply
-                        .result
-                        .as_ref()
-                        .ok()
-                        .and_then(|json| serde_json::from_str::<Checked>(json).ok());
-                    checked.is_some_and(|(verdicts, ..)| verdicts.get(index) == Some(&None))
-                };
-                let is_involved = |node: &NodeId| {
-                    *node == seen.node
-                        || mentions(sentence, &judge.program.manifest.nodes[node.index()].0)
-                        || may_rerun && holds_without(*node)
-                };
-                let nodes: Vec<NodeId> =
-                    (0..seen.nodes.len()).map(NodeId::from).filter(is_involved).collect();
-                report.add_violation(index, &nodes, explained(sentence));
+            let Some(sentence) = verdict else {
+                self.false_since[index] = None;
+                continue;
+            };
+            let sentence: Rc<str> = shortened(&sentence, 300).into();
+            let since = self.false_since[index].as_ref().map(|(since, _)| *since);
+            self.false_since[index] = Some((since.unwrap_or(cx.when.at), sentence.clone()));
+            if index >= safety.len() || since.is_some() {
+                continue;
             }
+
+            // Rerunning isn't charged to the run's step budget, so it's only done for the first violation.
+            let may_rerun = reply.steps < CHEAP_STEPS && !self.has_been_violated;
+            self.has_been_violated |= may_rerun;
+            let is_involved = |node: &NodeId| {
+                *node == cx.node
+                    || mentions(&sentence, &judge.program.manifest.nodes[node.index()].0)
+                    || (may_rerun && holds(index, &self.run_properties(judge, cx, &old_notes, Some(*node))))
+            };
+            let nodes: Vec<NodeId> = (0..cx.nodes.len()).map(NodeId::from).filter(is_involved).collect();
+            report.add_violation(index, &nodes, explained(&sentence));
         }
         Ok(())
     }
+}
+
+fn holds(property: usize, reply: &Reply) -> bool {
+    let Ok(json) = &reply.result else { return false };
+    serde_json::from_str::<Checked>(json).is_ok_and(|(verdicts, ..)| verdicts.get(property) == Some(&None))
 }

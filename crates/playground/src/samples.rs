@@ -119,12 +119,10 @@ pub static EXERCISES: [Exercise; 5] = [
     ),
 ];
 
-/// Returns the example with the given id.
 pub fn example(id: &str) -> Option<&'static Example> {
     EXAMPLES.iter().find(|example| example.id == id)
 }
 
-/// Returns the exercise with the given id.
 pub fn exercise(id: &str) -> Option<&'static Exercise> {
     EXERCISES.iter().find(|exercise| exercise.id == id)
 }

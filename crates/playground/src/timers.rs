@@ -59,7 +59,10 @@ impl Timers {
     pub fn cancel(&mut self, handler: HandlerName, key: Option<&str>) -> Option<Timer> {
         let index =
             self.0.iter().position(|entry| entry.timer.handler == handler && entry.key.as_deref() == key);
-        index.map(|index| self.0.remove(index).timer).or(key.is_none().then(|| handler.into()))
+        match index {
+            Some(index) => Some(self.0.remove(index).timer),
+            None => key.is_none().then(|| handler.into()),
+        }
     }
 
     /// Forgets a timer that has fired, and returns its data.

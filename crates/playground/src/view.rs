@@ -73,9 +73,9 @@ impl ProtocolView for Node {
             .ok_or_else(|| CommandError::Unknown(call.name.clone()))?;
         let mut fields = Vec::new();
         for argument in spec.arguments {
-            let given = call.arg(argument.name).filter(|text| !text.is_empty());
+            let is_given = call.arg(argument.name).is_some_and(|text| !text.is_empty());
             let text =
-                given.map_or(Ok(argument.default), |_| call.text_arg(argument.name, ARGUMENT_CHARS_MAX))?;
+                if is_given { call.text_arg(argument.name, ARGUMENT_CHARS_MAX)? } else { argument.default };
             fields.push(format!("\"{}\":{}", argument.name, argument_json(text)));
         }
         Ok(Command { index, json: format!("{{{}}}", fields.join(",")) })
@@ -103,11 +103,10 @@ impl ProtocolView for Node {
         let look = node.state.map(|state| &*state.look);
         let role = look.and_then(Look::role).map_or(node.kind, intern);
         let style = |role: &str| ROLES.iter().find(|(roles, ..)| roles.contains(&role));
-        let (_, shape, tone) = style(role).or_else(|| style(node.kind)).copied().unwrap_or((
-            &[],
-            GlyphShape::Plain,
-            Tone::Follow,
-        ));
+        let (shape, tone) = match style(role).or_else(|| style(node.kind)) {
+            Some(&(_, shape, tone)) => (shape, tone),
+            None => (GlyphShape::Plain, Tone::Follow),
+        };
         let shape = if node.kind == CLIENT { GlyphShape::Square } else { shape };
         let epoch =
             look.and_then(|look| look.2).map(|number| Epoch { word: msg!("term"), mark: "T", number });
@@ -203,11 +202,13 @@ pub fn readable(json: &str) -> String {
     // For each open brace, whether it belongs to a tag.
     let mut braces = Vec::new();
     let mut rest = json;
-    while let Some(first) = rest.chars().next().filter(|_| text.len() < 1_000) {
+    while text.len() < 1_000
+        && let Some(first) = rest.chars().next()
+    {
         let tag = [("{\"$Set\":", "Set "), ("{\"$Map\":", "Map "), ("{\"$Number\":", "")]
             .into_iter()
             .find(|(tag, _)| rest.starts_with(tag));
-        let (taken, shown) = match (first, tag) {
+        let (length, replacement) = match (first, tag) {
             (_, Some((tag, word))) => (tag.len(), word),
             ('"', _) => (string_length(rest), &rest[..string_length(rest)]),
             ('}', _) if braces.pop() == Some(true) => (1, ""),
@@ -218,8 +219,8 @@ pub fn readable(json: &str) -> String {
         if first == '{' {
             braces.push(tag.is_some());
         }
-        text += shown;
-        rest = &rest[taken..];
+        text += replacement;
+        rest = &rest[length..];
     }
     shortened(&text, 400)
 }

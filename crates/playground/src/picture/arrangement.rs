@@ -3,7 +3,7 @@
 use netsplit_sim::{Axis, Block, CardForm, CardId, Figure, Group, Picture, RingPlaces, Spacing};
 
 /// What a program has said about its arrangement.
-pub struct Wishes {
+pub struct LayoutHints {
     /// The number of cards that are nodes.
     pub nodes: usize,
     /// The name of each card's group.
@@ -14,57 +14,61 @@ pub struct Wishes {
 }
 
 /// Adds the groups and the arrangements.
-pub fn arrange(picture: &mut Picture, wishes: &Wishes) {
+pub fn arrange(picture: &mut Picture, hints: &LayoutHints) {
     let is_client = |card: &CardId| {
         matches!(picture.cards[card.index()].form, CardForm::Person | CardForm::Crowd)
-            && wishes.groups[card.index()].is_none()
+            && hints.groups[card.index()].is_none()
     };
     let (mut clients, mut servers): (Vec<_>, Vec<_>) = cards(picture).partition(is_client);
     if servers.is_empty() {
         std::mem::swap(&mut clients, &mut servers);
     }
-    let around = around_first_figure(picture, wishes, &servers, &clients);
+
+    let around = around_first_figure(picture, hints, &servers, &clients);
     let mut below = Vec::new();
     let mut figures = Vec::new();
     for (nth, figure) in (0..).zip(&picture.figures).skip(around.iter().count()) {
         // A note is only as wide as its column, and arrows take no room at all.
         let is_small = matches!(figure, Figure::Note(_) | Figure::Arrows(_));
-        if is_small { &mut below } else { &mut figures }.push(Block::Figure(nth));
+        let blocks = if is_small { &mut below } else { &mut figures };
+        blocks.push(Block::Figure(nth));
     }
     if matches!(picture.figures.first(), Some(Figure::Stairs { .. })) {
         // The stairs use this blank, which comes after the program's own figures, for their gaps.
         picture.add_figure(Figure::Note(netsplit_sim::Note::default()));
     }
+
     let cores = around.unwrap_or_else(|| {
         let cores =
-            grouped(picture, &servers, wishes).into_iter().flat_map(|core| core.with_clients(&clients));
+            grouped(picture, &servers, hints).into_iter().flat_map(|core| core.with_clients(&clients));
         // On a low stage, only a single row of cards leaves room for a figure.
         let row = (!figures.is_empty() && picture.groups.is_empty())
             .then(|| line(Axis::Row, &[&clients[..], &servers].concat()));
         cores.chain(row).collect()
     });
-    let stacked = Block::column(figures.clone()).tight();
-    let abreast = Block::row(figures.clone()).tight();
-    for core in cores {
-        let choices = match () {
-            () if figures.is_empty() => vec![core],
-            () if wishes.has_figures_above => vec![Block::column([stacked.clone(), core])],
-            () => vec![
-                Block::column([core.clone(), stacked.clone()]).tight(),
-                Block::column([core.clone(), abreast.clone()]).tight(),
-                Block::row([core, stacked.clone()]).tight(),
-            ],
-        };
+    for mut block in cores.into_iter().flat_map(|core| with_figures(core, &figures, hints)) {
         // Curved lines follow the outermost line, so it mustn't be wrapped needlessly.
-        let with_notes = |block| {
-            if below.is_empty() {
-                block
-            } else {
-                Block::column([vec![block], below.clone()].concat()).tight()
-            }
-        };
-        picture.arrangements.extend(choices.into_iter().map(with_notes));
+        if !below.is_empty() {
+            block = Block::column([vec![block], below.clone()].concat()).tight();
+        }
+        picture.arrangements.push(block);
     }
+}
+
+fn with_figures(core: Block, figures: &[Block], hints: &LayoutHints) -> Vec<Block> {
+    if figures.is_empty() {
+        return vec![core];
+    }
+    let stacked = Block::column(figures.to_vec()).tight();
+    if hints.has_figures_above {
+        return vec![Block::column([stacked, core])];
+    }
+    let abreast = Block::row(figures.to_vec()).tight();
+    vec![
+        Block::column([core.clone(), stacked.clone()]).tight(),
+        Block::column([core.clone(), abreast]).tight(),
+        Block::row([core, stacked]).tight(),
+    ]
 }
 
 fn cards(picture: &Picture) -> impl Iterator<Item = CardId> + use<> {
@@ -78,13 +82,13 @@ fn line(axis: Axis, cards: &[CardId]) -> Block {
 /// Returns the arrangements of all cards, if the first figure decides where they go. They then have no groups.
 fn around_first_figure(
     picture: &Picture,
-    wishes: &Wishes,
+    hints: &LayoutHints,
     servers: &[CardId],
     clients: &[CardId],
 ) -> Option<Vec<Block>> {
     let figure = Block::Figure(0);
     let all = cards(picture).collect::<Vec<_>>();
-    let (nodes, others) = all.split_at(wishes.nodes);
+    let (nodes, others) = all.split_at(hints.nodes);
     Some(match picture.figures.first()? {
         Figure::CausalOrder { .. } => lanes(nodes, others).into(),
         Figure::Sequence(diagram) => {
@@ -106,10 +110,10 @@ fn around_first_figure(
         ],
         Figure::HashRing(ring) => {
             let (members, places): (Vec<_>, _) =
-                ring.nodes.iter().map(|one| (CardId::from(one.node), one.place)).unzip();
-            let beside: Vec<_> = cards(picture).filter(|card| !members.contains(card)).collect();
+                ring.nodes.iter().map(|member| (CardId::from(member.node), member.place)).unzip();
+            let outside: Vec<_> = cards(picture).filter(|card| !members.contains(card)).collect();
             Block::Ring { cards: members, places: RingPlaces::At(places), figure: Some(0) }
-                .with_clients(&beside)
+                .with_clients(&outside)
         }
         Figure::Stairs { .. } => {
             let stairs = Block::stairs(nodes, 0, picture.figures.len() as u16);
@@ -146,17 +150,17 @@ fn lanes(heads: &[CardId], others: &[CardId]) -> [Block; 2] {
 }
 
 /// Returns the ways to arrange `cards`: in a ring or a line, or with each group in a column or a row of its own.
-fn grouped(picture: &mut Picture, cards: &[CardId], wishes: &Wishes) -> Vec<Block> {
+fn grouped(picture: &mut Picture, cards: &[CardId], hints: &LayoutHints) -> Vec<Block> {
     let mut members: Vec<(&Option<String>, Vec<CardId>)> = Vec::new();
     for card in cards {
-        match members.iter_mut().find(|(name, _)| **name == wishes.groups[card.index()]) {
+        match members.iter_mut().find(|(name, _)| **name == hints.groups[card.index()]) {
             Some((_, cards)) => cards.push(*card),
-            None => members.push((&wishes.groups[card.index()], vec![*card])),
+            None => members.push((&hints.groups[card.index()], vec![*card])),
         }
     }
     if matches!(members[..], [(None, _)]) {
         let cards = || cards.iter().copied();
-        return match wishes.axis {
+        return match hints.axis {
             None => vec![Block::ring(cards())],
             Some(Axis::Row) => vec![Block::row(cards()), Block::column(cards())],
             Some(Axis::Column) => vec![Block::column(cards())],

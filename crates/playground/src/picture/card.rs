@@ -53,8 +53,10 @@ const ICONS: [(&str, Icon); 18] = [
 /// The parts whose height a program can choose.
 const TALL_PARTS: [&str; 6] = ["cells", "document", "tags", "note", "footer", "vectorClock"];
 const LINES_MAX: u64 = 6;
-/// The least width of a disc and of any other card, and the greatest, in px.
-const WIDTHS: (u16, u16, u64) = (36, 60, 400);
+const DISC_WIDTH_MIN_PX: u16 = 36;
+const WIDTH_MIN_PX: u16 = 60;
+const NARROW_WIDTH_PX: u16 = 124;
+const WIDTH_MAX_PX: u64 = 400;
 const QUEUE_MAX: usize = 1_000;
 /// The wait after which a request in a queue is red, unless the program says otherwise.
 const TOO_LONG: Micros = 1_000 * MS;
@@ -81,38 +83,41 @@ impl Looks<'_> {
     }
 
     /// Returns a field that the layout depends on. While it is blank, as after a crash, it keeps its first value.
-    fn steady(&self, name: &str) -> Field<'_> {
+    fn layout_field(&self, name: &str) -> Field<'_> {
         self.current.get(name).or(self.first.get(name))
     }
 
     pub fn group(&self) -> Option<String> {
-        self.steady("group").present().map(|group| group.text(NAME_CHARS_MAX))
+        self.layout_field("group").present().map(|group| group.text(NAME_CHARS_MAX))
     }
 
     pub fn card(&self, world: &World) -> Card {
         let export = if self.node.is_some() { "look" } else { "figure" };
         let hint = |mistake| world.config.program.note_picture_mistake(mistake, export);
         let mut card = self.node.map_or_else(Card::default, |node| world.card(node));
-        card.title =
-            self.steady("title").present().map_or(self.name.clone(), |title| title.text(NAME_CHARS_MAX));
+        let title = self.layout_field("title").present();
+        card.title = title.map_or(self.name.clone(), |title| title.text(NAME_CHARS_MAX));
         // Without a role or a kind, the status would only say that the node is a node.
         if card.status == "node" {
             card.status.clear();
         }
-        card.form = self.steady("shape").choice(&SHAPES).map_err(hint).ok().flatten().unwrap_or(card.form);
+        card.form =
+            self.layout_field("shape").choice(&SHAPES).map_err(hint).ok().flatten().unwrap_or(card.form);
+
         let names = self.names();
         match card.form {
             CardForm::Person | CardForm::Crowd => {
                 card.bubble = self.node.and_then(|node| world.latest_operation(node)).map(bubble);
-                card.width = 124;
+                card.width = NARROW_WIDTH_PX;
             }
             CardForm::Disc => make_disc(&mut card),
             // Such a card is only there for a figure, which needs the room.
-            CardForm::Box if names.is_empty() && self.node.is_some() => card.width = 124,
+            CardForm::Box if names.is_empty() && self.node.is_some() => card.width = NARROW_WIDTH_PX,
             CardForm::Box | CardForm::Sheet => {
                 card.width = if names.iter().any(|name| name == "log") { 200 } else { 176 };
             }
         }
+
         for name in &names {
             if let Err(mistake) = self.add(&mut card, name, &self.current, world) {
                 hint(mistake);
@@ -129,8 +134,9 @@ impl Looks<'_> {
     /// Gives a node the colour of its arcs. On the ring itself, a card with nothing in it becomes a disc.
     pub fn adapt_to_ring(&self, card: &mut Card, ring: &HashRing) {
         let Some(node) = self.node else { return };
-        let is_plain =
-            card.parts.is_empty() && self.steady("shape").is_absent() && self.steady("width").is_absent();
+        let is_plain = card.parts.is_empty()
+            && self.layout_field("shape").is_absent()
+            && self.layout_field("width").is_absent();
         if is_plain && ring.nodes.iter().any(|member| member.node == node) {
             let status = self.current.get("status").present().map(|_| card.status.clone());
             make_disc(card);
@@ -150,9 +156,9 @@ impl Looks<'_> {
             "colour" | "color" => card.hue = parts::colour(look)?.filter(|hue| *hue > 0),
             "tinted" => card.is_tinted = field.is_true(),
             "width" => {
-                let least = if card.form == CardForm::Disc { WIDTHS.0 } else { WIDTHS.1 };
-                card.width =
-                    self.steady(name).count(WIDTHS.2)?.map_or(card.width, |width| least.max(width as u16));
+                let least = if card.form == CardForm::Disc { DISC_WIDTH_MIN_PX } else { WIDTH_MIN_PX };
+                let width = self.layout_field(name).count(WIDTH_MAX_PX)?;
+                card.width = width.map_or(card.width, |width| least.max(width as u16));
             }
             "lines" => {
                 field.check_object(&TALL_PARTS, "{ cells: 2 }")?;
@@ -188,7 +194,7 @@ impl Looks<'_> {
 
     /// Returns the number of lines that the program has asked for in one of the [`TALL_PARTS`].
     fn lines(&self, name: &str) -> Option<u8> {
-        self.steady("lines").get(name).count(LINES_MAX).ok()?.map(|lines| lines.max(1) as u8)
+        self.layout_field("lines").get(name).count(LINES_MAX).ok()?.map(|lines| lines.max(1) as u8)
     }
 
     fn note(&self, name: &str, field: &Field) -> Result<Part, Mistake> {
@@ -197,7 +203,7 @@ impl Looks<'_> {
 
     fn part(&self, name: &str, look: &Field, world: &World) -> Result<Option<Part>, Mistake> {
         let field = look.get(name);
-        let lines = |usual| self.lines(name).unwrap_or(usual);
+        let lines = |default| self.lines(name).unwrap_or(default);
         Ok(Some(match name {
             "badge" => parts::badges(&field),
             "log" => parts::log(&field, &look.get("commit"), &look.get("marks"))?,
@@ -221,8 +227,8 @@ impl Looks<'_> {
                 // Zeros would be wrong for a node that has lost its clock in a crash.
                 let entries =
                     if field.is_absent() { Vec::new() } else { parts::vector_clock(&field, &nodes)? };
-                let names =
-                    nodes.all().iter().filter(|_| lines(1) > 1).map(|name| (*name).to_owned()).collect();
+                let names = if lines(1) > 1 { nodes.all() } else { &[] };
+                let names = names.iter().map(|name| (*name).to_owned()).collect();
                 let changed = nodes.list(&look.get("changed"))?;
                 let changed = (0..entries.len()).map(|nth| changed.contains(&nth.into())).collect();
                 Part::VectorClock { names, entries, changed }
@@ -266,7 +272,7 @@ impl Looks<'_> {
 
 /// A disc shows only its status, so that has to name the node.
 fn make_disc(card: &mut Card) {
-    let width = (8 * card.title.chars().count() as u16 + 12).clamp(WIDTHS.0 + 4, 100);
+    let width = (8 * card.title.chars().count() as u16 + 12).clamp(DISC_WIDTH_MIN_PX + 4, 100);
     card.form = CardForm::Disc;
     card.status = card.title.clone();
     card.width = width;

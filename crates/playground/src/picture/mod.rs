@@ -22,7 +22,7 @@ use crate::mistake::Mistake;
 use crate::node::{Node, check_size};
 use crate::program::Program;
 use crate::sandbox::{self, Environment, Request};
-use arrangement::Wishes;
+use arrangement::LayoutHints;
 use card::Looks;
 use field::Field;
 use figures::{Figures, Replies};
@@ -52,6 +52,7 @@ pub fn picture(world: &World) -> Picture {
             return simple::picture(world);
         }
     }
+
     let replies = Replies::ask(world);
     let figures = Figures::new(&replies, world);
     let is_simple = |name: String| card::FIELDS[..card::SIMPLE_FIELDS].contains(&name.as_str());
@@ -59,6 +60,7 @@ pub fn picture(world: &World) -> Picture {
     if figures.is_empty() && looks.iter().flat_map(Looks::names).all(is_simple) && !has_payloads() {
         return simple::picture(world);
     }
+
     looks.extend(figures.looks());
     let mut picture = Picture::new(looks.iter().map(|look| look.card(world)).collect());
     figures.add_to(&mut picture);
@@ -67,13 +69,13 @@ pub fn picture(world: &World) -> Picture {
             look.adapt_to_ring(card, ring);
         }
     }
-    let wishes = Wishes {
+    let hints = LayoutHints {
         nodes: world.nodes.len(),
         groups: looks.iter().map(Looks::group).collect(),
         axis: figures.axis(),
         has_figures_above: figures.are_above_cards(),
     };
-    arrangement::arrange(&mut picture, &wishes);
+    arrangement::arrange(&mut picture, &hints);
     figures.style_groups(&mut picture);
     picture
 }

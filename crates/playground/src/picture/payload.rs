@@ -29,22 +29,29 @@ fn read(field: &Field, world: &World) -> Result<Payload, Mistake> {
         return Ok(PayloadContent::Text(field.text(parts::NAME_CHARS_MAX)).into());
     }
     field.check_object(&FIELDS, r#"{ cells: ["x=5"] }"#)?;
-    let mut cells = parts::cells(&field.get("cells"))?;
-    cells.truncate(CELLS_MAX);
-    let content = match () {
-        () if field.has("hidden") => PayloadContent::Hidden,
-        () if field.has("minor") => PayloadContent::Minor,
-        () if !cells.is_empty() => PayloadContent::Cells(cells),
-        () if field.has("vectorClock") => PayloadContent::VectorClock(parts::vector_clock(
-            &field.get("vectorClock"),
-            &Names::of_nodes(world),
-        )?),
-        () if field.has("text") => PayloadContent::Text(field.get("text").text(parts::NAME_CHARS_MAX)),
-        () if field.has("dot") => PayloadContent::Dot,
-        () => PayloadContent::Label,
-    };
+    let content = content(field, world)?;
     let Some(route) = field.get("route").present() else { return Ok(content.into()) };
     let others = Figures::new(&Replies::ask(world), world).card_names();
     let (from, to) = Names::of_cards(world, &others).ends(&route)?;
     Ok(Payload { content, route: Some((from.into(), to.into())) })
+}
+
+fn content(field: &Field, world: &World) -> Result<PayloadContent, Mistake> {
+    let mut cells = parts::cells(&field.get("cells"))?;
+    cells.truncate(CELLS_MAX);
+    Ok(if field.has("hidden") {
+        PayloadContent::Hidden
+    } else if field.has("minor") {
+        PayloadContent::Minor
+    } else if !cells.is_empty() {
+        PayloadContent::Cells(cells)
+    } else if field.has("vectorClock") {
+        PayloadContent::VectorClock(parts::vector_clock(&field.get("vectorClock"), &Names::of_nodes(world))?)
+    } else if field.has("text") {
+        PayloadContent::Text(field.get("text").text(parts::NAME_CHARS_MAX))
+    } else if field.has("dot") {
+        PayloadContent::Dot
+    } else {
+        PayloadContent::Label
+    })
 }

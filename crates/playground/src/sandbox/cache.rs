@@ -34,23 +34,23 @@ impl Entry {
 }
 
 impl Cache {
-    /// Returns the cached reply to a request, calling `ask` on a cache miss.
+    /// Returns the cached reply to a request, calling `run` on a cache miss.
     pub fn get_or_insert(
         &mut self,
         request: &str,
         environment: Environment,
-        ask: impl FnOnce() -> Reply,
+        run: impl FnOnce() -> Reply,
     ) -> Rc<Reply> {
         let mut key = XxHash64::oneshot(0, request.as_bytes());
-        let mut known = self.entries.get(&key);
-        if known.is_some_and(|first| !first.answers(request, environment)) {
+        let mut cached = self.entries.get(&key);
+        if cached.is_some_and(|first| !first.answers(request, environment)) {
             key = XxHash64::oneshot(key ^ u64::from(environment.seed), &environment.now.to_le_bytes());
-            known = self.entries.get(&key).filter(|entry| entry.answers(request, environment));
+            cached = self.entries.get(&key).filter(|entry| entry.answers(request, environment));
         }
-        if let Some(entry) = known {
+        if let Some(entry) = cached {
             return entry.reply.clone();
         }
-        let reply = Rc::new(ask());
+        let reply = Rc::new(run());
         self.bytes += ENTRY_BYTES + request.len() + reply.result.as_ref().map_or(0, String::len);
         if self.bytes > BYTES_MAX {
             *self = Cache::default();

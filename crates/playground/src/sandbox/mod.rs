@@ -77,19 +77,24 @@ thread_local! {
 /// Sends a request to `runtime.js` with the protocol `source` loaded. The reply depends only on the
 /// arguments.
 pub fn call(source: &'static str, request: Request, environment: Environment) -> Rc<Reply> {
-    INTERPRETERS.with_borrow_mut(|all| {
-        let loaded =
-            all.iter().position(|one| std::ptr::eq(one.source, source)).map(|index| all.remove(index));
-        let interpreter = loaded.or_else(|| {
-            let spare = (all.len() == INTERPRETERS_MAX).then(|| all.remove(0).instance);
-            Some(Interpreter::load(spare.or_else(host::instantiate)?, source))
-        });
-        let Some(mut interpreter) = interpreter else { return refusal(Mistake::new("no-interpreter", &[])) };
+    INTERPRETERS.with_borrow_mut(|live| {
+        let Some(mut interpreter) = take_or_load(live, source) else {
+            return refusal(Mistake::new("no-interpreter", &[]));
+        };
         let reply = interpreter.call(&request.finish(), environment);
-        all.push(interpreter);
+        live.push(interpreter);
         meter::count(reply.steps.into());
         reply
     })
+}
+
+fn take_or_load(live: &mut Vec<Interpreter>, source: &'static str) -> Option<Interpreter> {
+    if let Some(index) = live.iter().position(|loaded| std::ptr::eq(loaded.source, source)) {
+        return Some(live.remove(index));
+    }
+    let instance =
+        if live.len() == INTERPRETERS_MAX { live.remove(0).instance } else { host::instantiate()? };
+    Some(Interpreter::load(instance, source))
 }
 
 /// Strips indentation and comment lines from a script. Returns the result and its length in bytes.

@@ -14,16 +14,18 @@ const ID_CHARS_MAX: usize = 100;
 /// can return its blocks as they are.
 pub fn tree(field: &Field, rivals: &Field, names: &Names) -> Result<Figure, Mistake> {
     let mut blocks = Vec::<BlockTreeNode>::new();
-    let mut places = BTreeMap::new();
-    let given = field.items(r#"[{ id: "a" }, { id: "b", parent: "a" }]"#)?;
-    for block in &given {
+    let mut indices = BTreeMap::new();
+    let items = field.items(r#"[{ id: "a" }, { id: "b", parent: "a" }]"#)?;
+    for block in &items {
         let id = block.get("id").present().ok_or_else(|| block.wrong(r#"{ id: "b", parent: "a" }"#))?;
-        let parent: Option<u32> = places.get(&block.get("parent").text(ID_CHARS_MAX)).copied();
-        places.insert(id.text(ID_CHARS_MAX), blocks.len() as u32);
-        let status = match () {
-            () if block.has("secret") => BlockBranchStatus::Secret,
-            () if block.has("refused") => BlockBranchStatus::Refused,
-            () => parent.map_or(BlockBranchStatus::Side, |parent| blocks[parent as usize].status),
+        let parent: Option<u32> = indices.get(&block.get("parent").text(ID_CHARS_MAX)).copied();
+        indices.insert(id.text(ID_CHARS_MAX), blocks.len() as u32);
+        let status = if block.has("secret") {
+            BlockBranchStatus::Secret
+        } else if block.has("refused") {
+            BlockBranchStatus::Refused
+        } else {
+            parent.map_or(BlockBranchStatus::Side, |parent| blocks[parent as usize].status)
         };
         blocks.push(BlockTreeNode {
             parent,
@@ -37,18 +39,19 @@ pub fn tree(field: &Field, rivals: &Field, names: &Names) -> Result<Figure, Mist
         });
     }
     mark_main_chain(&mut blocks);
+
     let skipped = blocks.len().saturating_sub(BLOCKS_MAX) as u32;
     let mut nodes = last(blocks, BLOCKS_MAX);
     let mut contents = Vec::<BlockNote>::new();
     let mut remarks = Vec::new();
-    for ((nth, node), block) in (0..).zip(&mut nodes).zip(last(given, BLOCKS_MAX)) {
+    for ((nth, node), block) in (0..).zip(&mut nodes).zip(last(items, BLOCKS_MAX)) {
         node.parent = node.parent.and_then(|parent| parent.checked_sub(skipped));
         contents.extend(parts::tone(&block)?.map(|tone| (nth, Note::toned(&node.label, tone))));
         if block.has("note") {
             remarks.push((nth, parts::words(&block.get("note"), NAME_CHARS_MAX)?));
         }
     }
-    let rivals = rival_blocks(rivals, &places, skipped, names)?;
+    let rivals = rival_blocks(rivals, &indices, skipped, names)?;
     Ok(Figure::BlockTree { tree: BlockTree { title: "", nodes }, contents, remarks, rivals })
 }
 
@@ -62,10 +65,10 @@ fn mark_main_chain(blocks: &mut [BlockTreeNode]) {
     }
 }
 
-/// `places` has the index of each id, and the first `skipped` blocks aren't shown.
+/// `indices` has the index of each id, and the first `skipped` blocks aren't shown.
 fn rival_blocks(
     field: &Field,
-    places: &BTreeMap<String, u32>,
+    indices: &BTreeMap<String, u32>,
     skipped: u32,
     names: &Names,
 ) -> Result<Option<RivalBlocks>, Mistake> {
@@ -77,11 +80,11 @@ fn rival_blocks(
     let backer = names.one(&field.get("node"))?;
     let ids = field.get("blocks");
     let [one, other] = &ids.items(IDS)?[..] else { return Err(ids.wrong(IDS)) };
-    let place = |id: &Field| {
+    let index = |id: &Field| {
         let text = id.text(ID_CHARS_MAX);
-        let place = places.get(&text).ok_or_else(|| Mistake::new("picture-block", &[id.path(), &text]));
-        place.map(|place| place.checked_sub(skipped))
+        let index = indices.get(&text).ok_or_else(|| Mistake::new("picture-block", &[id.path(), &text]));
+        index.map(|index| index.checked_sub(skipped))
     };
     let label = Note::toned(field.get("text").text(12), Tone::Bad);
-    Ok(place(one)?.zip(place(other)?).map(|blocks| RivalBlocks { backer, blocks: blocks.into(), label }))
+    Ok(index(one)?.zip(index(other)?).map(|blocks| RivalBlocks { backer, blocks: blocks.into(), label }))
 }

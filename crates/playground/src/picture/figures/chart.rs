@@ -19,23 +19,18 @@ pub fn chart(field: &Field) -> Result<Plot, Mistake> {
     let seconds = field.get("seconds").count(SECONDS_MAX)?.filter(|seconds| *seconds > 0);
     // A chart that scrolls is given in ms, but the plot counts in µs.
     let unit = if seconds.is_some() { MS as f64 } else { 1.0 };
+
     let mut curves = Vec::new();
-    for ((name, given), tone) in
-        field.get("curves").named("{ sent: [[0, 0], [10, 3]] }")?.iter().zip(CURVE_TONES)
-    {
+    let series = field.get("curves").named("{ sent: [[0, 0], [10, 3]] }")?;
+    for ((name, given), tone) in series.iter().zip(CURVE_TONES) {
         curves.push(curve(name, given, tone, unit)?);
     }
     let mut levels = Vec::new();
     for (name, value) in field.get("levels").named("{ limit: 100 }")?.iter().take(LEVELS_MAX) {
         levels.push((value.number("100")?, Note::toned(one_line(name, NAME_CHARS_MAX), Tone::Bad)));
     }
-    let mut events = (Vec::new(), String::new());
-    if let Some((name, places)) = field.get("events").named("{ heartbeat: [100, 200] }")?.first() {
-        for place in last(places.items("[100, 200]")?, POINTS_MAX) {
-            events.0.push(place.number("100")? * unit);
-        }
-        events.1 = one_line(name, NAME_CHARS_MAX);
-    }
+    let events = events(&field.get("events"), unit)?;
+
     let points = || curves.iter().flat_map(|curve| &curve.points);
     let mut bottom = 0.0;
     let mut top = 1.0;
@@ -51,17 +46,28 @@ pub fn chart(field: &Field) -> Result<Plot, Mistake> {
     // A plot has no scale of its own.
     for edge in [top, bottom] {
         if edge.abs() > 0.0 && !levels.iter().any(|(level, _)| (level - edge).abs() < 0.1 * (top - bottom)) {
-            levels.push((edge, Note::new(shown(edge))));
+            levels.push((edge, Note::new(axis_label(edge))));
         }
     }
+
     let start = points().map(|point| point.0).reduce(f64::min).unwrap_or(0.0);
     let end = points().map(|point| point.0).fold(start + 1.0, f64::max);
-    let name = format!("{} {}", shown(end), field.get("x").text(NAME_CHARS_MAX)).trim_end().to_owned();
+    let name = format!("{} {}", axis_label(end), field.get("x").text(NAME_CHARS_MAX)).trim_end().to_owned();
     let x = seconds
         .map_or(PlotAxis::Range { name, start, end }, |seconds| PlotAxis::Recent(seconds * 1_000 * MS));
     // The words on the highest level stand above it.
     let y = (bottom, top + 0.08 * (top - bottom));
     Ok(Plot { title: field.get("y").text(TEXT_CHARS_MAX), x, y, levels, curves, events })
+}
+
+fn events(field: &Field, unit: f64) -> Result<(Vec<f64>, String), Mistake> {
+    let series = field.named("{ heartbeat: [100, 200] }")?;
+    let Some((name, list)) = series.first() else { return Ok((Vec::new(), String::new())) };
+    let mut positions = Vec::new();
+    for position in last(list.items("[100, 200]")?, POINTS_MAX) {
+        positions.push(position.number("100")? * unit);
+    }
+    Ok((positions, one_line(name, NAME_CHARS_MAX)))
 }
 
 fn curve(name: &str, field: &Field, tone: Tone, unit: f64) -> Result<PlotCurve, Mistake> {
@@ -75,6 +81,6 @@ fn curve(name: &str, field: &Field, tone: Tone, unit: f64) -> Result<PlotCurve, 
     Ok(PlotCurve { name: one_line(name, CURVE_NAME_CHARS_MAX), tone, points, is_filled: field.has("filled") })
 }
 
-fn shown(value: f64) -> String {
+fn axis_label(value: f64) -> String {
     marked(format_decimal((value * 100.0).round() as i64, 2))
 }

@@ -83,7 +83,7 @@ impl<'a> Figures<'a> {
     }
 
     /// Returns a field that the layout depends on. While it is blank, it keeps its first value.
-    fn steady(&self, name: &str) -> Field<'a> {
+    fn layout_field(&self, name: &str) -> Field<'a> {
         self.current.get(name).or(self.first.get(name))
     }
 
@@ -120,6 +120,7 @@ impl<'a> Figures<'a> {
         let others = self.card_names();
         let nodes = Names::of_nodes(self.world);
         let cards = Names::of_cards(self.world, &others);
+
         let arranging: Vec<&str> =
             FIELDS[..ARRANGING].iter().copied().filter(|name| names.contains(name)).collect();
         if let [one, other, ..] = arranging[..] {
@@ -128,7 +129,7 @@ impl<'a> Figures<'a> {
         }
         let others = FIELDS[ARRANGING..FIGURES].iter().filter(|name| names.contains(name));
         for name in arranging.first().into_iter().chain(others) {
-            let read = |field: &Field| self.figure(name, field, picture, [&nodes, &cards]);
+            let read = |field: &Field| self.figure(name, field, picture, &nodes, &cards);
             // A blank figure keeps the room of one that can't be drawn.
             let figure = self.checked(read(&self.current.get(name))).or_else(|| read(&Field::blank()).ok());
             picture.figures.extend(figure);
@@ -136,9 +137,11 @@ impl<'a> Figures<'a> {
         if arranging.first() == Some(&"states") {
             picture.add_group(Group::new(self.current.get("states").get("now").text(TEXT_CHARS_MAX)));
         }
+
         picture.links = self.checked(lines::links(&self.current.get("links"), &cards)).unwrap_or_default();
-        picture.has_curved_links = !self.steady("curved").is_absent();
-        let voters = self.steady("voters").present().and_then(|voters| self.checked(nodes.list(&voters)));
+        picture.has_curved_links = !self.layout_field("curved").is_absent();
+        let voters =
+            self.layout_field("voters").present().and_then(|voters| self.checked(nodes.list(&voters)));
         picture.voters = voters.map(|voters| voters.into_iter().collect());
     }
 
@@ -147,9 +150,9 @@ impl<'a> Figures<'a> {
         name: &str,
         field: &Field,
         picture: &Picture,
-        names: [&Names; 2],
+        nodes: &Names,
+        cards: &Names,
     ) -> Result<Figure, Mistake> {
-        let [nodes, cards] = names;
         let first = self.first.get(name);
         Ok(match name {
             "spaceTime" => Figure::CausalOrder { has_names: false },
@@ -179,7 +182,7 @@ impl<'a> Figures<'a> {
     /// Returns the direction in which the program wants its cards lined up, if it doesn't want a ring.
     pub fn axis(&self) -> Option<Axis> {
         let layouts = [("ring", None), ("row", Some(Axis::Row)), ("column", Some(Axis::Column))];
-        let chosen = self.checked(self.steady("layout").choice(&layouts)).flatten();
+        let chosen = self.checked(self.layout_field("layout").choice(&layouts)).flatten();
         chosen.unwrap_or(self.are_above_cards().then_some(Axis::Row))
     }
 
@@ -190,22 +193,24 @@ impl<'a> Figures<'a> {
 
     /// Gives the picture's groups their colours and members.
     pub fn style_groups(&self, picture: &mut Picture) {
-        let read = |style: &Field, group: &mut Group| {
-            style.check_object(&["tone", "members", "heading"], r#"{ tone: "good" }"#)?;
-            group.tone = parts::tone(style)?;
-            group.is_heading = style.has("heading");
-            if style.has("members") {
-                group.members =
-                    Some(Names::of_nodes(self.world).list(&style.get("members"))?.into_iter().collect());
-            }
-            Ok(())
-        };
         let styles = self.checked(self.current.get("groups").named(r#"{ "Rack 1": { tone: "good" } }"#));
         for (name, style) in styles.unwrap_or_default() {
             let name = one_line(&name, NAME_CHARS_MAX);
-            let group = picture.groups.iter_mut().find(|group| group.label == name);
-            let unknown = || Err(Mistake::new("picture-group", &[style.path()]));
-            self.checked(group.map_or_else(unknown, |group| read(&style, group)));
+            self.checked(match picture.groups.iter_mut().find(|group| group.label == name) {
+                Some(group) => self.style_group(&style, group),
+                None => Err(Mistake::new("picture-group", &[style.path()])),
+            });
         }
+    }
+
+    fn style_group(&self, style: &Field, group: &mut Group) -> Result<(), Mistake> {
+        style.check_object(&["tone", "members", "heading"], r#"{ tone: "good" }"#)?;
+        group.tone = parts::tone(style)?;
+        group.is_heading = style.has("heading");
+        if style.has("members") {
+            let members = Names::of_nodes(self.world).list(&style.get("members"))?;
+            group.members = Some(members.into_iter().collect());
+        }
+        Ok(())
     }
 }

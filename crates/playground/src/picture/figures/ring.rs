@@ -7,8 +7,7 @@ use crate::picture::parts::{self, NAME_CHARS_MAX, TEXT_CHARS_MAX};
 use netsplit_sim::{Finger, FingerTable, HashRing, NodeId, RingNode, StoredKey, sorted_indices};
 
 const FIELDS: [&str; 8] = ["size", "nodes", "successors", "keys", "lookups", "fingers", "path", "caption"];
-/// The number of positions, unless the program says otherwise.
-const SIZE: u64 = 100;
+const DEFAULT_SIZE: u64 = 100;
 const POINTS_MAX: usize = 32;
 const KEYS_MAX: usize = 200;
 const LOOKUPS_MAX: usize = 4;
@@ -29,31 +28,31 @@ impl Size {
 /// Reads a ring. A node that it leaves out, such as a crashed one, keeps its place in `first` but owns no arc.
 pub fn ring(field: &Field, first: &Field, names: &Names) -> Result<HashRing, Mistake> {
     field.check_object(&FIELDS, "{ size: 64, nodes: { n1: 8, n2: 42 } }")?;
-    let size = Size(field.get("size").or(first.get("size")).count(1 << 32)?.unwrap_or(SIZE).max(1));
+    let size = Size(field.get("size").or(first.get("size")).count(1 << 32)?.unwrap_or(DEFAULT_SIZE).max(1));
     let nodes = field.get("nodes");
     let successors = field.get("successors");
     nodes.check_object(names.all(), "{ n1: 8, n2: 42 }")?;
     successors.check_object(names.all(), r#"{ n1: "n2" }"#)?;
+
     let mut ring = HashRing::default();
     let mut cards = Vec::new();
-    let mut stands_alone = false;
+    let mut has_virtual_nodes = false;
     for (node, name) in (0..).map(NodeId).zip(names.all()) {
-        let own = nodes.get(name);
-        let Some(steady) = own.clone().or(first.get("nodes").get(name)).present() else { continue };
+        let points = nodes.get(name);
+        let Some(steady) = points.clone().or(first.get("nodes").get(name)).present() else { continue };
         if steady.is_list() {
-            stands_alone = true;
+            has_virtual_nodes = true;
         } else {
             cards.push((size.position(&steady)?, node, names.optional(&successors.get(name))?));
         }
-        for point in own.one_or_more().iter().take(POINTS_MAX) {
+        for point in points.one_or_more().iter().take(POINTS_MAX) {
             ring.points.push((size.position(point)?, node));
         }
     }
-    ring.points = sorted_indices(ring.points.iter().map(|point| point.0.into()))
-        .iter()
-        .map(|nth| ring.points[*nth])
-        .collect();
-    if stands_alone {
+    let order = sorted_indices(ring.points.iter().map(|point| point.0.into()));
+    ring.points = order.iter().map(|nth| ring.points[*nth]).collect();
+
+    if has_virtual_nodes {
         ring.arc_labels = names.all().iter().map(|name| (*name).to_owned()).collect();
     } else {
         ring.nodes = placed(&cards);
@@ -114,7 +113,9 @@ pub fn finger_table(field: &Field) -> Result<FingerTable, Mistake> {
         let [sum, start, node] =
             [("sum", 12), ("start", 5), ("node", 6)].map(|(name, max)| row.get(name).text(max));
         table.fingers.push(Finger { id: None, sum, start, node });
-        table.chosen = row.has("chosen").then_some(nth).or(table.chosen);
+        if row.has("chosen") {
+            table.chosen = Some(nth);
+        }
     }
     Ok(table)
 }

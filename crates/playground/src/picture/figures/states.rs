@@ -38,9 +38,8 @@ pub fn chain(field: &Field) -> Result<Figure, Mistake> {
         last(field.shorthand("cells", &["cells", "caption"])?.items(r#"["a", "b"]"#)?, CHAIN_CELLS_MAX);
     let mut captions = [Note::default(), Note::default()];
     // A single line goes next to the cells.
-    for (caption, line) in
-        captions.iter_mut().rev().zip(field.get("caption").one_or_more().iter().take(2).rev())
-    {
+    let lines = field.get("caption").one_or_more();
+    for (caption, line) in captions.iter_mut().rev().zip(lines.iter().take(2).rev()) {
         *caption = parts::words(line, TEXT_CHARS_MAX)?;
     }
     Ok(Figure::Chain { captions, cells: cells.iter().map(parts::cell).collect::<Result<_, _>>()? })
