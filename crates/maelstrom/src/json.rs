@@ -37,8 +37,11 @@ pub fn canonical(text: &str) -> String {
 }
 
 fn rewrite(text: &str, depth: u32) -> String {
+    if depth >= DEPTH_MAX {
+        return text.to_owned();
+    }
     let inner = |value: &RawValue| rewrite(value.get(), depth + 1);
-    let rewritten = match text.as_bytes().first().filter(|_| depth < DEPTH_MAX) {
+    let rewritten = match text.as_bytes().first() {
         Some(b'{') => Fields::parse(text).map(|Fields(fields)| {
             let fields =
                 fields.into_iter().map(|(name, value)| format!("{}:{}", Value::from(name), inner(value)));

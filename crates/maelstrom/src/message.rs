@@ -110,10 +110,10 @@ fn intern(kind: &str) -> Option<&'static str> {
         static KINDS: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
     }
     let kind = printable(kind, KIND_LETTERS_MAX);
-    KINDS.with_borrow_mut(|known| {
-        if !kind.is_empty() && known.len() < KINDS_MAX && !known.contains(&kind.as_str()) {
-            known.push(kind.clone().leak());
+    KINDS.with_borrow_mut(|kinds| {
+        if !kind.is_empty() && kinds.len() < KINDS_MAX && !kinds.contains(&kind.as_str()) {
+            kinds.push(kind.clone().leak());
         }
-        known.iter().copied().find(|name| *name == kind)
+        kinds.iter().copied().find(|name| *name == kind)
     })
 }

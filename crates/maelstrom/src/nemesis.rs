@@ -47,11 +47,9 @@ impl Nemesis {
         while from_us < options.time_limit_us {
             let length = random.random_in_range(interval / 2, interval * 3 / 2);
             let until_us = (from_us + length).min(options.time_limit_us);
-            faults.extend(self.draw(options.node_count, random).map(|kind| Fault {
-                from_us,
-                until_us,
-                kind,
-            }));
+            if let Some(kind) = self.draw(options.node_count, random) {
+                faults.push(Fault { from_us, until_us, kind });
+            }
             from_us = until_us + random.random_in_range(interval / 4, interval);
         }
         faults
@@ -67,7 +65,9 @@ impl Nemesis {
             Nemesis::Loss => FaultKind::Loss { percent: 10 * random.random_in_range(1, 5) as u8 },
             Nemesis::Partition | Nemesis::OneWay => {
                 let has_bridge = node_count > 3 && random.random_in_range(0, 4) == 0;
-                nodes.truncate(nodes.len() - usize::from(has_bridge));
+                if has_bridge {
+                    nodes.pop();
+                }
                 let others = nodes.split_off(random.random_in_range(1, nodes.len() as u64 - 1) as usize);
                 FaultKind::Partition {
                     sides: [nodes.into(), others.into()],

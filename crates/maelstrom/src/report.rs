@@ -68,19 +68,19 @@ pub struct Operation {
 impl Operation {
     /// Returns the operations in the order in which they began, with times that count from `origin`.
     pub(crate) fn all(world: &World<Node>, origin: Micros, first_final: usize) -> Vec<Self> {
-        let place = |exchange: &Rc<Exchange>| {
-            let known = world.client_operations().get(exchange.number as usize)?;
+        let locate = |exchange: &Rc<Exchange>| {
+            let record = world.client_operations().get(exchange.number as usize)?;
             Some(Operation {
-                client: known.client,
-                server: world.config().server_of(known.client),
-                invoked: When { at: known.invoked - origin, events: known.events.0 },
-                ended: When { at: known.ended.as_ref()?.0 - origin, events: known.events.1 },
+                client: record.client,
+                server: world.config().server_of(record.client),
+                invoked: When { at: record.invoked - origin, events: record.events.0 },
+                ended: When { at: record.ended.as_ref()?.0 - origin, events: record.events.1 },
                 exchange: exchange.clone(),
                 is_final: exchange.number as usize >= first_final,
             })
         };
         let mut all: Vec<_> =
-            world.nodes().iter().flat_map(|node| node.disk.exchanges.iter()).filter_map(place).collect();
+            world.nodes().iter().flat_map(|node| node.disk.exchanges.iter()).filter_map(locate).collect();
         all.sort_by_key(|operation| operation.invoked);
         all
     }

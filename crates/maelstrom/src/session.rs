@@ -143,12 +143,8 @@ impl Session {
         let seed = failure.plan.seed;
         let progress = || {
             let seconds = (host.seconds() - began) as u64;
-            (seconds < budget).then_some(Progress {
-                phase: Phase::Shrinking,
-                seed,
-                seconds,
-                seconds_max: Some(budget),
-            })
+            let progress = Progress { phase: Phase::Shrinking, seed, seconds, seconds_max: Some(budget) };
+            (seconds < budget).then_some(progress)
         };
         watch(shrink(test, &mut failure), progress, host).await;
         if failure.trace.is_some() {

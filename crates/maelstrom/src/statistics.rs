@@ -29,7 +29,7 @@ pub struct Latencies {
 impl Statistics {
     pub(crate) async fn of(operations: &[Operation], server_messages: u64) -> Self {
         let count =
-            |outcome| operations.iter().filter(|it| it.exchange.reply.outcome() == outcome).count() as u64;
+            |outcome| operations.iter().filter(|op| op.exchange.reply.outcome() == outcome).count() as u64;
         Statistics {
             operations: operations.len() as u64,
             succeeded: count(EventType::Ok),
@@ -46,7 +46,7 @@ impl Statistics {
 struct Spread {
     value: u64,
     /// When the value was first acknowledged or read.
-    known: Micros,
+    visible_at: Micros,
     last_missed: Micros,
 }
 
@@ -55,7 +55,7 @@ async fn stable_latency(operations: &[Operation]) -> Option<Latencies> {
         Request::Broadcast { message: value } | Request::AddElement { element: value }
             if update.is_served() =>
         {
-            Some(Spread { value, known: update.ended.at, last_missed: 0 })
+            Some(Spread { value, visible_at: update.ended.at, last_missed: 0 })
         }
         _ => None,
     };
@@ -66,14 +66,14 @@ async fn stable_latency(operations: &[Operation]) -> Option<Latencies> {
         seen.sort_unstable();
         for spread in &mut spreads {
             match seen.binary_search(&spread.value) {
-                Ok(_) => spread.known = spread.known.min(read.ended.at),
+                Ok(_) => spread.visible_at = spread.visible_at.min(read.ended.at),
                 Err(_) => spread.last_missed = read.invoked.at,
             }
         }
         pause().await;
     }
     let mut latencies: Vec<u64> =
-        spreads.iter().map(|it| it.last_missed.saturating_sub(it.known) / MS).collect();
+        spreads.iter().map(|spread| spread.last_missed.saturating_sub(spread.visible_at) / MS).collect();
     latencies.sort_unstable();
     Some(Latencies { median_ms: *latencies.get(latencies.len() / 2)?, maximum_ms: *latencies.last()? })
 }

@@ -24,18 +24,18 @@ pub struct Step {
 pub fn story(report: &Report) -> Vec<Step> {
     let Some(violation) = report.judgement.violations.first() else { return Vec::new() };
     let planned = report.plan.requests.len();
-    let is_told = |operation: &&Operation| {
+    let is_relevant = |operation: &&Operation| {
         let number = operation.exchange.number;
         violation.operations.contains(&number) || (planned <= REQUESTS_MAX && (number as usize) < planned)
     };
-    let told = report.operations.iter().filter(is_told);
-    let start = told.clone().map(|operation| operation.invoked.at).min().unwrap_or(0);
-    let end = told.clone().map(|operation| operation.ended.at).max().unwrap_or(0);
+    let relevant = report.operations.iter().filter(is_relevant);
+    let start = relevant.clone().map(|operation| operation.invoked.at).min().unwrap_or(0);
+    let end = relevant.clone().map(|operation| operation.ended.at).max().unwrap_or(0);
 
     let faults = report.plan.faults.iter().flat_map(|fault| tell_fault(fault, &report.names));
     let mut steps: Vec<Step> = faults.filter(|step| step.at_us <= end).collect();
     let missing = MissingValue::of(violation, report);
-    steps.extend(told.flat_map(|operation| tell_operation(operation, &report.names)));
+    steps.extend(relevant.flat_map(|operation| tell_operation(operation, &report.names)));
     steps.extend(
         report.trace.iter().flat_map(|trace| details(report, trace, &(start..=end), missing.as_ref())),
     );
@@ -100,20 +100,18 @@ struct MissingValue {
 
 impl MissingValue {
     fn of(violation: &Violation, report: &Report) -> Option<Self> {
-        let mut witnesses = violation.operations.iter().filter_map(|it| report.operations.get(*it as usize));
-        let write = witnesses.clone().find(|it| it.is_write())?;
-        let read = witnesses.find(|it| it.exchange.request == Request::Read)?;
+        let mut witnesses =
+            violation.operations.iter().filter_map(|number| report.operations.get(*number as usize));
+        let write = witnesses.clone().find(|op| op.is_write())?;
+        let read = witnesses.find(|op| op.exchange.request == Request::Read)?;
         let digits = write.exchange.request.written_values().next()?.to_string();
         Some(MissingValue { digits, origin: write.server, node: read.server })
     }
 
     /// Ranks a lost message. One that mentions the value tells the most, and then one that went the value's way.
     fn relevance(&self, lost: &StoryLine, names: &[String]) -> u8 {
-        if lost
-            .plain_text(names)
-            .split(|letter: char| !letter.is_alphanumeric())
-            .any(|word| word == self.digits)
-        {
+        let text = lost.plain_text(names);
+        if text.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == self.digits) {
             2
         } else {
             lost.named_nodes().eq([self.origin, self.node]).into()
@@ -142,7 +140,7 @@ fn details(
     let relevance =
         |(_, line): &(Micros, StoryLine)| missing.map(|missing| missing.relevance(line, &report.names));
     let highest = lost.iter().filter_map(relevance).max();
-    let lost = lost.into_iter().filter(|it| relevance(it) == highest).take(DETAILS_MAX);
+    let lost = lost.into_iter().filter(|entry| relevance(entry) == highest).take(DETAILS_MAX);
     let lines = lost.chain(narrated(STALE.0.id).rev().take(DETAILS_MAX));
     lines.map(|(at_us, line)| Step { at_us, text: line.plain_text(&report.names) }).collect()
 }

@@ -44,7 +44,11 @@ pub struct Failure {
 
 impl Summary {
     pub(crate) fn new(report: &Report, runs: u64) -> Self {
-        let checks = report.judgement.checks.iter().cloned();
+        let checks = report.judgement.checks.iter().cloned().map(|check| CheckResult {
+            name: check.name,
+            status: check.status.as_str().to_owned(),
+            detail: check.detail,
+        });
         Summary {
             verdict: report.verdict(),
             runs,
@@ -54,13 +58,7 @@ impl Summary {
             options: report.plan.options.clone(),
             faults: report.plan.faults.len() as u64,
             statistics: report.statistics.clone(),
-            checks: checks
-                .map(|it| CheckResult {
-                    name: it.name,
-                    status: it.status.as_str().to_owned(),
-                    detail: it.detail,
-                })
-                .collect(),
+            checks: checks.collect(),
             notes: report.notes.clone(),
             error: report.error.clone(),
             failure: None,
@@ -68,7 +66,8 @@ impl Summary {
     }
 
     pub(crate) fn explain(&mut self, report: &Report) {
-        let violation = report.judgement.violations.first().filter(|_| self.verdict == Verdict::Violation);
+        let violation =
+            if self.verdict == Verdict::Violation { report.judgement.violations.first() } else { None };
         self.failure = violation.cloned().map(|violation| Failure {
             kind: violation.kind.to_owned(),
             message: violation.message,

@@ -12,7 +12,7 @@ const CLOCK_TICK_MAX: Micros = 10 * MS;
 /// No transaction writes 0, but that is what a Go map returns for a missing key.
 pub fn explain_zero(violation: &mut Violation, operations: &[Operation]) {
     let ("anomaly", &[number]) = (violation.kind, &violation.operations[..]) else { return };
-    let steps = operations.get(number as usize).and_then(|it| it.exchange.reply.result()?.as_array());
+    let steps = operations.get(number as usize).and_then(|txn| txn.exchange.reply.result()?.as_array());
     if let Some(read) = steps.into_iter().flatten().find(|step| step[2] == 0) {
         let number = number + 1;
         let key = &read[1];
@@ -26,7 +26,7 @@ pub fn explain_skip(violation: &mut Violation, operations: &[Operation]) {
     let mut witnesses = violation.operations.iter().filter_map(|number| operations.get(*number as usize));
     if violation.kind == "poll-skips"
         && let Some(send) =
-            witnesses.clone().find(|it| it.exchange.request.kind() == "send" && it.is_served())
+            witnesses.clone().find(|op| op.exchange.request.kind() == "send" && op.is_served())
         && witnesses.any(|poll| poll.server == send.server && poll.invoked > send.ended)
     {
         violation.hint =
@@ -53,7 +53,9 @@ pub fn first_error(operations: &[Operation], names: &[String]) -> Option<String>
 
 /// Names the causes of duplicate IDs that are easy to overlook.
 pub fn duplicate_id(violations: &[Violation], operations: &[Operation], is_sandboxed: bool) -> Vec<String> {
-    let Some(duplicate) = violations.iter().find(|it| it.kind == "duplicate-id") else { return Vec::new() };
+    let Some(duplicate) = violations.iter().find(|violation| violation.kind == "duplicate-id") else {
+        return Vec::new();
+    };
     let id = |number: &u32| operations.get(*number as usize)?.exchange.reply.result()?.as_u64();
     let mut notes = Vec::new();
     if duplicate.operations.iter().filter_map(id).any(|id| id > 1 << f64::MANTISSA_DIGITS) {
@@ -75,9 +77,10 @@ pub fn duplicate_id(violations: &[Violation], operations: &[Operation], is_sandb
 }
 
 fn looks_like_chance(duplicate: &Violation, operations: &[Operation]) -> bool {
-    let ids = operations.iter().filter_map(|it| it.exchange.reply.result());
+    let ids = operations.iter().filter_map(|op| op.exchange.reply.result());
     let distinct: BTreeSet<String> = ids.clone().map(ToString::to_string).collect();
-    let mut times = duplicate.operations.iter().filter_map(|it| Some(operations.get(*it as usize)?.ended.at));
+    let mut times =
+        duplicate.operations.iter().filter_map(|number| Some(operations.get(*number as usize)?.ended.at));
     let are_apart =
         times.next().zip(times.next()).is_some_and(|(one, other)| one.abs_diff(other) > CLOCK_TICK_MAX);
     are_apart && 100 * distinct.len() > 99 * ids.count()

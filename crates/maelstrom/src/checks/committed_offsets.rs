@@ -45,10 +45,8 @@ async fn logs(operations: &[Operation]) -> BTreeMap<&str, Log> {
         let consumer = consumers.entry(*client).or_default();
         match (&exchange.request, exchange.reply.result()) {
             (Request::Send { key, .. }, Some(offset)) => {
-                logs.entry(key)
-                    .or_default()
-                    .sends
-                    .extend(offset.as_i64().map(|offset| (offset, exchange.number)));
+                let log = logs.entry(key).or_default();
+                log.sends.extend(offset.as_i64().map(|offset| (offset, exchange.number)));
             }
             (Request::CommitOffsets { keys }, _) => {
                 for (key, offset) in consumer.processed(keys).unwrap_or_default() {

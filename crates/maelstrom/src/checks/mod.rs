@@ -37,6 +37,7 @@ pub async fn judge(
         judgement.checks.extend(checks);
         judgement.violations.extend(violations);
     }
+
     for violation in &mut judgement.violations {
         advice::explain_zero(violation, operations);
         advice::explain_skip(violation, operations);
@@ -109,13 +110,13 @@ pub fn check_availability(
         served = thousands(served),
         total = thousands(total)
     );
-    judgement.checks.push(check(
-        t!("Availability"),
-        total == 0 || served as f64 / total as f64 >= required,
-        detail,
-    ));
+    let is_met = total == 0 || served as f64 / total as f64 >= required;
+    judgement.checks.push(check(t!("Availability"), is_met, detail));
+
     // A single request is a counterexample only to total availability.
-    if let Some(first) = counted.find(|operation| required == 1.0 && !operation.is_served()) {
+    if required == 1.0
+        && let Some(first) = counted.find(|operation| !operation.is_served())
+    {
         let node = &names[first.server.index()];
         let request = &first.exchange.label;
         let message = t!("{node} was running, but didn't serve the request {request}.", node, request);
@@ -144,17 +145,16 @@ fn missing_evidence(operations: &[Operation], names: &[String]) -> Option<String
 
 /// Compares a run with a challenge's targets, which apply only to a network without faults.
 pub fn targets(options: &Options, statistics: &Statistics) -> Vec<Check> {
-    let (Some(targets), Some(latency), []) =
-        (options.targets, statistics.stable_latency, &options.nemeses[..])
-    else {
+    let (Some(targets), Some(latency)) = (options.targets, statistics.stable_latency) else {
         return Vec::new();
     };
+    if !options.nemeses.is_empty() {
+        return Vec::new();
+    }
+
     let time = |name, measured: u64, target: u64| {
-        check(
-            name,
-            measured < target,
-            t!("It is {measured} ms, and must be below {target} ms.", measured, target),
-        )
+        let detail = t!("It is {measured} ms, and must be below {target} ms.", measured, target);
+        check(name, measured < target, detail)
     };
     let messages = statistics.messages_per_operation;
     let target = targets.messages_per_operation;

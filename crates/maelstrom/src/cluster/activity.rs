@@ -12,7 +12,7 @@ use std::rc::Rc;
 pub(super) const LINES_KEPT: usize = 8;
 const LINE_LETTERS_MAX: usize = 300;
 const FINGERPRINTS_KEPT: usize = 128;
-const TOLD_LETTERS_MAX: usize = 48;
+const GIST_LETTERS_MAX: usize = 48;
 
 #[derive(Clone, Debug, Default)]
 pub struct Activity {
@@ -27,7 +27,7 @@ pub struct Activity {
     pub(super) is_in_routine: bool,
     fingerprints: VecDeque<u32>,
     /// The first new request of the present step, and its receivers.
-    untold: Option<(String, Vec<Value>)>,
+    unnarrated: Option<(String, Vec<Value>)>,
 }
 
 impl Activity {
@@ -64,8 +64,8 @@ impl Activity {
             return;
         }
         if cx.is_story_recorded() && !message.head().is_reply() {
-            let gist = gist::of_message(message, TOLD_LETTERS_MAX);
-            let (first, receivers) = self.untold.get_or_insert_with(|| (gist.clone(), Vec::new()));
+            let gist = gist::of_message(message, GIST_LETTERS_MAX);
+            let (first, receivers) = self.unnarrated.get_or_insert_with(|| (gist.clone(), Vec::new()));
             if *first == gist && !receivers.contains(&dest.into()) {
                 receivers.push(dest.into());
             }
@@ -73,7 +73,7 @@ impl Activity {
     }
 
     pub(super) fn finish_step(&mut self, cx: &mut Context<Node>) {
-        if let Some((gist, receivers)) = self.untold.take() {
+        if let Some((gist, receivers)) = self.unnarrated.take() {
             let receivers = if let [only] = &receivers[..] { only.clone() } else { Value::List(receivers) };
             narrate!(cx, SENDS, receivers, gist);
         }
@@ -82,20 +82,23 @@ impl Activity {
 
 /// Strips the timestamp of Go's logger, and leaves out the line that Maelstrom's libraries log for every message.
 pub(super) fn authors_words(line: &str) -> Option<&str> {
-    let consists_of = |word: &str, marks: &str| {
-        word.len() >= 8
-            && word.contains(&marks[..1])
-            && word.chars().all(|it| it.is_ascii_digit() || marks.contains(it))
-    };
-    let words = ["/", ":."].into_iter().fold(line, |rest, marks| {
-        rest.split_once(' ').filter(|(word, _)| consists_of(word, marks)).map_or(rest, |(_, after)| after)
-    });
+    let after_date = without_word(line, |word| is_digits_with(word, "/"));
+    let words = without_word(after_date, |word| is_digits_with(word, ":."));
     // The logger can also put the name of the source file first.
-    let text =
-        words.split_once(' ').filter(|(word, _)| word.contains(".go:")).map_or(words, |(_, text)| text);
+    let text = without_word(words, |word| word.contains(".go:"));
     let is_traffic =
         ["Received {", "Sent {", "Ignoring reply to "].iter().any(|start| text.starts_with(start));
     Some(words.trim()).filter(|words| !is_traffic && !words.is_empty())
+}
+
+fn without_word(text: &str, is_unwanted: fn(&str) -> bool) -> &str {
+    text.split_once(' ').filter(|(first, _)| is_unwanted(first)).map_or(text, |(_, rest)| rest)
+}
+
+fn is_digits_with(word: &str, marks: &str) -> bool {
+    word.len() >= 8
+        && word.contains(&marks[..1])
+        && word.chars().all(|c| c.is_ascii_digit() || marks.contains(c))
 }
 
 /// Hashes the words and numbers of a body, apart from its ids. Their order doesn't count, because Go shuffles maps.

@@ -22,33 +22,33 @@ pub fn memo_bytes(nodes: &[NodeState<Node>]) -> u64 {
     total(nodes, |usage| usage.memo_bytes)
 }
 
-pub fn check(seen: &MonitorContext<Node>, report: &mut PropertyReport) {
-    let node = &seen.nodes[seen.node.index()];
+pub fn check(cx: &MonitorContext<Node>, report: &mut PropertyReport) {
+    let node = &cx.nodes[cx.node.index()];
     if let Some(Node::Server(server)) = &node.state
         && server.error.is_none()
         && node.disk.history.usage().is_some()
-        && let Some(message) = excess(seen)
+        && let Some(message) = excess(cx)
     {
-        let error = server.explain(seen.config.name(seen.node), &message.into());
-        error.halt(seen.node, report);
+        let error = server.explain(cx.config.name(cx.node), &message.into());
+        error.halt(cx.node, report);
     }
 }
 
-fn excess(seen: &MonitorContext<Node>) -> Option<String> {
-    let servers = u64::from(seen.config.options.node_count);
+fn excess(cx: &MonitorContext<Node>) -> Option<String> {
+    let servers = u64::from(cx.config.options.node_count);
     let [memo_mb, memory_mb] = [MEMO_MB, MEMORY_MB].map(|(fixed, each)| fixed + each * servers);
     // The hint spares nearly every event the counting.
-    let can_be_flooded = seen.in_flight().size_hint().1.is_none_or(|most| most > FLIGHTS_MAX);
-    if total(seen.nodes, |usage| usage.memory_bytes) > memory_mb << 20 {
+    let can_be_flooded = cx.in_flight().size_hint().1.is_none_or(|most| most > FLIGHTS_MAX);
+    if total(cx.nodes, |usage| usage.memory_bytes) > memory_mb << 20 {
         Some(too_much_memory(memory_mb))
-    } else if total(seen.nodes, |usage| usage.excess_fuel) > EXCESS_FUEL_MAX {
+    } else if total(cx.nodes, |usage| usage.excess_fuel) > EXCESS_FUEL_MAX {
         Some(t!("The program needs too much time for each input, which would freeze the page.").to_owned())
-    } else if can_be_flooded && seen.in_flight().nth(FLIGHTS_MAX).is_some() {
+    } else if can_be_flooded && cx.in_flight().nth(FLIGHTS_MAX).is_some() {
         Some(t!(
             "More than {count} messages are waiting to be delivered, which is too many for the page.",
             count = thousands(FLIGHTS_MAX as u64)
         ))
-    } else if memo_bytes(seen.nodes) > memo_mb << 20 {
+    } else if memo_bytes(cx.nodes) > memo_mb << 20 {
         Some(t!(
             "The nodes' messages and logs have filled the {size} MB that the page keeps for rewinding. Start a new run.",
             size = memo_mb

@@ -68,10 +68,8 @@ impl Client {
         cx.disk.last_message_id += 1;
         body["type"] = kind.into();
         body["msg_id"] = cx.disk.last_message_id.into();
-        cx.send(
-            server,
-            Message { purpose: Purpose::ClientRequest, ..Message::new(cx.me, &body.to_string()) },
-        );
+        let message = Message::new(cx.me, &body.to_string());
+        cx.send(server, Message { purpose: Purpose::ClientRequest, ..message });
         cx.set_timer(Timer::Timeout, cx.config.options.timeout_us());
         let number = cx.begin_operation(kind, &gist::of_arguments(&request), None);
         let exchange = Exchange { number, request, label, reply: Reply::TimedOut };
@@ -84,12 +82,16 @@ impl Client {
     /// Accepts the first reply to the pending request, from any node. Late and duplicate replies are harmless.
     pub(super) fn on_message(&mut self, message: &Message, cx: &mut Context<Node>) {
         let fields = message.fields();
-        let Some(id) = fields.get("in_reply_to").filter(|id| (1..=cx.disk.last_message_id).contains(id))
+        let Some(id) =
+            fields.get::<u64>("in_reply_to").filter(|id| (1..=cx.disk.last_message_id).contains(id))
         else {
             cx.disk.stray.get_or_insert_with(|| printable(&message.body, 200).into());
             return;
         };
-        let Some(mut exchange) = self.pending.take_if(|_| cx.disk.last_message_id == id) else { return };
+        if cx.disk.last_message_id != id {
+            return;
+        }
+        let Some(mut exchange) = self.pending.take() else { return };
         exchange.reply = Reply::read(cx.config.options.workload, &exchange.request, &fields, &message.body);
         if let Some(result) = exchange.reply.result() {
             self.consumer.observe(&exchange.request, result);

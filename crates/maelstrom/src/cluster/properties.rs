@@ -38,15 +38,15 @@ impl Properties for Node {
         Some(budget::memo_bytes(nodes))
     }
 
-    fn check_after_event(monitor: &mut Monitor, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        budget::check(seen, report);
-        if seen.config.is_monitored {
-            monitor.observe(seen, report);
+    fn check_after_event(monitor: &mut Monitor, cx: &MonitorContext<Self>, report: &mut PropertyReport) {
+        budget::check(cx, report);
+        if cx.config.is_monitored {
+            monitor.observe(cx, report);
         }
-        if let Some(Node::Server(server)) = &seen.nodes[seen.node.index()].state
+        if let Some(Node::Server(server)) = &cx.nodes[cx.node.index()].state
             && let Some(error) = &server.error
         {
-            error.halt(seen.node, report);
+            error.halt(cx.node, report);
         }
     }
 }

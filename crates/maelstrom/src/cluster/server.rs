@@ -111,28 +111,25 @@ impl Server {
 
     fn enter_next_phase(&mut self, cx: &mut Context<Node>) {
         let cluster = cx.config;
-        let options = &cx.config.options;
+        let options = &cluster.options;
         let name = |node| cluster.name(NodeId(node));
         let servers = 0..options.node_count;
-        let request;
-        (self.phase, request) = match self.phase {
+        match self.phase {
             Phase::Spawning => {
                 let ids: Value = servers.map(name).collect();
-                (
-                    Phase::Init,
-                    Some(json!({ "type": "init", "msg_id": 1, "node_id": name(cx.me.0), "node_ids": ids })),
-                )
+                let init = json!({ "type": "init", "msg_id": 1, "node_id": name(cx.me.0), "node_ids": ids });
+                self.phase = Phase::Init;
+                self.write(SETUP_CLIENT, &init.to_string(), cx);
             }
             Phase::Init if options.workload == Workload::Broadcast => {
                 let neighbours = |node| options.topology.neighbours(node, options.node_count).map(name);
                 let topology: Value =
                     servers.map(|node| (name(node), neighbours(node).collect::<Value>())).collect();
-                (Phase::Topology, Some(json!({ "type": "topology", "msg_id": 2, "topology": topology })))
+                let request = json!({ "type": "topology", "msg_id": 2, "topology": topology });
+                self.phase = Phase::Topology;
+                self.write(SETUP_CLIENT, &request.to_string(), cx);
             }
-            _ => (Phase::Ready, None),
-        };
-        if let Some(request) = request {
-            self.write(SETUP_CLIENT, &request.to_string(), cx);
+            _ => self.phase = Phase::Ready,
         }
         for (from, message) in std::mem::take(&mut self.held) {
             self.on_message(from, message, cx);
@@ -175,12 +172,14 @@ impl Server {
             }
             None => cx.cancel_timer(Timer::Wake),
         }
+
         for line in output.log.iter().rev().take(LOG_LINES_KEPT).rev() {
             let line = &line[..line.floor_char_boundary(LINE_LETTERS_MAX)];
             self.log.push_back(line.into());
         }
         self.log.drain(..self.log.len().saturating_sub(LOG_LINES_KEPT));
         self.activity.note_log(&output.log, cx);
+
         let mut has_acknowledged = false;
         for line in output.lines.iter().filter(|line| !line.trim().is_empty()) {
             cx.disk.output_hash = XxHash64::oneshot(cx.disk.output_hash, line.as_bytes());

@@ -71,10 +71,12 @@ pub fn of_arguments(request: &Request) -> String {
         Request::Poll { keys } | Request::CommitOffsets { keys } | Request::ListCommittedOffsets { keys } => {
             keys.join(", ")
         }
-        Request::Txn { txn } => join(
-            txn.iter().map(|(function, key, value)| of_step(function, *key, value.map(|it| it.to_string()))),
-            " ",
-        ),
+        Request::Txn { txn } => {
+            let steps = txn
+                .iter()
+                .map(|(function, key, value)| of_step(function, *key, value.map(|n| n.to_string())));
+            join(steps, " ")
+        }
     };
     printable(&text, 2 * VALUE_LETTERS_MAX)
 }

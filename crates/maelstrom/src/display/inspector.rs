@@ -20,36 +20,33 @@ pub fn message_fields(message: &Message) -> Vec<InspectorField> {
 }
 
 pub fn fill_node_view(node: &NodeContext<Node>, out: &mut NodeView) {
-    let shown = |text: &str| printable(text, FIELD_LETTERS_MAX);
-    let json = |text: &str| spaced(&shown(text));
+    let short = |text: &str| printable(text, FIELD_LETTERS_MAX);
+    let json = |text: &str| spaced(&short(text));
     match node.state {
         Some(Node::Server(server)) => {
             out.add_memory_field(msg!("last input"), server.last_input.as_deref().map(json));
-            out.add_memory_field(
-                msg!("last reply"),
-                server.activity.last_reply.as_ref().map(|it| json(&it.body)),
-            );
-            out.add_memory_field(
-                msg!("recent log"),
-                lines(server.activity.log.iter().map(|line| format!("› {line}"))),
-            );
+            let reply = server.activity.last_reply.as_ref();
+            out.add_memory_field(msg!("last reply"), reply.map(|reply| json(&reply.body)));
+            let log = server.activity.log.iter().map(|line| format!("› {line}"));
+            out.add_memory_field(msg!("recent log"), lines(log));
         }
         Some(Node::Service(service)) => {
             let entries = service.entries();
             let listed = entries
                 .iter()
                 .take(ENTRIES_MAX)
-                .map(|(key, value)| format!("{}: {}", shown(key), json(value)));
+                .map(|(key, value)| format!("{}: {}", short(key), json(value)));
             let more = (entries.len() > ENTRIES_MAX).then(|| "…".to_owned());
             out.add_disk_field(msg!("contents"), lines(listed.chain(more)));
         }
         Some(Node::Client(client)) => {
             let last = node.disk.exchanges.last();
-            out.add_memory_field(msg!("node"), node.config.server_of(node.me));
-            out.add_memory_field(msg!("waiting for"), client.pending.as_ref().map(|it| shown(&it.label)));
-            out.add_memory_field(msg!("last request"), last.map(|it| shown(&it.label)));
-            let outcome =
-                last.map(|it| super::sentences::outcome(it, node.me, node.config.server_of(node.me)));
+            let pending = client.pending.as_ref();
+            let server = node.config.server_of(node.me);
+            out.add_memory_field(msg!("node"), server);
+            out.add_memory_field(msg!("waiting for"), pending.map(|exchange| short(&exchange.label)));
+            out.add_memory_field(msg!("last request"), last.map(|exchange| short(&exchange.label)));
+            let outcome = last.map(|exchange| super::sentences::outcome(exchange, node.me, server));
             out.add_memory_field(msg!("outcome"), outcome.map(|line| line.plain_text(&node.config.names)));
         }
         None => {}

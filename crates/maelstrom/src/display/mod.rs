@@ -42,9 +42,10 @@ pub fn picture(world: &PictureContext<Node>) -> Picture {
         if options.node_count > CROWD {
             continue;
         }
-        let has_peers = options.workload.has_writes() && cluster.used_services().is_empty();
-        let peers = (0..server.0).map(NodeId).filter(|_| has_peers);
-        for other in peers.chain(cluster.used_services().iter()) {
+        let services = cluster.used_services();
+        let has_peers = options.workload.has_writes() && services.is_empty();
+        let peer_count = if has_peers { server.0 } else { 0 };
+        for other in (0..peer_count).map(NodeId).chain(services.iter()) {
             picture.add_link(server, other);
         }
     }

@@ -17,7 +17,7 @@ pub struct Writes(Vec<(Micros, i128)>);
 /// Returns when a finished request began and ended. One that the simulator has forgotten is older than any other.
 fn period(world: &PictureContext<Node>, exchange: &Exchange) -> (Micros, Micros) {
     let operation = world.operations().get(exchange.number as usize);
-    operation.and_then(|it| Some((it.invoked, it.ended.as_ref()?.0))).unwrap_or_default()
+    operation.and_then(|op| Some((op.invoked, op.ended.as_ref()?.0))).unwrap_or_default()
 }
 
 /// Returns the start and the result of the latest read that the node's present process has answered.
@@ -27,8 +27,8 @@ fn latest_read<'a>(
     server: &Server,
 ) -> Option<(Micros, &'a Value)> {
     let reads = world.config.clients_at(node).filter_map(|client| {
-        let mut reads =
-            world.node(client).disk.exchanges.iter().rev().filter(|it| it.request == Request::Read);
+        let exchanges = &world.node(client).disk.exchanges;
+        let mut reads = exchanges.iter().rev().filter(|exchange| exchange.request == Request::Read);
         reads.find_map(|read| Some((period(world, read), read.reply.result()?)))
     });
     let ((began, ended), result) = reads.max_by_key(|(period, _)| *period)?;
@@ -40,7 +40,7 @@ fn read_in_flight(world: &PictureContext<Node>, server: &Server) -> Option<(Micr
     let message = server.activity.last_reply.as_ref()?;
     let receiver = world.node(server.activity.last_client?);
     let Node::Client(client) = receiver.state? else { return None };
-    let read = client.pending.as_ref().filter(|it| it.request == Request::Read)?;
+    let read = client.pending.as_ref().filter(|exchange| exchange.request == Request::Read)?;
     let began = world.operations().get(read.number as usize)?.invoked;
     let fields = message.fields();
     (fields.get("in_reply_to") == Some(receiver.disk.last_message_id))
@@ -85,7 +85,10 @@ impl Writes {
             return;
         }
         match (read, difference) {
-            (_, Some(difference)) => (card.status, card.tone) = (difference, Some(Tone::Lead)),
+            (_, Some(difference)) => {
+                card.status = difference;
+                card.tone = Some(Tone::Lead);
+            }
             (Some(_), _) if is_set => t!("last read").clone_into(&mut card.status),
             (None, _) if is_set => t!("not read yet").clone_into(&mut card.status),
             _ => {}
@@ -105,8 +108,10 @@ impl Writes {
             .iter()
             .rev()
             .map(|value| plain(t!("no {value}", value = value.to_string()), CellState::Missing));
-        let foreign =
-            elements.iter().filter(|it| !it.is_u64()).map(|it| plain(gist::of_value(it), CellState::Solid));
+        let foreign = elements
+            .iter()
+            .filter(|value| !value.is_u64())
+            .map(|value| plain(gist::of_value(value), CellState::Solid));
         let found = present.iter().rev().map(|value| Cell::new(value.to_string(), 1));
         let shown = if elements.len() + missing.len() > CELLS_COUNTED_MAX { 2 } else { CELLS_COUNTED_MAX };
         let cells = holes.chain(foreign).chain(found).take(shown).collect();
@@ -116,14 +121,11 @@ impl Writes {
     }
 
     fn counter(&self, read: Option<(Micros, &Value)>) -> (Part, Option<String>) {
-        let row = Row::new(
-            t!("last read"),
-            read.map_or_else(|| "–".to_owned(), |(_, value)| gist::of_value(value)),
-        );
+        let text = read.map_or_else(|| "–".to_owned(), |(_, value)| gist::of_value(value));
         let difference = read.and_then(|(began, value)| {
             let sum: i128 = self.before(began).sum();
             (i128::from(value.as_i64()?) != sum).then(|| t!("sum was {sum}", sum = sum.to_string()))
         });
-        (Part::Row(row), difference)
+        (Part::Row(Row::new(t!("last read"), text)), difference)
     }
 }

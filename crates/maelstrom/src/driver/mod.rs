@@ -94,6 +94,7 @@ impl<'a> Driver<'a> {
         let Simulation { world, trace, inputs, .. } = self.simulation;
         let messages = world.nodes().iter().map(|node| node.disk.messages).sum();
         let statistics = Statistics::of(&operations, messages).await;
+
         let (mut judgement, error) = match result {
             Ok(judgement) => (judgement, None),
             Err(error) => (Judgement::default(), Some(error)),
@@ -109,12 +110,18 @@ impl<'a> Driver<'a> {
             );
             self.notes.push(note.to_owned());
         }
+
         self.notes.extend(advice::duplicate_id(&judgement.violations, &operations, is_sandboxed));
         self.notes.extend(advice::first_error(&operations, world.node_names()));
         self.notes.extend(advice::wrong_workload(&operations, self.plan.options.workload));
-        self.notes.extend(world.nodes().iter().find_map(|node| node.disk.stray.as_ref()).map(|message| {
-            t!("A message was ignored, because its dest or in_reply_to matches nothing: {message}", message)
-        }));
+        if let Some(message) = world.nodes().iter().find_map(|node| node.disk.stray.as_ref()) {
+            let note = t!(
+                "A message was ignored, because its dest or in_reply_to matches nothing: {message}",
+                message
+            );
+            self.notes.push(note);
+        }
+
         Report {
             plan: self.plan.with_requests(self.sent),
             origin: self.origin,
@@ -147,6 +154,7 @@ impl<'a> Driver<'a> {
         }
         self.lag = real_time.map_or(0, RealTime::lag) - lag_before;
         self.simulation.await_replies().await?;
+
         if options.workload.has_final_reads() {
             self.recover().await?;
             return self.judge_convergence().await;

@@ -80,9 +80,10 @@ pub async fn detect(program: &Program, hints: &[Preset]) -> Detection {
     }
     // Whatever happened in most probes is how the program treats requests that it doesn't know.
     let is_usual =
-        |evidence| 2 * results.iter().filter(|result| result.0 == evidence).count() > results.len();
-    let telling = results.iter().filter(|result| result.0 != Evidence::Refused && !is_usual(result.0));
-    telling.rev().max_by_key(|result| result.0).unwrap_or(&results[0]).1
+        |evidence| 2 * results.iter().filter(|(other, _)| *other == evidence).count() > results.len();
+    let telling =
+        results.iter().filter(|(evidence, _)| *evidence != Evidence::Refused && !is_usual(*evidence));
+    telling.rev().max_by_key(|(evidence, _)| *evidence).unwrap_or(&results[0]).1
 }
 
 async fn probe(program: &Program, workload: Workload, challenge: Option<Preset>) -> (Evidence, Detection) {

@@ -131,14 +131,15 @@ impl<'a> Simulation<'a> {
 
     /// Explains why the world is stuck. Unless a process has failed, the network is full.
     fn error(&self) -> ProgramError {
-        self.servers().find_map(|(_, server)| server.error.as_deref().cloned()).unwrap_or_else(|| {
-            let nodes = self.world.node_names().iter().zip(self.world.nodes());
-            let busiest = nodes.max_by_key(|(_, node)| node.disk.messages).map(|(name, _)| name.clone());
-            let message = (&self.world as &dyn Sim).stuck_explanation().unwrap_or_default();
-            match self.servers().find(|(name, _)| Some(*name) == busiest.as_ref()) {
-                Some((name, server)) => server.explain(name, &message.into()),
-                None => Server::default().explain(&busiest.unwrap_or_default(), &message.into()),
-            }
-        })
+        if let Some(error) = self.servers().find_map(|(_, server)| server.error.as_deref()) {
+            return error.clone();
+        }
+        let nodes = self.world.node_names().iter().zip(self.world.nodes());
+        let busiest = nodes.max_by_key(|(_, node)| node.disk.messages).map(|(name, _)| name.clone());
+        let message = (&self.world as &dyn Sim).stuck_explanation().unwrap_or_default();
+        match self.servers().find(|(name, _)| Some(*name) == busiest.as_ref()) {
+            Some((name, server)) => server.explain(name, &message.into()),
+            None => Server::default().explain(&busiest.unwrap_or_default(), &message.into()),
+        }
     }
 }

@@ -36,7 +36,10 @@ impl LabId {
 
     /// Reads an id such as `wasm:00c0ffee00c0ffee:3c` or `wasm:00c0ffee00c0ffee:g-set:{"rate":2.0}`.
     pub fn parse(text: &str) -> Option<Self> {
-        let mut parts = text.strip_prefix(MODULE_PREFIX).filter(|_| text.len() <= LENGTH_MAX)?.splitn(3, ':');
+        if text.len() > LENGTH_MAX {
+            return None;
+        }
+        let mut parts = text.strip_prefix(MODULE_PREFIX)?.splitn(3, ':');
         let module = ModuleHash(u64::from_str_radix(parts.next()?, 16).ok()?);
         let preset = Preset::named(parts.next()?)?;
         let mut all = fields(&preset.options());

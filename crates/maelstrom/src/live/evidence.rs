@@ -43,29 +43,26 @@ impl<'a> Evidence<'a> {
         if !ledger.is_ready(server) {
             return Evidence::Starting;
         }
-        let is_new = |operation: &Operation| operation.invoked.at > changed_at;
+
+        let is_new = |op: &Operation| op.invoked.at > changed_at;
         let latest = || [true, false].into_iter().filter_map(|is_write| ledger.latest(server, is_write));
-        let has_served = latest().any(|it| is_new(it) && it.is_served());
-        let is_slow = |it: &Operation| {
-            let usual = if is_calm && is_new(it) { REPLY_TIME_WITHOUT_FAULTS } else { REPLY_TIME };
-            let took = it.ended.at.min(world.now) - it.invoked.at;
-            took > usual + REPLY_DELAYS * world.network.config.delay_max && !world.network.held
-        };
-        let mut pending = ledger.pending().filter(|it| it.server == server && world.is_up(it.client));
-        let overdue = pending.find(|it| is_slow(it));
+        let has_served = latest().any(|op| is_new(op) && op.is_served());
+        let is_slow = |op: &Operation| is_late(world, op, is_calm && is_new(op));
+        let overdue =
+            ledger.pending().find(|op| op.server == server && world.is_up(op.client) && is_slow(op));
+        let mut failures = latest().filter(|op| !op.is_served() || is_slow(op)).chain(overdue);
         // A further fault doesn't make a failing node look better.
-        let still_counts = |it: &&Operation| is_new(it) || !(is_calm || has_served);
-        if let Some(failure) =
-            latest().filter(|it| !it.is_served() || is_slow(it)).chain(overdue).find(still_counts)
-        {
+        if let Some(failure) = failures.find(|op| is_new(op) || !(is_calm || has_served)) {
             return Evidence::Failing(failure);
         }
-        let first_write = ledger.since(changed_at).filter(|it| it.is_write() && it.is_served()).last();
+
+        let first_write = ledger.since(changed_at).filter(|op| op.is_write() && op.is_served()).last();
         let written_at = first_write.map_or(Micros::MAX, |write| write.ended.at);
         let lag = world.monitors.lags.get(&server);
         if let Some(lag) = lag.filter(|lag| is_unusual(world, lag, written_at, is_calm)) {
             return Evidence::Behind(lag);
         }
+
         let has_seen_write = !world.config.options.workload.has_writes()
             || (ledger.latest(server, false).is_some_and(|read| read.ended.at > written_at)
                 && lag.is_none_or(|lag| lag.since > written_at));
@@ -75,6 +72,12 @@ impl<'a> Evidence<'a> {
             None => Evidence::Untested,
         }
     }
+}
+
+fn is_late(world: &World, op: &Operation, is_calm: bool) -> bool {
+    let usual = if is_calm { REPLY_TIME_WITHOUT_FAULTS } else { REPLY_TIME };
+    let took = op.ended.at.min(world.now) - op.invoked.at;
+    took > usual + REPLY_DELAYS * world.network.config.delay_max && !world.network.held
 }
 
 /// Tells a fault's effect from ordinary propagation. The first write after the latest change ended at `written_at`.
@@ -91,20 +94,18 @@ fn is_unusual(world: &World, lag: &Lag, written_at: Micros, is_calm: bool) -> bo
 
 /// Whether a node has recently missed a write in a workload that allows that for ever.
 pub fn has_stale_reads(world: &World) -> bool {
-    if !matches!(
-        world.config.options.workload,
-        Workload::Kafka | Workload::TxnRwRegister | Workload::TxnListAppend
-    ) {
+    let workload = world.config.options.workload;
+    if !matches!(workload, Workload::Kafka | Workload::TxnRwRegister | Workload::TxnListAppend) {
         return false;
     }
     let from = changed_at(world).max(world.now.saturating_sub(STALE_WINDOW));
     let recent: Vec<&Operation> = world.monitors.ledger.since(from).collect();
-    recent.split_inclusive(|it| it.is_write()).filter_map(<[_]>::split_last).any(|(write, later)| {
+    recent.split_inclusive(|op| op.is_write()).filter_map(<[_]>::split_last).any(|(write, later)| {
         let Some(value) = write.exchange.request.written_values().last() else { return false };
         let read = read_after(&write.exchange.request);
-        let reads = || later.iter().filter(|it| it.is_served() && it.exchange.request == read);
-        let has_seen = |server| reads().any(|it| it.server == server && returns(it, value));
-        write.is_served() && reads().any(|it| it.invoked > write.ended && !has_seen(it.server))
+        let reads = || later.iter().filter(|op| op.is_served() && op.exchange.request == read);
+        let has_seen = |server| reads().any(|op| op.server == server && returns(op, value));
+        write.is_served() && reads().any(|op| op.invoked > write.ended && !has_seen(op.server))
     })
 }
 

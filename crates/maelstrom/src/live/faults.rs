@@ -37,7 +37,8 @@ pub fn conditions(world: &World) -> Conditions {
     let cluster = world.config;
     let is_out = |node| !is_responsive(world, node);
     let is_client_out = |client| is_out(client) || is_cut(world, client, cluster.server_of(client));
-    if world.config.used_services().iter().any(|it| is_out(it) || is_cut_from_a_server(world, it)) {
+    let services = cluster.used_services();
+    if services.iter().any(|service| is_out(service) || is_cut_from_a_server(world, service)) {
         Conditions::ServiceFaults
     } else if cluster.clients().any(is_client_out) || world.network.config.loss > 0 || is_slow(world) {
         Conditions::OtherFaults
@@ -81,19 +82,19 @@ pub fn remedy(world: &World) -> Remedy {
         texts.push(t!("Set the loss to 0%.").to_owned());
         inputs.extend([set(network_param::loss.percent(0)), set(param::peer_loss.percent(0))]);
     }
-    let those = |is_wanted: &dyn Fn(Health, bool) -> bool| {
-        let nodes = stopped
-            .iter()
-            .filter(|it| is_wanted(world.nodes[it.index()].health, world.is_disk_stalled(**it)));
-        Some(names(world, nodes.copied())).filter(|names| !names.is_empty())
+
+    let list = |is_wanted: fn(Health, bool) -> bool| {
+        let nodes = stopped.iter().copied();
+        let nodes =
+            nodes.filter(|node| is_wanted(world.nodes[node.index()].health, world.is_disk_stalled(*node)));
+        Some(names(world, nodes)).filter(|names| !names.is_empty())
     };
-    let revivals = [
-        those(&|_, is_stalled| is_stalled).map(|nodes| t!("End the disk stall on {nodes}.", nodes)),
-        those(&|health, _| health == Health::Crashed).map(|nodes| t!("Restart {nodes}.", nodes)),
-        those(&|health, is_stalled| health == Health::Paused && !is_stalled)
-            .map(|nodes| t!("Resume {nodes}.", nodes)),
-    ];
-    texts.extend(revivals.into_iter().flatten());
+    let stalled = list(|_, is_stalled| is_stalled);
+    let crashed = list(|health, _| health == Health::Crashed);
+    let paused = list(|health, is_stalled| health == Health::Paused && !is_stalled);
+    texts.extend(stalled.map(|nodes| t!("End the disk stall on {nodes}.", nodes)));
+    texts.extend(crashed.map(|nodes| t!("Restart {nodes}.", nodes)));
+    texts.extend(paused.map(|nodes| t!("Resume {nodes}.", nodes)));
     inputs.extend(stopped.iter().flat_map(|node| world.inputs_that_revive(*node)));
     Remedy { text: texts.join(" "), inputs }
 }

@@ -1,7 +1,7 @@
 //! The status claims only what the faults on the stage and the clients' replies show.
 
 use super::evidence::{Evidence, has_stale_reads};
-use super::words::{self, Servers, those};
+use super::words::{self, Servers, servers_where};
 use super::{World, faults};
 use crate::cluster::Conditions;
 use crate::{Operation, SECOND};
@@ -15,7 +15,7 @@ const START_TIME: Micros = 3 * SECOND;
 pub fn status(world: &World) -> Status {
     let is_calm = faults::conditions(world) == Conditions::Calm;
     let servers: Vec<_> =
-        world.config.servers().map(|it| (it, Evidence::about(world, it, is_calm))).collect();
+        world.config.servers().map(|node| (node, Evidence::about(world, node, is_calm))).collect();
     let status = unavailable(world, &servers)
         .or_else(|| diverged(world, &servers, is_calm))
         .or_else(|| starting(world, &servers))
@@ -34,7 +34,7 @@ pub fn status(world: &World) -> Status {
 }
 
 fn any(servers: &Servers, is_wanted: impl Fn(Evidence) -> bool) -> bool {
-    those(servers, is_wanted).next().is_some()
+    servers_where(servers, is_wanted).next().is_some()
 }
 
 /// Names the faults, then the `evidence`, then the remedy.
@@ -54,8 +54,11 @@ fn unavailable(world: &World, servers: &Servers) -> Option<Status> {
             .is_none_or(|other| !other.is_served() || other.invoked < failure.invoked),
         other => matches!(other, Evidence::Unreachable),
     });
-    let evidence = words::failing(world, servers).or_else(|| words::stranded(world));
-    let evidence = evidence.or_else(|| is_blocked.then(String::new))?;
+    let evidence = match words::failing(world, servers).or_else(|| words::stranded(world)) {
+        Some(evidence) => evidence,
+        None if is_blocked => String::new(),
+        None => return None,
+    };
     let note = if world.last_change_at.is_none() && !ledger.operations.iter().any(Operation::is_served) {
         let workload = world.config.options.workload;
         t!(
@@ -65,11 +68,9 @@ fn unavailable(world: &World, servers: &Servers) -> Option<Status> {
     } else {
         words::behind(world, servers).or_else(|| words::serving(world, servers)).unwrap_or_default()
     };
-    Some(if is_blocked {
-        outage(world, ServiceState::Blocked, t!("Unavailable."), evidence, &note)
-    } else {
-        outage(world, ServiceState::Partial, t!("Partly available."), evidence, &note)
-    })
+    let state = if is_blocked { ServiceState::Blocked } else { ServiceState::Partial };
+    let headline = if is_blocked { t!("Unavailable.") } else { t!("Partly available.") };
+    Some(outage(world, state, headline, evidence, &note))
 }
 
 /// Nothing shows whether a node will catch up, so this never claims that the system is recovering.
@@ -89,25 +90,21 @@ fn starting(world: &World, servers: &Servers) -> Option<Status> {
     if world.now < faults::changed_at(world) + START_TIME || world.network.held {
         return Some(Status::new(ServiceState::Recovering, t!("Starting."), evidence));
     }
-    let is_partial = any(servers, |it| matches!(it, Evidence::Serving));
+    let is_partial = any(servers, |state| matches!(state, Evidence::Serving));
     let state = if is_partial { ServiceState::Partial } else { ServiceState::Blocked };
     let hint = t!("A node must reply, end the line and flush standard output.");
-    Some(outage(
-        world,
-        state,
-        t!("Not started."),
-        evidence,
-        if world.last_change_at.is_none() { hint } else { "" },
-    ))
+    let note = if world.last_change_at.is_none() { hint } else { "" };
+    Some(outage(world, state, t!("Not started."), evidence, note))
 }
 
 fn untested(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
     if let Some(evidence) = words::held_up(world, servers) {
         return Some(Status::new(ServiceState::Recovering, t!("Waiting."), evidence));
     }
-    let is_serving = any(servers, |it| matches!(it, Evidence::Serving));
+    let is_serving = any(servers, |state| matches!(state, Evidence::Serving));
     // Without any fault, there is no reason to doubt the nodes that haven't had their turn.
-    if !any(servers, |it| matches!(it, Evidence::Untested)) || (is_serving && world.last_change_at.is_none())
+    if !any(servers, |state| matches!(state, Evidence::Untested))
+        || (is_serving && world.last_change_at.is_none())
     {
         return None;
     }
@@ -142,19 +139,18 @@ fn available(world: &World, servers: &Servers) -> Status {
 
 fn side_note(world: &World, nodes: NodeSet, servers: &Servers) -> Option<SideNote> {
     let own: Vec<_> = servers.iter().copied().filter(|(server, _)| nodes.contains(*server)).collect();
-    let (is_working, text) = if any(&own, |it| matches!(it, Evidence::Failing(_))) {
+    let (is_working, text) = if any(&own, |state| matches!(state, Evidence::Failing(_))) {
         (false, t!("requests stall or fail"))
-    } else if any(&own, |it| matches!(it, Evidence::Behind(_))) {
+    } else if any(&own, |state| matches!(state, Evidence::Behind(_))) {
         (false, t!("answers, but misses writes"))
-    } else if any(&own, |it| matches!(it, Evidence::Serving)) {
+    } else if any(&own, |state| matches!(state, Evidence::Serving)) {
         // It's too early to blame the partition for a lag, but the cards already show it.
-        if those(&own, |it| !matches!(it, Evidence::Unreachable))
-            .any(|it| world.monitors.lags.contains_key(&it))
-        {
+        let mut reachable = servers_where(&own, |state| !matches!(state, Evidence::Unreachable));
+        if reachable.any(|node| world.monitors.lags.contains_key(&node)) {
             return None;
         }
         (true, t!("serves requests"))
-    } else if own.is_empty() || any(&own, |it| !matches!(it, Evidence::Unreachable)) {
+    } else if own.is_empty() || any(&own, |state| !matches!(state, Evidence::Unreachable)) {
         return None;
     } else {
         (false, t!("serves no client"))

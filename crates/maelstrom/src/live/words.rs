@@ -18,7 +18,10 @@ fn counted(world: &World, nodes: impl Iterator<Item = NodeId>) -> Option<(u64, S
     (!nodes.is_empty()).then(|| (nodes.len() as u64, names(world, nodes)))
 }
 
-pub fn those(servers: &Servers, is_wanted: impl Fn(Evidence) -> bool) -> impl Iterator<Item = NodeId> {
+pub fn servers_where(
+    servers: &Servers,
+    is_wanted: impl Fn(Evidence) -> bool,
+) -> impl Iterator<Item = NodeId> {
     servers.iter().filter(move |(_, evidence)| is_wanted(*evidence)).map(|(server, _)| *server)
 }
 
@@ -53,8 +56,10 @@ pub fn cut_off(world: &World) -> Option<String> {
 
 /// Describes the first failure, and names all servers that fail in the same way.
 pub fn failing(world: &World, servers: &Servers) -> Option<String> {
-    let first =
-        servers.iter().find_map(|(_, it)| if let Evidence::Failing(it) = it { Some(*it) } else { None })?;
+    let first = servers.iter().find_map(|(_, evidence)| match evidence {
+        Evidence::Failing(op) => Some(*op),
+        _ => None,
+    })?;
     let request = first.exchange.request.kind();
     let is_alike = |other: &Operation| match (&first.exchange.reply, &other.exchange.reply) {
         (Reply::Error { code, .. }, Reply::Error { code: same, .. }) => code == same,
@@ -62,8 +67,8 @@ pub fn failing(world: &World, servers: &Servers) -> Option<String> {
         (Reply::Ok(_) | Reply::TimedOut, Reply::Ok(_) | Reply::TimedOut) => true,
         _ => false,
     };
-    let (count, nodes) =
-        counted(world, those(servers, |it| matches!(it, Evidence::Failing(it) if is_alike(it))))?;
+    let alike = servers_where(servers, |state| matches!(state, Evidence::Failing(op) if is_alike(op)));
+    let (count, nodes) = counted(world, alike)?;
     Some(match first.exchange.reply {
         Reply::Error { code: Some(code), .. } => {
             tn!(count, "{nodes} answers with error {code}.", "{nodes} answer with error {code}.", nodes, code)
@@ -78,10 +83,12 @@ pub fn failing(world: &World, servers: &Servers) -> Option<String> {
 
 /// Describes the oldest lag, and names all servers that have the same.
 pub fn behind(world: &World, servers: &Servers) -> Option<String> {
-    let lags =
-        servers.iter().filter_map(|(_, it)| if let Evidence::Behind(lag) = it { Some(lag) } else { None });
+    let lags = servers
+        .iter()
+        .filter_map(|(_, state)| if let Evidence::Behind(lag) = state { Some(lag) } else { None });
     let oldest = &lags.min_by_key(|lag| lag.since)?.difference;
-    let alike = those(servers, |it| matches!(it, Evidence::Behind(lag) if lag.difference == *oldest));
+    let alike =
+        servers_where(servers, |state| matches!(state, Evidence::Behind(lag) if lag.difference == *oldest));
     let (count, nodes) = counted(world, alike)?;
     let example = match oldest {
         Difference::Lacks(value) => tn!(
@@ -107,7 +114,7 @@ pub fn behind(world: &World, servers: &Servers) -> Option<String> {
             )
         }
     };
-    let others = those(servers, |it| matches!(it, Evidence::Behind(_))).count() as u64 - count;
+    let others = servers_where(servers, |state| matches!(state, Evidence::Behind(_))).count() as u64 - count;
     let rest = (others > 0).then(|| {
         tn!(
             others,
@@ -119,7 +126,7 @@ pub fn behind(world: &World, servers: &Servers) -> Option<String> {
 }
 
 pub fn starting(world: &World, servers: &Servers) -> Option<String> {
-    let starting = || those(servers, |it| matches!(it, Evidence::Starting));
+    let starting = || servers_where(servers, |state| matches!(state, Evidence::Starting));
     let awaited = |node| {
         if let Some(Node::Server(server)) = world.node(node).state { server.awaited() } else { "init" }
     };
@@ -135,9 +142,10 @@ pub fn starting(world: &World, servers: &Servers) -> Option<String> {
 }
 
 pub fn held_up(world: &World, servers: &Servers) -> Option<String> {
-    let clients = servers
-        .iter()
-        .filter_map(|(_, it)| if let Evidence::HeldUp(it) = it { Some(it.client) } else { None });
+    let clients = servers.iter().filter_map(|(_, evidence)| match evidence {
+        Evidence::HeldUp(op) => Some(op.client),
+        _ => None,
+    });
     let (count, clients) = counted(world, clients)?;
     Some(tn!(
         count,
@@ -148,7 +156,7 @@ pub fn held_up(world: &World, servers: &Servers) -> Option<String> {
 }
 
 pub fn serving(world: &World, servers: &Servers) -> Option<String> {
-    let (count, nodes) = counted(world, those(servers, |it| matches!(it, Evidence::Serving)))?;
+    let (count, nodes) = counted(world, servers_where(servers, |state| matches!(state, Evidence::Serving)))?;
     Some(if count > 1 && count == servers.len() as u64 {
         t!("Every node serves requests.").to_owned()
     } else {

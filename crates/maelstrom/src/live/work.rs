@@ -26,8 +26,13 @@ pub fn main_button(world: &World) -> Option<Work> {
 pub fn ongoing(world: &World) -> Vec<Input> {
     let check = Check { conditions: conditions(world), since: changed_at(world) };
     let service = world.config.services().rfind(|service| world.is_up(*service));
-    let due = service.filter(|_| world.now.is_multiple_of(CHECK_INTERVAL));
-    due.map(|service| Command::Check(check).at(service)).into_iter().chain(requests(world, check)).collect()
+    let mut inputs = requests(world, check);
+    if world.now.is_multiple_of(CHECK_INTERVAL)
+        && let Some(service) = service
+    {
+        inputs.insert(0, Command::Check(check).at(service));
+    }
+    inputs
 }
 
 fn requests(world: &World, check: Check) -> Vec<Input> {
@@ -37,7 +42,8 @@ fn requests(world: &World, check: Check) -> Vec<Input> {
     if ledger.operations.is_empty() && world.running(Kind::Server).any(|server| !ledger.is_ready(server)) {
         return Vec::new();
     }
-    let fresh = fresh_request(world).1;
+
+    let (_, fresh) = fresh_request(world);
     let last_write = ledger.writes().next_back();
     let written_at = last_write.map_or(0, |write| write.invoked.at);
     let news_at = written_at.max(check.since);
@@ -47,14 +53,15 @@ fn requests(world: &World, check: Check) -> Vec<Input> {
     // After a repair, reads come first, because a write could cover up the damage.
     let is_unread = check.conditions == Conditions::Calm
         && free_clients(world).filter_map(latest_read).any(|read| read.invoked.at <= check.since);
-    if fresh.is_write()
-        && !is_unread
-        && !awaits_convergence
-        && (written_at <= check.since || world.now >= written_at + ROUND)
+    let is_write_due = written_at <= check.since || world.now >= written_at + ROUND;
+    let can_write = fresh.is_write() && !is_unread && !awaits_convergence;
+    if can_write
+        && is_write_due
         && let Some(client) = next_writer(world)
     {
         return vec![Command::Request(fresh).at(client)];
     }
+
     let interval =
         if awaits_convergence { ((world.now - news_at) / 2).clamp(ROUND, READ_INTERVAL_MAX) } else { ROUND };
     let is_due = |client: &NodeId| {
@@ -73,18 +80,17 @@ pub fn client_of(world: &World, server: NodeId) -> Option<NodeId> {
 /// A request to a node that is down would keep its client waiting long after the restart.
 fn free_clients(world: &World) -> impl Iterator<Item = NodeId> {
     let ledger = &world.monitors.ledger;
-    let clients =
-        world.config.servers().filter(|it| ledger.is_ready(*it)).filter_map(|it| client_of(world, it));
-    // A timeout falls on a tick of the work, and a new request at that instant would hide it.
-    let has_just_ended = |client| {
-        world
-            .latest_operation(client)
-            .and_then(|it| it.ended.as_ref())
-            .is_some_and(|(at, outcome)| *at == world.now && *outcome == Outcome::Unknown)
-    };
-    clients
-        .filter(move |client| !has_just_ended(*client))
+    let ready = world.config.servers().filter(|server| ledger.is_ready(*server));
+    ready
+        .filter_map(|server| client_of(world, server))
+        .filter(|client| !has_just_timed_out(world, *client))
         .filter(|client| ledger.pending().all(|operation| operation.client != *client))
+}
+
+/// A timeout falls on a tick of the work, and a new request at that instant would hide it.
+fn has_just_timed_out(world: &World, client: NodeId) -> bool {
+    let ended = world.latest_operation(client).and_then(|op| op.ended.as_ref());
+    ended.is_some_and(|(at, outcome)| *at == world.now && *outcome == Outcome::Unknown)
 }
 
 fn next_writer(world: &World) -> Option<NodeId> {
@@ -96,7 +102,7 @@ fn next_writer(world: &World) -> Option<NodeId> {
 /// Returns the workload's main request with a value that the run hasn't used, and its label.
 fn fresh_request(world: &World) -> (String, Request) {
     let ledger = &world.monitors.ledger;
-    let used: BTreeSet<u64> = ledger.writes().flat_map(|it| it.exchange.request.written_values()).collect();
+    let used: BTreeSet<u64> = ledger.writes().flat_map(|op| op.exchange.request.written_values()).collect();
     let mut value = ledger.writes().count() as u64 + 1;
     while used.contains(&value) {
         value += 1;

@@ -33,7 +33,7 @@ pub fn check(run: &mut Assumptions, monitor: &Monitor, cluster: &Cluster) {
         (&WIPED, cluster.servers().find(|node| faults.wiped.contains(*node))),
         (&SKEWED, cluster.servers().chain(services.iter()).find(|node| is_skewed(*node))),
     ];
-    let was_service_paused = services.iter().any(|it| faults.paused.contains(it));
+    let was_service_paused = services.iter().any(|node| faults.paused.contains(node));
     let general = [
         (&PARTITIONED, faults.was_partitioned && lacks(Nemesis::Partition) && is_challenge()),
         (&DROPPED, faults.was_message_lost || (cluster.links.peer_loss > 0 && lacks(Nemesis::Loss))),

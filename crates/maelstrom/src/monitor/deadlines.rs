@@ -20,27 +20,27 @@ pub struct Deadlines {
 }
 
 impl Deadlines {
-    pub(super) fn note(&mut self, check: Check, has_converged: bool, seen: &MonitorContext<Node>) {
-        let now = seen.when.at;
+    pub(super) fn note(&mut self, check: Check, has_converged: bool, cx: &MonitorContext<Node>) {
+        let now = cx.when.at;
         let previous = self.checked_at.replace(now).unwrap_or(0);
         // There are no checks while messages wait to be delivered by hand.
         let has_gap = now - previous > CHECK_INTERVAL;
         let since = if has_gap { now } else { check.since.min(now) };
-        self.steady_since = self.steady_since.max(since).max(seen.faults.postponed_until);
+        self.steady_since = self.steady_since.max(since).max(cx.faults.postponed_until);
         if check.conditions != Conditions::Calm || self.steady_since >= previous {
             self.outage_from.get_or_insert(previous);
         } else if has_converged {
             self.outage_from = None;
         }
         self.has_service_failed |= check.conditions == Conditions::ServiceFaults;
-        self.are_suspended = !seen.faults.clock_jumped.is_empty() || seen.skewed_clocks().next().is_some();
+        self.are_suspended = !cx.faults.clock_jumped.is_empty() || cx.skewed_clocks().next().is_some();
     }
 
     /// Returns the time from which a read is final. With exponential backoff, a retry can take as long again as
     /// the outage did.
     pub(super) fn final_reads_from(&self, last_write: Micros, options: &Options) -> Micros {
         let outage = self.outage_from.map_or(0, |from| self.steady_since.saturating_sub(from));
-        let patience = options.recovery_us() + options.second_chance_us().max(outage);
-        self.steady_since.max(last_write).saturating_add(patience)
+        let timeout = options.recovery_us() + options.second_chance_us().max(outage);
+        self.steady_since.max(last_write).saturating_add(timeout)
     }
 }

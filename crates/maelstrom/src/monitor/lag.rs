@@ -34,7 +34,7 @@ impl Lag {
         previous: Option<&Lag>,
     ) -> Option<Self> {
         let (acknowledged, others): (Vec<_>, Vec<_>) =
-            writes.partition(|it| it.is_served() && it.ended < read.invoked);
+            writes.partition(|op| op.is_served() && op.ended < read.invoked);
         let lag = |since, difference| Lag { since, read_at: read.invoked.at, difference };
         let last_write = acknowledged.last().map_or(read.invoked.at, |write| write.ended.at);
         let since = previous.map_or(last_write, |lag| lag.since);
@@ -44,12 +44,12 @@ impl Lag {
         };
         let value = |write: &&Operation| write.exchange.request.written_values().next();
         let present: BTreeSet<u64> = members.iter().filter_map(Value::as_u64).collect();
-        if let Some(write) = acknowledged.iter().find(|it| value(it).is_some_and(|it| !present.contains(&it)))
-        {
+        let is_missing = |write: &&Operation| value(write).is_some_and(|n| !present.contains(&n));
+        if let Some(write) = acknowledged.iter().find(|write| is_missing(write)) {
             return Some(lag(write.ended.at, Difference::Lacks(value(write)?)));
         }
         let sent: BTreeSet<u64> = acknowledged.iter().chain(&others).filter_map(value).collect();
-        let stray = members.iter().find(|member| member.as_u64().is_none_or(|it| !sent.contains(&it)))?;
+        let stray = members.iter().find(|member| member.as_u64().is_none_or(|n| !sent.contains(&n)))?;
         Some(lag(since, Difference::NeverSent(printable(&stray.to_string(), 20))))
     }
 
@@ -59,10 +59,10 @@ impl Lag {
 }
 
 fn wrong_total(read: i64, acknowledged: &[&Operation], others: &[&Operation]) -> Option<Difference> {
-    let delta = |it: &&Operation| if let Request::Add { delta } = it.exchange.request { delta } else { 0 };
+    let delta = |op: &&Operation| if let Request::Add { delta } = op.exchange.request { delta } else { 0 };
     let acknowledged: i64 = acknowledged.iter().map(delta).sum();
-    let open = others.iter().filter(|it| it.exchange.reply.outcome() != EventType::Fail).map(delta);
-    let (low, high) =
-        open.fold((acknowledged, acknowledged), |(low, high), it| (low + it.min(0), high + it.max(0)));
+    let open = others.iter().filter(|op| op.exchange.reply.outcome() != EventType::Fail).map(delta);
+    let low = acknowledged + open.clone().filter(|delta| *delta < 0).sum::<i64>();
+    let high = acknowledged + open.filter(|delta| *delta > 0).sum::<i64>();
     (!(low..=high).contains(&read)).then_some(Difference::Total { read, acknowledged })
 }

@@ -22,37 +22,40 @@ pub struct Ledger {
 }
 
 impl Ledger {
-    pub(super) fn observe_server(&mut self, seen: &MonitorContext<Node>) {
-        let node = &seen.nodes[seen.node.index()];
-        self.starting.remove(&seen.node);
-        if node.health == Health::Up && matches!(&node.state, Some(Node::Server(server)) if server.is_ready())
-        {
-            self.ready_since.entry(seen.node).or_insert(seen.when.at);
+    pub(super) fn observe_server(&mut self, cx: &MonitorContext<Node>) {
+        let node = &cx.nodes[cx.node.index()];
+        self.starting.remove(&cx.node);
+        let is_up = node.health == Health::Up;
+        if is_up && matches!(&node.state, Some(Node::Server(server)) if server.is_ready()) {
+            self.ready_since.entry(cx.node).or_insert(cx.when.at);
         } else {
-            self.ready_since.remove(&seen.node);
-            self.starting.extend((node.health == Health::Up).then_some(seen.node));
+            self.ready_since.remove(&cx.node);
+            if is_up {
+                self.starting.insert(cx.node);
+            }
         }
     }
 
     /// Returns the operation that has just ended, if any.
-    pub(super) fn observe_client(&mut self, seen: &MonitorContext<Node>) -> Option<Operation> {
-        let client = seen.node;
-        let node = &seen.nodes[seen.node.index()];
-        let server = seen.config.server_of(client);
+    pub(super) fn observe_client(&mut self, cx: &MonitorContext<Node>) -> Option<Operation> {
+        let client = cx.node;
+        let node = &cx.nodes[cx.node.index()];
+        let server = cx.config.server_of(client);
         if let Some(Node::Client(state)) = &node.state
             && let Some(exchange) = &state.pending
         {
             if self.pending.insert(client, exchange.number).is_none() {
-                let invoked = seen.when;
+                let invoked = cx.when;
                 let ended = When::after_all_events_at(Micros::MAX);
                 let exchange = exchange.clone().into();
                 self.operations.push(Operation { client, server, invoked, ended, exchange, is_final: false });
             }
             return None;
         }
+
         let number = self.pending.remove(&client)?;
         let operation = self.operations.get_mut(number as usize)?;
-        operation.ended = seen.when;
+        operation.ended = cx.when;
         // A client that is killed leaves its operation open, which says nothing about the server.
         operation.exchange = node.disk.exchanges.last().filter(|last| last.number == number)?.clone();
         self.latest.insert((server, operation.is_write()), number);

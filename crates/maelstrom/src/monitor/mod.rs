@@ -36,7 +36,7 @@ story! {
     AMBIGUOUS "program.ambiguous" "The same value was written to a key twice, so the checker can't tell which write a read saw.";
 }
 
-type Seen<'a> = MonitorContext<'a, Node>;
+type Context<'a> = MonitorContext<'a, Node>;
 
 #[derive(Clone, Default)]
 pub struct Monitor {
@@ -61,15 +61,15 @@ pub struct Monitor {
 }
 
 impl Monitor {
-    pub(crate) fn observe(&mut self, seen: &Seen, report: &mut PropertyReport) {
-        match (seen.config.kind(seen.node), seen.nodes[seen.node.index()].disk.check) {
-            (Kind::Server, _) => self.ledger.observe_server(seen),
+    pub(crate) fn observe(&mut self, cx: &Context, report: &mut PropertyReport) {
+        match (cx.config.kind(cx.node), cx.nodes[cx.node.index()].disk.check) {
+            (Kind::Server, _) => self.ledger.observe_server(cx),
             (Kind::Client, _) => {
-                if let Some(operation) = self.ledger.observe_client(seen) {
-                    self.on_operation(&operation, seen, report);
+                if let Some(operation) = self.ledger.observe_client(cx) {
+                    self.on_operation(&operation, cx, report);
                 }
             }
-            (_, Some((at, check))) if at == seen.local_time => self.on_check(check, seen, report),
+            (_, Some((at, check))) if at == cx.local_time => self.on_check(check, cx, report),
             _ => {}
         }
     }
@@ -85,18 +85,18 @@ impl Monitor {
         self.lags.values().map(|lag| lag.since).min()
     }
 
-    fn on_operation(&mut self, operation: &Operation, seen: &Seen, report: &mut PropertyReport) {
+    fn on_operation(&mut self, operation: &Operation, cx: &Context, report: &mut PropertyReport) {
         let mut judgement = Judgement::default();
-        let workload = seen.config.options.workload;
-        checks::check_replies(std::slice::from_ref(operation), &seen.config.names, &mut judgement);
-        self.report(judgement, seen, report);
+        let workload = cx.config.options.workload;
+        checks::check_replies(std::slice::from_ref(operation), &cx.config.names, &mut judgement);
+        self.report(judgement, cx, report);
         if operation.exchange.request == Request::Read {
             self.note_lag(operation);
         }
         let is_open = !self.is_violated && self.undecided.is_none();
         if is_open && !workload.has_final_reads() && self.ledger.operations.len() >= self.next_length {
-            match self.judge_prefix(seen) {
-                Ok(judgement) => self.report(judgement, seen, report),
+            match self.judge_prefix(cx) {
+                Ok(judgement) => self.report(judgement, cx, report),
                 Err(reason) => {
                     self.undecided = Some((properties::main(workload), reason));
                     report.mark_undecided(properties::main(workload));
@@ -119,9 +119,9 @@ impl Monitor {
     }
 
     /// Looks only for violations that no later operation can explain away.
-    fn judge_prefix(&mut self, seen: &Seen) -> Result<Judgement, &'static ArityCheckedTemplate<0>> {
-        let options = &seen.config.options;
-        let history = self.history(Micros::MAX, seen);
+    fn judge_prefix(&mut self, cx: &Context) -> Result<Judgement, &'static ArityCheckedTemplate<0>> {
+        let options = &cx.config.options;
+        let history = self.history(Micros::MAX, cx);
         self.next_length = history.len() + history.len() / GROWTH_PARTS;
         if history.len() > OPERATIONS_MAX {
             return Err(&TOO_LONG);
@@ -129,15 +129,16 @@ impl Monitor {
         if repeats_a_write(history.iter().map(|operation| &operation.exchange.request)) {
             return Err(&AMBIGUOUS);
         }
-        let mut work = pin!(checks::judge(options, &history, &seen.config.names, &|it| !it.is_served()));
+
+        let mut work = pin!(checks::judge(options, &history, &cx.config.names, &|op| !op.is_served()));
         let judgement = (0..SLICES_MAX + history.len() / 4).find_map(|_| advance(work.as_mut()));
         let mut judgement = judgement.ok_or(&TOO_LONG)?;
         if judgement.violations.is_empty()
-            && judgement.checks.iter().any(|it| it.status == CheckStatus::Unproven)
+            && judgement.checks.iter().any(|check| check.status == CheckStatus::Unproven)
         {
             return Err(&TOO_LONG);
         }
-        let unknown = judgement.checks.iter().find(|it| it.status == CheckStatus::Unknown);
+        let unknown = judgement.checks.iter().find(|check| check.status == CheckStatus::Unknown);
         self.inconclusive = unknown.map(|check| check.detail.clone());
         // A test forgives a skipped message if one of its last polls finds it.
         if options.workload == Workload::Kafka && self.deadlines.checked_at.is_none() {
@@ -146,12 +147,12 @@ impl Monitor {
         Ok(judgement)
     }
 
-    fn on_check(&mut self, check: Check, seen: &Seen, report: &mut PropertyReport) {
+    fn on_check(&mut self, check: Check, cx: &Context, report: &mut PropertyReport) {
         if check.conditions == Conditions::Final {
-            return self.judge_test(check.since, seen, report);
+            return self.judge_test(check.since, cx, report);
         }
         let previous = self.deadlines.checked_at.unwrap_or(0);
-        self.deadlines.note(check, self.lags.is_empty(), seen);
+        self.deadlines.note(check, self.lags.is_empty(), cx);
         let lag = std::mem::take(&mut self.caught_up_after);
         if self.deadlines.steady_since < previous {
             self.usual_lag = self.usual_lag.max(lag);
@@ -159,92 +160,91 @@ impl Monitor {
         if !self.deadlines.are_suspended
             && matches!(check.conditions, Conditions::Calm | Conditions::NodeFaults)
         {
-            self.judge_availability(previous, seen, report);
+            self.judge_availability(previous, cx, report);
             if check.conditions == Conditions::Calm && !self.is_violated {
-                self.judge_convergence(seen, report);
+                self.judge_convergence(cx, report);
             }
         }
     }
 
     /// Judges the requests that have failed since the `previous` check, under conditions that never changed.
-    fn judge_availability(&mut self, previous: Micros, seen: &Seen, report: &mut PropertyReport) {
-        let options = &seen.config.options;
+    fn judge_availability(&mut self, previous: Micros, cx: &Context, report: &mut PropertyReport) {
+        let options = &cx.config.options;
         let from =
             previous.saturating_sub(options.timeout_us()).max(self.deadlines.steady_since.saturating_add(1));
         let is_excused =
-            |it: &Operation| !it.is_served() && (it.invoked.at < from || self.ledger.is_excused(it));
-        let Some(failed) = self.ledger.since(from).filter(|it| !it.is_served() && !is_excused(it)).last()
+            |op: &Operation| !op.is_served() && (op.invoked.at < from || self.ledger.is_excused(op));
+        let Some(failed) = self.ledger.since(from).filter(|op| !op.is_served() && !is_excused(op)).last()
         else {
             return;
         };
-        let names = &seen.config.names;
+        let names = &cx.config.names;
         let mut judgement = Judgement::default();
         if options.workload == Workload::Echo && !self.is_violated {
-            judgement = finish(checks::judge(options, &self.history(Micros::MAX, seen), names, &is_excused));
+            judgement = finish(checks::judge(options, &self.history(Micros::MAX, cx), names, &is_excused));
         }
         checks::check_availability(options, std::slice::from_ref(failed), names, &is_excused, &mut judgement);
-        self.report(judgement, seen, report);
+        self.report(judgement, cx, report);
     }
 
-    fn judge_convergence(&mut self, seen: &Seen, report: &mut PropertyReport) {
+    fn judge_convergence(&mut self, cx: &Context, report: &mut PropertyReport) {
         let Some(read_at) = self.lags.values().map(|lag| lag.read_at).max() else { return };
-        let options = &seen.config.options;
-        let last_write = self.ledger.writes().map(|it| it.ended.at).max();
+        let options = &cx.config.options;
+        let last_write = self.ledger.writes().map(|op| op.ended.at).max();
         if read_at >= self.deadlines.final_reads_from(last_write.unwrap_or(0), options) {
-            let history = self.history(read_at, seen);
+            let history = self.history(read_at, cx);
             let mut judgement =
-                finish(checks::judge(options, &history, &seen.config.names, &|it| !it.is_served()));
+                finish(checks::judge(options, &history, &cx.config.names, &|op| !op.is_served()));
             // The status has been naming the oldest value that is missing.
             judgement.violations.sort_by_key(|violation| violation.operations.first().copied());
-            self.report(judgement, seen, report);
+            self.report(judgement, cx, report);
         }
     }
 
-    fn judge_test(&mut self, final_from: Micros, seen: &Seen, report: &mut PropertyReport) {
+    fn judge_test(&mut self, final_from: Micros, cx: &Context, report: &mut PropertyReport) {
         if std::mem::replace(&mut self.has_test_ended, true) {
             return;
         }
-        let options = &seen.config.options;
-        let names = &seen.config.names;
+        let options = &cx.config.options;
+        let names = &cx.config.names;
         // Whatever a link says, a read is final only if the nodes have had time to converge.
         let last_write = self.ledger.writes().next_back().map_or(0, |write| write.invoked.at);
-        let history = self.history(final_from.max(last_write + options.recovery_us()), seen);
-        let is_excused = |it: &Operation| {
-            self.ledger
-                .operations
-                .get(it.exchange.number as usize)
-                .is_some_and(|it| self.ledger.is_excused(it))
+        let history = self.history(final_from.max(last_write + options.recovery_us()), cx);
+        let is_excused = |op: &Operation| {
+            let recorded = self.ledger.operations.get(op.exchange.number as usize);
+            recorded.is_some_and(|op| self.ledger.is_excused(op))
         };
         let mut availability = Judgement::default();
         checks::check_availability(options, &history, names, &is_excused, &mut availability);
         let judgement = finish(checks::judge(options, &history, names, &is_excused));
-        self.report(judgement, seen, report);
+        self.report(judgement, cx, report);
         // No single request is a counterexample to a share.
-        if let Some(missed) = availability.checks.pop().filter(|it| it.status == CheckStatus::Violated) {
+        if let Some(missed) = availability.checks.pop().filter(|check| check.status == CheckStatus::Violated)
+        {
             report.add_violation(properties::availability(options), &[], missed.detail.into());
         }
     }
 
     /// Returns the history as if the run ended now, so that pending operations have an open outcome.
-    fn history(&self, final_from: Micros, seen: &Seen) -> Vec<Operation> {
-        let close = |it: &Operation| Operation {
-            ended: it.ended.min(seen.when),
-            is_final: it.invoked.at >= final_from && it.exchange.request == Request::Read,
-            ..it.clone()
+    fn history(&self, final_from: Micros, cx: &Context) -> Vec<Operation> {
+        let close = |op: &Operation| Operation {
+            ended: op.ended.min(cx.when),
+            is_final: op.invoked.at >= final_from && op.exchange.request == Request::Read,
+            ..op.clone()
         };
         self.ledger.operations.iter().map(close).collect()
     }
 
-    fn report(&mut self, judgement: Judgement, seen: &Seen, report: &mut PropertyReport) {
-        let options = &seen.config.options;
+    fn report(&mut self, judgement: Judgement, cx: &Context, report: &mut PropertyReport) {
+        let options = &cx.config.options;
         for violation in judgement.violations {
             let witnesses =
-                violation.operations.iter().filter_map(|it| self.ledger.operations.get(*it as usize));
-            let told = witnesses.clone().rev().take(WITNESSES_TOLD).flat_map(|it| [it.invoked, it.ended]);
+                violation.operations.iter().filter_map(|number| self.ledger.operations.get(*number as usize));
+            let instants = witnesses.clone().rev().take(WITNESSES_TOLD).flat_map(|op| [op.invoked, op.ended]);
             // In the status, another sentence follows.
             let mut line = StoryLine::from(format!("{}.", violation.message.trim_end_matches('.')));
-            line.args.extend(told.filter_map(|when| when.events.try_into().ok()).map(Value::Int));
-            let nodes: NodeSet = witnesses.flat_map(|it| [it.server, it.client]).collect();
+            line.args.extend(instants.filter_map(|when| when.events.try_into().ok()).map(Value::Int));
+            let nodes: NodeSet = witnesses.flat_map(|op| [op.server, op.client]).collect();
             let property = properties::violated_by(violation.kind, options);
             self.is_violated |= property == properties::main(options.workload);
             report.add_violation(property, &nodes.iter().collect::<Vec<_>>(), line);
@@ -254,8 +254,7 @@ impl Monitor {
 
 /// Returns the events that demonstrate a violation. They are the arguments that its sentence doesn't show.
 pub fn witnesses(line: &StoryLine) -> Vec<u64> {
-    line.args
-        .iter()
-        .filter_map(|it| if let Value::Int(event) = it { Some(event.unsigned_abs()) } else { None })
-        .collect()
+    let events =
+        line.args.iter().filter_map(|arg| if let Value::Int(event) = arg { Some(event) } else { None });
+    events.map(|event| event.unsigned_abs()).collect()
 }

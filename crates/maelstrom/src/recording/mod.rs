@@ -62,11 +62,12 @@ fn kind(message: &MessageRecord) -> &str {
 }
 
 fn sent_by_event(report: &Report, trace: &Trace) -> BTreeMap<u64, Vec<String>> {
-    trace.messages.iter().fold(BTreeMap::new(), |mut sent, message| {
+    let mut sent = BTreeMap::<u64, Vec<String>>::new();
+    for message in trace.messages.iter() {
         let receiver = &report.names[message.name.to.index()];
         sent.entry(message.sent_by).or_default().push(format!("→ {receiver}: {}", kind(message)));
-        sent
-    })
+    }
+    sent
 }
 
 /// Returns `None` for a command that is only the test's own bookkeeping.
@@ -98,28 +99,29 @@ fn messages(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
             DeliveryStatus::Lost(reason) => (json!({ "lost": reason }), None),
             DeliveryStatus::Flying => (Value::Null, None),
         };
-        let whole = result
-            .filter(|_| message.label.contains('…'))
-            .map(|result| format!("{} {result}", kind(message)));
+        let label = match result {
+            Some(result) if message.label.contains('…') => format!("{} {result}", kind(message)),
+            _ => message.label.to_string(),
+        };
         let [from, to] = [message.name.from, message.name.to].map(|node| &report.names[node.index()]);
         json!({
             "message": number, "from": from, "to": to, "fate": fate, "sent_by": message.sent_by,
-            "kind": kind(message), "label": whole.as_deref().unwrap_or(&message.label),
+            "kind": kind(message), "label": label,
         })
     })
 }
 
 fn story(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
     // A native process's output already lists its messages.
-    let told = trace.story.iter().filter(|record| report.is_repeatable || record.line.id != SENDS.0.id);
-    let told = told.map(|record| (record.when.at, record.event, record.node, record.line.clone()));
+    let narrated = trace.story.iter().filter(|record| report.is_repeatable || record.line.id != SENDS.0.id);
+    let narrated = narrated.map(|record| (record.when.at, record.event, record.node, record.line.clone()));
     let lost = trace.messages.iter().filter(|message| matches!(message.fate, DeliveryStatus::Lost(_)));
     let lost = lost.map(|message| {
         let values = [message.name.from.into(), message.name.to.into(), (&*message.label).into()];
         (message.sent, Some(message.sent_by), Some(message.name.from), LOST.fill_placeholders(values))
     });
     let mut bytes = 0;
-    told.chain(lost).filter_map(move |(at, event, node, line)| {
+    narrated.chain(lost).filter_map(move |(at, event, node, line)| {
         let node = node.map(|node| &report.names[node.index()]);
         let text = line.plain_text(&report.names);
         // The other fields take about 100 bytes.
@@ -131,7 +133,7 @@ fn story(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
 
 fn partitions(report: &Report, trace: &Trace) -> impl Iterator<Item = Value> {
     // A program that fails cuts the plan short, or keeps it from starting.
-    let end = trace.events.last().filter(|_| report.origin > 0).map_or(0, |event| event.at);
+    let end = if report.origin > 0 { trace.events.last().map_or(0, |event| event.at) } else { 0 };
     report.plan.faults.iter().filter_map(move |fault| {
         let FaultKind::Partition { sides, .. } = &fault.kind else { return None };
         let from = report.origin + fault.from_us;

@@ -39,11 +39,10 @@ pub fn findings(report: &Report, last_event: u64) -> impl Iterator<Item = Value>
         json!({ "message": violation.message, "hint": violation.hint, "events": events })
     });
     // A missed target fails the test without a violation.
-    let missed = report
-        .judgement
-        .checks
+    let checks = if report.judgement.violations.is_empty() { &report.judgement.checks[..] } else { &[] };
+    let missed = checks
         .iter()
-        .filter(|check| check.status == CheckStatus::Violated && report.judgement.violations.is_empty())
+        .filter(|check| check.status == CheckStatus::Violated)
         .map(|check| (format!("{}: {}", check.name, check.detail), String::new()));
     let error = report.error.iter().map(|error| {
         let hint = error.last_input.as_ref().map(|input| t!("Its last input was: {input}", input));

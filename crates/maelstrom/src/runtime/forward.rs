@@ -34,13 +34,13 @@ impl Forward {
 impl Runtime for Forward {
     fn apply(&self, node: NodeId, history: &mut History, input: &ProcessInput) -> Result<Output, Crash> {
         let mut instances = self.instances.borrow_mut();
-        let (instance, known) = instances.entry(node).or_default();
+        let (instance, applied) = instances.entry(node).or_default();
         assert!(
-            history.is_empty() || known.hash == history.hash,
+            history.is_empty() || applied.hash == history.hash,
             "a world that is forked needs a `Rewindable` runtime"
         );
-        known.clone_from(history);
-        known.push(input);
+        applied.clone_from(history);
+        applied.push(input);
         let others = self.memory_bytes.get() - instance.memory_bytes();
         let output = instance.apply(&self.program, input, history.is_empty());
         self.memory_bytes.set(others + instance.memory_bytes());

@@ -126,7 +126,9 @@ struct Instance {
 
 impl Instance {
     fn apply(&mut self, program: &Program, input: &ProcessInput, is_first: bool) -> Result<Output, Crash> {
-        self.process.take_if(|_| is_first);
+        if is_first {
+            self.process = None;
+        }
         match (input, &mut self.process) {
             (ProcessInput::Spawn { seed }, process) => {
                 let disk = process.take().map(|old| old.disk()).unwrap_or_default();

@@ -40,10 +40,8 @@ impl<'a> Access<'a> {
                 creates: field("create_if_not_exists") == "true",
             },
             _ => {
-                return Err(Response::Error(
-                    NOT_SUPPORTED,
-                    "the requests are read, write and cas".to_owned(),
-                ));
+                let text = "the requests are read, write and cas";
+                return Err(Response::Error(NOT_SUPPORTED, text.to_owned()));
             }
         };
         let key = request

@@ -77,7 +77,7 @@ impl<'a> Generator<'a> {
         let options = self.options;
         let (key, writes) = self.key();
         if *writes == u64::from(options.max_writes_per_key) {
-            *key = *key + u64::from(options.key_count);
+            *key += u64::from(options.key_count);
             *writes = 0;
         }
         *writes += 1;

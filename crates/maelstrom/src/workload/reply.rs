@@ -89,11 +89,8 @@ fn polled(keys: &[String], fields: &Fields) -> Option<Value> {
     type Log = Option<Vec<(i64, Value)>>;
     let logs: Option<BTreeMap<String, Log>> = fields.get("msgs")?;
     let logs = logs.into_iter().flatten().filter_map(|(key, log)| Some((key, log?)));
-    Some(
-        logs.filter(|(key, log)| keys.contains(key) && !log.is_empty())
-            .map(|(key, log)| (key, json!(log)))
-            .collect(),
-    )
+    let wanted = logs.filter(|(key, log)| keys.contains(key) && !log.is_empty());
+    Some(wanted.map(|(key, log)| (key, json!(log))).collect())
 }
 
 /// Returns the transaction in the reply, if it is the requested one with its reads filled in.
@@ -101,9 +98,9 @@ fn completed(workload: Workload, requested: &[MicroOperation], fields: &Fields) 
     let steps: Vec<(String, u64, Value)> = fields.get("txn")?;
     let is_readable =
         |value: &Value| value.is_null() || value.is_array() == (workload == Workload::TxnListAppend);
-    let agrees = steps.iter().zip(requested).all(|((function, key, value), asked)| {
-        (function, key) == (&asked.0, &asked.1)
-            && asked.2.map_or(is_readable(value), |written| *value == written)
+    let agrees = steps.iter().zip(requested).all(|((function, key, value), step)| {
+        (function, key) == (&step.0, &step.1)
+            && step.2.map_or(is_readable(value), |written| *value == written)
     });
     (agrees && steps.len() == requested.len()).then(|| json!(steps))
 }

@@ -21,7 +21,7 @@ impl Monitor {
             return Some(reason.fill_placeholders([]));
         }
         let [has_written, has_read] = [true, false].map(|is_write| {
-            self.ledger.operations.iter().any(|it| it.is_write() == is_write && it.is_served())
+            self.ledger.operations.iter().any(|op| op.is_write() == is_write && op.is_served())
         });
         let remark = || self.inconclusive.clone().map(StoryLine::from);
         match property {

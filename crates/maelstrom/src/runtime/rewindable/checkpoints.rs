@@ -45,8 +45,8 @@ impl Entry {
 impl Checkpoints {
     pub fn load(&mut self, state: &Rc<State>) -> Option<Rc<dyn Snapshot>> {
         for entries in &mut self.nodes {
-            if let Some(place) = entries.iter().position(|entry| entry.state.as_ptr() == Rc::as_ptr(state)) {
-                entries[place..].rotate_left(1);
+            if let Some(index) = entries.iter().position(|entry| entry.state.as_ptr() == Rc::as_ptr(state)) {
+                entries[index..].rotate_left(1);
             }
         }
         state.checkpoint.borrow().clone()
@@ -71,9 +71,9 @@ impl Checkpoints {
             entries.retain(|entry| entry.state.strong_count() > 0);
         }
         while self.is_over_budget()
-            && let Some((node, place)) = self.least_useful()
+            && let Some((node, index)) = self.least_useful()
         {
-            evict(&mut self.nodes[node], place);
+            evict(&mut self.nodes[node], index);
         }
     }
 
@@ -92,17 +92,17 @@ impl Checkpoints {
         let mut candidates = Vec::new();
         for (node, entries) in self.nodes.iter().enumerate() {
             let mut age = 1;
-            for (rank, (place, entry)) in entries.iter().enumerate().rev().enumerate() {
-                candidates.push((TRAILING.saturating_sub(rank), 1_000 * entry.work_saved / age, node, place));
+            for (rank, (index, entry)) in entries.iter().enumerate().rev().enumerate() {
+                candidates.push((TRAILING.saturating_sub(rank), 1_000 * entry.work_saved / age, node, index));
                 age += entry.work_saved;
             }
         }
-        candidates.into_iter().min().map(|(.., node, place)| (node, place))
+        candidates.into_iter().min().map(|(.., node, index)| (node, index))
     }
 }
 
-fn evict(entries: &mut Vec<Entry>, place: usize) {
-    let evicted = entries.remove(place);
+fn evict(entries: &mut Vec<Entry>, index: usize) {
+    let evicted = entries.remove(index);
     for entry in entries.iter_mut().filter(|entry| entry.fallback.ptr_eq(&evicted.state)) {
         entry.fallback.clone_from(&evicted.fallback);
         entry.work_saved += evicted.work_saved;
