@@ -4,7 +4,7 @@ use super::crash::{Crash, crashes, partition};
 use super::rule::{self, Bank, Fate, Protocol, State};
 use crate::kinds::selection::{except, names, selected, verdict};
 use crate::words::list;
-use crate::{Answer, Form, Part};
+use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 use std::slice::from_ref;
@@ -43,22 +43,25 @@ pub fn blocking_crashes(crash: &Crash, wanted: u32) -> Part {
         points: 4,
         accepted,
         reasoning,
-        judge: Rc::new(move |answer| {
-            let down = selected(&crash.banks, answer);
-            let running = except(&crash.banks, &down);
-            let aftermath = crash.then(crashes(&down));
-            let blocked = aftermath.count(&running, Fate::Blocked);
-            let mut sentences = Vec::from_iter(rule::terminate(crash.protocol, &running).map(|(_, why)| why));
-            if blocked != wanted {
-                sentences.push(t!(
-                    "The number of blocked banks is therefore {blocked}, not {wanted}.",
-                    blocked,
-                    wanted
-                ));
-            }
-            verdict(blocked == wanted, &sentences, |text| aftermath.link(&running, text))
-        }),
+        judge: Rc::new(move |answer| judge_crashes(&crash, answer, wanted)),
     }
+}
+
+fn judge_crashes(crash: &Crash, answer: &Answer, wanted: u32) -> Verdict {
+    let down = selected(&crash.banks, answer);
+    let running = except(&crash.banks, &down);
+    let aftermath = crash.then(crashes(&down));
+    let blocked = aftermath.count(&running, Fate::Blocked);
+
+    let mut sentences = Vec::from_iter(rule::terminate(crash.protocol, &running).map(|(_, why)| why));
+    if blocked != wanted {
+        sentences.push(t!(
+            "The number of blocked banks is therefore {blocked}, not {wanted}.",
+            blocked,
+            wanted
+        ));
+    }
+    verdict(blocked == wanted, &sentences, |text| aftermath.link(&running, text))
 }
 
 /// Asks for a partition after which exactly `wanted` banks commit. `wanted` exceeds the number of running
@@ -97,26 +100,30 @@ pub fn splitting_partition(crash: &Crash, down: &Bank, wanted: u32) -> Option<Pa
         points: 4,
         accepted,
         reasoning,
-        judge: Rc::new(move |answer| {
-            let sides = sides(&running, answer);
-            let aftermath = crash.then(crashes(from_ref(&down)).chain(partition(&sides)));
-            let [committed, aborted] =
-                [Fate::Commits, Fate::Aborts].map(|fate| aftermath.count(&running, fate));
-            let mut sentences = reasons(&sides);
-            if sides.iter().any(Vec::is_empty) {
-                sentences.insert(0, t!("With all banks on the same side, there is no partition.").to_owned());
-            }
-            if committed != wanted {
-                sentences.push(t!(
-                    "The number of banks that commit is therefore {committed}, not {wanted}.",
-                    committed,
-                    wanted
-                ));
-            }
-            let is_right = committed == wanted && committed + aborted == running.len() as u32;
-            verdict(is_right, &sentences, |text| aftermath.link(&running, text))
-        }),
+        judge: Rc::new(move |answer| judge_partition(&crash, &down, answer, wanted)),
     })
+}
+
+fn judge_partition(crash: &Crash, down: &Bank, answer: &Answer, wanted: u32) -> Verdict {
+    let running = except(&crash.banks, from_ref(down));
+    let sides = sides(&running, answer);
+    let aftermath = crash.then(crashes(from_ref(down)).chain(partition(&sides)));
+    let committed = aftermath.count(&running, Fate::Commits);
+    let aborted = aftermath.count(&running, Fate::Aborts);
+
+    let mut sentences = reasons(&sides);
+    if sides.iter().any(Vec::is_empty) {
+        sentences.insert(0, t!("With all banks on the same side, there is no partition.").to_owned());
+    }
+    if committed != wanted {
+        sentences.push(t!(
+            "The number of banks that commit is therefore {committed}, not {wanted}.",
+            committed,
+            wanted
+        ));
+    }
+    let is_right = committed == wanted && committed + aborted == running.len() as u32;
+    verdict(is_right, &sentences, |text| aftermath.link(&running, text))
 }
 
 fn sides(running: &[Bank], answer: &Answer) -> [Vec<Bank>; 2] {

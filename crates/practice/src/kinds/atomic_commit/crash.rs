@@ -62,6 +62,7 @@ impl Crash {
         for bank in nodes.iter().filter(|bank| wanted(**bank) == State::VotedNo) {
             run.apply(run_command(*bank, "vote-no", &[]));
         }
+
         let payees: Vec<&str> = nodes[1..].iter().map(|bank| run.name(*bank)).collect();
         run.apply(run_command(
             COORDINATOR,
@@ -70,6 +71,7 @@ impl Crash {
         ));
         lose(&mut run, |request| wanted(request.to) == State::NotVoted);
         run.advance(DELAY + MS);
+
         if record == Record::Abort && states.iter().all(|state| state.has_voted_yes()) {
             lose(&mut run, |vote| vote.from == nodes[0]);
         }
@@ -80,6 +82,7 @@ impl Crash {
             advance_to(&mut run, &["commit.all-yes"]);
             lose(&mut run, |pre_commit| wanted(pre_commit.to) != State::Committable);
         }
+
         run.apply(kill(COORDINATOR));
         run.advance(DELAY + MS);
         let bank = |node: NodeId| {
@@ -188,12 +191,12 @@ fn start(lab: &Lab, protocol: Protocol, banks: usize) -> Run {
 }
 
 fn advance_to(run: &mut Run, ids: &[&str]) {
-    run.advance_until(TIMEOUT, |run| run.trace().story.iter().any(|told| ids.contains(&told.line.id)));
+    run.advance_until(TIMEOUT, |run| run.trace().story.iter().any(|record| ids.contains(&record.line.id)));
 }
 
 /// Finds the node's latest narration line that is listed in `meanings`, and returns its meaning and time.
 fn latest<T: Copy>(run: &Run, node: NodeId, meanings: &[(&str, T)]) -> Option<(T, When)> {
-    run.trace().story.iter().rev().filter(|told| told.node == Some(node)).find_map(|told| {
-        meanings.iter().find(|(id, _)| *id == told.line.id).map(|(_, meaning)| (*meaning, told.when))
+    run.trace().story.iter().rev().filter(|record| record.node == Some(node)).find_map(|record| {
+        meanings.iter().find(|(id, _)| *id == record.line.id).map(|(_, meaning)| (*meaning, record.when))
     })
 }

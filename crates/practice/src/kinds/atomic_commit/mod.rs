@@ -86,8 +86,10 @@ fn apply(labs: &[&'static Lab], dice: &mut Dice) -> Option<Exercise> {
     let hides_first = dice.chance(50);
     let [down, down_instead] =
         [hides_first, !hides_first].map(|hides| crashing(&two.banks, &asker, hides, dice));
+
     let three = Crash::play(labs[1], Protocol::ThreePhase, &three_phase_states(5, dice.number(1..=2), dice));
     let survivor = least_informed(&three.banks, dice)?;
+
     let parts = vec![
         predict::after_crashes(&two, &asker, &down)?,
         predict::after_crashes(&two, &asker, &down_instead)?,

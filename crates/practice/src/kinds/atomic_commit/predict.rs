@@ -33,14 +33,14 @@ pub fn blocked_banks(crash: &Crash, restarted: Vec<Bank>) -> Part {
         accepted: vec![select(&banks, |bank| bank.state == State::Uncertain)],
         reasoning: [summary.clone()]
             .into_iter()
-            .chain(noteworthy.map(|bank| alone(bank, &restarted)))
+            .chain(noteworthy.map(|bank| explain_blocking(bank, &restarted)))
             .collect(),
         judge: Rc::new(move |answer| {
             let blocked = select(&banks, |bank| aftermath.fate(bank) == Some(Fate::Blocked));
             match first_mistake(answer, &blocked).map(|index| &banks[index]) {
-                Some(bank) => {
-                    verdict(false, &[alone(bank, &restarted)], |text| aftermath.link(from_ref(bank), text))
-                }
+                Some(bank) => verdict(false, &[explain_blocking(bank, &restarted)], |text| {
+                    aftermath.link(from_ref(bank), text)
+                }),
                 None => verdict(true, from_ref(&summary), |text| aftermath.link(&banks, text)),
             }
         }),
@@ -48,7 +48,7 @@ pub fn blocked_banks(crash: &Crash, restarted: Vec<Bank>) -> Part {
 }
 
 /// Explains whether a bank that can't ask any other process is blocked.
-fn alone(bank: &Bank, restarted: &[Bank]) -> String {
+fn explain_blocking(bank: &Bank, restarted: &[Bank]) -> String {
     match bank.state {
         State::Committed => t!("{bank} isn't blocked: it has received the decision and committed.", bank),
         State::Aborted => t!("{bank} isn't blocked: it has received the decision and aborted.", bank),
@@ -159,6 +159,7 @@ pub fn after_partition(crash: &Crash, side: Vec<Bank>) -> Option<Part> {
     let (one, why_one) = rule::terminate(crash.protocol, &sides[0])?;
     let (other, why_other) = rule::terminate(crash.protocol, &sides[1])?;
     let reasons = [why_one, why_other];
+    let fate = |bank: &Bank| if sides[0].contains(bank) { one } else { other };
     let aftermath = crash.then(partition(&sides));
     let premise =
         t!("Each side decides on its own, because it assumes that the other has crashed.").to_owned();
@@ -171,9 +172,7 @@ pub fn after_partition(crash: &Crash, side: Vec<Bank>) -> Option<Part> {
         form: Form::Many(names(&banks)),
         focus: Vec::new(),
         points: 2,
-        accepted: vec![select(&banks, |bank| {
-            Fate::Commits == if sides[0].contains(bank) { one } else { other }
-        })],
+        accepted: vec![select(&banks, |bank| fate(bank) == Fate::Commits)],
         reasoning: [premise].into_iter().chain(reasons.clone()).collect(),
         judge: Rc::new(move |answer| {
             let committed = select(&banks, |bank| aftermath.fate(bank) == Some(Fate::Commits));

@@ -34,6 +34,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     {
         return None;
     }
+
     let played = chat.clone();
     let name = NAMES[member];
     let holds = Question::new(
@@ -46,6 +47,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         received.iter().map(|message| causal.explain_arrival(member, *message, held.contains(message))),
     )
     .many(names(&received), answer(&received, held), move || played.observe_arrivals(member, &received));
+
     let delivers = Question::new(
         2,
         t!("In causal broadcast, in which order does {member} deliver the five messages?", member = name),
@@ -58,6 +60,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
             ),
         ],
     );
+
     let priorities = agreed.iter().map(|message| {
         let (number, member) = priority(&chat, *message);
         t!("The largest proposal for {message} is {number}.{member}.", message, number, member = member + 1)
@@ -67,13 +70,18 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         t!("In total order broadcast, in which order does every member deliver the five messages?"),
         priorities,
     );
+
     let parts = vec![
         timestamp(&chat, stamped),
         holds,
         delivery_order(delivers, &chat, member, Order::Causal, &causal.delivered[member]),
         delivery_order(agrees, &chat, member, Order::Agreed, &agreed),
     ];
-    let setting = vec![
+    Some(Exercise { setting: setting(), figures: vec![chat.figure()], parts })
+}
+
+fn setting() -> Vec<String> {
+    vec![
         t!(
             "Ann, Ben and Cat broadcast five messages to each other. The table lists each member's events in \
             order; events in the same row needn't be simultaneous. Receiving a message isn't the same as \
@@ -87,8 +95,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
              each message gets the largest of its three proposals. The members deliver the messages from \
              the smallest priority to the largest. This order needn't respect FIFO or causal order.")
         .to_owned(),
-    ];
-    Some(Exercise { setting, figures: vec![chat.figure()], parts })
+    ]
 }
 
 /// Returns the highest proposal for a message, and the member that made it.
@@ -114,24 +121,22 @@ fn timestamp(chat: &Chat, message: Message) -> Part {
             timestamp = vector_text(vector)
         )
     };
+
     let causal = chat.causal();
     let played = chat.clone();
     let key = causal.timestamp(message);
     let delivered = causal.delivered[message.sender][..key.iter().sum::<u32>() as usize].to_vec();
     let question = t!("In causal broadcast, which vector timestamp does {message} carry?", message);
-    Question::new(1, question, [explain(&delivered, &key)]).exactly(
-        boxes(NAMES, 0..=5),
-        key.into(),
-        move || {
-            // Stop at the broadcast, while the sender's vector is still the message's timestamp.
-            let sent =
-                played.events.iter().position(|event| event.1 == message).expect("the message is sent");
-            let run = Chat { events: played.events[..=sent].to_vec(), ..played }.start(Order::Causal);
-            let vector = run.field(message.sender.into(), "VT (delivered per sender)");
-            let Some(Value::Clock(vector)) = vector else { unreachable!("the sender is a member") };
-            vector.iter().map(|entry| Finding::now(&run, *entry, explain(&delivered, &vector))).collect()
-        },
-    )
+    let question = Question::new(1, question, [explain(&delivered, &key)]);
+    question.exactly(boxes(NAMES, 0..=5), key.into(), move || {
+        // Stop at the broadcast, while the sender's vector is still the message's timestamp.
+        let sent =
+            played.events.iter().position(|(_, other)| *other == message).expect("the message is sent");
+        let run = Chat { events: played.events[..=sent].to_vec(), ..played }.start(Order::Causal);
+        let vector = run.field(message.sender.into(), "VT (delivered per sender)");
+        let Some(Value::Clock(vector)) = vector else { unreachable!("the sender is a member") };
+        vector.iter().map(|entry| Finding::now(&run, *entry, explain(&delivered, &vector))).collect()
+    })
 }
 
 fn delivery_order(question: Question, chat: &Chat, member: usize, order: Order, key: &[Message]) -> Part {

@@ -123,7 +123,7 @@ impl Chat {
 
     /// Returns the messages in the order in which a member broadcasts or receives them.
     pub fn sequence(&self, member: usize) -> Vec<Message> {
-        self.events.iter().filter(|event| event.0 == member).map(|event| event.1).collect()
+        self.events.iter().filter(|(owner, _)| *owner == member).map(|(_, message)| *message).collect()
     }
 
     pub fn causal(&self) -> Causal {
@@ -226,15 +226,10 @@ pub fn observe_violation(run: &Run, member: usize, is_causal: bool) -> Finding<b
 }
 
 pub fn keeps_order(member: usize, is_causal: bool) -> String {
+    let member = NAMES[member];
     if is_causal {
-        t!(
-            "{member} delivers every message after all the messages that happened before it.",
-            member = NAMES[member]
-        )
+        t!("{member} delivers every message after all the messages that happened before it.", member)
     } else {
-        t!(
-            "{member} delivers each sender's messages in the order in which they were broadcast.",
-            member = NAMES[member]
-        )
+        t!("{member} delivers each sender's messages in the order in which they were broadcast.", member)
     }
 }

@@ -50,7 +50,7 @@ impl Arrivals {
     fn holding_back(&self, wanted: Vec<Message>) -> Option<Part> {
         let accepted = self.solutions(|order| self.held(order) == wanted)?;
         let causal = self.chat.causal();
-        let this = self.clone();
+        let arrivals = self.clone();
         let reasoning = selected(&self.options, &accepted[0])
             .into_iter()
             .map(|message| causal.explain_arrival(self.listener, message, wanted.contains(&message)));
@@ -60,8 +60,8 @@ impl Arrivals {
             messages = list(&wanted)
         );
         Some(Question::new(4, question, reasoning).part(self.form(), accepted, move |order| {
-            let messages = selected(&this.options, order);
-            let findings = this.with(order).observe_arrivals(this.listener, &messages);
+            let messages = selected(&arrivals.options, order);
+            let findings = arrivals.with(order).observe_arrivals(arrivals.listener, &messages);
             match findings.iter().zip(&messages).find(|(finding, it)| finding.value != wanted.contains(it)) {
                 Some((finding, _)) => finding.verdict(false),
                 None => summary(true, findings.iter().filter(|finding| finding.value)),
@@ -76,7 +76,7 @@ impl Arrivals {
         };
         let accepted = self.solutions(|order| is_fifo(order) && !self.held(order).is_empty())?;
         let causal = self.with(&accepted[0]).causal();
-        let this = self.clone();
+        let arrivals = self.clone();
         let early = causal.held[self.listener][0];
         let reasoning = [
             t!("Keep each sender's messages in order, but let a message arrive before one of its causes from \
@@ -93,9 +93,9 @@ impl Arrivals {
             member = NAMES[self.listener]
         );
         Some(Question::new(4, question, reasoning).part(self.form(), accepted, move |order| {
-            let run = this.with(order).play(Order::Unordered);
-            let [fifo, causal] =
-                [false, true].map(|is_causal| observe_violation(&run, this.listener, is_causal));
+            let run = arrivals.with(order).play(Order::Unordered);
+            let fifo = observe_violation(&run, arrivals.listener, false);
+            let causal = observe_violation(&run, arrivals.listener, true);
             if fifo.value { fifo.verdict(false) } else { summary(causal.value, [&fifo, &causal]) }
         }))
     }
@@ -114,6 +114,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     if !(2..=3).contains(&wanted.len()) {
         return None;
     }
+
     let second = arrivals.only_fifo()?;
     let row = |message: &Message| {
         vec![message.to_string(), NAMES[message.sender].to_owned(), vector_text(&causal.timestamp(*message))]

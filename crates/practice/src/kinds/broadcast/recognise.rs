@@ -19,6 +19,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     if is_dull || fifo.accepted == causal.accepted || total.model_answer().len() > 4 {
         return None;
     }
+
     let setting = t!("Ann, Ben and Cat broadcast messages to each other. The table lists each member's \
                       events in order; events in the same row needn't be simultaneous. A member delivers its \
                       own message at the moment of the broadcast, and delivers any other message as soon as \
@@ -66,6 +67,7 @@ fn violators(chat: &Chat, is_causal: bool) -> Part {
         ),
         None => keeps_order(member, is_causal),
     };
+
     let (points, question) = if is_causal {
         (2, t!("Which members violate causal order?"))
     } else {
@@ -107,19 +109,16 @@ fn disputed(chat: &Chat) -> Part {
     let options = pairs.iter().map(|(one, other)| format!("({one}, {other})")).collect();
     let key = select(&pairs, |pair| by_table(pair).0);
     let reasoning = pairs.iter().map(|pair| by_table(pair).1);
-    Question::new(1, t!("For which pairs of messages is total order violated?"), reasoning).many(
-        options,
-        key,
-        move || {
-            let run = played.play(Order::Unordered);
-            let finding = |&(one, other): &(Message, Message)| {
-                let times = MEMBERS
-                    .map(|member| [one, other].map(|it| line_about(&run, member, it, DELIVERIES).when));
-                let (differs, explanation) = compare((one, other), times.map(|[one, other]| one < other));
-                let last = times.into_iter().flatten().max().expect("there are three members");
-                Finding::at(&run, last, differs, explanation)
-            };
-            pairs.iter().map(finding).collect()
-        },
-    )
+    let question = Question::new(1, t!("For which pairs of messages is total order violated?"), reasoning);
+    question.many(options, key, move || {
+        let run = played.play(Order::Unordered);
+        let finding = |&(one, other): &(Message, Message)| {
+            let times =
+                MEMBERS.map(|member| [one, other].map(|it| line_about(&run, member, it, DELIVERIES).when));
+            let (differs, explanation) = compare((one, other), times.map(|[one, other]| one < other));
+            let last = times.into_iter().flatten().max().expect("there are three members");
+            Finding::at(&run, last, differs, explanation)
+        };
+        pairs.iter().map(finding).collect()
+    })
 }

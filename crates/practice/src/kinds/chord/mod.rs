@@ -63,6 +63,7 @@ fn exercise(overlay: &Overlay, level: Level, dice: &mut Dice) -> Option<Exercise
         }
         Level::Construct => vec![longest(overlay, key)?, newcomers(overlay, &sample(&spares, 2, dice))?],
     };
+
     let mut setting = vec![
         t!(
             "A Chord ring uses the identifiers 0 to 63. Its nodes are {nodes}, and the number in each name \
@@ -82,6 +83,7 @@ fn exercise(overlay: &Overlay, level: Level, dice: &mut Dice) -> Option<Exercise
         );
         setting.push(lookups.to_owned());
     }
+
     let nodes = ring.0.iter().map(|node| (name(*node), *node)).collect();
     let figure =
         ExerciseFigure::Ring(figure::Ring { size: SIZE, nodes, keys: vec![(format!("K{key}"), key)] });
@@ -104,9 +106,16 @@ fn owner(overlay: &Overlay, origin: u32, key: u32) -> Part {
 fn fingers(overlay: &Overlay, node: u32, points: u32) -> Option<Part> {
     let fingers = overlay.ring().fingers(node);
     let overlay = overlay.clone();
-    let has_variety = fingers.windows(2).filter(|pair| pair[0] != pair[1]).count() >= 2;
-    let question = has_variety.then(|| Question::new(points, t!("Fill in the finger table of {node}. For each finger, give the identifier of the node that it \
-             points to.", node = name(node)), (1..).zip(&fingers).map(|(finger, target)| entry(node, finger, *target))))?;
+    if fingers.windows(2).filter(|pair| pair[0] != pair[1]).count() < 2 {
+        return None;
+    }
+
+    let text = t!(
+        "Fill in the finger table of {node}. For each finger, give the identifier of the node that it points to.",
+        node = name(node)
+    );
+    let reasoning = (1..).zip(&fingers).map(|(finger, target)| entry(node, finger, *target));
+    let question = Question::new(points, text, reasoning);
     let labels = (1..=BITS).map(|finger| t!("Finger {finger}", finger));
     Some(question.exactly(boxes(labels, 0..=SIZE - 1), fingers, move || overlay.fingers(node)))
 }
@@ -120,13 +129,13 @@ fn path(overlay: &Overlay, origin: u32, key: u32) -> Option<Part> {
     let overlay = overlay.clone();
     let path = ring.path(origin, key);
     let others = except(&ring.0, &[origin]);
-    let question = (path.len() > 2).then(|| {
-        Question::new(
-            2,
-            t!("{node} looks up key {key}. Which nodes is the lookup passed to?", node = name(origin), key),
-            working(&path, key),
-        )
-    })?;
+    if path.len() <= 2 {
+        return None;
+    }
+
+    let text =
+        t!("{node} looks up key {key}. Which nodes is the lookup passed to?", node = name(origin), key);
+    let question = Question::new(2, text, working(&path, key));
     Some(question.many(names(&others), answer(&others, &path), move || {
         let lookup = overlay.look_up(origin, key);
         let finding = |node: &u32| {
@@ -151,11 +160,16 @@ fn join(overlay: &Overlay, newcomer: u32) -> Option<Part> {
     let ring = overlay.ring();
     let overlay = overlay.clone();
     let affected = ring.affected(&[newcomer]);
-    let question = (affected.len() > 1).then(|| Question::new(2, t!(
-            "A new node, {node}, joins the ring. Once all fingers are up to date, which of the old nodes' \
-             finger tables have changed?",
-            node = name(newcomer)
-        ), changes(&ring, &[newcomer])))?;
+    if affected.len() <= 1 {
+        return None;
+    }
+
+    let text = t!(
+        "A new node, {node}, joins the ring. Once all fingers are up to date, which of the old nodes' \
+         finger tables have changed?",
+        node = name(newcomer)
+    );
+    let question = Question::new(2, text, changes(&ring, &[newcomer]));
     Some(question.many(names(&ring.0), answer(&ring.0, &affected), move || {
         let after = overlay.joined_by(&[newcomer]);
         let compared = ring.0.iter().map(|node| overlay.compare(&after, *node));
@@ -172,6 +186,7 @@ fn longest(overlay: &Overlay, key: u32) -> Option<Part> {
     if origins.len() > 2 || selected(&ring.0, &origins).contains(&ring.successor(key)) {
         return None;
     }
+
     let question = Question::new(
         4,
         t!("Choose a node from which a lookup of key {key} takes as many hops as possible.", key),
@@ -201,6 +216,7 @@ fn newcomers(overlay: &Overlay, example: &[u32]) -> Option<Part> {
     if solutions.len() > 3 || solutions[0].len() < 2 || wanted.len() == ring.0.len() {
         return None;
     }
+
     let effect = |spare: &u32| {
         let nodes = list(names(&ring.affected(&[*spare])));
         t!("If {node} joins, at least one finger changes at {nodes}.", node = name(*spare), nodes)

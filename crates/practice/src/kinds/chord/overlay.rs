@@ -59,7 +59,7 @@ impl Overlay {
     }
 
     fn node(&self, id: u32) -> NodeId {
-        self.ids.iter().position(|known| *known == id).expect("the identifier is a node's").into()
+        self.ids.iter().position(|other| *other == id).expect("the identifier is a node's").into()
     }
 
     pub fn joined_by(&self, newcomers: &[u32]) -> Overlay {
@@ -79,6 +79,7 @@ impl Overlay {
         else {
             unreachable!("a lookup on an intact ring finds a node")
         };
+
         let mut path = Vec::new();
         let mut fingers = Vec::new();
         for figure in run.world().picture().into_iter().flat_map(|picture| picture.figures) {

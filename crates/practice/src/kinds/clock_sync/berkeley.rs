@@ -42,6 +42,7 @@ impl Round {
             arrivals.extend([(self.delays[other], MASTER, other), (2 * self.delays[other], other, MASTER)]);
         }
         arrivals.sort_unstable();
+
         advance_to(&mut run, self.start);
         command(&mut run, MASTER, "ask", &[]);
         for (after, from, to) in arrivals {
@@ -105,6 +106,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     if sum % 4 != 0 || average <= 0 || round.offsets.contains(&average) {
         return None;
     }
+
     let row = |other: usize| {
         let reading = (start + round.delays[other]).saturating_add_signed(round.offsets[other]);
         vec![name(other), reading.to_string(), (2 * round.delays[other]).to_string()]
@@ -119,27 +121,20 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         t!("With the master's own offset of 0, the average is {sum} / 4 = {average} ms.", sum, average),
     ];
     let corrections = OTHERS.map(|other| average - round.offsets[other]);
-    let parts = vec![
-        Question::new(
-            2,
-            t!("In the Berkeley algorithm, how far does the master move its own clock forward?"),
-            working,
-        )
-        .exactly(boxes([t!("Correction in ms")], 0..=999), vec![average as u32], move || {
-            round.observe(&[MASTER])
-        }),
-        Question::new(
-            1,
-            t!("By how many milliseconds does each of the other computers have to correct its clock? Leave \
-                out the signs."),
-            OTHERS.into_iter().zip(corrections).map(|(other, by)| round.explain(other, average, by)),
-        )
-        .exactly(
-            boxes(OTHERS.map(name), 0..=999),
-            corrections.map(i32::unsigned_abs).into(),
-            move || round.observe(&OTHERS),
-        ),
-    ];
+
+    let text = t!("In the Berkeley algorithm, how far does the master move its own clock forward?");
+    let form = boxes([t!("Correction in ms")], 0..=999);
+    let master =
+        Question::new(2, text, working).exactly(form, vec![average as u32], move || round.observe(&[MASTER]));
+
+    let text =
+        t!("By how many milliseconds does each of the other computers have to correct its clock? Leave \
+        out the signs.");
+    let reasoning = OTHERS.into_iter().zip(corrections).map(|(other, by)| round.explain(other, average, by));
+    let form = boxes(OTHERS.map(name), 0..=999);
+    let key = corrections.map(i32::unsigned_abs).into();
+    let others = Question::new(1, text, reasoning).exactly(form, key, move || round.observe(&OTHERS));
+
     let setting = t!(
         "Elsewhere, five computers use the Berkeley algorithm. Computer 1 is the master and polls the others \
          when its clock reads {start} ms. The table shows their replies. The master assumes that each clock \
@@ -152,5 +147,5 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     );
     let columns = [t!("Computer"), t!("Clock reading"), t!("Round trip")];
     let table = Table::figure(t!("Replies to the Berkeley master, in ms"), &columns, OTHERS.map(row));
-    Some(Exercise { setting: vec![setting], figures: vec![table], parts })
+    Some(Exercise { setting: vec![setting], figures: vec![table], parts: vec![master, others] })
 }

@@ -41,6 +41,7 @@ fn asymmetry(pair: Pair, dice: &mut Dice) -> Part {
     let ahead = (request_delay as i32 - reply_delay as i32) / 2;
     let half = trip / 2;
     let error = ahead.unsigned_abs();
+
     let question = if ahead > 0 {
         t!(
             "Choose the two delays so that the round trip takes {trip} ms and the computer sets its clock \
@@ -69,71 +70,69 @@ fn asymmetry(pair: Pair, dice: &mut Dice) -> Part {
         ),
     ];
     let form = boxes([t!("Request's delay in ms"), t!("Reply's delay in ms")], 1..=199);
-    Question::new(2, question, reasoning).construction(form, vec![vec![request_delay, reply_delay]], move |answer| {
-        let run = play(pair, answer[0], answer[1]);
-        let sum = answer[0] + answer[1];
-        let reply = answer[1];
-        let found = correction(&run, COMPUTER);
-        let error = found.unsigned_abs();
-        let explanation = match found {
-            _ if sum != trip => {
-                t!("Your delays add up to {sum} ms, but the round trip has to take {trip} ms.", sum, trip)
-            }
-            0 => t!("Both messages take equally long, so the computer sets its clock to exactly the true \
-                    time.")
+    let accepted = vec![vec![request_delay, reply_delay]];
+    Question::new(2, question, reasoning)
+        .construction(form, accepted, move |answer| try_delays(pair, answer[0], answer[1], trip, ahead))
+}
+
+fn try_delays(pair: Pair, request: u32, reply: u32, trip: u32, ahead: i32) -> Finding<bool> {
+    let run = play(pair, request, reply);
+    let sum = request + reply;
+    let half = trip / 2;
+    let found = correction(&run, COMPUTER);
+    let error = found.unsigned_abs();
+    let explanation = match found {
+        _ if sum != trip => {
+            t!("Your delays add up to {sum} ms, but the round trip has to take {trip} ms.", sum, trip)
+        }
+        0 => t!("Both messages take equally long, so the computer sets its clock to exactly the true time.")
             .to_owned(),
-            1.. => t!(
-                "The computer adds {half} ms, but the reply took only {reply} ms, so the clock is {error} ms \
-                 ahead.",
-                half,
-                reply,
-                error
-            ),
-            _ => t!(
-                "The computer adds only {half} ms, but the reply took {reply} ms, so the clock is {error} ms \
-                 behind.",
-                half,
-                reply,
-                error
-            ),
-        };
-        Finding::now(&run, sum == trip && found == ahead, explanation)
-    })
+        1.. => t!(
+            "The computer adds {half} ms, but the reply took only {reply} ms, so the clock is {error} ms ahead.",
+            half,
+            reply,
+            error
+        ),
+        _ => t!(
+            "The computer adds only {half} ms, but the reply took {reply} ms, so the clock is {error} ms behind.",
+            half,
+            reply,
+            error
+        ),
+    };
+    Finding::now(&run, sum == trip && found == ahead, explanation)
 }
 
 fn slowest_round_trip(pair: Pair, limit: u32) -> Part {
     let minimum = pair.minimum_delay;
     let key = 2 * (limit + minimum);
-    Question::new(
-        2,
-        t!(
-            "A computer discards slow replies, so that its clock is at most {limit} ms off just after it is \
-            set. What is the longest round trip that the computer can accept?",
-            limit
-        ),
-        [t!(
-            "The error bound is half the round trip minus {minimum} ms, so the round trip can take 2 × \
-             ({limit} + {minimum}) = {key} ms.",
-            limit,
-            minimum,
-            key
-        )],
-    )
-    .extreme(Extreme::Largest, boxes([t!("Round trip in ms")], 2 * minimum..=199), key, move |trip| {
+    let question = t!(
+        "A computer discards slow replies, so that its clock is at most {limit} ms off just after it is \
+        set. What is the longest round trip that the computer can accept?",
+        limit
+    );
+    let reasoning = t!(
+        "The error bound is half the round trip minus {minimum} ms, so the round trip can take 2 × \
+         ({limit} + {minimum}) = {key} ms.",
+        limit,
+        minimum,
+        key
+    );
+
+    let form = boxes([t!("Round trip in ms")], 2 * minimum..=199);
+    Question::new(2, question, [reasoning]).extreme(Extreme::Largest, form, key, move |trip| {
         let run = play(pair, trip / 2, trip - trip / 2);
         let is_within = error_bound(&run) <= micros(limit);
         let bound = FormattedMs(error_bound(&run));
         let explanation = if is_within {
             t!(
-                "A round trip of {trip} ms gives an error bound of {bound}, which is within the \
-                limit.",
+                "A round trip of {trip} ms gives an error bound of {bound}, which is within the limit.",
                 trip,
                 bound
             )
         } else {
             t!(
-                "A round trip of {trip} ms gives an error bound of {bound}, which exceeds the \
-                limit.",
+                "A round trip of {trip} ms gives an error bound of {bound}, which exceeds the limit.",
                 trip,
                 bound
             )
@@ -164,6 +163,7 @@ impl Clocks {
         if !(1_000 * margin).is_multiple_of(rate) || !(10..=200).contains(&seconds) {
             return None;
         }
+
         let question = if count == 1 {
             t!(
                 "Just after it is set, a clock is at most {error} ms off. It must never be more than {limit} \
@@ -218,6 +218,7 @@ impl Clocks {
         for (computer, _) in computers {
             command(&mut run, computer, "ask", &[]);
         }
+
         let corrections = lines(&run, &["clock-sync.runs-slower", "clock-sync.sets-forward"]);
         let size = |value: &Value| if let Value::Time(size) = value { *size } else { 0 };
         let total = corrections.map(|record| size(&record.line.args[1])).sum();

@@ -134,6 +134,7 @@ pub fn cristian(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     if trips.iter().filter(|trip| **trip == trips[best]).count() > 1 {
         return None;
     }
+
     let requests = Requests { pair, exchanges, trips, best };
     let parts = vec![requests.choice(), requests.time(), requests.bound()];
     let row = |(index, [sent, server, _, received]): (usize, [u32; 4])| {
@@ -162,6 +163,7 @@ pub fn ntp(lab: &'static Lab, dice: &mut Dice) -> Exercise {
     let [t1, t2, t3, t4] = pair.timestamps(exchange);
     let delay = (t4 - t1) - (t3 - t2);
     let offset = (t2 - t1).midpoint(t3 - t4);
+
     let working = move |delay: u32, offset: u32| {
         [
             t!("The delay is δ = ({t4} − {t1}) − ({t3} − {t2}) = {delay} ms.", t1, t2, t3, t4, delay),
@@ -175,50 +177,19 @@ pub fn ntp(lab: &'static Lab, dice: &mut Dice) -> Exercise {
             ),
         ]
     };
-    let between = |low: u32, high: u32| {
-        t!(
-            "Either message might have taken all of the delay, so the true offset is within δ / 2 of θ: \
-            between {low} and {high} ms.",
-            low,
-            high
-        )
-    };
-    let low = offset - delay / 2;
-    let high = offset + delay / 2;
-    let parts =
-        vec![
-        Question::new(
-            2,
-            t!("For the NTP request, calculate the round-trip delay δ, which excludes the time spent at the \
-                server. Also calculate the offset θ, NTP's estimate of how far the server's clock is \
-                ahead."),
-            working(delay, offset),
-        )
-        .exactly(boxes([t!("δ in ms"), t!("θ in ms")], 0..=999), vec![delay, offset], move || {
+    let text =
+        t!("For the NTP request, calculate the round-trip delay δ, which excludes the time spent at the \
+        server. Also calculate the offset θ, NTP's estimate of how far the server's clock is ahead.");
+    let form = boxes([t!("δ in ms"), t!("θ in ms")], 0..=999);
+    let estimate =
+        Question::new(2, text, working(delay, offset)).exactly(form, vec![delay, offset], move || {
             let run = &pair.play(&[exchange])[0];
             let found = [measured_delay(run), correction(run, COMPUTER).unsigned_abs()];
             let explained = found.into_iter().zip(working(found[0], found[1]));
             explained.map(|(value, explanation)| Finding::now(run, value, explanation)).collect()
-        }),
-        Question::new(
-            1,
-            t!("The NTP request and its reply might have had different delays, and either delay might have \
-                been 0. What are the smallest and the largest possible values of the true offset?"),
-            [between(low, high)],
-        )
-        .exactly(
-            boxes([t!("Smallest, in ms"), t!("Largest, in ms")], 0..=999),
-            vec![low, high],
-            move || {
-                let run = &pair.play(&[exchange])[0];
-                let offset = correction(run, COMPUTER).unsigned_abs();
-                let bound = whole_error_bound(run);
-                let low = offset - bound;
-                let high = offset + bound;
-                [low, high].map(|value| Finding::now(run, value, between(low, high))).into()
-            },
-        ),
-    ];
+        });
+    let parts = vec![estimate, offset_range(pair, exchange, offset - delay / 2, offset + delay / 2)];
+
     let setting = t!(
         "A computer sends an NTP request at T1 = {t1} ms and receives the reply at T4 = {t4} ms, by its \
             own clock. The server receives the request at T2 = {t2} ms and replies at T3 = {t3} ms, by the \
@@ -230,4 +201,27 @@ pub fn ntp(lab: &'static Lab, dice: &mut Dice) -> Exercise {
         t4
     );
     Exercise { setting: vec![setting], figures: Vec::new(), parts }
+}
+
+fn offset_range(pair: Pair, exchange: Exchange, low: u32, high: u32) -> Part {
+    let explain = |low: u32, high: u32| {
+        t!(
+            "Either message might have taken all of the delay, so the true offset is within δ / 2 of θ: \
+            between {low} and {high} ms.",
+            low,
+            high
+        )
+    };
+    let text =
+        t!("The NTP request and its reply might have had different delays, and either delay might have \
+        been 0. What are the smallest and the largest possible values of the true offset?");
+    let form = boxes([t!("Smallest, in ms"), t!("Largest, in ms")], 0..=999);
+    Question::new(1, text, [explain(low, high)]).exactly(form, vec![low, high], move || {
+        let run = &pair.play(&[exchange])[0];
+        let offset = correction(run, COMPUTER).unsigned_abs();
+        let bound = whole_error_bound(run);
+        let low = offset - bound;
+        let high = offset + bound;
+        [low, high].map(|value| Finding::now(run, value, explain(low, high))).into()
+    })
 }

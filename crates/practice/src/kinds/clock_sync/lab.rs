@@ -78,15 +78,17 @@ impl Pair {
         let mut run = quiet(self.lab, &settings);
         run.apply(Input::Hold(true));
         skew(&mut run, COMPUTER, -self.behind, 0);
-        let play = |&Exchange { start, request_delay, reply_delay }: &Exchange| {
+
+        let mut runs = Vec::new();
+        for &Exchange { start, request_delay, reply_delay } in exchanges {
             advance_to(&mut run, start);
             command(&mut run, COMPUTER, "ask", &[]);
             advance_to(&mut run, start + request_delay);
             deliver_next(&mut run, COMPUTER, SERVER);
             advance_to(&mut run, start + request_delay + self.processing + reply_delay);
             deliver_next(&mut run, SERVER, COMPUTER);
-            run.clone()
-        };
-        exchanges.iter().map(play).collect()
+            runs.push(run.clone());
+        }
+        runs
     }
 }

@@ -45,6 +45,7 @@ fn observe(mut system: System, has_wait: bool, slow: u32, gap: u32) -> Finding<b
     command(&mut run, BOB, "read", &[]);
     let s = timestamp_in(&acknowledged, 1);
     let read = timestamp_in(&wait_for(&mut run, &["spanner.sees"]), 3);
+
     let is_violated = run.world().verdicts()[0].violation.is_some();
     let explanation = if is_violated {
         t!(
@@ -83,6 +84,7 @@ fn without_wait(system: System, dice: &mut Dice) -> Option<Part> {
     let arrival = PICKED + system.delay;
     let first = arrival - slow + system.epsilon;
     let key = s.checked_sub(first).filter(|gap| *gap >= 2)?;
+
     let question = t!(
         "Suppose that Shard A skips the commit wait, and that Bob's clock is {slow} ms slow. \
                        What is the longest time from the acknowledgement's arrival to Bob's start for which \
@@ -99,13 +101,9 @@ fn without_wait(system: System, dice: &mut Dice) -> Option<Part> {
             key
         ),
     ];
+    let form = boxes([t!("Time in ms")], 1..=99);
     let test = move |gap| observe(system, false, slow, gap);
-    Some(Question::new(3, question, reasoning).extreme(
-        Extreme::Largest,
-        boxes([t!("Time in ms")], 1..=99),
-        key,
-        test,
-    ))
+    Some(Question::new(3, question, reasoning).extreme(Extreme::Largest, form, key, test))
 }
 
 fn broken_clock(system: System, dice: &mut Dice) -> Part {
@@ -114,6 +112,7 @@ fn broken_clock(system: System, dice: &mut Dice) -> Part {
     let start = PICKED + 2 * system.epsilon + system.delay + gap;
     let latest = start + system.epsilon;
     let key = latest - s;
+
     let question = t!(
         "Suppose instead that Shard A does wait, and that Bob starts {gap} ms after the acknowledgement \
              arrives. But his clock is faulty, and is slow by more than ε. What is the smallest amount by \
@@ -130,13 +129,9 @@ fn broken_clock(system: System, dice: &mut Dice) -> Part {
             key
         ),
     ];
+    let form = boxes([t!("Error in ms")], 1..=99);
     let test = move |slow| observe(system, true, slow, gap);
-    Question::new(3, question, reasoning).extreme(
-        Extreme::Smallest,
-        boxes([t!("Error in ms")], 1..=99),
-        key,
-        test,
-    )
+    Question::new(3, question, reasoning).extreme(Extreme::Smallest, form, key, test)
 }
 
 fn polling(lab: &'static Lab, dice: &mut Dice) -> Option<Part> {
@@ -145,6 +140,7 @@ fn polling(lab: &'static Lab, dice: &mut Dice) -> Option<Part> {
     let drift = dice.pick(&[100, 200, 250, 500])?;
     let limit = 2 * (epsilon + growth);
     let key = 1_000 * growth / drift;
+
     let question = t!(
         "In another data centre, ε is {epsilon} ms just after a shard has polled its time master, and then \
          grows by {drift} µs per second. The commit wait of a transaction on a single shard must never last \
@@ -163,34 +159,32 @@ fn polling(lab: &'static Lab, dice: &mut Dice) -> Option<Part> {
         key
     )];
     let system = System { lab, epsilon, delay: 3, errors: [0; 4] };
-    let test = move |seconds: u32| {
-        let mut run = system.start(&[param::drift_bound.is(drift.into())]);
-        run.apply(kill(TIME_MASTER.into()));
-        system.deposit(&mut run, 1_000 * seconds);
-        let [begin, end] = [PICKS, WAIT_OVER].map(|ids| wait_for(&mut run, ids).when.at);
-        let length = rounded(end - begin);
-        let is_within = length <= micros(limit);
-        let length = FormattedMs(length);
-        let explanation = if is_within {
-            t!(
-                "After {seconds} s without a poll, the commit wait lasts {length}, which is within the \
-                 limit.",
-                seconds,
-                length
-            )
-        } else {
-            t!(
-                "After {seconds} s without a poll, the commit wait lasts {length}, which exceeds the limit.",
-                seconds,
-                length
-            )
-        };
-        Finding::now(&run, is_within, explanation)
+    let form = boxes([t!("Time in seconds")], 1..=200);
+    let test = move |seconds| observe_wait(system, drift, limit, seconds);
+    Some(Question::new(2, question, reasoning).extreme(Extreme::Largest, form, key, test))
+}
+
+fn observe_wait(system: System, drift: u32, limit: u32, seconds: u32) -> Finding<bool> {
+    let mut run = system.start(&[param::drift_bound.is(drift.into())]);
+    run.apply(kill(TIME_MASTER.into()));
+    system.deposit(&mut run, 1_000 * seconds);
+    let [begin, end] = [PICKS, WAIT_OVER].map(|ids| wait_for(&mut run, ids).when.at);
+
+    let length = rounded(end - begin);
+    let is_within = length <= micros(limit);
+    let length = FormattedMs(length);
+    let explanation = if is_within {
+        t!(
+            "After {seconds} s without a poll, the commit wait lasts {length}, which is within the limit.",
+            seconds,
+            length
+        )
+    } else {
+        t!(
+            "After {seconds} s without a poll, the commit wait lasts {length}, which exceeds the limit.",
+            seconds,
+            length
+        )
     };
-    Some(Question::new(2, question, reasoning).extreme(
-        Extreme::Largest,
-        boxes([t!("Time in seconds")], 1..=200),
-        key,
-        test,
-    ))
+    Finding::now(&run, is_within, explanation)
 }

@@ -53,6 +53,7 @@ impl Transfer {
             }));
             commands.push((sent, BOB, "read"));
         }
+
         commands.sort_unstable();
         for (at, client, name) in commands {
             advance_to(&mut run, at);
@@ -187,6 +188,7 @@ pub fn questions(lab: &'static Lab, dice: &mut Dice) -> Option<(String, Vec<Part
     let prepared = (start + epsilon).saturating_add_signed(errors[ALICE]);
     let clock = (start + Transfer::MESSAGES).saturating_add_signed(errors[SHARD_A]);
     let transfer = Transfer { system: System { lab, epsilon, delay: 1, errors }, start, prepared, clock };
+
     let s = transfer.s();
     // A read at exactly one of the two timestamps would depend on the microsecond that the lab adds to them.
     let candidates: Vec<u32> = (prepared - 5..=s + 5).filter(|read| ![prepared, s].contains(read)).collect();
@@ -196,6 +198,7 @@ pub fn questions(lab: &'static Lab, dice: &mut Dice) -> Option<(String, Vec<Part
     if prepared < start + Transfer::MESSAGES || prepared == transfer.latest() || !is_instructive {
         return None;
     }
+
     let parts =
         vec![transfer.timestamp(), transfer.wait(), transfer.held_reads(reads), transfer.fresh_reads(reads)];
     let situation = t!(

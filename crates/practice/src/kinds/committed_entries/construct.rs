@@ -146,6 +146,7 @@ fn commit_judge(now: Leadership, index: usize) -> impl Fn(&Answer) -> Verdict {
     let mut by_cost = subsets(&options);
     by_cost.sort_by_key(|followers| cost(followers));
     let least = by_cost.iter().find(|it| now.after_appending(it).commit_index() >= index).map(|it| cost(it));
+
     move |answer| {
         let followers = selected(&options, answer);
         let then = now.after_appending(&followers);

@@ -50,9 +50,11 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     }
     let sketch = if dice.chance(55) { old_entry_on_majority } else { stale_entries_beside_new_ones };
     let (history, follower) = (0..SKETCHES_MAX).find_map(|_| {
-        let (terms, longest) = if level == Level::Recognise { (2, 6) } else { (dice.number(2..=3), 7) };
+        let terms = if level == Level::Recognise { 2 } else { dice.number(2..=3) };
+        let longest = if level == Level::Recognise { 6 } else { 7 };
         sketch(History::random(dice, terms), dice).filter(|(history, _)| history.logs.longest() <= longest)
     })?;
+
     let now = Leadership::new(labs[0], &history);
     let setting = t!(
         "A Raft cluster has five servers with the logs below. {leader} is the leader in term {term}, and \

@@ -27,8 +27,8 @@ pub fn majority_index(now: &Leadership) -> Part {
         judge: Rc::new(move |answer| {
             let given = answer[0] as usize;
             let stored = now.stored_on_majority();
-            let telling = if given < stored { given + 1 } else { given };
-            now.cluster.verdict(given == stored, now.explain_replicas(telling))
+            let decisive = if given < stored { given + 1 } else { given };
+            now.cluster.verdict(given == stored, now.explain_replicas(decisive))
         }),
     }
 }
@@ -55,15 +55,18 @@ pub fn commit_index_after(now: &Leadership, follower: Server) -> Part {
 fn commit_index_part(question: String, logs: &Logs, then: Leadership) -> Part {
     let Leadership { leader, term, inherited, .. } = then;
     let stored = logs.majority_index(leader);
-    let committed = logs.committed_in(term, leader);
-    let mut reasoning = vec![then.explain_replicas(stored), then.explain_replicas(stored + 1)];
-    reasoning.push(explain_commit_index(&then, committed.unwrap_or(inherited)));
+    let committed = logs.committed_in(term, leader).unwrap_or(inherited);
+    let reasoning = vec![
+        then.explain_replicas(stored),
+        then.explain_replicas(stored + 1),
+        explain_commit_index(&then, committed),
+    ];
     Part {
         question,
         form: positions([t!("Commit index")]),
         focus: names([leader]),
         points: 2,
-        accepted: vec![vec![committed.unwrap_or(inherited) as u32]],
+        accepted: vec![vec![committed as u32]],
         reasoning,
         judge: Rc::new(move |answer| judge_commit_index(&then, answer[0] as usize)),
     }

@@ -45,17 +45,19 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
     let orders = |message: Message, (from, to): Pair| diagram.with_message(message).chain(from, to).is_some();
     let (a, b) = *concurrent.first()?;
     candidates.retain(|message| orders(*message, (a, b)));
+
     // The second condition has to rule out at least half of the messages that meet the first.
     let ((c, d), solutions, failures) = concurrent.iter().find_map(|&pair| {
         let (failures, solutions): (Vec<_>, Vec<_>) = candidates.iter().partition(|it| orders(**it, pair));
         (1..=failures.len()).contains(&solutions.len()).then_some((pair, solutions, failures))
     })?;
+
     let [a_name, b_name, c_name, d_name] = [a, b, c, d].map(|event| diagram.name(event));
     let example = |(from, to): Message, (first, last): Pair| {
         (diagram.name(from), diagram.name(to), diagram.with_message((from, to)).chain_text(first, last))
     };
-    let good = example(solutions[0], (a, b));
-    let bad = example(failures[0], (c, d));
+    let (good_from, good_to, good_chain) = example(solutions[0], (a, b));
+    let (bad_from, bad_to, bad_chain) = example(failures[0], (c, d));
     let task = t!(
         "Add one message so that {a} → {b}, but {c} and {d} remain concurrent.",
         a = a_name,
@@ -72,15 +74,15 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
             extra_message::criterion(diagram, &solutions),
             t!(
                 "A message from {from} to {to} completes the chain {chain}.",
-                from = good.0,
-                to = good.1,
-                chain = good.2
+                from = good_from,
+                to = good_to,
+                chain = good_chain
             ),
             t!(
                 "A message from {from} to {to} is wrong, because it also completes the chain {chain}.",
-                from = bad.0,
-                to = bad.1,
-                chain = bad.2
+                from = bad_from,
+                to = bad_to,
+                chain = bad_chain
             ),
         ],
         focus: vec![a_name, b_name, c_name, d_name],
@@ -121,15 +123,17 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
     let mut events: Vec<Event> = (0..PROCESSES.len()).flat_map(two_of).collect();
     events.sort_unstable();
     let (ordered, concurrent): (Vec<Pair>, Vec<Pair>) =
-        pairs(&events).partition(|it| diagram.relation(it.0, it.1) == Before);
+        pairs(&events).partition(|&(a, b)| diagram.relation(a, b) == Before);
+
     let clocks = diagram.clocks();
     let (late, early) =
-        dice.shuffled(concurrent).into_iter().find(|it| clocks[it.0].lamport < clocks[it.1].lamport)?;
+        dice.shuffled(concurrent).into_iter().find(|&(a, b)| clocks[a].lamport < clocks[b].lamport)?;
     let across: Vec<Pair> =
-        ordered.iter().copied().filter(|it| diagram.processes[it.0] != diagram.processes[it.1]).collect();
+        ordered.iter().copied().filter(|&(a, b)| diagram.processes[a] != diagram.processes[b]).collect();
     // Moving a single event to the front must not be enough. One of that event's causes on another process
     // has to move too.
     across.iter().find(|&&(cause, effect)| effect == early && cause > late)?;
+
     let form = Form::Order(diagram.names(&events));
     let is_right = |answer: &Answer| {
         let place = |event| answer.iter().position(|index| events[*index as usize] == event);
@@ -139,6 +143,7 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
     if !RIGHT_ORDERS.contains(&accepted.len()) {
         return None;
     }
+
     let first = diagram.name(early);
     let second = diagram.name(late);
     let is_implied = |&(cause, effect): &Pair| {
@@ -179,7 +184,7 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
 
 fn judge_order(lab: &Lab, diagram: &Diagram, order: &[Event], (early, late): Pair) -> Verdict {
     let drawn = Played::new(lab, diagram.clone());
-    if let Some((effect, cause)) = pairs(order).find(|it| drawn.relation(it.0, it.1) == After) {
+    if let Some((effect, cause)) = pairs(order).find(|&(a, b)| drawn.relation(a, b) == After) {
         let why = t!(
             "{effect} can't occur earlier than {cause}, whatever the timing, because of the chain {chain}.",
             effect = diagram.name(effect),
@@ -188,6 +193,7 @@ fn judge_order(lab: &Lab, diagram: &Diagram, order: &[Event], (early, late): Pai
         );
         return drawn.verdict(false, why, &[effect]);
     }
+
     let first = diagram.name(early);
     let second = diagram.name(late);
     let is_right = pairs(order).any(|pair| pair == (early, late));

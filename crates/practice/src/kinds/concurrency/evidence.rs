@@ -85,46 +85,46 @@ impl Evidence {
                 second = larger_entry(played, pair[1], pair[0]).unwrap_or_default()
             ),
         };
+
         if is_ordered || played.clock(one).lamport == played.clock(other).lamport {
             return reason;
         }
-        format!(
-            "{reason} {}",
-            t!("{a} has the smaller Lamport timestamp, but that doesn't imply {a} → {b}.", a, b)
-        )
+        let caveat = t!("{a} has the smaller Lamport timestamp, but that doesn't imply {a} → {b}.", a, b);
+        format!("{reason} {caveat}")
     }
 }
 
 /// For each of the other processes, describes the chain between `event` and that process's nearest event on
 /// the given `side`.
 pub fn chain_steps(diagram: &Diagram, event: Event, options: &[Event], side: Causality) -> Vec<String> {
-    let step = |lane: usize| {
-        let mut related =
-            diagram.events_of(lane).filter(|it| options.contains(it) && diagram.relation(*it, event) == side);
-        let process = PROCESSES[lane];
-        let name = diagram.name(event);
-        let nearest = if side == Causality::Before { related.next_back() } else { related.next() };
-        match (side, nearest) {
-            (Causality::Before, Some(cause)) => t!(
-                "The last event on {process} that happened before {event} is {cause}, through the chain \
-                 {chain}.",
-                process,
-                cause = diagram.name(cause),
-                event = name,
-                chain = diagram.chain_text(cause, event)
-            ),
-            (Causality::Before, None) => {
-                t!("No chain leads from any event on {process} to {event}.", process, event = name)
-            }
-            (_, Some(effect)) => t!(
-                "The first event on {process} that {event} leads to is {effect}, through the chain {chain}.",
-                event = name,
-                process,
-                effect = diagram.name(effect),
-                chain = diagram.chain_text(event, effect)
-            ),
-            (_, None) => t!("No chain leads from {event} to any event on {process}.", event = name, process),
+    let lanes = (0..PROCESSES.len()).filter(|lane| *lane != diagram.processes[event]);
+    lanes.map(|lane| chain_step(diagram, event, options, side, lane)).collect()
+}
+
+fn chain_step(diagram: &Diagram, event: Event, options: &[Event], side: Causality, lane: usize) -> String {
+    let mut related =
+        diagram.events_of(lane).filter(|it| options.contains(it) && diagram.relation(*it, event) == side);
+    let process = PROCESSES[lane];
+    let name = diagram.name(event);
+    let nearest = if side == Causality::Before { related.next_back() } else { related.next() };
+    match (side, nearest) {
+        (Causality::Before, Some(cause)) => t!(
+            "The last event on {process} that happened before {event} is {cause}, through the chain {chain}.",
+            process,
+            cause = diagram.name(cause),
+            event = name,
+            chain = diagram.chain_text(cause, event)
+        ),
+        (Causality::Before, None) => {
+            t!("No chain leads from any event on {process} to {event}.", process, event = name)
         }
-    };
-    (0..PROCESSES.len()).filter(|lane| *lane != diagram.processes[event]).map(step).collect()
+        (_, Some(effect)) => t!(
+            "The first event on {process} that {event} leads to is {effect}, through the chain {chain}.",
+            event = name,
+            process,
+            effect = diagram.name(effect),
+            chain = diagram.chain_text(event, effect)
+        ),
+        (_, None) => t!("No chain leads from {event} to any event on {process}.", event = name, process),
+    }
 }

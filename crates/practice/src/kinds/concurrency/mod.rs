@@ -75,6 +75,7 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     if !effects.needs_third_process(&drawn) {
         return None;
     }
+
     let whole = continued(&drawn, &Diagram::random(dice, 3, 3)?);
     let late: Vec<Event> = whole.events_by_name().filter(|event| !early.contains(event)).collect();
     let [late_causes, late_concurrent] = Question::pair(&whole, &late, Causality::Before, dice)?;

@@ -25,12 +25,12 @@ impl Question {
     pub fn pair(diagram: &Diagram, events: &[Event], order: Causality, dice: &mut Dice) -> Option<[Self; 2]> {
         let clocks = diagram.clocks();
         let mut find = |relation, taken: Option<Event>| {
-            let about = |&event: &Event| {
+            let question_about = |&event: &Event| {
                 let options =
                     events.iter().copied().filter(|it| diagram.processes[*it] != diagram.processes[event]);
                 Question { event, relation, options: options.collect() }
             };
-            let mut questions = dice.shuffled(events).into_iter().map(about);
+            let mut questions = dice.shuffled(events).into_iter().map(question_about);
             questions.find(|it| Some(it.event) != taken && it.is_instructive(diagram, &clocks))
         };
         let first = find(order, None)?;
@@ -71,9 +71,7 @@ impl Question {
     }
 
     pub fn part(self, played: &Rc<Played>, evidence: Evidence, points: u32) -> Part {
-        let event = played.diagram.name(self.event);
         let options = played.diagram.names(&self.options);
-        let others = list(PROCESSES.iter().filter(|it| **it != played.diagram.process_name(self.event)));
         let key = self.select(|option| evidence.relation(played, *option, self.event));
         let sides: &[Causality] = match (evidence, self.relation) {
             (Evidence::Vectors, _) => &[],
@@ -85,29 +83,31 @@ impl Question {
         let reasoning = steps.chain([self.conclusion(played, evidence, &key)]).collect();
         let played = played.clone();
         Part {
-            question: match (evidence, self.relation) {
-                (Evidence::Chains, Causality::Before) => {
-                    t!("Which events on {others} happened before {event}?", others, event)
-                }
-                (Evidence::Chains, Causality::After) => {
-                    t!("In the diagram, which events e on {others} satisfy {event} → e?", others, event)
-                }
-                (Evidence::Chains, _) => {
-                    t!("In the diagram, which events are concurrent with {event}?", event)
-                }
-                (Evidence::Vectors, Causality::Before) => {
-                    t!("In the table, which events on {others} happened before {event}?", others, event)
-                }
-                (Evidence::Vectors, _) => {
-                    t!("In the table, which events are concurrent with {event}?", event)
-                }
-            },
+            question: self.text(&played.diagram, evidence),
             form: Form::Many(options),
-            focus: vec![event],
+            focus: vec![played.diagram.name(self.event)],
             points,
             accepted: vec![key],
             reasoning,
             judge: Rc::new(move |answer| self.judge(&played, evidence, answer)),
+        }
+    }
+
+    fn text(&self, diagram: &Diagram, evidence: Evidence) -> String {
+        let event = diagram.name(self.event);
+        let others = list(PROCESSES.iter().filter(|it| **it != diagram.process_name(self.event)));
+        match (evidence, self.relation) {
+            (Evidence::Chains, Causality::Before) => {
+                t!("Which events on {others} happened before {event}?", others, event)
+            }
+            (Evidence::Chains, Causality::After) => {
+                t!("In the diagram, which events e on {others} satisfy {event} → e?", others, event)
+            }
+            (Evidence::Chains, _) => t!("In the diagram, which events are concurrent with {event}?", event),
+            (Evidence::Vectors, Causality::Before) => {
+                t!("In the table, which events on {others} happened before {event}?", others, event)
+            }
+            (Evidence::Vectors, _) => t!("In the table, which events are concurrent with {event}?", event),
         }
     }
 

@@ -96,7 +96,7 @@ impl Check {
     fn sentence(&self, reason: &Reason, is_last: bool) -> String {
         let earlier = self.history[reason.earlier.bar];
         // This is the only case in which the later spot can be the initial value rather than an operation.
-        if let (OrderReason::Overwritten(read), true) = (reason.why, is_last) {
+        if is_last && let OrderReason::Overwritten(read) = reason.why {
             let read = self.history[read.bar];
             return t!(
                 "So {read} can't return {value}: {earlier} has already overwritten that value.",

@@ -103,7 +103,7 @@ impl Workload {
         (0..RUNS_MAX).find_map(|_| {
             let played = self.play(lab, earlier.len() as u32 - earlier_reads, dice)?;
             (0..SELECTIONS_PER_RUN)
-                .find_map(|_| accept(&squeezed(self.select(&played, earlier_reads, dice)?, dice)?, dice))
+                .find_map(|_| accept(&compressed(self.select(&played, earlier_reads, dice)?, dice)?, dice))
         })
     }
 
@@ -130,6 +130,7 @@ impl Workload {
             });
             run.advance(0);
         }
+
         run.advance_until(TIMEOUT, |run| idle_clients(run).len() == CLIENTS.len());
         run.world().client_operations().iter().map(|operation| self.completed(operation)).collect()
     }
@@ -184,6 +185,7 @@ impl Workload {
                 history.push(Operation { number: last_read, ..*operation });
             }
         }
+
         let takes_part = |client| history.iter().any(|operation| operation.client == client);
         let is_written =
             |key: &&str| history.iter().any(|operation| operation.is_write && operation.key == *key);
@@ -199,10 +201,11 @@ fn idle_clients(run: &Run) -> Vec<NodeId> {
 
 /// Gives every call and return its own tick, preserving their order. Returns `None` if the time axis is too
 /// short.
-fn squeezed(mut history: Vec<Operation>, dice: &mut Dice) -> Option<Vec<Operation>> {
+fn compressed(mut history: Vec<Operation>, dice: &mut Dice) -> Option<Vec<Operation>> {
     let both_ends = |(index, it): (usize, &Operation)| [(it.start, true, index), (it.end, false, index)];
     let mut events: Vec<_> = history.iter().enumerate().flat_map(both_ends).collect();
     events.sort_unstable();
+
     let mut tick = 0;
     for (_, is_call, index) in events {
         tick += 1 + u32::from(dice.chance(20));

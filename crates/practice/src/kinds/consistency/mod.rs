@@ -99,12 +99,13 @@ fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
 /// away the strongest model that allows it.
 fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let model = dice.pick(&MODELS)?;
-    let first =
-        Workload { model, keys: &["x", "y"], writes: 3, reads: 4 }.find(lab, &[], dice, |history, _| {
-            let is_intricate = |model: &Consistency| Check::new(history, *model).is_intricate();
-            let mut stronger = MODELS.iter().take_while(|other| **other != model);
-            (is_clear_case(history, model) && !stronger.any(is_intricate)).then(|| history.to_vec())
-        })?;
+    let workload = Workload { model, keys: &["x", "y"], writes: 3, reads: 4 };
+    let first = workload.find(lab, &[], dice, |history, _| {
+        let is_intricate = |model: &Consistency| Check::new(history, *model).is_intricate();
+        let mut stronger = MODELS.iter().take_while(|other| **other != model);
+        (is_clear_case(history, model) && !stronger.any(is_intricate)).then(|| history.to_vec())
+    })?;
+
     let culprits = dice.number(1..=2) as usize;
     let workload = Workload { model: Consistency::Sequential, keys: &["x"], writes: 2, reads: 4 };
     let second = workload.find(lab, &first, dice, |history, _| {

@@ -38,6 +38,7 @@ pub fn values(history: &[Operation], hidden: usize) -> Option<Part> {
     if possible == [last_completed.value] {
         return None;
     }
+
     let option = |value| {
         let check = Check::linearizable(&replaced(history, hidden, Operation { value, ..read }));
         let claim = if check.holds() {
@@ -70,6 +71,7 @@ pub fn culprits(history: &[Operation]) -> Part {
         };
         (check, claim)
     };
+
     let options: Vec<_> = reads(history).into_iter().map(option).collect();
     let mut reasoning = vec![Check::linearizable(history).explain(&claim(Consistency::Linearizable, false))];
     reasoning
@@ -96,14 +98,17 @@ pub fn strongest_model(history: &[Operation]) -> Part {
         |checks: &[Check], place: usize| checks[place].explain(&claim(MODELS[place], checks[place].holds()));
     let options =
         [t!("linearizability"), t!("sequential consistency"), t!("causal consistency"), t!("none of these")];
+
     // Explain the strongest model (unless the answer is "none of these") and the next stronger model.
     let mut reasoning: Vec<_> =
         (place.saturating_sub(1)..=place.min(2)).map(|place| finding(&checks, place)).collect();
-    let views = rule::causal_views(history).filter(|_| strongest == Consistency::Causal).unwrap_or_default();
-    reasoning.extend(CLIENTS.iter().zip(views).map(|(client, view)| {
-        let order: Vec<_> = view.iter().map(Operation::to_string).collect();
-        t!("For {client}, one such order is {order}.", client, order = order.join(", "))
-    }));
+    if strongest == Consistency::Causal {
+        for (client, view) in CLIENTS.iter().zip(rule::causal_views(history).unwrap_or_default()) {
+            let order: Vec<_> = view.iter().map(Operation::to_string).collect();
+            reasoning.push(t!("For {client}, one such order is {order}.", client, order = order.join(", ")));
+        }
+    }
+
     Part {
         question: t!("What is the strongest of these consistency models that the first history satisfies?")
             .to_owned(),
@@ -114,7 +119,7 @@ pub fn strongest_model(history: &[Operation]) -> Part {
         reasoning,
         judge: Rc::new(move |answer| {
             let chosen = answer[0] as usize;
-            let stronger = chosen.checked_sub(1).filter(|_| checks[chosen].holds());
+            let stronger = if checks[chosen].holds() { chosen.checked_sub(1) } else { None };
             let is_right = checks[chosen].holds() && stronger.is_none_or(|place| !checks[place].holds());
             let decisive = stronger.unwrap_or(chosen);
             let mut explanation = finding(&checks, decisive);
@@ -183,13 +188,22 @@ fn order(
 /// Explains where the reads of each value must go in a single-key history.
 fn placement_of_reads(history: &[Operation]) -> Vec<String> {
     let readers = |value| list(history.iter().filter(|it| !it.is_write && it.value == value));
-    let of_initial = Some(readers(0)).filter(|reads| !reads.is_empty());
-    let of_write = |write: &Operation| {
-        let reads = Some(readers(write.value)).filter(|reads| !reads.is_empty())?;
-        Some(t!("{reads} must come after {write}, with no other write in between.", reads, write))
-    };
-    let first = of_initial.map(|reads| t!("{reads} must come before every write.", reads));
-    first.into_iter().chain(history.iter().filter(|it| it.is_write).filter_map(of_write)).collect()
+    let mut sentences = Vec::new();
+    let reads = readers(0);
+    if !reads.is_empty() {
+        sentences.push(t!("{reads} must come before every write.", reads));
+    }
+    for write in history.iter().filter(|it| it.is_write) {
+        let reads = readers(write.value);
+        if !reads.is_empty() {
+            sentences.push(t!(
+                "{reads} must come after {write}, with no other write in between.",
+                reads,
+                write
+            ));
+        }
+    }
+    sentences
 }
 
 /// Runs the operations one at a time in the reader's order, stopping at the first misplaced operation.
@@ -205,6 +219,7 @@ fn judge_order(history: &[Operation], model: Consistency, order: &Answer) -> Ver
             return original
                 .verdict(false, format!("{} {why}", t!("{next} comes too early in this order.", next)));
         }
+
         serial.push(Operation { start: 4 * step, end: 4 * step + 3, ..next });
         let check = Check::linearizable(&serial);
         if !check.holds() {
@@ -218,6 +233,7 @@ fn judge_order(history: &[Operation], model: Consistency, order: &Answer) -> Ver
             return check.verdict(false, why);
         }
     }
+
     let why = if model.respects_real_time() {
         t!("This order respects real time, and every read returns the latest value written before \
             it.")

@@ -108,6 +108,7 @@ impl Repair {
             );
             (operation.start, question)
         };
+
         let nearest = origin.clamp(self.solutions[0], self.solutions[self.solutions.len() - 1]);
         let step_back = move |time: u32| origin.clamp(time.saturating_sub(1), time + 1);
         Part {

@@ -57,6 +57,7 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
             (vec![protocol, paxos], vec![budget(labs, protocol, dice), exact(labs, paxos, dice)])
         }
     };
+
     let conventions = t!(
         "A message to several nodes counts once for each receiver, even if that receiver has crashed. No \
          node sends a message to itself, and nothing is resent. Unless a question says otherwise, no node \
@@ -74,11 +75,11 @@ fn cost(labs: Labs, case: Case) -> Part {
         )
     };
     let phases = case.phases();
-    let ask = t!(
+    let task = t!(
         "How many messages are sent, and how many message delays pass from the first send until the last of \
          these messages arrives?"
     );
-    let question = Question::new(2, format!("{} {ask}", case.describe()), [sum(&phases), delays(&phases)]);
+    let question = Question::new(2, format!("{} {task}", case.describe()), [sum(&phases), delays(&phases)]);
     let labels = names([t!("Messages"), t!("Message delays")]);
     question.exactly(boxes(labels, 0..=COUNT_MAX), vec![case.total(), phases.len() as u32], move || {
         let tally = Tally::of(labs, case);
@@ -110,22 +111,23 @@ fn with_faults(labs: Labs, protocol: Protocol, dice: &mut Dice) -> Part {
             (1, faults.to_owned(), names([t!("Vote requests"), t!("Votes"), t!("Decisions")]))
         }
     };
+
     let case = Case { protocol, size, faulty };
     let question = Question::new(
         2,
         format!("{} {faults} {}", case.describe(), t!("How many messages of each of these types are sent?")),
-        [who_sends(case), sum(&case.phases())],
+        [senders(case), sum(&case.phases())],
     );
     // The question leaves out PBFT's first phase, which is always a single REQUEST.
     let skipped = usize::from(protocol == Protocol::Pbft);
     question.exactly(boxes(labels, 0..=COUNT_MAX), case.phases().split_off(skipped), move || {
         let tally = Tally::of(labs, case);
-        let explanation = format!("{} {}", who_sends(case), sum(&tally.phases));
+        let explanation = format!("{} {}", senders(case), sum(&tally.phases));
         tally.phases[skipped..].iter().map(|count| tally.finding(*count, explanation.clone())).collect()
     })
 }
 
-fn who_sends(case: Case) -> String {
+fn senders(case: Case) -> String {
     let Case { size, faulty, .. } = case;
     match case.protocol {
         Protocol::Pbft => t!(
@@ -187,6 +189,7 @@ fn budget(labs: Labs, protocol: Protocol, dice: &mut Dice) -> Part {
             t!("Participants"),
         ),
     };
+
     let explain = move |size: u32, phases: &[u32]| format!("{} {}", case(size).describe(), sum(phases));
     let reasoning = [largest, largest + 1].map(|size| explain(size, &case(size).phases()));
     // The lab runs only small systems, and a form that took only those would nearly give the answer away.
@@ -202,6 +205,7 @@ fn budget(labs: Labs, protocol: Protocol, dice: &mut Dice) -> Part {
             };
             return own.finding(false, format!("{} {excess}", explain(size, &own.phases)));
         }
+
         // The largest size that the lab can run is always over the limit, so the next size exists.
         let next = Tally::of(labs, case((size + 1).min(*sizes.end())));
         if next.total() <= limit {
@@ -228,8 +232,9 @@ fn exact(labs: Labs, example: Protocol, dice: &mut Dice) -> Part {
         answer[0] > 2 * faulty && answer[1] <= LEARNERS_MAX && case(answer).total() == wanted
     };
     let accepted: Vec<Answer> = form.answers().filter(works).collect();
+
     let model = case(&accepted[0]);
-    let ask = tn!(
+    let task = tn!(
         faulty.into(),
         "Choose the number of acceptors (at most 9, including that one) and of learners (1 to 3) so that \
          Paxos chooses a value and sends exactly {wanted} messages.",
@@ -239,21 +244,18 @@ fn exact(labs: Labs, example: Protocol, dice: &mut Dice) -> Part {
     );
     let question = Question::new(
         4,
-        format!("{} {ask}", crashed_acceptors(faulty)),
-        [model.describe(), who_sends(model), sum(&model.phases())],
+        format!("{} {task}", crashed_acceptors(faulty)),
+        [model.describe(), senders(model), sum(&model.phases())],
     );
     question.construction(form, accepted, move |answer| {
         let tally = Tally::of(labs, case(answer));
         if answer[1] > LEARNERS_MAX {
-            tally.finding(false, t!("There can be at most 3 learners.").to_owned())
-        } else if !tally.has_chosen() {
-            tally
-                .finding(false, t!("Without a majority of running acceptors, no value is chosen.").to_owned())
-        } else {
-            tally.finding(
-                tally.total() == wanted,
-                format!("{} {}", who_sends(case(answer)), sum(&tally.phases)),
-            )
+            return tally.finding(false, t!("There can be at most 3 learners.").to_owned());
         }
+        if !tally.has_chosen() {
+            let why = t!("Without a majority of running acceptors, no value is chosen.");
+            return tally.finding(false, why.to_owned());
+        }
+        tally.finding(tally.total() == wanted, format!("{} {}", senders(case(answer)), sum(&tally.phases)))
     })
 }

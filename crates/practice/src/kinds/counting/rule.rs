@@ -87,7 +87,7 @@ impl Case {
             Protocol::Paxos { learners } => vec![size, size - faulty, size, (size - faulty) * (1 + learners)],
             Protocol::Pbft => {
                 let backups = 3 * size;
-                let running = 3 * size + 1 - faulty;
+                let running = backups + 1 - faulty;
                 vec![1, backups, (running - 1) * backups, running * backups, running]
             }
             Protocol::Chain => vec![1; size as usize + 1],

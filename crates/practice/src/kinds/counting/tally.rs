@@ -64,14 +64,12 @@ fn start([two_phase, three_phase, paxos, pbft, chain, generals]: Labs, case: Cas
     match case.protocol {
         Protocol::TwoPhase | Protocol::ThreePhase => {
             let lab = if case.protocol == Protocol::TwoPhase { two_phase } else { three_phase };
-            let mut run = in_lockstep(
-                lab,
-                &[
-                    atomic_commit::param::participants.is(size),
-                    atomic_commit::param::rate.per_second(0),
-                    atomic_commit::param::send_gap.ms(0),
-                ],
-            );
+            let settings = [
+                atomic_commit::param::participants.is(size),
+                atomic_commit::param::rate.per_second(0),
+                atomic_commit::param::send_gap.ms(0),
+            ];
+            let mut run = in_lockstep(lab, &settings);
             faulty.for_each(|bank| run.apply(run_command(bank, "vote-no", &[])));
             let payees: Vec<String> = (2..=size).map(|bank| format!("p{bank}")).collect();
             let transfer = [("from", "p1"), ("to", &payees.join(",")), ("amount", "10")];
@@ -79,44 +77,33 @@ fn start([two_phase, three_phase, paxos, pbft, chain, generals]: Labs, case: Cas
             run
         }
         Protocol::Paxos { learners } => {
-            let mut run = in_lockstep(
-                paxos,
-                &[
-                    paxos::param::proposers.is(1),
-                    paxos::param::acceptors.is(size),
-                    paxos::param::learners.is(learners.into()),
-                ],
-            );
+            let settings = [
+                paxos::param::proposers.is(1),
+                paxos::param::acceptors.is(size),
+                paxos::param::learners.is(learners.into()),
+            ];
+            let mut run = in_lockstep(paxos, &settings);
             faulty.for_each(|acceptor| run.apply(kill(acceptor)));
             run
         }
         Protocol::Pbft => {
-            let mut run = in_lockstep(
-                pbft,
-                &[pbft::param::f.is(size), pbft::param::clients.is(1), pbft::param::rate.per_second(0)],
-            );
+            let settings =
+                [pbft::param::f.is(size), pbft::param::clients.is(1), pbft::param::rate.per_second(0)];
+            let mut run = in_lockstep(pbft, &settings);
             faulty.for_each(|backup| run.apply(kill(backup)));
             write(run)
         }
         Protocol::Chain => {
-            // Rare heartbeats keep the servers from resending the write while it travels down a long chain.
-            let timers = [
+            let settings = [
+                chain::param::servers.is(size),
+                chain::param::clients.is(1),
+                chain::param::rate.per_second(0),
+                // Rare heartbeats keep the servers from resending the write while it travels down a long chain.
                 chain::param::heartbeat.micros(NEVER / 4),
                 chain::param::lease.micros(NEVER / 2),
                 chain::param::patience.micros(NEVER),
             ];
-            let mut run = in_lockstep(
-                chain,
-                &[
-                    [
-                        chain::param::servers.is(size),
-                        chain::param::clients.is(1),
-                        chain::param::rate.per_second(0),
-                    ],
-                    timers,
-                ]
-                .concat(),
-            );
+            let mut run = in_lockstep(chain, &settings);
             run.advance(5 * DELAY);
             write(run)
         }

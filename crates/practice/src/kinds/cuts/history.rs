@@ -134,7 +134,9 @@ impl History {
         for event in self.diagram.events() {
             let bank = self.diagram.processes[event];
             steps.extend(self.step(event));
-            steps.extend((self.position(event) == cut[bank]).then_some(Step::Record(bank)));
+            if self.position(event) == cut[bank] {
+                steps.push(Step::Record(bank));
+            }
         }
         lab::play(self.lab, &steps, true)
     }

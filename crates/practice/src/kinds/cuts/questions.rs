@@ -7,7 +7,7 @@ use crate::kinds::finding::{Extreme, Finding, Question, boxes, summary};
 use crate::kinds::scripted::{lines_of, number};
 use crate::kinds::selection::{sample, select};
 use crate::kinds::space_time::PROCESSES;
-use crate::{Answer, Form, Part};
+use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
 
 pub fn recognise(history: &History, dice: &mut Dice) -> Option<Vec<Part>> {
@@ -16,6 +16,7 @@ pub fn recognise(history: &History, dice: &mut Dice) -> Option<Vec<Part>> {
     let is_consistent = |cut: &Cut| history.orphan(*cut).is_none();
     let has_transit = |cut: &Cut| !history.in_transit(*cut).is_empty();
     let given = dice.shuffled(cuts.clone()).into_iter().find(|cut| is_consistent(cut) && has_transit(cut))?;
+
     cuts.retain(|cut| *cut != given);
     let options = sample(&cuts, 5, dice);
     let key = select(&options, is_consistent);
@@ -23,6 +24,7 @@ pub fn recognise(history: &History, dice: &mut Dice) -> Option<Vec<Part>> {
     if !(2..=3).contains(&key.len()) || !options.iter().any(|cut| is_consistent(cut) && has_transit(cut)) {
         return None;
     }
+
     let names = options.iter().copied().map(cut_text).collect();
     let played = history.clone();
     let reasoning = options.iter().map(|cut| history.working(*cut));
@@ -72,15 +74,15 @@ fn in_transit(history: &History, cut: Cut) -> Part {
 
 pub fn construct(history: &History, dice: &mut Dice) -> Option<Vec<Part>> {
     let cuts = dice.shuffled(history.cuts());
-    let repairs = |cut: Cut, extreme| repair(history, cut, extreme, |cut| history.orphan(cut));
     // Each repair has to expose a further orphan, as in the domino effect.
     let cascades = |extreme| {
-        cuts.iter().map(|cut| repairs(*cut, extreme)).find(|steps| {
+        cuts.iter().map(|cut| repair(history, *cut, extreme, |cut| history.orphan(cut))).find(|steps| {
             steps.len() > 2 && history.orphans(steps[0]).count() == 1 && !steps[steps.len() - 1].contains(&0)
         })
     };
     let backwards = cascades(Extreme::Largest)?;
     let forwards = cascades(Extreme::Smallest)?;
+
     let consistent: Vec<Cut> = cuts.iter().copied().filter(|cut| history.orphan(*cut).is_none()).collect();
     let total = |cut: Cut| history.in_transit(cut).iter().sum::<u32>();
     let is_unique = |cut: Cut| consistent.iter().filter(|other| total(**other) == total(cut)).count() == 1;
@@ -121,7 +123,7 @@ fn chosen(answer: &Answer) -> Cut {
 
 fn nearest(history: &History, steps: &[Cut], extreme: Extreme) -> Part {
     let start = steps[0];
-    let cut = cut_text(steps[0]);
+    let cut = cut_text(start);
     let played = history.clone();
     let question = match extreme {
         Extreme::Largest => {
@@ -138,41 +140,44 @@ fn nearest(history: &History, steps: &[Cut], extreme: Extreme) -> Part {
     let reasoning = steps.iter().map(|cut| history.working(*cut));
     let key = steps[steps.len() - 1];
     Question::new(3, question, reasoning).part(form(history), vec![key.into()], move |answer| {
-        let own = chosen(answer);
-        let mut finding = played.observe(chosen(answer));
-        if let Outcome::Orphan(_) = finding.value {
-            return finding.verdict(false);
-        }
-        let is_inside = |inner: Cut, outer: Cut| BANKS.iter().all(|bank| inner[*bank] <= outer[*bank]);
-        let complaint = match extreme {
-            Extreme::Largest if !is_inside(own, start) => {
-                Some(t!("But your cut contains events outside {cut}.", cut))
-            }
-            Extreme::Smallest if !is_inside(start, own) => {
-                Some(t!("But your cut leaves out events of {cut}.", cut))
-            }
-            _ => None,
-        };
-        if let Some(complaint) = complaint {
-            finding.explanation = format!("{} {complaint}", finding.explanation);
-            return finding.verdict(false);
-        }
-        let steps = repair(&played, start, extreme, |cut| match played.observe(cut).value {
-            Outcome::Orphan(message) => Some(message),
-            Outcome::Consistent(_) => None,
-        });
-        let best = steps[steps.len() - 1];
-        if best == own {
-            return summary(true, &steps.iter().map(|cut| played.observe(*cut)).collect::<Vec<_>>());
-        }
-        let mut better = played.observe(best);
-        better.explanation = t!(
-            "Your cut is consistent, but so is {best}, which is closer to {cut}.",
-            best = cut_text(best),
-            cut
-        );
-        better.verdict(false)
+        judge_nearest(&played, start, extreme, chosen(answer))
     })
+}
+
+fn judge_nearest(history: &History, start: Cut, extreme: Extreme, own: Cut) -> Verdict {
+    let mut finding = history.observe(own);
+    if let Outcome::Orphan(_) = finding.value {
+        return finding.verdict(false);
+    }
+
+    let cut = cut_text(start);
+    let is_inside = |inner: Cut, outer: Cut| BANKS.iter().all(|bank| inner[*bank] <= outer[*bank]);
+    let complaint = match extreme {
+        Extreme::Largest if !is_inside(own, start) => {
+            Some(t!("But your cut contains events outside {cut}.", cut))
+        }
+        Extreme::Smallest if !is_inside(start, own) => {
+            Some(t!("But your cut leaves out events of {cut}.", cut))
+        }
+        _ => None,
+    };
+    if let Some(complaint) = complaint {
+        finding.explanation = format!("{} {complaint}", finding.explanation);
+        return finding.verdict(false);
+    }
+
+    let steps = repair(history, start, extreme, |cut| match history.observe(cut).value {
+        Outcome::Orphan(message) => Some(message),
+        Outcome::Consistent(_) => None,
+    });
+    let best = steps[steps.len() - 1];
+    if best == own {
+        return summary(true, &steps.iter().map(|cut| history.observe(*cut)).collect::<Vec<_>>());
+    }
+    let mut better = history.observe(best);
+    better.explanation =
+        t!("Your cut is consistent, but so is {best}, which is closer to {cut}.", best = cut_text(best), cut);
+    better.verdict(false)
 }
 
 fn with_amount(history: &History, key: Cut, wanted: u32) -> Part {

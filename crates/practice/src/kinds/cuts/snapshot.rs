@@ -22,16 +22,19 @@ struct Snapshot {
     steps: Vec<Step>,
 }
 
+fn channel(step: &Step) -> Option<(usize, usize)> {
+    match *step {
+        Step::Receive(Payment { from, to, .. }) | Step::Marker { from, to } => Some((from, to)),
+        Step::Send(_) | Step::Record(_) => None,
+    }
+}
+
 impl Snapshot {
     fn random(lab: &'static Lab, dice: &mut Dice) -> Option<Self> {
         let mut amounts = lab::amounts(dice)[..PAYMENTS].to_vec();
         let start = dice.index(3) + 1;
-        let channel = |step: &Step| match *step {
-            Step::Receive(Payment { from, to, .. }) | Step::Marker { from, to } => Some((from, to)),
-            Step::Send(_) | Step::Record(_) => None,
-        };
-        // The arrivals that are still to come, in the order in which the messages were sent.
         let mut steps = Vec::new();
+        // The arrivals that are still to come, in the order in which the messages were sent.
         let mut pending = Vec::<Step>::new();
         let mut waiting = BANKS.to_vec();
         while !waiting.is_empty() || pending.iter().any(|step| matches!(step, Step::Marker { .. })) {
@@ -95,6 +98,15 @@ impl Snapshot {
         })
     }
 
+    fn is_instructive(&self) -> bool {
+        let payments = self.payments();
+        let recorded = select(&payments, |payment| self.is_recorded(*payment)).len();
+        let is_late = |payment: &Payment| self.index(Step::Send(*payment)) > self.recording(payment.from);
+        (1..=3).contains(&recorded)
+            && payments.iter().any(is_late)
+            && self.balances() != [lab::OPENING_BALANCE; 3]
+    }
+
     fn explain_payment(&self, payment: Payment, is_recorded: bool) -> String {
         let from = PROCESSES[payment.from];
         let to = PROCESSES[payment.to];
@@ -125,34 +137,30 @@ impl Snapshot {
         }
     }
 
+    fn explain_balance(&self, bank: usize, balance: u32) -> String {
+        t!(
+            "Bank {bank} records its balance in step {step}, when it has {balance}.",
+            bank = PROCESSES[bank],
+            step = self.recording(bank) + 1,
+            balance = euros(balance)
+        )
+    }
+
     fn balances_part(&self) -> Part {
-        let explain = |snapshot: &Snapshot, bank: usize, balance: u32| {
-            let step = snapshot.recording(bank) + 1;
-            let bank = PROCESSES[bank];
-            t!(
-                "Bank {bank} records its balance in step {step}, when it has {balance}.",
-                bank,
-                step,
-                balance = euros(balance)
-            )
-        };
         let key = self.balances();
         let snapshot = self.clone();
-        let reasoning = BANKS.map(|bank| explain(self, bank, key[bank]));
-        Question::new(2, t!("Which balance does each bank record, in euros?"), reasoning).exactly(
-            boxes(PROCESSES, 0..=300),
-            key.into(),
-            move || {
-                let run = lab::play(snapshot.lab, &snapshot.steps, false);
-                let finding = |bank| {
-                    let record = lines_of(&run, bank, &["snapshots.starts", "snapshots.first-marker"]).next();
-                    let record = record.expect("every bank records its balance");
-                    let balance = number(record, record.line.args.len() - 1);
-                    Finding::at(&run, record.when, balance, explain(&snapshot, bank, balance))
-                };
-                BANKS.map(finding).into()
-            },
-        )
+        let reasoning = BANKS.map(|bank| self.explain_balance(bank, key[bank]));
+        let question = Question::new(2, t!("Which balance does each bank record, in euros?"), reasoning);
+        question.exactly(boxes(PROCESSES, 0..=300), key.into(), move || {
+            let run = lab::play(snapshot.lab, &snapshot.steps, false);
+            let finding = |bank| {
+                let record = lines_of(&run, bank, &["snapshots.starts", "snapshots.first-marker"]).next();
+                let record = record.expect("every bank records its balance");
+                let balance = number(record, record.line.args.len() - 1);
+                Finding::at(&run, record.when, balance, snapshot.explain_balance(bank, balance))
+            };
+            BANKS.map(finding).into()
+        })
     }
 
     fn channels_part(&self) -> Part {
@@ -170,27 +178,20 @@ impl Snapshot {
         let key = select(&payments, |it| self.is_recorded(*it));
         let reasoning =
             payments.iter().map(|payment| self.explain_payment(*payment, self.is_recorded(*payment)));
-        Question::new(2, t!("Which payments are recorded as the state of a channel?"), reasoning).many(
-            options,
-            key,
-            move || {
-                let run = lab::play(snapshot.lab, &snapshot.steps, false);
-                let finding = |payment: &Payment| {
-                    let mut arrivals = lines(&run, &["snapshots.catches", "snapshots.receives"]);
-                    let record = arrivals
-                        .find(|record| number(record, 2) == payment.amount)
-                        .expect("every payment arrives");
-                    let is_recorded = record.line.id == "snapshots.catches";
-                    Finding::at(
-                        &run,
-                        record.when,
-                        is_recorded,
-                        snapshot.explain_payment(*payment, is_recorded),
-                    )
-                };
-                payments.iter().map(finding).collect()
-            },
-        )
+        let question =
+            Question::new(2, t!("Which payments are recorded as the state of a channel?"), reasoning);
+        question.many(options, key, move || {
+            let run = lab::play(snapshot.lab, &snapshot.steps, false);
+            let finding = |payment: &Payment| {
+                let mut arrivals = lines(&run, &["snapshots.catches", "snapshots.receives"]);
+                let record = arrivals
+                    .find(|record| number(record, 2) == payment.amount)
+                    .expect("every payment arrives");
+                let is_recorded = record.line.id == "snapshots.catches";
+                Finding::at(&run, record.when, is_recorded, snapshot.explain_payment(*payment, is_recorded))
+            };
+            payments.iter().map(finding).collect()
+        })
     }
 
     fn occurrence_part(&self) -> Part {
@@ -210,28 +211,19 @@ impl Snapshot {
                 .to_owned()
             }
         };
-        Question::new(
-            1,
-            t!(
-                "While the snapshot is being taken, is there a moment at which all balances and channels are \
-                exactly as the finished snapshot records them?"
-            ),
-            [explanation.clone()],
-        )
-        .exactly(
-            Form::One(names([t!("Yes"), t!("No")])),
-            vec![occurrence.is_none().into()],
-            move || {
-                let run = lab::play(snapshot.lab, &snapshot.steps, false);
-                let never = lines(&run, &["snapshots.never-happened"]).next().is_some();
-                let shown = lab::play(
-                    snapshot.lab,
-                    &snapshot.steps[..occurrence.unwrap_or(snapshot.steps.len())],
-                    false,
-                );
-                vec![Finding::now(&shown, never.into(), explanation.clone())]
-            },
-        )
+        let text = t!(
+            "While the snapshot is being taken, is there a moment at which all balances and channels are \
+            exactly as the finished snapshot records them?"
+        );
+        let question = Question::new(1, text, [explanation.clone()]);
+        let form = Form::One(names([t!("Yes"), t!("No")]));
+        question.exactly(form, vec![occurrence.is_none().into()], move || {
+            let run = lab::play(snapshot.lab, &snapshot.steps, false);
+            let never = lines(&run, &["snapshots.never-happened"]).next().is_some();
+            let end = occurrence.unwrap_or(snapshot.steps.len());
+            let shown = lab::play(snapshot.lab, &snapshot.steps[..end], false);
+            vec![Finding::now(&shown, never.into(), explanation.clone())]
+        })
     }
 }
 
@@ -287,15 +279,10 @@ fn describe(step: Step) -> String {
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     // Decide the answer first, so that neither Yes nor No is the better guess.
     let occurs = dice.chance(50);
-    let snapshot = (0..500).filter_map(|_| Snapshot::random(lab, dice)).find(|snapshot| {
-        let payments = snapshot.payments();
-        let is_late =
-            |payment: &Payment| snapshot.index(Step::Send(*payment)) > snapshot.recording(payment.from);
-        (1..=3).contains(&select(&payments, |payment| snapshot.is_recorded(*payment)).len())
-            && payments.iter().any(is_late)
-            && snapshot.balances() != [lab::OPENING_BALANCE; 3]
-            && snapshot.occurrence().is_some() == occurs
-    })?;
+    let snapshot = (0..500)
+        .filter_map(|_| Snapshot::random(lab, dice))
+        .find(|snapshot| snapshot.is_instructive() && snapshot.occurrence().is_some() == occurs)?;
+
     let setting = [
         t!("The banks A, B and C start with €100 each, and each bank has a reliable FIFO channel to every \
             other bank. A payment leaves the sender's balance when it is sent, and is added to the \

@@ -109,7 +109,7 @@ impl Replication {
         let solutions = self.solutions(&logs);
         let winners = list(&self.winners);
         let model = &solutions[0];
-        let after = self.logs_after(&logs, &solutions[0]);
+        let after = self.logs_after(&logs, model);
         cluster.elect(leader, &[]);
         let reasoning = vec![
             t!(
@@ -156,6 +156,7 @@ impl Replication {
         if let Some(election) = counterexample(&cluster, &self.winners) {
             return election.verdict(false);
         }
+
         let fewer = subsets(&self.leader.others()).into_iter().take_while(|it| it.len() < followers.len());
         let Some(better) = fewer.map(|it| play(&it)).find(|it| counterexample(it, &self.winners).is_none())
         else {

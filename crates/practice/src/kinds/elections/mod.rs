@@ -43,13 +43,14 @@ pub static KIND: Kind = Kind {
 };
 
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
-    let (terms, longest) = if level == Level::Recognise { (2..=3, 5) } else { (3..=4, 7) };
-    let terms = dice.number(terms);
+    let terms = dice.number(if level == Level::Recognise { 2..=3 } else { 3..=4 });
+    let longest = if level == Level::Recognise { 5 } else { 7 };
     let history = History::random(dice, terms);
     let sketch = &history.logs;
     if sketch.longest() > longest || sketch.winners(&[]) == sketch.without_terms().winners(&[]) {
         return None;
     }
+
     // Play the run lazily, because most sketches are discarded before the run is needed.
     let cluster = LazyCell::new(|| {
         let (mut cluster, _) = history.play(labs[0]);
@@ -86,6 +87,7 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
             vec![crashes.part(&cluster), replication.part(&cluster)]
         }
     };
+
     let setting = t!(
         "A Raft cluster has five servers with the logs below. The current term is {term}, and there is no \
          leader. Assume that a candidate starts a new term, is the only candidate in it and reaches every \
@@ -98,9 +100,9 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 /// Picks a second candidate that is equally likely to win or lose. Servers with the best log are excluded,
 /// because the answer would be obvious.
 fn rival(logs: &Logs, candidate: Server, dice: &mut Dice) -> Option<Server> {
-    // Look for a winner slightly more often than for a loser, because some logs have no suitable winner.
     let best = logs.most_up_to_date();
     let winners = logs.winners(&[]);
+    // Look for a winner slightly more often than for a loser, because some logs have no suitable winner.
     let wins = dice.chance(57);
     if best.len() >= MAJORITY {
         return None;

@@ -194,12 +194,12 @@ impl Fetch {
 /// Returns the partition after its in-sync followers have fetched up to the given log end offsets. If a
 /// follower can't reach its offset by fetching, returns that follower as the error.
 fn after_fetching(now: &Partition, ends: &Answer) -> Result<Partition, Broker> {
-    let fetches = || now.isr[1..].iter().zip(ends).map(|(follower, end)| (*follower, *end as usize));
-    if let Some((follower, _)) = fetches().find(|(it, end)| !(now.end(*it)..=now.end(LEADER)).contains(end)) {
-        return Err(follower);
-    }
     let mut then = now.clone();
-    for (follower, end) in fetches() {
+    for (&follower, &end) in now.isr[1..].iter().zip(ends) {
+        let end = end as usize;
+        if !(now.end(follower)..=now.end(LEADER)).contains(&end) {
+            return Err(follower);
+        }
         then.ends[follower.0] = end;
     }
     Ok(then)

@@ -95,6 +95,7 @@ impl Kafka {
         if !setting.holds_in(self.run.world()) {
             self.run.apply(set(setting));
         }
+
         let mut producers = (self.brokers..).take(self.producers).map(NodeId::from);
         let idle = producers.find(|it| self.run.field(*it, "record") == Some(Value::None));
         let value = Record(self.acks.len()).to_string();

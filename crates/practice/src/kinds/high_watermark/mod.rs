@@ -92,6 +92,7 @@ fn sketch(level: Level, dice: &mut Dice) -> Option<Partition> {
             _ => dice.index(watermark),
         };
     }
+
     let isr = (0..brokers).map(Broker).filter(|broker| ends[broker.0] >= watermark).collect();
     let min_isr = if level == Level::Recognise { 1 } else { 2 + dice.index(2) };
     let is_mixed = [Acks::One, Acks::All].iter().all(|kind| acks[watermark..].contains(kind));

@@ -106,7 +106,8 @@ fn explain_commit(partition: &Partition, record: Record) -> String {
 /// doesn't belong in the answer.
 fn records_part(
     kafka: Kafka,
-    (question, key): (String, &[Record]),
+    question: String,
+    key: &[Record],
     reasoning: Vec<String>,
     belongs: fn(&Kafka, Record) -> bool,
     explain: impl Fn(Record) -> String + 'static,
@@ -140,13 +141,10 @@ pub fn readable(kafka: &Kafka) -> Part {
         watermark
     )];
     let explain = move |record| {
-        format!(
-            "{} {}",
-            t!("Consumers can read a record as soon as it's committed, and no sooner."),
-            explain_commit(&now, record)
-        )
+        let rule = t!("Consumers can read a record as soon as it's committed, and no sooner.");
+        format!("{rule} {}", explain_commit(&now, record))
     };
-    records_part(kafka.clone(), (question, key), reasoning, |kafka, it| it.0 < kafka.records_read(), explain)
+    records_part(kafka.clone(), question, key, reasoning, |kafka, it| it.0 < kafka.records_read(), explain)
 }
 
 pub fn acknowledged(kafka: &Kafka) -> Part {
@@ -165,7 +163,7 @@ pub fn acknowledged(kafka: &Kafka) -> Part {
     let explain = move |record| explain_acknowledgement(&now, record);
     Part {
         points: 2,
-        ..records_part(kafka.clone(), (question, &key), reasoning, Kafka::has_acknowledged, explain)
+        ..records_part(kafka.clone(), question, &key, reasoning, Kafka::has_acknowledged, explain)
     }
 }
 
@@ -222,7 +220,7 @@ pub fn lost(kafka: &Kafka, successor: Broker) -> Part {
     ];
     let explain = move |record| explain_loss(&now, successor, record);
     let part =
-        records_part(kafka.after_failover(successor), (question, &key), reasoning, Kafka::has_lost, explain);
+        records_part(kafka.after_failover(successor), question, &key, reasoning, Kafka::has_lost, explain);
     Part { focus: names([successor]), ..part }
 }
 

@@ -59,6 +59,7 @@ pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exer
         let is_one_task = first.accepted.iter().any(|order| second.accepted.contains(order));
         (!is_one_task).then_some((steps, [(tasks[0], first), (tasks[1], second)]))
     })?;
+
     let text = |step: &Step| step.statement.to_string();
     let commits =
         t!("Each transaction runs its own steps in the given order, and commits immediately after \
@@ -104,7 +105,8 @@ impl Task {
         let accepted: Vec<Answer> =
             orders.iter().filter(|order| self.is_met(steps, order)).cloned().collect();
         let (model, execution) = self.execute(steps, accepted.first()?);
-        let reasoning = [vec![self.criterion().to_owned()], self.how(&model, &execution.effects)].concat();
+        let reasoning =
+            [vec![self.criterion().to_owned()], self.explain_success(&model, &execution.effects)].concat();
         Some(Goal { question: self.question(), accepted, reasoning })
     }
 
@@ -162,18 +164,15 @@ impl Task {
     }
 
     /// Explains how a correct order achieves the aim.
-    fn how(self, steps: &[Step], effects: &[Effect]) -> Vec<String> {
+    fn explain_success(self, steps: &[Step], effects: &[Effect]) -> Vec<String> {
         match self.aim {
             Aim::Anomaly(anomaly) => {
                 anomaly.find(steps, effects).map(|it| anomaly.explain(it)).into_iter().collect()
             }
             Aim::Deadlock(_) => {
-                let waits =
-                    (0..steps.len()).filter_map(|at| sentences::wait(self.setup.level, steps, effects, at));
-                waits
-                    .chain([t!("Each transaction is now waiting for the other, so they are deadlocked.")
-                        .to_owned()])
-                    .collect()
+                let wait = |at| sentences::wait(self.setup.level, steps, effects, at);
+                let end = t!("Each transaction is now waiting for the other, so they are deadlocked.");
+                (0..steps.len()).filter_map(wait).chain([end.to_owned()]).collect()
             }
             Aim::Overlap => vec![t!(
                 "The transactions overlap, but until {tx} commits, no step of one conflicts with a step \
@@ -185,7 +184,7 @@ impl Task {
 
     fn judge(self, played: &Played) -> Verdict {
         let Played { steps, effects, .. } = played;
-        let right = |moment| played.verdict(true, self.how(steps, effects).join(" "), moment);
+        let right = |moment| played.verdict(true, self.explain_success(steps, effects).join(" "), moment);
         let wait =
             first_blocked(effects).and_then(|at| sentences::wait(self.setup.level, steps, effects, at));
         let (why, moment) = match (self.aim, wait) {
@@ -206,22 +205,20 @@ impl Task {
                 (t!("In this order, no step has to wait, and both transactions commit.").to_owned(), None)
             }
             (_, Some(wait)) => (wait, played.first_wait()),
-            (Aim::Anomaly(anomaly), None) => match played.told(anomaly.story_id()) {
+            (Aim::Anomaly(anomaly), None) => match played.first_line(anomaly.story_id()) {
                 Some(report) => return right(Some(report.when)),
                 None => (format!("{} {}", values_read(steps, effects), anomaly.deny()), None),
             },
             (Aim::Overlap, None) if is_interleaved(steps) => return right(None),
             (Aim::Overlap, None) => {
                 let first = steps[0].tx;
-                let second = sentences::other(steps[0].tx);
-                (
-                    t!(
-                        "{first} commits before {second} starts, so the transactions don't overlap.",
-                        first,
-                        second
-                    ),
-                    None,
-                )
+                let second = sentences::other(first);
+                let why = t!(
+                    "{first} commits before {second} starts, so the transactions don't overlap.",
+                    first,
+                    second
+                );
+                (why, None)
             }
         };
         played.verdict(false, why, moment)

@@ -50,6 +50,7 @@ fn schedule(anomaly: Option<Anomaly>, setup: Setup, dice: &mut Dice) -> Option<V
         }
         program.push(end);
     }
+
     let steps = interleave(&programs, dice);
     let effects = execute(&steps, setup.level, setup.balance).effects;
     let found = Anomaly::ALL.into_iter().filter(|it| it.find(&steps, &effects).is_some());
@@ -58,19 +59,21 @@ fn schedule(anomaly: Option<Anomaly>, setup: Setup, dice: &mut Dice) -> Option<V
 
 fn which_anomaly(shown: Rc<Played>) -> Part {
     let found = Anomaly::ALL.into_iter().find_map(|it| Some((it, it.find(&shown.steps, &shown.effects)?)));
-    let solution = found.map_or_else(
-        || {
+    let solution = match found {
+        Some((anomaly, steps)) => anomaly.explain(steps),
+        None => {
             t!("Every read returns what it would if the transactions had run one at a time, so there is \
                 no anomaly.")
             .to_owned()
-        },
-        |(anomaly, steps)| anomaly.explain(steps),
-    );
+        }
+    };
     let hint = found.map(|(_, [a, b])| t!("Compare steps {a} and {b}.", a = a.number, b = b.number));
     let reasoning = vec![solution.clone()];
+
     let judge = Rc::new(move |answer: &Answer| {
         let chosen = Anomaly::ALL.get(answer[0] as usize).copied();
-        let reported = Anomaly::ALL.into_iter().find_map(|it| Some((it, shown.told(it.story_id())?.when)));
+        let reported =
+            Anomaly::ALL.into_iter().find_map(|it| Some((it, shown.first_line(it.story_id())?.when)));
         let is_right = chosen == reported.map(|(anomaly, _)| anomaly);
         let objection =
             chosen.map_or(t!("This couldn't happen if the transactions ran one at a time."), Anomaly::deny);
@@ -101,6 +104,7 @@ fn which_levels(setup: Setup, shown: Rc<Played>) -> Part {
     let accepted = vec![select(&by_rule, |effects| *effects == shown.effects)];
     let reasoning =
         LEVELS.iter().zip(&by_rule).map(|(level, effects)| compare(*level, &shown, effects)).collect();
+
     let runs = LEVELS.map(|level| Setup { level, ..setup }.play(&shown.steps));
     let judge = Rc::new(move |answer: &Answer| {
         let Some(at) = first_mistake(answer, &select(&runs, |run| run.effects == shown.effects)) else {
@@ -135,18 +139,20 @@ fn first_difference(shown: &Played, effects: &[Effect]) -> Option<usize> {
 /// Describes the first difference between the effects at `level` and the effects shown, or states that they
 /// are the same.
 fn compare(level: Isolation, shown: &Played, effects: &[Effect]) -> String {
-    let difference = |at| {
-        let disturbance = sentences::wait(level, &shown.steps, effects, at);
-        disturbance.or_else(|| sentences::rollback(&shown.steps, effects, at)).or_else(|| {
-            let step = shown.steps[at];
-            let value = effects[at].value?;
-            let shown = shown.effects[at].value?;
-            Some(other_value(level, step, value, shown))
+    first_difference(shown, effects)
+        .and_then(|at| explain_difference(level, shown, effects, at))
+        .unwrap_or_else(|| {
+            t!(
+                "Under {levels}, every step runs without waiting and has the result shown.",
+                levels = name(level)
+            )
         })
-    };
-    first_difference(shown, effects).and_then(difference).unwrap_or_else(|| {
-        t!("Under {levels}, every step runs without waiting and has the result shown.", levels = name(level))
-    })
+}
+
+fn explain_difference(level: Isolation, shown: &Played, effects: &[Effect], at: usize) -> Option<String> {
+    sentences::wait(level, &shown.steps, effects, at)
+        .or_else(|| sentences::rollback(&shown.steps, effects, at))
+        .or_else(|| Some(other_value(level, shown.steps[at], effects[at].value?, shown.effects[at].value?)))
 }
 
 fn other_value(level: Isolation, Step { number: step, tx, .. }: Step, value: u32, shown: u32) -> String {

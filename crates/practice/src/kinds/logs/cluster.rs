@@ -93,9 +93,10 @@ impl Cluster {
         let mut cluster = self.clone();
         let since = self.run.trace().story.len();
         cluster.request_votes(candidate);
-        let says = |server, id| story(&cluster.run, since, id).any(|line| line.node == Some(node(server)));
-        let voters = SERVERS.into_iter().filter(|it| *it == candidate || says(*it, "raft.votes")).collect();
-        let is_won = says(candidate, "raft.elected");
+        let reports = |server, id| story(&cluster.run, since, id).any(|line| line.node == Some(node(server)));
+        let voters =
+            SERVERS.into_iter().filter(|it| *it == candidate || reports(*it, "raft.votes")).collect();
+        let is_won = reports(candidate, "raft.elected");
         Election { cluster, candidate, voters, is_won }
     }
 
@@ -158,10 +159,11 @@ impl Election {
     pub fn verdict_on_vote(&self, is_right: bool, voter: Server) -> Verdict {
         let run = &self.cluster.run;
         let explanation = self.cluster.logs().explain_vote(voter, self.candidate);
-        let is_vote = |told: &&StoryRecord| {
-            told.node == Some(node(voter)) && ["raft.votes", "raft.refuses-log"].contains(&told.line.id)
+        let is_vote = |record: &&StoryRecord| {
+            record.node == Some(node(voter)) && ["raft.votes", "raft.refuses-log"].contains(&record.line.id)
         };
-        let when = run.trace().story.iter().rev().find(is_vote).map_or(run.world().when(), |told| told.when);
+        let when =
+            run.trace().story.iter().rev().find(is_vote).map_or(run.world().when(), |record| record.when);
         Verdict { is_right, link: run.link_at(when, &explanation), explanation }
     }
 
@@ -174,6 +176,7 @@ impl Election {
             let voters = list(except(voters, &[*candidate]));
             return t!("{candidate} wins with its own vote and the votes of {voters}.", candidate, voters);
         }
+
         let outcome = if voters.len() == 1 {
             t!("{candidate} needs three votes but gets only its own.", candidate)
         } else {

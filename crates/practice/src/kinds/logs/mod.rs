@@ -4,6 +4,8 @@ pub mod cluster;
 pub mod history;
 pub mod raft;
 
+pub use super::scripted::NEVER;
+
 use super::selection::names;
 use crate::figure::Cell;
 use crate::run::Run;
@@ -13,9 +15,6 @@ use std::fmt::Display;
 
 /// The delay of every message.
 pub const DELAY: Micros = 10 * MS;
-
-/// A timeout that never expires during an exercise.
-pub const NEVER: Micros = 60_000 * MS;
 
 /// Advances the run until no message is in flight.
 pub fn settle(run: &mut Run) {

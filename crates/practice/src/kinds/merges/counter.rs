@@ -52,11 +52,12 @@ pub fn random_states(pair: [Device; 2], dice: &mut Dice) -> Option<[Counter; 2]>
 pub fn history([one, other]: [Device; 2], [first, second]: [Counter; 2]) -> Vec<Step> {
     let third = DEVICES.len() - one - other;
     let shared = |device: Device| Step::At(device, Update::Increment(first[device].min(second[device])));
-    let rest = |device: Device| Step::At(device, Update::Increment(first[device].abs_diff(second[device])));
+    let surplus =
+        |device: Device| Step::At(device, Update::Increment(first[device].abs_diff(second[device])));
     let better_informed = if first[third] > second[third] { one } else { other };
     let mut steps =
         vec![shared(one), shared(other), shared(third), Step::Sync(one, third), Step::Sync(one, other)];
-    steps.extend([rest(third), Step::Sync(third, better_informed), rest(one), rest(other)]);
+    steps.extend([surplus(third), Step::Sync(third, better_informed), surplus(one), surplus(other)]);
     steps.retain(|step| !matches!(step, Step::At(_, Update::Increment(0))));
     steps
 }
@@ -243,6 +244,7 @@ pub fn construct(lab: &'static Lab, pair: [Device; 2], dice: &mut Dice) -> Optio
     if !(2..=10).contains(&accepted.len()) {
         return None;
     }
+
     let [one, other] = pair.map(|device| DEVICES[device]);
     let model = state(&accepted[0]);
     let criterion = t!(

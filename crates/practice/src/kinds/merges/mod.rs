@@ -110,6 +110,7 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     if register::later_write_wins(&titles, pair) && dice.chance(85) {
         return None;
     }
+
     let changes = redraw(|| set::fill(&counts, device, items, dice))?;
     let question = t!("Which items are in the {device}'s set after the last step?", device = DEVICES[device]);
     let mut contents = set::contents(lab, question, &changes, device, items);

@@ -30,10 +30,8 @@ impl Played {
             param::delay_min.micros(DELAY),
             param::delay_max.micros(DELAY),
         ];
-        steps
-            .iter()
-            .copied()
-            .fold(Played { steps: Vec::new(), run: Run::new(lab, &settings, 1) }, Played::then)
+        let start = Played { steps: Vec::new(), run: Run::new(lab, &settings, 1) };
+        steps.iter().copied().fold(start, Played::then)
     }
 
     pub fn then(mut self, step: Step) -> Self {
@@ -84,8 +82,8 @@ impl Played {
     pub fn version_vector(&self, device: Device) -> Counter {
         let Value::Map(entries) = self.field(device, "version vector") else { return Counter::default() };
         std::array::from_fn(|author| {
-            let entry = entries.iter().find(|entry| entry.0 == Value::Node(NodeId::from(author)));
-            entry.and_then(|entry| entry.1.as_int()).unwrap_or(0) as u32
+            let entry = entries.iter().find(|(node, _)| *node == Value::Node(NodeId::from(author)));
+            entry.and_then(|(_, count)| count.as_int()).unwrap_or(0) as u32
         })
     }
 

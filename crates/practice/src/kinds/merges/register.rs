@@ -54,10 +54,8 @@ fn judge_title(played: &Played, device: Device, title: &str) -> Verdict {
         return played.verdict(true, outcome(&played.steps, device));
     }
     let writes = writes(&played.steps);
-    let find =
-        |is_it: &dyn Fn(&str) -> bool| writes.iter().copied().find(|it| is_it(it.title)).unwrap_or_default();
-    let loser = find(&|it| it == title);
-    let winner = find(&|it| played.holds(device, it));
+    let loser = writes.iter().copied().find(|write| write.title == title).unwrap_or_default();
+    let winner = writes.iter().copied().find(|write| played.holds(device, write.title)).unwrap_or_default();
     let number = writes.iter().filter(|write| write.device == loser.device && **write <= loser).count();
     let why = if played.version_vector(device)[loser.device] < number as u32 {
         t!("The write of “{title}” never reaches the {device}.", title, device = DEVICES[device])
@@ -112,6 +110,7 @@ pub fn construct(lab: &'static Lab, [loser, winner]: [Device; 2], dice: &mut Dic
     let last = titles[0];
     let goal = titles[1];
     let device = DEVICES[loser];
+
     let writes_last =
         move |steps: &[Step]| steps.iter().rfind(|it| matches!(it, Step::At(..))) == Some(&last_write);
     let is_right = |steps: &[Step]| writes_last(steps) && replicas(steps)[loser].register.title == goal;
@@ -132,6 +131,7 @@ pub fn construct(lab: &'static Lab, [loser, winner]: [Device; 2], dice: &mut Dic
         }
         played.verdict(false, t!("In this order, another write comes after “{last}”.", last))
     };
+
     let question = t!(
         "Order these steps on the LWW register so that “{last}” is written last, but the {device} ends up \
          with “{goal}”.",

@@ -22,6 +22,7 @@ pub fn diverge(pair: [Device; 2], dice: &mut Dice) -> Option<Vec<Step>> {
         steps.extend(dice.chance(50).then_some(Step::At(device, Update::Remove(item))));
         steps.extend(dice.chance(30).then_some(Step::At(device, Update::Add(item))));
     }
+
     let [one, other] = pair.map(|device| replicas(&steps)[device]);
     let disputed = || ITEMS.iter().filter(|item| one.contains(&steps, item) != other.contains(&steps, item));
     let ends_as = |is_present| disputed().any(|item| one.merge(other).contains(&steps, item) == is_present);
@@ -59,11 +60,15 @@ pub fn fill(outline: &[Step], device: Device, items: &[&'static str], dice: &mut
             sync @ Step::Sync(..) => sync,
         });
     }
+
     let end = replicas(&steps)[device];
     let ends_with_removal = |item: &'static str| {
-        let updates =
-            steps.iter().filter_map(|step| if let Step::At(_, it) = step { Some(*it) } else { None });
-        let last = updates.rev().find(|it| [Update::Add(item), Update::Remove(item)].contains(it));
+        let last = steps.iter().rev().find_map(|step| match *step {
+            Step::At(_, update) if [Update::Add(item), Update::Remove(item)].contains(&update) => {
+                Some(update)
+            }
+            _ => None,
+        });
         last == Some(Update::Remove(item)) && end.removed & tags(&steps, item) != 0
     };
     let ends_as =
@@ -91,7 +96,7 @@ pub fn removals(steps: &[Step]) -> Vec<String> {
 fn fate(steps: &[Step], device: Device, item: &'static str) -> String {
     let end = replicas(steps)[device];
     let live = tag_names(end.live_tags(steps, item));
-    let known = tag_names(end.added & tags(steps, item));
+    let added = tag_names(end.added & tags(steps, item));
     let device = DEVICES[device];
     if !live.is_empty() {
         t!(
@@ -101,7 +106,7 @@ fn fate(steps: &[Step], device: Device, item: &'static str) -> String {
             item,
             tags = list(live)
         )
-    } else if known.is_empty() {
+    } else if added.is_empty() {
         t!(
             "The {device} ends up without “{item}”, because no addition of that item reaches it.",
             device,
@@ -113,7 +118,7 @@ fn fate(steps: &[Step], device: Device, item: &'static str) -> String {
              ({tags}) has been removed.",
             device,
             item,
-            tags = list(known)
+            tags = list(added)
         )
     }
 }
@@ -166,6 +171,7 @@ pub fn construct(lab: &'static Lab, adders: [Device; 2], dice: &mut Dice) -> Opt
     let removal = Step::At(remover, Update::Remove(item));
     let [first, second] = adders.map(|device| Step::At(device, Update::Add(item)));
     let steps = [first, second, removal, Step::Sync(0, 1), Step::Sync(0, 2), Step::Sync(1, 2)];
+
     let comes_back = dice.chance(70);
     let third_keeps_it = !comes_back && dice.chance(50);
     let goal: Holders =
@@ -176,6 +182,7 @@ pub fn construct(lab: &'static Lab, adders: [Device; 2], dice: &mut Dice) -> Opt
             && replicas(before)[remover].contains(before, item)
             && replicas(steps).map(|replica| replica.contains(steps, item)) == goal
     };
+
     let reasoning = |steps: &[Step]| {
         let criterion = t!(
             "An order is right if the removal follows both additions, the {remover} has “{item}” at that \
@@ -238,11 +245,13 @@ fn judge_order(lab: &Lab, steps: &[Step], remover: Device, item: &'static str, g
         );
         return played.verdict(false, why);
     }
+
     let played = after.iter().copied().fold(played, Played::then);
     if tags(after, item) != 0 {
         return played
             .verdict(false, t!("In this order, one of the additions comes after the removal.").to_owned());
     }
+
     let wrong = (0..DEVICES.len()).find(|device| played.contains(*device, item) != goal[*device]);
     let why = [removals(steps), vec![fate(steps, wrong.unwrap_or(remover), item)]].concat().join(" ");
     played.verdict(wrong.is_none(), why)

@@ -13,7 +13,6 @@ use netsplit_membership::mutual_exclusion;
 use netsplit_sim::{MS, NodeId, Setting, Value};
 use netsplit_text::t;
 
-/// The algorithms.
 #[derive(Clone, Copy)]
 pub enum Algorithm {
     Coordinator,
@@ -24,7 +23,6 @@ pub enum Algorithm {
 }
 
 impl Algorithm {
-    /// Returns the setting that selects this in the lab.
     pub fn setting(self) -> Setting {
         mutual_exclusion::param::algorithm.is(match self {
             Algorithm::Coordinator => mutual_exclusion::Algorithm::Coordinator,
@@ -105,12 +103,9 @@ impl Algorithm {
 }
 
 pub fn rules(algorithms: &[Algorithm]) -> String {
-    let each = algorithms.iter().map(|algorithm| algorithm.rules());
-    [t!("Some questions are about other algorithms, and don't use the table.")]
-        .into_iter()
-        .chain(each)
-        .collect::<Vec<_>>()
-        .join(" ")
+    let mut sentences = vec![t!("Some questions are about other algorithms, and don't use the table.")];
+    sentences.extend(algorithms.iter().map(|algorithm| algorithm.rules()));
+    sentences.join(" ")
 }
 
 /// Lets the processes make their requests at the same time, and stops when the last of them leaves.
@@ -129,6 +124,7 @@ pub fn messages(lab: &'static Lab, dice: &mut Dice) -> Part {
     let voting_set = quiet(lab, Algorithm::Maekawa, count as usize, 10, 30).field(NodeId(0), "voting set");
     let Some(Value::List(voters)) = voting_set else { unreachable!("every process has a voting set") };
     let voters = voters.len() as u32;
+
     let question = t!(
         "One of {count} processes enters and leaves the critical section, and no other process wants to. \
             How many messages does each algorithm send? In Maekawa's algorithm, a voting set has {voters} \
@@ -176,6 +172,20 @@ pub fn largest_group(lab: &'static Lab, dice: &mut Dice) -> Part {
     )
 }
 
+fn explain_hops(algorithm: Algorithm, farthest: usize) -> String {
+    match algorithm {
+        Algorithm::Coordinator => {
+            t!("With a coordinator, the first entry waits for a request and a grant, and each later \
+            entry waits for a release and a grant.")
+            .to_owned()
+        }
+        Algorithm::TokenRing => t!("The token has to travel from P1 to {last}.", last = name(farthest)),
+        _ => t!("In the Ricart-Agrawala algorithm, the first entry waits for a request and a reply, and \
+            each later entry waits for one deferred reply.")
+        .to_owned(),
+    }
+}
+
 pub fn delays(lab: &'static Lab, dice: &mut Dice) -> Part {
     const COMPARED: [Algorithm; 3] =
         [Algorithm::Coordinator, Algorithm::TokenRing, Algorithm::RicartAgrawala];
@@ -185,22 +195,11 @@ pub fn delays(lab: &'static Lab, dice: &mut Dice) -> Part {
     let entries = dice.number(3..=4);
     let processes = sample(&(1..count).collect::<Vec<_>>(), entries, dice);
     let farthest = processes[processes.len() - 1];
+
     // How many messages are sent one after another while the critical section is empty.
     let hops = [2 + 2 * (entries - 1), farthest as u32, 2 + (entries - 1)];
     let explain = move |index: usize, time: u32| {
-        let reason = match COMPARED[index] {
-            Algorithm::Coordinator => {
-                t!("With a coordinator, the first entry waits for a request and a grant, and each later \
-                    entry waits for a release and a grant.")
-                .to_owned()
-            }
-            Algorithm::TokenRing => t!("The token has to travel from P1 to {last}.", last = name(farthest)),
-            _ => {
-                t!("In the Ricart-Agrawala algorithm, the first entry waits for a request and a reply, and \
-                    each later entry waits for one deferred reply.")
-                .to_owned()
-            }
-        };
+        let reason = explain_hops(COMPARED[index], farthest);
         let sum = t!(
             "The last process leaves after {hops} × {delay} + {entries} × {stay} = {time} ms.",
             hops = hops[index],
@@ -211,6 +210,7 @@ pub fn delays(lab: &'static Lab, dice: &mut Dice) -> Part {
         );
         format!("{reason} {sum}")
     };
+
     let key = hops.map(|hops| hops * delay + entries * stay);
     let question = t!(
         "A new system has {count} processes. Every message takes {delay} ms, and a process stays in the \
@@ -223,16 +223,13 @@ pub fn delays(lab: &'static Lab, dice: &mut Dice) -> Part {
         processes = list(processes.iter().copied().map(name))
     );
     let reasoning = (0..COMPARED.len()).map(|index| explain(index, key[index]));
-    Question::new(3, question, reasoning).exactly(
-        boxes(COMPARED.map(Algorithm::name), 0..=999),
-        key.into(),
-        move || {
-            let finding = |(index, algorithm)| {
-                let run = serve(quiet(lab, algorithm, count, delay, stay), &processes);
-                let time = (run.world().when().at / MS) as u32;
-                Finding::now(&run, time, explain(index, time))
-            };
-            COMPARED.into_iter().enumerate().map(finding).collect()
-        },
-    )
+    let form = boxes(COMPARED.map(Algorithm::name), 0..=999);
+    Question::new(3, question, reasoning).exactly(form, key.into(), move || {
+        let finding = |(index, algorithm)| {
+            let run = serve(quiet(lab, algorithm, count, delay, stay), &processes);
+            let time = (run.world().when().at / MS) as u32;
+            Finding::now(&run, time, explain(index, time))
+        };
+        COMPARED.into_iter().enumerate().map(finding).collect()
+    })
 }

@@ -56,7 +56,7 @@ pub fn deferring_processes(requests: &Requests, dice: &mut Dice) -> Option<Part>
     let has_arrived = |process: usize| {
         requests.steps.iter().any(|step| matches!(step, Step::Arrive { from, .. } if *from == process))
     };
-    let first = requests.queue()[0].1;
+    let (_, first) = requests.queue()[0];
     let from =
         dice.shuffled(requesters(requests)).into_iter().find(|it| !has_arrived(*it) && *it != first)?;
     let others = (0..requests.count).filter(|process| *process != from).collect::<Vec<_>>();
@@ -96,6 +96,7 @@ pub fn timestamps(requests: &Requests) -> Option<Part> {
     if key.iter().max() < Some(&4) {
         return None;
     }
+
     let reasoning = processes.iter().zip(&key).map(|(process, timestamp)| explain(*process, *timestamp));
     let question = Question::new(2, t!("Which timestamp does each process's request get?"), reasoning);
     Some(question.exactly(boxes(process_names(&processes), 0..=20), key, move || {
@@ -132,6 +133,7 @@ pub fn order(requests: &Requests) -> Option<Part> {
     if key.is_sorted() {
         return None;
     }
+
     let question = t!("In which order do the waiting processes enter the critical section?");
     Some(Question::new(1, question, [sorted_requests(requests)]).exactly(
         Form::Order(process_names(&processes)),
@@ -156,6 +158,7 @@ pub fn total_messages(requests: &Requests) -> Part {
             total
         )
     };
+
     let question =
         t!("How many messages are needed in total for all the waiting processes to enter? Count all their \
              requests and the replies to them, including those already sent.");
@@ -180,17 +183,19 @@ pub fn place(requests: &Requests, dice: &mut Dice) -> Option<Part> {
     let late = (0..requests.count).find(|process| !senders.contains(process))?;
     let form = Form::Many(process_names(&senders));
     let before = requests.clone();
-    let with = move |answer: &Answer| {
+    let outcome = move |answer: &Answer| {
         let arrivals = selected(&senders, answer).into_iter().map(|from| Step::Arrive { from, to: late });
         before.followed_by(arrivals.chain([Step::Request(late)]))
     };
+
     let accepted: Vec<Answer> =
-        form.answers().filter(|answer| with(answer).queue()[place - 1].1 == late).collect();
+        form.answers().filter(|answer| outcome(answer).queue()[place - 1].1 == late).collect();
     if !(1..=3).contains(&accepted.len()) || accepted[0].is_empty() {
         return None;
     }
+
     let process = name(late);
-    let solved = with(&accepted[0]);
+    let solved = outcome(&accepted[0]);
     let reasoning = [
         sorted_requests(requests),
         t!(
@@ -208,7 +213,7 @@ pub fn place(requests: &Requests, dice: &mut Dice) -> Option<Part> {
         place
     );
     Some(Question::new(3, question, reasoning).part(form, accepted, move |answer| {
-        let entries = observe_entries(&with(answer));
+        let entries = observe_entries(&outcome(answer));
         let found = entries.iter().position(|entry| entry.value == late).expect("every process enters");
         entries[found].verdict(found + 1 == place)
     }))

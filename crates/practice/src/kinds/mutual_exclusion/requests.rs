@@ -12,8 +12,8 @@ use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS};
 use netsplit_text::t;
 
-/// How long a process stays in the critical section, in ms. All steps together take less time.
-const STAY: u32 = 200;
+/// How long a process stays in the critical section. All steps together take less time.
+const STAY_MS: u32 = 200;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Step {
@@ -48,10 +48,10 @@ impl Requests {
         let holder = has_holder.then(|| processes[count - 1]);
         let mut steps = Vec::new();
         let mut pending = Vec::new();
-        let mut left = requesters.to_vec();
+        let mut remaining = requesters.to_vec();
         while steps.len() < waiting + 5 {
-            if !left.is_empty() && (pending.is_empty() || dice.chance(35)) {
-                let from = left.pop()?;
+            if !remaining.is_empty() && (pending.is_empty() || dice.chance(35)) {
+                let from = remaining.pop()?;
                 steps.push(Step::Request(from));
                 pending.extend(except(requesters, &[from]).into_iter().map(|to| Step::Arrive { from, to }));
             } else {
@@ -60,7 +60,7 @@ impl Requests {
                 steps.push(step);
             }
         }
-        left.is_empty().then_some(Requests { lab, count, holder, steps })
+        remaining.is_empty().then_some(Requests { lab, count, holder, steps })
     }
 
     /// Returns the timestamp and the process of each request, earliest first.
@@ -84,7 +84,7 @@ impl Requests {
     }
 
     pub fn request_of(&self, process: usize) -> Option<(u32, usize)> {
-        self.queue().into_iter().find(|request| request.1 == process)
+        self.queue().into_iter().find(|(_, owner)| *owner == process)
     }
 
     pub fn up_to(&self, step: usize) -> Self {
@@ -160,7 +160,7 @@ impl Requests {
     }
 
     pub fn play(&self) -> Run {
-        let mut run = quiet(self.lab, Algorithm::RicartAgrawala, self.count, 10, STAY);
+        let mut run = quiet(self.lab, Algorithm::RicartAgrawala, self.count, 10, STAY_MS);
         if let Some(holder) = self.holder {
             command(&mut run, holder, "print", &[]);
             run.advance(30 * MS);
@@ -183,7 +183,7 @@ impl Requests {
     pub fn play_to_the_end(&self) -> Run {
         let mut run = self.play();
         run.apply(Input::Hold(false));
-        run.advance(self.count as u64 * u64::from(STAY + 20) * MS);
+        run.advance(self.count as u64 * u64::from(STAY_MS + 20) * MS);
         run
     }
 }

@@ -82,11 +82,13 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         };
         fits.then_some((steps, state, quorum))
     })?;
+
     let highest = state.highest(&quorum);
     let key = highest.map_or(VALUES.len() - 1, |it| it.value);
-    let then = |step: Step| [steps.clone(), vec![step]].concat();
-    let with_late = then(prepare(late, &ACCEPTORS));
-    let with_last = then(prepare(5, &quorum));
+    let followed_by = |step: Step| [steps.clone(), vec![step]].concat();
+    let with_late = followed_by(prepare(late, &ACCEPTORS));
+    let with_last = followed_by(prepare(5, &quorum));
+
     let promises = Question::new(
         2,
         t!("Prepare #{late} reaches all five acceptors. Which of them reply with a promise?", late),
@@ -96,6 +98,7 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         let synod = Synod::play(lab, 5, &with_late);
         ACCEPTORS.map(|id| synod.promises(id, late)).into()
     });
+
     let value = Question::new(
         2,
         t!(
@@ -107,6 +110,7 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     .exactly(Form::One(selection::names(VALUES)), vec![key as u32], move || {
         vec![Synod::play(lab, 5, &with_last).proposed(5)]
     });
+
     let situation = t!(
         "The table shows the acceptors' state after some requests have arrived. Each question starts from \
          this state, and no other request arrives."
@@ -125,12 +129,13 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         let outcome = Outcome::of(&steps);
         let proposal = outcome.proposal(asked)?;
         let fits = outcome.chosen.map(|it| it.value == proposal.value) == is_chosen.then_some(is_same);
+        let is_unanimous = outcome.proposals.iter().all(|it| it.value == proposal.value);
+        let adopts_nothing = outcome.proposals.iter().all(|it| it.value + 1 == it.number as usize);
         // Without thinning, the answer would be W in two exercises out of three.
-        let is_dull = outcome.proposals.iter().all(|it| it.value == proposal.value)
-            || outcome.proposals.iter().all(|it| it.value + 1 == it.number as usize)
-            || proposal.value == 1 && dice.chance(70);
+        let is_dull = is_unanimous || adopts_nothing || (proposal.value == 1 && dice.chance(70));
         (fits && !is_dull).then_some((steps, outcome, proposal))
     })?;
+
     let phase_1 = steps.iter().position(|step| step.number == asked)?;
     let figures = vec![schedule_table(&steps)];
     let play = move || Synod::play(lab, 4, &steps);
@@ -149,6 +154,7 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         let synod = play();
         shown.iter().map(|id| synod.accepted(*id)).collect()
     });
+
     let values = selection::names(&VALUES[..4]);
     let proposed = Question::new(
         2,
@@ -158,6 +164,7 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     .exactly(Form::One(values.clone()), vec![proposal.value as u32], move || {
         vec![play_again().proposed(asked)]
     });
+
     let options = [values, vec![t!("No value is chosen").to_owned()]].concat();
     let chosen = Question::new(
         2,
@@ -198,8 +205,12 @@ fn redirect(lab: &'static Lab, steps: &[Step], index: usize, wanted: usize) -> O
         reached.len() == size && Outcome::of(&changed(reached)).chosen.is_some_and(|it| it.value == wanted)
     };
     let solutions: Vec<Vec<u32>> = subsets(&ACCEPTORS).into_iter().filter(works).collect();
-    let example = solutions.first().filter(|_| solutions.len() <= 4)?;
+    if solutions.len() > 4 {
+        return None;
+    }
+    let example = solutions.first()?;
     let outcome = Outcome::of(&changed(example));
+
     let step = index + 1;
     let premise = t!("Suppose that step {step} reaches {acceptors}.", step, acceptors = list(names(example)));
     let question = Question::new(

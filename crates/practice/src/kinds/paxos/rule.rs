@@ -103,7 +103,9 @@ impl Outcome {
         for id in willing {
             self.acceptors[*id as usize - 1] = Acceptor { promised: number, accepted: Some(proposal) };
         }
-        self.chosen = self.chosen.or((willing.len() >= MAJORITY).then_some(proposal));
+        if self.chosen.is_none() && willing.len() >= MAJORITY {
+            self.chosen = Some(proposal);
+        }
         if willing.is_empty() {
             return t!("Every acceptor that accept #{number} reaches has promised a higher number.", number);
         }

@@ -38,8 +38,7 @@ impl Synod {
 
     fn step(&mut self, step: &Step) {
         let sender = proposer(step.number);
-        let reached = step.reached.iter().map(|id| self.acceptor(*id));
-        let reached: Vec<NodeId> = reached.collect();
+        let reached: Vec<NodeId> = step.reached.iter().map(|id| self.acceptor(*id)).collect();
         let (request, reply) = match step.phase {
             Phase::Prepare => ("Prepare", "Promise"),
             Phase::Accept => ("Accept", "Accepted"),

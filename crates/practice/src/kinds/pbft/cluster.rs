@@ -22,11 +22,8 @@ pub fn node(replica: u32) -> NodeId {
 /// Starts a run in which nothing is resent and no timeout expires.
 pub fn start(lab: &Lab, f: u32, clients: u32) -> Run {
     let timers = [param::client_timeout, param::view_timeout, param::resend].map(|timer| timer.micros(NEVER));
-    in_lockstep(
-        lab,
-        &[[param::f.is(f.into()), param::clients.is(clients.into()), param::rate.per_second(0)], timers]
-            .concat(),
-    )
+    let sizes = [param::f.is(f.into()), param::clients.is(clients.into()), param::rate.per_second(0)];
+    in_lockstep(lab, &[sizes, timers].concat())
 }
 
 pub fn replicas(run: &Run) -> u32 {

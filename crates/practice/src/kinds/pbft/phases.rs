@@ -124,14 +124,16 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         sample(&except(&REPLICAS, &[replica]), count, dice)
     });
     let faults = Faults { liar, unheard };
+
     let honest = faults.honest();
     let prepared: Vec<u32> = honest.iter().copied().filter(|replica| faults.is_prepared(*replica)).collect();
     let executing: Vec<u32> =
         prepared.iter().copied().filter(|it| faults.votes(*it).commits > 2 * F).collect();
     let is_dull = !(3..honest.len()).contains(&prepared.len()) || executing == prepared;
-    if is_dull || executing.is_empty() && dice.chance(85) {
+    if is_dull || (executing.is_empty() && dice.chance(85)) {
         return None;
     }
+
     let votes = || honest.iter().map(|replica| (faults.votes(*replica), prepared.contains(replica)));
     let preparation = Question::new(
         3,
@@ -141,8 +143,9 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     .many(
         names(&honest),
         answer(&honest, &prepared),
-        observer(lab, &faults, "pbft.prepared", |votes, _, is| votes.preparation(is)),
+        observer(lab, &faults, "pbft.prepared", |votes, _, is_prepared| votes.preparation(is_prepared)),
     );
+
     let explain = |(votes, is_prepared): (Votes, bool)| {
         votes.execution(is_prepared, executing.contains(&votes.replica))
     };
@@ -152,6 +155,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
             answer(&honest, &executing),
             observer(lab, &faults, "pbft.executes", Votes::execution),
         );
+
     let rows = honest.iter().map(|replica| {
         let senders = names(&faults.unheard[*replica as usize]);
         Table::row(name(*replica), [if senders.is_empty() { "–".to_owned() } else { senders.join(", ") }])

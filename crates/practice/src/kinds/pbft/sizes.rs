@@ -45,6 +45,7 @@ fn quorums(lab: &'static Lab, f: u32) -> Part {
             ),
         ]
     };
+
     let key = [3 * f + 1, 2 * f + 1, f + 1];
     let text = t!("How many replicas are there? How many matching COMMITs does a replica need to execute a \
         request, and how many matching replies does a client need to accept the result?");
@@ -60,8 +61,8 @@ fn quorums(lab: &'static Lab, f: u32) -> Part {
         let accepts = moment(&run, "pbft.accepted", client);
         let commits = 1 + received(&run, backup, "COMMIT", executes);
         let counts = [replicas(&run), commits, received(&run, client, "REPLY", accepts)];
-        let facts = counts.into_iter().zip(explain(counts)).zip([accepts, executes, accepts]);
-        facts.map(|((count, sentence), when)| Finding::at(&run, when, count, sentence)).collect()
+        let evidence = counts.into_iter().zip(explain(counts)).zip([accepts, executes, accepts]);
+        evidence.map(|((count, sentence), when)| Finding::at(&run, when, count, sentence)).collect()
     })
 }
 
@@ -71,6 +72,7 @@ fn missing_prepares(lab: &'static Lab, f: u32, dice: &mut Dice) -> Option<Part> 
     let count = dice.number(1..=2 * f - 1);
     let senders = sample(&except(&backups, &[backup]), count, dice);
     let liar = dice.pick(&senders)?;
+
     let explain = move |held: u32, missing: u32| {
         t!(
             "{backup} needs 2f = {needed} matching PREPAREs. Counting its own and ignoring the one from \
@@ -100,6 +102,7 @@ fn missing_prepares(lab: &'static Lab, f: u32, dice: &mut Dice) -> Option<Part> 
             liar = name(liar)
         )
     };
+
     let question = Question::new(1, text, [explain(count, 2 * f - count)]);
     Some(question.exactly(boxes([t!("PREPAREs")], 0..=20), vec![2 * f - count], move || {
         let mut run = start(lab, f, 1);
@@ -129,6 +132,7 @@ fn next_primary(lab: &'static Lab, f: u32, dice: &mut Dice) -> Part {
     crashed.sort_unstable();
     let next =
         (view..=view + f).find(|view| !crashed.contains(&primary(*view))).expect("only f have crashed");
+
     let explain = |view: u32, primary: u32| {
         t!(
             "The first view whose primary is still running is view {view}, led by {node}.",
@@ -157,6 +161,7 @@ fn next_primary(lab: &'static Lab, f: u32, dice: &mut Dice) -> Part {
         ),
         [rotation, explain(next, primary(next))],
     );
+
     let labels = [t!("View"), t!("Primary")];
     question.exactly(boxes(labels, 0..=20), vec![next, primary(next)], move || {
         let mut run = start(lab, f, 1);

@@ -49,10 +49,12 @@ impl Prepared {
             });
             run.advance(2 * DELAY);
         }
+
         for replica in senders.iter().chain(&[NEW_PRIMARY]) {
             run.apply(run_command(node(*replica), "timeout-now", &[]));
         }
         run.advance(DELAY);
+
         let sent = in_flight(&run, |message| message.style.kind.id() == "NEW-VIEW");
         let mut fields =
             sent.first().and_then(|message| run.world().message_fields(message.name)).unwrap_or_default();
@@ -70,6 +72,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         let count = dice.pick(&[1, 1, 2, 2, 3]).unwrap_or(1);
         sample(&REPLICAS, count, dice)
     }));
+
     let gap = dice.number(1..=4);
     let last = dice.number(2..=4);
     let with_gap = t!(
@@ -88,6 +91,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     if parts[0].accepted.iter().any(|answer| parts[1].accepted.contains(answer)) {
         return None;
     }
+
     let rows = NUMBERS.into_iter().zip(&prepared.0).map(|(number, replicas)| {
         Table::row(number, REPLICAS.map(|replica| if replicas.contains(&replica) { "✓" } else { "–" }))
     });
@@ -117,13 +121,17 @@ fn choose(
 ) -> Option<Part> {
     let works = |senders: &Vec<u32>| senders.len() == 2 * F as usize && is_goal(&prepared.new_view(senders));
     let solutions: Vec<Vec<u32>> = subsets(&OTHERS).into_iter().filter(works).collect();
-    let example = solutions.first().filter(|_| solutions.len() <= 4)?;
+    if solutions.len() > 4 {
+        return None;
+    }
+    let example = solutions.first()?;
     let premise = t!(
         "Suppose that {primary} doesn't use the messages of {replicas}.",
         primary = name(NEW_PRIMARY),
         replicas = list(names(&except(&OTHERS, example)))
     );
     let question = Question::new(4, text, [premise, describe(&prepared.new_view(example))]);
+
     let accepted = solutions.iter().map(|senders| answer(&OTHERS, senders)).collect();
     let prepared = prepared.clone();
     Some(question.construction(Form::Many(names(&OTHERS)), accepted, move |ticked| {

@@ -62,6 +62,7 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     if !is_varied || !(1..=3).all(|version| versions.contains(&version)) {
         return None;
     }
+
     let store = Store::play(lab, &plan, dice.seed());
     let versions = store.versions();
     let held = versions.iter().map(|version| cell(version.to_string(), *version)).collect();
@@ -99,6 +100,7 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     if !has_traps || !is_varied || repaired == versions {
         return None;
     }
+
     let store = Store::play(lab, &plan, dice.seed());
     let versions = store.situation().versions();
     let first_read = t!("Which versions can a read return now?");
@@ -127,6 +129,7 @@ fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     if !is_repairable || !(1..=holders(Ordering::Less)).contains(&holders(Ordering::Equal)) {
         return None;
     }
+
     let store = Store::play(lab, &plan, dice.seed());
     let stale = reads::stale_quorum(&store);
     // If more than one choice in 20 gave a stale read, this variant would be much easier to guess than the

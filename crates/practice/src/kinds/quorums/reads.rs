@@ -108,12 +108,12 @@ pub fn repaired_replicas(store: &Store, quorum: &Replicas) -> Part {
     let behind: Replicas =
         quorum.iter().copied().filter(|replica| shown[*replica as usize] < newest).collect();
     let replies = list(quorum.iter().map(|replica| shown[*replica as usize]));
+
     let before = store.versions();
     let read = store.read(quorum);
     let version = read.version;
     let quorum = quorum.clone();
     let repaired = read.repair();
-    let after = repaired.versions();
     Part {
         question: t!(
             "A read with R = {r} gets its replies from {replicas}. Which replicas get a newer version \
@@ -137,39 +137,38 @@ pub fn repaired_replicas(store: &Store, quorum: &Replicas) -> Part {
             ),
         ],
         accepted: vec![behind],
-        judge: Rc::new(move |answer| {
-            let is_updated = |replica: u32| before[replica as usize] != after[replica as usize];
-            let mistake = (0..before.len() as u32).find(|it| is_updated(*it) != answer.contains(it));
-            let Some(replica) = mistake else {
-                let replicas = repaired.names(answer);
-                return repaired.verdict(
-                    true,
-                    t!("The read returns version {version} and sends it to {replicas}.", version, replicas),
-                );
-            };
-            let name = repaired.name(replica);
-            let old = before[replica as usize];
-            let why = if is_updated(replica) {
-                t!(
-                    "{name} replies with version {old}, but the read finds version {version}, so {name} is \
-                     updated.",
-                    name,
-                    old,
-                    version
-                )
-            } else if quorum.contains(&replica) {
-                t!("{name} already holds version {version}, the newest among the replies.", name, version)
-            } else {
-                t!("{name} doesn't take part in this read, so read repair leaves it alone.", name)
-            };
-            repaired.verdict(false, why)
-        }),
+        judge: Rc::new(move |answer| judge_repair(&before, &repaired, &quorum, version, answer)),
     }
+}
+
+fn judge_repair(before: &[u32], repaired: &Store, quorum: &[u32], version: u32, answer: &Answer) -> Verdict {
+    let after = repaired.versions();
+    let is_updated = |replica: u32| before[replica as usize] != after[replica as usize];
+    let Some(replica) = (0..before.len() as u32).find(|it| is_updated(*it) != answer.contains(it)) else {
+        let replicas = repaired.names(answer);
+        let why = t!("The read returns version {version} and sends it to {replicas}.", version, replicas);
+        return repaired.verdict(true, why);
+    };
+
+    let name = repaired.name(replica);
+    let why = if is_updated(replica) {
+        t!(
+            "{name} replies with version {old}, but the read finds version {version}, so {name} is updated.",
+            name,
+            old = before[replica as usize],
+            version
+        )
+    } else if quorum.contains(&replica) {
+        t!("{name} already holds version {version}, the newest among the replies.", name, version)
+    } else {
+        t!("{name} doesn't take part in this read, so read repair leaves it alone.", name)
+    };
+    repaired.verdict(false, why)
 }
 
 pub fn stale_quorum(store: &Store) -> Part {
     let situation = store.situation();
-    let versions = store.situation().versions();
+    let versions = situation.versions();
     let r = situation.quorums.r;
     let stale = store.names(&situation.stale(&versions));
     let is_right = |quorum: &[u32]| rule::returned(&versions, quorum) < situation.acknowledged();
@@ -188,7 +187,7 @@ pub fn stale_quorum(store: &Store) -> Part {
 
 pub fn repairing_quorum(store: &Store) -> Part {
     let situation = store.situation();
-    let versions = store.situation().versions();
+    let versions = situation.versions();
     let r = situation.quorums.r;
     let version = situation.acknowledged();
     let is_right = |quorum: &[u32]| {

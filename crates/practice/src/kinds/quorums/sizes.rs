@@ -59,11 +59,8 @@ fn judge_smallest_r(store: &Store, r: u32) -> Verdict {
     }
     let smaller = store.oldest_read(r - 1);
     let why = if smaller.is_stale {
-        format!(
-            "{} {}",
-            missed_write(&smaller),
-            t!("With R = {r}, every read reaches an up-to-date replica.", r)
-        )
+        let guarantee = t!("With R = {r}, every read reaches an up-to-date replica.", r);
+        format!("{} {guarantee}", missed_write(&smaller))
     } else {
         t!(
             "R = {smaller} is already enough: every quorum of that size includes an up-to-date \
@@ -108,36 +105,33 @@ pub fn tolerated_crashes(store: &Store) -> Part {
             ),
             t!("Both must succeed, so the smaller number counts.").to_owned(),
         ],
-        judge: Rc::new(move |answer| {
-            let failure = |down| failed_write(&store, down).or_else(|| failed_read(&store, down));
-            if let Some((store, why)) = failure(answer[0]) {
-                return store.verdict(false, why);
-            }
-            let down = answer[0] + 1;
-            if let Some((store, why)) = failure(down) {
-                return store.verdict(
-                    true,
-                    format!(
-                        "{} {why}",
-                        t!("Both quorums are still available, but one more crash would be too many.")
-                    ),
-                );
-            }
-            let mut store = store.with_crashes(down);
-            store.write(0);
-            store.get(0);
-            store.verdict(
-                false,
-                t!(
-                    "Even with {down} of the {n} replicas down, enough are left for R = {r} and for W = {w}.",
-                    down,
-                    n,
-                    r,
-                    w
-                ),
-            )
-        }),
+        judge: Rc::new(move |answer| judge_crashes(&store, answer[0])),
     }
+}
+
+fn judge_crashes(store: &Store, claimed: u32) -> Verdict {
+    let failure = |down| failed_write(store, down).or_else(|| failed_read(store, down));
+    if let Some((store, why)) = failure(claimed) {
+        return store.verdict(false, why);
+    }
+    let down = claimed + 1;
+    if let Some((store, why)) = failure(down) {
+        let limit = t!("Both quorums are still available, but one more crash would be too many.");
+        return store.verdict(true, format!("{limit} {why}"));
+    }
+
+    let Quorums { n, r, w } = store.situation().quorums;
+    let mut store = store.with_crashes(down);
+    store.write(0);
+    store.get(0);
+    let why = t!(
+        "Even with {down} of the {n} replicas down, enough are left for R = {r} and for W = {w}.",
+        down,
+        n,
+        r,
+        w
+    );
+    store.verdict(false, why)
 }
 
 fn failed_write(store: &Store, down: u32) -> Option<(Store, String)> {
@@ -189,27 +183,29 @@ pub fn design(store: &Store, dice: &mut Dice) -> Part {
             t!("Every read quorum must overlap every write quorum, which requires R + W > N.").to_owned(),
         ],
         judge: Rc::new(move |answer| {
-            let r = answer[0];
-            let w = answer[1];
-            let store = barely_acknowledged(&store, Quorums { n, r, w });
-            if let Some((store, why)) =
-                failed_read(&store, for_reads).or_else(|| failed_write(&store, for_writes))
-            {
-                return store.verdict(false, why);
-            }
-            let read = store.oldest_read(r);
-            let why = if read.is_stale {
-                missed_write(&read)
-            } else {
-                t!(
-                    "Enough replicas stay up for reads and for writes, and the quorums always overlap because \
-                     {r} + {w} > {n}.",
-                    r,
-                    w,
-                    n
-                )
-            };
-            read.store.verdict(!read.is_stale, why)
+            judge_design(&store, Quorums { n, r: answer[0], w: answer[1] }, for_reads, for_writes)
         }),
     }
+}
+
+fn judge_design(store: &Store, quorums: Quorums, for_reads: u32, for_writes: u32) -> Verdict {
+    let store = barely_acknowledged(store, quorums);
+    if let Some((store, why)) = failed_read(&store, for_reads).or_else(|| failed_write(&store, for_writes)) {
+        return store.verdict(false, why);
+    }
+
+    let Quorums { n, r, w } = quorums;
+    let read = store.oldest_read(r);
+    let why = if read.is_stale {
+        missed_write(&read)
+    } else {
+        t!(
+            "Enough replicas stay up for reads and for writes, and the quorums always overlap because \
+             {r} + {w} > {n}.",
+            r,
+            w,
+            n
+        )
+    };
+    read.store.verdict(!read.is_stale, why)
 }

@@ -51,6 +51,7 @@ impl Store {
         let run = Run::new(lab, &[&sizes[..], &off].concat(), seed);
         let situation = Situation { quorums: plan.quorums, writes: Vec::new() };
         let mut store = Store { lab, seed, run, situation, acknowledged: Vec::new() };
+
         for reached in &plan.writes {
             store.isolate(reached);
             store.write(reached[0]);
@@ -75,14 +76,13 @@ impl Store {
 
     /// Returns the version that each replica holds, or 0 for a replica that holds none.
     pub fn versions(&self) -> Vec<u32> {
-        let version = |replica| match self.run.field(node(replica), "store")? {
-            Value::Map(entries) => match entries.first()? {
-                (_, Value::Text(value)) => value.parse().ok(),
-                _ => None,
-            },
-            _ => None,
-        };
-        self.replicas().map(|replica| version(replica).unwrap_or(0)).collect()
+        self.replicas().map(|replica| self.version(replica).unwrap_or(0)).collect()
+    }
+
+    fn version(&self, replica: u32) -> Option<u32> {
+        let Value::Map(entries) = self.run.field(node(replica), "store")? else { return None };
+        let (_, Value::Text(value)) = entries.first()? else { return None };
+        value.parse().ok()
     }
 
     /// Returns the `r` most up-to-date replicas that hold nothing newer than `version`. If there are too few
@@ -99,14 +99,14 @@ impl Store {
     /// Plays a read on a copy of the store, with replies from exactly the replicas in `quorum`.
     pub fn read(&self, quorum: &[u32]) -> Read {
         let mut store = self.clone();
-        let told = self.run.trace().story.len();
+        let since = self.run.trace().story.len();
         if quorum.len() as u32 != self.situation.quorums.r {
             store.run.apply(set(param::r.is(quorum.len() as u64)));
         }
         store.isolate(quorum);
         let version = store.get(quorum[0]).unwrap_or(0);
         let is_stale =
-            store.run.trace().story.iter_from(told).any(|record| record.line.id.starts_with("quorum.stale"));
+            store.run.trace().story.iter_from(since).any(|record| record.line.id.starts_with("quorum.stale"));
         Read { store, quorum: quorum.to_vec(), version, is_stale }
     }
 
@@ -127,7 +127,9 @@ impl Store {
         let version = self.situation.writes.len() as u32 + 1;
         let outcome = self.request(0, "write", coordinator, &[("value", &version.to_string())]);
         let is_acknowledged = matches!(outcome, Some(Outcome::Ok(_)));
-        self.acknowledged.extend(is_acknowledged.then_some(version));
+        if is_acknowledged {
+            self.acknowledged.push(version);
+        }
         is_acknowledged
     }
 

@@ -45,20 +45,21 @@ impl Cluster {
     pub fn ring(&self) -> Ring {
         let position = |hash: u32| ((u64::from(hash) * u64::from(SIZE)) >> 32) as u32;
         let view = |node| self.run.world().inspect_node(node).hash_ring.unwrap_or_default();
-        let all = view(KEEPER).points;
+        let points = view(KEEPER).points;
         let point = |&(hash, node): &(u32, NodeId)| {
-            let letter = match all.iter().find(|other| other.1 == node && other.0 != hash) {
+            let letter = match points.iter().find(|&&(other, owner)| owner == node && other != hash) {
                 Some((other, _)) if hash < *other => "a",
                 Some(_) => "b",
                 None => "",
             };
             Point { node, name: name(node) + letter, at: position(hash) }
         };
+
         let stored =
             self.members.iter().flat_map(|node| self.keys(*node).into_iter().zip(view(*node).stored_keys));
         let mut keys: Vec<Key> = stored.map(|(name, hash)| Key { name, at: position(hash) }).collect();
         keys.sort_by_key(|key| key.at);
-        Ring { points: all.iter().map(point).collect(), members: self.members.clone(), keys }
+        Ring { points: points.iter().map(point).collect(), members: self.members.clone(), keys }
     }
 
     /// Returns a copy of the cluster after its membership has changed to `members` and the keys have moved.
@@ -83,8 +84,9 @@ impl Cluster {
     /// Returns, for each key, the nodes that have it on disk.
     pub fn holders(&self, keys: &[Key]) -> Vec<Vec<NodeId>> {
         let disks: Vec<_> = nodes().into_iter().map(|node| (node, self.keys(node))).collect();
-        let holders =
-            |key: &Key| disks.iter().filter(|disk| disk.1.contains(&key.name)).map(|disk| disk.0).collect();
+        let holders = |key: &Key| {
+            disks.iter().filter(|(_, stored)| stored.contains(&key.name)).map(|(node, _)| *node).collect()
+        };
         keys.iter().map(holders).collect()
     }
 
@@ -99,7 +101,7 @@ impl Cluster {
         let mut run = self.run.clone();
         run.apply(run_command(CLIENT, "read", &[("key", &key.name)]));
         let latest = |run: &Run, id| {
-            run.trace().story.iter().rev().find(|told| told.line.id == id).map(|told| told.when)
+            run.trace().story.iter().rev().find(|record| record.line.id == id).map(|record| record.when)
         };
         run.advance_until(REBALANCING, |run| latest(run, "placement.reads").is_some());
         run.link_at(latest(&run, "placement.asks").unwrap_or(run.world().when()), caption)

@@ -33,6 +33,7 @@ impl Goals {
         if moving.len() > 5 || spares.iter().any(|spare| moved(ring, &[*spare]) == moving) {
             return None;
         }
+
         let pairs =
             (0..spares.len() as u32).flat_map(|second| (0..second).map(move |first| vec![first, second]));
         let load = |pair: &Answer| highest_load(ring, &selected(spares, pair));
@@ -40,6 +41,7 @@ impl Goals {
         let balancing_pairs: Vec<Answer> = pairs.clone().filter(|pair| load(pair) == limit).collect();
         let moving_pairs: Vec<Answer> =
             pairs.filter(|pair| moved(ring, &selected(spares, pair)) == moving).collect();
+
         let is_good = spares.iter().all(|spare| highest_load(ring, &[*spare]) > limit)
             && moving_pairs.len().max(balancing_pairs.len()) <= SOLUTIONS_MAX
             && moving_pairs.iter().all(|pair| !balancing_pairs.contains(pair));

@@ -69,6 +69,7 @@ fn recognise(cluster: &Cluster, ring: &Ring, dice: &mut Dice) -> Option<Exercise
     let is_other_owner = |node: &NodeId| *node != ring.owner(key) && !ring.keys_of(*node).is_empty();
     let node = dice.shuffled(ring.members.clone()).into_iter().find(is_other_owner)?;
     let newcomer = newcomer(ring, dice)?;
+
     let cluster = cluster.showing(ring);
     let parts = vec![
         predict::owner(&cluster, ring, key),
@@ -90,6 +91,7 @@ fn apply(lab: &Lab, cluster: &Cluster, ring: &Ring, dice: &mut Dice) -> Option<E
         !ring.clockwise(key)[..REPLICAS].iter().map(|point| point.node).eq(ring.replicas(key, REPLICAS))
     };
     let key = dice.shuffled(&ring.keys).into_iter().find(meets_a_node_twice)?;
+
     let cluster = cluster.showing(ring);
     let parts = vec![
         predict::loads(&cluster, ring),
@@ -145,6 +147,7 @@ fn excerpt(whole: &Ring, member_count: usize, key_count: usize, dice: &mut Dice)
             members.push(node);
         }
     }
+
     let mut keys: Vec<Key> = Vec::new();
     for key in dice.shuffled(&whole.keys) {
         let is_clear = whole.points.iter().all(|point| point.at != key.at);

@@ -196,26 +196,8 @@ pub fn leave(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
     let orphans = ring.keys_of(node);
     let inherited =
         |heir: &NodeId| orphans.iter().copied().filter(|key| after.owner(key) == *heir).collect::<Vec<_>>();
-    let handover = |heir: &NodeId| {
-        let keys = key_names(inherited(heir));
-        let node = name(node);
-        let heir = name(*heir);
-        if keys.is_empty() {
-            t!(
-                "Once {node} has left, {heir} isn't the next node clockwise from any of {node}'s keys.",
-                node,
-                heir
-            )
-        } else {
-            t!(
-                "Once {node} has left, {heir} is the next node clockwise from {keys}.",
-                node,
-                heir,
-                keys = list(keys)
-            )
-        }
-    };
-    let reasons: Vec<String> = after.members.iter().map(handover).collect();
+    let reasons: Vec<String> =
+        after.members.iter().map(|heir| handover(node, *heir, &key_names(inherited(heir)))).collect();
     let accepted = select(&after.members, |heir| !inherited(heir).is_empty());
     let reasoning = [vec![load(node, &key_names(orphans.clone()))], selected(&reasons, &accepted)].concat();
     Part {
@@ -241,6 +223,25 @@ pub fn leave(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
                 None => change.verdict(true, &reasoning[1..], first(&moved)),
             }
         }),
+    }
+}
+
+fn handover(node: NodeId, heir: NodeId, keys: &[String]) -> String {
+    let node = name(node);
+    let heir = name(heir);
+    if keys.is_empty() {
+        t!(
+            "Once {node} has left, {heir} isn't the next node clockwise from any of {node}'s keys.",
+            node,
+            heir
+        )
+    } else {
+        t!(
+            "Once {node} has left, {heir} is the next node clockwise from {keys}.",
+            node,
+            heir,
+            keys = list(keys)
+        )
     }
 }
 
@@ -273,18 +274,14 @@ pub fn replicas(cluster: Cluster, ring: &Ring, key: &Key) -> Part {
         judge: Rc::new(move |answer| {
             let mistake = first_mistake(answer, &select(&members, |node| holders.contains(node)));
             let conclusion = match mistake.map(|index| members[index]) {
-                Some(node) if holders.contains(&node) => {
-                    t!(
-                        "{node} is one of the first three distinct nodes, so it gets a replica.",
-                        node = name(node)
-                    )
-                }
-                Some(node) => {
-                    t!(
-                        "That makes three distinct nodes before you get to {node}, so it gets no replica.",
-                        node = name(node)
-                    )
-                }
+                Some(node) if holders.contains(&node) => t!(
+                    "{node} is one of the first three distinct nodes, so it gets a replica.",
+                    node = name(node)
+                ),
+                Some(node) => t!(
+                    "That makes three distinct nodes before you get to {node}, so it gets no replica.",
+                    node = name(node)
+                ),
                 None => conclusion.clone(),
             };
             verdict(mistake.is_none(), &[walk.clone(), conclusion], |text| cluster.link(&key, text))

@@ -27,7 +27,7 @@ impl Calls {
         // The client binds to the server first.
         run.advance(TIMEOUT);
         let calls = faults.each_ref().map(|faults| (call(&mut run, faults), run.world().when()));
-        Calls { run, outcomes: calls.map(|call| call.0), ends: calls.map(|call| call.1) }
+        Calls { run, outcomes: calls.map(|(outcome, _)| outcome), ends: calls.map(|(_, end)| end) }
     }
 }
 

@@ -42,6 +42,7 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
         let count = if level == Level::Construct { 2 } else { dice.pick(&[0, 1, 2, 2, 3, 3]).unwrap_or(0) };
         (0..count).filter_map(|_| dice.pick(possible)).collect()
     });
+
     let (figure, parts) = match level {
         Level::Recognise => {
             let counts = count(lab, &faults, &[Maybe, AtLeastOnce, AtMostOnce], 3)?;
@@ -67,14 +68,14 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 
 fn count(lab: &'static Lab, faults: &Faults, compared: &'static [Semantics], points: u32) -> Option<Part> {
     let faults = faults.clone();
-    let is_repeated = AtLeastOnce.outcomes(&faults).iter().any(|outcome| outcome.executions > 1);
-    let question = is_repeated.then(|| {
-        Question::new(
-            points,
-            t!("For each kind of semantics, how many times does the server execute the procedure in total?"),
-            compared.iter().map(|it| explain_executions(*it, &it.outcomes(&faults))),
-        )
-    })?;
+    if AtLeastOnce.outcomes(&faults).iter().all(|outcome| outcome.executions <= 1) {
+        return None;
+    }
+    let question = Question::new(
+        points,
+        t!("For each kind of semantics, how many times does the server execute the procedure in total?"),
+        compared.iter().map(|it| explain_executions(*it, &it.outcomes(&faults))),
+    );
     let key = compared.iter().map(|it| executions(&it.outcomes(&faults))).collect();
     Some(question.exactly(boxes(compared.iter().map(|it| it.name()), 0..=12), key, move || {
         let finding = |semantics: &Semantics| {
@@ -112,7 +113,7 @@ fn unnoticed(lab: &'static Lab, faults: &Faults, dice: &mut Dice) -> Option<Part
     let outcomes = AtMostOnce.outcomes(faults);
     let faults = faults.clone();
     let key = select(&outcomes, applies);
-    if outcomes.iter().all(|outcome| outcome.has_result) || key.is_empty() && dice.chance(50) {
+    if outcomes.iter().all(|outcome| outcome.has_result) || (key.is_empty() && dice.chance(50)) {
         return None;
     }
     let question = Question::new(
@@ -138,22 +139,24 @@ fn provoke(
     dice: &mut Dice,
 ) -> Option<Part> {
     let menu = menu.clone();
-    let happening = move |ticked: &Answer| -> Faults {
+    let faults_of = move |ticked: &Answer| -> Faults {
         std::array::from_fn(|call| {
             let own = ticked.iter().map(|index| *index as usize).filter(|index| index / 2 == call);
             own.map(|index| menu[call][index % 2]).collect()
         })
     };
     let totals = |ticked: &Answer| -> Vec<u32> {
-        compared.iter().map(|it| executions(&it.outcomes(&happening(ticked)))).collect()
+        compared.iter().map(|it| executions(&it.outcomes(&faults_of(ticked)))).collect()
     };
+
     let choices = subsets(&[0, 1, 2, 3, 4, 5]);
     let wanted = totals(&dice.pick(&choices)?);
     let accepted: Vec<Answer> = choices.into_iter().filter(|ticked| totals(ticked) == wanted).collect();
     if accepted.len() > 6 || accepted[0].len() < 2 {
         return None;
     }
-    let example = happening(&accepted[0]);
+
+    let example = faults_of(&accepted[0]);
     let effects = compared.iter().map(|it| explain_executions(*it, &it.outcomes(&example)));
     let premise =
         t!("Suppose that {faults} happen.", faults = list(accepted[0].iter().copied().map(fault_name)));
@@ -162,7 +165,7 @@ fn provoke(
         let mut sentences = Vec::new();
         let mut last = None;
         for (semantics, goal) in compared.iter().zip(&wanted) {
-            let Calls { run, outcomes, .. } = Calls::play(lab, *semantics, &happening(ticked));
+            let Calls { run, outcomes, .. } = Calls::play(lab, *semantics, &faults_of(ticked));
             let sentence = explain_executions(*semantics, &outcomes);
             if executions(&outcomes) != *goal {
                 return Finding::now(&run, false, format!("{sentence} {}", t!("The goal is {goal}.", goal)));

@@ -4,7 +4,6 @@ use netsplit_services::rpc;
 use netsplit_sim::Setting;
 use netsplit_text::t;
 
-/// The call semantics.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Semantics {
     Maybe,
@@ -34,7 +33,6 @@ pub struct Outcome {
 }
 
 impl Semantics {
-    /// Returns the setting that selects this in the lab.
     pub fn setting(self) -> Setting {
         rpc::param::semantics.is(match self {
             Semantics::Maybe => rpc::Semantics::Maybe,
@@ -58,7 +56,8 @@ impl Semantics {
         let mut is_refused = false;
         let transmissions = faults.iter().copied().map(Some).chain([None]);
         for fault in transmissions.take(if self == Semantics::Maybe { 1 } else { usize::MAX }) {
-            if !is_refused && !matches!(fault, Some(Fault::RequestLost | Fault::CrashBefore)) {
+            let arrives = !matches!(fault, Some(Fault::RequestLost | Fault::CrashBefore));
+            if arrives && !is_refused {
                 if outcome.executions == 0 || self == Semantics::AtLeastOnce {
                     outcome.executions += 1;
                 } else {

@@ -50,10 +50,11 @@ impl Variant {
             ));
         }
         // The lab adds work for as long as the student watches.
-        if run.inputs.iter().filter(|timed| !matches!(timed.input, Input::Work { .. })).count() > ACTIONS_MAX
-        {
+        let actions = run.inputs.iter().filter(|timed| !matches!(timed.input, Input::Work { .. })).count();
+        if actions > ACTIONS_MAX {
             return Err(t!("This run has too many actions to be marked. Build a shorter run.").to_owned());
         }
+
         for param in self.lab.params() {
             let given = run.settings.iter().filter(|(key, _)| key == param.key).map(|(_, value)| *value);
             let initial = if given.clone().next().is_none() { Some(param.default) } else { None };
@@ -63,6 +64,7 @@ impl Variant {
             });
             given.chain(initial).chain(later).try_for_each(|value| self.admit_setting(param, value))?;
         }
+
         resolve::check(run).map_err(|why| t!("This run can't be played: {why}.", why))?;
         self.admit_faults(&run.inputs)
     }
@@ -102,12 +104,12 @@ impl Variant {
                     let own = if targets.contains(&node) { faults.drift.into() } else { 0 };
                     // Changing the drift during a run makes the clock jump, just as an offset does.
                     let can_jump = faults.offset > 0 && targets.contains(&node);
-                    u64::from(drift.unsigned_abs()) <= slight.max(own)
-                        && if can_jump {
-                            offset.unsigned_abs() <= faults.offset
-                        } else {
-                            offset == 0 && when.at == 0
-                        }
+                    let is_offset_allowed = if can_jump {
+                        offset.unsigned_abs() <= faults.offset
+                    } else {
+                        offset == 0 && when.at == 0
+                    };
+                    is_offset_allowed && u64::from(drift.unsigned_abs()) <= slight.max(own)
                 }
                 Input::Byzantine(node, 1..) => {
                     // Faulty clients don't count towards the limit.

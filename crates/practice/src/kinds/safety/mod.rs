@@ -70,6 +70,7 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     for variant in &mut safe {
         variant.start.seed = broken[dice.index(broken.len())].start.seed;
     }
+
     if level != Level::Recognise {
         broken.sort_by_key(Variant::actions);
         if level == Level::Construct {
@@ -78,12 +79,14 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
         broken.truncate(broken.len().div_ceil(2).max(2));
         broken = dice.shuffled(broken);
     }
+
     let mut draw = |other: Option<&Variant>| {
         let pool = if dice.chance(SAFE_PERCENT) { &safe } else { &broken };
         pool.iter().find(|variant| other.is_none_or(|other| !variant.resembles(other))).cloned()
     };
     let first = draw(None)?;
     let second = draw(Some(&first))?;
+
     let introduction = t!(
         "This exercise is about two variants of the lab “{lab}”. Any rule or setting that isn't mentioned \
          is the same as in that lab.",

@@ -40,9 +40,9 @@ pub fn defaults(variant: &Variant) -> String {
 pub fn description(opening: &str, variant: &Variant) -> String {
     // Switching off the automatic requests only keeps a model run short. Mentioning it would give away that
     // there is such a run.
-    let is_told = |param: &&Param| param.unit != Unit::PerSecond || variant.value(param) > 0;
+    let is_mentioned = |param: &&Param| param.unit != Unit::PerSecond || variant.value(param) > 0;
     let (rules, settings): (Vec<&Param>, Vec<&Param>) =
-        variant.changes().filter(is_told).partition(|param| param.rule);
+        variant.changes().filter(is_mentioned).partition(|param| param.rule);
     let mut sentences = vec![opening.to_owned()];
     for rule in rules {
         sentences.push(t!("The rule “{rule}” is switched off.", rule = tr(rule.label)));
@@ -94,38 +94,38 @@ pub fn part(question: &str, variant: Variant, level: Level) -> Option<Part> {
             (Some(violation), reasoning)
         }
     };
+
     let asks_for_run = level != Level::Recognise;
     let claim = match &violation {
         None => Claim::Safe,
         Some(_) if !asks_for_run => Claim::Unsafe(String::new()),
         Some(Violation { run, .. }) => Claim::Unsafe(link::encode(&Scenario { digest: None, ..run.clone() })),
     };
+
     let definition = t!("That property says: “{definition}”", definition = tr(variant.property.about));
-    let (form, question) = if asks_for_run {
+    let mut question = format!("{question} {definition}");
+    let form = if asks_for_run {
+        question += &format!(" {}", t!("If the answer is no, give a run that violates the property."));
         let task = t!(
             "Build a run that violates “{property}”, then go back to the exercise.",
             property = variant.property.label.text()
         );
-        let form = Form::Run { start: start_link(&variant, &task) };
-        (
-            form,
-            format!(
-                "{question} {definition} {}",
-                t!("If the answer is no, give a run that violates the property.")
-            ),
-        )
+        Form::Run { start: start_link(&variant, &task) }
     } else {
-        (Form::One(Claim::options()), format!("{question} {definition}"))
+        Form::One(Claim::options())
     };
+
     let judge = move |answer: &Answer| match (Claim::of(answer), &variant.truth) {
         (Some(Claim::Unsafe(payload)), _) if asks_for_run => judge_run(&variant, &payload),
         (claim, Truth::Safe(argument)) => {
             verdict(claim == Some(Claim::Safe), &[tr(argument).to_owned()], |text| start_link(&variant, text))
         }
-        (claim, Truth::Unsafe(_)) => match violation.as_ref().filter(|_| !asks_for_run) {
-            Some(violation) => shown(&variant, claim != Some(Claim::Safe), violation),
+        (claim, Truth::Unsafe(_)) => match &violation {
+            Some(violation) if !asks_for_run => {
+                show_violation(&variant, claim != Some(Claim::Safe), violation)
+            }
             // Showing the model run would leave the reader nothing to build.
-            None => refusal(
+            _ => refusal(
                 &variant,
                 t!("There is a run that violates the property. Try to build one in the lab.").to_owned(),
             ),
@@ -148,21 +148,21 @@ fn causes(variant: &Variant) -> Vec<String> {
         variant.changes().filter(|param| param.rule).map(|rule| tr(rule.about).to_owned()).collect();
     let is_unusual = |param: &&Param| variant.is_free(param.key) && variant.value(param) != param.default;
     let network = values(variant, variant.lab.params().filter(is_unusual));
-    steps.extend(
-        (!network.is_empty()).then(|| t!("The run starts with these network settings: {network}.", network)),
-    );
+    if !network.is_empty() {
+        steps.push(t!("The run starts with these network settings: {network}.", network));
+    }
     steps
 }
 
 fn judge_run(variant: &Variant, payload: &str) -> Verdict {
     let run = link::decode(payload).map_err(|why| t!("This run can't be played: {why}.", why));
     match run.and_then(|run| variant.judge(&run)) {
-        Ok(violation) => shown(variant, true, &violation),
+        Ok(violation) => show_violation(variant, true, &violation),
         Err(why) => refusal(variant, why),
     }
 }
 
-fn shown(variant: &Variant, is_right: bool, Violation { run, text }: &Violation) -> Verdict {
+fn show_violation(variant: &Variant, is_right: bool, Violation { run, text }: &Violation) -> Verdict {
     verdict(is_right, std::slice::from_ref(text), |text| link_to(variant.lab, run, text))
 }
 

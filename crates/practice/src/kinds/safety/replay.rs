@@ -40,14 +40,12 @@ impl Variant {
             ),
             _ => t!("Your run doesn't violate “{property}”.", property),
         })?;
+
         // A lab can have commands or network settings that give up a property, whatever the variant is.
         let mut control = violation.run.clone();
         control.settings.retain(|(key, _)| !self.causes.contains(&key.as_str()));
-        if !self.causes.is_empty()
-            && self
-                .violation_at(&control.replayed_in(self.lab), When::after_all_events_at(control.shown.at))
-                .is_ok()
-        {
+        let end = When::after_all_events_at(control.shown.at);
+        if !self.causes.is_empty() && self.violation_at(&control.replayed_in(self.lab), end).is_ok() {
             return Err(t!(
                 "Your run violates “{property}” even without the variant's change, so it shows nothing about the variant.",
                 property
@@ -77,6 +75,7 @@ impl Variant {
             world.verdicts().into_iter().find(|it| it.property.label.id() == self.property.label.id());
         let verdict =
             verdict.filter(|it| it.standing == PropertyStatus::Violated).ok_or(world.when().events)?;
+
         run.shown = verdict.violation.as_ref().map_or(world.when(), |violation| violation.when);
         run.inputs.retain(|timed| timed.when.at <= run.shown.at);
         let line = verdict.violation.as_ref().map(|violation| &violation.line).or(verdict.awaited.as_ref());
@@ -100,20 +99,20 @@ impl Variant {
             .filter(|index| lines[*index].line.milestone.is_some())
             .take(MILESTONES_MAX)
             .last();
-        let is_told = |(index, told): &(usize, &&StoryRecord)| {
-            let event = told.event.and_then(|number| trace.event(number));
-            event.is_none_or(|event| event.kind == EventKind::Command)
-                || told.line.milestone.is_some() && first_milestone <= Some(*index)
-                || index + LAST_LINES >= lines.len()
-        };
-        let said = lines
-            .iter()
-            .enumerate()
-            .filter(is_told)
-            .map(|(_, told)| (told.when.at, told.line.plain_text(world.node_names())));
-        let steps = said
-            .filter(|(_, line)| !text.contains(line))
-            .map(|(at, line)| format!("{}: {line}", FormattedMs(at)));
-        steps.chain([text.clone()]).collect()
+
+        let mut steps = Vec::new();
+        for (index, record) in lines.iter().enumerate() {
+            let event = record.event.and_then(|number| trace.event(number));
+            let is_action = event.is_none_or(|event| event.kind == EventKind::Command);
+            let is_late_milestone = record.line.milestone.is_some() && first_milestone <= Some(index);
+            if is_action || is_late_milestone || index + LAST_LINES >= lines.len() {
+                let line = record.line.plain_text(world.node_names());
+                if !text.contains(&line) {
+                    steps.push(format!("{}: {line}", FormattedMs(record.when.at)));
+                }
+            }
+        }
+        steps.push(text.clone());
+        steps
     }
 }

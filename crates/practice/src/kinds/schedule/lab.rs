@@ -117,12 +117,12 @@ impl Played {
     }
 
     /// Returns the first narration line with the given id.
-    pub fn told(&self, id: &str) -> Option<&StoryRecord> {
+    pub fn first_line(&self, id: &str) -> Option<&StoryRecord> {
         self.run.trace().story.iter().find(|record| record.line.id == id)
     }
 
     pub fn deadlock(&self) -> Option<&StoryRecord> {
-        self.told("acid.deadlock")
+        self.first_line("acid.deadlock")
     }
 
     /// Returns the arrows of the lab's dependency graph, each with a flag that is set if the lab marks the
@@ -144,7 +144,7 @@ impl Played {
 
     /// Returns the first time at which any step had to wait.
     pub fn first_wait(&self) -> Option<When> {
-        self.told("acid.waits").map(|record| record.when)
+        self.first_line("acid.waits").map(|record| record.when)
     }
 
     /// Returns a verdict that links to `moment`, or to the end of the run if `moment` is `None`.

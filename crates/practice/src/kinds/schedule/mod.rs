@@ -3,12 +3,12 @@
 mod lab;
 mod order;
 
+pub use super::selection::names;
 pub use lab::{Effect, Played, Setup};
 pub use order::{Goal, interleavings, order_part, reordered};
 
 use crate::dice::Dice;
 use crate::figure::{Cell, ExerciseFigure, Table};
-
 use netsplit_text::t;
 use std::fmt;
 
@@ -70,7 +70,7 @@ impl Statement {
 
     /// Returns the row that the statement writes, if any.
     pub fn written(self) -> Option<Row> {
-        self.row().filter(|_| matches!(self, Statement::Write(..)))
+        if let Statement::Write(row, _) = self { Some(row) } else { None }
     }
 }
 
@@ -95,16 +95,16 @@ pub fn interleave(programs: &[Vec<Statement>], dice: &mut Dice) -> Vec<Step> {
     let turns =
         dice.shuffled((0..programs.len()).flat_map(|index| programs[index].iter().map(move |_| index)));
     let mut begun = Vec::new();
-    let step = |at: usize| {
-        let program = turns[at];
+    let mut steps = Vec::new();
+    for (at, &program) in turns.iter().enumerate() {
         let done = turns[..at].iter().filter(|turn| **turn == program).count();
         if done == 0 {
             begun.push(program);
         }
         let tx = Tx(1 + begun.iter().take_while(|other| **other != program).count() as u32);
-        Step { number: at as u32 + 1, tx, statement: programs[program][done] }
-    };
-    (0..turns.len()).map(step).collect()
+        steps.push(Step { number: at as u32 + 1, tx, statement: programs[program][done] });
+    }
+    steps
 }
 
 /// Returns the steps with a commit inserted after each transaction's last step. The commit shares that step's
@@ -145,10 +145,6 @@ pub fn table(caption: &str, steps: &[Step], text: impl Fn(&Step) -> String) -> E
         columns,
         rows: steps.iter().map(row).collect(),
     })
-}
-
-pub fn names(items: impl IntoIterator<Item = impl fmt::Display>) -> Vec<String> {
-    items.into_iter().map(|item| item.to_string()).collect()
 }
 
 /// Calls `draw` repeatedly until it yields a schedule for the case that the caller has already chosen, so

@@ -15,14 +15,19 @@ pub struct Goal {
 
 /// Returns every order of a serial schedule's steps that preserves the order within each transaction.
 pub fn interleavings(steps: &[Step]) -> Vec<Answer> {
-    let extend = |order: Answer| {
-        let is_next = |at: &u32| {
-            let is_first = *at == 0 || steps[*at as usize - 1].tx != steps[*at as usize].tx;
-            !order.contains(at) && (is_first || order.contains(&(at - 1)))
-        };
-        (0..steps.len() as u32).filter(is_next).map(|at| [&order[..], &[at]].concat()).collect::<Vec<_>>()
+    let mut orders = vec![Vec::new()];
+    for _ in steps {
+        orders = orders.iter().flat_map(|order: &Answer| extensions(steps, order)).collect();
+    }
+    orders
+}
+
+fn extensions(steps: &[Step], order: &[u32]) -> Vec<Answer> {
+    let is_next = |at: &u32| {
+        let is_first = *at == 0 || steps[*at as usize - 1].tx != steps[*at as usize].tx;
+        !order.contains(at) && (is_first || order.contains(&(at - 1)))
     };
-    steps.iter().fold(vec![Vec::new()], |orders, _| orders.into_iter().flat_map(extend).collect())
+    (0..steps.len() as u32).filter(is_next).map(|at| [order, &[at]].concat()).collect()
 }
 
 pub fn reordered<T: Copy>(items: &[T], order: &[u32]) -> Vec<T> {

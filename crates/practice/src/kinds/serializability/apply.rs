@@ -73,19 +73,14 @@ fn draw(steps: &[Step], observed: Rc<Observed>) -> Part {
                 first_mistake(answer, &select(&possible, |it| arrows.contains(it))).map(|at| possible[at]);
             let explanation = match mistake {
                 None => t!("Every conflict has its arrow, and every arrow comes from a conflict.").to_owned(),
-                Some(it) if arrows.contains(&it) => {
-                    format!(
-                        "{} {}",
-                        t!("The arrow {arrow} is missing.", arrow = arrow_name(it)),
-                        why(&played.steps, it)
-                    )
+                Some(arrow) if arrows.contains(&arrow) => {
+                    let fault = t!("The arrow {arrow} is missing.", arrow = arrow_name(arrow));
+                    format!("{fault} {}", why(&played.steps, arrow))
                 }
-                Some(it) => {
-                    format!(
-                        "{} {}",
-                        t!("The arrow {arrow} doesn't belong in the graph.", arrow = arrow_name(it)),
-                        why_not(&played.steps, it)
-                    )
+                Some(arrow) => {
+                    let fault =
+                        t!("The arrow {arrow} doesn't belong in the graph.", arrow = arrow_name(arrow));
+                    format!("{fault} {}", why_not(&played.steps, arrow))
                 }
             };
             played.verdict(mistake.is_none(), explanation, None)
@@ -105,7 +100,7 @@ fn find_cycle(steps: &[Step], observed: Rc<Observed>) -> Part {
         reasoning: vec![conclusion(&cycle)],
         judge: Rc::new(move |answer: &Answer| {
             let cycle = &observed.cycle;
-            let mistake = first_mistake(answer, &members(&observed.cycle));
+            let mistake = first_mistake(answer, &members(cycle));
             let explanation = match mistake.and_then(|at| TRANSACTIONS.get(at)) {
                 None => conclusion(cycle),
                 Some(tx) => match cycle.iter().find(|(from, _)| from == tx) {

@@ -77,11 +77,9 @@ fn close_cycle(setup: Setup, steps: &[Step], orders: &[Answer], trip: &[Tx]) -> 
     let reasoning = reasoning(criterion, &reordered(steps, &accepted[0]), &arrows);
     let goal = Goal { question, accepted, reasoning };
     Some(order_part(setup, steps, text, goal, move |played| {
-        judge(
-            played,
-            &arrows,
-            t!("The three conflicts form the cycle {cycle}, so no serial order is equivalent.", cycle),
-        )
+        let right =
+            t!("The three conflicts form the cycle {cycle}, so no serial order is equivalent.", cycle);
+        judge(played, &arrows, right)
     }))
 }
 

@@ -71,16 +71,20 @@ fn access(row: schedule::Row, is_write: bool, program: usize) -> Statement {
 /// Generates a random schedule whose transactions have the given `lengths`, counted in steps. Returns `None`
 /// if the lab wouldn't be able to show the whole precedence graph.
 fn random_schedule(lengths: &[usize], dice: &mut Dice) -> Option<Vec<Step>> {
-    let mut program = |(index, length): (usize, &usize)| loop {
+    let programs: Vec<_> =
+        lengths.iter().enumerate().map(|(index, length)| random_program(index, *length, dice)).collect();
+    let steps = schedule::interleave(&programs, dice);
+    (0..steps.len()).all(|at| suits_the_lab(&steps, at)).then_some(steps)
+}
+
+fn random_program(index: usize, length: usize, dice: &mut Dice) -> Vec<Statement> {
+    loop {
         let program: Vec<_> =
-            (0..*length).map(|_| access(ROWS[dice.index(ROWS.len())], dice.chance(45), index)).collect();
+            (0..length).map(|_| access(ROWS[dice.index(ROWS.len())], dice.chance(45), index)).collect();
         if is_sensible(&program) {
             return program;
         }
-    };
-    let programs: Vec<_> = lengths.iter().enumerate().map(&mut program).collect();
-    let steps = schedule::interleave(&programs, dice);
-    (0..steps.len()).all(|at| suits_the_lab(&steps, at)).then_some(steps)
+    }
 }
 
 /// Returns whether the lab handles step `at` as the textbook does. There are two differences to avoid. In the

@@ -8,9 +8,8 @@ use netsplit_text::t;
 pub type Arrow = (Tx, Tx);
 
 pub fn conflict(a: Step, b: Step) -> bool {
-    let one = a.statement;
-    let other = b.statement;
-    a.tx != b.tx && one.row() == other.row() && one.written().or(other.written()).is_some()
+    let has_write = a.statement.written().is_some() || b.statement.written().is_some();
+    a.tx != b.tx && a.statement.row() == b.statement.row() && has_write
 }
 
 /// Returns all pairs of steps, with the earlier step first in each pair.
@@ -72,21 +71,17 @@ pub fn cycle_name(cycle: &[Arrow]) -> String {
 
 /// Explains which conflict gives rise to an arrow.
 pub fn why(steps: &[Step], (from, to): Arrow) -> String {
-    let sentence = |(a, b): (Step, Step)| {
-        let row = a.statement.row().unwrap_or_default();
-        let a = a.number;
-        let b = b.number;
-        t!(
-            "Steps {a} and {b} conflict on {row}, and step {a} runs first, so {from} must precede \
-             {to}.",
-            a,
-            b,
-            row,
-            from,
-            to
-        )
+    let Some((first, second)) = conflicts(steps).find(|(a, b)| (a.tx, b.tx) == (from, to)) else {
+        return String::new();
     };
-    conflicts(steps).find(|(a, b)| (a.tx, b.tx) == (from, to)).map(sentence).unwrap_or_default()
+    t!(
+        "Steps {a} and {b} conflict on {row}, and step {a} runs first, so {from} must precede {to}.",
+        a = first.number,
+        b = second.number,
+        row = first.statement.row().unwrap_or_default(),
+        from,
+        to
+    )
 }
 
 /// Explains why an arrow isn't in the graph.

@@ -50,12 +50,14 @@ fn which_conflict(setup: Setup, steps: &[Step], focus: Step) -> Part {
     let pair = |step: &Step| if step.number < focus.number { [*step, focus] } else { [focus, *step] };
     let on_row = others.iter().filter(|step| step.statement.row() == focus.statement.row());
     let row = focus.statement.row().unwrap_or_default();
-    let only = t!(
+    let premise = t!(
         "Step {step} accesses {row}, so only steps that access that row can conflict with it.",
         step = focus.number,
         row
     );
-    let reasoning = [only].into_iter().chain(on_row.map(pair).map(|[a, b]| whether_conflict(a, b))).collect();
+    let reasoning =
+        [premise].into_iter().chain(on_row.map(pair).map(|[a, b]| whether_conflict(a, b))).collect();
+
     // Under two-phase locking, two steps conflict if and only if the second has to wait for the first.
     let locking = Setup { level: Isolation::Serializable, ..setup };
     let runs: Vec<_> = others.iter().map(|step| locking.play(&pair(step))).collect();
@@ -68,10 +70,11 @@ fn which_conflict(setup: Setup, steps: &[Step], focus: Step) -> Part {
         reasoning,
         judge: Rc::new(move |answer: &Answer| {
             let mistake = first_mistake(answer, &select(&runs, |run| run.first_wait().is_some()));
-            let about = mistake.map_or_else(|| answer.iter().map(|at| *at as usize).collect(), |at| vec![at]);
+            let explained =
+                mistake.map_or_else(|| answer.iter().map(|at| *at as usize).collect(), |at| vec![at]);
             let explain = |at: &usize| whether_conflict(runs[*at].steps[0], runs[*at].steps[1]);
-            let explanation = about.iter().map(explain).collect::<Vec<_>>().join(" ");
-            runs[about.first().copied().unwrap_or(0)].verdict(mistake.is_none(), explanation, None)
+            let explanation = explained.iter().map(explain).collect::<Vec<_>>().join(" ");
+            runs[explained.first().copied().unwrap_or(0)].verdict(mistake.is_none(), explanation, None)
         }),
     }
 }

@@ -69,12 +69,12 @@ impl Diagram {
 
     /// If `event` receives a message, returns the event that sent it.
     pub fn sender(&self, event: Event) -> Option<Event> {
-        self.messages.iter().find(|message| message.1 == event).map(|message| message.0)
+        self.messages.iter().find(|(_, to)| *to == event).map(|(from, _)| *from)
     }
 
     /// If `event` sends a message, returns the event that receives it.
     pub fn receiver(&self, event: Event) -> Option<Event> {
-        self.messages.iter().find(|message| message.0 == event).map(|message| message.1)
+        self.messages.iter().find(|(from, _)| *from == event).map(|(_, to)| *to)
     }
 
     pub fn is_internal(&self, event: Event) -> bool {

@@ -41,7 +41,7 @@ impl Diagram {
         let mut chain = if leads_to(to) {
             vec![from, to]
         } else {
-            let onward = self.messages.iter().filter(|message| leads_to(message.0));
+            let onward = self.messages.iter().filter(|(send, _)| leads_to(*send));
             onward
                 .filter_map(|&(send, receipt)| Some([vec![from, send], self.chain(receipt, to)?].concat()))
                 .min_by_key(Vec::len)?

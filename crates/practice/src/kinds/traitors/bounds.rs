@@ -181,30 +181,32 @@ fn most_traitors(lab: &'static Lab, generals: u32) -> Part {
         points: 1,
         accepted: vec![vec![most]],
         reasoning: vec![t!("The largest m with 3m + 1 ≤ {generals} is {most}.", generals, most)],
-        judge: Rc::new(move |answer| match answer[0] {
-            traitors if reduces_to_three(generals, traitors) => too_few_generals(lab, generals, traitors),
-            traitors if reduces_to_three(generals, traitors + 1) => enough(
-                lab,
-                true,
-                t!(
-                    "Fewer than a third of the {generals} generals can be traitors. That allows {traitors}, \
-                     but not {more}.",
-                    generals,
-                    traitors,
-                    more = traitors + 1
-                ),
-            ),
-            traitors => enough(
-                lab,
-                false,
-                t!(
-                    "The army can tolerate more traitors: {more} is still less than a third of {generals}.",
-                    generals,
-                    more = traitors + 1
-                ),
-            ),
-        }),
+        judge: Rc::new(move |answer| judge_traitors(lab, generals, answer[0])),
     }
+}
+
+fn judge_traitors(lab: &Lab, generals: u32, traitors: u32) -> Verdict {
+    if reduces_to_three(generals, traitors) {
+        return too_few_generals(lab, generals, traitors);
+    }
+    let more = traitors + 1;
+    let is_right = reduces_to_three(generals, more);
+    let reason = if is_right {
+        t!(
+            "Fewer than a third of the {generals} generals can be traitors. That allows {traitors}, \
+             but not {more}.",
+            generals,
+            traitors,
+            more
+        )
+    } else {
+        t!(
+            "The army can tolerate more traitors: {more} is still less than a third of {generals}.",
+            generals,
+            more
+        )
+    };
+    enough(lab, is_right, reason)
 }
 
 fn least_effort(lab: &'static Lab, traitors: u32) -> Part {

@@ -65,12 +65,12 @@ impl Conspiracy {
     /// “retreat”.
     fn retreats(&self, lieutenant: NodeId, retreats: &[Message]) -> bool {
         let ordered = self.loyal.iter().filter(|to| retreats.contains(&(COMMANDER, **to))).count() as u32;
-        let is_tipped = retreats.contains(&(self.accomplice, lieutenant));
+        let is_relayed = retreats.contains(&(self.accomplice, lieutenant));
         if self.army.is_signed {
-            ordered > 0 || is_tipped && retreats.contains(&(COMMANDER, self.accomplice))
+            ordered > 0 || (is_relayed && retreats.contains(&(COMMANDER, self.accomplice)))
         } else {
             let values = self.army.generals - 1;
-            !rule::is_majority(values - ordered - u32::from(is_tipped), self.army.generals)
+            !rule::is_majority(values - ordered - u32::from(is_relayed), self.army.generals)
         }
     }
 
@@ -173,15 +173,17 @@ impl Conspiracy {
     }
 
     fn judge(&self, lab: &Lab, retreats: &[Message]) -> Verdict {
-        let told =
-            |from: NodeId| retreats.iter().filter(|it| it.0 == from).map(|it| it.1).collect::<Vec<_>>();
-        let ordered = told(COMMANDER);
-        let tipped = told(self.accomplice);
-        let is_forged = self.army.is_signed && !tipped.is_empty() && !ordered.contains(&self.accomplice);
+        let receivers = |sender: NodeId| -> Vec<NodeId> {
+            retreats.iter().filter(|(from, _)| *from == sender).map(|(_, to)| *to).collect()
+        };
+        let ordered = receivers(COMMANDER);
+        let relayed = receivers(self.accomplice);
+        let is_forged = self.army.is_signed && !relayed.is_empty() && !ordered.contains(&self.accomplice);
         // With signatures, the accomplice's only way to lie is to withhold the order.
-        let withheld = self.loyal.iter().copied().filter(|to| is_forged || !tipped.contains(to));
-        let victims = if self.army.is_signed { withheld.collect() } else { tipped.clone() };
+        let withheld = self.loyal.iter().copied().filter(|to| is_forged || !relayed.contains(to));
+        let victims = if self.army.is_signed { withheld.collect() } else { relayed.clone() };
         let siege = Siege::play(lab, self.army, true, &[(COMMANDER, ordered), (self.accomplice, victims)]);
+
         let mistake = self.loyal.iter().find(|it| siege.attacks(**it) == self.targets.contains(it));
         let sentences = match mistake {
             Some(_) if is_forged => vec![t!(
@@ -202,7 +204,7 @@ impl Conspiracy {
 }
 
 fn signed_decision(siege: &Siege, lieutenant: NodeId) -> String {
-    let sender = siege.heard(lieutenant).find(|told| !told.1);
+    let sender = siege.heard(lieutenant).find(|(_, attacks)| !attacks);
     let lieutenant = name(lieutenant);
     match sender {
         Some((sender, _)) => {

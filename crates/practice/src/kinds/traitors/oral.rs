@@ -24,7 +24,7 @@ struct Messages {
 impl Messages {
     fn read(siege: &Siege, generals: u32, traitors: Vec<NodeId>) -> Self {
         let row = |from: NodeId| {
-            let hears_attack = |to: &NodeId| siege.heard(*to).any(|told| told == (from, true));
+            let hears_attack = |to: &NodeId| siege.heard(*to).any(|order| order == (from, true));
             (from, lieutenants(generals).into_iter().filter(hears_attack).collect())
         };
         let senders = traitors.iter().copied().filter(|traitor| *traitor != COMMANDER);
@@ -38,8 +38,8 @@ impl Messages {
     /// Returns whether `from` tells `to` to attack. A loyal lieutenant has no row, because it relays the
     /// commander's order unchanged.
     fn says_attack(&self, from: NodeId, to: NodeId) -> bool {
-        match self.rows.iter().find(|row| row.0 == from) {
-            Some((_, told)) => told.contains(&to),
+        match self.rows.iter().find(|(sender, _)| *sender == from) {
+            Some((_, attackers)) => attackers.contains(&to),
             None => self.says_attack(COMMANDER, from),
         }
     }
@@ -76,8 +76,8 @@ impl Messages {
 
     fn table(&self) -> ExerciseFigure {
         let all = lieutenants(self.generals);
-        let row = |(from, told): &(NodeId, Vec<NodeId>)| {
-            let cell = |to: &NodeId| match told.contains(to) {
+        let row = |(from, attackers): &(NodeId, Vec<NodeId>)| {
+            let cell = |to: &NodeId| match attackers.contains(to) {
                 _ if to == from => Cell::default(),
                 true => Cell { text: t!("attack").to_owned(), shade: Some(1) },
                 false => Cell { text: t!("retreat").to_owned(), shade: Some(2) },
@@ -105,12 +105,15 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         (*traitor, all.iter().copied().filter(|victim| victim != traitor && dice.chance(percent)).collect())
     };
     let plot: Vec<Traitor> = traitors.iter().map(deceive).collect();
+
     let army = Army { generals, traitors: 2, is_signed: false, rounds: 2 };
     let siege = Rc::new(Siege::play(lab, army, dice.chance(85), &plot));
     let messages = Messages::read(&siege, generals, traitors);
-    if !messages.has_trap() || messages.consistency() == [true, true] && dice.chance(55) {
+    let is_dull = messages.consistency() == [true, true];
+    if !messages.has_trap() || (is_dull && dice.chance(55)) {
         return None;
     }
+
     let setting = t!(
         "A commander, C, and {count} lieutenants run the oral message algorithm OM(1). The traitors are \
          {traitors}. The loyal lieutenants follow the algorithm and retreat in case of a tie. The table \
@@ -141,7 +144,7 @@ fn values(messages: &Messages, siege: Rc<Siege>) -> Part {
         accepted: vec![loyal.iter().map(|to| messages.attack_senders(*to).len() as u32).collect()],
         reasoning: [premise.clone()].into_iter().chain(tallies).collect(),
         judge: Rc::new(move |answer| {
-            let count = |to: NodeId| siege.heard(to).filter(|told| told.1).count() as u32;
+            let count = |to: NodeId| siege.heard(to).filter(|(_, attacks)| *attacks).count() as u32;
             let mistake = loyal.iter().zip(answer).find(|(to, claimed)| count(**to) != **claimed);
             let shown = mistake.map_or(loyal[0], |(to, _)| *to);
             verdict(mistake.is_none(), &[premise.clone(), siege.tally(shown)], |text| siege.link(text))
@@ -183,7 +186,7 @@ fn decisions(messages: &Messages, siege: Rc<Siege>) -> Part {
 
 fn conditions(messages: &Messages, siege: Rc<Siege>) -> Part {
     const OUTCOMES: [[bool; 2]; 4] = [[true, true], [true, false], [false, true], [false, false]];
-    let reasons = [agreement(messages), obedience(messages)];
+    let reasons = [agreement(messages), validity(messages)];
     Part {
         question: t!(
             "Which of the interactive consistency conditions, IC1 (agreement) and IC2 (validity), hold in \
@@ -218,7 +221,7 @@ fn agreement(messages: &Messages) -> String {
     }
 }
 
-fn obedience(messages: &Messages) -> String {
+fn validity(messages: &Messages) -> String {
     let disobeying = |order| messages.loyal().into_iter().find(|it| messages.attacks(*it) != order);
     match messages.loyal_order().and_then(disobeying).map(name) {
         Some(lieutenant) => {

@@ -42,6 +42,7 @@ impl Siege {
             param::liar.is(generals::Traitor::Nobody),
         ];
         let mut run = Run::new(lab, &settings, 1);
+
         let faults = run.world().byzantine_faults();
         let as_told =
             faults.iter().position(|fault| fault.id == "as-told").expect("traitors can lie on command");
@@ -51,6 +52,7 @@ impl Siege {
                 run.apply(run_command(*traitor, "lie-to", &[("to", &name(*victim))]));
             }
         }
+
         // The order goes out after 50 ms, and each round takes 100 ms.
         run.advance(u64::from(60 + 100 * army.rounds) * MS);
         Siege(run)
@@ -67,11 +69,8 @@ impl Siege {
     }
 
     pub fn attacks(&self, lieutenant: NodeId) -> bool {
-        self.0
-            .trace()
-            .story
-            .iter()
-            .any(|told| told.node == Some(lieutenant) && told.line.id == "generals.attacks")
+        let story = &self.0.trace().story;
+        story.iter().any(|record| record.node == Some(lieutenant) && record.line.id == "generals.attacks")
     }
 
     /// Whether IC1 and IC2 hold, according to the lab's checker.
@@ -87,7 +86,8 @@ impl Siege {
 
     /// Describes the messages that a lieutenant received in OM(1).
     pub fn tally(&self, lieutenant: NodeId) -> String {
-        let senders: Vec<NodeId> = self.heard(lieutenant).filter(|told| told.1).map(|told| told.0).collect();
+        let senders: Vec<NodeId> =
+            self.heard(lieutenant).filter(|(_, attacks)| *attacks).map(|(from, _)| from).collect();
         tally(lieutenant, &senders, self.heard(lieutenant).count() as u32)
     }
 

@@ -57,14 +57,19 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
     let outcome = |message: Message| (message, diagram.with_message(message).clocks()[target]);
     let outcomes: Vec<_> = diagram.possible_messages().into_iter().map(outcome).collect();
     let drawn = diagram.clocks()[target];
-    let (_, goal) = dice.shuffled(&outcomes).into_iter().find(|it| differs_twice(it.1, drawn)).copied()?;
-    let solutions: Vec<Message> =
-        outcomes.iter().filter(|it| it.1.vector == goal.vector).map(|it| it.0).collect();
+    let (_, goal) = *dice.shuffled(&outcomes).into_iter().find(|(_, clock)| differs_twice(*clock, drawn))?;
+    let solutions: Vec<Message> = outcomes
+        .iter()
+        .filter(|(_, clock)| clock.vector == goal.vector)
+        .map(|(message, _)| *message)
+        .collect();
+
     let event = diagram.name(target);
     let vector = vector_text(&goal.vector);
     let task = t!("Add one message so that {event} gets the vector timestamp {vector}.", event, vector);
-    let from = diagram.name(solutions[0].0);
-    let to = diagram.name(solutions[0].1);
+    let (send, receipt) = solutions[0];
+    let from = diagram.name(send);
+    let to = diagram.name(receipt);
     let mut reasoning = vec![
         extra_message::criterion(diagram, &solutions),
         t!(
@@ -77,6 +82,7 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
         ),
     ];
     reasoning.extend(chains(&diagram.with_message(solutions[0]), target));
+
     let check = move |played: &Played| {
         let actual = played.clock(target).vector;
         let outcome = t!(
@@ -105,12 +111,13 @@ fn verdict(played: &Played, target: Event, is_right: bool, outcome: String) -> V
 fn reorder(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part> {
     // Require exactly one internal event, because the reader wouldn't be able to tell two internal events
     // apart.
-    let is_busy =
+    let has_one_internal =
         |process: &usize| diagram.events_of(*process).filter(|it| diagram.is_internal(*it)).count() == 1;
-    let process = (0..PROCESSES.len()).find(is_busy)?;
+    let process = (0..PROCESSES.len()).find(has_one_internal)?;
     let lane: Vec<Event> = diagram.events_of(process).collect();
     let receivers: Vec<Event> = lane.iter().filter_map(|event| diagram.receiver(*event)).collect();
     let target = dice.pick(&receivers)?;
+
     let form = Form::Order(lane.iter().map(|event| action(diagram, *event)).collect());
     let outcome = |order: Answer| {
         let changed = reordered(diagram, &lane, &order);
@@ -119,12 +126,14 @@ fn reorder(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part
     };
     let outcomes: Vec<_> = form.answers().filter_map(outcome).collect();
     let drawn = diagram.clocks()[target];
-    let goal = dice.shuffled(&outcomes).into_iter().find(|it| differs_twice(it.1, drawn))?.1;
-    let accepted: Vec<Answer> = outcomes.into_iter().filter(|it| it.1 == goal).map(|it| it.0).collect();
+    let (_, goal) = *dice.shuffled(&outcomes).into_iter().find(|(_, clock)| differs_twice(*clock, drawn))?;
+    let accepted: Vec<Answer> =
+        outcomes.into_iter().filter(|(_, clock)| *clock == goal).map(|(order, _)| order).collect();
     // With more solutions, simply moving the send event to one end of the lane would solve the question.
     if accepted.len() > 2 {
         return None;
     }
+
     let event = diagram.name(target);
     let process = PROCESSES[process];
     let diagram = diagram.clone();
@@ -196,6 +205,7 @@ fn judge_order(played: &Played, lane: &[Event], target: Event, goal: Clock) -> V
         );
         return played.verdict(false, why, &[]);
     }
+
     let actual = played.clock(target);
     let event = diagram.name(target);
     if actual.vector == goal.vector && actual.lamport != goal.lamport {

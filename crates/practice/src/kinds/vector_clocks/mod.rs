@@ -57,40 +57,44 @@ fn setting() -> String {
 /// later timestamp gives the answer away.
 fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let diagram = Diagram::random(dice, 3, 4)?;
-    let mut asked = diagram.last_events();
-    asked.retain(|event| diagram.sender(*event).is_some());
-    let asked = &sample(&asked, 2, dice)[..];
+    let mut targets = diagram.last_events();
+    targets.retain(|event| diagram.sender(*event).is_some());
+    let targets = &sample(&targets, 2, dice)[..];
     let clocks = diagram.clocks();
-    if asked.len() < 2
-        || !needs_both_maxima(&diagram, asked)
-        || clocks[asked[0]].lamport == clocks[asked[1]].lamport
+    if targets.len() < 2
+        || !needs_both_maxima(&diagram, targets)
+        || clocks[targets[0]].lamport == clocks[targets[1]].lamport
     {
         return None;
     }
+
     let played = Rc::new(Played::new(lab, diagram));
     let note = |event| {
         let Clock { lamport, vector } = played.clock(event);
-        if asked.contains(&event) { "?".to_owned() } else { format!("{lamport} {}", vector_text(&vector)) }
+        if targets.contains(&event) { "?".to_owned() } else { format!("{lamport} {}", vector_text(&vector)) }
     };
     let labels = t!("Each label gives the event's Lamport timestamp and then its vector timestamp.");
-    let vectors = asked.iter().map(|event| stamp::vector(&played, *event, &[*event]));
+    let vectors = targets.iter().map(|event| stamp::vector(&played, *event, &[*event]));
     Some(Exercise {
         setting: vec![setting(), labels.to_owned()],
         figures: vec![played.diagram.figure(note)],
-        parts: [stamp::lamport(&played, asked, asked, 2)].into_iter().chain(vectors).collect(),
+        parts: [stamp::lamport(&played, targets, targets, 2)].into_iter().chain(vectors).collect(),
     })
 }
 
 fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let diagram = Diagram::random(dice, 4, 4)?;
     let receipts: Vec<Event> = diagram.events().filter(|event| diagram.sender(*event).is_some()).collect();
-    let asked = &receipts[1..];
-    if !needs_both_maxima(&diagram, asked) || !asked.iter().any(|event| brings_hearsay(&diagram, *event)) {
+    let targets = &receipts[1..];
+    if !needs_both_maxima(&diagram, targets)
+        || !targets.iter().any(|event| has_indirect_news(&diagram, *event))
+    {
         return None;
     }
+
     let played = Rc::new(Played::new(lab, diagram));
-    let lamport = stamp::lamport(&played, asked, &receipts, 3);
-    let vectors = asked.iter().map(|event| stamp::vector(&played, *event, &receipts));
+    let lamport = stamp::lamport(&played, targets, &receipts, 3);
+    let vectors = targets.iter().map(|event| stamp::vector(&played, *event, &receipts));
     Some(Exercise {
         setting: vec![setting()],
         figures: vec![played.diagram.figure(|_| String::new())],
@@ -102,24 +106,20 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
 /// and always ignoring it.
 fn needs_both_maxima(diagram: &Diagram, receipts: &[Event]) -> bool {
     let clocks = diagram.clocks();
-    let any = |holds: &dyn Fn(Event, Clock, Clock) -> bool| {
-        receipts.iter().any(|&event| {
-            let [own, carried] = diagram.inputs(event, |cause| clocks[cause]);
-            holds(event, own, carried)
-        })
+    let inputs = |event: Event| diagram.inputs(event, |cause| clocks[cause]);
+    let has_order = |order: Ordering| {
+        receipts.iter().copied().map(inputs).any(|[own, carried]| own.lamport.cmp(&carried.lamport) == order)
     };
-    let keeps_entry = |event: Event, own: Clock, carried: Clock| {
+    let keeps_entry = |&event: &Event| {
+        let [own, carried] = inputs(event);
         (0..PROCESSES.len()).any(|it| it != diagram.processes[event] && own.vector[it] > carried.vector[it])
     };
-    [Ordering::Less, Ordering::Greater]
-        .iter()
-        .all(|order| any(&|_, own, carried| own.lamport.cmp(&carried.lamport) == *order))
-        && any(&keeps_entry)
+    has_order(Ordering::Less) && has_order(Ordering::Greater) && receipts.iter().any(keeps_entry)
 }
 
 /// Returns whether a message raises the vector entry for the third process as well as the entry for the
 /// sender.
-fn brings_hearsay(diagram: &Diagram, receipt: Event) -> bool {
+fn has_indirect_news(diagram: &Diagram, receipt: Event) -> bool {
     let clocks = diagram.clocks();
     let [own, carried] = diagram.inputs(receipt, |cause| clocks[cause]);
     own.vector.iter().zip(carried.vector).filter(|(own, carried)| *own < carried).count() == 2

@@ -26,6 +26,7 @@ pub fn lamport(played: &Rc<Played>, events: &[Event], receipts: &[Event], points
         )
     };
     let reasoning = receipts.iter().map(step).collect();
+
     let played = played.clone();
     let events = events.to_vec();
     let judge = move |answer: &Answer| {
