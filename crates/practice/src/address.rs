@@ -51,10 +51,10 @@ pub enum Address {
 pub(super) struct Query(Vec<(String, String)>);
 
 impl Query {
-    pub(super) fn parse(query: &str, known: &[&str]) -> Result<Self, PlanError> {
+    pub(super) fn parse(query: &str, allowed: &[&str]) -> Result<Self, PlanError> {
         let pair = |(name, value): (&str, Option<&str>)| {
-            if !known.contains(&name) {
-                return Err(PlanError::Setting(plan::excerpt(name), known.join(", ")));
+            if !allowed.contains(&name) {
+                return Err(PlanError::Setting(plan::excerpt(name), allowed.join(", ")));
             }
             Ok((name.to_owned(), query::decoded(value.unwrap_or_default()).into_owned()))
         };
@@ -62,7 +62,7 @@ impl Query {
     }
 
     pub(super) fn get(&self, name: &str) -> Option<&str> {
-        self.0.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
+        self.0.iter().find(|(key, _)| key == name).map(|(_, value)| value.as_str())
     }
 
     pub(super) fn seed(&self) -> Result<Option<u64>, PlanError> {
@@ -102,6 +102,7 @@ impl Address {
             let level = query.level()?.unwrap_or(Level::Recognise);
             return Ok(Address::Exercise { kind, level, seed: query.seed()?, among: query.selection()? });
         }
+
         let query = Query::parse(query, &["kinds", "level", "lesson", "seed", "exercise", "topic"])?;
         if let Some(card) = labs::cards().find(|card| Some(card.id) == query.get("topic").map(labs::id_for)) {
             return Ok(Address::Topic(card.id));
@@ -136,6 +137,11 @@ pub(super) fn joined(items: impl IntoIterator<Item = impl ToString>) -> String {
     items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(",")
 }
 
+pub(super) fn query_string(settings: &[(&str, String)]) -> String {
+    let given = settings.iter().filter(|(_, value)| !value.is_empty());
+    given.map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("&")
+}
+
 impl fmt::Display for Address {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         let selected = |separator: char, kinds: &Selection| match kinds[..] {
@@ -166,14 +172,12 @@ impl Plan {
     pub fn parse(query: &str, seed: u64) -> Result<Self, PlanError> {
         let query =
             Query::parse(query, &["kinds", "level", "variants", "seed", "title", "instructions", "sides"])?;
+        let text = |name: &str, chars_max: usize| {
+            query.get(name).unwrap_or_default().chars().take(chars_max).collect()
+        };
         Ok(Plan {
-            title: query.get("title").unwrap_or_default().chars().take(TITLE_MAX).collect(),
-            instructions: query
-                .get("instructions")
-                .unwrap_or_default()
-                .chars()
-                .take(INSTRUCTIONS_MAX)
-                .collect(),
+            title: text("title", TITLE_MAX),
+            instructions: text("instructions", INSTRUCTIONS_MAX),
             is_double_sided: plan::parse_number("sides", query.get("sides").unwrap_or("1"), 1..=2)? == 2,
             items: query.items()?.unwrap_or_default(),
             variants: plan::parse_number("variants", query.get("variants").unwrap_or("1"), VARIANTS)?,
@@ -192,11 +196,7 @@ impl Plan {
             ("title", encoded(&self.title)),
             ("instructions", encoded(&self.instructions)),
         ];
-        let pairs = settings
-            .iter()
-            .filter(|(_, value)| !value.is_empty())
-            .map(|(name, value)| format!("{name}={value}"));
-        format!("#/exam?{}", pairs.collect::<Vec<_>>().join("&"))
+        format!("#/exam?{}", query_string(&settings))
     }
 
     /// Returns variant 1 as a worksheet. The worksheet's URL reveals the exam's seed.

@@ -68,7 +68,7 @@ impl Draft {
     /// Handles a click on the named element of a figure. Drawing an arrow takes two clicks: first the tail,
     /// then the head.
     pub fn click(&mut self, form: &Form, name: &str) {
-        let Some(clicked) = form.clickable().iter().position(|known| known == name) else { return };
+        let Some(clicked) = form.clickable().iter().position(|element| element == name) else { return };
         let Form::Arrows(nodes) = form else { return self.toggle(form, clicked as u32) };
         let Some(tail) = self.tail.take() else { return self.tail = Some(clicked) };
         if let Some(arrow) = Form::arrows(nodes.len()).iter().position(|arrow| *arrow == (tail, clicked)) {
@@ -97,9 +97,9 @@ impl Draft {
             }
             _ => self.answer.clone(),
         };
-        let is_untouched =
-            answer.is_empty() && !self.is_none || self.origin.is_some_and(|origin| answer == [origin]);
-        if form.fits(&answer) && !is_untouched {
+        let is_blank = answer.is_empty() && !self.is_none;
+        let is_unmoved = self.origin.is_some_and(|origin| answer == [origin]);
+        if form.fits(&answer) && !is_blank && !is_unmoved {
             return Ok(answer);
         }
         Err(match form {

@@ -73,15 +73,15 @@ impl Exam {
 
     /// Creates the exam that `plan` describes, with no variants yet.
     pub fn without_variants(plan: &Plan) -> Exam {
-        let or = |text: &str, default: &str| if text.is_empty() { default } else { text }.to_owned();
+        let text_or = |text: &str, default: &str| if text.is_empty() { default } else { text }.to_owned();
         let marking = t!(
             "If you are asked to work out several numbers, to draw arrows or to tick all that apply, an answer with exactly one \
              mistake earns half the points. An empty answer earns nothing, nor does a wrong one that ticks every \
              option. There is no other partial credit."
         );
         Exam {
-            title: or(&plan.title, t!("Distributed systems")),
-            instructions: or(&plan.instructions, marking),
+            title: text_or(&plan.title, t!("Distributed systems")),
+            instructions: text_or(&plan.instructions, marking),
             is_double_sided: plan.is_double_sided,
             variants: Vec::new(),
         }
@@ -122,6 +122,7 @@ impl Problem {
             }
             (task, exercise) = draw()?;
         }
+
         let weights: Vec<u32> = exercise.parts.iter().map(|part| part.points).collect();
         let points = apportion(item.worth(), &weights);
         Some(Problem { task, exercise, points })
@@ -132,16 +133,16 @@ impl Problem {
 /// Sainte-Laguë method. Parts of equal weight get equal shares as far as the total allows.
 fn apportion(total: u32, weights: &[u32]) -> Vec<Points> {
     let mut shares = vec![Points { halves: 1 }; weights.len()];
-    let mut left = (2 * total as usize).saturating_sub(weights.len());
+    let mut remaining = (2 * total as usize).saturating_sub(weights.len());
     let equals = |part: usize| (0..weights.len()).filter(move |other| weights[*other] == weights[part]);
-    while left > 0 {
+    while remaining > 0 {
         let claim = |part: &usize| {
-            (equals(*part).count() <= left, 1_000_000 * weights[*part] / (2 * shares[*part].halves + 1))
+            (equals(*part).count() <= remaining, 1_000_000 * weights[*part] / (2 * shares[*part].halves + 1))
         };
         let Some(next) = (0..weights.len()).max_by_key(claim) else { break };
-        for part in equals(next).take(left) {
+        for part in equals(next).take(remaining) {
             shares[part].halves += 1;
-            left -= 1;
+            remaining -= 1;
         }
     }
     shares
@@ -161,7 +162,7 @@ mod tests {
         assert_eq!(halves(10, &[3, 1, 1, 1]), [11, 3, 3, 3]);
         assert_eq!(halves(5, &[2, 2, 2]), [4, 3, 3]);
         assert_eq!(halves(3, &[1, 1, 1, 1, 20]), [1, 1, 1, 1, 2]);
-        let said = [2, 3, 4].map(|halves| Points { halves }.to_string());
-        assert_eq!(said, ["1 point", "1.5 points", "2 points"]);
+        let texts = [2, 3, 4].map(|halves| Points { halves }.to_string());
+        assert_eq!(texts, ["1 point", "1.5 points", "2 points"]);
     }
 }

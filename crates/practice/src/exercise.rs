@@ -72,7 +72,8 @@ impl Part {
 
     /// Returns the link to the run in the model answer, if the part asks for a run and there is one.
     pub fn model_run(&self) -> Option<String> {
-        Claim::of(self.model_answer()).filter(|_| matches!(self.form, Form::Run { .. }))?.link()
+        let Form::Run { .. } = self.form else { return None };
+        Claim::of(self.model_answer())?.link()
     }
 
     /// Marks an answer. Returns `None` if the answer doesn't fit the form.

@@ -160,12 +160,12 @@ impl Form {
 
 /// The `nth` permutation of `0..count` in lexicographic order.
 fn permutation(count: u32, mut nth: u64) -> Answer {
-    let mut left: Vec<u32> = (0..count).collect();
-    let mut next = |rest: u64| {
+    let mut unused: Vec<u32> = (0..count).collect();
+    let mut order = Vec::new();
+    for rest in (0..u64::from(count)).rev() {
         let orders_of_rest: u64 = (1..=rest).product();
-        let index = nth / orders_of_rest;
+        order.push(unused.remove((nth / orders_of_rest) as usize));
         nth %= orders_of_rest;
-        left.remove(index as usize)
-    };
-    (0..count.into()).rev().map(&mut next).collect()
+    }
+    order
 }

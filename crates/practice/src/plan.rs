@@ -128,8 +128,10 @@ pub fn parse_items(list: &str, levels: &[Level]) -> Result<Vec<Item>, PlanError>
             "all" => kinds::ALL.to_vec(),
             id => vec![parse_kind(id)?],
         };
-        let levels =
-            fields.next().map(parse_level).transpose()?.map_or_else(|| levels.to_vec(), |level| vec![level]);
+        let levels = match fields.next() {
+            Some(level) => vec![parse_level(level)?],
+            None => levels.to_vec(),
+        };
         let points = fields.next().map(|points| parse_number("points", points, POINTS)).transpose()?;
         for kind in kinds {
             items.extend(levels.iter().map(|level| Item { kind, level: *level, points }));

@@ -60,16 +60,16 @@ impl Reason {
     }
 }
 
+fn parse_result(line: &str) -> Option<(Task, bool)> {
+    let [kind, level, seed, solved] = line.split(' ').collect::<Vec<_>>()[..] else { return None };
+    let task = Task { kind: kinds::find(kind)?, level: Level::parse(level)?, seed: seed.parse().ok()? };
+    Some((task, solved.parse().ok()?))
+}
+
 impl Progress {
     /// Parses the output of [`Progress::saved`], skipping malformed lines.
     pub fn load(saved: &str) -> Self {
-        let result = |line: &str| {
-            let [kind, level, seed, solved] = line.split(' ').collect::<Vec<_>>()[..] else { return None };
-            let task =
-                Task { kind: kinds::find(kind)?, level: Level::parse(level)?, seed: seed.parse().ok()? };
-            Some((task, solved.parse().ok()?))
-        };
-        Progress(saved.lines().filter_map(result).collect())
+        Progress(saved.lines().filter_map(parse_result).collect())
     }
 
     /// Serialises the results, one per line.
@@ -87,7 +87,7 @@ impl Progress {
 
     /// Returns whether this exact exercise was solved, or `None` if it hasn't been tried.
     pub fn result(&self, task: Task) -> Option<bool> {
-        self.0.iter().find(|(known, _)| *known == task).map(|(_, solved)| *solved)
+        self.0.iter().find(|(tried, _)| *tried == task).map(|(_, solved)| *solved)
     }
 
     /// Records a result. Only the first result for each exercise counts, because after that the reader knows
@@ -104,8 +104,10 @@ impl Progress {
     }
 
     fn indices(&self, kind: &Kind, level: Level) -> impl Iterator<Item = usize> {
-        (0..self.0.len())
-            .filter(move |index| self.0[*index].0.kind == kind && self.0[*index].0.level == level)
+        (0..self.0.len()).filter(move |index| {
+            let (task, _) = self.0[*index];
+            task.kind == kind && task.level == level
+        })
     }
 
     /// Returns the recent results for a kind and level, oldest first, with `true` for each solved exercise.
@@ -124,16 +126,24 @@ impl Progress {
     pub fn suggestion(&self, chosen: &[&'static Kind]) -> Suggestion {
         let among = if chosen.is_empty() { kinds::ALL } else { chosen };
         let latest = self.0.iter().rev().map(|(task, _)| *task).find(|task| among.contains(&task.kind));
-        let stay = || {
-            let task = latest.filter(|task| chosen.is_empty() || !self.is_mastered(task.kind, task.level))?;
-            self.step_back(task).or_else(|| self.unmastered(task.kind, task.level))
-        };
+        if let Some(review) = self.review(among) {
+            return review;
+        }
+
+        if let Some(task) = latest
+            && (chosen.is_empty() || !self.is_mastered(task.kind, task.level))
+            && let Some(same_kind) = self.step_back(task).or_else(|| self.unmastered(task.kind, task.level))
+        {
+            return same_kind;
+        }
+
         let next = latest
             .and_then(|task| among.iter().position(|kind| *kind == task.kind))
             .map_or(0, |index| index + 1);
-        let move_on =
-            || among[next..].iter().chain(among).find_map(|kind| self.unmastered(kind, Level::Recognise));
-        self.review(among).or_else(stay).or_else(move_on).unwrap_or_else(|| self.refresher(among))
+        let mut rotation = among[next..].iter().chain(among);
+        rotation
+            .find_map(|kind| self.unmastered(kind, Level::Recognise))
+            .unwrap_or_else(|| self.refresher(among))
     }
 
     /// Suggests reviewing the oldest mistake that hasn't been followed by another exercise of the same kind
@@ -149,9 +159,10 @@ impl Progress {
     fn step_back(&self, latest: Task) -> Option<Suggestion> {
         let failed =
             |(task, solved): &(Task, bool)| (task.kind, task.level) == (latest.kind, latest.level) && !solved;
-        let has_failed_twice = self.0.last_chunk::<2>()?.iter().all(failed);
-        let level =
-            Level::ALL.into_iter().rfind(|level| *level < latest.level).filter(|_| has_failed_twice)?;
+        if !self.0.last_chunk::<2>()?.iter().all(failed) {
+            return None;
+        }
+        let level = Level::ALL.into_iter().rfind(|level| *level < latest.level)?;
         Some(Suggestion { kind: latest.kind, level, reason: Reason::StepBack })
     }
 

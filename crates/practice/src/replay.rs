@@ -69,10 +69,11 @@ pub fn replay(
     payload: &str,
 ) -> Result<usize, RunError> {
     let lab = resolve::check(start)?;
-    let theirs = link::decode(payload)?;
-    let actions = actions_after(lab, start, &theirs).ok_or(RunError::OtherStart)?;
+    let submitted = link::decode(payload)?;
+    let actions = actions_after(lab, start, &submitted).ok_or(RunError::OtherStart)?;
     let run = Scenario { inputs: [&start.inputs, actions].concat(), ..start.clone() };
     resolve::check(&run)?;
+
     for action in actions {
         match &action.input {
             Input::Reseed(_) => return Err(RunError::OtherStart),
@@ -82,11 +83,12 @@ pub fn replay(
             _ => {}
         }
     }
+
     // A link can show a moment before the goal is reached or long after it, so the shorter replay comes first.
-    let soon = run.inputs.last().map_or(0, |last| last.when.at).saturating_add(GOAL_TIMEOUT);
-    match play(lab, &run, start.inputs.len(), aim, soon) {
-        Err(RunError::Missed) if theirs.shown.at > soon => {
-            play(lab, &run, start.inputs.len(), aim, theirs.shown.at)
+    let deadline = run.inputs.last().map_or(0, |last| last.when.at).saturating_add(GOAL_TIMEOUT);
+    match play(lab, &run, start.inputs.len(), aim, deadline) {
+        Err(RunError::Missed) if submitted.shown.at > deadline => {
+            play(lab, &run, start.inputs.len(), aim, submitted.shown.at)
         }
         outcome => outcome,
     }
@@ -94,8 +96,8 @@ pub fn replay(
 
 /// Returns the inputs that `run` adds to `start`, or `None` if it starts in any other way.
 fn actions_after<'a>(lab: &Lab, start: &Scenario, run: &'a Scenario) -> Option<&'a [TimedInput]> {
-    let values = |of: &Scenario| -> Vec<i64> {
-        let given = |key| of.settings.iter().rfind(|(name, _)| name == key).map(|(_, value)| *value);
+    let values = |scenario: &Scenario| -> Vec<i64> {
+        let given = |key| scenario.settings.iter().rfind(|(name, _)| name == key).map(|(_, value)| *value);
         lab.params().map(|param| given(param.key).unwrap_or(param.default)).collect()
     };
     let (opening, actions) = run.inputs.split_at_checked(start.inputs.len())?;
@@ -110,6 +112,7 @@ fn play(lab: &Lab, run: &Scenario, given: usize, aim: &Aim<&str>, end: Micros) -
     let mut trace = Trace::default();
     let story = matches!(aim, Aim::Reach(_)).then_some(&mut trace);
     let world = play_bounded(lab, run, When::after_all_events_at(end), story)?;
+
     let inputs = match aim {
         Aim::Violate(property) => {
             let verdict =

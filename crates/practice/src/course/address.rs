@@ -41,12 +41,6 @@ impl CourseAddress {
         let (path, query) = rest.split_once('?').unwrap_or((rest, ""));
         let (page, name) = path.split_once('/').unwrap_or((path, ""));
         let setting = |wanted: &str| query::value(query, wanted);
-        let week = |number: &str| {
-            let index = number.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
-            index.ok_or_else(|| {
-                t!("`{found}` isn't a week. Use its number, as in `week=3`", found = excerpt(number))
-            })
-        };
         let is_editor = page == "course-editor";
         let source = match (name, setting("from")) {
             ("", Some(path)) if route::is_on_this_site(path) => Source::File(path.to_owned()),
@@ -57,13 +51,18 @@ impl CourseAddress {
                 .to_owned());
             }
             ("", None) if is_editor => Source::Blank,
-            _ => named(name)?,
+            _ => source_of(name)?,
         };
-        Ok(CourseAddress { source, is_editor, week: setting("week").map(week).transpose()? })
+        Ok(CourseAddress { source, is_editor, week: setting("week").map(week_index).transpose()? })
     }
 }
 
-fn named(name: &str) -> Result<Source, String> {
+fn week_index(number: &str) -> Result<usize, String> {
+    let index = number.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+    index.ok_or_else(|| t!("`{found}` isn't a week. Use its number, as in `week=3`", found = excerpt(number)))
+}
+
+fn source_of(name: &str) -> Result<Source, String> {
     // Even an empty course has a longer link than this.
     const NAME_MAX: usize = 20;
     if name.len() <= NAME_MAX {

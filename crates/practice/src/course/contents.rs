@@ -79,11 +79,11 @@ impl Contents {
         if self.title(*activity, id).is_some() {
             return Ok(());
         }
-        let all = self.choices(*activity);
+        let choices = self.choices(*activity);
         // If the lab or the kind is right, its own entries are the helpful ones.
         let stem = |id: &str| id.split(['/', ':']).next().map(str::to_owned);
-        let has_stem = all.iter().any(|entry| stem(&entry.id) == stem(id));
-        let known = all.iter().filter(|entry| !has_stem || stem(&entry.id) == stem(id));
+        let has_stem = choices.iter().any(|entry| stem(&entry.id) == stem(id));
+        let known = choices.iter().filter(|entry| !has_stem || stem(&entry.id) == stem(id));
         let known = known.map(|entry| entry.id.as_str()).collect::<Vec<_>>().join(", ");
         Err(t!(
             "`{id}` can't follow `{word}`. Use one of these: {known}",
@@ -97,7 +97,8 @@ impl Contents {
     pub fn topic_entries(&self, lab: &str) -> Vec<Entry> {
         // An introductory lesson can borrow a lab, and is then listed under a different heading from the lab's.
         let own = || self.lessons.iter().filter(|lesson| lesson.lab == lab);
-        let lessons = own().filter(|lesson| own().next_back().is_some_and(|last| last.topic == lesson.topic));
+        let last = own().next_back();
+        let lessons = own().filter(|lesson| last.is_some_and(|last| last.topic == lesson.topic));
         let mut entries: Vec<Entry> =
             lessons.map(|lesson| Entry::new(Activity::Lesson, &lesson.id)).collect();
         entries.push(Entry::new(Activity::Chapter, lab));

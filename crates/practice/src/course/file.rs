@@ -117,6 +117,7 @@ impl Week {
                 most = ENTRIES_MAX
             ));
         }
+
         entries.iter().try_for_each(|entry| contents.check(entry))?;
         self.add(entries.clone());
         if entries.iter().any(|entry| !self.entries.contains(entry)) {
@@ -132,8 +133,8 @@ pub(super) fn entries(line: &str) -> Option<Vec<Entry>> {
     let keyword = words.next()?;
     let activity =
         Activity::ALL.into_iter().find(|activity| activity.keyword().eq_ignore_ascii_case(keyword))?;
-    Some(words.map(|id| Entry::new(activity, id)).collect())
-        .filter(|entries: &Vec<Entry>| !entries.is_empty())
+    let entries: Vec<Entry> = words.map(|id| Entry::new(activity, id)).collect();
+    (!entries.is_empty()).then_some(entries)
 }
 
 fn missing_title() -> String {
@@ -149,12 +150,13 @@ fn title(text: &str) -> Result<String, String> {
 
 fn is_date(text: &str) -> bool {
     let number = |part: &str, digits| {
-        part.parse::<u32>().ok().filter(|_| part.len() == digits && !part.starts_with('+'))
+        if part.len() == digits && !part.starts_with('+') { part.parse::<u32>().ok() } else { None }
     };
     let [year, month, day] = text.split('-').collect::<Vec<_>>()[..] else { return false };
     let (Some(year), Some(month), Some(day)) = (number(year, 4), number(month, 2), number(day, 2)) else {
         return false;
     };
+
     let days = match month {
         2 if year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) => 29,
         2 => 28,

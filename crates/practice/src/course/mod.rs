@@ -11,6 +11,7 @@ pub use contents::Contents;
 pub use file::{CourseError, FILE_BYTES_MAX};
 pub use shipped::{SHIPPED, Shipped};
 
+use crate::address::query_string;
 use crate::homework::CHALLENGES_MAX;
 use crate::{DEFAULT_LEVEL, Level};
 use netsplit_catalogue::route::chapter_address;
@@ -134,10 +135,8 @@ impl Week {
                 |entry: &Entry| entry.activity == Activity::Homework && is_challenge(&entry.id);
             let challenges =
                 self.entries.iter().chain([&entry]).filter(|entry| is_set_challenge(entry)).count();
-            if !self.entries.contains(&entry)
-                && self.entries.len() < ENTRIES_MAX
-                && challenges <= CHALLENGES_MAX
-            {
+            let has_room = self.entries.len() < ENTRIES_MAX && challenges <= CHALLENGES_MAX;
+            if has_room && !self.entries.contains(&entry) {
                 self.entries.push(entry);
             }
         }
@@ -155,18 +154,19 @@ impl Course {
         let single = single.map(|entry| (entry.activity, vec![entry.id.clone()]));
         let bundled =
             [Activity::Worksheet, Activity::Homework].map(|activity| (activity, week.ids(activity)));
-        let assignment = |(activity, ids): (Activity, Vec<String>)| {
-            let first = ids.first()?;
-            let address = match activity {
-                Activity::Lesson | Activity::Chapter | Activity::Challenge => {
-                    Entry::new(activity, first).preview_address()
-                }
-                Activity::Worksheet => format!("#/practice?kinds={}&seed={}", ids.join(","), self.seed),
-                Activity::Homework => format!("#/homework?{}", self.homework_query(week)?),
-            };
-            Some(Assignment { activity, ids, address })
+        single.chain(bundled).filter_map(|(activity, ids)| self.assignment(week, activity, ids)).collect()
+    }
+
+    fn assignment(&self, week: &Week, activity: Activity, ids: Vec<String>) -> Option<Assignment> {
+        let first = ids.first()?;
+        let address = match activity {
+            Activity::Lesson | Activity::Chapter | Activity::Challenge => {
+                Entry::new(activity, first).preview_address()
+            }
+            Activity::Worksheet => format!("#/practice?kinds={}&seed={}", ids.join(","), self.seed),
+            Activity::Homework => format!("#/homework?{}", self.homework_query(week)?),
         };
-        single.chain(bundled).filter_map(assignment).collect()
+        Some(Assignment { activity, ids, address })
     }
 
     /// Returns the addresses at which a week's homework is done and marked, if the week has any.
@@ -176,7 +176,10 @@ impl Course {
     }
 
     fn homework_query(&self, week: &Week) -> Option<String> {
-        let mut ids = Some(week.ids(Activity::Homework)).filter(|ids| !ids.is_empty())?;
+        let mut ids = week.ids(Activity::Homework);
+        if ids.is_empty() {
+            return None;
+        }
         // Hand-ins depend on the order of the tasks, so moving an entry must not change that order.
         ids.sort();
         let (challenges, exercises): (Vec<String>, Vec<String>) =
@@ -187,8 +190,7 @@ impl Course {
             ("seed", self.seed.to_string()),
             ("title", utf8_percent_encode(&week.title, NON_ALPHANUMERIC).to_string()),
         ];
-        let pairs = settings.iter().filter(|(_, value)| !value.is_empty());
-        Some(pairs.map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("&"))
+        Some(query_string(&settings))
     }
 
     /// Returns the index of the week that contains a day, counted from the start of the course.

@@ -51,11 +51,11 @@ fn figure(figure: &ExerciseFigure) -> Value {
 
 fn part(part: &Part, share: Points, site: &str) -> Value {
     let mut accepted = json!(part.accepted);
-    let chosen = |form: &str| json!({ "type": form, "options": part.form.options() });
+    let choice = |form: &str| json!({ "type": form, "options": part.form.options() });
     let form = match &part.form {
-        Form::One(_) => chosen("one"),
-        Form::Many(_) | Form::Arrows(_) => chosen("many"),
-        Form::Order(_) => chosen("order"),
+        Form::One(_) => choice("one"),
+        Form::Many(_) | Form::Arrows(_) => choice("many"),
+        Form::Order(_) => choice("order"),
         Form::Run { start } => {
             accepted = json!([part.model_answer()[..1]]);
             let model_run = part.model_run().map(|link| format!("{site}{link}"));

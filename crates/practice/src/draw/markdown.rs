@@ -45,34 +45,39 @@ impl Document {
         }
         self.blocks.push(escaped(&exam.instructions));
         for (index, problem) in problems.iter().enumerate() {
-            self.blocks.push(format!(
-                "## {} ({})",
-                problem_name(index, problem),
-                Points::total(&problem.points)
-            ));
-            match sheets {
-                Sheets::Questions => {
-                    self.blocks.extend(problem.exercise.setting.iter().map(|text| escaped(text)));
-                    problem.exercise.figures.iter().for_each(|figure| self.figure(figure));
-                }
-                Sheets::Key => {}
-                Sheets::Solutions => self.blocks.push(format!(
+            self.problem(index, problem, sheets, site);
+        }
+    }
+
+    fn problem(&mut self, index: usize, problem: &Problem, sheets: Sheets, site: &str) {
+        self.blocks.push(format!("## {} ({})", problem_name(index, problem), Points::total(&problem.points)));
+        match sheets {
+            Sheets::Questions => {
+                self.blocks.extend(problem.exercise.setting.iter().map(|text| escaped(text)));
+                problem.exercise.figures.iter().for_each(|figure| self.figure(figure));
+            }
+            Sheets::Key => {}
+            Sheets::Solutions => {
+                self.blocks.push(format!(
                     "{} `{site}{}`",
                     t!("Online exercise:"),
                     Address::from(problem.task)
-                )),
+                ));
             }
-            for (index, (part, points)) in problem.exercise.parts.iter().zip(&problem.points).enumerate() {
-                let question =
-                    if sheets == Sheets::Key { String::new() } else { escaped(&part.question) + " " };
-                self.blocks.push(format!("**{}** {question}({points})", part_letter(index)));
-                self.blocks.extend(match sheets {
-                    Sheets::Questions => room_to_answer(&part.form, problem.task.level),
-                    Sheets::Key => solution(part, &[]),
-                    Sheets::Solutions => solution(part, &part.reasoning),
-                });
-                let run = part.model_run().filter(|_| sheets == Sheets::Solutions);
-                self.blocks.extend(run.map(|link| format!("[{}](<{site}{link}>)", t!("Open this run"))));
+        }
+
+        for (index, (part, points)) in problem.exercise.parts.iter().zip(&problem.points).enumerate() {
+            let question = if sheets == Sheets::Key { String::new() } else { escaped(&part.question) + " " };
+            self.blocks.push(format!("**{}** {question}({points})", part_letter(index)));
+            self.blocks.extend(match sheets {
+                Sheets::Questions => room_to_answer(&part.form, problem.task.level),
+                Sheets::Key => solution(part, &[]),
+                Sheets::Solutions => solution(part, &part.reasoning),
+            });
+            if sheets == Sheets::Solutions
+                && let Some(link) = part.model_run()
+            {
+                self.blocks.push(format!("[{}](<{site}{link}>)", t!("Open this run")));
             }
         }
     }

@@ -20,23 +20,6 @@ pub fn sheets_view(exam: &Exam, count: usize, sheets: Sheets, site: &str) -> Htm
     let name_field = format!("{}: {}        ", t!(person: "Name"), "_".repeat(36));
     let sheet = |(index, problems): (usize, &Vec<Problem>)| {
         let variant = variant_name(index);
-        let problem = |(index, problem): (usize, &Problem)| {
-            html! {
-                <section class="problem">
-                    <h3>
-                        { problem_name(index, problem) }
-                        // The variant is printed on every problem, so that a loose page can be matched to its
-                        // solutions.
-                        if sheets != Sheets::Key { <small>{ format!("{variant} · {}", Points::total(&problem.points)) }</small> }
-                    </h3>
-                    { match sheets {
-                        Sheets::Questions => questions(problem),
-                        Sheets::Key => parts(problem, answers),
-                        Sheets::Solutions => solutions(problem, site),
-                    } }
-                </section>
-            }
-        };
         html! {
             <article class={class.clone()} data-variant={(index + 1).to_string()}
                 data-page-label={page_label.clone()} data-name-field={name_field.clone()}>
@@ -48,12 +31,29 @@ pub fn sheets_view(exam: &Exam, count: usize, sheets: Sheets, site: &str) -> Htm
                     }
                     if sheets != Sheets::Key || index == 0 { <p class="instructions">{ &exam.instructions }</p> }
                 </header>
-                { for problems.iter().enumerate().map(problem) }
+                { for problems.iter().enumerate().map(|(index, problem)| section(index, problem, &variant, sheets, site)) }
                 if sheets == Sheets::Questions { <footer>{ t!("This is the end of the exam.") }</footer> }
             </article>
         }
     };
     exam.variants.iter().take(count).enumerate().map(sheet).collect()
+}
+
+fn section(index: usize, problem: &Problem, variant: &str, sheets: Sheets, site: &str) -> Html {
+    html! {
+        <section class="problem">
+            <h3>
+                { problem_name(index, problem) }
+                // The variant is printed on every problem, so that a loose page can be matched to its solutions.
+                if sheets != Sheets::Key { <small>{ format!("{variant} · {}", Points::total(&problem.points)) }</small> }
+            </h3>
+            { match sheets {
+                Sheets::Questions => questions(problem),
+                Sheets::Key => parts(problem, answers),
+                Sheets::Solutions => solutions(problem, site),
+            } }
+        </section>
+    }
 }
 
 fn parts(problem: &Problem, body: impl Fn(&Part) -> Html) -> Html {

@@ -115,12 +115,13 @@ pub fn short_names(form: &Form) -> Vec<String> {
 
 /// Returns the label of each place in an order.
 pub fn places(count: usize) -> Vec<String> {
-    let first = [t!("1st"), t!("2nd"), t!("3rd")];
-    (0..count)
-        .map(|index| {
-            first.get(index).map_or_else(|| t!("{number}th", number = index + 1), |it| (*it).to_owned())
-        })
-        .collect()
+    let ordinal = |index: usize| match index {
+        0 => t!("1st").to_owned(),
+        1 => t!("2nd").to_owned(),
+        2 => t!("3rd").to_owned(),
+        _ => t!("{number}th", number = index + 1),
+    };
+    (0..count).map(ordinal).collect()
 }
 
 /// Returns the options, each labelled with its short name.

@@ -4,7 +4,7 @@ use super::challenge::{CHALLENGES_MAX, ChallengeItem};
 use super::hand_in::{HandIn, Refusal};
 use super::{Homework, printable};
 use crate::Address;
-use crate::address::{Query, joined};
+use crate::address::{Query, joined, query_string};
 use crate::plan::{self, PlanError, TITLE_MAX};
 use netsplit_catalogue::labs;
 use netsplit_engine::scenario::preset::DEFAULT_SEED;
@@ -89,7 +89,7 @@ impl Homework {
         let items = settings.items().ok().flatten().unwrap_or_default();
         let of_challenges = entries(&settings, "challenges").filter_map(|entry| {
             let id = labs::id_for(entry.split('/').next()?);
-            labs::cards().map(|card| card.id).find(|known| *known == id)
+            labs::cards().map(|card| card.id).find(|lab| *lab == id)
         });
         items.iter().flat_map(|item| item.kind.labs).copied().chain(of_challenges).collect()
     }
@@ -158,8 +158,7 @@ impl Homework {
             ("variants", if self.is_worksheet { "1" } else { "" }.to_owned()),
             ("title", utf8_percent_encode(&self.title, NON_ALPHANUMERIC).to_string()),
         ];
-        let given = settings.iter().filter(|(_, value)| !value.is_empty());
-        given.map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("&")
+        query_string(&settings)
     }
 
     /// Returns the URL for the class.

@@ -46,16 +46,18 @@ impl Archive {
         }
         let zip = ZipArchive::from_slice(bytes).map_err(|_| Refusal::Archive)?;
         let mut entries = list(&zip)?;
+
         // A file over the limit is never unpacked, so one huge file doesn't spoil the class's archive.
         let total = |size_of: fn(&ZipArchiveEntryWayfinder) -> u64| -> u64 {
             entries.iter().map(|entry| size_of(&entry.place).min(FILE_MAX as u64)).sum()
         };
         let do_entries_overlap = total(ZipArchiveEntryWayfinder::compressed_size_hint) > size as u64;
-        if do_entries_overlap
-            || total(ZipArchiveEntryWayfinder::uncompressed_size_hint) > (size + growth_max(size)) as u64
-        {
+        let is_too_large =
+            total(ZipArchiveEntryWayfinder::uncompressed_size_hint) > (size + growth_max(size)) as u64;
+        if do_entries_overlap || is_too_large {
             return Err(Refusal::Bomb);
         }
+
         entries.retain(|entry| !entry.path.split('/').any(is_system_file));
         entries.sort_by(|a, b| a.path.cmp(&b.path));
         entries.reverse();

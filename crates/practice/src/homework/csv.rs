@@ -16,17 +16,18 @@ pub fn spreadsheet(marking: &Marking) -> String {
     let first = [t!("Student ID"), t!("Points"), t!("Out of")].map(str::to_owned);
     let headings = first.into_iter().chain(tasks).chain([t!("File"), t!("Remark")].map(str::to_owned));
     let mut rows: Vec<Vec<String>> = vec![headings.map(|heading| text(&heading)).collect()];
-    for it in marking.marked() {
-        let points = [it.marks.total(), homework.worth()].into_iter().chain(it.marks.by_task());
-        let mut row = vec![verbatim(&it.hand_in.student)];
+
+    for entry in marking.marked() {
+        let points = [entry.marks.total(), homework.worth()].into_iter().chain(entry.marks.by_task());
+        let mut row = vec![verbatim(&entry.hand_in.student)];
         row.extend(points.map(|points| marked(points.number())));
-        row.extend([text(&it.sources.join(" | ")), text(it.note().unwrap_or_default())]);
+        row.extend([text(&entry.sources.join(" | ")), text(entry.note().unwrap_or_default())]);
         rows.push(row);
     }
-    for it in marking.refused() {
-        let mut row = vec![it.student.as_ref().map(verbatim).unwrap_or_default()];
+    for file in marking.refused() {
+        let mut row = vec![file.student.as_ref().map(verbatim).unwrap_or_default()];
         row.resize(3 + titles.len(), String::new());
-        row.extend([text(&it.source), text(&it.why.to_string())]);
+        row.extend([text(&file.source), text(&file.why.to_string())]);
         rows.push(row);
     }
     format!("\u{feff}{}", lines(&rows, if decimal_mark() == ',' { ";" } else { "," }))
@@ -36,8 +37,8 @@ pub fn spreadsheet(marking: &Marking) -> String {
 /// room for remarks, so show [`Marking::gradebook_warnings`] wherever it is offered.
 pub fn gradebook(marking: &Marking) -> String {
     let mut rows = vec![vec!["id".to_owned(), "points".to_owned()]];
-    let certain = marking.marked().iter().filter(|it| it.status.counts());
-    rows.extend(certain.map(|it| vec![text(it.hand_in.student.as_str()), it.marks.total().number()]));
+    let counted = marking.marked().iter().filter(|it| it.status.counts());
+    rows.extend(counted.map(|it| vec![text(it.hand_in.student.as_str()), it.marks.total().number()]));
     lines(&rows, ",")
 }
 
@@ -62,7 +63,8 @@ fn text(cell: &str) -> String {
         if could_start_cell && "=+-@＝＋－＠".contains(c) {
             out.push('\'');
         }
-        could_start_cell = matches!(c, ',' | ';') || could_start_cell && (c == '"' || c.is_whitespace());
+        let is_padding = c == '"' || c.is_whitespace();
+        could_start_cell = matches!(c, ',' | ';') || (could_start_cell && is_padding);
         out.push(c);
         if c == '"' {
             out.push(c);

@@ -45,10 +45,10 @@ pub(super) fn settle(same_id: &mut [Marked]) {
         [only] => only.status = Status::Counted,
         [.., new] if new.hand_in.is_blank() => new.status = Status::Blank,
         _ => {
-            let answered = same_id.iter().filter(|it| !it.hand_in.is_blank()).count();
+            let answered = same_id.iter().filter(|marked| !marked.hand_in.is_blank()).count();
             let status = if answered == 1 { Status::Counted } else { Status::Undecided };
-            for it in same_id {
-                it.status = if it.hand_in.is_blank() { Status::Blank } else { status };
+            for marked in same_id {
+                marked.status = if marked.hand_in.is_blank() { Status::Blank } else { status };
             }
         }
     }
@@ -64,12 +64,13 @@ impl Marking {
     /// Makes the hand-in from `source` count instead of its student's other hand-ins, and returns the student.
     /// Returns `None` if `source` isn't part of a conflict.
     pub fn choose(&mut self, source: &str) -> Option<StudentId> {
-        let is_chosen = |it: &Marked| it.sources.iter().any(|known| known == source);
-        let chosen = self.marked.iter().find(|it| it.status.is_conflict() && is_chosen(it))?;
+        let is_chosen = |marked: &Marked| marked.sources.iter().any(|other| other == source);
+        let chosen = self.marked.iter().find(|marked| marked.status.is_conflict() && is_chosen(marked))?;
         let student = chosen.hand_in.student.clone();
-        for it in self.marked.iter_mut().filter(|it| it.status.is_conflict() && it.hand_in.student == student)
-        {
-            it.status = if is_chosen(it) { Status::Chosen } else { Status::Rejected };
+        for marked in &mut self.marked {
+            if marked.status.is_conflict() && marked.hand_in.student == student {
+                marked.status = if is_chosen(marked) { Status::Chosen } else { Status::Rejected };
+            }
         }
         Some(student)
     }
@@ -79,8 +80,8 @@ impl Marking {
         let refused = self.refused().iter().filter_map(|it| it.student.as_ref());
         let mut students: BTreeSet<_> =
             self.marked.iter().map(|it| &it.hand_in.student).chain(refused).collect();
-        for it in self.marked.iter().filter(|it| it.status.counts()) {
-            students.remove(&it.hand_in.student);
+        for marked in self.marked.iter().filter(|marked| marked.status.counts()) {
+            students.remove(&marked.hand_in.student);
         }
         students
     }
@@ -110,14 +111,14 @@ impl Marking {
 
     /// Returns the files that the teacher should look at, each with the reason. Conflicts aren't included.
     pub fn remarks(&self) -> Vec<(String, String)> {
-        let named = |file: &str, student: Option<&StudentId>| {
+        let describe = |file: &str, student: Option<&StudentId>| {
             student.map_or_else(|| file.to_owned(), |id| t!("{file}, from student {id}", file, id))
         };
         let refused =
-            self.refused().iter().map(|it| (named(&it.source, it.student.as_ref()), it.why.to_string()));
+            self.refused().iter().map(|it| (describe(&it.source, it.student.as_ref()), it.why.to_string()));
         let noted = self.marked.iter().filter(|it| !it.status.is_conflict()).filter_map(|it| {
             let note = it.note()?.to_owned();
-            Some((named(&it.sources.join(", "), Some(&it.hand_in.student)), note))
+            Some((describe(&it.sources.join(", "), Some(&it.hand_in.student)), note))
         });
         refused.chain(noted).collect()
     }

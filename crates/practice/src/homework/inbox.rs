@@ -53,7 +53,7 @@ impl Inbox {
     pub fn len(&self) -> usize {
         let count = |waiting: &Waiting| match waiting {
             Waiting::Item(_) => 1,
-            Waiting::Archive(it) => 1 + it.archive.files_left() + it.items.len(),
+            Waiting::Archive(unpacking) => 1 + unpacking.archive.files_left() + unpacking.items.len(),
         };
         self.waiting.iter().map(count).sum()
     }
@@ -180,6 +180,7 @@ fn codes(bytes: &[u8], most: usize) -> Result<Vec<Result<String, Refusal>>, Refu
         count if count > 2 * most => return Err(Refusal::TooMany(most)),
         _ => {}
     }
+
     let mut codes = Vec::new();
     for (line, number) in text.lines().zip(1..).filter(|(line, _)| line.contains(['=', '%'])) {
         let mut seen = BTreeSet::new();

@@ -13,13 +13,13 @@ use netsplit_text::t;
 pub struct Marking {
     homework: Homework,
     inbox: Inbox,
-    begun: Option<Begun>,
+    in_progress: Option<InProgress>,
     pub(super) marked: Vec<Marked>,
     refused: Vec<Refused>,
 }
 
 /// A hand-in whose exercises are still being generated.
-struct Begun {
+struct InProgress {
     source: String,
     claimed: HandIn,
     variant: Variant,
@@ -69,7 +69,13 @@ impl Marked {
 impl Marking {
     /// Starts marking `homework`, whose labs must be loaded.
     pub fn new(homework: Homework) -> Self {
-        Marking { homework, inbox: Inbox::default(), begun: None, marked: Vec::new(), refused: Vec::new() }
+        Marking {
+            homework,
+            inbox: Inbox::default(),
+            in_progress: None,
+            marked: Vec::new(),
+            refused: Vec::new(),
+        }
     }
 
     /// Returns the homework that is being marked.
@@ -89,7 +95,7 @@ impl Marking {
 
     /// Returns the number of files and hand-ins that are still waiting.
     pub fn waiting(&self) -> usize {
-        self.inbox.len() + usize::from(self.begun.is_some())
+        self.inbox.len() + usize::from(self.in_progress.is_some())
     }
 
     /// Adds a file: either a zip archive, or any text with hand-in links in it.
@@ -99,8 +105,8 @@ impl Marking {
 
     /// Gives up on everything that is still waiting. The remaining steps only list those files as refused.
     pub fn stop(&mut self) {
-        if let Some(begun) = self.begun.take() {
-            self.refuse(begun.source, Some(begun.claimed.student), Refusal::Stopped);
+        if let Some(in_progress) = self.in_progress.take() {
+            self.refuse(in_progress.source, Some(in_progress.claimed.student), Refusal::Stopped);
         }
         self.inbox.stop();
     }
@@ -108,17 +114,17 @@ impl Marking {
     /// Unpacks one file, generates one of a student's exercises, or marks one hand-in. Returns `false` if nothing
     /// was waiting.
     pub fn step(&mut self) -> bool {
-        if let Some(mut begun) = self.begun.take() {
-            let marked = match begun.variant.add_problem() {
+        if let Some(mut in_progress) = self.in_progress.take() {
+            let marked = match in_progress.variant.add_problem() {
                 Ok(true) => {
-                    self.begun = Some(begun);
+                    self.in_progress = Some(in_progress);
                     return true;
                 }
-                Ok(false) => self.mark(&begun),
+                Ok(false) => self.mark(&in_progress),
                 Err(why) => Err(why),
             };
             if let Err(why) = marked {
-                self.refuse(begun.source, Some(begun.claimed.student), why);
+                self.refuse(in_progress.source, Some(in_progress.claimed.student), why);
             }
             return true;
         }
@@ -142,14 +148,14 @@ impl Marking {
             return self.refuse(source, Some(claimed.student), why);
         }
         let variant = Variant::without_problems(&self.homework, &claimed.student);
-        self.begun = Some(Begun { source, claimed, variant });
+        self.in_progress = Some(InProgress { source, claimed, variant });
     }
 
     fn refuse(&mut self, source: String, student: Option<StudentId>, why: Refusal) {
         self.refused.push(Refused { source, student, why });
     }
 
-    fn mark(&mut self, Begun { source, claimed, variant }: &Begun) -> Result<(), Refusal> {
+    fn mark(&mut self, InProgress { source, claimed, variant }: &InProgress) -> Result<(), Refusal> {
         let (hand_in, changed) = variant.resume(claimed);
         if let Some(task) = changed.first() {
             return Err(Refusal::OtherVersion(task + 1));

@@ -53,19 +53,11 @@ impl PartMark {
 impl Marks {
     /// Marks a hand-in that [`Variant::resume`] or [`Variant::blank`] has returned.
     pub fn of(variant: &Variant, hand_in: &HandIn) -> Self {
-        let exercise = |(problem, answers): (&Problem, &Vec<Option<Answer>>)| {
-            let parts = problem.exercise.parts.iter().zip(answers).zip(&problem.points);
-            parts
-                .map(|((part, answer), worth)| PartMark {
-                    worth: *worth,
-                    outcome: of_answer(part, answer.as_ref()),
-                })
-                .collect()
-        };
         let challenge = |(item, link): (&ChallengeItem, &String)| {
             vec![PartMark { worth: Points { halves: 2 * item.worth() }, outcome: of_run(item, link) }]
         };
-        let exercises = variant.problems.iter().zip(&hand_in.answers).map(exercise);
+        let problems = variant.problems.iter().zip(&hand_in.answers);
+        let exercises = problems.map(|(problem, answers)| of_problem(problem, answers));
         Marks(exercises.chain(variant.homework.challenges.iter().zip(&hand_in.runs).map(challenge)).collect())
     }
 
@@ -80,6 +72,13 @@ impl Marks {
     pub fn total(&self) -> Points {
         Points::total(&self.by_task())
     }
+}
+
+fn of_problem(problem: &Problem, answers: &[Option<Answer>]) -> Vec<PartMark> {
+    let parts = problem.exercise.parts.iter().zip(answers).zip(&problem.points);
+    parts
+        .map(|((part, answer), &worth)| PartMark { worth, outcome: of_answer(part, answer.as_ref()) })
+        .collect()
 }
 
 fn of_answer(part: &Part, answer: Option<&Answer>) -> Outcome {
@@ -99,11 +98,7 @@ fn of_run(item: &ChallengeItem, link: &str) -> Outcome {
     if link.is_empty() {
         return Outcome::Unanswered;
     }
-    item.check(link).map_or_else(
-        |why| {
-            let question = tr(item.challenge.caption).to_owned();
-            Outcome::Wrong(Mistake { question, answer: None, explanation: why.to_string(), link: None })
-        },
-        |_| Outcome::Right,
-    )
+    let Err(why) = item.check(link) else { return Outcome::Right };
+    let question = tr(item.challenge.caption).to_owned();
+    Outcome::Wrong(Mistake { question, answer: None, explanation: why.to_string(), link: None })
 }

@@ -69,6 +69,7 @@ impl Variant {
         let mut hand_in = self.blank();
         let is_changed = |task: &usize| saved.fingerprints.get(*task) != hand_in.fingerprints.get(*task);
         let changed: Vec<usize> = (0..self.homework.task_count()).filter(is_changed).collect();
+
         let exercises = self.problems.iter().zip(&saved.answers).enumerate();
         for (task, (problem, answers)) in exercises.filter(|(task, _)| !changed.contains(task)) {
             for (index, (part, answer)) in problem.exercise.parts.iter().zip(answers).enumerate() {

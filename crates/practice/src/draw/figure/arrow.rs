@@ -18,8 +18,8 @@ pub struct Arrow([Point; 4]);
 
 /// Returns the point `along` px from `from` towards `to`, and `across` px to the right of that line.
 fn offset(from: Point, to: Point, along: f64, across: f64) -> Point {
-    let way = (to - from).unit();
-    from + way * along + way.turned() * across
+    let direction = (to - from).unit();
+    from + direction * along + direction.turned() * across
 }
 
 impl Arrow {
@@ -37,17 +37,17 @@ impl Arrow {
     pub fn around(from: Point, to: Point, gap: f64, obstacles: [&[Point]; 2], room: f64) -> Self {
         let score = |arrow: &Arrow| obstacles.map(|points| arrow.clearance(points).min(room));
         let mut best = Arrow::new(from, to, gap, (0.0, 0.0));
-        let mut highest = score(&best);
-        for bends in
-            BENDS.into_iter().flat_map(|bend| SHAPES.map(|(first, second)| (first * bend, second * bend)))
-        {
-            if highest == [room; 2] {
+        let mut best_score = score(&best);
+        let curves =
+            BENDS.into_iter().flat_map(|bend| SHAPES.map(|(first, second)| (first * bend, second * bend)));
+        for bends in curves {
+            if best_score == [room; 2] {
                 break;
             }
             let arrow = Arrow::new(from, to, gap, bends);
-            if score(&arrow) > highest {
+            if score(&arrow) > best_score {
                 best = arrow;
-                highest = score(&arrow);
+                best_score = score(&arrow);
             }
         }
         best

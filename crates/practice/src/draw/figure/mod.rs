@@ -60,7 +60,7 @@ impl Marks {
     }
 
     fn notes_at(&self, name: &str) -> impl Iterator<Item = &str> {
-        self.notes.iter().filter(move |(known, _)| known == name).map(|(_, note)| note.as_str())
+        self.notes.iter().filter(move |(element, _)| element == name).map(|(_, note)| note.as_str())
     }
 
     fn drag_of(&self, name: &str) -> Option<&Drag> {

@@ -11,7 +11,7 @@ const RADIUS: f64 = 14.0;
 /// The minimum column width at which an event can still be tapped, in px.
 const STEP_MIN: f64 = 44.0;
 /// The space for notes beside the outer lanes when time runs downwards, in px.
-const BESIDE: f64 = 72.0;
+const MARGIN: f64 = 72.0;
 /// The distance from an event to the middle of a two-line note, in px.
 const NOTE_DISTANCE: f64 = 32.0;
 /// The line height of a note, in px.
@@ -24,8 +24,8 @@ fn axes(diagram: &SpaceTime, width: f64) -> Axes {
     if step >= STEP_MIN {
         return Axes::new(false, (length, step), (lanes, 92.0), [0.0; 2]);
     }
-    let pitch = (width - 2.0 * BESIDE) / (lanes as f64 - 1.0).max(1.0);
-    Axes::new(true, (length, 38.0), (lanes, pitch), [BESIDE - pitch / 2.0; 2])
+    let pitch = (width - 2.0 * MARGIN) / (lanes as f64 - 1.0).max(1.0);
+    Axes::new(true, (length, 38.0), (lanes, pitch), [MARGIN - pitch / 2.0; 2])
 }
 
 fn place(event: &Event, axes: &Axes) -> Point {

@@ -106,21 +106,18 @@ fn text_field(Part { form, accepted, .. }: &Part, weight: u32) -> String {
     let instruction = match (form, are_numbered(form)) {
         (Form::Order(_), true) => {
             t!("Type the numbers of these items in the order that you choose, separated by commas.")
-                .to_owned()
         }
         (Form::Order(_), false) => {
-            t!("Type the names of these items in the order that you choose, separated by commas.").to_owned()
+            t!("Type the names of these items in the order that you choose, separated by commas.")
         }
         (_, true) => t!(
             "Type the numbers of the items that you choose, separated by commas. If you choose none, type 0."
-        )
-        .to_owned(),
+        ),
         (_, false) => t!(
             "Type the names of the items that you choose, separated by commas. If you choose none, type 0."
-        )
-        .to_owned(),
+        ),
     };
-    paragraph(&instruction)
+    paragraph(instruction)
         + &item_list(form)
         + &own_line(&cloze(weight, "SHORTANSWER", patterns::of(form, accepted)))
 }

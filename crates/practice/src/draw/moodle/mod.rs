@@ -45,21 +45,11 @@ fn question(name: &str, problem: &Problem, peers: &[Peers], site: &str) -> Strin
     let Problem { task, exercise, points } = problem;
     let is_essay = exercise.parts.iter().any(|part| matches!(part.form, Form::Run { .. }));
     let mut files = String::new();
-    let mut figure = |(index, figure): (usize, &ExerciseFigure)| {
-        let Some(svg) = svg(figure) else {
-            // Moodle uses these classes to style tables.
-            return markup(&figure_view(figure, &Marks::default(), WIDE))
-                .replace("exercise-table", "table table-bordered w-auto");
-        };
-        let name = format!("figure-{}.svg", index + 1);
-        files +=
-            &format!("<file name=\"{name}\" path=\"/\" encoding=\"base64\">{}</file>", STANDARD.encode(svg));
-        markup(
-            &html! { <p><img src={format!("@@PLUGINFILE@@/{name}")} alt={figure.description().join(" ")} /></p> },
-        )
-    };
     let mut text: String = exercise.setting.iter().map(|text| paragraph(text)).collect();
-    text.extend(exercise.figures.iter().enumerate().map(&mut figure));
+    for (index, figure) in exercise.figures.iter().enumerate() {
+        text += &figure_markup(index, figure, &mut files);
+    }
+
     let mut feedback = String::new();
     for (index, (part, points)) in exercise.parts.iter().zip(points).enumerate() {
         let letter = part_letter(index);
@@ -72,6 +62,7 @@ fn question(name: &str, problem: &Problem, peers: &[Peers], site: &str) -> Strin
         feedback += &paragraph(&format!("{letter} {}", part.reasoning.join(" ")));
         feedback.extend(part.model_run().map(|run| link(t!("Open this run"), site, &run)));
     }
+
     let (kind, own) =
         if is_essay { ("essay", essay_settings(problem, &feedback, site)) } else { ("cloze", String::new()) };
     format!(
@@ -81,6 +72,20 @@ fn question(name: &str, problem: &Problem, peers: &[Peers], site: &str) -> Strin
         escaped(name),
         escaped(&text),
         escaped(&feedback)
+    )
+}
+
+fn figure_markup(index: usize, figure: &ExerciseFigure, files: &mut String) -> String {
+    let Some(svg) = svg(figure) else {
+        // Moodle uses these classes to style tables.
+        return markup(&figure_view(figure, &Marks::default(), WIDE))
+            .replace("exercise-table", "table table-bordered w-auto");
+    };
+    let name = format!("figure-{}.svg", index + 1);
+    *files +=
+        &format!("<file name=\"{name}\" path=\"/\" encoding=\"base64\">{}</file>", STANDARD.encode(svg));
+    markup(
+        &html! { <p><img src={format!("@@PLUGINFILE@@/{name}")} alt={figure.description().join(" ")} /></p> },
     )
 }
 

@@ -27,7 +27,9 @@ pub fn of(form: &Form, accepted: &[Answer]) -> Vec<Pattern> {
             patterns.extend(names.iter().map(|name| (false, containing([name]))));
         }
     }
-    patterns.extend(accepted.contains(&Answer::new()).then(|| (true, "0".to_owned())));
+    if accepted.contains(&Answer::new()) {
+        patterns.push((true, "0".to_owned()));
+    }
     patterns
 }
 
@@ -74,6 +76,7 @@ fn sets(names: &[String], accepted: &[Answer]) -> Vec<Pattern> {
             sets.insert((Reverse(set.len()), set));
         }
     }
+
     let mut patterns: Vec<Pattern> = useless.iter().map(|item| (false, naming(names, &[*item]))).collect();
     for (_, set) in sets {
         let members: Vec<String> = set.iter().map(|item| names[*item as usize].clone()).collect();
