@@ -458,9 +458,13 @@ impl<'a> Constraints<'a> {
                 break;
             }
         }
-        found.sort_unstable();
-        found.dedup();
-        Some(found)
+        let mut sorted: Vec<usize> = Vec::new();
+        for place in found {
+            if let Err(at) = sorted.binary_search(&place) {
+                sorted.insert(at, place);
+            }
+        }
+        Some(sorted)
     }
 
     /// Returns an operation that lies on a cycle, if any. Operations without predecessors are removed

@@ -78,8 +78,9 @@ pub struct Monitors {
     /// Whether the properties have ever read the time. Until they do, their requests leave out the clocks, so
     /// that runs with different clocks can share replies.
     reads_time: bool,
-    /// The number of operations that clients have invoked, and the latencies of those that have ended.
+    /// The number of operations that clients have invoked.
     pub invoked: u64,
+    /// The latencies of the operations that have ended.
     pub ended: OperationStats,
 }
 

@@ -79,7 +79,7 @@ fn finding_view(part: &PartProps, index: usize, finding: &Finding) -> Html {
                 { &finding.message }
             </button>
             <p class="own-row">{ for events[events.len().saturating_sub(LINES_MAX)..].iter().map(&line) }</p>
-            if let (true, Some(cause)) = (is_shown, &finding.cause) {
+            if let Some(cause) = finding.cause.as_ref().filter(|_| is_shown) {
                 <p class="own-row"><b>{ t!("Likely cause") }</b>{ line(&cause.event) }</p>
                 <p class="hint">{ &cause.message }</p>
             } else if is_shown && !finding.hint.is_empty() {

@@ -402,7 +402,7 @@ impl<'a> Scanner<'a> {
             || is_initial && !["vote", "elect"].iter().any(|part| contains(self.text, part));
         // As in `the client gave me 101`.
         let is_pronoun = word == "me" && digits.len() > 1 && &self.text[range.end..digits.start] == " ";
-        if is_any(word, &["t", "term", "currentterm"]) && self.words == 1 {
+        if self.words == 1 && is_any(word, &["t", "term", "currentterm"]) {
             self.term = self.term.or(number);
         }
         let is_term = is_any(word, &["t"]) || ends_with(word, "term") || word.ends_with("任期");
