@@ -23,7 +23,7 @@ pub use message::Message;
 pub use parameters::{Config, param};
 pub use sender::Sender;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -70,14 +70,10 @@ impl Protocol for Station {
     type Disk = Disk;
 
     fn roster(_: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: &str, kind, role| NodeSpec {
-            name: name.to_owned(),
-            kind,
-            role,
-            place: StagePosition::Ring,
-            disk: Disk::default(),
-        };
-        vec![spec("A", Kind::Sender, noun!("sender")), spec("B", Kind::Receiver, noun!("receiver"))]
+        vec![
+            NodeSpec::peer("A", Kind::Sender, noun!("sender")),
+            NodeSpec::peer("B", Kind::Receiver, noun!("receiver")),
+        ]
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -1,7 +1,7 @@
 //! What the protocol guarantees, checked after every event.
 
 use super::{RECEIVER, Station, story};
-use netsplit_sim::{MonitorContext, Properties, PropertyDescription, PropertyReport};
+use netsplit_sim::prelude::*;
 
 netsplit_sim::properties! {
     IN_ORDER_ONCE "In Order, Once": "What was delivered is what was sent, in order, without gaps or repetitions.";
@@ -16,8 +16,8 @@ impl Properties for Station {
     fn check_after_event((): &mut (), seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let disk = &seen.nodes[RECEIVER.index()].disk;
         if disk.number != disk.delivered {
-            let values = [RECEIVER.into(), disk.number.into(), disk.delivered.into()];
-            report.add_violation(IN_ORDER_ONCE, &[RECEIVER], story::OUT_OF_ORDER.fill_placeholders(values));
+            let line = sentence!(story::OUT_OF_ORDER, RECEIVER, disk.number, disk.delivered);
+            report.add_violation(IN_ORDER_ONCE, &[RECEIVER], line);
         }
     }
 }

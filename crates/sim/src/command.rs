@@ -19,6 +19,48 @@ pub struct CommandSpec {
     pub arguments: &'static [ArgumentSpec],
 }
 
+/// Builds a protocol's [`Commands`](super::Commands) from a table. An entry has the command's name, its
+/// arguments, the roles that offer it, its issuer (by default, the user), its label, its description and its
+/// parser:
+///
+/// ```text
+/// commands! {
+///     "append"(KEY, VALUE) at "leader" | "follower" by Client: "Append",
+///         "A client adds text to the end of a key's value."
+///         => parse_append;
+///     READ => parse_request;
+/// }
+/// ```
+///
+/// The second entry uses a [`CommandSpec`] that is declared elsewhere. Labels and descriptions are
+/// translated.
+#[macro_export]
+macro_rules! commands {
+    (@issuer) => { $crate::CommandIssuer::User };
+    (@issuer $issuer:ident) => { $crate::CommandIssuer::$issuer };
+    ($(
+        $($spec:ident)?
+        $(
+            $name:literal $(($($argument:expr),+))? at $($role:literal)|+ $(by $issuer:ident)?:
+            $label:literal, $about:literal
+        )?
+        => $parser:expr;
+    )+) => {
+        &[$((
+            $($spec)?
+            $($crate::CommandSpec {
+                name: $name,
+                label: $label,
+                about: $about,
+                at: &[$($role),+],
+                issuer: $crate::commands!(@issuer $($issuer)?),
+                arguments: &[$($($argument),+)?],
+            })?,
+            $parser,
+        )),+]
+    };
+}
+
 /// The party that issues a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandIssuer {
@@ -39,6 +81,16 @@ pub struct ArgumentSpec {
     /// The value that the form is prefilled with.
     pub default: &'static str,
     pub kind: ArgumentKind,
+}
+
+impl ArgumentSpec {
+    pub const fn text(name: &'static str, default: &'static str, length_max: usize) -> Self {
+        ArgumentSpec { name, default, kind: ArgumentKind::Text(length_max) }
+    }
+
+    pub const fn node(name: &'static str, default: &'static str) -> Self {
+        ArgumentSpec { name, default, kind: ArgumentKind::Node }
+    }
 }
 
 /// The type of value that an argument accepts.

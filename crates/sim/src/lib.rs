@@ -16,6 +16,7 @@ mod network;
 mod panel;
 mod param;
 mod picture;
+pub mod prelude;
 mod properties;
 mod protocol;
 mod pseudocode;
@@ -84,6 +85,6 @@ pub use value::{
     NodeView, StagePosition, Tone, Value,
 };
 pub use view::{
-    CommandGestures, CommandParser, Message, MessageRole, MessageStyle, NodeContext, ProtocolView,
+    CommandGestures, CommandParser, Commands, Message, MessageRole, MessageStyle, NodeContext, ProtocolView,
 };
 pub use world::World;

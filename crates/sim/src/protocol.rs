@@ -37,6 +37,27 @@ impl<P: Protocol> NodeSpec<P> {
     pub fn server(name: impl Into<String>, kind: P::Kind, disk: P::Disk) -> Self {
         NodeSpec { name: name.into(), kind, role: "server", place: StagePosition::Ring, disk }
     }
+
+    /// Returns `count` copies of this node, whose names end in 1, 2 and so on.
+    pub fn numbered(self, count: u64) -> impl Iterator<Item = Self> {
+        (0..count).map(move |index| NodeSpec {
+            name: format!("{}{}", self.name, index + 1),
+            disk: self.disk.clone(),
+            ..self
+        })
+    }
+}
+
+impl<P: Protocol<Disk: Default>> NodeSpec<P> {
+    /// Describes one of the peers, with an empty disk.
+    pub fn peer(name: impl Into<String>, kind: P::Kind, role: &'static str) -> Self {
+        NodeSpec { name: name.into(), kind, role, place: StagePosition::Ring, disk: P::Disk::default() }
+    }
+
+    /// Describes a node that isn't one of the peers, such as a client, with an empty disk.
+    pub fn side(name: impl Into<String>, kind: P::Kind, role: &'static str) -> Self {
+        NodeSpec { place: StagePosition::Side, ..NodeSpec::peer(name, kind, role) }
+    }
 }
 
 /// The state of a node, as seen by monitors and overviews.

@@ -24,6 +24,9 @@ pub struct Execution {
 /// Reports from inside a handler that it runs a line of the pseudocode: `ran!(cx, "promise", n)`. The values fill
 /// `{0}`, `{1}` and so on. They are evaluated only for a [`Trace::of_pseudocode`](crate::Trace::of_pseudocode), so
 /// they must have no side effects.
+///
+/// If the story tells the same step, the arguments of `narrate!` follow an arrow:
+/// `ran!(cx, "accept" => story::ACCEPTS, v, n)`.
 #[macro_export]
 macro_rules! ran {
     ($cx:expr, $id:expr) => {
@@ -36,6 +39,10 @@ macro_rules! ran {
             $cx.report_line($id, &mut *values);
         }
     };
+    ($cx:expr, $id:expr $(, $value:expr)* => $($sentence:tt)+) => {{
+        $crate::ran!($cx, $id $(, $value)*);
+        $crate::narrate!($cx, $($sentence)+);
+    }};
 }
 
 #[cold]

@@ -72,6 +72,15 @@ macro_rules! story {
     (@milestone $($label:tt)+) => { Some($crate::label!($($label)+)) };
 }
 
+/// Builds a [`StoryLine`] from a template and the values for all its placeholders: `sentence!(LOST, node,
+/// index)`.
+#[macro_export]
+macro_rules! sentence {
+    ($template:expr $(, $value:expr)* $(,)?) => {
+        $template.fill_placeholders([$($crate::Value::from($value)),*])
+    };
+}
+
 /// Adds a sentence to the story from inside a handler: `narrate!(cx, VOTES, candidate, term)`. The current
 /// node fills `{0}`, and the values fill the remaining placeholders in order. To supply `{0}` too, use a
 /// semicolon: `narrate!(cx, REFUSED; from, cx.me)`. The values are only evaluated if the story is being
@@ -80,7 +89,7 @@ macro_rules! story {
 macro_rules! narrate {
     ($cx:expr, $sentence:expr; $($value:expr),* $(,)?) => {
         if $cx.is_story_recorded() {
-            let line = $sentence.fill_placeholders([$($crate::Value::from($value)),*]);
+            let line = $crate::sentence!($sentence $(, $value)*);
             $cx.narrate(line);
         }
     };

@@ -5,6 +5,7 @@ use super::hash_ring::HashRingView;
 use super::ids::{Micros, NodeId, join_names};
 use netsplit_text::{Label, msg, t};
 use serde::Serialize;
+use std::rc::Rc;
 
 /// A compact summary of a node's appearance. It is `Copy` because, in a swarm of 10,000 nodes, it is all that
 /// is computed for each node.
@@ -139,6 +140,12 @@ impl From<&str> for Value {
     }
 }
 
+impl From<&Rc<str>> for Value {
+    fn from(text: &Rc<str>) -> Self {
+        Value::from(&**text)
+    }
+}
+
 impl From<String> for Value {
     fn from(text: String) -> Self {
         Value::Text(text)
@@ -163,6 +170,18 @@ impl From<u64> for Value {
     }
 }
 
+impl From<usize> for Value {
+    fn from(count: usize) -> Self {
+        Value::Int(count as i64)
+    }
+}
+
+impl From<Epoch> for Value {
+    fn from(epoch: Epoch) -> Self {
+        Value::Epoch(epoch)
+    }
+}
+
 impl From<NodeId> for Value {
     fn from(node: NodeId) -> Self {
         Value::Node(node)
@@ -175,7 +194,24 @@ impl<T: Into<Value>> From<Option<T>> for Value {
     }
 }
 
+impl<T: Copy> From<&T> for Value
+where
+    Value: From<T>,
+{
+    fn from(value: &T) -> Self {
+        Value::from(*value)
+    }
+}
+
 impl Value {
+    pub fn list(items: impl IntoIterator<Item: Into<Value>>) -> Value {
+        Value::List(items.into_iter().map(Into::into).collect())
+    }
+
+    pub fn map(pairs: impl IntoIterator<Item = (impl Into<Value>, impl Into<Value>)>) -> Value {
+        Value::Map(pairs.into_iter().map(|(key, value)| (key.into(), value.into())).collect())
+    }
+
     /// Gives the value its own notation. People see `text`, and programs read [`Value::data`].
     #[must_use]
     pub fn shown_as(self, text: String) -> Value {
@@ -230,6 +266,30 @@ pub struct InspectorField {
     pub value: Value,
     /// Whether the field survives a crash.
     pub disk: bool,
+}
+
+impl InspectorField {
+    /// Creates a field that isn't stored on a disk.
+    pub fn new(name: &'static str, value: impl Into<Value>) -> Self {
+        InspectorField { name, value: value.into(), disk: false }
+    }
+}
+
+/// Builds a `Vec` of [`InspectorField`]s: `fields!["term" => term, msg!("round") => round]`. An item without
+/// `=>` adds all the fields that it yields, so it can be another list or an `Option`.
+#[macro_export]
+macro_rules! fields {
+    (@add $list:ident, $name:expr => $value:expr) => {
+        $list.push($crate::InspectorField::new($name, $value))
+    };
+    (@add $list:ident, $more:expr) => {
+        $list.extend($more)
+    };
+    ($($field:expr $(=> $value:expr)?),+ $(,)?) => {{
+        let mut list = Vec::<$crate::InspectorField>::new();
+        $($crate::fields!(@add list, $field $(=> $value)?);)+
+        list
+    }};
 }
 
 /// A timer that the stage shows counting down.
@@ -299,7 +359,7 @@ pub struct NodeView {
 impl NodeView {
     /// Adds a volatile field, which is lost in a crash.
     pub fn add_memory_field(&mut self, name: &'static str, value: impl Into<Value>) {
-        self.fields.push(InspectorField { name, value: value.into(), disk: false });
+        self.fields.push(InspectorField::new(name, value));
     }
 
     /// Adds a field that survives a crash.

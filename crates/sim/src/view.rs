@@ -31,6 +31,40 @@ pub struct MessageStyle {
     pub routine: bool,
 }
 
+impl MessageStyle {
+    pub fn request(kind: impl Into<Label>, tone: Tone) -> Self {
+        MessageStyle { kind: kind.into(), form: MessageRole::Request, tone, routine: false }
+    }
+
+    pub fn reply(kind: impl Into<Label>, tone: Tone) -> Self {
+        MessageStyle { form: MessageRole::Reply, ..MessageStyle::request(kind, tone) }
+    }
+
+    pub fn rejection(kind: impl Into<Label>, tone: Tone) -> Self {
+        MessageStyle { form: MessageRole::Rejection, ..MessageStyle::request(kind, tone) }
+    }
+
+    /// Turns a reply into a rejection with [`Tone::Bad`] if it says no.
+    #[must_use]
+    pub fn rejection_if(self, is_rejection: bool) -> Self {
+        if is_rejection {
+            MessageStyle { form: MessageRole::Rejection, tone: Tone::Bad, ..self }
+        } else {
+            self
+        }
+    }
+
+    #[must_use]
+    pub fn routine(self) -> Self {
+        self.routine_if(true)
+    }
+
+    #[must_use]
+    pub fn routine_if(self, routine: bool) -> Self {
+        MessageStyle { routine, ..self }
+    }
+}
+
 /// Whether a message is a request, a reply or a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum MessageRole {
@@ -42,12 +76,11 @@ pub enum MessageRole {
     Rejection,
 }
 
-/// A protocol's messages. By default, they are shown as `Debug` prints them.
+/// A protocol's messages. By default, they are shown as `Debug` prints them. For an enum, see `messages!`.
 pub trait Message: Clone + Debug + Serialize + 'static {
     /// Returns the message's appearance.
     fn style(&self) -> MessageStyle {
-        let kind = Label::untranslated(variant_name(self).unwrap_or("message"));
-        MessageStyle { kind, form: MessageRole::Request, tone: Tone::Follow, routine: false }
+        MessageStyle::request(variant_name(self).unwrap_or("message"), Tone::Follow)
     }
     /// Returns the label shown on the stage: the kind and one or two key fields, e.g. `AppendEntries T4`.
     fn label(&self) -> String {
@@ -57,6 +90,57 @@ pub trait Message: Clone + Debug + Serialize + 'static {
     fn fields(&self) -> Vec<InspectorField> {
         Vec::new()
     }
+}
+
+/// Implements [`Message`] from a table with one entry for each kind of message. The entries are the arms of a
+/// `match`:
+///
+/// ```text
+/// messages! {
+///     for Message;
+///     Message::Prepare { n } => request("Prepare", Tone::Candidate),
+///         label: format!("Prepare #{n}"),
+///         fields: ["n" => n];
+///     Message::Ping => request(label!("Heartbeat"), Tone::Lead).routine();
+/// }
+/// ```
+///
+/// After `=>` comes a constructor of [`MessageStyle`]. The label is optional and defaults to the kind. The
+/// fields are optional too, and are written as in `fields!`. Each part is evaluated only when it is asked
+/// for.
+#[macro_export]
+macro_rules! messages {
+    (for $message:ty; $(
+        $pattern:pat $(if $guard:expr)? => $($style:ident($($argument:tt)*)).+
+        $(, label: $label:expr)?
+        $(, fields: [$($field:expr $(=> $value:expr)?),+ $(,)?])?;
+    )+) => {
+        #[allow(unused_variables, unreachable_code, reason = "the three methods share their patterns")]
+        impl $crate::Message for $message {
+            fn style(&self) -> $crate::MessageStyle {
+                match self {
+                    $($pattern $(if $guard)? => $crate::MessageStyle::$($style($($argument)*)).+,)+
+                }
+            }
+
+            fn label(&self) -> String {
+                match self {
+                    $($pattern $(if $guard)? => { $(return String::from($label);)? })+
+                }
+                $crate::Message::style(self).kind.text().to_owned()
+            }
+
+            fn fields(&self) -> Vec<$crate::InspectorField> {
+                let mut list = Vec::new();
+                match self {
+                    $($pattern $(if $guard)? => {
+                        $($($crate::fields!(@add list, $field $(=> $value)?);)+)?
+                    })+
+                }
+                list
+            }
+        }
+    };
 }
 
 /// Returns the word with which `Debug` begins to print a value. A trace needs static names, so each distinct word is
@@ -77,6 +161,9 @@ fn variant_name(value: &dyn Debug) -> Option<&'static str> {
 /// # Errors
 /// Fails if the arguments are invalid.
 pub type CommandParser<P> = fn(&CommandCall, &[String]) -> Result<<P as Protocol>::Command, CommandError>;
+
+/// A protocol's commands, each with its parser; see `commands!`.
+pub type Commands<P> = &'static [(CommandSpec, CommandParser<P>)];
 
 /// The commands that have a shortcut on the stage.
 #[derive(Clone, Copy, Debug, Default)]
@@ -105,7 +192,7 @@ pub struct NodeContext<'a, P: Protocol> {
 /// How a protocol is displayed and how the user interacts with it. Everything has a default.
 pub trait ProtocolView: Properties {
     /// The commands that the user can give, each with its parser.
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[];
+    const COMMANDS: Commands<Self> = &[];
     /// The commands that are bound to a gesture.
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: None };
     /// The lab's status and work.

@@ -43,6 +43,13 @@ impl Label {
     }
 }
 
+/// A plain string is a name from a paper, so it stays [untranslated](Label::untranslated).
+impl From<&'static str> for Label {
+    fn from(id: &'static str) -> Self {
+        Label::untranslated(id)
+    }
+}
+
 impl PartialEq for Label {
     fn eq(&self, other: &Self) -> bool {
         self.id == other.id

@@ -1,24 +1,14 @@
 //! How nodes look on the stage, and which of their fields the inspector shows.
 
 use crate::alternating_bit::{Kind, Station, Timer};
-use netsplit_sim::{
-    CommandIssuer, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, Live, NodeContext, NodeView,
-    ProtocolView, Tone, Value, label,
-};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Station {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[(
-        CommandSpec {
-            name: "send",
-            label: msg!("Send now"),
-            about: msg!("The sender sends its next message, or repeats the one that is unacknowledged."),
-            at: &["sender"],
-            issuer: CommandIssuer::User,
-            arguments: &[],
-        },
-        |_, _| Ok(()),
-    )];
+    const COMMANDS: Commands<Self> = commands! {
+        "send" at "sender": "Send now",
+            "The sender sends its next message, or repeats the one that is unacknowledged."
+            => |_, _| Ok(());
+    };
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -41,7 +31,7 @@ impl ProtocolView for Station {
         out.add_disk_field(msg!("bit"), node.disk.bit);
         out.add_disk_field(msg!("message"), node.disk.number);
         if let Some(Station::Sender(sender)) = node.state {
-            out.add_memory_field(msg!("waits"), Value::Bool(sender.waits));
+            out.add_memory_field(msg!("waits"), sender.waits);
         }
     }
 }

@@ -132,6 +132,7 @@ impl Found {
             "choices" => self.choices(inside),
             "properties" => self.properties(inside),
             "story" | "templates" => self.templates(inside),
+            "commands" => self.commands(inside),
             "config" => self.parameters(inside),
             _ => {}
         }
@@ -167,6 +168,14 @@ impl Found {
                     self.plain(wording(tokens, i + 4));
                 }
             }
+        }
+    }
+
+    /// Extracts messages from `commands!` entries, which contain `: "label", "about"`.
+    fn commands(&mut self, tokens: &[TokenTree]) {
+        for entry in tokens.windows(4).filter(|entry| is(entry.first(), ":") && is(entry.get(2), ",")) {
+            self.plain(text(entry.get(1)));
+            self.plain(text(entry.get(3)));
         }
     }
 

@@ -2,10 +2,14 @@
 
 use super::{Answer, Client, ClientBehaviour, KnownLeader};
 use crate::kv::{Op, RequestId};
-use netsplit_sim::{Bubble, NodeId, NodeView, Operation, Outcome, Value};
+use netsplit_sim::{Bubble, InspectorField, NodeId, NodeView, Operation, Outcome, Value, fields};
 use netsplit_text::{msg, t, tr};
 
 impl Answer {
+    pub fn is_rejection(&self) -> bool {
+        !matches!(self, Answer::Done(_))
+    }
+
     /// Returns the label shown on the message.
     pub fn label(&self) -> String {
         match self {
@@ -17,16 +21,16 @@ impl Answer {
     }
 
     /// Returns the reply's fields for the inspector, including the id of the request it answers.
-    pub fn fields(&self, origin: RequestId) -> Vec<(&'static str, Value)> {
+    pub fn fields(&self, origin: RequestId) -> Vec<InspectorField> {
         let (status, leader, response) = match self {
             Answer::Done(response) => ("OK", None, response.as_deref()),
             Answer::NotLeader(leader) => ("NOT_LEADER", *leader, None),
         };
-        vec![
-            (msg!("request ID"), u64::from(origin.serial).into()),
-            ("status", status.into()),
-            ("response", response.into()),
-            ("leaderHint", leader.into()),
+        fields![
+            msg!("request ID") => origin.serial,
+            "status" => status,
+            "response" => response,
+            "leaderHint" => leader,
         ]
     }
 }
@@ -46,11 +50,11 @@ pub fn bubble(operation: &Operation) -> Bubble {
 }
 
 /// Returns the fields of a client's request for the inspector.
-pub fn request_fields(origin: RequestId, op: &Op) -> Vec<(&'static str, Value)> {
-    vec![
-        (msg!("client"), origin.client.into()),
-        (msg!("request ID"), u64::from(origin.serial).into()),
-        (msg!("operation"), Value::Text(op.to_string())),
+pub fn request_fields(origin: RequestId, op: &Op) -> Vec<InspectorField> {
+    fields![
+        msg!("client") => origin.client,
+        msg!("request ID") => origin.serial,
+        msg!("operation") => op.to_string(),
     ]
 }
 

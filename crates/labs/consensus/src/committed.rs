@@ -4,7 +4,7 @@
 
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_sim::{NodeId, StoryLine, Value};
+use netsplit_sim::{NodeId, StoryLine, Value, sentence};
 use netsplit_text::msg;
 
 netsplit_sim::story! {
@@ -27,10 +27,7 @@ pub struct Write {
 
 impl Durable for Write {
     fn loss(&self, node: NodeId) -> Loss {
-        Loss {
-            nodes: vec![node],
-            line: LOST.fill_placeholders([self.op.to_string().into(), self.index.into()]),
-        }
+        Loss { nodes: vec![node], line: sentence!(LOST, self.op.to_string(), self.index) }
     }
 }
 
@@ -48,8 +45,8 @@ pub fn watch(writes: &mut DurabilityMonitor<Write>, index: u64, origin: Option<R
 /// Describes a node that has committed two entries at one index. Different requests can look alike.
 pub fn contradiction([node, index, new, old]: [Value; 4]) -> StoryLine {
     if new == old {
-        OTHER_REQUEST.fill_placeholders([node, index, new])
+        sentence!(OTHER_REQUEST, node, index, new)
     } else {
-        CONTRADICTS_ITSELF.fill_placeholders([node, index, new, old])
+        sentence!(CONTRADICTS_ITSELF, node, index, new, old)
     }
 }

@@ -1,6 +1,6 @@
 //! Follows every update until all replicas have it, even if the node that created the update forgets it.
 
-use netsplit_sim::{Micros, MonitorContext, NodeId, Protocol, SharedVec, StoryLine, Value};
+use netsplit_sim::{Micros, MonitorContext, NodeId, Protocol, SharedVec, StoryLine, Value, sentence};
 
 netsplit_sim::story! {
     UNDELIVERED "replication.undelivered" "The update {0}, made at {1}, is still missing on {2}.";
@@ -59,6 +59,6 @@ impl<T: Clone> DeliveryMonitor<T> {
 
     pub fn describe_wait(&self, name: impl Fn(&T) -> String) -> Option<StoryLine> {
         let (at, update) = self.updates.get(self.delivered)?;
-        Some(UNDELIVERED.fill_placeholders([name(update).into(), Value::Time(*at), self.behind?.into()]))
+        Some(sentence!(UNDELIVERED, name(update), Value::Time(*at), self.behind?))
     }
 }

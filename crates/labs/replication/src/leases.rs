@@ -1,6 +1,6 @@
 //! What leases assume about clocks (Gray and Cheriton 1989, §5).
 
-use netsplit_sim::{Assumptions, Micros, NodeId, Value};
+use netsplit_sim::{Assumptions, Micros, NodeId, Value, sentence};
 
 netsplit_sim::story! {
     DRIFT_APART "replication.drift-apart"
@@ -20,7 +20,6 @@ pub fn assume_steady_clocks(
     let rates = nodes.map(|node| (1_000_000 + i64::from(run.clock_drift(node)), node));
     let (Some((slow, one)), Some((fast, other))) = (rates.clone().min(), rates.max()) else { return };
     if (fast - slow) * period as i64 > fast * margin as i64 {
-        let args = [one.into(), other.into(), Value::Time(margin), Value::Time(period)];
-        run.add_broken(DRIFT_APART.fill_placeholders(args));
+        run.add_broken(sentence!(DRIFT_APART, one, other, Value::Time(margin), Value::Time(period)));
     }
 }

@@ -1,7 +1,7 @@
 //! How the replication labs word the loss of an acknowledged write.
 
 use netsplit_kit::durability::Loss;
-use netsplit_sim::{NodeId, Value};
+use netsplit_sim::{NodeId, Value, sentence};
 use netsplit_text::msg;
 
 netsplit_sim::story! {
@@ -15,5 +15,5 @@ pub const ABOUT: &str = msg!(
 );
 
 pub fn on_no_server(client: NodeId, what: impl Into<Value>) -> Loss {
-    Loss { nodes: vec![client], line: ON_NO_SERVER.fill_placeholders([client.into(), what.into()]) }
+    Loss { nodes: vec![client], line: sentence!(ON_NO_SERVER, client, what.into()) }
 }

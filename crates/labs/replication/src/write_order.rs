@@ -1,7 +1,7 @@
 //! Detects a write that last write wins discards in favour of one that had ended before it began.
 
 use netsplit_kit::dotted_versions::Dot;
-use netsplit_sim::{Micros, NodeId, Operation, PropertyReport, SharedVec, SortedMap};
+use netsplit_sim::{Micros, NodeId, Operation, PropertyReport, SharedVec, SortedMap, sentence};
 use netsplit_text::msg;
 use std::rc::Rc;
 
@@ -65,8 +65,8 @@ impl WriteOrderMonitor {
             if prefers(key, earlier.rank.1, later.rank.1) {
                 self.is_violated = true;
                 let text = |write: &Write| format!("{key}←{}", write.value);
-                let args = [(*client).into(), text(later).into(), text(earlier).into(), node.into()];
-                report.add_violation(property, &[*client, node], EARLIER_WINS.fill_placeholders(args));
+                let line = sentence!(EARLIER_WINS, *client, text(later), text(earlier), node);
+                report.add_violation(property, &[*client, node], line);
             }
         }
     }

@@ -4,10 +4,7 @@ use super::instance::{Instance, configuration};
 use super::message::digit;
 use super::{Config, Disk, Outcomes, Process, Value, only_value, story, valence};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, StoryLine,
-};
+use netsplit_sim::prelude::*;
 
 /// The deadline for every process to decide, in µs after the last fault. Only one run in many millions misses
 /// it.
@@ -71,23 +68,15 @@ impl Properties for Process {
             let (first, by) = *monitors.decided.get_or_insert((value, seen.node));
             monitors.stored[usize::from(value)] = true;
             if first != value && by == seen.node {
-                let args = [by.into(), digit(value).into(), digit(first).into()];
-                report.add_violation(AGREEMENT, &[by], story::DECIDES_AGAIN.fill_placeholders(args));
+                let line = sentence!(story::DECIDES_AGAIN, by, digit(value), digit(first));
+                report.add_violation(AGREEMENT, &[by], line);
             } else if first != value {
-                let line = story::TWO_VALUES.fill_placeholders([
-                    by.into(),
-                    digit(first).into(),
-                    seen.node.into(),
-                    digit(value).into(),
-                ]);
+                let line = sentence!(story::TWO_VALUES, by, digit(first), seen.node, digit(value));
                 report.add_violation(AGREEMENT, &[by, seen.node], line);
             }
             if seen.config.initial_disks().all(|initial| initial.x != value) {
-                report.add_violation(
-                    VALIDITY,
-                    &[seen.node],
-                    story::UNHEARD_OF.fill_placeholders([seen.node.into(), digit(value).into()]),
-                );
+                let line = sentence!(story::UNHEARD_OF, seen.node, digit(value));
+                report.add_violation(VALIDITY, &[seen.node], line);
             }
         }
         if seen.is_wipe {
@@ -100,7 +89,7 @@ impl Properties for Process {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let process = monitors.undecided.filter(|_| property == TERMINATION)?;
-        Some(story::UNDECIDED.fill_placeholders([process.into()]))
+        Some(sentence!(story::UNDECIDED, process))
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -127,7 +116,7 @@ impl Monitors {
             let remembers = |disk: &Disk| disk.has_decided(value) || has_proposed(disk);
             if *is_stored && !configuration(seen.nodes, seen.config).into_iter().any(remembers) {
                 *is_stored = false;
-                let line = story::LOST.fill_placeholders([digit(value).into()]);
+                let line = sentence!(story::LOST, digit(value));
                 report.add_story_line(line.clone());
                 report.add_violation(DURABILITY, &[seen.node], line);
             }
@@ -144,7 +133,7 @@ impl Monitors {
             }
         }
         for node in self.stragglers.except(known).iter() {
-            report.add_story_line(story::LEFT_BEHIND.fill_placeholders([node.into()]));
+            report.add_story_line(sentence!(story::LEFT_BEHIND, node));
         }
     }
 
@@ -162,16 +151,16 @@ impl Monitors {
             // Every instance starts from the same configuration.
             (None, _) if self.instance > Instance(0) => {}
             (None, Some(value)) => {
-                report.add_story_line(story::STARTS_UNIVALENT.fill_placeholders([digit(value).into()]));
+                report.add_story_line(sentence!(story::STARTS_UNIVALENT, digit(value)));
             }
             (None, None) if is_bivalent => {
-                report.add_story_line(story::STARTS_BIVALENT.fill_placeholders([]));
+                report.add_story_line(sentence!(story::STARTS_BIVALENT));
             }
             (Some((_, before)), Some(value)) if before != outcomes => {
-                report.add_story_line(story::ONLY_ONE.fill_placeholders([digit(value).into()]));
+                report.add_story_line(sentence!(story::ONLY_ONE, digit(value)));
             }
             (Some((before, _)), None) if is_bivalent && before < round => {
-                report.add_story_line(story::STILL_BIVALENT.fill_placeholders([(round - 1).into()]));
+                report.add_story_line(sentence!(story::STILL_BIVALENT, round - 1));
             }
             _ => {}
         }

@@ -30,7 +30,7 @@ pub use message::{Path, Plan, Report};
 pub use parameters::{Config, Traitor, param};
 pub use properties::Monitors;
 
-use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -76,16 +76,9 @@ impl Protocol for General {
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = byzantine::BYZANTINE_FAULTS;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: String, kind, role| NodeSpec {
-            name,
-            kind,
-            role,
-            place: StagePosition::Ring,
-            disk: Disk::default(),
-        };
-        let commander = spec("C".to_owned(), Kind::Commander, noun!("commander"));
-        let lieutenant = |nth: u64| spec(format!("L{nth}"), Kind::Lieutenant, noun!("lieutenant"));
-        std::iter::once(commander).chain((1..config.generals).map(lieutenant)).collect()
+        let commander = NodeSpec::peer("C", Kind::Commander, noun!("commander"));
+        let lieutenant = NodeSpec::peer("L", Kind::Lieutenant, noun!("lieutenant"));
+        std::iter::once(commander).chain(lieutenant.numbered(config.generals - 1)).collect()
     }
 
     fn initial_byzantine_fault(node: NodeId, config: &Config) -> Option<&'static ByzantineFault> {

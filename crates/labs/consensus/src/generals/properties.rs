@@ -2,10 +2,8 @@
 
 use super::{COMMANDER, Config, General, Plan, Traitor, param, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    Assumptions, Health, Micros, MonitorContext, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SharedVec, Value,
-};
+use netsplit_sim::SharedVec;
+use netsplit_sim::prelude::*;
 
 netsplit_sim::properties! {
     IC1 "IC1":
@@ -96,8 +94,7 @@ impl Properties for General {
         }
         let traitors = monitors.traitors_max.max(monitors.stopped.count());
         if traitors > config.traitors {
-            let args = [traitors.into(), config.generals.into(), config.traitors.into()];
-            run.add_broken(story::TOO_MANY_TRAITORS.fill_placeholders(args));
+            run.add_broken(sentence!(story::TOO_MANY_TRAITORS, traitors, config.generals, config.traitors));
         }
         run.assume_no_partitions();
         run.assume_no_message_loss();
@@ -105,9 +102,9 @@ impl Properties for General {
         let round = config.round * 1_000_000 / (1_000_000 + u64::from(drift.unsigned_abs()));
         // A message that arrives just as its round ends is too late.
         if run.longest_delay >= round {
-            run.add_broken(story::TOO_LATE.fill_placeholders([Value::Time(round)]));
+            run.add_broken(sentence!(story::TOO_LATE, Value::Time(round)));
         } else if monitors.lag_max >= run.network.delay_min.clamp(1, round - run.longest_delay) {
-            run.add_broken(story::OUT_OF_STEP.fill_placeholders([Value::Time(monitors.lag_max)]));
+            run.add_broken(sentence!(story::OUT_OF_STEP, Value::Time(monitors.lag_max)));
         }
     }
 }
@@ -145,7 +142,7 @@ impl Day {
             count if count == loyal.count() => &story::ALL_ATTACK,
             _ => &story::DIVIDED,
         };
-        report.add_story_line(sentence.fill_placeholders([]));
+        report.add_story_line(sentence!(sentence));
     }
 
     /// Checks both conditions after an event at `node`.
@@ -153,12 +150,12 @@ impl Day {
         let loyal = self.finished.except(traitors).without(COMMANDER);
         let dissenter = |attacks: bool| loyal.iter().find(|other| self.attackers.contains(*other) != attacks);
         if let Some(other) = dissenter(self.attackers.contains(node)).filter(|_| loyal.contains(node)) {
-            let line = story::DISAGREE.fill_placeholders([node.into(), other.into()]);
+            let line = sentence!(story::DISAGREE, node, other);
             report.add_violation(IC1, &[node, other], line);
         }
         let order = self.order.filter(|_| !traitors.contains(COMMANDER));
         if let Some(other) = order.and_then(|order| dissenter(order == Plan::Attack)) {
-            let line = story::DISOBEYS.fill_placeholders([other.into(), COMMANDER.into()]);
+            let line = sentence!(story::DISOBEYS, other, COMMANDER);
             report.add_violation(IC2, &[other], line);
         }
     }

@@ -38,7 +38,7 @@ pub use server::Server;
 
 use netsplit_kit::kv::Op;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -100,21 +100,12 @@ impl Protocol for MultiPaxos {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let server = |place: u64| NodeSpec {
-            name: format!("n{}", place + 1),
-            kind: Kind::Server,
-            role: noun!("server"),
-            place: StagePosition::Ring,
-            disk: disk::initial(config.preset, place),
-        };
-        let client = |place: u64| NodeSpec {
-            name: format!("c{}", place + 1),
-            kind: Kind::Client,
-            role: noun!("client"),
-            place: StagePosition::Side,
-            disk: Disk::default(),
-        };
-        (0..config.total_servers()).map(server).chain((0..config.clients).map(client)).collect()
+        let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.total_servers());
+        let servers = servers
+            .zip(0..)
+            .map(|(server, index)| NodeSpec { disk: disk::initial(config.preset, index), ..server });
+        let clients = NodeSpec::side("c", Kind::Client, noun!("client")).numbered(config.clients);
+        servers.chain(clients).collect()
     }
 
     fn finish_wipe(new: &mut Disk, _: Disk) {

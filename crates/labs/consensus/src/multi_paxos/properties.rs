@@ -11,10 +11,8 @@ use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    Assumptions, Health, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Value,
-};
+use netsplit_sim::SharedVec;
+use netsplit_sim::prelude::*;
 
 /// The sequential model that clients' operations are checked against.
 pub const MODEL: Model = Model::KeyValue;
@@ -207,13 +205,7 @@ impl Monitors {
                 let line = if *other == node {
                     committed::contradiction([node.into(), slot.into(), new, old])
                 } else {
-                    story::TWO_COMMANDS.fill_placeholders([
-                        node.into(),
-                        new,
-                        slot.into(),
-                        (*other).into(),
-                        old,
-                    ])
+                    sentence!(story::TWO_COMMANDS, node, new, slot, *other, old)
                 };
                 report.add_violation(AGREEMENT, &[node, *other], line);
             }
@@ -238,16 +230,12 @@ impl Monitors {
         match first(&mut self.states, *executed) {
             Some((_, same)) if same == store => {}
             Some((other, _)) if *other == node => {
-                let line = story::STATE_CHANGED.fill_placeholders([node.into(), (*executed).into()]);
+                let line = sentence!(story::STATE_CHANGED, node, *executed);
                 report.add_violation(SAME_STATE, &[node], line);
             }
             Some((other, _)) => {
-                let args = [node.into(), (*other).into(), (*executed).into()];
-                report.add_violation(
-                    SAME_STATE,
-                    &[node, *other],
-                    story::STATES_DIFFER.fill_placeholders(args),
-                );
+                let line = sentence!(story::STATES_DIFFER, node, *other, *executed);
+                report.add_violation(SAME_STATE, &[node, *other], line);
             }
             none => *none = Some((node, store.clone())),
         }

@@ -30,7 +30,7 @@ pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use proposer::{Proposer, Step};
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 use std::rc::Rc;
@@ -92,21 +92,14 @@ impl Protocol for Paxos {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec =
-            |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        let proposer = |nth: u64| NodeSpec {
-            disk: Disk { wish: WISHES[nth as usize % WISHES.len()].into(), ..Disk::default() },
-            ..spec(format!("p{}", nth + 1), Kind::Proposer, noun!("proposer"), StagePosition::Side)
-        };
-        let acceptor =
-            |nth: u64| spec(format!("a{}", nth + 1), Kind::Acceptor, noun!("acceptor"), StagePosition::Ring);
-        let learner =
-            |nth: u64| spec(format!("l{}", nth + 1), Kind::Learner, noun!("learner"), StagePosition::Side);
-        let proposers = (0..config.proposers).map(proposer);
-        proposers
-            .chain((0..config.acceptors).map(acceptor))
-            .chain((0..config.learners).map(learner))
-            .collect()
+        let proposers = NodeSpec::side("p", Kind::Proposer, noun!("proposer")).numbered(config.proposers);
+        let proposers = proposers.zip(WISHES.iter().cycle()).map(|(proposer, wish)| NodeSpec {
+            disk: Disk { wish: (*wish).into(), ..Disk::default() },
+            ..proposer
+        });
+        let acceptors = NodeSpec::peer("a", Kind::Acceptor, noun!("acceptor")).numbered(config.acceptors);
+        let learners = NodeSpec::side("l", Kind::Learner, noun!("learner")).numbered(config.learners);
+        proposers.chain(acceptors).chain(learners).collect()
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -5,10 +5,7 @@ use super::disk::Proposal;
 use super::{Config, Paxos, Step, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::quorum::{Tally, majority};
-use netsplit_sim::{
-    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedMap, StoryLine,
-};
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// The liveness deadline after the last fault, long enough for a learner to have asked every proposer.
@@ -55,7 +52,7 @@ struct Chosen(Rc<str>);
 
 impl Durable for Chosen {
     fn loss(&self, node: NodeId) -> Loss {
-        Loss { nodes: vec![node], line: story::LOST.fill_placeholders([(&*self.0).into()]) }
+        Loss { nodes: vec![node], line: sentence!(story::LOST, &*self.0) }
     }
 }
 
@@ -88,7 +85,7 @@ impl Properties for Paxos {
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let learner =
             monitors.unaware.filter(|_| property == EVENTUAL_LEARNING && monitors.chosen.is_some())?;
-        Some(story::UNAWARE.fill_placeholders([learner.into()]))
+        Some(sentence!(story::UNAWARE, learner))
     }
 
     /// Requires a lossless network, because otherwise a learner might have to ask any number of times.
@@ -121,19 +118,16 @@ impl Monitors {
         let Proposal { n, v } = proposal;
         if let Some((rival, votes)) = self.ballots_at(*n).find(|(value, _)| *value != v) {
             let other = votes.iter().find(|other| *other != seen.node).unwrap_or(seen.node);
-            let node = seen.node.into();
-            let new = (&**v).into();
-            let old = (&**rival).into();
             let line = if other == seen.node {
-                story::ACCEPTS_BOTH.fill_placeholders([node, new, (*n).into(), old])
+                sentence!(story::ACCEPTS_BOTH, seen.node, v, n, rival)
             } else {
-                story::TWO_VALUES.fill_placeholders([node, new, (*n).into(), other.into(), old])
+                sentence!(story::TWO_VALUES, seen.node, v, n, other, rival)
             };
             report.add_violation(ONE_VALUE, &[seen.node, other], line);
         }
         if let Some(lower) = self.unsafe_at(proposal, seen.nodes, seen.config) {
-            let args = [seen.node.into(), (&**v).into(), (*n).into(), lower.into()];
-            report.add_violation(VOTES_SAFE, &[seen.node], story::UNSAFE.fill_placeholders(args));
+            let line = sentence!(story::UNSAFE, seen.node, &**v, *n, lower);
+            report.add_violation(VOTES_SAFE, &[seen.node], line);
         }
         let ballot = (*n, v.clone());
         let votes = self.ballots.get(&ballot).copied().unwrap_or_default().with(seen.node);
@@ -146,18 +140,14 @@ impl Monitors {
 
     fn choose(&mut self, proposal: &Proposal, seen: &MonitorContext<Paxos>, report: &mut PropertyReport) {
         if !self.wishes.contains(&proposal.v) {
-            report.add_violation(
-                VALIDITY,
-                &[seen.node],
-                story::UNHEARD_OF.fill_placeholders([(&*proposal.v).into()]),
-            );
+            report.add_violation(VALIDITY, &[seen.node], sentence!(story::UNHEARD_OF, &*proposal.v));
         }
         self.stored.release(|Chosen(value)| *value == proposal.v);
         self.stored.watch(Chosen(proposal.v.clone()));
         match &self.chosen {
             Some(first) if first.v != proposal.v => {
-                let args = [(&*first.v).into(), first.n.into(), (&*proposal.v).into(), proposal.n.into()];
-                report.add_violation(AGREEMENT, &[seen.node], story::TWO_CHOSEN.fill_placeholders(args));
+                let line = sentence!(story::TWO_CHOSEN, &*first.v, first.n, &*proposal.v, proposal.n);
+                report.add_violation(AGREEMENT, &[seen.node], line);
             }
             Some(_) => {}
             None => self.chosen = Some(proposal.clone()),
@@ -210,8 +200,8 @@ impl Monitors {
     fn learning(&self, learned: &Proposal, seen: &MonitorContext<Paxos>, report: &mut PropertyReport) {
         let mut ballots = self.ballots.iter();
         if !ballots.any(|((_, v), votes)| *v == learned.v && votes.is_majority(seen.config.acceptors)) {
-            let args = [seen.node.into(), (&*learned.v).into()];
-            report.add_violation(LEARNING, &[seen.node], story::NOT_CHOSEN.fill_placeholders(args));
+            let line = sentence!(story::NOT_CHOSEN, seen.node, &*learned.v);
+            report.add_violation(LEARNING, &[seen.node], line);
         }
     }
 }

@@ -51,7 +51,7 @@ pub use signature::{Digest, Signed};
 pub use timers::TimerReason;
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -117,21 +117,9 @@ impl Protocol for Pbft {
 
     /// Numbers the replicas from 0, so that the primary follows directly from the view number (§4).
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let replica = |place: u64| NodeSpec {
-            name: format!("r{place}"),
-            kind: Kind::Replica,
-            role: noun!("replica"),
-            place: StagePosition::Ring,
-            disk: Disk::default(),
-        };
-        let client = |place: u64| NodeSpec {
-            name: format!("c{}", place + 1),
-            kind: Kind::Client,
-            role: noun!("client"),
-            place: StagePosition::Side,
-            disk: Disk::default(),
-        };
-        (0..config.replicas()).map(replica).chain((0..config.clients).map(client)).collect()
+        let replica = |index| NodeSpec::peer(format!("r{index}"), Kind::Replica, noun!("replica"));
+        let clients = NodeSpec::side("c", Kind::Client, noun!("client")).numbered(config.clients);
+        (0..config.replicas()).map(replica).chain(clients).collect()
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

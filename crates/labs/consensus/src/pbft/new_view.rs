@@ -67,7 +67,7 @@ impl Replica {
         } else if cx.has_byzantine_fault(&byzantine::SILENT) {
             narrate!(cx, story::BEGINS_SILENTLY, v);
         } else {
-            narrate!(cx, story::BEGINS_VIEW, v, new_view.view_changes.len() as u64, carried);
+            narrate!(cx, story::BEGINS_VIEW, v, new_view.view_changes.len(), carried);
         }
         cx.disk.view = v;
         cx.disk.changing = true;

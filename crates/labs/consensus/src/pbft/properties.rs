@@ -11,10 +11,8 @@ use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::LivenessMonitor;
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedVec, StoryLine,
-};
+use netsplit_sim::SharedVec;
+use netsplit_sim::prelude::*;
 
 /// Liveness is checked this long after the last fault has healed.
 const CALM: Micros = 15_000 * MS;
@@ -161,7 +159,7 @@ impl Monitors {
         if disk.view > self.view && !disk.changing && primary != seen.node && !self.liars.contains(seen.node)
         {
             self.view = disk.view;
-            report.add_story_line(story::VIEW_BEGUN.fill_placeholders([disk.view.into(), primary.into()]));
+            report.add_story_line(sentence!(story::VIEW_BEGUN, disk.view, primary));
         }
     }
 
@@ -218,13 +216,7 @@ impl Monitors {
                 let line = if *other == node {
                     committed::contradiction([node.into(), n.into(), new, old])
                 } else {
-                    story::EXECUTED_OTHER.fill_placeholders([
-                        node.into(),
-                        n.into(),
-                        new,
-                        (*other).into(),
-                        old,
-                    ])
+                    sentence!(story::EXECUTED_OTHER, node, n, new, *other, old)
                 };
                 report.add_violation(SAFETY, &[node, *other], line);
             }
@@ -247,8 +239,8 @@ impl Monitors {
         if prepared <= seen.config.f {
             let node = seen.node;
             let needed = seen.config.f + 1;
-            let args = [node.into(), n.into(), executed.d.to_string().into(), prepared.into(), needed.into()];
-            report.add_violation(CERTIFICATE, &[node], story::UNPREPARED.fill_placeholders(args));
+            let line = sentence!(story::UNPREPARED, node, n, executed.d.to_string(), prepared, needed);
+            report.add_violation(CERTIFICATE, &[node], line);
         }
     }
 }

@@ -38,7 +38,7 @@ pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use validator::Validator;
 
-use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -64,14 +64,7 @@ impl Protocol for Validator {
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = byzantine::BYZANTINE_FAULTS;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |place: u64| NodeSpec {
-            name: format!("v{}", place + 1),
-            kind: (),
-            role: noun!("validator"),
-            place: StagePosition::Ring,
-            disk: Disk::default(),
-        };
-        (0..config.validators).map(spec).collect()
+        NodeSpec::peer("v", (), noun!("validator")).numbered(config.validators).collect()
     }
 
     fn start((): (), cx: &mut Context) -> Self {

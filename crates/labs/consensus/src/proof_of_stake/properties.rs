@@ -6,10 +6,8 @@ use super::{Chain, Config, Disk, Evidence, Validator, Vote, param, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::sha256::Hash;
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedSet, StoryLine, Value,
-};
+use netsplit_sim::SortedSet;
+use netsplit_sim::prelude::*;
 
 /// The deadline for finalizing a new checkpoint, in µs after the last fault.
 const IN_THE_END: u64 = 10_000 * MS;
@@ -78,7 +76,7 @@ struct Checkpoint {
 
 impl Durable for Checkpoint {
     fn loss(&self, node: NodeId) -> Loss {
-        Loss { nodes: vec![node], line: story::LOST.fill_placeholders([self.height.into()]) }
+        Loss { nodes: vec![node], line: sentence!(story::LOST, self.height) }
     }
 }
 
@@ -185,9 +183,9 @@ impl Properties for Validator {
                     report.add_violation(SAFETY, &[rival, seen.node], line);
                 }
                 let line = if rival == seen.node {
-                    story::FINALIZES_AGAIN.fill_placeholders([rival.into(), blocks.into()])
+                    sentence!(story::FINALIZES_AGAIN, rival, blocks)
                 } else {
-                    story::CONFLICT.fill_placeholders([rival.into(), seen.node.into(), fork.into()])
+                    sentence!(story::CONFLICT, rival, seen.node, fork)
                 };
                 report.add_violation(FINALITY, &[rival, seen.node], line);
             }
@@ -202,7 +200,7 @@ impl Properties for Validator {
         }
         let mut slashed = slot.disk.head_block().evidence.iter().map(Evidence::culprit);
         if let Some(honest) = slashed.find(|node| !monitors.liars.contains(node)) {
-            report.add_violation(HONEST, &[honest], story::HONEST_LOSES.fill_placeholders([honest.into()]));
+            report.add_violation(HONEST, &[honest], sentence!(story::HONEST_LOSES, honest));
         }
     }
 
@@ -211,7 +209,7 @@ impl Properties for Validator {
         run.assume_disks_survive(ALL_ROLES);
         let stake: u64 = run.faults.byzantine.iter().map(|node| config.deposit(node)).sum();
         if 3 * stake >= config.deposits() {
-            let line = story::TOO_MUCH_STAKE.fill_placeholders([stake.into(), config.deposits().into()]);
+            let line = sentence!(story::TOO_MUCH_STAKE, stake, config.deposits());
             run.only_for(&[FINALITY, LIVENESS], |run| run.add_broken(line));
         }
         if config.leak {
@@ -241,9 +239,9 @@ impl Properties for Validator {
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         match property {
             LIVENESS if monitors.is_stalled => {
-                Some(story::NOTHING_FINAL.fill_placeholders([Value::Time(monitors.finalized_at)]))
+                Some(sentence!(story::NOTHING_FINAL, Value::Time(monitors.finalized_at)))
             }
-            LIVENESS => Some(story::IS_BEHIND.fill_placeholders([monitors.behind.iter().next()?.into()])),
+            LIVENESS => Some(sentence!(story::IS_BEHIND, monitors.behind.iter().next()?)),
             _ => None,
         }
     }

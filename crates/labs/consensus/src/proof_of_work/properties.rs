@@ -8,10 +8,8 @@ use super::{Block, Chain, Coin, Config, Node, OrderStatus, Payment, SHOP, Shop, 
 use netsplit_kit::blockchain::Entry;
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::sha256::Hash;
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, Health, MonitorContext, NodeId, NodeSet, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedSet, Value,
-};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{NodeSet, SortedSet};
 
 /// The number of blocks at the end of a chain that may differ without violating the common prefix property.
 pub const DEPTH: u64 = 6;
@@ -105,9 +103,9 @@ pub struct Monitors {
 impl Durable for Payment {
     fn loss(&self, node: NodeId) -> Loss {
         let line = if self.to == SHOP {
-            story::LOST.fill_placeholders([SHOP.into(), self.by.into()])
+            sentence!(story::LOST, SHOP, self.by)
         } else {
-            story::TRANSFER_LOST.fill_placeholders([self.by.into(), self.to.into()])
+            sentence!(story::TRANSFER_LOST, self.by, self.to)
         };
         Loss { nodes: vec![node], line }
     }
@@ -121,7 +119,7 @@ struct ConfirmedBlock {
 
 impl Durable for ConfirmedBlock {
     fn loss(&self, node: NodeId) -> Loss {
-        Loss { nodes: vec![node], line: story::BLOCK_LOST.fill_placeholders([self.height.into()]) }
+        Loss { nodes: vec![node], line: sentence!(story::BLOCK_LOST, self.height) }
     }
 }
 
@@ -163,11 +161,7 @@ impl Monitors {
             return 0;
         }
         if let Some(twin) = self.twin(block) {
-            report.add_story_line(story::FORKS.fill_placeholders([
-                twin.into(),
-                block.miner.into(),
-                block.height.into(),
-            ]));
+            report.add_story_line(sentence!(story::FORKS, twin, block.miner, block.height));
         }
         let before = self.blocks.place(block.prev).expect("a node knows the block before each of its own");
         let before = self.judged[before as usize];
@@ -197,7 +191,7 @@ impl Monitors {
             self.delivered.insert(*coin, ());
             if self.confirmed.items().any(|sale| *sale == order.payment) {
                 self.has_delivered_twice = true;
-                let line = story::DELIVERS_TWICE.fill_placeholders([SHOP.into(), order.payment.by.into()]);
+                let line = sentence!(story::DELIVERS_TWICE, SHOP, order.payment.by);
                 report.add_violation(ONE_DELIVERY, &[SHOP], line);
             } else {
                 self.confirmed.watch(order.payment);
@@ -211,7 +205,7 @@ impl Monitors {
         self.observe_deliveries(shop, report);
         let head = slot.disk.head;
         if let Some(buyer) = self.find_reversal(head) {
-            let line = story::REVERSED.fill_placeholders([SHOP.into(), buyer.into()]);
+            let line = sentence!(story::REVERSED, SHOP, buyer);
             report.add_violation(PERSISTENCE, &[SHOP], line);
         }
         self.shop_heads.retain(|old| *old != head && work(&self.blocks, *old) >= work(&self.blocks, head));
@@ -229,7 +223,7 @@ impl Monitors {
             && self.nodes.iter().map(|node| node.best).max() == Some(work(&self.blocks, head))
             && let Some(buyer) = self.find_reversal(head)
         {
-            let line = story::OUTWEIGHED.fill_placeholders([SHOP.into(), buyer.into()]);
+            let line = sentence!(story::OUTWEIGHED, SHOP, buyer);
             report.add_violation(PERSISTENCE, &[SHOP, seen.node], line);
         }
     }
@@ -273,8 +267,8 @@ impl Monitors {
         let mut payments = deep.flat_map(|entry| &entry.block.payments);
         if let Some(payment) = payments.find(|it| is_transfer(it) && depth(blocks, head, it) == 0) {
             self.has_deep_fork |= abandoned().count() as u64 > DEPTH;
-            let args = [payment.by.into(), payment.to.into(), seen.node.into()];
-            report.add_violation(PERSISTENCE, &[seen.node], story::TRANSFER_REVERSED.fill_placeholders(args));
+            let line = sentence!(story::TRANSFER_REVERSED, payment.by, payment.to, seen.node);
+            report.add_violation(PERSISTENCE, &[seen.node], line);
         }
     }
 
@@ -363,24 +357,24 @@ impl Properties for Node {
         let height = entry.block.height;
         let Validity { has_work, is_fair, is_in_order } = monitors.judged[place as usize];
         if !has_work {
-            let line = story::WORKS_ON_NOTHING.fill_placeholders([seen.node.into(), height.into()]);
+            let line = sentence!(story::WORKS_ON_NOTHING, seen.node, height);
             report.add_violation(LONGEST, &[seen.node], line);
         } else if entry.weight < monitors.nodes[seen.node.index()].best {
-            let line = story::IS_BEHIND.fill_placeholders([seen.node.into(), height.into()]);
+            let line = sentence!(story::IS_BEHIND, seen.node, height);
             report.add_violation(LONGEST, &[seen.node], line);
         }
         if !is_fair {
-            let line = story::TAKES_THEFT.fill_placeholders([seen.node.into(), height.into()]);
+            let line = sentence!(story::TAKES_THEFT, seen.node, height);
             report.add_violation(THEFT, &[seen.node], line);
         }
         if !is_in_order {
-            let line = story::TAKES_BACKDATED.fill_placeholders([seen.node.into(), height.into()]);
+            let line = sentence!(story::TAKES_BACKDATED, seen.node, height);
             report.add_violation(TIMESTAMPS, &[seen.node], line);
         } else if entry.block.miner != seen.node
             && is_in_the_future(&entry.block, seen.local_time, seen.config)
         {
             let ahead = Value::Time(entry.block.time - seen.local_time);
-            let line = story::TAKES_FUTURE.fill_placeholders([seen.node.into(), height.into(), ahead]);
+            let line = sentence!(story::TAKES_FUTURE, seen.node, height, ahead);
             report.add_violation(TIMESTAMPS, &[seen.node], line);
         }
         let others = seen.nodes.iter().enumerate().map(|(place, slot)| (NodeId::from(place), slot));
@@ -390,7 +384,7 @@ impl Properties for Node {
                 && !monitors.agree(head, slot.disk.head)
         });
         if let Some((other, _)) = apart.into_iter().next() {
-            let line = story::ARE_APART.fill_placeholders([seen.node.into(), other.into(), DEPTH.into()]);
+            let line = sentence!(story::ARE_APART, seen.node, other, DEPTH);
             report.add_violation(PREFIX, &[seen.node, other], line);
             monitors.has_deep_fork = true;
         }
@@ -411,7 +405,7 @@ impl Properties for Node {
         }
         run.only_for(NEED_SHORT_FORKS, |run| assume_short_forks(run, monitors, config));
         if nodes.iter().any(|node| node.disk.is_old) && first_large_block(&monitors.blocks).is_some() {
-            run.only_for(NEED_SHORT_FORKS, |run| run.add_broken(story::RULES_DIFFER.fill_placeholders([])));
+            run.only_for(NEED_SHORT_FORKS, |run| run.add_broken(sentence!(story::RULES_DIFFER)));
         }
         if Self::is_violation_expected(PERSISTENCE, config) {
             run.give_up(&[PERSISTENCE], &[param::confirmations.key]);
@@ -461,18 +455,18 @@ fn assume_short_forks(run: &mut Assumptions, monitors: &Monitors, config: &Confi
         run.add_broken(story::LUCKY_MINORITY.fill_placeholders(percent));
     }
     if let Some(miner) = monitors.rewriter.filter(|_| monitors.has_deep_fork) {
-        run.add_broken(story::REWRITTEN.fill_placeholders([miner.into()]));
+        run.add_broken(sentence!(story::REWRITTEN, miner));
     }
     let errors = || nodes().map(|node| run.clock_error(node));
     let bound = AHEAD_MAX * config.interval;
     if errors().min().zip(errors().max()).is_some_and(|(low, high)| high.abs_diff(low) > bound) {
-        run.add_broken(story::CLOCKS_APART.fill_placeholders([Value::Time(bound)]));
+        run.add_broken(sentence!(story::CLOCKS_APART, Value::Time(bound)));
     }
     // A miner that misses a few blocks catches up, so these faults only matter if a fork has outlasted them.
     let faults = run.faults;
     let was_absent = faults.restarted.iter().chain(faults.paused.iter()).any(|node| node != SHOP);
     let was_late = faults.was_message_lost || run.longest_delay > monitors.timely_delay(config);
     if monitors.has_deep_fork && (was_absent || was_late) {
-        run.add_broken(story::SPREAD_SLOWLY.fill_placeholders([]));
+        run.add_broken(sentence!(story::SPREAD_SLOWLY));
     }
 }

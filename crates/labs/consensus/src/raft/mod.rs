@@ -44,7 +44,7 @@ pub use snapshot::Snapshot;
 pub use transfer::LeadershipTransfer;
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -110,21 +110,13 @@ impl Protocol for Raft {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let server = |place: u64| NodeSpec {
-            name: format!("n{}", place + 1),
-            kind: NodeKind::Server,
-            role: noun!("server"),
-            place: StagePosition::Ring,
-            disk: disk::initial_disk(config.preset, place as usize, config.servers),
-        };
-        let client = |place: u64| NodeSpec {
-            name: format!("c{}", place + 1),
-            kind: NodeKind::Client,
-            role: noun!("client"),
-            place: StagePosition::Side,
-            disk: Disk::default(),
-        };
-        (0..config.total_servers()).map(server).chain((0..config.clients).map(client)).collect()
+        let servers = NodeSpec::peer("n", NodeKind::Server, noun!("server")).numbered(config.total_servers());
+        let servers = servers.zip(0..).map(|(server, index)| NodeSpec {
+            disk: disk::initial_disk(config.preset, index, config.servers),
+            ..server
+        });
+        let clients = NodeSpec::side("c", NodeKind::Client, noun!("client")).numbered(config.clients);
+        servers.chain(clients).collect()
     }
 
     /// A wiped server still knows the cluster's first members, as if from its configuration file.

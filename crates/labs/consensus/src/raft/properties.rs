@@ -15,11 +15,9 @@ use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeSet, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Value,
-};
-use netsplit_text::{shown, t};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{NodeSet, SharedVec};
+use netsplit_text::shown;
 use std::rc::Rc;
 
 /// The sequential model that clients' operations are checked against.
@@ -219,12 +217,8 @@ impl PropertyMonitors {
         let Some(term) = look.after.leads.filter(|_| look.before.leads != look.after.leads) else { return };
         match self.leaders.get(&term) {
             Some(first) if *first != look.node => {
-                let args = [look.node.into(), term.into(), (*first).into()];
-                report.add_violation(
-                    ELECTION_SAFETY,
-                    &[look.node, *first],
-                    story::TWO_LEADERS.fill_placeholders(args),
-                );
+                let line = sentence!(story::TWO_LEADERS, look.node, term, *first);
+                report.add_violation(ELECTION_SAFETY, &[look.node, *first], line);
             }
             Some(_) => {}
             None => {
@@ -286,14 +280,9 @@ impl PropertyMonitors {
         }
         let Some(index) = (1..=up_to).find(|index| !present(*index)) else { return };
         let Some(lost) = self.committed.get(index as usize - 1) else { return };
-        let args = [
-            leader.into(),
-            term.into(),
-            index.into(),
-            lost.term.into(),
-            Value::Text(lost.entry.command.to_string()),
-        ];
-        report.add_violation(LEADER_COMPLETENESS, &[leader], story::LEADER_LACKS.fill_placeholders(args));
+        let line =
+            sentence!(story::LEADER_LACKS, leader, term, index, lost.term, lost.entry.command.to_string());
+        report.add_violation(LEADER_COMPLETENESS, &[leader], line);
     }
 
     fn state_machine_safety(&mut self, look: &ServerTransition, report: &mut PropertyReport) {
@@ -310,13 +299,7 @@ impl PropertyMonitors {
                     let line = if *other == look.node {
                         committed::contradiction([node, index.into(), new, old])
                     } else {
-                        story::APPLIED_OTHER.fill_placeholders([
-                            node,
-                            index.into(),
-                            new,
-                            (*other).into(),
-                            old,
-                        ])
+                        sentence!(story::APPLIED_OTHER, node, index, new, *other, old)
                     };
                     report.add_violation(STATE_MACHINE_SAFETY, &[look.node, *other], line);
                 }
@@ -358,8 +341,13 @@ fn assume_clocks_suit_leases(run: &mut Assumptions, config: &Config) {
     let excess = ((high - low) * HUNDRED_PERCENT).div_ceil(low);
     if excess > config.drift_bound {
         let percent = |hundredths: u64| Value::Text(shown(hundredths as f64 / 100.0, 2));
-        let args = [fastest.into(), percent(excess), slowest.into(), percent(config.drift_bound)];
-        run.add_broken(story::CLOCKS_APART.fill_placeholders(args));
+        run.add_broken(sentence!(
+            story::CLOCKS_APART,
+            fastest,
+            percent(excess),
+            slowest,
+            percent(config.drift_bound)
+        ));
     }
 }
 
@@ -387,8 +375,7 @@ fn two_leaders(look: &ServerTransition, report: &mut PropertyReport) {
     let Some(term) = look.after.leads.filter(|_| look.before.leads != look.after.leads) else { return };
     for (place, slot) in look.slots.iter().enumerate() {
         if let Some(other) = leads(slot).filter(|other| *other != term) {
-            let args = [look.node.into(), term.into(), NodeId::from(place).into(), other.into()];
-            report.add_story_line(story::BOTH_LEAD.fill_placeholders(args));
+            report.add_story_line(sentence!(story::BOTH_LEAD, look.node, term, NodeId::from(place), other));
         }
     }
 }
@@ -396,9 +383,9 @@ fn two_leaders(look: &ServerTransition, report: &mut PropertyReport) {
 fn leader_append_only(look: &ServerTransition, report: &mut PropertyReport) {
     let Some(term) = look.after.leads.filter(|_| look.before.leads == look.after.leads) else { return };
     if look.disk.log.fingerprint(look.before.last_index) != look.before.fingerprint {
-        let args =
-            [look.node.into(), term.into(), look.before.last_index.into(), look.after.last_index.into()];
-        report.add_violation(LEADER_APPEND_ONLY, &[look.node], story::LEADER_REWROTE.fill_placeholders(args));
+        let line =
+            sentence!(story::LEADER_REWROTE, look.node, term, look.before.last_index, look.after.last_index);
+        report.add_violation(LEADER_APPEND_ONLY, &[look.node], line);
     }
 }
 
@@ -417,16 +404,17 @@ fn log_matching(look: &ServerTransition, kept: u64, servers: usize, report: &mut
         let other = NodeId::from(place);
         let differ = mine.common_prefix(theirs) + 1;
         let told = |log: &Log| log.recorded(differ).map_or(Value::None, describe);
-        let args = [
-            look.node.into(),
-            other.into(),
-            term(mine, index).into(),
-            index.into(),
-            differ.into(),
+        let line = sentence!(
+            story::LOGS_DIFFER,
+            look.node,
+            other,
+            term(mine, index),
+            index,
+            differ,
             told(mine),
-            told(theirs),
-        ];
-        report.add_violation(LOG_MATCHING, &[look.node, other], story::LOGS_DIFFER.fill_placeholders(args));
+            told(theirs)
+        );
+        report.add_violation(LOG_MATCHING, &[look.node, other], line);
         return;
     }
 }

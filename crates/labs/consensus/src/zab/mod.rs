@@ -39,7 +39,7 @@ pub use properties::Monitors;
 pub use server::{FollowerState, LeaderState, Phase, Server, Step};
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -103,13 +103,9 @@ impl Protocol for Zab {
     const LINK_KIND: LinkKind = LinkKind::Stream;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec =
-            |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        let server =
-            |nth: u64| spec(format!("n{}", nth + 1), Kind::Server, noun!("server"), StagePosition::Ring);
-        let client =
-            |nth: u64| spec(format!("c{}", nth + 1), Kind::Client, noun!("client"), StagePosition::Side);
-        (0..config.servers).map(server).chain((0..config.clients).map(client)).collect()
+        let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.servers);
+        let clients = NodeSpec::side("c", Kind::Client, noun!("client")).numbered(config.clients);
+        servers.chain(clients).collect()
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -12,10 +12,8 @@ use netsplit_kit::durability::DurabilityMonitor;
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
-    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Value,
-};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{Operation, SharedVec};
 
 /// The data model that clients see. Reads are linearizable only after a sync.
 pub const MODEL: Model = Model::KeyValue;
@@ -184,8 +182,7 @@ impl Monitors {
         }
         let history = &seen.nodes[seen.node.index()].disk.history;
         if let Some(write) = self.writes.items().find(|it| it.index <= inherited && !stores(history, it)) {
-            let line =
-                story::LEADS_WITHOUT.fill_placeholders([seen.node.into(), write.op.to_string().into()]);
+            let line = sentence!(story::LEADS_WITHOUT, seen.node, write.op.to_string());
             report.add_violation(DURABILITY, &[seen.node], line);
         }
     }
@@ -221,11 +218,12 @@ impl Monitors {
         self.answers.observe(MODEL, &seen.operations, 0, &mut found);
         for line in found.violation_lines() {
             if let [client, asked, answered, ..] = &*line.args {
-                report.add_story_line(story::PAST.fill_placeholders([
+                report.add_story_line(sentence!(
+                    story::PAST,
                     client.clone(),
                     asked.clone(),
-                    answered.clone(),
-                ]));
+                    answered.clone()
+                ));
             }
             if !self.has_plain_reads {
                 report.add_violation(LINEARIZABILITY, &[seen.node], line.clone());
@@ -259,8 +257,8 @@ impl Monitors {
         } else if let Some(newer) =
             last_seen.filter(|_| is_read).and_then(|(index, ..)| self.order.get(index))
         {
-            let args = [client.into(), operation.key.clone().into(), value.into(), text(newer)];
-            report.add_violation(FIFO_CLIENT_ORDER, &[client], story::WENT_BACK.fill_placeholders(args));
+            let line = sentence!(story::WENT_BACK, client, operation.key.clone(), value, text(newer));
+            report.add_violation(FIFO_CLIENT_ORDER, &[client], line);
         }
     }
 
@@ -304,8 +302,8 @@ impl Monitors {
             return;
         }
         if let Some(missed) = self.order.get(had + 1) {
-            let args = [primary.server.into(), primary.epoch.into(), text(missed)];
-            report.add_violation(PRIMARY_INTEGRITY, &[primary.server], story::LACKED.fill_placeholders(args));
+            let line = sentence!(story::LACKED, primary.server, primary.epoch, text(missed));
+            report.add_violation(PRIMARY_INTEGRITY, &[primary.server], line);
         }
     }
 
@@ -324,7 +322,7 @@ impl Monitors {
         for index in common.max(before) + 1..=delivered {
             let Some(transaction) = history.get(index) else { break };
             if !self.broadcast.iter().rev().any(|other| other == transaction) {
-                let line = story::UNHEARD_OF.fill_placeholders([node.into(), text(transaction)]);
+                let line = sentence!(story::UNHEARD_OF, node, text(transaction));
                 report.add_violation(INTEGRITY, &[node], line);
             }
             order_of_primaries(node, history.get(index - 1), transaction, report);
@@ -357,7 +355,7 @@ impl Monitors {
         let line = if *other == node {
             committed::contradiction([node.into(), at.into(), text(mine), text(theirs)])
         } else {
-            story::DIFFER.fill_placeholders([node.into(), text(mine), (*other).into(), text(theirs)])
+            sentence!(story::DIFFER, node, text(mine), *other, text(theirs))
         };
         report.add_violation(PREFIX_CONSISTENCY, &[node, *other], line.clone());
         let has = |history: &History, wanted: &Transaction| history.from(1).any(|one| one == wanted);

@@ -32,7 +32,7 @@ pub use parameters::{Config, Recipe, param};
 pub use properties::Monitors;
 pub use service::{Service, Tree, Znode};
 
-use netsplit_sim::{LinkKind, Micros, NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{LinkKind, Micros, NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -96,24 +96,16 @@ impl Protocol for Node {
     const LINK_KIND: LinkKind = LinkKind::Fifo;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let client = |id| NodeSpec {
-            name: name(id),
-            kind: Kind::Client,
-            role: if config.recipe == Recipe::Configuration && id == PUBLISHER {
-                noun!("publisher")
-            } else {
-                noun!("client")
-            },
-            place: StagePosition::Ring,
-            disk: Disk::default(),
+        let client = |id| {
+            let is_publisher = config.recipe == Recipe::Configuration && id == PUBLISHER;
+            NodeSpec::peer(
+                name(id),
+                Kind::Client,
+                if is_publisher { noun!("publisher") } else { noun!("client") },
+            )
         };
-        let service = NodeSpec {
-            name: "ZK".to_owned(),
-            kind: Kind::Service,
-            role: noun!("service"),
-            place: StagePosition::Side,
-            disk: Disk { sessions: 0, tree: Tree::new(config) },
-        };
+        let disk = Disk { sessions: 0, tree: Tree::new(config) };
+        let service = NodeSpec { disk, ..NodeSpec::side("ZK", Kind::Service, noun!("service")) };
         config.all_clients().map(client).chain([service]).collect()
     }
 

@@ -4,10 +4,7 @@ use super::configuration::address;
 use super::durability::Acknowledged;
 use super::{Client, Config, Node, Path, Phase, Recipe, Tree, param, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedMap, StoryLine,
-};
+use netsplit_sim::prelude::*;
 
 /// How long clients can wait for a lock that no running client holds, once all faults have ended, in µs.
 const WITHIN: Micros = 3_000 * MS;
@@ -70,7 +67,7 @@ impl Properties for Node {
         match &seen.nodes[me.index()].state {
             Some(Node::Service(service)) if seen.config.recipe != Recipe::Configuration => {
                 for (path, woken) in service.woken.iter().filter(|(_, woken)| woken.count() > 1) {
-                    let line = story::HERD.fill_placeholders([(*path).into(), (*woken).into()]);
+                    let line = sentence!(story::HERD, *path, *woken);
                     report.add_violation(NO_HERD, &woken.iter().collect::<Vec<_>>(), line);
                 }
             }
@@ -84,7 +81,7 @@ impl Properties for Node {
                 monitors.holders.add(me);
             }
             Some(Node::Client(Client { address: Some((host, port)), .. })) if host != port => {
-                let line = story::MIXED.fill_placeholders([me.into(), address(*host, *port).into()]);
+                let line = sentence!(story::MIXED, me, address(*host, *port));
                 report.add_violation(WHOLE, &[me], line);
             }
             _ => monitors.holders = monitors.holders.without(me),
@@ -128,7 +125,7 @@ impl Properties for Node {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (client, _) = monitors.unserved.filter(|_| property == HANDOVER)?;
-        Some(story::STILL_WAITING.fill_placeholders([client.into()]))
+        Some(sentence!(story::STILL_WAITING, client))
     }
 
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
@@ -158,15 +155,15 @@ fn is_alive(client: &Client, seen: &MonitorContext<Node>) -> bool {
 
 /// Says whether a client that has just started its work really has the lock.
 fn describe_grant(client: &Client, seen: &MonitorContext<Node>) -> StoryLine {
-    let me = seen.node.into();
+    let me = seen.node;
     match tree(seen).znode_of(client.session) {
-        _ if client.has_skipped_check => story::ASSUMES.fill_placeholders([me]),
-        Some(Path::Holder) => story::TAKES_SIMPLE_LOCK.fill_placeholders([me]),
-        Some(path) => story::IS_LOWEST.fill_placeholders([me, path.into()]),
+        _ if client.has_skipped_check => sentence!(story::ASSUMES, me),
+        Some(Path::Holder) => sentence!(story::TAKES_SIMPLE_LOCK, me),
+        Some(path) => sentence!(story::IS_LOWEST, me, path),
         None => match clients(seen).find(|(_, other)| other.phase == Phase::Holding && is_alive(other, seen))
         {
-            Some((holder, _)) => story::LATE_GRANT_TAKEN.fill_placeholders([me, holder.into()]),
-            None => story::LATE_GRANT.fill_placeholders([me]),
+            Some((holder, _)) => sentence!(story::LATE_GRANT_TAKEN, me, holder),
+            None => sentence!(story::LATE_GRANT, me),
         },
     }
 }

@@ -36,7 +36,7 @@ pub use parameters::{Config, Method, param};
 pub use properties::Monitors;
 pub use swim::{Probe, Prober};
 
-use netsplit_sim::{Micros, NodeId, NodeSpec, Protocol, SortedMap, SortedSet, StagePosition, narrate};
+use netsplit_sim::{Micros, NodeId, NodeSpec, Protocol, SortedMap, SortedSet, narrate};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -136,14 +136,7 @@ impl Protocol for Member {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |nth: u64| NodeSpec {
-            name: format!("n{}", nth + 1),
-            kind: (),
-            role: noun!("member"),
-            place: StagePosition::Ring,
-            disk: Disk::default(),
-        };
-        (0..config.members).map(spec).collect()
+        NodeSpec::peer("n", (), noun!("member")).numbered(config.members).collect()
     }
 
     fn start((): (), cx: &mut Context) -> Self {

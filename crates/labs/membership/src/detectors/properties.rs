@@ -3,10 +3,7 @@
 
 use super::suspicion_log::SuspicionLog;
 use super::{Config, Member, Method, Opinion, accrual, story};
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, Health, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedMap, StoryLine, Value,
-};
+use netsplit_sim::prelude::*;
 
 /// How long a suspicion can last after all faults have ended, in µs.
 const WITHIN: Micros = 12_000_000;
@@ -102,8 +99,7 @@ impl Properties for Member {
             let heard = now.saturating_sub(seen.local_time.saturating_sub(peer.heard));
             let last = heard.max(since).max(*crashed);
             if peer.opinion == Opinion::Trusted && now > last + monitors.detection_time {
-                let args = [node.into(), (*dead).into(), Value::Time(now - crashed)];
-                let line = story::STILL_TRUSTED.fill_placeholders(args);
+                let line = sentence!(story::STILL_TRUSTED, node, *dead, Value::Time(now - crashed));
                 let is_swim = seen.config.method == Method::Swim;
                 if is_swim {
                     report.add_violation(BOUNDED, &[node, *dead], line.clone());
@@ -150,9 +146,7 @@ impl Properties for Member {
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (member, (since, suspect)) =
             *monitors.oldest_suspicion.iter().min_by_key(|(_, oldest)| *oldest)?;
-        (property == ACCURATE).then(|| {
-            story::STILL_SUSPECTED.fill_placeholders([member.into(), suspect.into(), Value::Time(since)])
-        })
+        (property == ACCURATE).then(|| sentence!(story::STILL_SUSPECTED, member, suspect, Value::Time(since)))
     }
 
     /// The time limits rest on the members' clocks. No property rests on a disk.
@@ -194,7 +188,7 @@ impl Monitors {
         if let Some(accused) = member.accused.filter(|accused| self.accused.get(&node) != Some(accused)) {
             self.accused.insert(node, accused);
             if seen.nodes[accused.0.index()].health == Health::Up {
-                report.add_story_line(story::WRONGLY.fill_placeholders([node.into(), accused.0.into()]));
+                report.add_story_line(sentence!(story::WRONGLY, node, accused.0));
             }
         }
         let unknown = self.down.iter().map(|(dead, _)| *dead).find(|dead| !self.known.contains(dead));
@@ -205,7 +199,7 @@ impl Monitors {
         };
         if seen.nodes.iter().all(knows) && seen.nodes.iter().any(|slot| slot.state.is_some()) {
             self.known.push(dead);
-            report.add_story_line(story::ALL_KNOW.fill_placeholders([dead.into()]));
+            report.add_story_line(sentence!(story::ALL_KNOW, dead));
         }
     }
 }

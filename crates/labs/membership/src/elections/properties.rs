@@ -1,10 +1,7 @@
 //! The two requirements of an election, which textbooks number E1 and E2.
 
 use super::{Algorithm, Config, Process, param, story};
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedMap, StoryLine,
-};
+use netsplit_sim::prelude::*;
 
 /// How long the processes can take to agree once all faults have ended, in µs.
 const WITHIN: Micros = 2_000 * MS;
@@ -72,14 +69,10 @@ impl Properties for Process {
         if state == Some(Process::Leader) && !monitors.leaders.contains(&me) {
             if highest != me {
                 monitors.explain_oversight(before, highest, seen);
-                report.add_violation(
-                    HIGHEST,
-                    &[me, highest],
-                    story::USURPS.fill_placeholders([me.into(), highest.into()]),
-                );
+                report.add_violation(HIGHEST, &[me, highest], sentence!(story::USURPS, me, highest));
             }
             if let Some(other) = monitors.leaders.first() {
-                report.add_story_line(story::TWO_LEADERS.fill_placeholders([me.into(), (*other).into()]));
+                report.add_story_line(sentence!(story::TWO_LEADERS, me, *other));
             }
             monitors.leaders.push(me);
             monitors.phase_began = seen.when.at;
@@ -92,10 +85,10 @@ impl Properties for Process {
         }
         if monitors.is_open && dissenter.is_none() {
             monitors.is_open = false;
-            report.add_story_line(story::AGREED.fill_placeholders([highest.into()]));
+            report.add_story_line(sentence!(story::AGREED, highest));
         }
         if let (Process::Outranked(winner), false) = (top, monitors.was_waiting_in_vain) {
-            report.add_story_line(story::WAITS_IN_VAIN.fill_placeholders([highest.into(), winner.into()]));
+            report.add_story_line(sentence!(story::WAITS_IN_VAIN, highest, winner));
         }
         monitors.was_waiting_in_vain = matches!(top, Process::Outranked(_));
     }
@@ -126,9 +119,9 @@ impl Properties for Process {
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (process, highest) = monitors.dissent.filter(|_| property == ENDS)?;
         Some(if process == highest {
-            story::NOT_LEADING.fill_placeholders([highest.into()])
+            sentence!(story::NOT_LEADING, highest)
         } else {
-            story::NOT_FOLLOWING.fill_placeholders([process.into(), highest.into()])
+            sentence!(story::NOT_FOLLOWING, process, highest)
         })
     }
 
@@ -183,6 +176,6 @@ impl Monitors {
         } else {
             return;
         };
-        self.oversight.get_or_insert_with(|| sentence.fill_placeholders([seen.node.into(), highest.into()]));
+        self.oversight.get_or_insert_with(|| sentence!(sentence, seen.node, highest));
     }
 }

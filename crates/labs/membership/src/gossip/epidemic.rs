@@ -6,7 +6,7 @@
 use super::update::Update;
 use super::{Config, Gossip, Phase, story};
 use netsplit_sim::{
-    Health, Micros, MonitorContext, NodeState, PropertyReport, SharedVec, Value, format_decimal,
+    Health, Micros, MonitorContext, NodeState, PropertyReport, SharedVec, Value, format_decimal, sentence,
 };
 use netsplit_text::marked;
 
@@ -212,13 +212,14 @@ impl Epidemic {
             }
             let residue =
                 marked(format_decimal(i64::from((susceptible * 1_000 + total / 2) / total.max(1)), 1));
-            report.add_story_line(story::DIES_OUT.fill_placeholders([
-                cycle.into(),
-                susceptible.into(),
-                total.into(),
-                residue.into(),
-                self.number.into(),
-            ]));
+            report.add_story_line(sentence!(
+                story::DIES_OUT,
+                cycle,
+                susceptible,
+                total,
+                residue,
+                self.number
+            ));
         }
     }
 }

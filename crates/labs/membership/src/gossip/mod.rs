@@ -41,7 +41,7 @@ pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use update::Update;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition, ran};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, ran};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -128,14 +128,7 @@ impl Protocol for Gossip {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |place: u64| NodeSpec {
-            name: format!("n{}", place + 1),
-            kind: (),
-            role: noun!("node"),
-            place: StagePosition::Ring,
-            disk: Disk::default(),
-        };
-        (0..config.nodes).map(spec).collect()
+        NodeSpec::peer("n", (), noun!("node")).numbered(config.nodes).collect()
     }
 
     fn is_initially_down(node: NodeId, config: &Config) -> bool {

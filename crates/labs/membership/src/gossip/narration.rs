@@ -3,7 +3,7 @@
 use super::epidemic::Seen;
 use super::parameters::Feedback;
 use super::{Gossip, Phase, Update, story};
-use netsplit_sim::{MonitorContext, SharedVec, StoryLine, Value};
+use netsplit_sim::{MonitorContext, SharedVec, StoryLine, Value, sentence};
 
 /// Returns an update's number on the screen. One that was outdated from the start has none.
 pub fn number_of(update: Update, updates: &SharedVec<Update>) -> Option<u64> {
@@ -26,7 +26,7 @@ pub fn describe_change(
         }
         let is_blind = seen.config.feedback == Feedback::Blind;
         let why = if is_blind { &story::SAID_ENOUGH } else { &story::LOSES_INTEREST };
-        return Some(why.fill_placeholders([node, number()?]));
+        return Some(sentence!(why, node, number()?));
     }
     let state = seen.nodes[seen.node.index()].state.as_ref().filter(|_| !update.is_certificate)?;
     let is_rumour = seen.config.rumours() && state.phase == Phase::Infective;
@@ -36,7 +36,7 @@ pub fn describe_change(
         Some(from) => (&story::FINDS, from.into()),
     };
     Some(match number() {
-        Some(number) => sentence.fill_placeholders([node, source, number]),
-        None => story::OUTDATED.fill_placeholders([node]),
+        Some(number) => sentence!(sentence, node, source, number),
+        None => sentence!(story::OUTDATED, node),
     })
 }

@@ -5,10 +5,8 @@ use super::narration::describe_change;
 use super::parameters::Feedback;
 use super::{Config, Gossip, Message, Phase, Update, param, story};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedVec, StoryLine, Value,
-};
+use netsplit_sim::SharedVec;
+use netsplit_sim::prelude::*;
 
 /// How soon after the last fault all nodes must agree and all rumours must have ended, in µs. This is at
 /// least 300 cycles.
@@ -165,12 +163,12 @@ impl Properties for Gossip {
             RUMOURS_END => (&story::STILL_SPREADING, counts.infective),
             _ => return None,
         };
-        (count > 0).then(|| sentence.fill_placeholders([count.into(), counts.total().into()]))
+        (count > 0).then(|| sentence!(sentence, count, counts.total()))
     }
 
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         if let Some(node) = monitors.skewed {
-            let line = story::WRONG_CLOCK.fill_placeholders([node.into()]);
+            let line = sentence!(story::WRONG_CLOCK, node);
             run.only_for(&[LATER_SURVIVES], |run| run.add_broken(line));
         }
         run.only_for(&[NO_RESURRECTION, DURABILITY], |run| run.assume_disks_survive(ALL_ROLES));
@@ -209,10 +207,7 @@ fn time_to_settle(config: &Config, network: &NetworkConfig) -> f64 {
 impl Durable for Update {
     fn loss(&self, node: NodeId) -> Loss {
         let sentence = if self.is_certificate { &story::DELETION_LOST } else { &story::UPDATE_LOST };
-        Loss {
-            nodes: vec![node],
-            line: sentence.fill_placeholders([self.origin.into(), Value::Time(self.stamp)]),
-        }
+        Loss { nodes: vec![node], line: sentence!(sentence, self.origin, Value::Time(self.stamp)) }
     }
 }
 
@@ -256,8 +251,8 @@ fn newest_wins(node: NodeId, before: &Seen, after: &Seen, report: &mut PropertyR
     if let (Some(had), Some(has)) = (before.update, after.update)
         && has < had
     {
-        let values = [node.into(), had.origin.into(), Value::Time(had.stamp), Value::Time(has.stamp)];
-        report.add_violation(NEWEST_WINS, &[node], story::OLDER.fill_placeholders(values));
+        let line = sentence!(story::OLDER, node, had.origin, Value::Time(had.stamp), Value::Time(has.stamp));
+        report.add_violation(NEWEST_WINS, &[node], line);
     }
 }
 
@@ -266,7 +261,7 @@ fn no_resurrection(seen: &MonitorContext<Gossip>, before: &Seen, after: &Seen, r
     // If the node's clock is behind, a client's new update can look older than the deletion.
     let is_new = update.origin == seen.node && update.stamp == seen.local_time;
     if before.update != after.update && after.update <= after.deleted && !is_new {
-        let line = story::RESURRECTED.fill_placeholders([seen.node.into()]);
+        let line = sentence!(story::RESURRECTED, seen.node);
         report.add_violation(NO_RESURRECTION, &[seen.node], line);
     }
 }
@@ -274,6 +269,6 @@ fn no_resurrection(seen: &MonitorContext<Gossip>, before: &Seen, after: &Seen, r
 fn removed_is_final(node: NodeId, before: &Seen, after: &Seen, report: &mut PropertyReport) {
     let again = before.phase == Some(Phase::Removed) && after.phase == Some(Phase::Infective);
     if again && before.update == after.update {
-        report.add_violation(REMOVED_IS_FINAL, &[node], story::TAKES_UP.fill_placeholders([node.into()]));
+        report.add_violation(REMOVED_IS_FINAL, &[node], sentence!(story::TAKES_UP, node));
     }
 }

@@ -3,10 +3,8 @@
 use super::parameters::PROCESSES_MAX;
 use super::{Algorithm, Body, Config, Phase, Process, param, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, Causality, LogicalClock, MS, Micros, MonitorContext, NetworkConfig, NodeId,
-    NodeState, Properties, PropertyDescription, PropertyReport, StoryLine,
-};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{Causality, LogicalClock};
 
 /// How long a request can wait once all faults have ended, in µs.
 const WITHIN: Micros = 4_000 * MS;
@@ -95,7 +93,7 @@ impl Properties for Process {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let wait = monitors.waits.first().filter(|_| property == SERVED)?;
-        Some(story::STILL_WAITING.fill_placeholders([wait.process.into()]))
+        Some(sentence!(story::STILL_WAITING, wait.process))
     }
 
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
@@ -121,12 +119,12 @@ impl Monitors {
     fn on_entry(&mut self, place: usize, report: &mut PropertyReport) {
         let Wait { process, clock, .. } = self.waits.remove(place);
         if let Some(other) = self.inside.iter().next() {
-            let line = story::BOTH_INSIDE.fill_placeholders([process.into(), other.into()]);
+            let line = sentence!(story::BOTH_INSIDE, process, other);
             report.add_violation(EXCLUSION, &[process, other], line);
         }
         if let Some(earlier) = self.waits.iter().find(|wait| wait.clock.compare(&clock) == Causality::Before)
         {
-            let line = story::OVERTAKES.fill_placeholders([process.into(), earlier.process.into()]);
+            let line = sentence!(story::OVERTAKES, process, earlier.process);
             report.add_violation(ORDER, &[process, earlier.process], line);
         }
         self.inside.add(process);
@@ -152,7 +150,7 @@ impl Monitors {
         let Some(peer) = awaited.iter().next().filter(|_| awaited.count() == 1) else { return };
         if seen.nodes[peer.index()].state.is_none() && !self.stuck.contains(seen.node) {
             self.stuck.add(seen.node);
-            report.add_story_line(story::BLOCKED.fill_placeholders([seen.node.into(), peer.into()]));
+            report.add_story_line(sentence!(story::BLOCKED, seen.node, peer));
         }
     }
 
@@ -160,7 +158,7 @@ impl Monitors {
         let is_travelling = seen.in_flight().any(|message| matches!(message.body, Body::Token));
         let is_lost = seen.nodes[0].disk.has_started && self.inside.count() == 0 && !is_travelling;
         if is_lost && !self.is_token_lost {
-            report.add_story_line(story::TOKEN_LOST.fill_placeholders([]));
+            report.add_story_line(sentence!(story::TOKEN_LOST));
         }
         self.is_token_lost = is_lost;
     }
@@ -182,7 +180,7 @@ impl Monitors {
         self.is_deadlocked = group.count() > 1;
         if self.is_deadlocked && group.among(self.stuck).count() == 0 {
             self.stuck = self.stuck.union(group);
-            report.add_story_line(story::DEADLOCK.fill_placeholders([group.into()]));
+            report.add_story_line(sentence!(story::DEADLOCK, group));
         }
     }
 }

@@ -5,7 +5,7 @@ use super::{ChainReplication, Client, Member, master, story};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::kv::{Op, RequestId, Update};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{MonitorContext, NodeId, Outcome, PropertyReport, SortedMap};
+use netsplit_sim::{MonitorContext, NodeId, Outcome, PropertyReport, SortedMap, sentence};
 
 type Seen<'a> = MonitorContext<'a, ChainReplication>;
 
@@ -28,7 +28,7 @@ impl Known {
 
 impl Durable for Known {
     fn loss(&self, _: NodeId) -> Loss {
-        let line = story::WRITE_LOST.fill_placeholders([self.client.into(), self.op.to_string().into()]);
+        let line = sentence!(story::WRITE_LOST, self.client, self.op.to_string());
         Loss { nodes: vec![self.client], line }
     }
 }

@@ -38,7 +38,7 @@ pub use properties::Monitors;
 pub use server::{Server, Successor};
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -107,17 +107,11 @@ impl Protocol for ChainReplication {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec =
-            |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        let server =
-            |nth: u64| spec(format!("n{}", nth + 1), Kind::Server, noun!("server"), StagePosition::Ring);
-        let client =
-            |nth: u64| spec(format!("c{}", nth + 1), Kind::Client, noun!("client"), StagePosition::Side);
-        let master = NodeSpec {
-            disk: Disk { chain: Chain::new(config.servers), ..Disk::default() },
-            ..spec("m".to_owned(), Kind::Master, noun!("master"), StagePosition::Side)
-        };
-        (0..config.servers).map(server).chain((0..config.clients).map(client)).chain([master]).collect()
+        let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.servers);
+        let clients = NodeSpec::side("c", Kind::Client, noun!("client")).numbered(config.clients);
+        let mut master = NodeSpec::<Self>::side("m", Kind::Master, noun!("master"));
+        master.disk.chain = Chain::new(config.servers);
+        servers.chain(clients).chain([master]).collect()
     }
 
     /// The master starts out down if the `master` rule is off.

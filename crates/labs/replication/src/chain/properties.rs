@@ -7,10 +7,7 @@ use netsplit_kit::durability;
 use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, StoryLine, Value,
-};
+use netsplit_sim::prelude::*;
 
 /// The data model that clients see.
 pub const MODEL: Model = Model::KeyValue;
@@ -109,7 +106,7 @@ impl Properties for ChainReplication {
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["master"]);
         if monitors.durability.has_lost_all_disks {
-            run.add_broken(story::NO_INTACT_SERVER.fill_placeholders([]));
+            run.add_broken(sentence!(story::NO_INTACT_SERVER));
         }
         if config.leased && config.master {
             let nodes = master(config).index() + 1;
@@ -146,8 +143,12 @@ impl Monitors {
             && is_member(next)
         {
             link.is_narrated = true;
-            let args = [seen.node.into(), next.into(), Value::Time(now - link.since)];
-            report.add_story_line(story::LINK_IS_SILENT.fill_placeholders(args));
+            report.add_story_line(sentence!(
+                story::LINK_IS_SILENT,
+                seen.node,
+                next,
+                Value::Time(now - link.since)
+            ));
         }
     }
 }
@@ -179,10 +180,7 @@ fn propagation(
     if longer.last_index() < has || longer.fingerprint(has) != log.fingerprint(has) {
         let first = longer.common_prefix(log) + 1;
         let what = log.get(first).map(|entry| entry.command.to_string()).unwrap_or_default();
-        report.add_violation(
-            PROPAGATION,
-            &[after, before],
-            story::OUT_OF_ORDER.fill_placeholders([after.into(), first.into(), what.into(), before.into()]),
-        );
+        let line = sentence!(story::OUT_OF_ORDER, after, first, what, before);
+        report.add_violation(PROPAGATION, &[after, before], line);
     }
 }

@@ -8,7 +8,7 @@ use crate::losses::on_no_server;
 use crate::write_order::WriteOrderMonitor;
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_sim::{MonitorContext, NodeId, NodeState, PropertyReport};
+use netsplit_sim::{MonitorContext, NodeId, NodeState, PropertyReport, sentence};
 use std::cell::{LazyCell, OnceCell};
 use std::rc::Rc;
 
@@ -40,7 +40,7 @@ impl Durable for Unnumbered {
     const IS_NARRATED: bool = false;
 
     fn loss(&self, _: NodeId) -> Loss {
-        let line = story::NEVER_ORDERED.fill_placeholders([self.0.client.into(), self.1.to_string().into()]);
+        let line = sentence!(story::NEVER_ORDERED, self.0.client, self.1.to_string());
         Loss { nodes: vec![self.0.client], line }
     }
 }
@@ -118,11 +118,7 @@ impl Durability {
         self.writes.check(seen.node, find, property, report);
         if let Some((client, write)) = blocked.into_inner().filter(|_| !self.writes.has_lost()) {
             self.has_blocked_write = true;
-            report.add_violation(
-                property,
-                &[client],
-                BLOCKED.fill_placeholders([client.into(), write.into()]),
-            );
+            report.add_violation(property, &[client], sentence!(BLOCKED, client, write));
         }
     }
 

@@ -82,17 +82,11 @@ impl Protocol for SharedMemory {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |letter: char, place: u64, kind, role, at| NodeSpec {
-            name: format!("{letter}{}", place + 1),
-            kind,
-            role,
-            place: at,
-            disk: Disk::default(),
-        };
-        let site = |place: u64| StagePosition::Site((place % config.servers) as u8);
-        let server = |place| spec('n', place, Kind::Server, noun!("server"), site(place));
-        let client = |place| spec('c', place, Kind::Client, noun!("client"), site(place));
-        (0..config.servers).map(server).chain((0..config.clients).map(client)).collect()
+        let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.servers);
+        let clients = NodeSpec::side("c", Kind::Client, noun!("client")).numbered(config.clients);
+        let at_site =
+            |(node, index)| NodeSpec { place: StagePosition::Site((index % config.servers) as u8), ..node };
+        servers.zip(0_u64..).chain(clients.zip(0..)).map(at_site).collect()
     }
 
     fn finish_wipe(new: &mut Disk, old: Disk) {

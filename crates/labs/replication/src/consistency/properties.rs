@@ -10,10 +10,8 @@ use netsplit_kit::kv::{Op, RequestId};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
-    PropertyDescription, PropertyReport, SortedMap, StoryLine,
-};
+use netsplit_sim::Operation;
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// The data model that clients see.
@@ -92,7 +90,7 @@ impl Properties for SharedMemory {
         let is_down = seen.nodes[node.index()].state.is_none();
         if is_down && monitors.servers_used.remove(&node).is_some() && config.promise != Promise::Linearizable
         {
-            report.add_story_line(story::SESSION_ENDS.fill_placeholders([node.into()]));
+            report.add_story_line(sentence!(story::SESSION_ENDS, node));
         }
         if Self::is_property_enabled(LINEARIZABLE, config) {
             if is_down {
@@ -172,7 +170,7 @@ impl Properties for SharedMemory {
             run.give_up(&[LATER_SURVIVES], &[param::promise.key]);
         }
         if let Some(client) = monitors.strayed.filter(|_| config.promise != Promise::Linearizable) {
-            let line = story::CHANGED_SERVER.fill_placeholders([client.into()]);
+            let line = sentence!(story::CHANGED_SERVER, client);
             run.only_for(&[ONE_ORDER, CAUSE_FIRST, OWN_WRITES, MONOTONIC_READS], |run| run.add_broken(line));
         }
     }
@@ -224,7 +222,7 @@ impl Monitors {
             if config.promise.is_ordered() {
                 one_order(node, (place, update), &others, report);
             } else if config.promise == Promise::Causal && !slot.disk.known.covers(&update.past) {
-                let line = story::EFFECT_FIRST.fill_placeholders([node.into(), update.to_string().into()]);
+                let line = sentence!(story::EFFECT_FIRST, node, update.to_string());
                 report.add_violation(CAUSE_FIRST, &[node], line);
             }
         }
@@ -345,8 +343,8 @@ fn one_order(
     for (other, theirs) in others {
         let there = theirs.log.get(place).filter(|there| there.dot != update.dot);
         if let Some(there) = there {
-            let args = [node.into(), update.to_string().into(), (*other).into(), there.to_string().into()];
-            report.add_violation(ONE_ORDER, &[node, *other], story::TWO_ORDERS.fill_placeholders(args));
+            let line = sentence!(story::TWO_ORDERS, node, update.to_string(), *other, there.to_string());
+            report.add_violation(ONE_ORDER, &[node, *other], line);
         }
     }
 }
@@ -361,8 +359,8 @@ fn converged((node, mine): (NodeId, &Disk), (other, theirs): (NodeId, &Disk), re
         if there.is_none_or(|there| there.dot != here.dot) {
             let value = |update: &Update| update.op.value.clone().unwrap_or_default();
             let there = there.map_or_else(Default::default, |there| value(there));
-            let args = [node.into(), other.into(), (&**key).into(), (&*value(here)).into(), (&*there).into()];
-            report.add_violation(CONVERGENCE, &[node, other], story::DIFFER.fill_placeholders(args));
+            let line = sentence!(story::DIFFER, node, other, &**key, &*value(here), &*there);
+            report.add_violation(CONVERGENCE, &[node, other], line);
         }
     }
 }

@@ -6,7 +6,7 @@ use super::story;
 use super::update::Update;
 use netsplit_kit::dotted_versions::Dot;
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_sim::{ArityCheckedTemplate, NodeId, SharedVec, SortedMap, StoryLine};
+use netsplit_sim::{ArityCheckedTemplate, NodeId, SharedVec, SortedMap, StoryLine, sentence};
 use std::rc::Rc;
 
 /// Identifies a client session, which lasts from when the client starts until it next crashes.
@@ -69,11 +69,7 @@ impl Read<'_> {
 
     /// Builds a story line about this read and a write that it missed.
     pub fn sentence(&self, template: &'static ArityCheckedTemplate<3>, missed: &Op) -> StoryLine {
-        template.fill_placeholders([
-            self.reply.origin.client.into(),
-            self.key.into(),
-            missed.to_string().into(),
-        ])
+        sentence!(template, self.reply.origin.client, self.key, missed.to_string())
     }
 }
 

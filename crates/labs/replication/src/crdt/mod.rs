@@ -45,7 +45,7 @@ pub use replica::Replica;
 pub use set::Set;
 pub use text::{Letter, Run, Stamp, Text};
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -73,14 +73,10 @@ impl Protocol for Replica {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let device = |name: &&str| NodeSpec {
-            name: (*name).to_owned(),
-            kind: (),
-            role: noun!("device"),
-            place: StagePosition::Ring,
-            disk: Disk::default(),
-        };
-        NAMES[..config.devices as usize].iter().map(device).collect()
+        NAMES[..config.devices as usize]
+            .iter()
+            .map(|name| NodeSpec::peer(*name, (), noun!("device")))
+            .collect()
     }
 
     fn finish_wipe(new: &mut Disk, old: Disk) {

@@ -6,10 +6,8 @@ use crate::delivery::DeliveryMonitor;
 use crate::replica_ids::{host, replica_id};
 use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SharedVec, SortedMap, StoryLine,
-};
+use netsplit_sim::SharedVec;
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// How soon after the last fault all updates must be delivered, in µs.
@@ -53,7 +51,7 @@ impl Durable for Saved {
 
     fn loss(&self, _: NodeId) -> Loss {
         let author = host(self.0.dot.node);
-        let line = story::LOST.fill_placeholders([author.into(), self.0.update.to_string().into()]);
+        let line = sentence!(story::LOST, author, self.0.update.to_string());
         Loss { nodes: vec![author], line }
     }
 }
@@ -104,12 +102,12 @@ impl Properties for Replica {
         let counted = disk.note.guests.value();
         let right = monitors.sum(&disk.known);
         if counted != right {
-            let args = [node.into(), counted.to_string().into(), right.to_string().into()];
-            report.add_violation(ONCE, &[node], story::MISCOUNTS.fill_placeholders(args));
+            let line = sentence!(story::MISCOUNTS, node, counted.to_string(), right.to_string());
+            report.add_violation(ONCE, &[node], line);
         }
         if Self::is_property_enabled(SEAT_LIMIT, seen.config) && counted > seen.config.seats as i64 {
-            let args = [node.into(), counted.to_string().into(), seen.config.seats.into()];
-            report.add_violation(SEAT_LIMIT, &[node], story::OVERBOOKED.fill_placeholders(args));
+            let line = sentence!(story::OVERBOOKED, node, counted.to_string(), seen.config.seats);
+            report.add_violation(SEAT_LIMIT, &[node], line);
         }
         let device = &mut monitors.devices[node.index()];
         if device.known == disk.known && device.counted == counted {
@@ -125,11 +123,7 @@ impl Properties for Replica {
             let differs = !theirs.note.looks_like(&disk.note);
             monitors.devices[node.min(other).index()].differs[node.max(other).index()] = differs;
             if differs {
-                report.add_violation(
-                    CONVERGENCE,
-                    &[node, other],
-                    story::DIFFER.fill_placeholders([node.into(), other.into()]),
-                );
+                report.add_violation(CONVERGENCE, &[node, other], sentence!(story::DIFFER, node, other));
             }
         }
     }
@@ -214,8 +208,8 @@ impl Monitors {
             {
                 let author = host(new.dot.node);
                 let [new, old] = [new, old].map(|title| title.update.to_string());
-                let args = [author.into(), new.into(), old.into(), seen.node.into()];
-                report.add_violation(DURABILITY, &[seen.node], story::OLD_TITLE_WINS.fill_placeholders(args));
+                let line = sentence!(story::OLD_TITLE_WINS, author, new, old, seen.node);
+                report.add_violation(DURABILITY, &[seen.node], line);
             }
         }
     }

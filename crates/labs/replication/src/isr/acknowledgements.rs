@@ -8,7 +8,7 @@ use super::{Isr, story};
 use crate::losses::on_no_server;
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{MonitorContext, NodeId, PropertyReport, SharedVec, Value};
+use netsplit_sim::{MonitorContext, NodeId, PropertyReport, SharedVec, Value, sentence};
 
 /// The records that have been acknowledged so far.
 #[derive(Clone, Debug, Default)]
@@ -115,8 +115,12 @@ impl Acknowledgements {
             self.lost.push((known.clone(), holders));
         }
         let values = lost.iter().map(|known| Value::from(&*known.record.value)).collect();
-        let args = [leader.into(), self.latest.0.into(), Value::List(values)];
-        report.add_story_line(story::ACKNOWLEDGED_LOST.fill_placeholders(args));
+        report.add_story_line(sentence!(
+            story::ACKNOWLEDGED_LOST,
+            leader,
+            self.latest.0,
+            Value::List(values)
+        ));
         Some((leader, lost.first()?.clone()))
     }
 }

@@ -55,7 +55,7 @@ pub use partition::Partition;
 pub use producer::{Acknowledged, Producer};
 pub use properties::Monitors;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 use std::rc::Rc;
@@ -132,21 +132,12 @@ impl Protocol for Isr {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec =
-            |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        let broker =
-            |nth: u64| spec(format!("b{}", nth + 1), Kind::Broker, noun!("broker"), StagePosition::Ring);
-        let producer =
-            |nth: u64| spec(format!("p{}", nth + 1), Kind::Producer, noun!("producer"), StagePosition::Side);
-        let consumer =
-            |nth: u64| spec(format!("k{}", nth + 1), Kind::Consumer, noun!("consumer"), StagePosition::Side);
-        let controller = NodeSpec {
-            disk: Disk { cluster: Cluster::new(config), ..Disk::default() },
-            ..spec("ctrl".to_owned(), Kind::Controller, noun!("controller"), StagePosition::Side)
-        };
-        let brokers = (0..config.brokers).map(broker);
-        let clients = (0..config.producers).map(producer).chain((0..config.consumers).map(consumer));
-        brokers.chain(clients).chain([controller]).collect()
+        let brokers = NodeSpec::peer("b", Kind::Broker, noun!("broker")).numbered(config.brokers);
+        let producers = NodeSpec::side("p", Kind::Producer, noun!("producer")).numbered(config.producers);
+        let consumers = NodeSpec::side("k", Kind::Consumer, noun!("consumer")).numbered(config.consumers);
+        let mut controller = NodeSpec::<Self>::side("ctrl", Kind::Controller, noun!("controller"));
+        controller.disk.cluster = Cluster::new(config);
+        brokers.chain(producers).chain(consumers).chain([controller]).collect()
     }
 
     /// A Kafka broker registers with a new random incarnation id whenever it starts, whatever is on its disk

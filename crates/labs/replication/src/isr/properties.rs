@@ -13,10 +13,8 @@ use super::partition::Partition;
 use super::producer::Acknowledged;
 use super::{Acks, Config, Isr, param, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    Assumptions, MonitorContext, NodeId, NodeState, Outcome, Properties, PropertyDescription, PropertyReport,
-    SharedVec, Value,
-};
+use netsplit_sim::SharedVec;
+use netsplit_sim::prelude::*;
 
 netsplit_sim::properties! {
     LEADER_IN_ISR "LeaderInIsr": "The leader is always one of the in-sync replicas.";
@@ -154,8 +152,7 @@ impl Monitors {
             // A crash also shortens the log, but that is narrated separately.
             let follows = matches!(slot.state, Some(Isr::Broker(Broker { role: Role::Follower(_), .. })));
             if follows && !deleted.is_empty() {
-                let args = [node.into(), Value::List(deleted)];
-                report.add_story_line(story::ACKNOWLEDGED_DELETED.fill_placeholders(args));
+                report.add_story_line(sentence!(story::ACKNOWLEDGED_DELETED, node, Value::List(deleted)));
             }
         }
         self.isr_has_committed(seen.nodes, report);
@@ -175,7 +172,7 @@ impl Monitors {
             })
         };
         if let Some(offset) = (0..self.committed.len() as u64).rev().take_while(is_gone).last() {
-            let line = story::COMMITTED_GONE.fill_placeholders([offset.into()]);
+            let line = sentence!(story::COMMITTED_GONE, offset);
             report.add_violation(NO_COMMITTED_RECORD_LOST, &[seen.node], line);
         }
     }
@@ -191,11 +188,7 @@ impl Monitors {
         }
         self.partition = *partition;
         if let Some(leader) = partition.leader.filter(|leader| !partition.isr.contains(*leader)) {
-            let line = story::NOT_IN_ISR.fill_placeholders([
-                leader.into(),
-                partition.leader_epoch.into(),
-                partition.isr.into(),
-            ]);
+            let line = sentence!(story::NOT_IN_ISR, leader, partition.leader_epoch, partition.isr);
             report.add_violation(LEADER_IN_ISR, &[leader], line);
         }
         self.isr_has_committed(slots, report);
@@ -262,7 +255,7 @@ impl Monitors {
             return;
         }
         let Some(first) = (1..=count).find(|index| !has(*index)) else { return };
-        let line = story::COMMITTED_LOST.fill_placeholders([leader.into(), epoch.into(), (first - 1).into()]);
+        let line = sentence!(story::COMMITTED_LOST, leader, epoch, first - 1);
         report.add_violation(NO_COMMITTED_RECORD_LOST, &[leader], line);
     }
 
@@ -295,12 +288,9 @@ impl Monitors {
                 let offset = mine.common_prefix(theirs);
                 let value =
                     |log: &Log| Value::from(log.get(offset + 1).map(|entry| entry.command.to_string()));
-                let args = [follower.into(), leader.into(), offset.into(), value(mine), value(theirs)];
-                report.add_violation(
-                    LOG_MATCHING,
-                    &[follower, leader],
-                    story::LOGS_DIFFER.fill_placeholders(args),
-                );
+                let line =
+                    sentence!(story::LOGS_DIFFER, follower, leader, offset, value(mine), value(theirs));
+                report.add_violation(LOG_MATCHING, &[follower, leader], line);
             }
         }
     }
@@ -318,11 +308,7 @@ impl Monitors {
                 Some(first) if *first == fingerprint => {}
                 Some(_) => {
                     let value = log.get(index).map(|entry| entry.command.to_string());
-                    let line = story::READ_DIFFERS.fill_placeholders([
-                        consumer.into(),
-                        (index - 1).into(),
-                        value.into(),
-                    ]);
+                    let line = sentence!(story::READ_DIFFERS, consumer, index - 1, value);
                     return report.add_violation(CONSISTENT_READ, &[consumer], line);
                 }
             }
@@ -332,8 +318,7 @@ impl Monitors {
 
 fn report_loss(loss: Option<(NodeId, Acknowledged)>, report: &mut PropertyReport) {
     let Some((leader, Acknowledged { record, .. })) = loss else { return };
-    let args = [leader.into(), Value::from(&*record.value), record.producer.into()];
-    let line = story::LACKS_ACKNOWLEDGED.fill_placeholders(args);
+    let line = sentence!(story::LACKS_ACKNOWLEDGED, leader, &*record.value, record.producer);
     report.add_violation(NO_ACKNOWLEDGED_RECORD_LOST, &[leader, record.producer], line);
 }
 
@@ -353,8 +338,8 @@ fn enough_copies(seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
         |broker: &NodeId| seen.nodes[broker.index()].disk.log.fingerprint(end) == disk.log.fingerprint(end);
     let copies = seen.config.broker_ids().filter(has_it).count() as u64;
     if copies < required {
-        let args = [seen.node.into(), (end - 1).into(), copies.into(), required.into()];
-        report.add_violation(MIN_ISR, &[seen.node], story::TOO_FEW_COPIES.fill_placeholders(args));
+        let line = sentence!(story::TOO_FEW_COPIES, seen.node, end - 1, copies, required);
+        report.add_violation(MIN_ISR, &[seen.node], line);
     }
 }
 

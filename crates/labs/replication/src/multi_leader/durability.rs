@@ -12,7 +12,7 @@ use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::dotted_versions::Dot;
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{
-    MonitorContext, NodeId, NodeState, Operation, Outcome, PropertyReport, SortedMap, SortedSet,
+    MonitorContext, NodeId, NodeState, Operation, Outcome, PropertyReport, SortedMap, SortedSet, sentence,
 };
 use std::cell::{LazyCell, OnceCell};
 use std::rc::Rc;
@@ -89,8 +89,8 @@ impl Durability {
                 self.on_acknowledged(leader, operation, seen.config.conflicts);
                 self.find_stranded(seen.nodes, report);
             } else if let Some(write) = self.missed_by(operation, leader, seen.nodes).cloned() {
-                let args = [seen.node.into(), leader.into(), write.to_string().into()];
-                report.add_violation(property, &[seen.node, leader], story::MISSING.fill_placeholders(args));
+                let line = sentence!(story::MISSING, seen.node, leader, write.to_string());
+                report.add_violation(property, &[seen.node, leader], line);
                 self.lost.get_or_insert(write);
             } else {
                 self.on_read(operation, &seen.nodes[leader.index()]);
@@ -107,8 +107,7 @@ impl Durability {
             self.stranded = Some(write.clone());
             if !self.narrated.contains(&write.version.dot) {
                 self.narrated.insert(write.version.dot, ());
-                let args = [write.origin.client.into(), write.to_string().into()];
-                report.add_story_line(story::UNREPLICATED.fill_placeholders(args));
+                report.add_story_line(sentence!(story::UNREPLICATED, write.origin.client, write.to_string()));
             }
         }
     }
@@ -147,7 +146,7 @@ impl Durability {
         }
         self.lost = gone.into_inner();
         if let Some((client, write)) = blocked.into_inner().filter(|_| self.lost.is_none()) {
-            let line = BLOCKED.fill_placeholders([client.into(), write.to_string().into()]);
+            let line = sentence!(BLOCKED, client, write.to_string());
             report.add_violation(property, &[client], line);
             self.lost = Some(write);
         }

@@ -88,22 +88,11 @@ impl Protocol for MultiLeader {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let site = |place: u64| StagePosition::Site((place % config.servers) as u8);
-        let leader = |place: u64| NodeSpec {
-            name: format!("n{}", place + 1),
-            kind: Kind::Leader,
-            role: noun!("server"),
-            place: site(place),
-            disk: Disk::default(),
-        };
-        let client = |place: u64| NodeSpec {
-            name: format!("c{}", place + 1),
-            kind: Kind::Client,
-            role: noun!("client"),
-            place: site(place),
-            disk: Disk::default(),
-        };
-        (0..config.servers).map(leader).chain((0..config.clients).map(client)).collect()
+        let leaders = NodeSpec::peer("n", Kind::Leader, noun!("server")).numbered(config.servers);
+        let clients = NodeSpec::side("c", Kind::Client, noun!("client")).numbered(config.clients);
+        let at_site =
+            |(node, index)| NodeSpec { place: StagePosition::Site((index % config.servers) as u8), ..node };
+        leaders.zip(0_u64..).chain(clients.zip(0..)).map(at_site).collect()
     }
 
     fn finish_wipe(new: &mut Disk, old: Disk) {

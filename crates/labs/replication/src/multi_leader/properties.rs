@@ -6,10 +6,7 @@ use crate::delivery::DeliveryMonitor;
 use crate::replica_ids::{host, replica_id};
 use crate::write_order;
 use netsplit_kit::conflicts::Conflicts;
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, StoryLine,
-};
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// The deadline for all writes to be replicated, in µs after the last fault.
@@ -151,7 +148,7 @@ impl Properties for MultiLeader {
         }
         run.only_for(&[EVERY_WRITE_EVERYWHERE, DURABILITY], |run| run.assume_disks_survive(&["server"]));
         if let Some(write) = monitors.durability.lost.as_ref().or(monitors.durability.stranded.as_ref()) {
-            let line = story::ALL_COPIES_DOWN.fill_placeholders([write.to_string().into()]);
+            let line = sentence!(story::ALL_COPIES_DOWN, write.to_string());
             run.only_for(&[DURABILITY], |run| run.add_broken(line));
         }
     }
@@ -161,19 +158,11 @@ impl Properties for MultiLeader {
 fn check_applied(node: NodeId, write: &Write, disk: &Disk, report: &mut PropertyReport) {
     let version = &write.version;
     if !disk.known.covers(&version.past) {
-        report.add_violation(
-            CAUSE_FIRST,
-            &[node],
-            story::EFFECT_FIRST.fill_placeholders([node.into(), write.to_string().into()]),
-        );
+        report.add_violation(CAUSE_FIRST, &[node], sentence!(story::EFFECT_FIRST, node, write.to_string()));
     }
     let is_stored = disk.store.get(&write.key).is_some_and(|stored| stored.cover(version.dot));
     if version.dot.node == replica_id(node, disk.wipes) && !is_stored {
-        report.add_violation(
-            NOT_BEATEN,
-            &[node],
-            story::BEATEN.fill_placeholders([node.into(), write.to_string().into()]),
-        );
+        report.add_violation(NOT_BEATEN, &[node], sentence!(story::BEATEN, node, write.to_string()));
     }
 }
 
@@ -191,8 +180,8 @@ fn check_convergence(
         let here = config.conflicts.shown(stored);
         let there = theirs.store.get(key).and_then(|stored| config.conflicts.shown(stored));
         if here != there {
-            let args = [node.into(), other.into(), (&**key).into(), here.into(), there.into()];
-            report.add_violation(CONVERGENCE, &[node, other], story::DIFFER.fill_placeholders(args));
+            let line = sentence!(story::DIFFER, node, other, &**key, here, there);
+            report.add_violation(CONVERGENCE, &[node, other], line);
         }
     }
 }

@@ -34,7 +34,7 @@ pub use properties::Monitors;
 pub use server::Server;
 
 use netsplit_kit::client::PendingRequest;
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -82,16 +82,9 @@ impl Protocol for Register {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |letter: char, place: u64, kind, role, at| NodeSpec {
-            name: format!("{letter}{}", place + 1),
-            kind,
-            role,
-            place: at,
-            disk: Disk::default(),
-        };
-        let server = |place| spec('n', place, Kind::Server, noun!("server"), StagePosition::Ring);
-        let client = |place| spec('c', place, Kind::Client, noun!("client"), StagePosition::Side);
-        (0..config.servers).map(server).chain((0..config.clients).map(client)).collect()
+        let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.servers);
+        let clients = NodeSpec::side("c", Kind::Client, noun!("client")).numbered(config.clients);
+        servers.chain(clients).collect()
     }
 
     fn finish_wipe(new: &mut Disk, old: Disk) {

@@ -5,10 +5,8 @@ use super::{Config, Level, Register, Strategy, param, story};
 use crate::{losses, write_order};
 use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
-    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine,
-};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{Operation, SharedVec};
 use std::rc::Rc;
 
 /// The specification that clients' histories are checked against.
@@ -72,8 +70,7 @@ impl Monitors {
         if !self.refusing.contains(&seen.node) {
             self.refusing.push(seen.node);
         }
-        let facts = [seen.node.into(), origin.client.into(), op.to_string().into()];
-        let line = story::UNAVAILABLE.fill_placeholders(facts);
+        let line = sentence!(story::UNAVAILABLE, seen.node, origin.client, op.to_string());
         report.add_violation(AVAILABILITY, &[seen.node, origin.client], line);
         self.is_unavailable = true;
         if let Some(Register::Client(client)) = &seen.nodes[origin.client.index()].state
@@ -190,5 +187,5 @@ fn stale_read(read: &Operation, history: &SharedVec<Operation>) -> Option<StoryL
         found.is_none() || (sources.peek().is_some() && sources.all(|write| precedes(write, missed)));
     let value = missed.value.as_deref().filter(|_| is_stale)?;
     let write = format!("{}←{value}", missed.key);
-    Some(story::STALE.fill_placeholders([read.client.into(), missed.client.into(), write.into()]))
+    Some(sentence!(story::STALE, read.client, missed.client, write))
 }

@@ -37,7 +37,7 @@ pub use server::{Role, Server};
 pub use take_over::Candidate;
 
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -102,21 +102,9 @@ impl Protocol for PrimaryBackup {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let server = |place: u64| NodeSpec {
-            name: format!("n{}", place + 1),
-            kind: Kind::Server,
-            role: noun!("server"),
-            place: StagePosition::Ring,
-            disk: Disk::default(),
-        };
-        let client = |place: u64| NodeSpec {
-            name: format!("c{}", place + 1),
-            kind: Kind::Client,
-            role: noun!("client"),
-            place: StagePosition::Side,
-            disk: Disk::default(),
-        };
-        (0..config.servers).map(server).chain((0..config.clients).map(client)).collect()
+        let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.servers);
+        let clients = NodeSpec::side("c", Kind::Client, noun!("client")).numbered(config.clients);
+        servers.chain(clients).collect()
     }
 
     /// A server with a new disk comes back as a backup, and never reuses a view. The view number stands in for

@@ -6,10 +6,8 @@ use crate::losses::on_no_server;
 use netsplit_kit::kv::{Op, RequestId, Update};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    Assumptions, MonitorContext, NodeId, NodeState, Operation, Outcome, Properties, PropertyDescription,
-    PropertyReport, SharedVec, Value,
-};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{Operation, SharedVec};
 
 /// The specification of the service as clients see it: a key-value store.
 pub const MODEL: Model = Model::KeyValue;
@@ -159,11 +157,11 @@ impl Monitors {
         let Some(index) = (1..=log.last_index()).rev().find(is_write) else {
             let lacked = || Value::Text(write.to_string());
             if let Some(by) = told.acknowledged_by {
-                let args = [primary.into(), lacked(), by.into(), write.origin.client.into()];
-                report.add_violation(NOTHING_LOST, &[primary, by], story::LOST.fill_placeholders(args));
+                let line = sentence!(story::LOST, primary, lacked(), by, write.origin.client);
+                report.add_violation(NOTHING_LOST, &[primary, by], line);
             }
             if let Some(client) = told.reader {
-                let line = story::ROLLED_BACK.fill_placeholders([primary.into(), lacked(), client.into()]);
+                let line = sentence!(story::ROLLED_BACK, primary, lacked(), client);
                 report.add_violation(NO_DIRTY_READ, &[primary, client], line);
             }
             return;
@@ -208,7 +206,7 @@ impl Monitors {
                 report.add_violation(NOTHING_LOST, &loss.nodes, loss.line);
             }
             if let Some(client) = told.reader {
-                let line = story::READ_IS_GONE.fill_placeholders([client.into(), write.to_string().into()]);
+                let line = sentence!(story::READ_IS_GONE, client, write.to_string());
                 report.add_violation(NO_DIRTY_READ, &[client], line);
             }
         }
@@ -233,12 +231,8 @@ impl Monitors {
                 |log: &Log| log.get(index).map(|entry| entry.command.to_string()).unwrap_or_default();
             let one = update(&longest.log);
             let other = update(log);
-            let args = [index.into(), Value::Epoch(super::view(view)), Value::Text(one), Value::Text(other)];
-            report.add_violation(
-                SAME_ORDER,
-                &[node, longest.node],
-                story::ORDERS_DIFFER.fill_placeholders(args),
-            );
+            let line = sentence!(story::ORDERS_DIFFER, index, super::view(view), one, other);
+            report.add_violation(SAME_ORDER, &[node, longest.node], line);
         } else if log.last_index() > both {
             *longest = Snapshot { view, node, log: log.clone() };
         }

@@ -51,7 +51,7 @@ pub use properties::Monitors;
 pub use replica::Replica;
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{DelayRule, NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{DelayRule, NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -108,11 +108,9 @@ impl Protocol for Quorum {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec =
-            |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        let node = |i: u64| spec(format!("n{}", i + 1), Kind::Replica, noun!("node"), StagePosition::Ring);
-        let client = |i: u64| spec(format!("c{}", i + 1), Kind::Client, noun!("client"), StagePosition::Side);
-        (0..config.nodes).map(node).chain((0..config.clients).map(client)).collect()
+        let nodes = NodeSpec::peer("n", Kind::Replica, noun!("node")).numbered(config.nodes);
+        let clients = NodeSpec::side("c", Kind::Client, noun!("client")).numbered(config.clients);
+        nodes.chain(clients).collect()
     }
 
     fn delay_rules(config: &Config) -> Vec<DelayRule> {

@@ -13,10 +13,8 @@ use crate::losses::on_no_server;
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::model::Model;
-use netsplit_sim::{
-    Assumptions, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
-    PropertyDescription, PropertyReport,
-};
+use netsplit_sim::Operation;
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// The deadline for all replicas to agree, in µs after the last fault or action.
@@ -71,8 +69,7 @@ impl Durable for Acknowledged {
     const IS_NARRATED: bool = false;
 
     fn loss(&self, node: NodeId) -> Loss {
-        let args = [(&*self.key).into(), (&*self.version.value).into()];
-        Loss { nodes: vec![node], line: story::LOST.fill_placeholders(args) }
+        Loss { nodes: vec![node], line: sentence!(story::LOST, &*self.key, &*self.version.value) }
     }
 }
 
@@ -208,7 +205,7 @@ impl Properties for Quorum {
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], _: &Config) {
         run.assume_disks_survive(&["node"]);
         if monitors.has_missed_across_regimes {
-            run.only_for(&[FRESH_READS], |run| run.add_broken(story::QUORUMS_CHANGED.fill_placeholders([])));
+            run.only_for(&[FRESH_READS], |run| run.add_broken(sentence!(story::QUORUMS_CHANGED)));
         }
     }
 }
@@ -358,14 +355,14 @@ impl Monitors {
         let key = operation.key.as_str();
         let value = &*missing.version.value;
         let line = if value == TOMBSTONE {
-            story::STALE_DELETE.fill_placeholders([client.into(), key.into()])
+            sentence!(story::STALE_DELETE, client, key)
         } else if self.missing_sibling(seen.nodes, key, found).is_some() {
             if let Some(progress) = self.activity.requests.get_mut(&client) {
                 progress.is_incomplete = true;
             }
-            story::STALE_CONFLICT.fill_placeholders([client.into(), key.into(), value.into()])
+            sentence!(story::STALE_CONFLICT, client, key, value)
         } else {
-            story::STALE.fill_placeholders([client.into(), key.into(), value.into()])
+            sentence!(story::STALE, client, key, value)
         };
         report.add_story_line(line.clone());
         if pending.regime == self.regimes && Quorum::is_property_enabled(FRESH_READS, seen.config) {
@@ -396,8 +393,7 @@ impl Monitors {
         };
         let is_older = pending.must.iter().filter(is_own).any(|own| own.is_newer_than(&read.found));
         if !is_replaced && (is_older || !reflected.covers(&read.own.versions)) {
-            let line =
-                story::FORGOT_OWN.fill_placeholders([operation.client.into(), operation.key.as_str().into()]);
+            let line = sentence!(story::FORGOT_OWN, operation.client, operation.key.as_str());
             report.add_violation(READ_YOUR_WRITES, &[operation.client], line);
         }
     }
@@ -451,8 +447,8 @@ fn no_resurrection(node: NodeId, disk: &Disk, report: &mut PropertyReport) {
         let mut stored = disk.store.get(key).into_iter().flat_map(Siblings::iter);
         if let Some(version) = stored.find(|version| deleted.contains(version.dot) && !is_tombstone(version))
         {
-            let args = [node.into(), (&**key).into(), (&*version.value).into()];
-            report.add_violation(NO_RESURRECTION, &[node], story::RESURRECTED.fill_placeholders(args));
+            let line = sentence!(story::RESURRECTED, node, &**key, &*version.value);
+            report.add_violation(NO_RESURRECTION, &[node], line);
         }
     }
 }

@@ -44,7 +44,7 @@ pub use stonith::PowerSwitch;
 pub use storage::{Account, Entry, Verdict};
 pub use worker::Worker;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -119,20 +119,16 @@ impl Protocol for SplitBrain {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec =
-            |name: String, kind, role, disk| NodeSpec { name, kind, role, place: StagePosition::Ring, disk };
-        let replica = |place: u64| {
-            let disk = Disk::Replica(Grants::default());
-            spec(format!("r{}", place + 1), Kind::Replica, noun!("replica"), disk)
-        };
-        let worker = |place: u64| {
-            spec(format!("w{}", place + 1), Kind::Worker, noun!("worker"), Disk::Worker { boots: 0 })
-        };
-        let account = Disk::Storage(Account::default());
-        let storage = spec("bank".to_owned(), Kind::Storage, noun!("storage"), account);
-        let power = spec("power".to_owned(), Kind::Power, noun!("power switch"), Disk::Power);
-        let replicas = (0..config.replicas).map(replica);
-        replicas.chain((0..config.workers).map(worker)).chain([storage, power]).collect()
+        let spec = |name, kind, role, disk| NodeSpec { role, ..NodeSpec::server(name, kind, disk) };
+        let replica = spec("r", Kind::Replica, noun!("replica"), Disk::Replica(Grants::default()));
+        let worker = spec("w", Kind::Worker, noun!("worker"), Disk::Worker { boots: 0 });
+        let storage = spec("bank", Kind::Storage, noun!("storage"), Disk::Storage(Account::default()));
+        let power = spec("power", Kind::Power, noun!("power switch"), Disk::Power);
+        replica
+            .numbered(config.replicas)
+            .chain(worker.numbered(config.workers))
+            .chain([storage, power])
+            .collect()
     }
 
     fn finish_wipe(new: &mut Disk, old: Disk) {

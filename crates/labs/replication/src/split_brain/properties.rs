@@ -8,10 +8,7 @@ use super::storage::{Account, Entry, Verdict};
 use super::worker::Worker;
 use super::{Config, Disk, SplitBrain, story};
 use crate::leases::assume_steady_clocks;
-use netsplit_sim::{
-    Assumptions, Health, Micros, MonitorContext, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport,
-};
+use netsplit_sim::prelude::*;
 
 netsplit_sim::properties! {
     ONE_HOLDER "One Holder":
@@ -110,8 +107,8 @@ impl Monitors {
             && let Some((other, others)) = running.find(|(id, _)| *id != last)
         {
             let how = if is_new { &story::TWO_HOLDERS } else { &story::RESUMED_HOLDER };
-            let args = [last.into(), its.token.into(), other.into(), others.token.into()];
-            report.add_violation(ONE_HOLDER, &[last, other], how.fill_placeholders(args));
+            let line = sentence!(how, last, its.token, other, others.token);
+            report.add_violation(ONE_HOLDER, &[last, other], line);
         }
         // Update after the check: a worker that has just lost its lease, crashed or been paused was still a
         // holder until now.
@@ -136,13 +133,9 @@ impl Monitors {
         match self.newest {
             Some(newest) if !right.follows(self.newest) => {
                 if matches!(entry.ask, StorageOperation::Write { .. }) {
-                    let args =
-                        [right.holder.into(), right.token.into(), newest.holder.into(), newest.token.into()];
-                    report.add_violation(
-                        ONE_WRITER,
-                        &[right.holder, storage],
-                        story::OLD_WRITE.fill_placeholders(args),
-                    );
+                    let line =
+                        sentence!(story::OLD_WRITE, right.holder, right.token, newest.holder, newest.token);
+                    report.add_violation(ONE_WRITER, &[right.holder, storage], line);
                 }
             }
             _ => self.newest = Some(right),
@@ -152,8 +145,8 @@ impl Monitors {
 
 fn balance(account: &Account, storage: NodeId, report: &mut PropertyReport) {
     if account.balance != account.due {
-        let args = [account.balance.into(), account.due.into()];
-        report.add_violation(BALANCE, &[storage], story::MONEY_LOST.fill_placeholders(args));
+        let line = sentence!(story::MONEY_LOST, account.balance, account.due);
+        report.add_violation(BALANCE, &[storage], line);
     }
 }
 

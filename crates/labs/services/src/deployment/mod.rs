@@ -43,7 +43,7 @@ pub use rollout::{Rollout, ServerVersion, Stage};
 pub use server::{Server, Task};
 pub use strategy::Strategy;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, SortedMap, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, SortedMap};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -139,30 +139,20 @@ impl Protocol for Deployment {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: String, kind, role| NodeSpec {
-            name,
-            kind,
-            role,
-            place: StagePosition::Side,
-            disk: Disk::default(),
-        };
-        let server = |nth: u64| {
+        let mut nodes = vec![
+            NodeSpec::side("people", Kind::People, noun!("crowd")),
+            NodeSpec::side("balancer", Kind::Balancer, noun!("balancer")),
+            NodeSpec::side("records", Kind::Database, noun!("database")),
+        ];
+        let servers = |name, count| NodeSpec::side(name, Kind::Server, noun!("server")).numbered(count);
+        if config.strategy.has_two_sets() {
             // Blue and green are two equal sets of servers; only one of them is used at a time.
-            let name = match (config.strategy.has_two_sets(), nth < config.servers) {
-                (true, true) => format!("blue{}", nth + 1),
-                (true, false) => format!("green{}", nth - config.servers + 1),
-                (false, _) => format!("shop{}", nth + 1),
-            };
-            spec(name, Kind::Server, noun!("server"))
-        };
-        [
-            spec("people".to_owned(), Kind::People, noun!("crowd")),
-            spec("balancer".to_owned(), Kind::Balancer, noun!("balancer")),
-            spec("records".to_owned(), Kind::Database, noun!("database")),
-        ]
-        .into_iter()
-        .chain((0..config.all_servers()).map(server))
-        .collect()
+            nodes.extend(servers("blue", config.servers));
+            nodes.extend(servers("green", config.all_servers() - config.servers));
+        } else {
+            nodes.extend(servers("shop", config.all_servers()));
+        }
+        nodes
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -45,7 +45,7 @@ impl People {
 
     pub fn on_overdue(&mut self, serial: u32, cx: &mut Context) {
         if self.open.contains(&serial) {
-            narrate!(cx, story::NO_ANSWER, Value::from(serial), Value::Time(TIMEOUT));
+            narrate!(cx, story::NO_ANSWER, serial, Value::Time(TIMEOUT));
             self.on_answer(serial, false, cx);
         }
     }

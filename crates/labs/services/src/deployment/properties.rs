@@ -3,11 +3,8 @@
 use super::{
     BALANCER, Config, DATABASE, Deployment, FIRST_SERVER, PEOPLE, Rollout, Server, Stage, param, story,
 };
-use netsplit_sim::{
-    Assumptions, Curve, LineChart, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Tone, Value,
-};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
+use netsplit_sim::{Curve, LineChart, SharedVec};
 
 const WITHIN: Micros = 30_000_000;
 /// The interval that each point on the chart covers, in µs.
@@ -124,7 +121,7 @@ impl Properties for Deployment {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let since = monitors.rolling_since.filter(|_| property == THE_ROLL_OUT_ENDS)?;
-        Some(story::STILL_ROLLING.fill_placeholders([Value::Time(since)]))
+        Some(sentence!(story::STILL_ROLLING, Value::Time(since)))
     }
 
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
@@ -174,8 +171,8 @@ impl Monitors {
             _ => return,
         };
         if std::mem::take(had_data) {
-            report.add_story_line(sentence.fill_placeholders([]));
-            report.add_violation(DURABILITY, &[node], sentence.fill_placeholders([]));
+            report.add_story_line(sentence!(sentence));
+            report.add_violation(DURABILITY, &[node], sentence!(sentence));
         }
     }
 
@@ -192,7 +189,7 @@ impl Monitors {
         let out =
             rollout.servers.iter().filter(|(node, runs)| !runs.ready || is_booting(*node)).count() as u64;
         if out > config.strategy.max_unavailable(config.servers) {
-            report.add_violation(ENOUGH, &[BALANCER], story::TOO_MANY_OUT.fill_placeholders([out.into()]));
+            report.add_violation(ENOUGH, &[BALANCER], sentence!(story::TOO_MANY_OUT, out));
         }
         let is_rolling = rollout.stage == Stage::Rolling || is_abandoned(rollout, seen);
         self.rolling_since = is_rolling.then(|| self.rolling_since.unwrap_or(seen.when.at));
@@ -203,7 +200,7 @@ impl Monitors {
             self.watched_error_rate = watched.or(Some(added));
         } else if rollout.target == 2 && rollout.approved && watched.is_some_and(|rate| rate > config.bear) {
             let canary = rollout.analysis.canary;
-            let line = story::SPREADS.fill_placeholders([canary.failed.into(), canary.requests.into()]);
+            let line = sentence!(story::SPREADS, canary.failed, canary.requests);
             report.add_violation(FEW, &[BALANCER], line);
         }
     }
@@ -218,15 +215,14 @@ impl Monitors {
         let now = (server.aborted, server.unreadable, server.missed);
         let (aborted, unreadable, missed) = std::mem::replace(self.counts.get_or_insert_default(node), now);
         if server.aborted > aborted {
-            let line =
-                story::BREAKS_OFF.fill_placeholders([node.into(), Value::from(server.aborted - aborted)]);
+            let line = sentence!(story::BREAKS_OFF, node, server.aborted - aborted);
             report.add_violation(DRAINED, &[node], line);
         }
         if server.repeating.is_some() {
-            report.add_violation(ORDER_LIMIT, &[node], story::REPEATS.fill_placeholders([node.into()]));
+            report.add_violation(ORDER_LIMIT, &[node], sentence!(story::REPEATS, node));
         }
         if server.unreadable > unreadable {
-            report.add_violation(READABLE, &[node], story::UNREADABLE.fill_placeholders([node.into()]));
+            report.add_violation(READABLE, &[node], sentence!(story::UNREADABLE, node));
         }
         let is_awaited = |serial: &u32| matches!(&seen.nodes[PEOPLE.index()].state, Some(Deployment::People(users)) if users.open.contains(serial));
         // A duplicate of the request might have gone to another server.
@@ -242,11 +238,7 @@ impl Monitors {
             if seen.faulty && seen.config.linger {
                 report.mark_undecided(DRAINED);
             } else {
-                report.add_violation(
-                    DRAINED,
-                    &[node],
-                    story::DROPS.fill_placeholders([node.into(), serial.into()]),
-                );
+                report.add_violation(DRAINED, &[node], sentence!(story::DROPS, node, serial));
             }
         }
     }

@@ -80,9 +80,9 @@ impl Server {
         task.done = format <= own && !fails && !is_unlucky;
         if format > own {
             self.unreadable += 1;
-            narrate!(cx, story::CANNOT_READ, Value::from(u32::from(format)));
+            narrate!(cx, story::CANNOT_READ, u32::from(format));
         } else if fails {
-            narrate!(cx, story::FAILS, Value::from(job.serial));
+            narrate!(cx, story::FAILS, job.serial);
         } else if is_unlucky {
             narrate!(cx, story::FAILS_ANYWAY, job.serial);
         }
@@ -165,7 +165,7 @@ impl Server {
     /// the server only stops, because other servers might still be running the old version.
     fn restart_if_idle(&mut self, cx: &mut Context) {
         let Some(next) = self.next.filter(|_| !self.lingering) else { return };
-        ran!(cx, "drain", self.tasks.len() as u64);
+        ran!(cx, "drain", self.tasks.len());
         if cx.config.drain && !self.tasks.is_empty() {
             return;
         }

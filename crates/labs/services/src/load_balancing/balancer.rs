@@ -3,7 +3,7 @@
 use super::choice::choose;
 use super::rotation::{Rotation, Status};
 use super::{Context, Job, Message, Reply, Timer, story};
-use netsplit_sim::{NodeId, SortedMap, Value, narrate, ran};
+use netsplit_sim::{NodeId, SortedMap, narrate, ran};
 use serde::Serialize;
 
 /// The maximum number of servers to try for a request before refusing it.
@@ -67,11 +67,11 @@ impl Balancer {
         let open = self.rotation.open(server);
         let idle = || self.rotation.used.iter().find(|other| self.rotation.is_idle(**other));
         if let Some(other) = (open == UNEVEN).then(idle).flatten() {
-            narrate!(cx, story::UNEVEN, server, Value::from(open), *other);
+            narrate!(cx, story::UNEVEN, server, open, *other);
         } else if open == cx.config.long as u32 {
-            narrate!(cx, story::LONG_QUEUE, server, Value::from(open));
+            narrate!(cx, story::LONG_QUEUE, server, open);
         } else {
-            narrate!(cx, story::GIVES, job.client, server, Value::from(open));
+            narrate!(cx, story::GIVES, job.client, server, open);
         }
         self.assigned.insert(job, Assignment { server, tries, answers: 0 });
         ran!(cx, "send", server);
@@ -142,9 +142,9 @@ impl Balancer {
         }
         let is_lost = |assigned: &Assignment| assigned.server == server && assigned.answers == 0;
         let lost: Vec<_> = self.assigned.iter().filter(|(_, assigned)| is_lost(assigned)).copied().collect();
-        ran!(cx, "reassign", lost.len() as u64);
+        ran!(cx, "reassign", lost.len());
         if !lost.is_empty() {
-            narrate!(cx, story::GIVES_AGAIN, Value::from(lost.len() as u64), server);
+            narrate!(cx, story::GIVES_AGAIN, lost.len(), server);
         }
         for (job, assigned) in lost {
             self.rotation.count_open(server, false);

@@ -64,9 +64,9 @@ impl Client {
 
     /// Handles a broken link to the balancer, which leaves the outcome of every open request unknown.
     pub fn on_closed(&mut self, cx: &mut Context) {
-        ran!(cx, "cut-off", self.open.len() as u64);
+        ran!(cx, "cut-off", self.open.len());
         if !self.open.is_empty() {
-            narrate!(cx, story::CUT_OFF, self.open.len() as u64);
+            narrate!(cx, story::CUT_OFF, self.open.len());
         }
         for (_, operation) in &std::mem::take(&mut self.open) {
             cx.end_operation(*operation, Outcome::Unknown);

@@ -38,7 +38,7 @@ pub use properties::Monitors;
 pub use rotation::{Backend, Rotation, Status};
 pub use server::{Phase, Server};
 
-use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition, ran};
+use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, ran};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -94,14 +94,11 @@ impl Protocol for Balancing {
     const LINK_KIND: LinkKind = LinkKind::Stream;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec =
-            |name: String, kind, role| NodeSpec { name, kind, role, place: StagePosition::Side, disk: 0 };
-        let server = |nth| spec(format!("shop{}", nth + 1), Kind::Server, noun!("server"));
-        let client = |nth| spec(format!("c{}", nth + 1), Kind::Client, noun!("client"));
-        std::iter::once(spec("balancer".to_owned(), Kind::Balancer, noun!("balancer")))
-            .chain((0..config.servers + config.reserve).map(server))
-            .chain((0..config.clients).map(client))
-            .collect()
+        let balancer = NodeSpec::side("balancer", Kind::Balancer, noun!("balancer"));
+        let servers =
+            NodeSpec::side("shop", Kind::Server, noun!("server")).numbered(config.servers + config.reserve);
+        let clients = NodeSpec::side("c", Kind::Client, noun!("client")).numbered(config.clients);
+        std::iter::once(balancer).chain(servers).chain(clients).collect()
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

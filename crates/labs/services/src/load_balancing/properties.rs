@@ -5,10 +5,7 @@ use super::{
 };
 use netsplit_kit::liveness::UNANSWERED;
 use netsplit_kit::load::ResponseTimes;
-use netsplit_sim::{
-    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedMap, StoryLine, Value,
-};
+use netsplit_sim::prelude::*;
 use std::collections::VecDeque;
 
 /// The deadline for answering every request, in µs after the last fault.
@@ -79,7 +76,7 @@ impl Properties for Balancing {
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (since, client) =
             monitors.clients.iter().filter_map(|(client, (oldest, _))| Some(((*oldest)?, *client))).min()?;
-        (property == ENDS).then(|| UNANSWERED.fill_placeholders([client.into(), Value::Time(since)]))
+        (property == ENDS).then(|| sentence!(UNANSWERED, client, Value::Time(since)))
     }
 
     /// The balancer and the servers store nothing, so a wipe is only a crash.
@@ -88,12 +85,12 @@ impl Properties for Balancing {
 
 fn check_balancer(balancer: &Balancer, report: &mut PropertyReport) {
     if let Some((job, times @ 2..)) = balancer.answered {
-        let line = story::TWICE.fill_placeholders([job.client.into(), Value::from(times)]);
+        let line = sentence!(story::TWICE, job.client, times);
         report.add_violation(ONCE, &[BALANCER, job.client], line);
     }
     let (used, all) = balancer.in_use();
     if 2 * used < all {
-        let line = story::TOO_FEW.fill_placeholders([Value::from(used as u64), Value::from(all as u64)]);
+        let line = sentence!(story::TOO_FEW, used as u64, all as u64);
         report.add_violation(HALF, &[BALANCER], line);
     }
 }
@@ -132,8 +129,7 @@ impl Monitors {
             self.black_hole_told = false;
         } else if errors >= SWALLOWED && !self.black_hole_told && compares_servers(seen) {
             self.black_hole_told = true;
-            let facts = [FIRST_SERVER.into(), errors.into(), RECENT.into()];
-            report.add_story_line(story::BLACK_HOLE.fill_placeholders(facts));
+            report.add_story_line(sentence!(story::BLACK_HOLE, FIRST_SERVER, errors, RECENT));
         }
     }
 }

@@ -4,7 +4,7 @@
 //! The database has no volatile state.
 
 use super::{Context, Message, Timer, story};
-use netsplit_sim::{MS, Micros, NodeId, Value, narrate, ran};
+use netsplit_sim::{MS, Micros, NodeId, narrate, ran};
 
 /// How long after a shipment the order's ID is stored, if the two aren't written in the same transaction, in
 /// µs.
@@ -15,17 +15,17 @@ const SECOND_WRITE: Micros = 50 * MS;
 pub fn on_ship(packer: NodeId, serial: u32, cx: &mut Context) {
     ran!(cx, "on-ship", serial);
     if cx.disk.processed.contains(&serial) {
-        narrate!(cx, story::SHIPPED_BEFORE, Value::from(serial), packer);
+        narrate!(cx, story::SHIPPED_BEFORE, serial, packer);
     } else {
         ran!(cx, "ship");
         cx.disk.parcels.append(serial);
         cx.disk.parcels.force();
         if cx.config.atomic {
             store_id(serial, cx);
-            narrate!(cx, story::SHIPS, Value::from(serial));
+            narrate!(cx, story::SHIPS, serial);
         } else {
             cx.set_timer(Timer::StoreId(serial), SECOND_WRITE);
-            narrate!(cx, story::SHIPS_WITHOUT_ID, Value::from(serial));
+            narrate!(cx, story::SHIPS_WITHOUT_ID, serial);
         }
     }
     ran!(cx, "shipped");

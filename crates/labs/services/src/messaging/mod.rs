@@ -40,7 +40,7 @@ pub use queue::Queue;
 pub use shop::Shop;
 pub use window::ReorderBuffer;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition, ran};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, ran};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -99,24 +99,14 @@ impl Protocol for Messaging {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: String, kind, role| NodeSpec {
-            name,
-            kind,
-            role,
-            place: StagePosition::Side,
-            disk: Disk::default(),
-        };
-        [
-            spec("shop".to_owned(), Kind::Shop, noun!("shop")),
-            spec("queue".to_owned(), Kind::Queue, noun!("queue")),
-        ]
-        .into_iter()
-        .chain((0..config.packers).map(|nth| spec(format!("pack{}", nth + 1), Kind::Packer, noun!("packer"))))
-        .chain(
-            (config.deduplication == Deduplication::Shared)
-                .then(|| spec("database".to_owned(), Kind::Database, noun!("database"))),
-        )
-        .collect()
+        let shop = NodeSpec::side("shop", Kind::Shop, noun!("shop"));
+        let queue = NodeSpec::side("queue", Kind::Queue, noun!("queue"));
+        let mut nodes = vec![shop, queue];
+        nodes.extend(NodeSpec::side("pack", Kind::Packer, noun!("packer")).numbered(config.packers));
+        if config.deduplication == Deduplication::Shared {
+            nodes.push(NodeSpec::side("database", Kind::Database, noun!("database")));
+        }
+        nodes
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -5,11 +5,8 @@ use super::message::Message;
 use super::{Config, Deduplication, Messaging, QUEUE, Queue, SHOP, param, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::shop;
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SharedMap, SharedVec, SortedMap, SortedSet, StoryLine, Value,
-};
-use netsplit_text::t;
+use netsplit_sim::prelude::*;
+use netsplit_sim::{SharedMap, SharedVec, SortedSet};
 
 /// The liveness deadline, in µs after the last fault. From then on, an order must not wait longer than `OLD`
 /// µs for delivery.
@@ -201,8 +198,7 @@ impl Properties for Messaging {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let serial = monitors.unfinished.iter().next().map(|(serial, _)| *serial).or(monitors.oldest)?;
-        (property == ENDS && !monitors.packed.contains(&serial))
-            .then(|| story::UNFINISHED.fill_placeholders([serial.into()]))
+        (property == ENDS && !monitors.packed.contains(&serial)).then(|| sentence!(story::UNFINISHED, serial))
     }
 
     /// A packer's disk matters only if the packer uses it to recognize duplicates.
@@ -321,8 +317,8 @@ impl Monitors {
 
     fn arrived(&mut self, serial: u32, report: &mut PropertyReport) {
         if serial != self.last + 1 {
-            let args = [Value::from(serial), Value::from(self.last + 1)];
-            report.add_violation(CHANNEL, &[SHOP, QUEUE], story::AFTER.fill_placeholders(args));
+            let line = sentence!(story::AFTER, serial, self.last + 1);
+            report.add_violation(CHANNEL, &[SHOP, QUEUE], line);
         }
         self.last = serial;
         self.accepted.insert(serial, ());
@@ -338,12 +334,8 @@ impl Monitors {
         let times = self.packed.get_or_insert_default(serial);
         *times += 1;
         if *times > 1 {
-            report.add_story_line(story::PACKED_TWICE.fill_placeholders([Value::from(serial)]));
-            report.add_violation(
-                ONE_SHIPMENT,
-                &[packer],
-                story::SHIPPED_TWICE.fill_placeholders([Value::from(serial)]),
-            );
+            report.add_story_line(sentence!(story::PACKED_TWICE, serial));
+            report.add_violation(ONE_SHIPMENT, &[packer], sentence!(story::SHIPPED_TWICE, serial));
             return;
         }
         let Some(Order { customer, .. }) = self.order(serial) else { return };
@@ -353,8 +345,8 @@ impl Monitors {
             && serial > self.unordered_up_to
             && !slots[QUEUE.index()].disk.dead_letters.contains(&serial)
         {
-            let args = [Value::from(serial), Value::from(*last), shop::customer(customer.into()).into()];
-            report.add_violation(CUSTOMERS, &[packer], story::WRONG_ORDER.fill_placeholders(args));
+            let line = sentence!(story::WRONG_ORDER, serial, *last, shop::customer(customer.into()));
+            report.add_violation(CUSTOMERS, &[packer], line);
         }
         *last = serial.max(*last);
     }
@@ -365,10 +357,10 @@ impl Monitors {
             self.unfinished.insert(serial, taken);
         }
         if self.accepted.contains(&serial) {
-            report.add_story_line(story::LOST.fill_placeholders([serial.into()]));
-            report.add_violation(KEPT, &[QUEUE], story::NOWHERE.fill_placeholders([serial.into()]));
+            report.add_story_line(sentence!(story::LOST, serial));
+            report.add_violation(KEPT, &[QUEUE], sentence!(story::NOWHERE, serial));
         } else {
-            let line = story::SHOP_FORGETS.fill_placeholders([serial.into()]);
+            let line = sentence!(story::SHOP_FORGETS, serial);
             report.add_story_line(line.clone());
             report.add_violation(DURABILITY, &[SHOP], line);
         }

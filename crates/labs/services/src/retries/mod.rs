@@ -47,7 +47,7 @@ pub use properties::Monitors;
 pub use service::{Service, Waiting};
 pub use traffic::Sample;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -112,23 +112,18 @@ impl Protocol for Retries {
     type Disk = u32;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: 0 };
         if config.contend {
-            let contender =
-                |nth| spec(format!("c{}", nth + 1), Kind::Contender, noun!("client"), StagePosition::Ring);
-            let row = spec("row".to_owned(), Kind::Row, noun!("database"), StagePosition::Ring);
-            return std::iter::once(row).chain((0..config.clients).map(contender)).collect();
+            let row = NodeSpec::peer("row", Kind::Row, noun!("database"));
+            let contenders = NodeSpec::peer("c", Kind::Contender, noun!("client")).numbered(config.clients);
+            return std::iter::once(row).chain(contenders).collect();
         }
         // If there is only one service, it's named `payment`.
         let names = if config.layers == 1 { &SERVICES[1..2] } else { &SERVICES[..config.layers as usize] };
-        let service = |(layer, name): (usize, &&str)| {
-            let works = layer == names.len();
-            let (kind, role) =
-                if works { (Kind::Service, noun!("service")) } else { (Kind::Layer, noun!("layer")) };
-            spec((*name).to_owned(), kind, role, StagePosition::Side)
-        };
-        let crowd = |nth| spec(format!("crowd{}", nth + 1), Kind::Crowd, noun!("crowd"), StagePosition::Side);
-        (1..).zip(names).map(service).chain((0..2).map(crowd)).collect()
+        let (service, layers) = names.split_last().expect("there is at least one layer");
+        let layers = layers.iter().map(|name| NodeSpec::side(*name, Kind::Layer, noun!("layer")));
+        let service = NodeSpec::side(*service, Kind::Service, noun!("service"));
+        let crowds = NodeSpec::side("crowd", Kind::Crowd, noun!("crowd")).numbered(2);
+        layers.chain([service]).chain(crowds).collect()
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

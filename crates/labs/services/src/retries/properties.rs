@@ -6,11 +6,7 @@ use super::traffic::Traffic;
 use super::{Config, Crowd, Layer, Retries, last_service, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::load::ResponseTimes;
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedMap, StoryLine, Value,
-};
-use netsplit_text::t;
+use netsplit_sim::prelude::*;
 
 /// The longest that the service can go without a sign of recovery after the last fault, in µs.
 const WITHIN: Micros = 10_000 * MS;
@@ -81,11 +77,8 @@ impl Properties for Retries {
         match &seen.nodes[seen.node.index()].state {
             Some(Retries::Crowd(Crowd { caller, .. }) | Retries::Layer(Layer { caller })) => {
                 if let Circuit::HalfOpen(probes @ 2..) = caller.breaker.circuit {
-                    report.add_violation(
-                        ONE_PROBE,
-                        &[seen.node],
-                        story::PROBES.fill_placeholders([seen.node.into(), probes.into()]),
-                    );
+                    let line = sentence!(story::PROBES, seen.node, probes);
+                    report.add_violation(ONE_PROBE, &[seen.node], line);
                 }
             }
             Some(Retries::Contender(contender)) if contender.done => monitors.count_done(seen, report),
@@ -118,7 +111,7 @@ impl Properties for Retries {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let since = monitors.backlog.behind_since.filter(|_| property == COMES_DOWN)?;
-        Some(story::STILL_BEHIND.fill_placeholders([Value::Time(since)]))
+        Some(sentence!(story::STILL_BEHIND, Value::Time(since)))
     }
 
     /// The row is kept in memory, and no property rests on a disk.
@@ -178,8 +171,7 @@ impl Monitors {
             _ => 0,
         };
         if done > self.done && u64::from(done) == seen.config.clients {
-            report
-                .add_story_line(story::EVERYBODY.fill_placeholders([Value::from(done), Value::from(writes)]));
+            report.add_story_line(sentence!(story::EVERYBODY, done, writes));
         }
         self.done = done;
     }

@@ -2,7 +2,7 @@
 //! because that depends on whether the caller is still waiting when the reply arrives.
 
 use super::{Caller, Crowd, Layer, Retries, callee_of, last_service, story};
-use netsplit_sim::{MS, Micros, MonitorContext, NodeId, PropertyReport, SharedVec, SortedMap};
+use netsplit_sim::{MS, Micros, MonitorContext, NodeId, PropertyReport, SharedVec, SortedMap, sentence};
 
 const SAMPLE_EVERY: Micros = 200 * MS;
 /// The story reports wasted work after this many consecutive late replies, and recovery after this many
@@ -122,8 +122,7 @@ impl Traffic {
         let Sample { requests, calls, .. } = self.totals;
         if !self.amplification_told && requests > 0 && calls >= AMPLIFICATION * requests {
             self.amplification_told = true;
-            let facts = [service.into(), calls.into(), requests.into()];
-            report.add_story_line(story::TEN_FOR_ONE.fill_placeholders(facts));
+            report.add_story_line(sentence!(story::TEN_FOR_ONE, service, calls, requests));
         }
     }
 
@@ -133,7 +132,7 @@ impl Traffic {
             self.wasting = late;
             self.streak = 0;
             let sentence = if late { &story::WASTED_WORK } else { &story::IN_TIME_AGAIN };
-            report.add_story_line(sentence.fill_placeholders([service.into(), STREAK.into()]));
+            report.add_story_line(sentence!(sentence, service, STREAK));
         }
     }
 }

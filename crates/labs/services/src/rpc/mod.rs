@@ -39,7 +39,7 @@ pub use properties::{Monitors, OrderStatus};
 pub use stubs::{Call, CallId, Packet, Procedure, Reply};
 
 use netsplit_kit::shop::CUSTOMERS;
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -84,17 +84,9 @@ impl Protocol for Rpc {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: &str, kind, role| NodeSpec {
-            name: name.to_owned(),
-            kind,
-            role,
-            place: StagePosition::Side,
-            disk: Disk::default(),
-        };
-        let customers = CUSTOMERS.iter().take(config.customers as usize);
-        std::iter::once(spec("payment", Kind::Callee, noun!("server")))
-            .chain(customers.map(|name| spec(name, Kind::Caller, noun!("customer"))))
-            .collect()
+        let server = NodeSpec::side("payment", Kind::Callee, noun!("server"));
+        let customers = CUSTOMERS.iter().map(|name| NodeSpec::side(*name, Kind::Caller, noun!("customer")));
+        std::iter::once(server).chain(customers.take(config.customers as usize)).collect()
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

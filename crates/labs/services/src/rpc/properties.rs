@@ -7,11 +7,8 @@ use super::stubs::{OrderId, Procedure};
 use super::{Config, PAYMENT, PendingCall, Receipt, Rpc, param, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::liveness::UNANSWERED;
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Outcome, Properties,
-    PropertyDescription, PropertyReport, SharedMap, SortedMap, StoryLine, Value,
-};
-use netsplit_text::t;
+use netsplit_sim::SharedMap;
+use netsplit_sim::prelude::*;
 
 /// The liveness deadline, in µs after the last fault. From then on, a call must not keep being retransmitted
 /// for longer than `REPEATED_FOR` µs.
@@ -128,8 +125,7 @@ impl Properties for Rpc {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (customer, since) = *monitors.open_calls.iter().min_by_key(|(_, since)| *since)?;
-        (property == AT_LEAST_ONCE)
-            .then(|| UNANSWERED.fill_placeholders([customer.into(), Value::Time(since)]))
+        (property == AT_LEAST_ONCE).then(|| sentence!(UNANSWERED, customer, Value::Time(since)))
     }
 }
 
@@ -162,7 +158,7 @@ impl Monitors {
             {
                 let is_outdated = |old: &Total| old.customer == customer && old.euros >= euros;
                 if call.f == "pay" && !self.totals.has_lost() && self.totals.items().any(is_outdated) {
-                    let line = story::OLD_TOTAL.fill_placeholders([customer.into(), euros.into()]);
+                    let line = sentence!(story::OLD_TOTAL, customer, euros);
                     report.add_violation(RETURNED, &[customer], line);
                 }
                 self.totals.release(|old| old.customer == customer && old.euros <= euros);
@@ -192,26 +188,16 @@ impl Monitors {
         let customer = || Value::from(order.0);
         let number = || Value::from(order.1);
         if let Some(left) = true_time_left.map(Micros::from).filter(|left| waited >= *left) {
-            let args = [customer(), number(), Value::Time(waited), Value::Time(left)];
-            report.add_violation(
-                NOT_EXPIRED,
-                &[PAYMENT, order.0],
-                story::RAN_EXPIRED.fill_placeholders(args),
-            );
+            let line =
+                sentence!(story::RAN_EXPIRED, customer(), number(), Value::Time(waited), Value::Time(left));
+            report.add_violation(NOT_EXPIRED, &[PAYMENT, order.0], line);
         }
         if known.paid > 1 {
-            report.add_story_line(story::PAID_TWICE.fill_placeholders([
-                customer(),
-                number(),
-                known.paid.into(),
-            ]));
+            report.add_story_line(sentence!(story::PAID_TWICE, customer(), number(), known.paid));
             // An idempotency key covers all calls for an order; a call identifier covers only one.
             if self.executed.get(&(order, attempt)).is_some() || semantics == Semantics::ByKey {
-                report.add_violation(
-                    AT_MOST_ONCE,
-                    &[PAYMENT, order.0],
-                    story::EXECUTED_TWICE.fill_placeholders([customer(), number()]),
-                );
+                let line = sentence!(story::EXECUTED_TWICE, customer(), number());
+                report.add_violation(AT_MOST_ONCE, &[PAYMENT, order.0], line);
             }
         }
         self.executed.get_or_insert_default((order, attempt));
@@ -224,8 +210,8 @@ impl Monitors {
         let known = self.orders.get_or_insert_default((customer, order));
         known.confirmed = true;
         if known.paid == 0 {
-            let args = [customer.into(), Value::from(order)];
-            report.add_violation(RETURNED, &[customer, PAYMENT], story::NEVER_PAID.fill_placeholders(args));
+            let line = sentence!(story::NEVER_PAID, customer, order);
+            report.add_violation(RETURNED, &[customer, PAYMENT], line);
         }
     }
 }

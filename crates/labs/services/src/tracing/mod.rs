@@ -39,7 +39,7 @@ pub use service::{FAR_LONGER, OpenSpan, Service, SpanEvent};
 pub use span::{Context as SpanContext, Span};
 
 use netsplit_kit::wal::Wal;
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -151,18 +151,10 @@ impl Protocol for Tracing {
     type Disk = Disk;
 
     fn roster(_: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: &str, kind, role| NodeSpec {
-            name: name.to_owned(),
-            kind,
-            role,
-            place: StagePosition::Side,
-            disk: Disk::default(),
-        };
-        let services = SERVICES.iter().map(|part| spec(part.name, Kind::Service, noun!("service")));
-        std::iter::once(spec("ann", Kind::Customer, noun!("customer")))
-            .chain(services)
-            .chain([spec("collector", Kind::Collector, noun!("collector"))])
-            .collect()
+        let customer = NodeSpec::side("ann", Kind::Customer, noun!("customer"));
+        let services = SERVICES.iter().map(|part| NodeSpec::side(part.name, Kind::Service, noun!("service")));
+        let collector = NodeSpec::side("collector", Kind::Collector, noun!("collector"));
+        std::iter::once(customer).chain(services).chain([collector]).collect()
     }
 
     fn initial_clock_skew(node: NodeId, config: &Config) -> (i64, i32) {

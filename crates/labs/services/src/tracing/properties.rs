@@ -3,10 +3,8 @@
 use super::customer::GIVES_UP;
 use super::service::SpanEvent;
 use super::{Config, SERVICES, Service, SpanContext, Tracing, service_spec, story};
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
-    SharedMap, SortedMap, SortedSet, Value,
-};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{SharedMap, SortedSet};
 
 netsplit_sim::properties! {
     WITHIN "Children Within Parents":
@@ -144,11 +142,12 @@ impl Monitors {
             check_nesting(spans, &self.abandoned, report);
             if span.began_locally < parent.began_locally && !self.clocks_disagree {
                 self.clocks_disagree = true;
-                report.add_story_line(story::BEFORE_ITS_CAUSE.fill_placeholders([
-                    span.service.into(),
+                report.add_story_line(sentence!(
+                    story::BEFORE_ITS_CAUSE,
+                    span.service,
                     Value::Time(parent.began_locally - span.began_locally),
-                    parent.service.into(),
-                ]));
+                    parent.service
+                ));
             }
         }
         self.forget_if_complete(order.saturating_sub(ORDERS));
@@ -196,7 +195,7 @@ fn check_nesting(spans: &[TrueSpan], abandoned: &SortedSet<u64>, report: &mut Pr
         let Some(parent) = child.context.parent.and_then(only) else { continue };
         let id = child.context.span;
         if matches!(parent.progress, Progress::Ended(_)) && only(id).is_some() && !abandoned.contains(&id) {
-            let line = story::OUTLIVES.fill_placeholders([child.service.into(), parent.service.into()]);
+            let line = sentence!(story::OUTLIVES, child.service, parent.service);
             report.add_violation(WITHIN, &[parent.service, child.service], line);
         }
     }

@@ -85,7 +85,7 @@ impl Service {
         };
         work.start_step(cx);
         self.work.insert(context.span, work);
-        narrate!(cx, story::BEGINS, Value::from(order));
+        narrate!(cx, story::BEGINS, order);
     }
 
     pub fn on_worked(&mut self, span: u64, cx: &mut Context) {
@@ -95,7 +95,7 @@ impl Service {
             return;
         }
         if work.self_time > FAR_LONGER * cx.config.work {
-            narrate!(cx, story::BOTTLENECK, Value::Time(work.self_time), Value::from(work.order));
+            narrate!(cx, story::BOTTLENECK, Value::Time(work.self_time), work.order);
         }
         self.call_next(span, cx);
     }

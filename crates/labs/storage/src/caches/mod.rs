@@ -33,7 +33,7 @@ pub use properties::Monitors;
 pub use steps::{Step, Steps};
 pub use web_server::{Job, WebServer};
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -95,11 +95,10 @@ impl Protocol for Node {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let node = |name, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        let web = |id| node(name(id), Kind::WebServer, noun!("web server"), StagePosition::Ring);
-        let database = node("DB".to_owned(), Kind::Database, noun!("database"), StagePosition::Side);
-        let cache = |_| node("cache".to_owned(), Kind::Cache, noun!("cache"), StagePosition::Side);
-        config.all_web_servers().map(web).chain([database]).chain(config.cache().map(cache)).collect()
+        let web_server = |id| NodeSpec::peer(name(id), Kind::WebServer, noun!("web server"));
+        let database = NodeSpec::side("DB", Kind::Database, noun!("database"));
+        let cache = config.cache().map(|_| NodeSpec::side("cache", Kind::Cache, noun!("cache")));
+        config.all_web_servers().map(web_server).chain([database]).chain(cache).collect()
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -2,10 +2,7 @@
 
 use super::web_server::CLOCK_ALLOWANCE;
 use super::{Body, Cache, Config, Item, Job, Node, Scheme, Steps, WebServer, param, story};
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedMap, StoryLine,
-};
+use netsplit_sim::prelude::*;
 
 /// How long a stale copy can last once writes and faults have ended, in µs.
 const WITHIN: Micros = 3_000 * MS;
@@ -115,7 +112,7 @@ impl Properties for Node {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (copy, ..) = monitors.stale.filter(|_| property == CONVERGES)?;
-        Some(story::STILL_STALE.fill_placeholders([copy.price.into()]))
+        Some(sentence!(story::STILL_STALE, copy.price))
     }
 
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
@@ -130,7 +127,7 @@ impl Properties for Node {
             Scheme::Expiry => {}
             Scheme::LookAside => run.only_for(&[CONVERGES], |run| {
                 if let Some(writer) = monitors.dead_writer {
-                    run.add_broken(story::WRITER_CRASHED.fill_placeholders([writer.into()]));
+                    run.add_broken(sentence!(story::WRITER_CRASHED, writer));
                 }
             }),
             Scheme::Callbacks => run.only_for(&[CONVERGES], |run| {
@@ -191,11 +188,7 @@ impl Monitors {
                     && other != to
                     && seen.local_time < since + seen.config.token_interval
                 {
-                    report.add_violation(
-                        NO_HERD,
-                        &[other, to],
-                        story::HERD.fill_placeholders([other.into(), to.into()]),
-                    );
+                    report.add_violation(NO_HERD, &[other, to], sentence!(story::HERD, other, to));
                 }
             }
             Body::Stored(_) => self.sent_to_database = None,
@@ -217,7 +210,7 @@ impl Monitors {
             && web.has_query_failed()
             && !seen.config.is_invalid(price)
         {
-            let line = || story::EVICTED.fill_placeholders([by.into(), price.into()]);
+            let line = || sentence!(story::EVICTED, by, price);
             report.add_story_line(line());
             report.add_violation(STABILITY, &[by], line());
         }
@@ -227,7 +220,7 @@ impl Monitors {
         let item = seen.nodes[seen.config.database().index()].disk.database.item;
         let before = std::mem::replace(&mut self.committed, item);
         if seen.is_wipe && before.price != item.price {
-            let line = story::LOST.fill_placeholders([before.price.into()]);
+            let line = sentence!(story::LOST, before.price);
             report.add_violation(DURABILITY, &[seen.node], line);
         }
     }
@@ -249,7 +242,7 @@ impl Monitors {
             && !has_hope
             && !std::mem::replace(&mut self.is_stuck, true)
         {
-            report.add_story_line(story::STUCK.fill_placeholders([copy.price.into(), truth.price.into()]));
+            report.add_story_line(sentence!(story::STUCK, copy.price, truth.price));
         }
     }
 }

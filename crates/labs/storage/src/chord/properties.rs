@@ -1,9 +1,6 @@
 use super::ring::{Peer, identifier};
 use super::{Chord, Config, Disk, Trail, param, story};
-use netsplit_sim::{
-    Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Outcome, Properties,
-    PropertyDescription, PropertyReport, StoryLine,
-};
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// The deadline for re-forming a single ring after the last fault, in µs.
@@ -72,8 +69,8 @@ fn check_lookups(seen: &MonitorContext<Chord>, report: &mut PropertyReport) {
         if let Some(owner) =
             owner(identifier(&operation.key, seen.config), seen.nodes).filter(|owner| *found != owner.name())
         {
-            let values = [seen.node.into(), operation.key.as_str().into(), owner.node.into()];
-            report.add_violation(FINDS, &[seen.node, owner.node], story::WRONG.fill_placeholders(values));
+            let line = sentence!(story::WRONG, seen.node, operation.key.as_str(), owner.node);
+            report.add_violation(FINDS, &[seen.node, owner.node], line);
         }
     }
 }
@@ -89,7 +86,7 @@ fn check_new_successor(before: &[Peer], seen: &MonitorContext<Chord>, report: &m
     let any_live = |list: &[Peer]| list.iter().any(|peer| !is_crashed(&seen.nodes[peer.node.index()]));
     let is_own_choice = !before.contains(successor) && state.heard_from != Some(successor.node);
     if is_own_choice && (before.is_empty() || any_live(before)) && !any_live(&slot.disk.successors) {
-        let line = story::NO_LIVE_SUCCESSOR.fill_placeholders([seen.node.into(), successor.node.into()]);
+        let line = sentence!(story::NO_LIVE_SUCCESSOR, seen.node, successor.node);
         report.add_violation(LIVE_SUCCESSOR, &[seen.node, successor.node], line);
     }
 }
@@ -121,7 +118,7 @@ impl Properties for Chord {
         Rc::make_mut(&mut monitors.before)[seen.node.index()] = snapshot(slot);
         let was_broken = std::mem::replace(&mut monitors.gap, first_gap(seen.nodes)).is_some();
         if was_broken && monitors.gap.is_none() && !is_crashed(slot) {
-            report.add_story_line(story::RING_WHOLE.fill_placeholders([seen.node.into()]));
+            report.add_story_line(sentence!(story::RING_WHOLE, seen.node));
         }
     }
 
@@ -148,7 +145,7 @@ impl Properties for Chord {
             run.give_up(&[ONE_RING], &[param::nodes.key, param::period.key]);
         }
         if monitors.is_ring_forgotten {
-            run.only_for(&[ONE_RING], |run| run.add_broken(story::FORGOTTEN.fill_placeholders([])));
+            run.only_for(&[ONE_RING], |run| run.add_broken(sentence!(story::FORGOTTEN)));
         }
     }
 

@@ -43,7 +43,7 @@ pub use nfs::{Cache, NfsServer};
 pub use parameters::{Config, param};
 pub use properties::Monitors;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -106,27 +106,14 @@ impl Protocol for Files {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: String, kind, role| NodeSpec {
-            name,
-            kind,
-            role,
-            place: StagePosition::Side,
-            disk: Disk::default(),
-        };
-        let first = if config.is_nfs() { "server" } else { "master" };
-        let clients = CLIENTS.iter().map(|name| spec((*name).to_owned(), Kind::Client, noun!("client")));
-        let server = |nth: u16| {
-            let rack = nth / SERVERS_PER_RACK;
-            // u1 and u2 are in the first rack, v1 and v2 in the second.
-            let name = format!("{}{}", char::from(b'u' + rack as u8), nth % SERVERS_PER_RACK + 1);
-            spec(name, Kind::ChunkServer, noun!("chunk server"))
-        };
-        let servers = if config.is_nfs() { 0 } else { config.racks as u16 * SERVERS_PER_RACK };
-        let role = if config.is_nfs() { noun!("server") } else { noun!("master") };
-        std::iter::once(spec(first.to_owned(), Kind::Master, role))
-            .chain(clients)
-            .chain((0..servers).map(server))
-            .collect()
+        let first = if config.is_nfs() { noun!("server") } else { noun!("master") };
+        let master = NodeSpec::side(first, Kind::Master, first);
+        let clients = CLIENTS.iter().map(|name| NodeSpec::side(*name, Kind::Client, noun!("client")));
+        // u1 and u2 are in the first rack, v1 and v2 in the second.
+        let racks = ('u'..).take(if config.is_nfs() { 0 } else { config.racks as usize });
+        let server = |rack| NodeSpec::side(rack, Kind::ChunkServer, noun!("chunk server"));
+        let servers = racks.flat_map(|rack| server(rack).numbered(SERVERS_PER_RACK.into()));
+        std::iter::once(master).chain(clients).chain(servers).collect()
     }
 
     fn finish_wipe(new: &mut Disk, old: Disk) {

@@ -5,11 +5,8 @@ use super::disk::{Chunk, Record, Replica};
 use super::message::Message;
 use super::{Config, FIRST_SERVER, Files, MASTER, param, story};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Properties,
-    PropertyDescription, PropertyReport, SortedMap, SortedSet, StoryLine,
-};
-use netsplit_text::t;
+use netsplit_sim::prelude::*;
+use netsplit_sim::{Operation, SortedSet};
 
 /// How long a chunk can stay under-replicated after the last fault has healed, in µs.
 const WITHIN: Micros = 10_000_000;
@@ -106,7 +103,7 @@ impl Properties for Files {
             Some(Files::NfsServer(server)) => {
                 if let Some(record) = server.overwritten.filter(|line| monitors.overwritten != Some(*line)) {
                     monitors.overwritten = Some(record);
-                    report.add_story_line(story::GONE.fill_placeholders([name(record).into()]));
+                    report.add_story_line(sentence!(story::GONE, name(record)));
                 }
             }
             None => {}
@@ -159,7 +156,7 @@ impl Properties for Files {
             run.give_up(&[KEPT], &[param::system.key]);
         }
         if let Some(chunk) = monitors.wiped_out {
-            run.add_broken(story::LAST_REPLICA.fill_placeholders([(chunk + 1).into()]));
+            run.add_broken(sentence!(story::LAST_REPLICA, chunk + 1));
         } else if monitors.stored.has_lost() {
             run.only_for(&[KEPT], |run| run.assume_disks_survive(&["chunk server"]));
         }
@@ -171,7 +168,7 @@ impl Properties for Files {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (chunk, _) = monitors.under_replicated.filter(|_| property == ENOUGH_COPIES)?;
-        Some(story::TOO_FEW.fill_placeholders([(chunk + 1).into()]))
+        Some(sentence!(story::TOO_FEW, chunk + 1))
     }
 }
 
@@ -207,7 +204,7 @@ impl Monitors {
             let distinct = lines.iter().copied().collect::<SortedSet<_>>();
             let due = self.acknowledged.get(chunk).into_iter().flatten().filter(|(_, event)| *event <= began);
             if let Some(missing) = due.map(|(line, _)| *line).find(|line| !distinct.contains(line)) {
-                let line = story::MISSING.fill_placeholders([node.into(), name(missing).into()]);
+                let line = sentence!(story::MISSING, node, name(missing));
                 report.add_violation(KEPT, &[node, missing.by], line);
                 self.wrong_reads.insert(node, seen.when.events);
             }
@@ -215,7 +212,7 @@ impl Monitors {
                 && let Some((_, twice)) =
                     lines.iter().enumerate().find(|(nth, line)| lines[..*nth].contains(line))
             {
-                let line = story::READ_TWICE.fill_placeholders([node.into(), name(*twice).into()]);
+                let line = sentence!(story::READ_TWICE, node, name(*twice));
                 report.add_violation(READ_ONCE, &[node], line);
                 self.wrong_reads.insert(node, seen.when.events);
             }
@@ -235,7 +232,7 @@ impl Monitors {
             && let Some(Line { chunk, record }) = self.stored.items().next_back()
             && *chunk as usize >= seen.nodes[MASTER.index()].disk.chunks.len()
         {
-            let line = story::FORGOTTEN.fill_placeholders([name(*record).into(), (chunk + 1).into()]);
+            let line = sentence!(story::FORGOTTEN, name(*record), chunk + 1);
             report.add_violation(KEPT, &[MASTER, record.by], line);
         }
     }
@@ -267,7 +264,7 @@ impl Monitors {
         let Some((Some(last), earlier)) = replica.records.split_last() else { return };
         if earlier.contains(&Some(*last)) && !self.duplicates.contains(last) {
             self.duplicates.insert(*last, ());
-            report.add_story_line(story::TWICE.fill_placeholders([name(*last).into(), seen.node.into()]));
+            report.add_story_line(sentence!(story::TWICE, name(*last), seen.node));
         }
     }
 }
@@ -295,7 +292,6 @@ fn report_difference(chunk: u32, record: Record, nodes: &[NodeState<Files>], rep
     if let (Some(most), Some(fewest)) = (most, counts.min())
         && most.0 > fewest.0
     {
-        let args = [name(record).into(), most.1.into(), fewest.1.into()];
-        report.add_story_line(story::DIFFER.fill_placeholders(args));
+        report.add_story_line(sentence!(story::DIFFER, name(record), most.1, fewest.1));
     }
 }

@@ -37,7 +37,7 @@ pub use properties::Monitors;
 pub use word_count::{Counts, partition, words};
 pub use worker::{Activity, Worker};
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -110,15 +110,9 @@ impl Protocol for MapReduce {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec =
-            |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        std::iter::once(spec("master".to_owned(), Kind::Master, noun!("master"), StagePosition::Side))
-            .chain(
-                (0..config.workers).map(|nth| {
-                    spec(format!("w{}", nth + 1), Kind::Worker, noun!("worker"), StagePosition::Ring)
-                }),
-            )
-            .collect()
+        let master = NodeSpec::side("master", Kind::Master, noun!("master"));
+        let workers = NodeSpec::peer("w", Kind::Worker, noun!("worker")).numbered(config.workers);
+        std::iter::once(master).chain(workers).collect()
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

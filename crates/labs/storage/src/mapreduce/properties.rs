@@ -4,10 +4,7 @@
 use super::word_count::{Counts, map, reduce};
 use super::worker::merged;
 use super::{Activity, Config, MASTER, MapReduce, Master, story};
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedMap, StoryLine, Value,
-};
+use netsplit_sim::prelude::*;
 
 /// The deadline for a job to finish after the last fault has healed, in µs.
 const WITHIN: u64 = 30_000_000;
@@ -79,7 +76,7 @@ impl Properties for MapReduce {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.remember_shuffle(seen);
         if seen.is_wipe && seen.node == MASTER && monitors.running.is_some() && monitors.has_own_text {
-            report.add_violation(EVERY_JOB_ENDS, &[MASTER], story::JOB_LOST.fill_placeholders([]));
+            report.add_violation(EVERY_JOB_ENDS, &[MASTER], sentence!(story::JOB_LOST));
         }
         let Some(MapReduce::Master(master)) =
             seen.nodes[MASTER.index()].state.as_ref().filter(|_| seen.node == MASTER)
@@ -107,9 +104,8 @@ impl Properties for MapReduce {
             };
             let wrong = alone.iter().chain(&output).find(|(word, _)| of(&output, word) != of(&alone, word));
             let word = wrong.map(|(word, _)| word.clone()).unwrap_or_default();
-            let args =
-                [Value::from(word.clone()), Value::from(of(&output, &word)), Value::from(of(&alone, &word))];
-            report.add_violation(SAME, &[MASTER], story::MISCOUNTED.fill_placeholders(args));
+            let line = sentence!(story::MISCOUNTED, word.clone(), of(&output, &word), of(&alone, &word));
+            report.add_violation(SAME, &[MASTER], line);
         }
     }
 
@@ -146,6 +142,6 @@ impl Properties for MapReduce {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (_, since) = monitors.running.filter(|_| property == EVERY_JOB_ENDS)?;
-        Some(story::UNFINISHED.fill_placeholders([Value::Time(since)]))
+        Some(sentence!(story::UNFINISHED, Value::Time(since)))
     }
 }

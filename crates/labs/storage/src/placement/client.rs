@@ -4,7 +4,7 @@ use super::map::Map;
 use super::schemes::locate;
 use super::{Context, KEEPER, KEYS, Message, Timer, key_name, story};
 use netsplit_kit::client::{set_wake_timer, wake_schedule};
-use netsplit_sim::{MS, Micros, NodeId, Outcome, Value, narrate, ran};
+use netsplit_sim::{MS, Micros, NodeId, Outcome, narrate, ran};
 use netsplit_text::msg;
 use serde::Serialize;
 use std::rc::Rc;
@@ -76,7 +76,7 @@ impl Client {
         if map.epoch > cx.disk.map.epoch {
             ran!(cx, "learn", map.epoch);
             cx.disk.map = map.clone();
-            narrate!(cx, story::LEARNS, Value::from(map.epoch));
+            narrate!(cx, story::LEARNS, map.epoch);
             self.ask(cx);
         }
     }

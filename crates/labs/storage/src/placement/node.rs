@@ -34,7 +34,7 @@ impl Node {
         self.interval.note(cx.config.look, WITHIN);
         ran!(cx, "poll");
         cx.send(KEEPER, Message::Newer { epoch: cx.disk.map.epoch, disk: cx.disk.serial });
-        ran!(cx, "resend", cx.disk.transfers.len() as u64);
+        ran!(cx, "resend", cx.disk.transfers.len());
         send_transfers(cx);
     }
 
@@ -144,7 +144,7 @@ fn send_transfers(cx: &mut Context) {
     if moving.is_empty() {
         return;
     }
-    narrate!(cx, story::GIVES, moving.len() as u64, cx.disk.keys.len() as u64);
+    narrate!(cx, story::GIVES, moving.len(), cx.disk.keys.len());
     let epoch = cx.disk.map.epoch;
     for (key, to) in cx.disk.transfers.clone() {
         cx.send(to, Message::Transfer { key, epoch });

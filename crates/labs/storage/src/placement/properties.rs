@@ -2,10 +2,7 @@
 
 use super::schemes::owners;
 use super::{Change, Config, KEEPER, KEYS, Map, Placement, story};
-use netsplit_sim::{
-    Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, StoryLine, Value,
-};
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// The deadline for every key to reach its owners after the last fault, in µs.
@@ -46,7 +43,7 @@ fn is_nowhere(key: u16, slots: &[NodeState<Placement>]) -> bool {
 }
 
 fn describe_loss(key: u16) -> StoryLine {
-    story::LOST.fill_placeholders([format!("k{key}").into()])
+    sentence!(story::LOST, format!("k{key}"))
 }
 
 impl Monitors {
@@ -81,9 +78,7 @@ impl Monitors {
         let known = Rc::make_mut(&mut self.keys);
         known.resize(seen.nodes.len(), Vec::new());
         for key in known[node].iter().filter(|key| !seen.is_wipe && is_nowhere(**key, seen.nodes)) {
-            report.add_story_line(
-                story::NOWHERE.fill_placeholders([seen.node.into(), Value::Text(format!("k{key}"))]),
-            );
+            report.add_story_line(sentence!(story::NOWHERE, seen.node, format!("k{key}")));
         }
         known[node].clone_from(keys);
         self.lost = (1..=KEYS).find(|key| is_nowhere(*key, seen.nodes));
@@ -108,8 +103,8 @@ impl Monitors {
         let running = || seen.nodes.iter().filter(|slot| slot.health != Health::Crashed);
         let unavailable = (1..=KEYS).filter(|key| !running().any(|slot| slot.disk.keys.contains(key)));
         report.add_story_line(match unavailable.count() as u64 {
-            0 => story::STILL_AVAILABLE.fill_placeholders([seen.node.into()]),
-            count => story::UNAVAILABLE.fill_placeholders([seen.node.into(), count.into()]),
+            0 => sentence!(story::STILL_AVAILABLE, seen.node),
+            count => sentence!(story::UNAVAILABLE, seen.node, count),
         });
     }
 }
@@ -124,7 +119,7 @@ impl Properties for Placement {
             && monitors.map.epoch > 1
             && monitors.map.members != seen.nodes[KEEPER.index()].disk.map.members
         {
-            report.add_violation(DURABILITY, &[KEEPER], story::MAP_LOST.fill_placeholders([]));
+            report.add_violation(DURABILITY, &[KEEPER], sentence!(story::MAP_LOST));
         }
         monitors.note_change(seen);
         monitors.check_keys(seen, report);
@@ -132,7 +127,7 @@ impl Properties for Placement {
         if let Some(Placement::Client(client)) = &seen.nodes[seen.node.index()].state
             && let Some(key) = client.missed
         {
-            let line = story::MISSED.fill_placeholders([seen.node.into(), Value::Text(format!("k{key}"))]);
+            let line = sentence!(story::MISSED, seen.node, format!("k{key}"));
             report.add_violation(FOUND, &[seen.node], line);
         }
     }

@@ -7,10 +7,8 @@ use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness;
 use netsplit_kit::model::Model;
 use netsplit_kit::store_picture::pair;
-use netsplit_sim::{
-    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Value,
-};
+use netsplit_sim::SharedVec;
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 netsplit_sim::properties! {
@@ -45,8 +43,10 @@ impl Durable for Stored {
     const IS_NARRATED: bool = false;
 
     fn loss(&self, group: NodeId) -> Loss {
-        let args = [self.client.into(), pair(&self.key.to_string(), &self.value).into()];
-        Loss { nodes: vec![group, self.client], line: story::LOST.fill_placeholders(args) }
+        Loss {
+            nodes: vec![group, self.client],
+            line: sentence!(story::LOST, self.client, pair(&self.key.to_string(), &self.value)),
+        }
     }
 }
 
@@ -74,8 +74,8 @@ impl Straggler {
 
     fn describe(self) -> StoryLine {
         match self.missing {
-            Some(range) => story::STRANDED.fill_placeholders([self.group.into(), range.to_string().into()]),
-            None => story::BEHIND.fill_placeholders([self.group.into(), self.configuration.into()]),
+            Some(range) => sentence!(story::STRANDED, self.group, range.to_string()),
+            None => sentence!(story::BEHIND, self.group, self.configuration),
         }
     }
 }
@@ -115,11 +115,7 @@ impl Properties for Node {
             Disk::Controller(_) => {
                 let before = std::mem::replace(&mut monitors.published, node.disk.configuration().number);
                 if monitors.published < before {
-                    report.add_violation(
-                        DURABILITY,
-                        &[seen.node],
-                        story::MAP_LOST.fill_placeholders([before.into()]),
-                    );
+                    report.add_violation(DURABILITY, &[seen.node], sentence!(story::MAP_LOST, before));
                 }
             }
             Disk::Group(group) => {
@@ -172,7 +168,7 @@ impl Properties for Node {
         }
         let (client, since) =
             monitors.waiting.iter().min_by_key(|(_, since)| *since).filter(|_| property == ANSWERED)?;
-        Some(liveness::UNANSWERED.fill_placeholders([(*client).into(), Value::Time(*since)]))
+        Some(sentence!(liveness::UNANSWERED, *client, Value::Time(*since)))
     }
 }
 
@@ -190,7 +186,7 @@ fn check_owners(group: &Group, seen: &MonitorContext<Node>, report: &mut Propert
         let mut keys = (0..KEYS).map(Key);
         if let Some(key) = keys.find(|key| group.serves(*key, freezes) && rival.serves(*key, freezes)) {
             let range = group.configuration.shard_of(key).range.to_string();
-            let line = story::TWO_OWNERS.fill_placeholders([other.into(), seen.node.into(), range.into()]);
+            let line = sentence!(story::TWO_OWNERS, other, seen.node, range);
             report.add_violation(ONE_OWNER, &[other, seen.node], line);
         }
     }
@@ -207,9 +203,9 @@ impl Monitors {
         }
         if let Some(first) = executors.get_mut(serial as usize).and_then(|first| first.replace(id)) {
             let line = if first == id {
-                story::AGAIN.fill_placeholders([id.into(), client.into()])
+                sentence!(story::AGAIN, id, client)
             } else {
-                story::TWICE.fill_placeholders([id.into(), client.into(), first.into()])
+                sentence!(story::TWICE, id, client, first)
             };
             report.add_violation(AT_MOST_ONCE, &[id, client], line);
         }

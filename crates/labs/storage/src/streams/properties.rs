@@ -2,10 +2,7 @@
 
 use super::input::{END, LENGTH, Minute, Sum, Window, span};
 use super::{Config, OPERATOR, Role, SINK, SOURCES, Task, saved, story};
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties,
-    PropertyDescription, PropertyReport, StoryLine,
-};
+use netsplit_sim::prelude::*;
 
 netsplit_sim::properties! {
     NO_EXCESS "No Sum Is Too Large":
@@ -62,7 +59,7 @@ impl Properties for Task {
                     && earlier.len() == before
                     && earlier.iter().any(|event| event.id == last.id)
                 {
-                    report.add_story_line(story::COUNTED_TWICE.fill_placeholders([last.value.into()]));
+                    report.add_story_line(sentence!(story::COUNTED_TWICE, last.value));
                 }
                 return;
             }
@@ -82,7 +79,7 @@ impl Properties for Task {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let Sum { window, value } = monitors.missing.filter(|_| property == COMPLETE)?;
-        Some(story::MISSING.fill_placeholders([span(window).into(), value.into()]))
+        Some(sentence!(story::MISSING, span(window), value))
     }
 
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
@@ -107,7 +104,7 @@ impl Monitors {
                 _ => saved(&disk.offsets, self.completed).is_some(),
             };
             if !has_part {
-                let line = story::CHECKPOINT_LOST.fill_placeholders([task.into(), self.completed.into()]);
+                let line = sentence!(story::CHECKPOINT_LOST, task, self.completed);
                 report.add_violation(DURABILITY, &[task], line);
             }
         }
@@ -118,7 +115,7 @@ impl Monitors {
         let crashed = tasks.find(|task| seen.nodes[task.index()].state.is_none());
         if let Some(task) = crashed.filter(|_| !self.is_stall_told) {
             let line = if SOURCES.contains(&task) { &story::WATERMARK_STUCK } else { &story::OUTPUT_STUCK };
-            report.add_story_line(line.fill_placeholders([seen.node.into(), task.into()]));
+            report.add_story_line(sentence!(line, seen.node, task));
         }
         self.is_stall_told = crashed.is_some();
     }

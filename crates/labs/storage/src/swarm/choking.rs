@@ -59,5 +59,5 @@ pub fn choose(
 
 /// Lists the peers of a table, for the pseudocode.
 pub fn peers<'a, T: 'a>(table: impl IntoIterator<Item = &'a (NodeId, T)>) -> Value {
-    Value::List(table.into_iter().map(|(node, _)| Value::Node(*node)).collect())
+    Value::list(table.into_iter().map(|(node, _)| Value::Node(*node)))
 }

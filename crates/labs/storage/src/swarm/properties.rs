@@ -2,11 +2,8 @@
 
 use super::torrent::{Piece, Torrent};
 use super::{Config, Peer, SEED, story};
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, Curve, LineChart, Micros, MonitorContext, NetworkConfig, NodeId, NodeState,
-    Properties, PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Tone, Value,
-};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
+use netsplit_sim::{Curve, LineChart, SharedVec};
 
 /// The deadline for all peers to have the file after the last fault, in µs.
 pub const WITHIN: Micros = 60_000_000;
@@ -56,17 +53,14 @@ impl Properties for Peer {
         }
         let wrong = disk.pieces.iter().find(|(piece, text)| !disk.torrent.is_valid(*piece, text));
         if let Some((piece, _)) = wrong {
-            report.add_violation(
-                VALID,
-                &[node],
-                story::CORRUPT_PIECE.fill_placeholders([node.into(), Value::from(u32::from(*piece) + 1)]),
-            );
+            let line = sentence!(story::CORRUPT_PIECE, node, u32::from(*piece) + 1);
+            report.add_violation(VALID, &[node], line);
         }
         if seen.is_wipe
             && let Some(piece) = missing_piece(seen.nodes, &|_| true)
         {
             monitors.has_lost_piece = true;
-            let line = story::PIECE_LOST.fill_placeholders([node.into(), (u32::from(piece) + 1).into()]);
+            let line = sentence!(story::PIECE_LOST, node, u32::from(piece) + 1);
             report.add_violation(DURABILITY, &[node], line);
         }
         monitors.unfinished = first_unfinished(seen.nodes);
@@ -120,7 +114,7 @@ impl Properties for Peer {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let peer = monitors.unfinished.filter(|_| property == EVERYBODY_GETS_IT)?;
-        Some(story::UNFINISHED.fill_placeholders([peer.into()]))
+        Some(sentence!(story::UNFINISHED, peer))
     }
 }
 
@@ -161,12 +155,12 @@ impl Monitors {
         let uploaders = || peers().zip(SEED.0 + 1..).filter(|(slot, node)| uploads(node) && slot.fault == 0);
         if self.narrated[0] < id && all.clone().all(|piece| uploaders().any(|(slot, _)| has(slot, piece))) {
             self.narrated[0] = id;
-            report.add_story_line(story::IS_OUT.fill_placeholders([]));
+            report.add_story_line(sentence!(story::IS_OUT));
         }
         let gone = all.clone().find(|piece| !seen.nodes.iter().any(|slot| has(slot, *piece)));
         if let Some(piece) = gone.filter(|_| self.narrated[1] < id && seen.when.at > 0) {
             self.narrated[1] = id;
-            report.add_story_line(story::PIECE_GONE.fill_placeholders([Value::from(u32::from(piece) + 1)]));
+            report.add_story_line(sentence!(story::PIECE_GONE, u32::from(piece) + 1));
         }
         let running = || peers().filter(|slot| slot.state.is_some());
         if self.narrated[2] < id
@@ -174,7 +168,7 @@ impl Monitors {
             && running().all(|slot| all.clone().all(|piece| has(slot, piece)))
         {
             self.narrated[2] = id;
-            report.add_story_line(story::ALL_HAVE.fill_placeholders([Value::Time(seen.when.at)]));
+            report.add_story_line(sentence!(story::ALL_HAVE, Value::Time(seen.when.at)));
         }
         let current = peers().filter(|slot| slot.disk.torrent.id == id);
         let share = current.map(|slot| slot.disk.pieces.len()).sum::<usize>() * 100

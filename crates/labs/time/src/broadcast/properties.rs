@@ -6,10 +6,8 @@
 use super::post_set::PostSet;
 use super::story::{self, quoted};
 use super::{Config, Node, Order, Post, PostId};
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, Health, MS, Micros, MonitorContext, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedVec, StoryLine,
-};
+use netsplit_sim::SharedVec;
+use netsplit_sim::prelude::*;
 
 const DEADLINE: Micros = 4_000 * MS;
 
@@ -84,11 +82,7 @@ impl Properties for Node {
         let first = std::mem::replace(&mut member.observed, node.disk.chat.len());
         for post in node.disk.chat.iter_from(first) {
             if monitors.members[me.index()].delivered.contains(post.id) {
-                report.add_violation(
-                    INTEGRITY,
-                    &[me],
-                    story::TWICE.fill_placeholders([me.into(), quoted(post).into()]),
-                );
+                report.add_violation(INTEGRITY, &[me], sentence!(story::TWICE, me, quoted(post)));
                 continue;
             }
             let mut flag = |properties: &[usize], nodes: &[NodeId], line: StoryLine| {
@@ -124,18 +118,14 @@ impl Properties for Node {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (member, Broadcast { post, .. }) = monitors.longest_wait(property)?;
-        Some(story::NOT_DELIVERED.fill_placeholders([
-            member.into(),
-            quoted(post).into(),
-            post.id.sender.into(),
-        ]))
+        Some(sentence!(story::NOT_DELIVERED, member, quoted(post), post.id.sender))
     }
 
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, nodes: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(ALL_ROLES);
         if config.sequencer().is_some_and(|sequencer| nodes[sequencer.index()].health == Health::Crashed) {
             run.only_for(&[AGREEMENT, VALIDITY], |run| {
-                run.add_broken_for_now(story::NO_SEQUENCER.fill_placeholders([]));
+                run.add_broken_for_now(sentence!(story::NO_SEQUENCER));
             });
         }
     }
@@ -223,8 +213,11 @@ impl Monitors {
             }
         }
         if let Some((other, shared)) = disagreement {
-            let args = [me.into(), other.into(), self.signed(shared), self.signed(id)];
-            flag(&[TOTAL_ORDER], &[me, other], story::NOT_TOTAL.fill_placeholders(args));
+            flag(
+                &[TOTAL_ORDER],
+                &[me, other],
+                sentence!(story::NOT_TOTAL, me, other, self.signed(shared), self.signed(id)),
+            );
         }
     }
 

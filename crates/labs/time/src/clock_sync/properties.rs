@@ -1,11 +1,8 @@
 //! The clocks' guarantees, checked by an observer that knows the true time.
 
 use super::{Adjustment, Computer, Config, Correction, LEASE, Method, Node, SoftwareClock, param, story};
-use netsplit_sim::{
-    Assumptions, ClockDial, Curve, LineChart, Micros, MonitorContext, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedVec, SortedMap, Tone, Value,
-};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
+use netsplit_sim::{ClockDial, Curve, LineChart, SharedVec};
 
 netsplit_sim::properties! {
     WITHIN "Within Its Bound":
@@ -112,14 +109,14 @@ impl Properties for Node {
             let all = config.time_servers();
             let wrong = (0..all as u16).map(NodeId).filter(is_wrong).count() as u64;
             if (wrong, all) == (1, 1) {
-                run.add_broken(story::WRONG_SERVER.fill_placeholders([]));
+                run.add_broken(sentence!(story::WRONG_SERVER));
             } else if wrong > all.saturating_sub(1) / 2 {
-                run.add_broken(story::WRONG_SERVERS.fill_placeholders([wrong.into(), all.into()]));
+                run.add_broken(sentence!(story::WRONG_SERVERS, wrong, all));
             }
             if config.least > config.shortest_delay(run.network.delay_min) {
                 run.give_up(&[WITHIN], &[param::least.key]);
             } else if let Some(least) = monitors.undercut {
-                run.add_broken(story::TOO_FAST.fill_placeholders([Value::Time(least)]));
+                run.add_broken(sentence!(story::TOO_FAST, Value::Time(least)));
             }
         });
     }
@@ -142,8 +139,8 @@ fn check_majority(computer: &Computer, own: Micros, node: NodeId, report: &mut P
     let Some(last) = computer.last.as_ref().filter(|last| last.at == own) else { return };
     let with = last.intervals.iter().filter(|(low, high)| (*low..=*high).contains(&last.offset)).count();
     if 2 * with <= last.intervals.len() {
-        let args = [node.into(), Value::from(with as u64), Value::from(last.intervals.len() as u64)];
-        report.add_violation(MAJORITY, &[node], story::ALONE.fill_placeholders(args));
+        let line = sentence!(story::ALONE, node, with as u64, last.intervals.len());
+        report.add_violation(MAJORITY, &[node], line);
     }
 }
 
@@ -179,8 +176,8 @@ impl Monitors {
             None => lead(old, then).min(lead(old, seen.when.at)),
         };
         if back > ROUNDING && history.previous.is_some() && seen.faults.clock_jumped.contains(seen.node) {
-            let args = [seen.node.into(), Value::Time(back as Micros)];
-            report.add_violation(FORWARD, &[seen.node], story::WENT_BACK.fill_placeholders(args));
+            let line = sentence!(story::WENT_BACK, seen.node, Value::Time(back as Micros));
+            report.add_violation(FORWARD, &[seen.node], line);
         }
     }
 
@@ -212,8 +209,8 @@ impl Monitors {
         let logged = computer.log.back().map_or(0, |entry| entry.number);
         let has_written = std::mem::replace(&mut history.logged, logged) < logged;
         if let Some(expiry) = history.expiry.filter(|expiry| has_written && now > *expiry) {
-            let args = [node.into(), Value::Time(now - expiry)];
-            report.add_violation(LEASE_RESPECTED, &[node], story::OVERRUNS.fill_placeholders(args));
+            let line = sentence!(story::OVERRUNS, node, Value::Time(now - expiry));
+            report.add_violation(LEASE_RESPECTED, &[node], line);
         }
     }
 
@@ -231,13 +228,13 @@ impl Monitors {
         // event would hide a small backward step.
         let before = clock.previous.map(|(old, then)| old.reading(quartz).max(then));
         if let Some(before) = before.filter(|before| reading < *before) {
-            let args = [node.into(), Value::Time(before.abs_diff(reading))];
-            report.add_violation(FORWARD, &[node], story::WENT_BACK.fill_placeholders(args));
+            let line = sentence!(story::WENT_BACK, node, Value::Time(before.abs_diff(reading)));
+            report.add_violation(FORWARD, &[node], line);
         }
         if clock.previous.is_none() && !clock.recent.is_empty() {
             clock.restarted = now;
             let off = Value::Time(reading.abs_diff(now as i64));
-            report.add_story_line(story::UNCORRECTED.fill_placeholders([node.into(), off]));
+            report.add_story_line(sentence!(story::UNCORRECTED, node, off));
         }
         clock.note_recent(now, before, reading);
         clock.previous = Some((current, reading));
@@ -251,7 +248,7 @@ impl Monitors {
         let apart = newest().max().unwrap_or(0) - newest().min().unwrap_or(0);
         if apart > APART && !self.narrated {
             self.narrated = true;
-            report.add_story_line(story::APART.fill_placeholders([Value::Time(apart.unsigned_abs())]));
+            report.add_story_line(sentence!(story::APART, Value::Time(apart.unsigned_abs())));
         }
     }
 

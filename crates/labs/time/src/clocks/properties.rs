@@ -6,10 +6,8 @@
 
 use super::story::{self, entries, event_name};
 use super::{Disk, Event, EventKind, HybridClock, Process};
-use netsplit_sim::{
-    ArityCheckedTemplate, Causality, LogicalClock, MonitorContext, NodeId, Properties, PropertyDescription,
-    PropertyReport, SharedVec, StoryLine, Value, first_index_where,
-};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{ArityCheckedTemplate, Causality, LogicalClock, SharedVec, first_index_where};
 
 // *Strong Clock Condition* is the name that Babaoglu and Marzullo (1993) give to the property that vector
 // clocks satisfy. Lamport's own condition of that name also covers what happens outside the system.
@@ -176,12 +174,8 @@ impl Monitors {
             let kept = writes.writes_of(writer) as usize;
             if let Some(lost) = history.writes.get(kept).filter(|_| heard > kept) {
                 let text = Value::Text(lost.text.clone());
-                let args = [node.into(), writer.into(), text, entries(&writes, processes)];
-                report.add_violation(
-                    NO_WRITE_LOST,
-                    &[node, writer],
-                    story::WRITE_LOST.fill_placeholders(args),
-                );
+                let line = sentence!(story::WRITE_LOST, node, writer, text, entries(&writes, processes));
+                report.add_violation(NO_WRITE_LOST, &[node, writer], line);
             }
         }
     }
@@ -208,8 +202,13 @@ impl Monitors {
             let mut pair = [(other.own.lamport, there), (event.own.lamport, here)];
             pair.sort_unstable();
             let [(low, a), (high, b)] = pair;
-            let args = [event_name(a.0, a.1), low.into(), event_name(b.0, b.1), high.into()];
-            report.add_story_line(story::ORDERED_YET_CONCURRENT.fill_placeholders(args));
+            report.add_story_line(sentence!(
+                story::ORDERED_YET_CONCURRENT,
+                event_name(a.0, a.1),
+                low,
+                event_name(b.0, b.1),
+                high
+            ));
             self.narrated = true;
         }
     }
@@ -229,5 +228,5 @@ fn contradiction(truth: Causality, own: Causality) -> Option<(&'static ArityChec
 }
 
 fn line(sentence: &'static ArityCheckedTemplate<4>, a: EventId, b: EventId, [c, d]: [Value; 2]) -> StoryLine {
-    sentence.fill_placeholders([event_name(a.0, a.1), event_name(b.0, b.1), c, d])
+    sentence!(sentence, event_name(a.0, a.1), event_name(b.0, b.1), c, d)
 }

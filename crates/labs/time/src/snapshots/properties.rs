@@ -4,10 +4,7 @@ use super::cut::{GlobalState, Snapshot, Transfer};
 use super::story::{self, euros};
 use super::{Bank, Config, Disk, Message, OPENING_BALANCE, Payment, param};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
-use netsplit_sim::{
-    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, StoryLine,
-};
+use netsplit_sim::prelude::*;
 
 netsplit_sim::properties! {
     CONSISTENT_CUT "Consistent Cut":
@@ -55,8 +52,8 @@ impl Properties for Bank {
         let before = std::mem::replace(&mut monitors.observed[seen.node.index()], disk.transfers);
         if let Some(payment) = disk.last.filter(|_| before < disk.transfers) {
             if payment.to == seen.node && !monitors.unreceived.items().any(|other| *other == payment) {
-                let args = [payment.from.into(), payment.to.into(), euros(payment.amount).into()];
-                report.add_violation(DURABILITY, &[seen.node], story::PAID_TWICE.fill_placeholders(args));
+                let line = sentence!(story::PAID_TWICE, payment.from, payment.to, euros(payment.amount));
+                report.add_violation(DURABILITY, &[seen.node], line);
             }
             monitors.observe_payment(payment, disk, seen);
             if seen.faulty {
@@ -67,7 +64,7 @@ impl Properties for Bank {
         monitors.balances.resize(seen.nodes.len(), OPENING_BALANCE);
         let balance = std::mem::replace(&mut monitors.balances[seen.node.index()], disk.balance);
         if seen.is_wipe && balance > 0 {
-            let line = story::BALANCE_LOST.fill_placeholders([seen.node.into(), euros(balance).into()]);
+            let line = sentence!(story::BALANCE_LOST, seen.node, euros(balance));
             report.add_violation(DURABILITY, &[seen.node], line);
         }
     }
@@ -99,7 +96,7 @@ impl Properties for Bank {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let snapshot = monitors.unfinished.first().filter(|_| property == TERMINATION)?;
-        Some(story::UNFINISHED.fill_placeholders([snapshot.number.into()]))
+        Some(sentence!(story::UNFINISHED, snapshot.number))
     }
 
     /// Processes never fail, and channels deliver every message exactly once (§2).
@@ -227,16 +224,16 @@ impl Monitors {
     /// Judges a cut as soon as the last bank has recorded its balance.
     fn check_cut(&self, snapshot: &Snapshot, config: &Config, report: &mut PropertyReport) {
         if let Some(Payment { from, to, amount, .. }) = self.orphans(snapshot.number).next() {
-            let line = story::INCONSISTENT.fill_placeholders([from.into(), to.into(), story::money(amount)]);
+            let line = sentence!(story::INCONSISTENT, from, to, story::money(amount));
             if config.by_hand {
                 report.add_story_line(line.clone());
             }
             report.add_violation(CONSISTENT_CUT, &[from, to], line);
         } else if config.by_hand {
-            let in_banks = euros(snapshot.recorded().in_banks()).into();
+            let in_banks = euros(snapshot.recorded().in_banks());
             report.add_story_line(match self.in_transit(snapshot.number).map(|one| one.amount).sum() {
-                0 => story::CONSISTENT.fill_placeholders([in_banks]),
-                rest => story::CONSISTENT_IN_TRANSIT.fill_placeholders([in_banks, story::money(rest)]),
+                0 => sentence!(story::CONSISTENT, in_banks),
+                rest => sentence!(story::CONSISTENT_IN_TRANSIT, in_banks, story::money(rest)),
             });
         }
     }
@@ -247,7 +244,7 @@ impl Durable for Payment {
 
     fn loss(&self, _: NodeId) -> Loss {
         let Payment { from, to, amount, .. } = *self;
-        let line = story::PAYMENT_LOST.fill_placeholders([from.into(), to.into(), euros(amount).into()]);
+        let line = sentence!(story::PAYMENT_LOST, from, to, euros(amount));
         Loss { nodes: vec![from, to], line }
     }
 }
@@ -258,9 +255,9 @@ fn check_money(snapshot: &Snapshot, config: &Config, report: &mut PropertyReport
     let sums = [state.in_banks(), state.in_channels(), state.total()];
     report.add_story_line(story::COMPLETE.fill_placeholders(sums.map(|sum| euros(sum).into())));
     if state.total() != expected {
-        let args = [snapshot.number.into(), euros(state.total()).into(), euros(expected).into()];
-        report.add_violation(MONEY_ADDS_UP, &[], story::WRONG_TOTAL.fill_placeholders(args));
+        let line = sentence!(story::WRONG_TOTAL, snapshot.number, euros(state.total()), euros(expected));
+        report.add_violation(MONEY_ADDS_UP, &[], line);
     } else if snapshot.occurred.as_ref().is_some_and(|states| !states.contains(&state)) {
-        report.add_story_line(story::NEVER_HAPPENED.fill_placeholders([euros(expected).into()]));
+        report.add_story_line(sentence!(story::NEVER_HAPPENED, euros(expected)));
     }
 }

@@ -53,7 +53,7 @@ pub use statement::{Datum, Row, Statement, Tx};
 pub use terminal::{Command, ScreenLine, SentStatement, Terminal};
 pub use write_ahead_log::Record;
 
-use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -95,20 +95,11 @@ impl Protocol for Acid {
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let database = NodeSpec {
-            name: "db".to_owned(),
-            kind: Kind::Database,
-            role: noun!("database"),
-            place: StagePosition::Side,
             disk: Disk::initial(config),
+            ..NodeSpec::side("db", Kind::Database, noun!("database"))
         };
-        let terminal = |place: u64| NodeSpec {
-            name: format!("c{}", place + 1),
-            kind: Kind::Terminal,
-            role: noun!("client"),
-            place: StagePosition::Side,
-            disk: Disk::default(),
-        };
-        std::iter::once(database).chain((0..config.clients).map(terminal)).collect()
+        let terminals = NodeSpec::side("c", Kind::Terminal, noun!("client")).numbered(config.clients);
+        std::iter::once(database).chain(terminals).collect()
     }
 
     /// The history belongs to the property checks, which tell transactions apart by their numbers.

@@ -14,10 +14,8 @@ use super::statement::{Datum, Row, Tx};
 use super::{Acid, Config, DATABASE, Database, Disk, Level, Record, constraint, param, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::transactions::{self, Anomaly, Dependency, Edge, Graph};
-use netsplit_sim::{
-    Assumptions, MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
-    SharedVec, StoryLine, Value,
-};
+use netsplit_sim::SharedVec;
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 netsplit_sim::properties! {
@@ -50,7 +48,7 @@ impl Durable for CommittedVersion {
     const IS_NARRATED: bool = false;
 
     fn loss(&self, _: NodeId) -> Loss {
-        let line = story::LOST.fill_placeholders([DATABASE.into(), self.row.into(), self.tx.into()]);
+        let line = sentence!(story::LOST, DATABASE, self.row, self.tx);
         Loss { nodes: vec![DATABASE], line }
     }
 }
@@ -106,7 +104,7 @@ impl Properties for Acid {
             monitors.check_disk(&slot.disk, report);
         }
         if seen.is_wipe {
-            consistent(&[], story::NOBODY_LEFT.fill_placeholders([DATABASE.into()]), config, report);
+            consistent(&[], sentence!(story::NOBODY_LEFT, DATABASE), config, report);
             money(&[], monitors.total, config, report);
         }
         let history = &slot.disk.history;
@@ -172,7 +170,7 @@ impl Monitors {
         }
         if !known.writes.is_empty() {
             self.committed.push(tx);
-            consistent(expected, story::NOBODY.fill_placeholders([tx.into()]), config, report);
+            consistent(expected, sentence!(story::NOBODY, tx), config, report);
             money(expected, self.total, config, report);
         }
         self.isolated(tx, config, report);
@@ -211,7 +209,7 @@ impl Monitors {
                 continue;
             }
             if let Some(tx) = by.filter(|by| !self.has_committed(*by)) {
-                let line = story::HALF.fill_placeholders([DATABASE.into(), row.into(), tx.into()]);
+                let line = sentence!(story::HALF, DATABASE, row, tx);
                 report.add_violation(ATOMIC, &[DATABASE], line);
             }
             Rc::make_mut(&mut self.expected)[row.index()] = (by, value);
@@ -221,7 +219,7 @@ impl Monitors {
             return;
         }
         self.check_lost_writes(&damaged, database, history, report);
-        consistent(&self.expected, story::NOBODY_LEFT.fill_placeholders([DATABASE.into()]), config, report);
+        consistent(&self.expected, sentence!(story::NOBODY_LEFT, DATABASE), config, report);
         money(&self.expected, self.total, config, report);
         self.total = sum(&self.expected);
     }
@@ -255,11 +253,11 @@ impl Monitors {
             }
         }
         for (tx, row) in lost.into_iter().rev() {
-            let line = story::LOST.fill_placeholders([DATABASE.into(), row.into(), tx.into()]);
+            let line = sentence!(story::LOST, DATABASE, row, tx);
             report.add_violation(DURABLE, &[DATABASE], line);
             if let Some(&(_, other)) = kept.iter().find(|(by, _)| *by == tx) {
-                let args = [DATABASE.into(), row.into(), tx.into(), other.into()];
-                report.add_violation(ATOMIC, &[DATABASE], story::PARTLY_LOST.fill_placeholders(args));
+                let line = sentence!(story::PARTLY_LOST, DATABASE, row, tx, other);
+                report.add_violation(ATOMIC, &[DATABASE], line);
             }
         }
     }
@@ -306,8 +304,8 @@ impl Monitors {
         }
         if definition_of(level).forbids(anomaly.phenomenon) {
             let said = anomaly.explain(|tx| Tx(tx).to_string());
-            let args = [Value::Text(config.isolation.label().text().to_owned()), said.into()];
-            report.add_violation(ISOLATED, &[DATABASE], story::NOT_ISOLATED.fill_placeholders(args));
+            let line = sentence!(story::NOT_ISOLATED, config.isolation.label().text().to_owned(), said);
+            report.add_violation(ISOLATED, &[DATABASE], line);
         }
         self.last_anomaly = Some(Rc::new(anomaly));
     }
@@ -324,7 +322,7 @@ impl Monitors {
             _ => (&mut self.long_cycles, &story::LONG_CYCLE, tx),
         };
         *count += 1;
-        report.add_story_line(sentence.fill_placeholders([subject.into(), anomaly.describe().into()]));
+        report.add_story_line(sentence!(sentence, subject, anomaly.describe()));
     }
 
     /// Returns a transaction's dependencies on older transactions that the detector has already pruned.
@@ -426,7 +424,7 @@ fn consistent(
     let mut there = Row::all().zip(expected).filter_map(|(row, (_, value))| Some((row, (*value)?)));
     let below = there.find(|(_, value)| value.number() < 0);
     let line = match below {
-        Some((row, value)) => story::OVERDRAWN.fill_placeholders([row.into(), value.into()]),
+        Some((row, value)) => sentence!(story::OVERDRAWN, row, value),
         None => no_doctor,
     };
     report.add_violation(CONSISTENT, &[DATABASE], line);
@@ -437,7 +435,7 @@ fn consistent(
 fn money(expected: &[(Option<Tx>, Option<Datum>)], total: i64, config: &Config, report: &mut PropertyReport) {
     let there = sum(expected);
     if config.keeps == Dataset::Accounts && there != total {
-        let line = story::MONEY.fill_placeholders([Datum::Euros(there).into(), Datum::Euros(total).into()]);
+        let line = sentence!(story::MONEY, Datum::Euros(there), Datum::Euros(total));
         report.add_violation(MONEY, &[DATABASE], line);
     }
 }
@@ -449,6 +447,6 @@ fn sum(rows: &[(Option<Tx>, Option<Datum>)]) -> i64 {
 fn no_deadlock(database: &Database, report: &mut PropertyReport) {
     let mut waiting = database.open.iter().filter(|open| open.pending.is_some());
     if let Some(cycle) = waiting.find_map(|open| database.cycle(open.tx)) {
-        report.add_violation(DEADLOCK, &[DATABASE], story::CIRCLE.fill_placeholders([cycle_text(&cycle)]));
+        report.add_violation(DEADLOCK, &[DATABASE], sentence!(story::CIRCLE, cycle_text(&cycle)));
     }
 }

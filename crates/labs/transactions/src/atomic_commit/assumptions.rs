@@ -3,7 +3,7 @@
 
 use super::properties::{NEEDS_PATIENCE, NEEDS_SYNCHRONY};
 use super::{Config, param, story};
-use netsplit_sim::{ALL_ROLES, Assumptions, Micros};
+use netsplit_sim::{ALL_ROLES, Assumptions, Micros, sentence};
 
 /// The drift of an ordinary quartz clock, in ppm. Timeouts that can't absorb it are too short.
 const ORDINARY_DRIFT: u64 = 100;
@@ -41,7 +41,7 @@ pub fn check(run: &mut Assumptions, config: &Config, queued: Micros) {
 /// Delays and drift are within bounds as long as no timeout can expire on a running process.
 fn assume_synchrony(run: &mut Assumptions, config: &Config) {
     if run.faults.was_partitioned {
-        run.add_broken(story::PARTITIONED.fill_placeholders([]));
+        run.add_broken(sentence!(story::PARTITIONED));
     }
     run.assume_no_message_loss();
     run.assume_no_pauses(ALL_ROLES);

@@ -61,7 +61,7 @@ pub use properties::Monitors;
 pub use three_phase_termination::NewCoordinator;
 pub use transaction::{Decision, Transfer, Tx};
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -114,21 +114,11 @@ impl Protocol for Commit {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let coordinator = |place: u64| NodeSpec {
-            name: if place == 0 { "tm".to_owned() } else { format!("tm{}", place + 1) },
-            kind: Kind::Coordinator,
-            role: noun!("coordinator"),
-            place: StagePosition::Ring,
-            disk: Disk::default(),
-        };
-        let bank = |place: u64| NodeSpec {
-            name: format!("p{}", place + 1),
-            kind: Kind::Participant,
-            role: noun!("participant"),
-            place: StagePosition::Ring,
-            disk: Disk { balance: config.balance as i64, ..Disk::default() },
-        };
-        (0..config.coordinators).map(coordinator).chain((0..config.participants).map(bank)).collect()
+        let name = |number| if number == 1 { "tm".to_owned() } else { format!("tm{number}") };
+        let coordinator = |number| NodeSpec::peer(name(number), Kind::Coordinator, noun!("coordinator"));
+        let mut bank = NodeSpec::<Self>::peer("p", Kind::Participant, noun!("participant"));
+        bank.disk.balance = config.balance as i64;
+        (1..=config.coordinators).map(coordinator).chain(bank.numbered(config.participants)).collect()
     }
 
     /// Real transaction ids are globally unique, so no bank takes a new transaction for one that it has decided.

@@ -20,10 +20,8 @@ use super::transaction::{Decision, Transfer, Tx};
 use super::{Body, Commit, Config, Phase, Replies, assumptions, story};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
-    PropertyDescription, PropertyReport, SharedMap, StoryLine, Value,
-};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{Operation, SharedMap};
 use std::collections::BTreeMap;
 
 /// How long a process may stay undecided after the last fault, in µs.
@@ -102,7 +100,7 @@ impl Durable for Tx {
     const IS_NARRATED: bool = false;
 
     fn loss(&self, _: NodeId) -> Loss {
-        let line = story::DECISION_LOST.fill_placeholders([(*self).into()]);
+        let line = sentence!(story::DECISION_LOST, *self);
         Loss { nodes: vec![self.coordinator], line }
     }
 }
@@ -206,7 +204,7 @@ impl Properties for Commit {
         let nodes = monitors.undecided.iter().enumerate();
         let waits = nodes.flat_map(|(node, waits)| waits.iter().map(move |(tx, since)| (*since, node, *tx)));
         let (since, node, tx) = waits.min().filter(|_| property == TERMINATION)?;
-        Some(story::UNDECIDED.fill_placeholders([NodeId::from(node).into(), tx.into(), Value::Time(since)]))
+        Some(sentence!(story::UNDECIDED, NodeId::from(node), tx, Value::Time(since)))
     }
 }
 
@@ -292,7 +290,7 @@ impl Monitors {
         let first = (seen.config.balance * seen.config.participants) as i64;
         let now: i64 = banks.iter().map(|slot| slot.disk.balance).sum();
         if now != first && self.in_doubt.count() == 0 {
-            let line = story::MONEY_MISSING.fill_placeholders([Value::Int(now), Value::Int(first)]);
+            let line = sentence!(story::MONEY_MISSING, Value::Int(now), Value::Int(first));
             report.add_violation(MONEY, &[seen.node], line);
         }
     }
@@ -392,8 +390,8 @@ impl Monitors {
     fn balance(&self, node: NodeId, balance: i64, first: i64, report: &mut PropertyReport) {
         let due = first + self.transferred[node.index()];
         if balance != due {
-            let args = [node.into(), Value::Int(balance), Value::Int(due)];
-            report.add_violation(MONEY, &[node], story::MONEY_WRONG.fill_placeholders(args));
+            let line = sentence!(story::MONEY_WRONG, node, Value::Int(balance), Value::Int(due));
+            report.add_violation(MONEY, &[node], line);
         }
     }
 }
@@ -419,8 +417,8 @@ impl Decisions {
 fn agreement(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &mut PropertyReport) {
     let (opposite, those) = known.opposite(decision);
     if let Some(first) = those.without(node).iter().next() {
-        let args = [node.into(), decision.into(), tx.into(), first.into(), opposite.into()];
-        report.add_violation(AGREEMENT, &[node, first], story::DISAGREE.fill_placeholders(args));
+        let line = sentence!(story::DISAGREE, node, decision, tx, first, opposite);
+        report.add_violation(AGREEMENT, &[node, first], line);
     }
 }
 
@@ -434,8 +432,8 @@ fn commit_needs_all_yes(
 ) {
     let Some(transfer) = known.transfer.filter(|_| decision == Decision::Commit) else { return };
     if let Some(missing) = transfer.participants().except(known.yes).iter().next() {
-        let args = [node.into(), tx.into(), missing.into()];
-        report.add_violation(ALL_YES, &[node, missing], story::COMMIT_WITHOUT.fill_placeholders(args));
+        let line = sentence!(story::COMMIT_WITHOUT, node, tx, missing);
+        report.add_violation(ALL_YES, &[node, missing], line);
     }
 }
 
@@ -444,15 +442,15 @@ fn commit_needs_all_yes(
 fn abort_justified(known: &Decisions, tx: Tx, node: NodeId, faulty: bool, report: &mut PropertyReport) {
     let all_yes = known.transfer.is_some_and(|transfer| transfer.participants() == known.yes);
     if !faulty && all_yes && known.abort != Tally::default() {
-        report.add_violation(JUSTIFIED, &[node], story::UNJUSTIFIED.fill_placeholders([tx.into()]));
+        report.add_violation(JUSTIFIED, &[node], sentence!(story::UNJUSTIFIED, tx));
     }
 }
 
 /// AC4: reports a violation if the process has reversed its own decision.
 fn stable(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &mut PropertyReport) {
     if known.opposite(decision).1.contains(node) {
-        let args = [node.into(), decision.into(), tx.into()];
-        report.add_violation(STABLE, &[node], story::CHANGED_MIND.fill_placeholders(args));
+        let line = sentence!(story::CHANGED_MIND, node, decision, tx);
+        report.add_violation(STABLE, &[node], line);
     }
 }
 
@@ -463,19 +461,15 @@ fn all_or_nothing(known: &Decisions, tx: Tx, report: &mut PropertyReport) {
     let Some(transfer) = known.transfer else { return };
     let one = |those: Tally| those.among(transfer.participants()).iter().next();
     if let Some(bank) = one(known.wiped).filter(|_| known.commit != Tally::default()) {
-        report.add_violation(
-            DURABILITY,
-            &[bank],
-            story::VOTE_LOST.fill_placeholders([tx.into(), bank.into()]),
-        );
+        report.add_violation(DURABILITY, &[bank], sentence!(story::VOTE_LOST, tx, bank));
     }
     if let (Some(paid), Some(unpaid)) = (one(known.commit), one(known.abort.except(known.commit))) {
-        let args = [tx.into(), paid.into(), unpaid.into()];
-        report.add_violation(MONEY, &[paid, unpaid], story::MONEY_LOST.fill_placeholders(args));
+        let line = sentence!(story::MONEY_LOST, tx, paid, unpaid);
+        report.add_violation(MONEY, &[paid, unpaid], line);
     } else if let Some(bank) = one(known.forgotten.except(known.commit))
         && known.commit != Tally::default()
     {
-        report.add_violation(MONEY, &[bank], story::VOTE_LOST.fill_placeholders([tx.into(), bank.into()]));
+        report.add_violation(MONEY, &[bank], sentence!(story::VOTE_LOST, tx, bank));
     }
 }
 
@@ -493,7 +487,7 @@ fn non_blocking(seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
             && banks.with(part.tx.coordinator).iter().any(|other| seen.nodes[other.index()].state.is_none())
     };
     if let Some(part) = participant.parts.iter().find(stuck) {
-        let args = [node.into(), u64::from(part.rounds).into(), part.tx.into()];
-        report.add_violation(NON_BLOCKING, &[node], story::STILL_BLOCKED.fill_placeholders(args));
+        let line = sentence!(story::STILL_BLOCKED, node, u64::from(part.rounds), part.tx);
+        report.add_violation(NON_BLOCKING, &[node], line);
     }
 }

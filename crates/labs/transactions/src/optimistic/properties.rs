@@ -5,10 +5,8 @@ use super::history::{Committed, History};
 use super::{
     Config, Lock, Node, ROWS, Row, Step, Timestamp, Transaction, Version, account, other_row, story,
 };
-use netsplit_sim::{
-    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedMap, SortedMap, StoryLine,
-};
+use netsplit_sim::SharedMap;
+use netsplit_sim::prelude::*;
 
 netsplit_sim::properties! {
     ATOMICITY "Atomicity":
@@ -106,7 +104,7 @@ impl Properties for Node {
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (client, _) =
             monitors.open.iter().min_by_key(|(_, (began, _))| *began).filter(|_| property == PROGRESS)?;
-        Some(story::STUCK.fill_placeholders([(*client).into()]))
+        Some(sentence!(story::STUCK, *client))
     }
 }
 
@@ -117,8 +115,8 @@ fn check_atomicity(rows: [&Row; 2], report: &mut PropertyReport) {
             let mut later =
                 other.receipts.iter().filter(|(known, _)| known.owner == lock.owner && known.has_secondary);
             if other.held() != Some(*lock) && !later.any(|(known, _)| known.start >= lock.start) {
-                let args = [lock.owner.into(), account(row).into(), account(other_row(row)).into()];
-                report.add_violation(ATOMICITY, &ROWS, story::HALF.fill_placeholders(args));
+                let line = sentence!(story::HALF, lock.owner, account(row), account(other_row(row)));
+                report.add_violation(ATOMICITY, &ROWS, line);
             }
         }
     }
@@ -150,8 +148,7 @@ impl Monitors {
             && stored.data.get(&start) != Some(&version.euros)
             && std::mem::replace(&mut self.lost[row.index()], newest) != newest
         {
-            let line =
-                story::LOST.fill_placeholders([client.into(), version.commit.into(), account(row).into()]);
+            let line = sentence!(story::LOST, client, version.commit, account(row));
             report.add_story_line(line.clone());
             report.add_violation(DURABILITY, &[row], line);
         }
@@ -173,9 +170,9 @@ impl Monitors {
         }
         if let Some(other) = self.history.closes_cycle(reads, writes) {
             let line = if other == txn.client {
-                story::OWN_CYCLE.fill_placeholders([other.into()])
+                sentence!(story::OWN_CYCLE, other)
             } else {
-                story::CYCLE.fill_placeholders([other.into(), txn.client.into()])
+                sentence!(story::CYCLE, other, txn.client)
             };
             self.blame(txn, SERIALIZABILITY, other, line, report);
         }
@@ -194,8 +191,7 @@ impl Monitors {
         let name = account(row);
         let read = txn.read[row.index()]?;
         let Some(number) = self.history.number_of(row, read) else {
-            let args = [client.into(), story::euros(read.euros).into(), name.into(), read.commit.into()];
-            let line = story::UNCOMMITTED.fill_placeholders(args);
+            let line = sentence!(story::UNCOMMITTED, client, story::euros(read.euros), name, read.commit);
             self.blame(txn, SNAPSHOT_READS, row, line.clone(), report);
             self.blame(txn, SERIALIZABILITY, row, line, report);
             return None;
@@ -205,11 +201,11 @@ impl Monitors {
         if commit < txn.start {
             self.blame(txn, SNAPSHOT_READS, row, missed(txn, commit, row), report);
         } else if number < earlier {
-            let line = story::STALE.fill_placeholders([client.into(), name.into(), commit.into()]);
+            let line = sentence!(story::STALE, client, name, commit);
             self.blame(txn, SNAPSHOT_READS, row, line, report);
         }
         if txn.commit.and(txn.write(row)).is_some() {
-            let line = story::LOST_UPDATE.fill_placeholders([client.into(), commit.into(), name.into()]);
+            let line = sentence!(story::LOST_UPDATE, client, commit, name);
             self.blame(txn, NO_LOST_UPDATE, row, line, report);
         }
         Some(number)
@@ -229,10 +225,5 @@ impl Monitors {
 }
 
 fn missed(reader: &Transaction, commit: Timestamp, row: NodeId) -> StoryLine {
-    story::MISSED.fill_placeholders([
-        reader.client.into(),
-        reader.start.into(),
-        commit.into(),
-        account(row).into(),
-    ])
+    sentence!(story::MISSED, reader.client, reader.start, commit, account(row))
 }

@@ -6,10 +6,8 @@ use super::message::Message;
 use super::parameters::Coordination;
 use super::work::{Purpose, Saga, Step};
 use super::{Account, Config, Disk, ORDER_SERVICE, Shop, story};
-use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Outcome, Properties,
-    PropertyDescription, PropertyReport, SharedMap, SortedMap, StoryLine,
-};
+use netsplit_sim::SharedMap;
+use netsplit_sim::prelude::*;
 
 /// The deadline for every saga to finish after the last fault, in µs.
 const OVER_WITHIN: Micros = 5_000_000;
@@ -96,7 +94,7 @@ impl Properties for Shop {
         monitors.observe_answer(seen, report);
         if seen.is_wipe && node == ORDER_SERVICE {
             if let Some(saga) = monitors.saga_that_needs_log(seen) {
-                report.add_violation(DURABILITY, &[node], story::LOG_LOST.fill_placeholders([saga.into()]));
+                report.add_violation(DURABILITY, &[node], sentence!(story::LOG_LOST, saga));
             }
             monitors.open.values_mut().for_each(|lost| *lost = lost.or(Some(seen.when.at)));
         } else if let Some(step) = Step::of(node).filter(|_| seen.is_wipe) {
@@ -140,7 +138,7 @@ impl Properties for Shop {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (saga, _) = monitors.open.iter().next().filter(|_| property == COMPLETED_OR_COMPENSATED)?;
-        Some(story::UNFINISHED.fill_placeholders([(*saga).into()]))
+        Some(sentence!(story::UNFINISHED, *saga))
     }
 }
 
@@ -183,7 +181,7 @@ impl Monitors {
         if let Event::Done(step) = event {
             let before = order.executed[step as usize].replace(saga);
             if before.is_some_and(|other| other != saga && status(other).effects[step as usize] > 0) {
-                let line = story::ORDER_TWICE.fill_placeholders([step.service().into(), saga.into()]);
+                let line = sentence!(story::ORDER_TWICE, step.service(), saga);
                 report.add_violation(ONCE, &[step.service()], line);
             }
         } else if event == Event::End && !status(saga).aborted {
@@ -210,12 +208,12 @@ impl Monitors {
     fn on_books_lost(&mut self, step: Step, report: &mut PropertyReport) {
         let Some(newest) = self.booked[step as usize].take() else {
             if self.has_assets[step as usize] {
-                let line = story::OPENING_LOST.fill_placeholders([step.service().into()]);
+                let line = sentence!(story::OPENING_LOST, step.service());
                 report.add_violation(DURABILITY, &[step.service()], line);
             }
             return;
         };
-        let line = story::LOST.fill_placeholders([step.service().into(), newest.into()]);
+        let line = sentence!(story::LOST, step.service(), newest);
         report.add_story_line(line.clone());
         report.add_violation(DURABILITY, &[step.service()], line);
         for &(saga, _) in self.known.clone().iter().filter(|(_, known)| known.effects[step as usize] > 0) {
@@ -241,11 +239,7 @@ impl Monitors {
                 // A lamp was left after all.
                 self.sold_out.take_if(|_| step == Step::Inventory);
                 if known.effects[step as usize] > 1 {
-                    report.add_violation(
-                        ONCE,
-                        &[node],
-                        story::TWICE.fill_placeholders([node.into(), saga.into()]),
-                    );
+                    report.add_violation(ONCE, &[node], sentence!(story::TWICE, node, saga));
                 }
             }
             Event::Undone(step) if !known.lost[step as usize] => {
@@ -253,27 +247,19 @@ impl Monitors {
                 let effect = &mut known.effects[step as usize];
                 if let (1.., Some(later)) = (*effect, later) {
                     let later = later.service();
-                    let args = [node.into(), saga.into(), later.into()];
-                    report.add_violation(
-                        IN_REVERSE,
-                        &[node, later],
-                        story::TOO_EARLY.fill_placeholders(args),
-                    );
+                    let line = sentence!(story::TOO_EARLY, node, saga, later);
+                    report.add_violation(IN_REVERSE, &[node, later], line);
                 }
                 let back = step == Step::Inventory && *effect > 0;
                 if let Some(refused) = self.sold_out.take_if(|_| back) {
-                    report.add_story_line(story::IN_VAIN.fill_placeholders([refused.into(), saga.into()]));
+                    report.add_story_line(sentence!(story::IN_VAIN, refused, saga));
                 }
                 *effect = effect.saturating_sub(1);
             }
             Event::Refused(Step::Inventory) if sold_out => self.sold_out = Some(saga),
             // A service that has lost a step believes that it has nothing to undo.
             Event::Stuck(_) | Event::Undone(_) => {
-                report.add_violation(
-                    UNDOABLE,
-                    &[node],
-                    story::NOT_UNDONE.fill_placeholders([node.into(), saga.into()]),
-                );
+                report.add_violation(UNDOABLE, &[node], sentence!(story::NOT_UNDONE, node, saga));
             }
             _ => {}
         }
@@ -289,7 +275,7 @@ fn check_nothing_half_done(known: SagaStatus, saga: Saga, node: NodeId, report: 
     };
     if let Some(step) = saga.steps().iter().find(wrong).filter(|_| known.over) {
         let sentence = if known.aborted { &story::LEFT_OVER } else { &story::MISSING };
-        let line = sentence.fill_placeholders([saga.into(), step.service().into()]);
+        let line = sentence!(sentence, saga, step.service());
         report.add_violation(NOTHING_HALF_DONE, &[node, step.service()], line);
     }
 }
@@ -297,7 +283,7 @@ fn check_nothing_half_done(known: SagaStatus, saga: Saga, node: NodeId, report: 
 /// Nothing Half Done, as the customer sees it.
 fn check_cancellation(order: &OrderStatus, customer: NodeId, report: &mut PropertyReport) {
     if let Some(saga) = order.completed.filter(|_| order.is_cancelled) {
-        let line = story::NOT_CANCELLED.fill_placeholders([customer.into(), saga.into()]);
+        let line = sentence!(story::NOT_CANCELLED, customer, saga);
         report.add_violation(NOTHING_HALF_DONE, &[customer], line);
     }
 }

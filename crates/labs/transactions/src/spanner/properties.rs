@@ -7,10 +7,8 @@ use super::{
     CLIENTS, CommitWait, Config, Interval, Job, Node, SHARDS, Timestamp, Txn, Version, account, client_index,
     other_shard,
 };
-use netsplit_sim::{
-    Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedMap, StoryLine,
-};
+use netsplit_sim::SharedMap;
+use netsplit_sim::prelude::*;
 
 netsplit_sim::properties! {
     EXTERNAL_CONSISTENCY "External Consistency":
@@ -102,7 +100,7 @@ impl Properties for Node {
         // Locks and safe time keep transactions serializable, whatever the clocks show.
         run.only_for(&[EXTERNAL_CONSISTENCY, NO_DEADLOCK], |run| {
             if let Some((node, error)) = bad_clock {
-                run.add_broken(story::BEYOND_EPSILON.fill_placeholders([node.into(), ms(error).into()]));
+                run.add_broken(sentence!(story::BEYOND_EPSILON, node, ms(error)));
             }
             run.assume_drift_within(&["shard", "client"], config.drift_bound as u32);
         });
@@ -118,7 +116,7 @@ impl Properties for Node {
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (_, client) = monitors.longest_open().filter(|_| property == NO_DEADLOCK)?;
-        Some(story::UNFINISHED.fill_placeholders([client.into()]))
+        Some(sentence!(story::UNFINISHED, client))
     }
 }
 
@@ -213,14 +211,9 @@ impl Monitors {
         for shard in SHARDS {
             let Some((s, writer)) = attempt.earlier[shard.index()] else { continue };
             let line = if at <= s {
-                story::OUT_OF_ORDER.fill_placeholders([
-                    client.into(),
-                    writer.into(),
-                    ms(s).into(),
-                    ms(at).into(),
-                ])
+                sentence!(story::OUT_OF_ORDER, client, writer, ms(s), ms(at))
             } else if attempt.read[shard.index()].is_some_and(|read| read.at < s) {
-                story::STALE.fill_placeholders([client.into(), account(shard).into(), ms(s).into()])
+                sentence!(story::STALE, client, account(shard), ms(s))
             } else {
                 continue;
             };
@@ -244,12 +237,8 @@ impl Monitors {
             let overtaken = if writes { history.add_commit(new) } else { None };
             history.add_read(read.at, new);
             if let Some(((at, txn), s)) = missed.or(overtaken.map(|reader| (reader, new.0))) {
-                let args = [txn.client.into(), ms(at).into(), account(shard).into(), ms(s).into()];
-                report.add_violation(
-                    TIMESTAMP_ORDER,
-                    &[txn.client, shard],
-                    story::MISSED.fill_placeholders(args),
-                );
+                let line = sentence!(story::MISSED, txn.client, ms(at), account(shard), ms(s));
+                report.add_violation(TIMESTAMP_ORDER, &[txn.client, shard], line);
                 self.wrong[client_index(txn.client)] = Some(txn);
             }
         }
@@ -257,7 +246,7 @@ impl Monitors {
 }
 
 fn report_loss((s, txn): Stamped, shard: NodeId, report: &mut PropertyReport) {
-    let line = story::LOST.fill_placeholders([txn.client.into(), ms(s).into(), account(shard).into()]);
+    let line = sentence!(story::LOST, txn.client, ms(s), account(shard));
     report.add_story_line(line.clone());
     report.add_violation(DURABILITY, &[shard], line);
 }

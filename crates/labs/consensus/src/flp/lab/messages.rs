@@ -2,8 +2,7 @@
 
 use crate::flp::Message;
 use crate::flp::message::digit;
-use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
@@ -26,9 +25,8 @@ impl netsplit_sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
+        let phase = if self.is_first() { 1_u64 } else { 2 };
         let vote = self.vote.map_or_else(|| Value::from("?"), |value| digit(value).into());
-        let kind = if self.is_first() { 1_u64 } else { 2 };
-        let fields = [(msg!("phase"), kind.into()), ("r", self.round().into()), ("v", vote)];
-        fields.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
+        fields![msg!("phase") => phase, "r" => self.round(), "v" => vote]
     }
 }

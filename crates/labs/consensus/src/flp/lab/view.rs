@@ -4,26 +4,15 @@ use super::picture;
 use crate::flp::instance::configuration;
 use crate::flp::message::digit;
 use crate::flp::{Config, Disk, Message, Monitors, Process, Timer, Vote, only_value, valence};
-use netsplit_sim::{
-    CommandIssuer, CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
-    Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Process {
     const LIVE: Live<Self> = super::live::LIVE;
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[(
-        CommandSpec {
-            name: "start-again",
-            label: msg!("Run consensus again"),
-            about: "Starts a new instance of consensus. The other processes join when they hear of it.",
-            at: &["process"],
-            issuer: CommandIssuer::User,
-            arguments: &[],
-        },
-        |_, _| Ok(()),
-    )];
+    const COMMANDS: Commands<Self> = commands! {
+        "start-again" at "process": "Run consensus again",
+            "Starts a new instance of consensus. The other processes join when they hear of it."
+            => |_, _| Ok(());
+    };
 
     fn timer_name(_: Timer) -> &'static str {
         msg!("timeout")
@@ -75,28 +64,24 @@ impl ProtocolView for Process {
         vec![Panel::Table { title: msg!("Possible outcomes"), head, rows: vec![row(false), row(true)] }]
     }
 
+    /// Warns if the timeout can expire within a normal round trip, or if the adversary faces a univalent
+    /// initial configuration.
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-        warnings(config, network)
+        let needless = config.patience <= 2 * network.delay_max;
+        let warning = t!(
+            "Processes resend messages after {patience}, although a reply can take {needed}.",
+            patience = FormattedMs(config.patience),
+            needed = FormattedMs(2 * network.delay_max),
+        );
+        let disks: Vec<Disk> = config.initial_disks().collect();
+        let settled = only_value(valence(&disks.iter().collect::<Vec<_>>(), config).outcomes);
+        let lost = settled.filter(|_| config.adversary).map(|value| {
+            t!(
+                "With these settings, only {value} can be decided, whatever the adversary does. It needs a \
+                 bivalent start: change the initial values or tolerate more crashes.",
+                value = digit(value),
+            )
+        });
+        needless.then_some(warning).into_iter().chain(lost).collect()
     }
-}
-
-/// Warns if the timeout can expire within a normal round trip, or if the adversary faces a univalent initial
-/// configuration.
-pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-    let needless = config.patience <= 2 * network.delay_max;
-    let warning = t!(
-        "Processes resend messages after {patience}, although a reply can take {needed}.",
-        patience = FormattedMs(config.patience),
-        needed = FormattedMs(2 * network.delay_max),
-    );
-    let disks: Vec<Disk> = config.initial_disks().collect();
-    let settled = only_value(valence(&disks.iter().collect::<Vec<_>>(), config).outcomes);
-    let lost = settled.filter(|_| config.adversary).map(|value| {
-        t!(
-            "With these settings, only {value} can be decided, whatever the adversary does. It needs a \
-             bivalent start: change the initial values or tolerate more crashes.",
-            value = digit(value),
-        )
-    });
-    needless.then_some(warning).into_iter().chain(lost).collect()
 }

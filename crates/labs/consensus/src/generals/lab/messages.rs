@@ -1,8 +1,7 @@
 //! How messages are displayed: their styles, labels and inspector fields.
 
 use crate::generals::{Plan, Report};
-use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, label};
-use netsplit_text::{msg, tr};
+use netsplit_sim::prelude::*;
 
 /// Returns the colour of an order. Red is kept for lies.
 pub fn plan_tone(plan: Plan) -> Tone {
@@ -14,12 +13,11 @@ pub fn plan_tone(plan: Plan) -> Tone {
 
 impl netsplit_sim::Message for Report {
     fn style(&self) -> MessageStyle {
-        let (kind, form) = if self.path.len() == 1 {
-            (label!("Order"), MessageRole::Request)
+        if self.path.len() == 1 {
+            MessageStyle::request(label!("Order"), plan_tone(self.plan))
         } else {
-            (label!("Report"), MessageRole::Reply)
-        };
-        MessageStyle { kind, form, tone: plan_tone(self.plan), routine: false }
+            MessageStyle::reply(label!("Report"), plan_tone(self.plan))
+        }
     }
 
     fn label(&self) -> String {
@@ -27,7 +25,6 @@ impl netsplit_sim::Message for Report {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        let fields = [(msg!("order"), self.plan.into()), (msg!("path"), self.path_value())];
-        fields.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
+        fields![msg!("order") => self.plan, msg!("path") => self.path_value()]
     }
 }

@@ -1,19 +1,14 @@
 //! How generals are displayed: glyphs, inspector fields and the panel of who said what.
 
-use super::commands::COMMANDS;
 use super::picture;
 use crate::generals::parameters::Traitor;
 use crate::generals::{Config, General, Kind, Monitors, Path, Plan, Report, Timer};
-use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig,
-    NodeContext, NodeId, NodeSet, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView,
-    SortedMap, Tone, Value, label,
-};
-use netsplit_text::{msg, t, tn, tr};
+use netsplit_sim::NodeSet;
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for General {
     const LIVE: Live<Self> = super::live::LIVE;
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const GESTURES: CommandGestures = CommandGestures { drag: Some("lie-to"), key: None };
 
     fn timer_name(_: Timer) -> &'static str {
@@ -32,11 +27,11 @@ impl ProtocolView for General {
         let Some(general) = node.state else { return };
         out.add_memory_field(msg!("day"), general.day);
         out.add_memory_field(msg!("round"), general.round);
-        out.add_memory_field(msg!("received"), general.heard.len() as u64);
+        out.add_memory_field(msg!("received"), general.heard.len());
         let senders = |wanted: Plan| {
             let reports = general.heard.iter().filter(|(_, plan)| *plan == wanted);
             let senders: NodeSet = reports.filter_map(|(path, _)| path.last().copied()).collect();
-            Value::List(senders.iter().map(Value::from).collect())
+            Value::list(senders.iter())
         };
         if node.kind == Kind::Lieutenant {
             out.add_memory_field(msg!("told to attack by"), senders(Plan::Attack));

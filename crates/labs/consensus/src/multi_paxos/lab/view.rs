@@ -1,25 +1,20 @@
 //! How servers are displayed: glyphs, inspector fields and the panel of slots.
 
-use super::commands::COMMANDS;
 use super::messages::accepted;
 use super::picture::{payload, picture};
 use crate::log_service;
 use crate::multi_paxos::server::Role;
 use crate::multi_paxos::{Config, Disk, Entry, Kind, Message, Monitors, MultiPaxos, Server, Timer};
 use netsplit_kit::ballot::number;
-use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, LogCell, LogGridRow, LogIndexMarker,
-    NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
-    ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::LogIndexMarker;
+use netsplit_sim::prelude::*;
 
 /// The number of columns in the panel of slots.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for MultiPaxos {
     const LIVE: Live<Self> = super::live::LIVE;
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -87,10 +82,10 @@ impl ProtocolView for MultiPaxos {
 }
 
 fn view_disk(disk: &Disk, out: &mut NodeView) {
-    out.add_disk_field(msg!("promised"), Value::Epoch(number(disk.promised)));
-    out.add_disk_field(msg!("accepted"), Value::List(disk.accepted.iter().map(accepted).collect()));
+    out.add_disk_field(msg!("promised"), number(disk.promised));
+    out.add_disk_field(msg!("accepted"), Value::list(disk.accepted.iter().map(accepted)));
     out.add_disk_field(msg!("chosen up to"), disk.log.last_index());
-    out.add_disk_field(msg!("chosen after a gap"), Value::List(disk.beyond.iter().map(accepted).collect()));
+    out.add_disk_field(msg!("chosen after a gap"), Value::list(disk.beyond.iter().map(accepted)));
 }
 
 fn view_server(server: &Server, disk: &Disk, out: &mut NodeView) {
@@ -101,10 +96,9 @@ fn view_server(server: &Server, disk: &Disk, out: &mut NodeView) {
     if let Role::Leader(leader) = &server.role {
         out.add_memory_field(msg!("promises"), leader.promises);
         out.add_memory_field(msg!("next slot"), leader.next);
-        out.add_memory_field(msg!("queued commands"), leader.requests.len() as u64);
+        out.add_memory_field(msg!("queued commands"), leader.requests.len());
     }
-    let pairs = server.store.iter().map(|(key, value)| (key.into(), value.into()));
-    out.add_memory_field(msg!("state machine"), Value::Map(pairs.collect()));
+    out.add_memory_field(msg!("state machine"), Value::map(server.store.iter()));
 }
 
 /// Returns the highest slot for which the server has accepted or learned a command.

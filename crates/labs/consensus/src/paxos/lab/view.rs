@@ -1,22 +1,17 @@
 //! How nodes are displayed: glyphs, inspector fields and the panel of proposals.
 
-use super::commands::COMMANDS;
 use super::picture;
 use crate::paxos::{Config, Disk, Kind, Message, Monitors, Paxos, Proposer, Step, Timer};
 use netsplit_kit::ballot::number;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// The number of rows in the panel of proposals.
 const ROWS: usize = 20;
 
 impl ProtocolView for Paxos {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -74,8 +69,17 @@ impl ProtocolView for Paxos {
         vec![Panel::Table { title: msg!("Proposals"), head, rows }]
     }
 
+    /// Warns if a proposer's timeout can expire within a normal round trip.
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-        warnings(config, network)
+        let needed = 2 * network.delay_max;
+        let needless = config.timeout <= needed;
+        let warning = t!(
+            "A reply can take {needed}, but a proposer only waits {timeout}. The proposer might start again \
+             while replies are still on their way.",
+            needed = FormattedMs(needed),
+            timeout = FormattedMs(config.timeout),
+        );
+        needless.then_some(warning).into_iter().collect()
     }
 }
 
@@ -95,20 +99,7 @@ fn view_proposer(proposer: &Proposer, out: &mut NodeView) {
 
 fn view_acceptor(disk: &Disk, out: &mut NodeView) {
     let accepted = disk.accepted.as_ref();
-    out.add_disk_field("maxBal", Value::Epoch(number(disk.max_bal)));
+    out.add_disk_field("maxBal", number(disk.max_bal));
     out.add_disk_field("maxVBal", accepted.map(|accepted| Value::Epoch(number(accepted.n))));
     out.add_disk_field("maxVal", accepted.map(|accepted| &*accepted.v));
-}
-
-/// Warns if a proposer's timeout can expire within a normal round trip.
-pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-    let needed = 2 * network.delay_max;
-    let needless = config.timeout <= needed;
-    let warning = t!(
-        "A reply can take {needed}, but a proposer only waits {timeout}. The proposer might start again \
-         while replies are still on their way.",
-        needed = FormattedMs(needed),
-        timeout = FormattedMs(config.timeout),
-    );
-    needless.then_some(warning).into_iter().collect()
 }

@@ -1,18 +1,13 @@
 //! How PBFT's nodes are displayed: glyphs, names and inspector fields.
 
-use super::commands::COMMANDS;
 use super::messages::view_epoch;
 use super::{picture, votes};
 use crate::pbft::{Client, Config, Disk, Kind, Message, Monitors, Pbft, Replica, Timer};
 use netsplit_kit::store_picture::person;
-use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, LogCell, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Pbft {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -76,23 +71,37 @@ impl ProtocolView for Pbft {
         vec![votes::log(slots, config), votes::certificates(slots, config)]
     }
 
+    /// Warns about timeouts that can expire even though no node is faulty.
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-        warnings(config, network)
+        let needed = STEPS * network.delay_max;
+        let mut warnings = Vec::new();
+        if config.view_timeout <= needed {
+            warnings.push(t!(
+                "It can take {needed} to execute a request, but the view-change timeout is only {timeout}. \
+                 Replicas might replace an honest primary.",
+                needed = FormattedMs(needed),
+                timeout = FormattedMs(config.view_timeout),
+            ));
+        }
+        if config.client_timeout <= needed + network.delay_max {
+            warnings.push(t!(
+                "Clients resend requests after {timeout}, although a reply can take {needed}.",
+                timeout = FormattedMs(config.client_timeout),
+                needed = FormattedMs(needed + network.delay_max),
+            ));
+        }
+        warnings
     }
 }
 
 fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
     let h = disk.low_water_mark();
-    out.add_disk_field(msg!("view"), Value::Epoch(view_epoch(disk.view)));
+    out.add_disk_field(msg!("view"), view_epoch(disk.view));
     out.add_disk_field(msg!("last executed"), disk.last_executed);
     out.add_disk_field("h", h);
     out.add_disk_field("H", h + config.water_mark_distance());
-    out.add_disk_field(
-        msg!("waiting requests"),
-        Value::List(disk.waiting().map(|(d, _)| d.to_string().into()).collect()),
-    );
-    let pairs = disk.service.iter().map(|(key, value)| (key.into(), value.into()));
-    out.add_disk_field(msg!("state"), Value::Map(pairs.collect()));
+    out.add_disk_field(msg!("waiting requests"), Value::list(disk.waiting().map(|(d, _)| d.to_string())));
+    out.add_disk_field(msg!("state"), Value::map(disk.service.iter()));
 }
 
 /// Returns a cell for each request that a replica has accepted or executed, newest first.
@@ -115,10 +124,7 @@ fn accepted(disk: &Disk) -> impl DoubleEndedIterator<Item = LogCell> {
 
 fn view_replica(replica: &Replica, disk: &Disk, out: &mut NodeView) {
     let wanting = replica.view_changes.iter().filter(|((v, _), _)| *v == disk.view && disk.changing);
-    out.add_memory_field(
-        msg!("VIEW-CHANGE from"),
-        Value::List(wanting.map(|((_, by), _)| (*by).into()).collect()),
-    );
+    out.add_memory_field(msg!("VIEW-CHANGE from"), Value::list(wanting.map(|((_, by), _)| *by)));
 }
 
 fn view_client(client: &Client, out: &mut NodeView) {
@@ -137,25 +143,3 @@ fn view_client(client: &Client, out: &mut NodeView) {
 
 /// The number of message delays between a backup receiving a request and executing it.
 const STEPS: u64 = 4;
-
-/// Warns about timeouts that can expire even though no node is faulty.
-pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-    let needed = STEPS * network.delay_max;
-    let mut warnings = Vec::new();
-    if config.view_timeout <= needed {
-        warnings.push(t!(
-            "It can take {needed} to execute a request, but the view-change timeout is only {timeout}. \
-             Replicas might replace an honest primary.",
-            needed = FormattedMs(needed),
-            timeout = FormattedMs(config.view_timeout),
-        ));
-    }
-    if config.client_timeout <= needed + network.delay_max {
-        warnings.push(t!(
-            "Clients resend requests after {timeout}, although a reply can take {needed}.",
-            timeout = FormattedMs(config.client_timeout),
-            needed = FormattedMs(needed + network.delay_max),
-        ));
-    }
-    warnings
-}

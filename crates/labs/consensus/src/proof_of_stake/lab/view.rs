@@ -5,29 +5,18 @@ use crate::proof_of_stake::stake::COIN;
 use crate::proof_of_stake::{Block, Config, Message, Monitors, Timer, Validator};
 use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, BlockTree, BlockTreeNode, CommandIssuer, CommandParser, CommandSpec, Epoch,
-    FormattedMs, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel,
-    Payload, Picture, PictureContext, ProtocolView, Tone, Value, format_decimal, label,
-};
-use netsplit_text::{marked, msg, t};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{BlockTree, BlockTreeNode, format_decimal};
+use netsplit_text::marked;
+
+const NUMBER: ArgumentSpec = ArgumentSpec::text(msg!("number"), "1", 6);
 
 impl ProtocolView for Validator {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[(
-        CommandSpec {
-            name: "pay",
-            label: msg!("Pay"),
-            about: "The validator broadcasts a payment, which is final once its block is finalized.",
-            at: &["validator"],
-            issuer: CommandIssuer::User,
-            arguments: &[ArgumentSpec { name: msg!("number"), default: "1", kind: ArgumentKind::Text(6) }],
-        },
-        |line, _| {
-            line.text_arg("number", 6)?
-                .parse()
-                .map_err(|_| line.invalid_argument_error("number", t!("a whole number")))
-        },
-    )];
+    const COMMANDS: Commands<Self> = commands! {
+        "pay"(NUMBER) at "validator": "Pay",
+            "The validator broadcasts a payment, which is final once its block is finalized."
+            => parse_pay;
+    };
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(_: Timer) -> &'static str {
@@ -59,7 +48,7 @@ impl ProtocolView for Validator {
             msg!("justified"),
             disk.justified.iter().map(|(_, height)| height * spacing).max(),
         );
-        out.add_disk_field(msg!("votes"), disk.votes.len() as u64);
+        out.add_disk_field(msg!("votes"), disk.votes.len());
         let stake = disk.head_block().stake(node.me, node.config);
         out.add_disk_field(msg!("stake"), coins(stake));
         out.add_disk_field(msg!("block hash"), disk.head.to_string());
@@ -178,4 +167,10 @@ pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
         ));
     }
     warnings
+}
+
+fn parse_pay(line: &CommandCall, _: &[String]) -> Result<u64, CommandError> {
+    line.text_arg("number", 6)?
+        .parse()
+        .map_err(|_| line.invalid_argument_error("number", t!("a whole number")))
 }

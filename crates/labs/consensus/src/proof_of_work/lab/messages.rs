@@ -2,45 +2,26 @@
 
 use crate::proof_of_work::Message;
 use netsplit_kit::blockchain;
-use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
-impl netsplit_sim::Message for Message {
-    fn style(&self) -> MessageStyle {
-        let (kind, form, tone) = match self {
-            Message::Payment(_) => (label!("Payment"), MessageRole::Request, Tone::Client),
-            Message::Block(_) => (label!("Block"), MessageRole::Request, Tone::Lead),
-            Message::Request(_) => (label!("Request"), MessageRole::Request, Tone::Follow),
-            Message::Blocks(_) => (label!("Blocks"), MessageRole::Reply, Tone::Lead),
-            Message::Goods => (label!("Goods"), MessageRole::Reply, Tone::Good),
-        };
-        MessageStyle { kind, form, tone, routine: false }
-    }
-
-    fn label(&self) -> String {
-        match self {
-            Message::Payment(payment) => t!("Coin {coin}", coin = payment.coin.name()),
-            Message::Block(block) => t!("Block {height}", height = block.height),
-            Message::Request(_) => t!("missing block").to_owned(),
-            Message::Blocks(blocks) => blockchain::describe_blocks(blocks),
-            Message::Goods => t!("The goods").to_owned(),
-        }
-    }
-
-    fn fields(&self) -> Vec<InspectorField> {
-        let pairs: Vec<(&'static str, Value)> = match self {
-            Message::Payment(payment) => vec![
-                (msg!("coin"), payment.coin.name().into()),
-                (msg!("signed by"), payment.by.into()),
-                (msg!("to"), payment.to.into()),
-            ],
-            Message::Block(block) => {
-                vec![(msg!("text"), block.text().into()), (msg!("hash"), block.hash.to_string().into())]
-            }
-            Message::Request(hash) => vec![(msg!("hash"), hash.to_string().into())],
-            Message::Blocks(blocks) => vec![(msg!("hashes"), blockchain::hashes(blocks))],
-            Message::Goods => Vec::new(),
-        };
-        pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
-    }
+messages! {
+    for Message;
+    Message::Payment(payment) => request(label!("Payment"), Tone::Client),
+        label: t!("Coin {coin}", coin = payment.coin.name()),
+        fields: [
+            msg!("coin") => payment.coin.name(),
+            msg!("signed by") => payment.by,
+            msg!("to") => payment.to,
+        ];
+    Message::Block(block) => request(label!("Block"), Tone::Lead),
+        label: t!("Block {height}", height = block.height),
+        fields: [msg!("text") => block.text(), msg!("hash") => block.hash.to_string()];
+    Message::Request(hash) => request(label!("Request"), Tone::Follow),
+        label: t!("missing block"),
+        fields: [msg!("hash") => hash.to_string()];
+    Message::Blocks(blocks) => reply(label!("Blocks"), Tone::Lead),
+        label: blockchain::describe_blocks(blocks),
+        fields: [msg!("hashes") => blockchain::hashes(blocks)];
+    Message::Goods => reply(label!("Goods"), Tone::Good),
+        label: t!("The goods");
 }

@@ -6,10 +6,9 @@ use crate::proof_of_work::rewards::{Revenue, percent};
 use crate::proof_of_work::{Block, Config, Monitors, Node};
 use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
-use netsplit_sim::{
-    BlockBranchStatus, BlockTree, BlockTreeNode, NodeId, NodeState, Panel, Value, format_decimal,
-};
-use netsplit_text::{marked, msg, t};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{BlockBranchStatus, BlockTree, BlockTreeNode, format_decimal};
+use netsplit_text::marked;
 
 /// The highest number of confirmations in the table of odds.
 const DEPTHS: u64 = 10;

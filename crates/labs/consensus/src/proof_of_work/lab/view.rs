@@ -1,19 +1,14 @@
 //! How nodes are displayed: their glyphs and inspector fields.
 
-use super::commands::COMMANDS;
 use super::{panels, picture};
 use crate::proof_of_work::properties::HEAVY_LOSS;
 use crate::proof_of_work::{
     Config, DoubleSpend, Kind, Message, Miner, Monitors, Node, OrderStatus, Peer, Shop, Timer,
 };
-use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, Live, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Node {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const GESTURES: CommandGestures = CommandGestures { drag: Some("pay"), key: None };
     const LIVE: Live<Self> = super::live::LIVE;
 
@@ -74,7 +69,7 @@ impl ProtocolView for Node {
 }
 
 fn view_miner(peer: &Peer, miner: &Miner, out: &mut NodeView) {
-    out.add_memory_field(msg!("payments"), peer.payments.len() as u64);
+    out.add_memory_field(msg!("payments"), peer.payments.len());
     let kept = miner.secret.len() as u64;
     if kept > 0 {
         out.add_memory_field(msg!("withheld"), kept);

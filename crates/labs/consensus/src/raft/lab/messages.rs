@@ -1,181 +1,115 @@
 //! How messages are displayed: their styles, labels and inspector fields, which use the paper's names.
 
 use crate::raft::disk::Entry;
-use crate::raft::message::{
-    AppendEntriesRequest, AppendEntriesResponse, InstallSnapshot, Message, VoteRequest,
-};
-use netsplit_kit::client::{Answer, request_fields};
-use netsplit_sim::{Epoch, InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use crate::raft::message::{InstallSnapshot, Message, VoteRequest};
+use netsplit_kit::client::request_fields;
+use netsplit_sim::prelude::*;
+
+messages! {
+    for Message;
+    Message::RequestVote(candidacy) => request("RequestVote", Tone::Candidate),
+        label: if candidacy.transfer {
+            t!("RequestVote T{term} (transfer)", term = candidacy.term)
+        } else {
+            format!("RequestVote T{}", candidacy.term)
+        },
+        fields: [vote_request_fields(candidacy)];
+    Message::RequestVoteReply { term, vote_granted } =>
+        reply(label!("RequestVote reply"), Tone::Good).rejection_if(!vote_granted),
+        label: if *vote_granted { t!("vote granted").to_owned() } else { t!("vote refused, T{term}", term) },
+        fields: ["term" => term_epoch(*term), "voteGranted" => vote_granted];
+    Message::PreVote(candidacy) => request("PreVote", Tone::Candidate),
+        label: format!("PreVote T{}", candidacy.term),
+        fields: [vote_request_fields(candidacy)];
+    Message::PreVoteReply { term, for_term, vote_granted } =>
+        reply(label!("PreVote reply"), Tone::Good).rejection_if(!vote_granted),
+        label: if *vote_granted { t!("would vote").to_owned() } else { t!("wouldn't vote, T{term}", term) },
+        fields: [
+            "term" => term_epoch(*term),
+            msg!("for term") => term_epoch(*for_term),
+            "voteGranted" => vote_granted,
+        ];
+    Message::AppendEntries(append) =>
+        request("AppendEntries", Tone::Lead).routine_if(append.entries.is_empty()),
+        label: match append.entries.len() {
+            0 => format!("AppendEntries T{}", append.term),
+            count => format!("AppendEntries T{} +{count}", append.term),
+        },
+        fields: [
+            "term" => term_epoch(append.term),
+            "leaderId" => append.leader_id,
+            "prevLogIndex" => append.prev_log_index,
+            "prevLogTerm" => term_epoch(append.prev_log_term),
+            "entries[]" => Value::list(append.entries.iter().map(describe)),
+            "leaderCommit" => append.leader_commit,
+            msg!("round") => unless_zero(append.round),
+        ];
+    Message::AppendEntriesReply(reply) => reply(label!("AppendEntries reply"), Tone::Good)
+        .rejection_if(!reply.success)
+        .routine_if(reply.success && reply.match_index == reply.prev_log_index),
+        label: if reply.success {
+            t!("matches up to {index}", index = reply.match_index)
+        } else {
+            t!("rejected, T{term}", term = reply.term)
+        },
+        fields: [
+            "term" => term_epoch(reply.term),
+            "success" => reply.success,
+            "prevLogIndex" => reply.prev_log_index,
+            "matchIndex" => reply.match_index,
+            "conflictIndex" => reply.conflict_index,
+            msg!("round") => unless_zero(reply.round),
+        ];
+    Message::ClientRequest { origin, op } => request("ClientRequest", Tone::Client),
+        label: op.to_string(),
+        fields: [request_fields(*origin, op)];
+    Message::ClientReply { origin, answer } =>
+        reply("ClientReply", Tone::Good).rejection_if(answer.is_rejection()),
+        label: answer.label(),
+        fields: [answer.fields(*origin)];
+    Message::TimeoutNow { term, leader_id } => request("TimeoutNow", Tone::Lead),
+        label: format!("TimeoutNow T{term}"),
+        fields: ["term" => term_epoch(*term), "leaderId" => leader_id];
+    Message::InstallSnapshot(InstallSnapshot { term, leader_id, snapshot, round }) =>
+        request("InstallSnapshot", Tone::Lead),
+        label: t!("InstallSnapshot T{term} up to {index}", term, index = snapshot.last_included_index),
+        fields: [
+            "term" => term_epoch(*term),
+            "leaderId" => leader_id,
+            "lastIncludedIndex" => snapshot.last_included_index,
+            "lastIncludedTerm" => term_epoch(snapshot.last_included_term),
+            "data" => Value::map(snapshot.store.iter()),
+            msg!("round") => unless_zero(*round),
+        ];
+    Message::InstallSnapshotReply { term, last_included_index, round } =>
+        reply(label!("InstallSnapshot reply"), Tone::Good),
+        label: t!("received up to {index}, T{term}", index = last_included_index, term),
+        fields: [
+            "term" => term_epoch(*term),
+            "lastIncludedIndex" => last_included_index,
+            msg!("round") => unless_zero(*round),
+        ];
+}
 
 /// Converts a term to an `Epoch` for display.
 pub fn term_epoch(term: u64) -> Epoch {
     Epoch { word: msg!("term"), mark: "T", number: term }
 }
 
-/// Converts a number for display, treating 0 as absent.
-fn some(number: u64) -> Value {
-    Some(number).filter(|number| *number > 0).into()
+fn unless_zero(number: u64) -> Option<u64> {
+    (number > 0).then_some(number)
 }
 
-fn consent(yes: bool) -> (MessageRole, Tone) {
-    if yes { (MessageRole::Reply, Tone::Good) } else { (MessageRole::Rejection, Tone::Bad) }
+fn describe(entry: &Entry) -> String {
+    format!("T{} {}", entry.term, entry.command)
 }
 
-impl netsplit_sim::Message for Message {
-    fn style(&self) -> MessageStyle {
-        let (kind, (form, tone)) = match self {
-            Message::RequestVote(_) => {
-                (Label::untranslated("RequestVote"), (MessageRole::Request, Tone::Candidate))
-            }
-            Message::RequestVoteReply { vote_granted, .. } => {
-                (label!("RequestVote reply"), consent(*vote_granted))
-            }
-            Message::PreVote(_) => (Label::untranslated("PreVote"), (MessageRole::Request, Tone::Candidate)),
-            Message::PreVoteReply { vote_granted, .. } => (label!("PreVote reply"), consent(*vote_granted)),
-            Message::AppendEntries(_) => {
-                (Label::untranslated("AppendEntries"), (MessageRole::Request, Tone::Lead))
-            }
-            Message::AppendEntriesReply(reply) => (label!("AppendEntries reply"), consent(reply.success)),
-            Message::ClientRequest { .. } => {
-                (Label::untranslated("ClientRequest"), (MessageRole::Request, Tone::Client))
-            }
-            Message::ClientReply { answer, .. } => {
-                (Label::untranslated("ClientReply"), consent(matches!(answer, Answer::Done(_))))
-            }
-            Message::TimeoutNow { .. } => {
-                (Label::untranslated("TimeoutNow"), (MessageRole::Request, Tone::Lead))
-            }
-            Message::InstallSnapshot(_) => {
-                (Label::untranslated("InstallSnapshot"), (MessageRole::Request, Tone::Lead))
-            }
-            Message::InstallSnapshotReply { .. } => (label!("InstallSnapshot reply"), consent(true)),
-        };
-        let routine = match self {
-            Message::AppendEntries(append) => append.entries.is_empty(),
-            Message::AppendEntriesReply(reply) => reply.success && reply.match_index == reply.prev_log_index,
-            _ => false,
-        };
-        MessageStyle { kind, form, tone, routine }
-    }
-
-    fn label(&self) -> String {
-        match self {
-            Message::RequestVote(VoteRequest { transfer: true, term, .. }) => {
-                t!("RequestVote T{term} (transfer)", term)
-            }
-            Message::RequestVote(candidacy) => format!("RequestVote T{}", candidacy.term),
-            Message::RequestVoteReply { vote_granted: true, .. } => t!("vote granted").to_owned(),
-            Message::RequestVoteReply { term, .. } => t!("vote refused, T{term}", term),
-            Message::PreVote(candidacy) => format!("PreVote T{}", candidacy.term),
-            Message::PreVoteReply { vote_granted: true, .. } => t!("would vote").to_owned(),
-            Message::PreVoteReply { term, .. } => t!("wouldn't vote, T{term}", term),
-            Message::AppendEntries(append) if append.entries.is_empty() => {
-                format!("AppendEntries T{}", append.term)
-            }
-            Message::AppendEntries(append) => {
-                format!("AppendEntries T{} +{}", append.term, append.entries.len())
-            }
-            Message::AppendEntriesReply(reply) => reply.label(),
-            Message::ClientRequest { op, .. } => op.to_string(),
-            Message::ClientReply { answer, .. } => answer.label(),
-            Message::TimeoutNow { term, .. } => format!("TimeoutNow T{term}"),
-            Message::InstallSnapshot(InstallSnapshot { term, snapshot, .. }) => {
-                t!("InstallSnapshot T{term} up to {index}", term, index = snapshot.last_included_index)
-            }
-            Message::InstallSnapshotReply { term, last_included_index, .. } => {
-                t!("received up to {index}, T{term}", index = last_included_index, term)
-            }
-        }
-    }
-
-    fn fields(&self) -> Vec<InspectorField> {
-        let pairs: Vec<(&'static str, Value)> = match self {
-            Message::RequestVote(candidacy) | Message::PreVote(candidacy) => candidacy.fields(),
-            Message::RequestVoteReply { term, vote_granted } => {
-                vec![("term", Value::Epoch(term_epoch(*term))), ("voteGranted", Value::Bool(*vote_granted))]
-            }
-            Message::PreVoteReply { term, for_term, vote_granted } => vec![
-                ("term", Value::Epoch(term_epoch(*term))),
-                (msg!("for term"), Value::Epoch(term_epoch(*for_term))),
-                ("voteGranted", Value::Bool(*vote_granted)),
-            ],
-            Message::AppendEntries(append) => append.fields(),
-            Message::AppendEntriesReply(reply) => reply.fields(),
-            Message::ClientRequest { origin, op } => request_fields(*origin, op),
-            Message::ClientReply { origin, answer } => answer.fields(*origin),
-            Message::InstallSnapshot(install) => install.fields(),
-            Message::InstallSnapshotReply { term, last_included_index, round } => vec![
-                ("term", Value::Epoch(term_epoch(*term))),
-                ("lastIncludedIndex", (*last_included_index).into()),
-                (msg!("round"), some(*round)),
-            ],
-            Message::TimeoutNow { term, leader_id } => {
-                vec![("term", Value::Epoch(term_epoch(*term))), ("leaderId", (*leader_id).into())]
-            }
-        };
-        pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
-    }
-}
-
-impl VoteRequest {
-    fn fields(&self) -> Vec<(&'static str, Value)> {
-        vec![
-            ("term", Value::Epoch(term_epoch(self.term))),
-            ("candidateId", self.candidate_id.into()),
-            ("lastLogIndex", self.last_log_index.into()),
-            ("lastLogTerm", Value::Epoch(term_epoch(self.last_log_term))),
-            ("leadershipTransfer", Value::Bool(self.transfer)),
-        ]
-    }
-}
-
-impl InstallSnapshot {
-    fn fields(&self) -> Vec<(&'static str, Value)> {
-        let pairs = self.snapshot.store.iter().map(|(key, value)| (key.into(), value.into()));
-        vec![
-            ("term", Value::Epoch(term_epoch(self.term))),
-            ("leaderId", self.leader_id.into()),
-            ("lastIncludedIndex", self.snapshot.last_included_index.into()),
-            ("lastIncludedTerm", Value::Epoch(term_epoch(self.snapshot.last_included_term))),
-            ("data", Value::Map(pairs.collect())),
-            (msg!("round"), some(self.round)),
-        ]
-    }
-}
-
-impl AppendEntriesRequest {
-    fn fields(&self) -> Vec<(&'static str, Value)> {
-        let entry = |entry: &Entry| Value::Text(format!("T{} {}", entry.term, entry.command));
-        vec![
-            ("term", Value::Epoch(term_epoch(self.term))),
-            ("leaderId", self.leader_id.into()),
-            ("prevLogIndex", self.prev_log_index.into()),
-            ("prevLogTerm", Value::Epoch(term_epoch(self.prev_log_term))),
-            ("entries[]", Value::List(self.entries.iter().map(entry).collect())),
-            ("leaderCommit", self.leader_commit.into()),
-            (msg!("round"), some(self.round)),
-        ]
-    }
-}
-
-impl AppendEntriesResponse {
-    fn label(&self) -> String {
-        if self.success {
-            t!("matches up to {index}", index = self.match_index)
-        } else {
-            t!("rejected, T{term}", term = self.term)
-        }
-    }
-
-    fn fields(&self) -> Vec<(&'static str, Value)> {
-        vec![
-            ("term", Value::Epoch(term_epoch(self.term))),
-            ("success", Value::Bool(self.success)),
-            ("prevLogIndex", self.prev_log_index.into()),
-            ("matchIndex", self.match_index.into()),
-            ("conflictIndex", self.conflict_index.into()),
-            (msg!("round"), some(self.round)),
-        ]
-    }
+fn vote_request_fields(candidacy: &VoteRequest) -> Vec<InspectorField> {
+    fields![
+        "term" => term_epoch(candidacy.term),
+        "candidateId" => candidacy.candidate_id,
+        "lastLogIndex" => candidacy.last_log_index,
+        "lastLogTerm" => term_epoch(candidacy.last_log_term),
+        "leadershipTransfer" => candidacy.transfer,
+    ]
 }

@@ -1,6 +1,5 @@
 //! How Raft's nodes are displayed: glyphs, inspector fields and the panel of logs.
 
-use super::commands::COMMANDS;
 use super::messages::term_epoch;
 use super::picture::{payload, picture};
 use super::warnings::setting_warnings;
@@ -12,12 +11,8 @@ use crate::raft::reads::LeaderReadState;
 use crate::raft::server::{FollowerProgress, LeaderState, Role, Server};
 use crate::raft::{Config, NodeKind, PropertyMonitors, Raft, Timer};
 use netsplit_kit::store_picture::person;
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogCell, LogGridRow, LogIndexMarker, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
-    Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::LogIndexMarker;
+use netsplit_sim::prelude::*;
 
 /// The number of log entries that the inspector lists.
 const LISTED: u64 = 5;
@@ -26,7 +21,7 @@ const LISTED: u64 = 5;
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Raft {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -103,14 +98,14 @@ impl ProtocolView for Raft {
 }
 
 fn view_disk(disk: &Disk, out: &mut NodeView) {
-    out.add_disk_field("currentTerm", Value::Epoch(term_epoch(disk.current_term)));
+    out.add_disk_field("currentTerm", term_epoch(disk.current_term));
     out.add_disk_field("votedFor", disk.voted_for);
     if let Some(snapshot) = &disk.snapshot {
         out.add_disk_field("lastIncludedIndex", snapshot.last_included_index);
-        out.add_disk_field("lastIncludedTerm", Value::Epoch(term_epoch(snapshot.last_included_term)));
+        out.add_disk_field("lastIncludedTerm", term_epoch(snapshot.last_included_term));
     }
     view_configuration(disk.configurations.latest(), out);
-    out.add_disk_field("log", Value::Text(log_in_short(disk)));
+    out.add_disk_field("log", log_in_short(disk));
 }
 
 /// Adds the server's current configuration to the inspector.
@@ -177,8 +172,7 @@ fn view_server(server: &Server, config: &Config, out: &mut NodeView) {
         }
         Role::Follower => {}
     }
-    let pairs = server.store.iter().map(|(key, value)| (key.into(), value.into()));
-    out.add_memory_field(msg!("state machine"), Value::Map(pairs.collect()));
+    out.add_memory_field(msg!("state machine"), Value::map(server.store.iter()));
 }
 
 /// Adds a leader's read state to the inspector: each pending read's `readIndex`, the heartbeat rounds and the
@@ -205,7 +199,7 @@ fn by_server(server: &Server, leader: &LeaderState, what: fn(&FollowerProgress) 
     let peers = leader.peers.iter().enumerate().map(|(i, peer)| (NodeId::from(i), peer));
     // On a leader, `leader_id` is the server's own ID.
     let others = peers.filter(|(id, _)| Some(*id) != server.leader_id);
-    Value::Map(others.map(|(id, peer)| (id.into(), what(peer).into())).collect())
+    Value::map(others.map(|(id, peer)| (id, what(peer))))
 }
 
 /// Builds the panel of logs, with one row per server and one column per index.

@@ -2,8 +2,7 @@
 
 use crate::raft::Config;
 use crate::raft::leases::{lease_duration, uses_leases};
-use netsplit_sim::{FormattedMs, NetworkConfig};
-use netsplit_text::{t, tn};
+use netsplit_sim::prelude::*;
 
 /// The smallest number of entries for which a snapshot is worthwhile.
 const SNAPSHOT_ENTRIES_MIN: u64 = 4;

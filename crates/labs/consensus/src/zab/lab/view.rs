@@ -1,6 +1,5 @@
 //! How servers are displayed: glyphs, inspector fields and the histories panel.
 
-use super::commands::COMMANDS;
 use super::messages::epoch;
 use super::picture::{payload, picture};
 use crate::log_service;
@@ -8,19 +7,15 @@ use crate::zab::{
     Config, Disk, History, Kind, LeaderState, Message, Monitors, Phase, Server, Step, Timer, Transaction,
     Zab, zxid,
 };
-use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, LogCell, LogGridRow, LogIndexMarker,
-    NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
-    ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t, tr};
+use netsplit_sim::LogIndexMarker;
+use netsplit_sim::prelude::*;
 
 /// The number of columns in the histories panel.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Zab {
     const LIVE: Live<Self> = super::live::LIVE;
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -66,7 +61,7 @@ impl ProtocolView for Zab {
         match node.state {
             Some(Zab::Client(client)) => {
                 client.view_with(&[(msg!("server"), client.memory.server.0)], out);
-                out.add_memory_field(msg!("last zxid"), Value::Text(client.memory.last_zxid.to_string()));
+                out.add_memory_field(msg!("last zxid"), client.memory.last_zxid.to_string());
             }
             Some(Zab::Server(server)) => {
                 view_disk(node.disk, out);
@@ -97,15 +92,35 @@ impl ProtocolView for Zab {
         vec![histories(&slots[..slots.len().min(config.servers as usize)])]
     }
 
+    /// Warns about timeouts so short that they can expire without any fault.
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-        warnings(config, network)
+        let mut warnings = Vec::new();
+        let gap = config.heartbeat + network.delay_max.saturating_sub(network.delay_min);
+        if gap >= config.timeout_min {
+            warnings.push(t!(
+                "Heartbeats can arrive up to {gap} apart, but the shortest timeout is {shortest}. A follower \
+                 might abandon a healthy leader and start an election.",
+                gap = FormattedMs(gap),
+                shortest = FormattedMs(config.timeout_min),
+            ));
+        }
+        let needed = config.settle + 2 * network.delay_max;
+        if config.timeout_min <= needed {
+            warnings.push(t!(
+                "An election can take {needed}, but the shortest timeout is {shortest}. Servers might never \
+                 agree on a leader.",
+                needed = FormattedMs(needed),
+                shortest = FormattedMs(config.timeout_min),
+            ));
+        }
+        warnings
     }
 }
 
 fn view_disk(disk: &Disk, out: &mut NodeView) {
-    out.add_disk_field("acceptedEpoch", Value::Epoch(epoch(disk.accepted_epoch)));
-    out.add_disk_field("currentEpoch", Value::Epoch(epoch(disk.current_epoch)));
-    out.add_disk_field(msg!("last zxid"), Value::Text(disk.last_zxid().to_string()));
+    out.add_disk_field("acceptedEpoch", epoch(disk.accepted_epoch));
+    out.add_disk_field("currentEpoch", epoch(disk.current_epoch));
+    out.add_disk_field(msg!("last zxid"), disk.last_zxid().to_string());
 }
 
 fn view_server(server: &Server, out: &mut NodeView) {
@@ -118,16 +133,15 @@ fn view_server(server: &Server, out: &mut NodeView) {
         Phase::Leading(leading) => {
             let accepted =
                 leading.backups.iter().filter_map(|(backup, known)| Some((backup, known.accepted?)));
-            let accepted = accepted.map(|(backup, accepted)| ((*backup).into(), accepted.into()));
-            out.add_memory_field(msg!("accepted by"), Value::Map(accepted.collect()));
+            let accepted = Value::map(accepted.map(|(backup, accepted)| (*backup, accepted)));
+            out.add_memory_field(msg!("accepted by"), accepted);
             (Some(server.me), in_words(leading.step))
         }
     };
     out.add_memory_field(msg!("phase"), tr(step));
     out.add_memory_field(msg!("leader"), leader);
     out.add_memory_field(msg!("delivered up to"), server.delivered);
-    let pairs = server.store.iter().map(|(key, value)| (key.into(), value.into()));
-    out.add_memory_field(msg!("data"), Value::Map(pairs.collect()));
+    out.add_memory_field(msg!("data"), Value::map(server.store.iter()));
 }
 
 /// Returns the display name of a phase.
@@ -165,28 +179,4 @@ fn histories(servers: &[NodeState<Zab>]) -> Panel {
         LogGridRow { node: NodeId::from(place), cells, marks: mark.into_iter().collect() }
     };
     Panel::Grid { title: msg!("Histories"), first, rows: servers.iter().enumerate().map(row).collect() }
-}
-
-/// Warns about timeouts so short that they can expire without any fault.
-pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-    let mut warnings = Vec::new();
-    let gap = config.heartbeat + network.delay_max.saturating_sub(network.delay_min);
-    if gap >= config.timeout_min {
-        warnings.push(t!(
-            "Heartbeats can arrive up to {gap} apart, but the shortest timeout is {shortest}. A follower \
-             might abandon a healthy leader and start an election.",
-            gap = FormattedMs(gap),
-            shortest = FormattedMs(config.timeout_min),
-        ));
-    }
-    let needed = config.settle + 2 * network.delay_max;
-    if config.timeout_min <= needed {
-        warnings.push(t!(
-            "An election can take {needed}, but the shortest timeout is {shortest}. Servers might never \
-             agree on a leader.",
-            needed = FormattedMs(needed),
-            shortest = FormattedMs(config.timeout_min),
-        ));
-    }
-    warnings
 }

@@ -1,22 +1,20 @@
 //! How messages are displayed.
 
 use crate::coordination::{Answer, Body, Call, Message};
-use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t, tn};
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
-        use MessageRole::{Rejection, Reply, Request};
-        let named = Label::untranslated;
-        let (kind, form, tone) = match &self.body {
-            Body::Request { call, .. } => (named(name(*call)), Request, Tone::Follow),
-            Body::Reply { answer: Answer::NodeExists, .. } => (named("NodeExists"), Rejection, Tone::Bad),
-            Body::Reply { .. } => (label!("Reply"), Reply, Tone::Good),
-            Body::Ping => (label!("Heartbeat"), Request, Tone::Follow),
-            Body::Notification { .. } => (label!("Notification"), Request, Tone::Candidate),
-            Body::SessionExpired => (named("SessionExpired"), Rejection, Tone::Bad),
-        };
-        MessageStyle { kind, form, tone, routine: matches!(self.body, Body::Ping) }
+        match &self.body {
+            Body::Request { call, .. } => MessageStyle::request(name(*call), Tone::Follow),
+            Body::Reply { answer: Answer::NodeExists, .. } => {
+                MessageStyle::rejection("NodeExists", Tone::Bad)
+            }
+            Body::Reply { .. } => MessageStyle::reply(label!("Reply"), Tone::Good),
+            Body::Ping => MessageStyle::request(label!("Heartbeat"), Tone::Follow).routine(),
+            Body::Notification { .. } => MessageStyle::request(label!("Notification"), Tone::Candidate),
+            Body::SessionExpired => MessageStyle::rejection("SessionExpired", Tone::Bad),
+        }
     }
 
     fn label(&self) -> String {
@@ -46,13 +44,12 @@ impl netsplit_sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        let field = |name, value: Value| InspectorField { name, value, disk: false };
-        let mut fields = vec![field(msg!("session"), self.session.into())];
+        let mut fields = fields![msg!("session") => self.session];
         if let Body::Request { xid, .. } | Body::Reply { xid, .. } = self.body {
-            fields.push(field("xid", xid.into()));
+            fields.push(InspectorField::new("xid", xid));
         }
         if let Body::Reply { answer: Answer::Children(children), .. } = &self.body {
-            fields.push(field("znodes", Value::List(children.iter().map(|path| (*path).into()).collect())));
+            fields.push(InspectorField::new("znodes", Value::list(children.iter())));
         }
         fields
     }

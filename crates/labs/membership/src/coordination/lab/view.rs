@@ -3,70 +3,28 @@
 use super::picture;
 use crate::coordination::configuration::address;
 use crate::coordination::{Command, Config, Kind, Message, Node, Phase, Recipe, Timer};
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec, Glyph,
-    GlyphShape, Live, MS, NetworkConfig, NodeContext, NodeId, NodeView, Payload, Picture, PictureContext,
-    ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
+
+const DURATION: ArgumentSpec =
+    ArgumentSpec { name: "ms", default: "200", kind: ArgumentKind::RelabelledText(4, msg!("milliseconds")) };
+const DATABASE: ArgumentSpec = ArgumentSpec::text(msg!("database"), "2", 1);
 
 impl ProtocolView for Node {
     const LIVE: Live<Self> = super::live::LIVE;
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[
-        (
-            CommandSpec {
-                name: "lock",
-                label: msg!("Take the lock"),
-                about: "The client asks for the lock and holds it for the time you choose.",
-                at: &["client"],
-                issuer: CommandIssuer::User,
-                arguments: &[ArgumentSpec {
-                    name: "ms",
-                    default: "200",
-                    kind: ArgumentKind::RelabelledText(4, msg!("milliseconds")),
-                }],
-            },
-            |line, _| number(line, "ms", 9_999).map(|ms| Command::Lock(ms * MS)),
-        ),
-        (
-            CommandSpec {
-                name: "unlock",
-                label: msg!("Release the lock"),
-                about: "The lock holder deletes its znode now.",
-                at: &["client"],
-                issuer: CommandIssuer::User,
-                arguments: &[],
-            },
-            |_, _| Ok(Command::Unlock),
-        ),
-        (
-            CommandSpec {
-                name: "publish",
-                label: msg!("Publish"),
-                about: "C1 updates the configuration with the host and port of the database that has this \
-                    number.",
-                at: &["publisher"],
-                issuer: CommandIssuer::User,
-                arguments: &[ArgumentSpec {
-                    name: msg!("database"),
-                    default: "2",
-                    kind: ArgumentKind::Text(1),
-                }],
-            },
-            |line, _| number(line, "database", 9).map(Command::Publish),
-        ),
-        (
-            CommandSpec {
-                name: "read",
-                label: msg!("Read"),
-                about: "The client reads the configuration again.",
-                at: &["client"],
-                issuer: CommandIssuer::User,
-                arguments: &[],
-            },
-            |_, _| Ok(Command::Read),
-        ),
-    ];
+    const COMMANDS: Commands<Self> = commands! {
+        "lock"(DURATION) at "client": "Take the lock",
+            "The client asks for the lock and holds it for the time you choose."
+            => |line, _| number(line, "ms", 9_999).map(|ms| Command::Lock(ms * MS));
+        "unlock" at "client": "Release the lock",
+            "The lock holder deletes its znode now."
+            => |_, _| Ok(Command::Unlock);
+        "publish"(DATABASE) at "publisher": "Publish",
+            "C1 updates the configuration with the host and port of the database that has this number."
+            => |line, _| number(line, "database", 9).map(Command::Publish);
+        "read" at "client": "Read",
+            "The client reads the configuration again."
+            => |_, _| Ok(Command::Read);
+    };
 
     fn commands(config: &Config) -> Vec<&'static CommandSpec> {
         let (lock, configuration) = Self::COMMANDS.split_at(2);
@@ -109,14 +67,8 @@ impl ProtocolView for Node {
             let sessions = || tree.sessions.iter();
             let watches = sessions()
                 .flat_map(|(id, one)| one.watches.iter().map(|path| ((*id).into(), (*path).into())));
-            out.add_disk_field(
-                "znodes",
-                Value::List(tree.znodes.iter().map(|(path, _)| (*path).into()).collect()),
-            );
-            out.add_disk_field(
-                msg!("sessions"),
-                Value::Map(sessions().map(|(id, one)| ((*id).into(), one.client.into())).collect()),
-            );
+            out.add_disk_field("znodes", Value::list(tree.znodes.iter().map(|(path, _)| *path)));
+            out.add_disk_field(msg!("sessions"), Value::map(sessions().map(|(id, one)| (*id, one.client))));
             out.add_disk_field(msg!("watches"), Value::Map(watches.collect()));
         }
     }

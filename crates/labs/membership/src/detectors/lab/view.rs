@@ -3,24 +3,14 @@
 use super::chart::suspicion_chart;
 use super::picture;
 use crate::detectors::{Application, Config, Member, Message, Method, Monitors, Opinion, Timer};
-use netsplit_sim::{
-    CommandIssuer, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Member {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[(
-        CommandSpec {
-            name: "query",
-            label: msg!("Query a detector"),
-            about: "The member asks its failure detector which members it suspects.",
-            at: &["member"],
-            issuer: CommandIssuer::User,
-            arguments: &[],
-        },
-        |_, _| Ok(()),
-    )];
+    const COMMANDS: Commands<Self> = commands! {
+        "query" at "member": "Query a detector",
+            "The member asks its failure detector which members it suspects."
+            => |_, _| Ok(());
+    };
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -101,9 +91,9 @@ fn with(member: &Member, opinion: Opinion) -> impl Iterator<Item = NodeId> {
 
 fn avoided(member: &Member, application: Application) -> Value {
     let peers = member.peers.iter().filter(|(_, peer)| peer.avoided_by.contains(&application));
-    Value::List(peers.map(|(peer, _)| Value::from(*peer)).collect())
+    Value::list(peers.map(|(peer, _)| *peer))
 }
 
 fn list(member: &Member, opinion: Opinion) -> Value {
-    Value::List(with(member, opinion).map(Value::from).collect())
+    Value::list(with(member, opinion))
 }

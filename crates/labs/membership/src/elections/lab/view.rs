@@ -2,39 +2,19 @@
 
 use super::picture;
 use crate::elections::{Algorithm, Command, Config, Message, Process, Timer, number};
-use netsplit_sim::{
-    CommandGestures, CommandIssuer, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig,
-    NodeContext, NodeId, NodeView, Payload, Picture, PictureContext, ProtocolView, Tone, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Process {
     const LIVE: Live<Self> = super::live::LIVE;
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[
-        (
-            CommandSpec {
-                name: "elect",
-                label: msg!("Start an election"),
-                about: "The process starts an election as a candidate.",
-                at: &["process"],
-                issuer: CommandIssuer::User,
-                arguments: &[],
-            },
-            |_, _| Ok(Command::Elect),
-        ),
-        (
-            CommandSpec {
-                name: "suspect",
-                label: msg!("Suspect the leader"),
-                about: "The process believes, rightly or wrongly, that its leader has crashed, and starts an \
-                    election.",
-                at: &["process"],
-                issuer: CommandIssuer::User,
-                arguments: &[],
-            },
-            |_, _| Ok(Command::Suspect),
-        ),
-    ];
+    const COMMANDS: Commands<Self> = commands! {
+        "elect" at "process": "Start an election",
+            "The process starts an election as a candidate."
+            => |_, _| Ok(Command::Elect);
+        "suspect" at "process": "Suspect the leader",
+            "The process believes, rightly or wrongly, that its leader has crashed, and starts an \
+             election."
+            => |_, _| Ok(Command::Suspect);
+    };
 
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: Some("elect") };
 

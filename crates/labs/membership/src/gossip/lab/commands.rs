@@ -1,31 +1,13 @@
 //! The commands that the user can give to nodes.
 
 use crate::gossip::{Command, Gossip};
-use netsplit_sim::{CommandIssuer, CommandParser, CommandSpec};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
 
-/// The available commands and their parsers.
-pub const COMMANDS: &[(CommandSpec, CommandParser<Gossip>)] = &[
-    (
-        CommandSpec {
-            name: "tell",
-            label: msg!("Make an update"),
-            about: "Changes the item in this node's database, as a client would.",
-            at: &["node"],
-            issuer: CommandIssuer::User,
-            arguments: &[],
-        },
-        |_, _| Ok(Command::Update),
-    ),
-    (
-        CommandSpec {
-            name: "delete",
-            label: msg!("Delete the item"),
-            about: "Deletes the item from this node's database, as a client would.",
-            at: &["node"],
-            issuer: CommandIssuer::User,
-            arguments: &[],
-        },
-        |_, _| Ok(Command::Delete),
-    ),
-];
+pub const COMMANDS: Commands<Gossip> = commands! {
+    "tell" at "node": "Make an update",
+        "Changes the item in this node's database, as a client would."
+        => |_, _| Ok(Command::Update);
+    "delete" at "node": "Delete the item",
+        "Deletes the item from this node's database, as a client would."
+        => |_, _| Ok(Command::Delete);
+};

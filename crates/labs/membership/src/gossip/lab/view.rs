@@ -1,18 +1,14 @@
 //! How gossip is displayed: glyphs, inspector fields, the epidemic chart and warnings about settings.
 
-use super::commands::COMMANDS;
 use super::picture;
 use crate::gossip::epidemic::{Counts, Epidemic, pittel};
 use crate::gossip::{Config, FIRST, Gossip, Message, Monitors, Phase, Timer, Update};
-use netsplit_sim::{
-    CommandParser, CommandSpec, Curve, Epoch, FormattedMs, Glyph, GlyphShape, LineChart, Live, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView,
-    SWARM_THRESHOLD, Tone, Value, format_decimal, label,
-};
-use netsplit_text::{marked, msg, t, tn};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{Curve, LineChart, SWARM_THRESHOLD, format_decimal};
+use netsplit_text::marked;
 
 impl ProtocolView for Gossip {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -49,10 +45,7 @@ impl ProtocolView for Gossip {
         out.add_disk_field(msg!("update made by"), update.map(|update| update.origin));
         out.add_disk_field(msg!("timestamp"), update.map_or(Value::None, |update| Value::Time(update.stamp)));
         out.add_disk_field(msg!("learned at"), held.map_or(Value::None, |held| Value::Time(held.learned)));
-        out.add_disk_field(
-            msg!("death certificate"),
-            Value::Bool(update.is_some_and(|it| it.is_certificate)),
-        );
+        out.add_disk_field(msg!("death certificate"), update.is_some_and(|it| it.is_certificate));
         let Some(state) = node.state else { return };
         out.add_memory_field(msg!("state"), Self::glyph(node).role.text());
         // The chart counts the node as susceptible if there is a newer update, which the node can't know.

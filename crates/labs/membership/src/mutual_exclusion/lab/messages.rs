@@ -1,26 +1,23 @@
 //! How messages are displayed.
 
 use crate::mutual_exclusion::{Body, Message};
-use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, label};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
-        let named = Label::untranslated;
-        let (kind, form, tone) = match self.body {
-            Body::Request(_) => (named("REQUEST"), MessageRole::Request, Tone::Candidate),
-            Body::Release => (named("RELEASE"), MessageRole::Request, Tone::Follow),
-            Body::Grant => (named("GRANT"), MessageRole::Reply, Tone::Good),
-            Body::Token => (named("TOKEN"), MessageRole::Request, Tone::Lead),
-            Body::Ack => (named("ACK"), MessageRole::Reply, Tone::Good),
-            Body::Reply => (named("REPLY"), MessageRole::Reply, Tone::Good),
-            Body::Locked => (named("LOCKED"), MessageRole::Reply, Tone::Good),
-            Body::Failed => (named("FAILED"), MessageRole::Rejection, Tone::Bad),
-            Body::Inquire => (named("INQUIRE"), MessageRole::Request, Tone::Lead),
-            Body::Relinquish => (named("RELINQUISH"), MessageRole::Reply, Tone::Follow),
-            Body::Document => (label!("Print this"), MessageRole::Request, Tone::Client),
-        };
-        MessageStyle { kind, form, tone, routine: false }
+        match self.body {
+            Body::Request(_) => MessageStyle::request("REQUEST", Tone::Candidate),
+            Body::Release => MessageStyle::request("RELEASE", Tone::Follow),
+            Body::Grant => MessageStyle::reply("GRANT", Tone::Good),
+            Body::Token => MessageStyle::request("TOKEN", Tone::Lead),
+            Body::Ack => MessageStyle::reply("ACK", Tone::Good),
+            Body::Reply => MessageStyle::reply("REPLY", Tone::Good),
+            Body::Locked => MessageStyle::reply("LOCKED", Tone::Good),
+            Body::Failed => MessageStyle::rejection("FAILED", Tone::Bad),
+            Body::Inquire => MessageStyle::request("INQUIRE", Tone::Lead),
+            Body::Relinquish => MessageStyle::reply("RELINQUISH", Tone::Follow),
+            Body::Document => MessageStyle::request(label!("Print this"), Tone::Client),
+        }
     }
 
     fn label(&self) -> String {
@@ -32,6 +29,6 @@ impl netsplit_sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        vec![InspectorField { name: msg!("timestamp"), value: self.timestamp.into(), disk: false }]
+        fields![msg!("timestamp") => self.timestamp]
     }
 }

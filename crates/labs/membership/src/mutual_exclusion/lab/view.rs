@@ -2,43 +2,21 @@
 
 use super::picture;
 use crate::mutual_exclusion::{Algorithm, Body, Command, Config, Message, Phase, Process, Timer, voting_set};
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandGestures, CommandIssuer, CommandParser, CommandSpec, Glyph,
-    GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeView, Payload, PayloadContent, Picture,
-    PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::PayloadContent;
+use netsplit_sim::prelude::*;
+
+const TO: ArgumentSpec = ArgumentSpec::node(msg!("to"), "P2");
 
 impl ProtocolView for Process {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[
-        (
-            CommandSpec {
-                name: "print",
-                label: msg!("Ask to print"),
-                about: "The process requests the critical section.",
-                at: &["process"],
-                issuer: CommandIssuer::User,
-                arguments: &[],
-            },
-            |_, _| Ok(Command::Print),
-        ),
-        (
-            CommandSpec {
-                name: "delegate",
-                label: msg!("Send a document"),
-                about: "The process sends a document to another process, which then requests the critical \
-                    section to print it.",
-                at: &["process"],
-                issuer: CommandIssuer::User,
-                arguments: &[ArgumentSpec { name: msg!("to"), default: "P2", kind: ArgumentKind::Node }],
-            },
-            |line, names| {
-                let wanted = t!("a process such as P2");
-                let to = line.node_arg("to", "P", names, wanted)?;
-                to.map(Command::Delegate).ok_or_else(|| line.invalid_argument_error("to", wanted))
-            },
-        ),
-    ];
+    const COMMANDS: Commands<Self> = commands! {
+        "print" at "process": "Ask to print",
+            "The process requests the critical section."
+            => |_, _| Ok(Command::Print);
+        "delegate"(TO) at "process": "Send a document",
+            "The process sends a document to another process, which then requests the critical section to \
+             print it."
+            => parse_delegate;
+    };
 
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: Some("print") };
 
@@ -65,7 +43,7 @@ impl ProtocolView for Process {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         let Some(process) = node.state else { return };
-        let queue = Value::List(process.queue.iter().map(|request| request.to_string().into()).collect());
+        let queue = Value::list(process.queue.iter().map(ToString::to_string));
         let granted = process.granted.map(|request| request.process);
         if node.config.coordinator() == Some(node.me) {
             out.add_memory_field(msg!("granted to"), granted);
@@ -106,4 +84,10 @@ impl ProtocolView for Process {
         let warning = t!("This protocol has reliable FIFO channels, so loss and duplication have no effect.");
         is_ignored.then(|| warning.to_owned()).into_iter().collect()
     }
+}
+
+fn parse_delegate(line: &CommandCall, names: &[String]) -> Result<Command, CommandError> {
+    let wanted = t!("a process such as P2");
+    let to = line.node_arg("to", "P", names, wanted)?;
+    to.map(Command::Delegate).ok_or_else(|| line.invalid_argument_error("to", wanted))
 }

@@ -1,18 +1,13 @@
 //! How nodes are drawn: glyphs, inspector fields and the panel of histories.
 
-use super::commands::COMMANDS;
 use super::picture::{payload, picture};
 use crate::chain::{ChainEnds, ChainReplication, Config, Disk, Kind, Message, Monitors, Server, Timer};
 use crate::log_clients;
 use netsplit_kit::updates::{LogDisplay, panel};
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Label, Live, NodeContext, NodeId, NodeState, NodeView,
-    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for ChainReplication {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -47,8 +42,8 @@ impl ProtocolView for ChainReplication {
         match node.kind {
             Kind::Server => view_disk(node.disk, out),
             Kind::Master => {
-                let chain = node.disk.chain.members.iter().map(|member| member.node.into()).collect();
-                out.add_disk_field(msg!("chain"), Value::List(chain));
+                let chain = Value::list(node.disk.chain.members.iter().map(|member| member.node));
+                out.add_disk_field(msg!("chain"), chain);
             }
             Kind::Client => {}
         }
@@ -98,8 +93,7 @@ fn view_disk(disk: &Disk, out: &mut NodeView) {
 fn view_server(server: &Server, out: &mut NodeView) {
     out.add_memory_field(msg!("predecessor"), server.predecessor);
     out.add_memory_field(msg!("successor"), server.successor.node);
-    let pairs = server.store.iter().map(|(key, value)| (key.into(), value.into()));
-    out.add_memory_field(msg!("data"), Value::Map(pairs.collect()));
+    out.add_memory_field(msg!("data"), Value::map(server.store.iter()));
 }
 
 /// A server's history, with each update labelled by its index.

@@ -3,8 +3,9 @@
 use crate::consistency::SharedMemory;
 use netsplit_kit::client::parse_request;
 use netsplit_kit::kv::{READ, WRITE};
-use netsplit_sim::{CommandParser, CommandSpec};
+use netsplit_sim::prelude::*;
 
-/// Reads and writes.
-pub const COMMANDS: &[(CommandSpec, CommandParser<SharedMemory>)] =
-    &[(WRITE, parse_request), (READ, parse_request)];
+pub const COMMANDS: Commands<SharedMemory> = commands! {
+    WRITE => parse_request;
+    READ => parse_request;
+};

@@ -1,22 +1,17 @@
 //! How the lab is drawn: each server's data and waiting requests.
 
-use super::commands::COMMANDS;
 use super::picture;
 use crate::consistency::client::usual_server;
 use crate::consistency::{Config, Disk, Kind, Message, Monitors, Server, SharedMemory, Timer, Update};
 use crate::replica_ids::vector;
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogCell, LogGridRow, NodeContext, NodeId, NodeState,
-    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// The number of columns in the panel.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for SharedMemory {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -101,9 +96,8 @@ fn cells(disk: &Disk, first: u64) -> Vec<LogCell> {
 }
 
 fn view_server(server: &Server, out: &mut NodeView) {
-    let early = server.early.iter().map(|update| Value::Text(update.to_string())).collect();
-    out.add_memory_field(msg!("held back"), Value::List(early));
+    out.add_memory_field(msg!("held back"), Value::list(server.early.iter().map(ToString::to_string)));
     let deferred = server.deferred.iter().map(|request| request.origin.client);
-    let waiting = server.waiting.iter().map(|(client, _)| *client).chain(deferred).map(Value::from).collect();
-    out.add_memory_field(msg!("waiting clients"), Value::List(waiting));
+    let waiting = Value::list(server.waiting.iter().map(|(client, _)| *client).chain(deferred));
+    out.add_memory_field(msg!("waiting clients"), waiting);
 }

@@ -1,10 +1,7 @@
 //! The commands that edit the note.
 
 use crate::crdt::{Edit, Replica};
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 /// The maximum length of one insertion, in letters.
 const TEXT_MAX: usize = 20_000;
@@ -13,97 +10,61 @@ const WORD_MAX: usize = 12;
 /// The most guests that one command can add or remove.
 const GUESTS_MAX: i64 = 1_000;
 
-const AT: ArgumentSpec = ArgumentSpec { name: msg!("at"), default: "0", kind: ArgumentKind::Text(7) };
-const LETTERS: ArgumentSpec =
-    ArgumentSpec { name: msg!("letters"), default: "1", kind: ArgumentKind::Text(7) };
-const TEXT: ArgumentSpec =
-    ArgumentSpec { name: msg!("text"), default: "cake", kind: ArgumentKind::Text(TEXT_MAX) };
-const GUESTS: ArgumentSpec = ArgumentSpec { name: msg!("guests"), default: "1", kind: ArgumentKind::Text(5) };
-const TITLE: ArgumentSpec =
-    ArgumentSpec { name: msg!("title"), default: "Picnic", kind: ArgumentKind::Text(WORD_MAX) };
+const AT: ArgumentSpec = ArgumentSpec::text(msg!("at"), "0", 7);
+const LETTERS: ArgumentSpec = ArgumentSpec::text(msg!("letters"), "1", 7);
+const TEXT: ArgumentSpec = ArgumentSpec::text(msg!("text"), "cake", TEXT_MAX);
+const GUESTS: ArgumentSpec = ArgumentSpec::text(msg!("guests"), "1", 5);
+const TITLE: ArgumentSpec = ArgumentSpec::text(msg!("title"), "Picnic", WORD_MAX);
 const THING: ArgumentSpec = ArgumentSpec {
     name: "thing",
     default: "juice",
     kind: ArgumentKind::RelabelledText(WORD_MAX, msg!("item")),
 };
 
-/// Builds the specification of a command that the user can give to a device.
-const fn command(
-    name: &'static str,
-    label: &'static str,
-    about: &'static str,
-    arguments: &'static [ArgumentSpec],
-) -> CommandSpec {
-    CommandSpec { name, label, about, at: &["device"], issuer: CommandIssuer::User, arguments }
+pub const COMMANDS: Commands<Replica> = commands! {
+    "insert"(AT, TEXT) at "device": "Insert",
+        "Inserts text at a position, given as the number of letters before it. 0 is the start."
+        => parse_insert;
+    "delete"(AT, LETTERS) at "device": "Delete",
+        "Deletes the given number of letters, starting at a position."
+        => |line, _| Ok(Edit::Delete(number(line, "at")?, number(line, "letters")?));
+    "undo" at "device": "Undo",
+        "Undoes the last text change made on this device. Other devices' changes are kept."
+        => |_, _| Ok(Edit::Undo);
+    "redo" at "device": "Redo",
+        "Redoes the last change undone on this device."
+        => |_, _| Ok(Edit::Redo);
+    "guests"(GUESTS) at "device": "Add guests",
+        "Adds guests. A negative number removes some."
+        => parse_guests;
+    "title"(TITLE) at "device": "Change the title",
+        "Gives the note a new title."
+        => |line, _| Ok(Edit::Assign(line.text_arg("title", WORD_MAX)?.into()));
+    "add"(THING) at "device": "Add to the list",
+        "Adds an item to the list of what to bring."
+        => |line, _| Ok(Edit::Add(line.text_arg("thing", WORD_MAX)?.into()));
+    "remove"(THING) at "device": "Remove from the list",
+        "Removes an item from the list."
+        => |line, _| Ok(Edit::Remove(line.text_arg("thing", WORD_MAX)?.into()));
+};
+
+fn parse_insert(line: &CommandCall, _: &[String]) -> Result<Edit, CommandError> {
+    let text = line.arg("text").filter(|text| (1..=TEXT_MAX).contains(&text.chars().count()));
+    let text = text
+        .ok_or_else(|| line.invalid_argument_error("text", &t!("1 to {max} characters", max = TEXT_MAX)))?;
+    Ok(Edit::Insert(line.arg("at").map(|_| number(line, "at")).transpose()?, text.into()))
 }
 
-pub const COMMANDS: &[(CommandSpec, CommandParser<Replica>)] = &[
-    (
-        command(
-            "insert",
-            msg!("Insert"),
-            msg!("Inserts text at a position, given as the number of letters before it. 0 is the start."),
-            &[AT, TEXT],
-        ),
-        |line, _| {
-            let text = line.arg("text").filter(|text| (1..=TEXT_MAX).contains(&text.chars().count()));
-            let text = text.ok_or_else(|| {
-                line.invalid_argument_error("text", &t!("1 to {max} characters", max = TEXT_MAX))
-            })?;
-            Ok(Edit::Insert(line.arg("at").map(|_| number(line, "at")).transpose()?, text.into()))
-        },
-    ),
-    (
-        command(
-            "delete",
-            msg!("Delete"),
-            msg!("Deletes the given number of letters, starting at a position."),
-            &[AT, LETTERS],
-        ),
-        |line, _| Ok(Edit::Delete(number(line, "at")?, number(line, "letters")?)),
-    ),
-    (
-        command(
-            "undo",
-            msg!("Undo"),
-            msg!("Undoes the last text change made on this device. Other devices' changes are kept."),
-            &[],
-        ),
-        |_, _| Ok(Edit::Undo),
-    ),
-    (command("redo", msg!("Redo"), msg!("Redoes the last change undone on this device."), &[]), |_, _| {
-        Ok(Edit::Redo)
-    }),
-    (
-        command(
+fn parse_guests(line: &CommandCall, _: &[String]) -> Result<Edit, CommandError> {
+    let by = line.arg("guests").and_then(|by| by.trim().replace('−', "-").parse::<i64>().ok());
+    let by = by.filter(|by| *by != 0 && by.abs() <= GUESTS_MAX);
+    by.map(Edit::Increment).ok_or_else(|| {
+        line.invalid_argument_error(
             "guests",
-            msg!("Add guests"),
-            msg!("Adds guests. A negative number removes some."),
-            &[GUESTS],
-        ),
-        |line, _| {
-            let by = line.arg("guests").and_then(|by| by.trim().replace('−', "-").parse::<i64>().ok());
-            let by = by.filter(|by| *by != 0 && by.abs() <= GUESTS_MAX);
-            by.map(Edit::Increment).ok_or_else(|| {
-                line.invalid_argument_error(
-                    "guests",
-                    &t!("a whole number from −{max} to {max}, except 0", max = GUESTS_MAX),
-                )
-            })
-        },
-    ),
-    (command("title", msg!("Change the title"), msg!("Gives the note a new title."), &[TITLE]), |line, _| {
-        Ok(Edit::Assign(line.text_arg("title", WORD_MAX)?.into()))
-    }),
-    (
-        command("add", msg!("Add to the list"), msg!("Adds an item to the list of what to bring."), &[THING]),
-        |line, _| Ok(Edit::Add(line.text_arg("thing", WORD_MAX)?.into())),
-    ),
-    (
-        command("remove", msg!("Remove from the list"), msg!("Removes an item from the list."), &[THING]),
-        |line, _| Ok(Edit::Remove(line.text_arg("thing", WORD_MAX)?.into())),
-    ),
-];
+            &t!("a whole number from −{max} to {max}, except 0", max = GUESTS_MAX),
+        )
+    })
+}
 
 /// Parses a position or a length.
 fn number(line: &CommandCall, argument: &'static str) -> Result<usize, CommandError> {

@@ -1,19 +1,14 @@
 //! How the devices and their editable notes are displayed.
 
-use super::commands::COMMANDS;
 use super::picture;
 use crate::crdt::{Config, Message, Monitors, Note, Replica, Timer, param};
 use crate::replica_ids::{host, vector};
 use netsplit_kit::script::set;
-use netsplit_sim::{
-    CommandCall, CommandParser, CommandSpec, DocumentCharacter, DocumentField, DocumentReplica, Glyph,
-    GlyphShape, Live, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
-    ProtocolView, Tone, Value, label,
-};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
+use netsplit_sim::{DocumentCharacter, DocumentField, DocumentReplica};
 
 impl ProtocolView for Replica {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -32,7 +27,7 @@ impl ProtocolView for Replica {
         out.add_disk_field(msg!("text"), text.read());
         out.add_disk_field(msg!("guests"), Value::Int(guests.value()));
         out.add_disk_field(msg!("title"), title.value());
-        out.add_disk_field(msg!("list"), Value::List(list.elements().map(Value::from).collect()));
+        out.add_disk_field(msg!("list"), Value::list(list.elements()));
         out.add_disk_field(msg!("tombstones"), (text.letters().count() - text.shown().count()) as u64);
         out.add_disk_field(msg!("version vector"), vector(&node.disk.known));
         let Some(replica) = node.state else { return };
@@ -102,7 +97,7 @@ fn sheet(node: NodeId, slot: &NodeState<Replica>, config: &Config) -> DocumentRe
                     press("+1".to_owned(), "guests", "guests", "1"),
                 ],
             ),
-            entry(msg!("List"), Value::List(list.elements().map(Value::from).collect()), things.into()),
+            entry(msg!("List"), Value::list(list.elements()), things.into()),
         ],
     }
 }

@@ -2,8 +2,91 @@
 //! from node to node.
 
 use crate::isr::{Batch, EpochEnd, Fetch, Message, Partition, Refusal};
-use netsplit_sim::{Epoch, InspectorField, Label, MessageRole, MessageStyle, Tone, Value};
-use netsplit_text::{msg, t};
+use netsplit_kit::quorum::Tally;
+use netsplit_sim::prelude::*;
+
+messages! {
+    for Message;
+    Message::BrokerHeartbeat { incarnation, partition_epoch } =>
+        request("BrokerHeartbeat", Tone::Follow).routine_if(*partition_epoch > 0),
+        fields: ["incarnationId" => incarnation, "partitionEpoch" => partition_epoch];
+    Message::LeaderAndIsr { partition, elected, .. } =>
+        request("LeaderAndIsr", Tone::Candidate).routine_if(!elected),
+        label: match partition.leader {
+            Some(leader) => {
+                t!("b{leader} leads E{epoch}", leader = leader.0 + 1, epoch = partition.leader_epoch)
+            }
+            None => t!("no leader").to_owned(),
+        },
+        fields: [partition_fields(partition)];
+    Message::AlterPartition { leader_epoch: epoch, partition_epoch, isr, joiner } =>
+        request("AlterPartition", Tone::Candidate),
+        label: t!("ISR: {isr}", isr = names(*isr)),
+        fields: [
+            "leaderEpoch" => leader_epoch(*epoch),
+            "newIsr" => isr,
+            "partitionEpoch" => partition_epoch,
+            joiner.map(|joiner| InspectorField::new("brokerEpoch", joiner.incarnation)),
+        ];
+    Message::AlterPartitionResponse { refusal: None, partition, .. } =>
+        reply("AlterPartitionResponse", Tone::Candidate),
+        label: t!("ISR: {isr}", isr = names(partition.isr)),
+        fields: [partition_fields(partition)];
+    Message::AlterPartitionResponse { refusal: Some(refusal), partition, .. } =>
+        rejection("AlterPartitionResponse", Tone::Bad),
+        label: why(*refusal),
+        fields: ["errorCode" => code(*refusal), partition_fields(partition)];
+    Message::Produce { acks, record } => request("Produce", Tone::Client),
+        label: t!("produce {value}", value = record),
+        fields: [
+            "acks" => format!("{acks:?}").to_lowercase(),
+            msg!("record") => &record.value,
+            "baseSequence" => record.sequence,
+        ];
+    Message::ProduceResponse { result: Ok(offset), record } => reply("ProduceResponse", Tone::Good),
+        label: t!("{value} acknowledged", value = record),
+        fields: ["baseOffset" => offset];
+    Message::ProduceResponse { result: Err(refusal), record } => rejection("ProduceResponse", Tone::Bad),
+        label: format!("{record}: {}", why(*refusal)),
+        fields: ["errorCode" => code(*refusal)];
+    Message::Fetch(Fetch { current_leader_epoch, fetch_offset: offset, confirms, incarnation, .. }) =>
+        request("Fetch", Tone::Follow).routine_if(confirms.is_none()),
+        label: match confirms {
+            Some(value) => t!("got {value}, fetch offset {offset}", value, offset),
+            None => t!("fetch offset {offset}", offset),
+        },
+        fields: [
+            "currentLeaderEpoch" => leader_epoch(*current_leader_epoch),
+            "fetchOffset" => offset,
+            (*incarnation > 0).then(|| InspectorField::new("replicaEpoch", incarnation)),
+        ];
+    Message::FetchResponse { result: Ok(batch), .. } =>
+        reply("FetchResponse", Tone::Lead).routine_if(batch.records.is_empty()),
+        label: if batch.records.is_empty() { t!("no new records").to_owned() } else { values(batch) },
+        fields: ["highWatermark" => batch.high_watermark, msg!("records") => values(batch)];
+    Message::FetchResponse { result: Err(refusal), .. } => rejection("FetchResponse", Tone::Bad),
+        label: why(*refusal),
+        fields: ["errorCode" => code(*refusal)];
+    Message::OffsetsForLeaderEpoch { current_leader_epoch: current, leader_epoch: epoch, .. } =>
+        request("OffsetsForLeaderEpoch", Tone::Follow),
+        label: t!("end offset of E{epoch}?", epoch),
+        fields: ["currentLeaderEpoch" => leader_epoch(*current), "leaderEpoch" => leader_epoch(*epoch)];
+    Message::OffsetsForLeaderEpochResponse { result: Ok(EpochEnd { leader_epoch: epoch, end_offset }), .. } =>
+        reply("OffsetsForLeaderEpochResponse", Tone::Lead),
+        label: match epoch {
+            0 => t!("no such epoch").to_owned(),
+            _ => t!("E{epoch} ends at {offset}", epoch, offset = end_offset),
+        },
+        fields: ["leaderEpoch" => leader_epoch(*epoch), "endOffset" => end_offset];
+    Message::OffsetsForLeaderEpochResponse { result: Err(refusal), .. } =>
+        rejection("OffsetsForLeaderEpochResponse", Tone::Bad),
+        label: why(*refusal),
+        fields: ["errorCode" => code(*refusal)];
+    Message::Metadata => request("Metadata", Tone::Client).routine();
+    Message::MetadataResponse { leader, leader_epoch: epoch } =>
+        reply("MetadataResponse", Tone::Client).routine(),
+        fields: ["leader" => leader, "leaderEpoch" => leader_epoch(*epoch)];
+}
 
 /// Wraps a leader epoch number for display.
 pub fn leader_epoch(number: u64) -> Epoch {
@@ -38,182 +121,17 @@ fn values(batch: &Batch) -> String {
     batch.records.iter().map(|entry| &*entry.command.value).collect::<Vec<_>>().join(" ")
 }
 
-fn answer<T>(result: &Result<T, Refusal>, tone: Tone) -> (MessageRole, Tone) {
-    if result.is_ok() { (MessageRole::Reply, tone) } else { (MessageRole::Rejection, Tone::Bad) }
-}
-
-/// Returns the inspector fields for the partition's state.
-fn partition_fields(partition: &Partition) -> Vec<(&'static str, Value)> {
-    vec![
-        ("leader", partition.leader.into()),
-        ("leaderEpoch", Value::Epoch(leader_epoch(partition.leader_epoch))),
-        ("isr", partition.isr.into()),
-        ("elr", partition.elr.into()),
-        ("partitionEpoch", partition.partition_epoch.into()),
+fn partition_fields(partition: &Partition) -> Vec<InspectorField> {
+    fields![
+        "leader" => partition.leader,
+        "leaderEpoch" => leader_epoch(partition.leader_epoch),
+        "isr" => partition.isr,
+        "elr" => partition.elr,
+        "partitionEpoch" => partition.partition_epoch,
     ]
 }
 
-/// Returns the inspector fields for a response: its error code, or its contents on success.
-fn result_fields<T>(
-    result: &Result<T, Refusal>,
-    fields: impl FnOnce(&T) -> Vec<(&'static str, Value)>,
-) -> Vec<(&'static str, Value)> {
-    match result {
-        Ok(answer) => fields(answer),
-        Err(refusal) => vec![("errorCode", code(*refusal).into())],
-    }
-}
-
-impl netsplit_sim::Message for Message {
-    fn style(&self) -> MessageStyle {
-        let (kind, (form, tone)) = match self {
-            Message::BrokerHeartbeat { .. } => {
-                (Label::untranslated("BrokerHeartbeat"), (MessageRole::Request, Tone::Follow))
-            }
-            Message::LeaderAndIsr { .. } => {
-                (Label::untranslated("LeaderAndIsr"), (MessageRole::Request, Tone::Candidate))
-            }
-            Message::AlterPartition { .. } => {
-                (Label::untranslated("AlterPartition"), (MessageRole::Request, Tone::Candidate))
-            }
-            Message::AlterPartitionResponse { refusal: None, .. } => {
-                (Label::untranslated("AlterPartitionResponse"), (MessageRole::Reply, Tone::Candidate))
-            }
-            Message::AlterPartitionResponse { .. } => {
-                (Label::untranslated("AlterPartitionResponse"), (MessageRole::Rejection, Tone::Bad))
-            }
-            Message::Produce { .. } => (Label::untranslated("Produce"), (MessageRole::Request, Tone::Client)),
-            Message::ProduceResponse { result, .. } => {
-                (Label::untranslated("ProduceResponse"), answer(result, Tone::Good))
-            }
-            Message::Fetch(_) => (Label::untranslated("Fetch"), (MessageRole::Request, Tone::Follow)),
-            Message::FetchResponse { result, .. } => {
-                (Label::untranslated("FetchResponse"), answer(result, Tone::Lead))
-            }
-            Message::OffsetsForLeaderEpoch { .. } => {
-                (Label::untranslated("OffsetsForLeaderEpoch"), (MessageRole::Request, Tone::Follow))
-            }
-            Message::OffsetsForLeaderEpochResponse { result, .. } => {
-                (Label::untranslated("OffsetsForLeaderEpochResponse"), answer(result, Tone::Lead))
-            }
-            Message::Metadata => (Label::untranslated("Metadata"), (MessageRole::Request, Tone::Client)),
-            Message::MetadataResponse { .. } => {
-                (Label::untranslated("MetadataResponse"), (MessageRole::Reply, Tone::Client))
-            }
-        };
-        let routine = match self {
-            Message::BrokerHeartbeat { partition_epoch, .. } => *partition_epoch > 0,
-            Message::LeaderAndIsr { elected, .. } => !elected,
-            Message::Fetch(fetch) => fetch.confirms.is_none(),
-            Message::FetchResponse { result: Ok(batch), .. } => batch.records.is_empty(),
-            Message::Metadata | Message::MetadataResponse { .. } => true,
-            _ => false,
-        };
-        MessageStyle { kind, form, tone, routine }
-    }
-
-    fn label(&self) -> String {
-        match self {
-            Message::LeaderAndIsr {
-                partition: Partition { leader: Some(leader), leader_epoch, .. }, ..
-            } => {
-                t!("b{leader} leads E{epoch}", leader = leader.0 + 1, epoch = leader_epoch)
-            }
-            Message::LeaderAndIsr { .. } => t!("no leader").to_owned(),
-            Message::AlterPartition { isr, .. } => t!("ISR: {isr}", isr = names(*isr)),
-            Message::AlterPartitionResponse { refusal: None, partition, .. } => {
-                t!("ISR: {isr}", isr = names(partition.isr))
-            }
-            Message::AlterPartitionResponse { refusal: Some(refusal), .. }
-            | Message::FetchResponse { result: Err(refusal), .. }
-            | Message::OffsetsForLeaderEpochResponse { result: Err(refusal), .. } => why(*refusal).to_owned(),
-            Message::Produce { record, .. } => t!("produce {value}", value = record),
-            Message::ProduceResponse { result: Ok(_), record } => t!("{value} acknowledged", value = record),
-            Message::ProduceResponse { result: Err(refusal), record } => {
-                format!("{record}: {}", why(*refusal))
-            }
-            Message::Fetch(Fetch { fetch_offset: offset, confirms: Some(value), .. }) => {
-                t!("got {value}, fetch offset {offset}", value, offset)
-            }
-            Message::Fetch(Fetch { fetch_offset, .. }) => t!("fetch offset {offset}", offset = fetch_offset),
-            Message::FetchResponse { result: Ok(batch), .. } if batch.records.is_empty() => {
-                t!("no new records").to_owned()
-            }
-            Message::FetchResponse { result: Ok(batch), .. } => values(batch),
-            Message::OffsetsForLeaderEpoch { leader_epoch, .. } => {
-                t!("end offset of E{epoch}?", epoch = leader_epoch)
-            }
-            Message::OffsetsForLeaderEpochResponse {
-                result: Ok(EpochEnd { leader_epoch: 0, .. }), ..
-            } => t!("no such epoch").to_owned(),
-            Message::OffsetsForLeaderEpochResponse {
-                result: Ok(EpochEnd { leader_epoch, end_offset }),
-                ..
-            } => t!("E{epoch} ends at {offset}", epoch = leader_epoch, offset = end_offset),
-            Message::BrokerHeartbeat { .. } | Message::Metadata | Message::MetadataResponse { .. } => {
-                self.style().kind.text().to_owned()
-            }
-        }
-    }
-
-    fn fields(&self) -> Vec<InspectorField> {
-        let epoch = |number: u64| Value::Epoch(leader_epoch(number));
-        let pairs: Vec<(&'static str, Value)> = match self {
-            Message::BrokerHeartbeat { incarnation, partition_epoch } => {
-                vec![("incarnationId", (*incarnation).into()), ("partitionEpoch", (*partition_epoch).into())]
-            }
-            Message::LeaderAndIsr { partition, .. } => partition_fields(partition),
-            Message::AlterPartition { leader_epoch, partition_epoch, isr, joiner } => {
-                let mut fields = vec![
-                    ("leaderEpoch", epoch(*leader_epoch)),
-                    ("newIsr", (*isr).into()),
-                    ("partitionEpoch", (*partition_epoch).into()),
-                ];
-                fields.extend(joiner.map(|joiner| ("brokerEpoch", joiner.incarnation.into())));
-                fields
-            }
-            Message::AlterPartitionResponse { refusal, partition, .. } => {
-                let error = refusal.map(|refusal| ("errorCode", Value::from(code(refusal))));
-                error.into_iter().chain(partition_fields(partition)).collect()
-            }
-            Message::Produce { acks, record } => vec![
-                ("acks", format!("{acks:?}").to_lowercase().into()),
-                (msg!("record"), record.value.to_string().into()),
-                ("baseSequence", record.sequence.into()),
-            ],
-            Message::ProduceResponse { result, .. } => {
-                result_fields(result, |offset| vec![("baseOffset", (*offset).into())])
-            }
-            Message::Fetch(fetch) => {
-                let mut fields = vec![
-                    ("currentLeaderEpoch", epoch(fetch.current_leader_epoch)),
-                    ("fetchOffset", fetch.fetch_offset.into()),
-                ];
-                fields.extend((fetch.incarnation > 0).then(|| ("replicaEpoch", fetch.incarnation.into())));
-                fields
-            }
-            Message::FetchResponse { result, .. } => result_fields(result, |batch| {
-                vec![("highWatermark", batch.high_watermark.into()), (msg!("records"), values(batch).into())]
-            }),
-            Message::OffsetsForLeaderEpoch { current_leader_epoch, leader_epoch, .. } => {
-                vec![
-                    ("currentLeaderEpoch", epoch(*current_leader_epoch)),
-                    ("leaderEpoch", epoch(*leader_epoch)),
-                ]
-            }
-            Message::OffsetsForLeaderEpochResponse { result, .. } => result_fields(result, |end| {
-                vec![("leaderEpoch", epoch(end.leader_epoch)), ("endOffset", end.end_offset.into())]
-            }),
-            Message::Metadata => Vec::new(),
-            Message::MetadataResponse { leader, leader_epoch } => {
-                vec![("leader", (*leader).into()), ("leaderEpoch", epoch(*leader_epoch))]
-            }
-        };
-        pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
-    }
-}
-
 /// Formats a set of brokers by name, as in `b1 b3`.
-fn names(brokers: netsplit_kit::quorum::Tally) -> String {
+fn names(brokers: Tally) -> String {
     brokers.iter().map(|broker| format!("b{}", broker.0 + 1)).collect::<Vec<_>>().join(" ")
 }

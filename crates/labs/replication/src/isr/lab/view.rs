@@ -1,18 +1,13 @@
 //! How the lab is drawn: the brokers' logs, what is committed, and the partition's state.
 
-use super::commands::COMMANDS;
 use super::messages::leader_epoch;
 use super::picture;
 use super::warnings::warnings;
 use crate::isr::{
     Broker, Config, Entry, Isr, Kind, Leader, Message, Monitors, Partition, Producer, Role, Timer,
 };
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogCell, LogGridRow, LogIndexMarker, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
-    Value, label,
-};
-use netsplit_text::msg;
+use netsplit_sim::LogIndexMarker;
+use netsplit_sim::prelude::*;
 
 /// The number of columns in the logs panel.
 const COLUMNS: u64 = 60;
@@ -24,7 +19,7 @@ const LETTERS: [&str; 26] = [
 ];
 
 impl ProtocolView for Isr {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -113,7 +108,7 @@ impl ProtocolView for Isr {
 fn view_broker(broker: &Broker, out: &mut NodeView) {
     let Partition { leader, leader_epoch: epoch, isr, partition_epoch, .. } = broker.partition;
     out.add_memory_field("leader", leader);
-    out.add_memory_field("leaderEpoch", Value::Epoch(leader_epoch(epoch)));
+    out.add_memory_field("leaderEpoch", leader_epoch(epoch));
     out.add_memory_field("isr", isr);
     out.add_memory_field("partitionEpoch", partition_epoch);
     if let Role::Leader(leader) = &broker.role {
@@ -130,7 +125,7 @@ fn view_leader(leader: &Leader, out: &mut NodeView) {
     out.add_memory_field("leaderEpochStartOffset", leader.start_offset);
     out.add_memory_field(msg!("replicas' log end offsets"), Value::Map(ends.collect()));
     out.add_memory_field(msg!("requested ISR"), leader.asked_isr);
-    out.add_memory_field(msg!("awaiting commit"), leader.pending.len() as u64);
+    out.add_memory_field(msg!("awaiting commit"), leader.pending.len());
 }
 
 fn cell(entry: &Entry, offset: u64, high_watermark: u64) -> LogCell {
@@ -156,7 +151,7 @@ fn view_producer(producer: &Producer, out: &mut NodeView) {
 
 fn view_partition(partition: &Partition, out: &mut NodeView) {
     out.add_disk_field("leader", partition.leader);
-    out.add_disk_field("leaderEpoch", Value::Epoch(leader_epoch(partition.leader_epoch)));
+    out.add_disk_field("leaderEpoch", leader_epoch(partition.leader_epoch));
     out.add_disk_field("isr", partition.isr);
     out.add_disk_field("elr", partition.elr);
     out.add_disk_field("partitionEpoch", partition.partition_epoch);

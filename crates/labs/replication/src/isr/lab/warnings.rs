@@ -1,8 +1,7 @@
 //! Warnings about questionable settings.
 
 use crate::isr::{Acks, Config};
-use netsplit_sim::{FormattedMs, NetworkConfig};
-use netsplit_text::t;
+use netsplit_sim::prelude::*;
 
 /// Warns of settings that shrink the ISR needlessly, make writes fail or lose records.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {

@@ -1,17 +1,12 @@
 //! How leaders and their data are shown.
 
-use super::commands::COMMANDS;
 use super::picture;
 use crate::multi_leader::{Config, Disk, Kind, Leader, Message, Monitors, MultiLeader, Timer};
 use crate::replica_ids::vector;
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeId, NodeState, NodeView, Panel,
-    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for MultiLeader {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -77,6 +72,5 @@ fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
 }
 
 fn view_leader(leader: &Leader, out: &mut NodeView) {
-    let held_back = leader.held_back.iter().map(|write| Value::Text(write.to_string())).collect();
-    out.add_memory_field(msg!("held back"), Value::List(held_back));
+    out.add_memory_field(msg!("held back"), Value::list(leader.held_back.iter().map(ToString::to_string)));
 }

@@ -3,8 +3,7 @@
 use crate::partitions::{Level, Register};
 use netsplit_kit::client::{PendingRequest, parse_request};
 use netsplit_kit::kv::{READ, WRITE};
-use netsplit_sim::{CommandCall, CommandError, CommandParser, CommandSpec};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
 
 const READ_LOCAL: CommandSpec = CommandSpec {
     name: "read-local",
@@ -16,8 +15,11 @@ const READ_LOCAL: CommandSpec = CommandSpec {
     ..READ
 };
 
-pub const COMMANDS: &[(CommandSpec, CommandParser<Register>)] =
-    &[(WRITE, request), (READ, request), (READ_LOCAL, local_read)];
+pub const COMMANDS: Commands<Register> = commands! {
+    WRITE => request;
+    READ => request;
+    READ_LOCAL => local_read;
+};
 
 fn request(call: &CommandCall, names: &[String]) -> Result<PendingRequest<Level>, CommandError> {
     parse_request(call, names).map(|(to, op)| PendingRequest { to, op, with: Level::Default })

@@ -1,16 +1,11 @@
 //! How servers, their data and their quorums are shown.
 
-use super::commands::COMMANDS;
 use super::picture;
 use crate::partitions::{Config, Disk, Kind, Message, Monitors, Register, Timer};
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeId, NodeState, NodeView, Panel,
-    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Register {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -61,6 +56,5 @@ impl ProtocolView for Register {
 }
 
 fn data(disk: &Disk, config: &Config) -> Value {
-    let stored = disk.store.iter().map(|(key, stored)| ((&**key).into(), config.value_of(stored).into()));
-    Value::Map(stored.collect())
+    Value::map(disk.store.iter().map(|(key, stored)| (&**key, config.value_of(stored))))
 }

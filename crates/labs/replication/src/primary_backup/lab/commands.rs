@@ -1,27 +1,18 @@
 //! The commands that the user can give to clients and servers.
 
-use crate::primary_backup::{self, PrimaryBackup};
+use crate::primary_backup::{Command, PrimaryBackup};
 use netsplit_kit::client::parse_request;
 use netsplit_kit::kv::{READ, WRITE};
-use netsplit_sim::{CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec};
-use netsplit_text::msg;
+use netsplit_sim::prelude::*;
 
-pub const COMMANDS: &[(CommandSpec, CommandParser<PrimaryBackup>)] = &[
-    (WRITE, request),
-    (READ, request),
-    (
-        CommandSpec {
-            name: "take-over",
-            label: msg!("Take over"),
-            about: "Switchover: this server tries to become the primary of a new view.",
-            at: &["server"],
-            issuer: CommandIssuer::User,
-            arguments: &[],
-        },
-        |_, _| Ok(primary_backup::Command::TakeOver),
-    ),
-];
+pub const COMMANDS: Commands<PrimaryBackup> = commands! {
+    WRITE => request;
+    READ => request;
+    "take-over" at "server": "Take over",
+        "Switchover: this server tries to become the primary of a new view."
+        => |_, _| Ok(Command::TakeOver);
+};
 
-fn request(line: &CommandCall, names: &[String]) -> Result<primary_backup::Command, CommandError> {
-    parse_request(line, names).map(|(to, op)| primary_backup::Command::Request { to, op })
+fn request(line: &CommandCall, names: &[String]) -> Result<Command, CommandError> {
+    parse_request(line, names).map(|(to, op)| Command::Request { to, op })
 }

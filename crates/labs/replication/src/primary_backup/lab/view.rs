@@ -1,20 +1,15 @@
 //! How servers are drawn: glyphs, inspector fields and the log panel.
 
-use super::commands::COMMANDS;
 use super::picture::{payload, picture};
 use crate::log_clients;
 use crate::primary_backup::{
     Config, Disk, Kind, Message, Monitors, PrimaryBackup, Role, Server, Timer, view,
 };
 use netsplit_kit::updates::{LogDisplay, panel};
-use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for PrimaryBackup {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -93,8 +88,8 @@ fn acknowledged(state: Option<&PrimaryBackup>) -> u64 {
 }
 
 fn view_disk(disk: &Disk, out: &mut NodeView) {
-    out.add_disk_field(msg!("view"), Value::Epoch(view(disk.view)));
-    out.add_disk_field(msg!("log from view"), Value::Epoch(view(disk.copied)));
+    out.add_disk_field(msg!("view"), view(disk.view));
+    out.add_disk_field(msg!("log from view"), view(disk.copied));
     out.add_disk_field(msg!("updates"), disk.log.last_index());
 }
 
@@ -105,8 +100,7 @@ fn view_server(server: &Server, out: &mut NodeView) {
         Role::Candidate(candidate) => out.add_memory_field(msg!("received"), candidate.heard),
         Role::Primary(primary) => out.add_memory_field(msg!("acknowledged up to"), primary.acknowledged),
     }
-    let pairs = server.store.iter().map(|(key, value)| (key.into(), value.into()));
-    out.add_memory_field(msg!("data"), Value::Map(pairs.collect()));
+    out.add_memory_field(msg!("data"), Value::map(server.store.iter()));
 }
 
 /// Returns a server's log for display, with each update labelled by its view.

@@ -1,124 +1,86 @@
 //! How messages are drawn and inspected.
 
-use super::super::story::named;
 use crate::quorum::message::{Answer, Entry, Message, Purpose};
+use crate::quorum::story::named;
 use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::merkle::{ROOT, TreeIndex, level};
-use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, NodeId, Tone, Value, label};
-use netsplit_text::{msg, t, tn};
-use std::rc::Rc;
+use netsplit_sim::prelude::*;
 
-impl netsplit_sim::Message for Message {
-    fn style(&self) -> MessageStyle {
-        let (kind, form, tone) = match self {
-            Message::Get { .. } => (Label::untranslated("Get"), MessageRole::Request, Tone::Client),
-            Message::Put { .. } => (Label::untranslated("Put"), MessageRole::Request, Tone::Client),
-            Message::Answer { result: Answer::Failed, .. } => {
-                (label!("Answer" => "Reply"), MessageRole::Rejection, Tone::Bad)
-            }
-            Message::Answer { .. } => (label!("Answer" => "Reply"), MessageRole::Reply, Tone::Good),
-            Message::Write { purpose: Purpose::Repair, .. } => {
-                (label!("Repair"), MessageRole::Request, Tone::Candidate)
-            }
-            Message::Write { .. } => (label!("Write"), MessageRole::Request, Tone::Lead),
-            Message::Ack { .. } => (Label::untranslated("Ack"), MessageRole::Reply, Tone::Good),
-            Message::Read { .. } => (label!("Read"), MessageRole::Request, Tone::Lead),
-            Message::Response { .. } => (label!("Response"), MessageRole::Reply, Tone::Good),
-            Message::Handoff { .. } => (label!("Handoff"), MessageRole::Request, Tone::Candidate),
-            Message::Handed { .. } => (label!("Handed" => "Received"), MessageRole::Reply, Tone::Good),
-            Message::Hashes { .. } => (label!("Hashes"), MessageRole::Request, Tone::Follow),
-            Message::Leaves { mutual: true, .. } => (label!("Leaves"), MessageRole::Request, Tone::Candidate),
-            Message::Leaves { .. } => (label!("Leaves"), MessageRole::Reply, Tone::Candidate),
-        };
-        let roots = |hashes: &[(NodeId, TreeIndex, u64)]| hashes.iter().all(|(_, place, _)| *place == ROOT);
-        let routine = matches!(self, Message::Hashes { hashes } if roots(hashes));
-        MessageStyle { kind, form, tone, routine }
-    }
+const ANSWER: Label = label!("Answer" => "Reply");
 
-    fn label(&self) -> String {
-        match self {
-            Message::Get { key, .. } => t!("get {key}", key),
-            Message::Put { key, value, .. } => t!("put {key} = {value}", key, value),
-            Message::Answer { result: Answer::Stored(_), .. } => t!("stored").to_owned(),
-            Message::Answer { result: Answer::Found(found), .. } => found
-                .text()
-                .map_or_else(|| t!("nothing stored").to_owned(), |value| t!("result: {value}", value)),
-            Message::Answer { result: Answer::Failed, .. } => t!("failed").to_owned(),
-            Message::Write { key, versions, purpose: Purpose::Client, .. } => named(key, versions),
-            Message::Write { key, versions, purpose: Purpose::Hint(_), .. } => {
-                t!("hint {what}", what = named(key, versions))
-            }
-            Message::Write { key, versions, purpose: Purpose::Repair, .. } => {
-                t!("repair {what}", what = named(key, versions))
-            }
-            Message::Ack { .. } => t!("ack").to_owned(),
-            Message::Read { key, .. } => format!("{key}?"),
-            Message::Response { versions, .. } => {
-                versions.text().unwrap_or_else(|| t!("nothing stored").to_owned())
-            }
-            Message::Handoff { entries } => t!("handoff {what}", what = in_short(entries)),
-            Message::Handed { .. } => t!("received").to_owned(),
-            Message::Hashes { hashes } => {
-                let deepest = hashes.iter().map(|(_, place, _)| level(*place)).max().unwrap_or(0);
-                t!("hashes, level {level}", level = deepest)
-            }
-            Message::Leaves { entries, .. } if entries.is_empty() => t!("nothing stored").to_owned(),
-            Message::Leaves { entries, .. } => in_short(entries),
-        }
-    }
-
-    fn fields(&self) -> Vec<InspectorField> {
-        let pairs: Vec<(&'static str, Value)> = match self {
-            Message::Get { origin, key, own } => vec![
-                (msg!("request"), u64::from(origin.serial).into()),
-                (msg!("key"), (&**key).into()),
-                (msg!("own writes"), own.versions.vector()),
-            ],
-            Message::Put { origin, key, value, context } => vec![
-                (msg!("request"), u64::from(origin.serial).into()),
-                (msg!("key"), (&**key).into()),
-                (msg!("value"), (&**value).into()),
-                (msg!("context"), context.vector()),
-            ],
-            Message::Answer { origin, result } => {
-                let mut pairs = vec![(msg!("request"), u64::from(origin.serial).into())];
-                match result {
-                    Answer::Stored(version) => {
-                        pairs.push((msg!("version vector"), version.history().vector()));
-                    }
-                    Answer::Found(found) => pairs.extend(versions(found)),
-                    Answer::Failed => pairs.push((msg!("result"), t!("failed").into())),
-                }
-                pairs
-            }
-            Message::Write { op, key, versions: stored, purpose } => {
-                let mut pairs = vec![(msg!("operation"), (*op).into()), (msg!("key"), (&**key).into())];
-                pairs.extend(versions(stored));
-                if let Purpose::Hint(target) = purpose {
-                    pairs.push((msg!("hint for"), (*target).into()));
-                }
-                pairs
-            }
-            Message::Ack { op } => vec![(msg!("operation"), (*op).into())],
-            Message::Read { op, key } => {
-                vec![(msg!("operation"), (*op).into()), (msg!("key"), (&**key).into())]
-            }
-            Message::Response { op, versions: stored } => {
-                let mut pairs = vec![(msg!("operation"), (*op).into())];
-                pairs.extend(versions(stored));
-                pairs
-            }
-            Message::Handoff { entries } | Message::Leaves { entries, .. } => {
-                vec![(msg!("entries"), listed(entries))]
-            }
-            Message::Handed { entries } => {
-                let key = |(key, _): &(Rc<str>, u64)| Value::from(&**key);
-                vec![(msg!("keys"), Value::List(entries.iter().map(key).collect()))]
-            }
-            Message::Hashes { hashes } => vec![(msg!("hashes"), hashes_listed(hashes))],
-        };
-        pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
-    }
+messages! {
+    for Message;
+    Message::Get { origin, key, own } => request("Get", Tone::Client),
+        label: t!("get {key}", key),
+        fields: [
+            msg!("request") => origin.serial,
+            msg!("key") => key,
+            msg!("own writes") => own.versions.vector(),
+        ];
+    Message::Put { origin, key, value, context } => request("Put", Tone::Client),
+        label: t!("put {key} = {value}", key, value),
+        fields: [
+            msg!("request") => origin.serial,
+            msg!("key") => key,
+            msg!("value") => value,
+            msg!("context") => context.vector(),
+        ];
+    Message::Answer { origin, result: Answer::Stored(version) } => reply(ANSWER, Tone::Good),
+        label: t!("stored"),
+        fields: [msg!("request") => origin.serial, msg!("version vector") => version.history().vector()];
+    Message::Answer { origin, result: Answer::Found(found) } => reply(ANSWER, Tone::Good),
+        label: match found.text() {
+            Some(value) => t!("result: {value}", value),
+            None => t!("nothing stored").to_owned(),
+        },
+        fields: [msg!("request") => origin.serial, version_fields(found)];
+    Message::Answer { origin, result: Answer::Failed } => rejection(ANSWER, Tone::Bad),
+        label: t!("failed"),
+        fields: [msg!("request") => origin.serial, msg!("result") => t!("failed")];
+    Message::Write { op, key, versions, purpose: Purpose::Client } => request(label!("Write"), Tone::Lead),
+        label: named(key, versions),
+        fields: [msg!("operation") => op, msg!("key") => key, version_fields(versions)];
+    Message::Write { op, key, versions, purpose: Purpose::Hint(target) } =>
+        request(label!("Write"), Tone::Lead),
+        label: t!("hint {what}", what = named(key, versions)),
+        fields: [
+            msg!("operation") => op,
+            msg!("key") => key,
+            version_fields(versions),
+            msg!("hint for") => target,
+        ];
+    Message::Write { op, key, versions, purpose: Purpose::Repair } =>
+        request(label!("Repair"), Tone::Candidate),
+        label: t!("repair {what}", what = named(key, versions)),
+        fields: [msg!("operation") => op, msg!("key") => key, version_fields(versions)];
+    Message::Ack { op } => reply("Ack", Tone::Good),
+        label: t!("ack"),
+        fields: [msg!("operation") => op];
+    Message::Read { op, key } => request(label!("Read"), Tone::Lead),
+        label: format!("{key}?"),
+        fields: [msg!("operation") => op, msg!("key") => key];
+    Message::Response { op, versions } => reply(label!("Response"), Tone::Good),
+        label: versions.text().unwrap_or_else(|| t!("nothing stored").to_owned()),
+        fields: [msg!("operation") => op, version_fields(versions)];
+    Message::Handoff { entries } => request(label!("Handoff"), Tone::Candidate),
+        label: t!("handoff {what}", what = in_short(entries)),
+        fields: [msg!("entries") => listed(entries)];
+    Message::Handed { entries } => reply(label!("Handed" => "Received"), Tone::Good),
+        label: t!("received"),
+        fields: [msg!("keys") => Value::list(entries.iter().map(|(key, _)| key))];
+    Message::Hashes { hashes } =>
+        request(label!("Hashes"), Tone::Follow).routine_if(hashes.iter().all(|(_, place, _)| *place == ROOT)),
+        label: {
+            let deepest = hashes.iter().map(|(_, place, _)| level(*place)).max().unwrap_or(0);
+            t!("hashes, level {level}", level = deepest)
+        },
+        fields: [msg!("hashes") => Value::list(hashes.iter().map(describe_hash))];
+    Message::Leaves { entries, mutual: true, .. } => request(label!("Leaves"), Tone::Candidate),
+        label: describe_leaves(entries),
+        fields: [msg!("entries") => listed(entries)];
+    Message::Leaves { entries, .. } => reply(label!("Leaves"), Tone::Candidate),
+        label: describe_leaves(entries),
+        fields: [msg!("entries") => listed(entries)];
 }
 
 fn in_short(entries: &[Entry]) -> String {
@@ -128,22 +90,21 @@ fn in_short(entries: &[Entry]) -> String {
     tn!(entries.len() as u64, "{n} key", "{n} keys")
 }
 
+fn describe_leaves(entries: &[Entry]) -> String {
+    if entries.is_empty() { t!("nothing stored").to_owned() } else { in_short(entries) }
+}
+
 fn listed(entries: &[Entry]) -> Value {
-    Value::List(
-        entries.iter().map(|(key, versions)| Value::Text(format!("{};", named(key, versions)))).collect(),
-    )
+    Value::list(entries.iter().map(|(key, versions)| format!("{};", named(key, versions))))
 }
 
-fn versions(stored: &Siblings) -> [(&'static str, Value); 2] {
-    [(msg!("values"), stored.text().as_deref().into()), (msg!("version vector"), stored.history().vector())]
+fn version_fields(stored: &Siblings) -> Vec<InspectorField> {
+    fields![msg!("values") => stored.text(), msg!("version vector") => stored.history().vector()]
 }
 
-/// Lists hashes, each prefixed with its range and its index in the tree, such as `n1/4 5e2a91c0`.
-fn hashes_listed(hashes: &[(NodeId, TreeIndex, u64)]) -> Value {
-    let one = |(home, place, hash): &(NodeId, TreeIndex, u64)| {
-        Value::Text(format!("n{}/{place} {}", home.0 + 1, short(*hash)))
-    };
-    Value::List(hashes.iter().map(one).collect())
+/// Prefixes a hash with its range and its index in the tree, as in `n1/4 5e2a91c0`.
+fn describe_hash((home, place, hash): &(NodeId, TreeIndex, u64)) -> String {
+    format!("n{}/{place} {}", home.0 + 1, short(*hash))
 }
 
 /// Returns the first eight hex digits of a hash, or a dash for 0, the hash of an empty subtree.

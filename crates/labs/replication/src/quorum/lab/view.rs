@@ -1,7 +1,6 @@
 //! How the lab is drawn: glyphs, the inspector's fields, and the tables of keys and Merkle trees.
 
 use super::super::story::named;
-use super::commands::COMMANDS;
 use super::{messages, picture};
 use crate::quorum::client::Client;
 use crate::quorum::coordinator::{ActiveRequest, RequestKind};
@@ -15,15 +14,12 @@ use crate::quorum::{Config, Kind, Message, Monitors, Quorum, Timer};
 use netsplit_kit::dotted_versions::{Siblings, Version};
 use netsplit_kit::merkle::{ROOT, TreeIndex, children, is_leaf, level};
 use netsplit_kit::quorum::vote_dots;
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
-    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, SortedSet, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::SortedSet;
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 impl ProtocolView for Quorum {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -136,8 +132,8 @@ fn view_replica(replica: &Replica, config: &Config, out: &mut NodeView) {
             RequestKind::Read { .. } => t!("read {key}: {places} {count} of {all}", key, places, count, all),
         }
     };
-    let open = replica.open.iter().map(|open| Value::Text(format!("{};", text(open))));
-    out.add_memory_field(msg!("coordinating"), Value::List(open.collect()));
+    let open = Value::list(replica.open.iter().map(|open| format!("{};", text(open))));
+    out.add_memory_field(msg!("coordinating"), open);
 }
 
 fn view_client(client: &Client, out: &mut NodeView) {

@@ -1,6 +1,5 @@
 //! Roles, the inspector's fields, and the tables of requests and leases.
 
-use super::commands::COMMANDS;
 use super::messages::{euros, workers};
 use super::picture;
 use crate::split_brain::job::{Job, JobStep};
@@ -10,15 +9,10 @@ use crate::split_brain::replica::Grants;
 use crate::split_brain::storage::{Account, Entry, Verdict};
 use crate::split_brain::worker::Worker;
 use crate::split_brain::{Config, Disk, Kind, Message, SplitBrain, Timer};
-use netsplit_sim::{
-    CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, Label, Live, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
-    Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for SplitBrain {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -140,8 +134,8 @@ fn view_replica(grants: &Grants, out: &mut NodeView) {
 }
 
 fn view_account(account: &Account, out: &mut NodeView) {
-    out.add_disk_field(msg!("balance"), Value::Text(euros(account.balance)));
-    out.add_disk_field(msg!("acknowledged"), Value::Text(euros(account.due)));
+    out.add_disk_field(msg!("balance"), euros(account.balance));
+    out.add_disk_field(msg!("acknowledged"), euros(account.due));
     out.add_disk_field(msg!("newest token"), account.newest.map(|right| right.token));
     out.add_disk_field(msg!("newest holder"), account.newest.map(|right| right.holder));
     out.add_disk_field(msg!("fenced off"), workers(&account.kept_out()));
@@ -159,10 +153,10 @@ fn view_worker(worker: &Worker, out: &mut NodeView) {
         out.add_memory_field(msg!("refused by"), asking.no);
     }
     if let Some(job) = worker.job {
-        out.add_memory_field(msg!("job"), Value::Text(describe(job)));
+        out.add_memory_field(msg!("job"), describe(job));
     }
     out.add_memory_field(msg!("highest token"), worker.highest);
-    out.add_memory_field(msg!("all answered"), Value::Bool(worker.clean));
+    out.add_memory_field(msg!("all answered"), worker.clean);
 }
 
 fn describe(job: Job) -> String {

@@ -1,17 +1,12 @@
-use super::commands::COMMANDS;
 use super::picture;
 use crate::deployment::{
     Analysis, BALANCER, Config, Deployment, Disk, Group, Kind, Message, Monitors, People, Rollout, Server,
     Timer,
 };
-use netsplit_sim::{
-    CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Deployment {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -56,7 +51,7 @@ impl ProtocolView for Deployment {
             Some(Deployment::People(people)) => view_people(people, out),
             Some(Deployment::Balancer(balancer)) => {
                 view_rollout(&node.disk.rollout, node.config, out);
-                out.add_memory_field(msg!("in progress"), balancer.assigned.len() as u64);
+                out.add_memory_field(msg!("in progress"), balancer.assigned.len());
                 out.add_memory_field(msg!("refused"), balancer.refused);
             }
             Some(Deployment::Server(server)) => view_server(server, out),
@@ -107,7 +102,7 @@ fn view_rollout(rollout: &Rollout, config: &Config, out: &mut NodeView) {
         .map(|(node, runs)| ((*node).into(), Value::from(u32::from(runs.revision.version))));
     out.add_disk_field(msg!("versions"), Value::Map(runs.collect()));
     if config.has_flag() {
-        out.add_disk_field(msg!("feature on"), Value::Bool(rollout.feature));
+        out.add_disk_field(msg!("feature on"), rollout.feature);
     }
 }
 
@@ -124,11 +119,11 @@ fn analysis_table(analysis: Analysis) -> Panel {
 }
 
 fn view_server(server: &Server, out: &mut NodeView) {
-    out.add_memory_field(msg!("in progress"), server.tasks.len() as u64);
+    out.add_memory_field(msg!("in progress"), server.tasks.len());
 }
 
 fn view_records(disk: &Disk, out: &mut NodeView) {
     let new = disk.records.iter().filter(|(_, format)| *format >= 2).count() as u64;
-    out.add_disk_field(msg!("records"), disk.records.len() as u64);
+    out.add_disk_field(msg!("records"), disk.records.len());
     out.add_disk_field(msg!("in the new format"), new);
 }

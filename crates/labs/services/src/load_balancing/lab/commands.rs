@@ -1,15 +1,8 @@
-use crate::load_balancing::{self, Balancing};
-use netsplit_sim::{CommandIssuer, CommandParser, CommandSpec};
-use netsplit_text::msg;
+use crate::load_balancing::{Balancing, Command};
+use netsplit_sim::prelude::*;
 
-pub const COMMANDS: &[(CommandSpec, CommandParser<Balancing>)] = &[(
-    CommandSpec {
-        name: "ask",
-        label: msg!("Send a request"),
-        about: "This client sends one more request.",
-        at: &["client"],
-        issuer: CommandIssuer::User,
-        arguments: &[],
-    },
-    |_, _| Ok(load_balancing::Command::Ask),
-)];
+pub const COMMANDS: Commands<Balancing> = commands! {
+    "ask" at "client": "Send a request",
+        "This client sends one more request."
+        => |_, _| Ok(Command::Ask);
+};

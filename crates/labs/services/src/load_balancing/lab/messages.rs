@@ -1,64 +1,43 @@
 use crate::load_balancing::{Job, Message, Reply};
-use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
-impl Message {
-    fn job(&self) -> Option<&Job> {
-        match self {
-            Message::Ask(job) | Message::Answer(job, _) | Message::Work(job) | Message::Done(job, _) => {
-                Some(job)
-            }
-            Message::Check(_) | Message::Healthy(_) | Message::Start | Message::Closed => None,
-        }
-    }
+messages! {
+    for Message;
+    Message::Ask(job) => request(label!("Request"), Tone::Client).routine_if(is_routine(*job)),
+        label: t!("Request {serial}", serial = job.serial),
+        fields: [job_fields(*job)];
+    Message::Answer(job, Reply::Success) =>
+        reply(label!("Answer" => "Reply"), Tone::Good).routine_if(is_routine(*job)),
+        label: t!("Reply {serial}", serial = job.serial),
+        fields: [job_fields(*job)];
+    Message::Answer(job, Reply::Error) | Message::Done(job, Reply::Error) =>
+        rejection(label!("Failure" => "Error"), Tone::Bad).routine_if(is_routine(*job)),
+        label: t!("Error: {serial}", serial = job.serial),
+        fields: [job_fields(*job)];
+    Message::Answer(job, _) => rejection(label!("Refused"), Tone::Bad).routine_if(is_routine(*job)),
+        label: t!("Refused: {serial}", serial = job.serial),
+        fields: [job_fields(*job)];
+    Message::Work(job) => request(label!("Work"), Tone::Lead).routine_if(is_routine(*job)),
+        label: t!("Request {serial}", serial = job.serial),
+        fields: [job_fields(*job)];
+    Message::Done(job, _) => reply(label!("Done"), Tone::Good).routine_if(is_routine(*job)),
+        label: t!("Done: {serial}", serial = job.serial),
+        fields: [job_fields(*job)];
+    Message::Check(_) => request(label!("Health check"), Tone::Follow).routine(),
+        label: t!("Are you alive?");
+    Message::Healthy(_) => reply(label!("I am there" => "I'm alive"), Tone::Follow).routine(),
+        label: t!("Yes, I am");
+    Message::Start => request(label!("Start"), Tone::Candidate),
+        label: t!("Start up");
+    Message::Closed => rejection(label!("Connection closed"), Tone::Bad).routine(),
+        label: t!("closed");
 }
 
-impl netsplit_sim::Message for Message {
-    fn style(&self) -> MessageStyle {
-        let (kind, form, tone) = match self {
-            Message::Ask(_) => (label!("Request"), MessageRole::Request, Tone::Client),
-            Message::Answer(_, Reply::Success) => {
-                (label!("Answer" => "Reply"), MessageRole::Reply, Tone::Good)
-            }
-            Message::Answer(_, Reply::Error) | Message::Done(_, Reply::Error) => {
-                (label!("Failure" => "Error"), MessageRole::Rejection, Tone::Bad)
-            }
-            Message::Answer(..) => (label!("Refused"), MessageRole::Rejection, Tone::Bad),
-            Message::Work(_) => (label!("Work"), MessageRole::Request, Tone::Lead),
-            Message::Done(..) => (label!("Done"), MessageRole::Reply, Tone::Good),
-            Message::Check(_) => (label!("Health check"), MessageRole::Request, Tone::Follow),
-            Message::Healthy(_) => (label!("I am there" => "I'm alive"), MessageRole::Reply, Tone::Follow),
-            Message::Start => (label!("Start"), MessageRole::Request, Tone::Candidate),
-            Message::Closed => (label!("Connection closed"), MessageRole::Rejection, Tone::Bad),
-        };
-        // Each client's first request, and any request sent by hand, is worth following individually. The
-        // rest are routine traffic.
-        let routine =
-            self.job().map_or(!matches!(self, Message::Start), |job| job.serial > 1 && !job.by_hand);
-        MessageStyle { kind, form, tone, routine }
-    }
+/// Only each client's first request, and any request sent by hand, is worth following individually.
+fn is_routine(job: Job) -> bool {
+    job.serial > 1 && !job.by_hand
+}
 
-    fn label(&self) -> String {
-        match self {
-            Message::Ask(job) | Message::Work(job) => t!("Request {serial}", serial = job.serial),
-            Message::Answer(job, Reply::Success) => t!("Reply {serial}", serial = job.serial),
-            Message::Answer(job, Reply::Error) | Message::Done(job, Reply::Error) => {
-                t!("Error: {serial}", serial = job.serial)
-            }
-            Message::Answer(job, _) => t!("Refused: {serial}", serial = job.serial),
-            Message::Done(job, _) => t!("Done: {serial}", serial = job.serial),
-            Message::Check(_) => t!("Are you alive?").to_owned(),
-            Message::Healthy(_) => t!("Yes, I am").to_owned(),
-            Message::Start => t!("Start up").to_owned(),
-            Message::Closed => t!("closed").to_owned(),
-        }
-    }
-
-    fn fields(&self) -> Vec<InspectorField> {
-        let of = |Job { client, serial, .. }: &Job| -> Vec<(&'static str, Value)> {
-            vec![(msg!("client"), (*client).into()), (msg!("request"), (*serial).into())]
-        };
-        let pairs = self.job().map(of).unwrap_or_default();
-        pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
-    }
+fn job_fields(job: Job) -> Vec<InspectorField> {
+    fields![msg!("client") => job.client, msg!("request") => job.serial]
 }

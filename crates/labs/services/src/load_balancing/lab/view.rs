@@ -1,16 +1,11 @@
-use super::commands::COMMANDS;
 use super::picture;
 use crate::load_balancing::{
     Backend, Balancer, Balancing, Client, Config, Kind, Message, Monitors, Phase, Server, Status, Timer,
 };
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
-    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t, tr};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Balancing {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -84,19 +79,19 @@ impl ProtocolView for Balancing {
 
 fn view_client(client: &Client, out: &mut NodeView) {
     out.add_memory_field(msg!("requests sent"), client.made);
-    out.add_memory_field(msg!("open"), client.open.len() as u64);
+    out.add_memory_field(msg!("open"), client.open.len());
     out.add_memory_field(msg!("errors"), client.errors);
 }
 
 fn view_balancer(balancer: &Balancer, out: &mut NodeView) {
     let (used, _) = balancer.in_use();
     out.add_memory_field(msg!("servers in use"), used as u64);
-    out.add_memory_field(msg!("open requests"), balancer.assigned.len() as u64);
+    out.add_memory_field(msg!("open requests"), balancer.assigned.len());
 }
 
 fn view_server(server: &Server, out: &mut NodeView) {
-    out.add_memory_field(msg!("in progress"), server.executing().count() as u64);
-    out.add_memory_field(msg!("queue"), server.waiting().count() as u64);
+    out.add_memory_field(msg!("in progress"), server.executing().count());
+    out.add_memory_field(msg!("queue"), server.waiting().count());
     out.add_memory_field(msg!("errors"), server.errors);
 }
 

@@ -1,15 +1,10 @@
-use super::commands::COMMANDS;
 use super::picture;
 use crate::messaging::{
     Config, Deduplication, Disk, Job, Kind, Message, Messaging, Monitors, Order, Packer, QUEUE, Queue, SHOP,
     Timer,
 };
 use netsplit_kit::shop::customer;
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
-    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t, tn, tr};
+use netsplit_sim::prelude::*;
 
 /// How many handled orders the inspector lists.
 const HANDLED: usize = 8;
@@ -17,7 +12,7 @@ const HANDLED: usize = 8;
 const ROWS: usize = 40;
 
 impl ProtocolView for Messaging {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -49,8 +44,9 @@ impl ProtocolView for Messaging {
             Kind::Packer | Kind::Database => {}
         }
         if !node.disk.processed.is_empty() {
-            let newest = node.disk.processed.iter().rev().take(HANDLED).map(|(serial, ())| (*serial).into());
-            out.add_disk_field(msg!("latest handled orders"), Value::List(newest.collect()));
+            let newest =
+                Value::list(node.disk.processed.iter().rev().take(HANDLED).map(|(serial, ())| *serial));
+            out.add_disk_field(msg!("latest handled orders"), newest);
         }
         match node.state {
             Some(Messaging::Queue(queue)) => view_memory(queue, out),
@@ -107,22 +103,19 @@ fn view_shop(disk: &Disk, out: &mut NodeView) {
 }
 
 fn view_queue(disk: &Disk, out: &mut NodeView) {
-    out.add_disk_field(msg!("unfinished"), disk.jobs.len() as u64);
-    out.add_disk_field(msg!("dead-lettered"), disk.dead_letters.len() as u64);
+    out.add_disk_field(msg!("unfinished"), disk.jobs.len());
+    out.add_disk_field(msg!("dead-lettered"), disk.dead_letters.len());
 }
 
 fn view_memory(queue: &Queue, out: &mut NodeView) {
     out.add_memory_field(msg!("next order"), queue.next);
-    out.add_memory_field(msg!("out of order"), queue.early.count() as u64);
-    out.add_memory_field(
-        msg!("idle packers"),
-        Value::List(queue.ready.iter().map(|(packer, ())| (*packer).into()).collect()),
-    );
+    out.add_memory_field(msg!("out of order"), queue.early.count());
+    out.add_memory_field(msg!("idle packers"), Value::list(queue.ready.iter().map(|(packer, ())| *packer)));
 }
 
 fn view_packer(packer: &Packer, out: &mut NodeView) {
     out.add_memory_field(
         msg!("to pack"),
-        Value::List(packer.deliveries.iter().map(|delivery| delivery.order.serial.into()).collect()),
+        Value::list(packer.deliveries.iter().map(|delivery| delivery.order.serial)),
     );
 }

@@ -1,15 +1,11 @@
-use super::commands::COMMANDS;
 use super::load_chart::load_chart;
 use super::picture;
 use crate::retries::{Caller, Circuit, Config, Contender, Kind, Message, Monitors, Retries, Service, Timer};
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
-    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{capital, msg, t, tr};
+use netsplit_sim::prelude::*;
+use netsplit_text::capital;
 
 impl ProtocolView for Retries {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -96,7 +92,7 @@ impl ProtocolView for Retries {
 fn view_caller(caller: &Caller, config: &Config, out: &mut NodeView) {
     out.add_memory_field(msg!("requests"), caller.made);
     out.add_memory_field(msg!("sent"), caller.sent);
-    out.add_memory_field(msg!("open"), caller.open.len() as u64);
+    out.add_memory_field(msg!("open"), caller.open.len());
     if config.budget {
         out.add_memory_field(msg!("retries left in budget"), caller.budget.retries());
     }
@@ -111,7 +107,7 @@ fn view_caller(caller: &Caller, config: &Config, out: &mut NodeView) {
 }
 
 fn view_service(service: &Service, out: &mut NodeView) {
-    out.add_memory_field(msg!("queue"), service.queue.len() as u64);
+    out.add_memory_field(msg!("queue"), service.queue.len());
     out.add_memory_field(msg!("late replies in a row"), service.overdue);
 }
 

@@ -1,17 +1,13 @@
-use super::commands::COMMANDS;
 use super::picture;
 use crate::rpc::{Callee, Caller, Config, Disk, Kind, Monitors, OrderStatus, Rpc, Semantics, Timer};
-use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{capital, msg, t, tn, tr};
+use netsplit_sim::prelude::*;
+use netsplit_text::capital;
 
 /// How many orders the panel lists.
 const ROWS: usize = 40;
 
 impl ProtocolView for Rpc {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -64,8 +60,19 @@ impl ProtocolView for Rpc {
         vec![Panel::Table { title: msg!("Payments"), head, rows }]
     }
 
+    /// Returns a warning if the timeout is so short that calls can be retransmitted while the reply is still
+    /// on its way.
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-        warnings(config, network)
+        let answered = 2 * network.delay_max + config.queueing + config.work;
+        let needless = (config.patience <= answered).then(|| {
+            t!(
+                "A reply can take {answered}, but callers retry after {patience}, so they might repeat calls \
+                 needlessly.",
+                answered = FormattedMs(answered),
+                patience = FormattedMs(config.patience),
+            )
+        });
+        needless.into_iter().collect()
     }
 }
 
@@ -79,30 +86,14 @@ fn view_callee(callee: &Callee, out: &mut NodeView) {
 }
 
 fn view_accounts(disk: &Disk, config: &Config, out: &mut NodeView) {
-    let paid = disk.paid.iter().map(|(customer, paid)| ((*customer).into(), (*paid).into()));
-    out.add_disk_field(msg!("paid (€)"), Value::Map(paid.collect()));
+    out.add_disk_field(msg!("paid (€)"), Value::map(disk.paid.iter().copied()));
     if config.semantics == Semantics::ByKey {
-        out.add_disk_field(msg!("keys"), disk.keys.len() as u64);
+        out.add_disk_field(msg!("keys"), disk.keys.len());
     }
 }
 
 fn view_caller(caller: &Caller, out: &mut NodeView) {
     out.add_memory_field(msg!("bound to export"), caller.export);
     out.add_memory_field(msg!("times sent"), caller.pending.map(|pending| pending.tries));
-    out.add_memory_field(msg!("queued"), caller.queued.len() as u64);
-}
-
-/// Returns a warning if the timeout is so short that calls can be retransmitted while the reply is still on
-/// its way.
-pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-    let answered = 2 * network.delay_max + config.queueing + config.work;
-    let needless = (config.patience <= answered).then(|| {
-        t!(
-            "A reply can take {answered}, but callers retry after {patience}, so they might repeat calls \
-             needlessly.",
-            answered = FormattedMs(answered),
-            patience = FormattedMs(config.patience),
-        )
-    });
-    needless.into_iter().collect()
+    out.add_memory_field(msg!("queued"), caller.queued.len());
 }

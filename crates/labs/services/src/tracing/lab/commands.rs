@@ -1,15 +1,8 @@
-use crate::tracing::{self, Tracing};
-use netsplit_sim::{CommandIssuer, CommandParser, CommandSpec};
-use netsplit_text::msg;
+use crate::tracing::{Command, Tracing};
+use netsplit_sim::prelude::*;
 
-pub const COMMANDS: &[(CommandSpec, CommandParser<Tracing>)] = &[(
-    CommandSpec {
-        name: "order",
-        label: msg!("Order a lamp"),
-        about: "This customer orders a lamp from the shop.",
-        at: &["customer"],
-        issuer: CommandIssuer::User,
-        arguments: &[],
-    },
-    |_, _| Ok(tracing::Command::Order),
-)];
+pub const COMMANDS: Commands<Tracing> = commands! {
+    "order" at "customer": "Order a lamp",
+        "This customer orders a lamp from the shop."
+        => |_, _| Ok(Command::Order);
+};

@@ -1,16 +1,12 @@
-use super::commands::COMMANDS;
 use super::picture;
 use super::waterfall::{self, COLLECTED, RUNNING};
 use crate::tracing::span::short;
 use crate::tracing::{Config, Kind, Message, Monitors, Service, Timer, Tracing};
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
-    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{capital, msg, t, tn};
+use netsplit_sim::prelude::*;
+use netsplit_text::capital;
 
 impl ProtocolView for Tracing {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -37,7 +33,7 @@ impl ProtocolView for Tracing {
         match node.state {
             Some(Tracing::Service(service)) => view_service(service, out),
             Some(Tracing::Collector(collector)) => {
-                out.add_memory_field(msg!("buffered traces"), collector.buffered.len() as u64);
+                out.add_memory_field(msg!("buffered traces"), collector.buffered.len());
             }
             Some(Tracing::Customer(_)) | None => {}
         }

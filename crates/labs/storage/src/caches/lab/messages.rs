@@ -1,32 +1,28 @@
 //! How messages are displayed.
 
 use crate::caches::{Body, Message};
-use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
-        use MessageRole::{Rejection, Reply, Request};
-        let named = Label::untranslated;
-        let (kind, form, tone) = match self.body {
-            Body::Get => (named("get"), Request, Tone::Follow),
-            Body::Hit(_) => (named("hit"), Reply, Tone::Good),
-            Body::Miss { .. } => (named("miss"), Rejection, Tone::Lead),
-            Body::Wait => (label!("Try again soon"), Rejection, Tone::Lead),
-            Body::Set { .. } => (named("set"), Request, Tone::Follow),
-            Body::Stored(_) => (named("STORED"), Reply, Tone::Good),
-            Body::NotStored => (named("NOT_STORED"), Rejection, Tone::Bad),
-            Body::Delete => (named("delete"), Request, Tone::Candidate),
-            Body::Deleted => (named("DELETED"), Reply, Tone::Good),
-            Body::Select => (named("SELECT"), Request, Tone::Follow),
-            Body::Row { .. } => (label!("Query result"), Reply, Tone::Follow),
-            Body::Error => (label!("Error"), Rejection, Tone::Bad),
-            Body::Update(_) => (named("UPDATE"), Request, Tone::Candidate),
-            Body::Updated(_) => (named("OK"), Reply, Tone::Good),
-            Body::Invalidate { .. } => (label!("Invalidate"), Request, Tone::Candidate),
-            Body::Approve { .. } => (label!("Approve"), Reply, Tone::Good),
-        };
-        MessageStyle { kind, form, tone, routine: false }
+        match self.body {
+            Body::Get => MessageStyle::request("get", Tone::Follow),
+            Body::Hit(_) => MessageStyle::reply("hit", Tone::Good),
+            Body::Miss { .. } => MessageStyle::rejection("miss", Tone::Lead),
+            Body::Wait => MessageStyle::rejection(label!("Try again soon"), Tone::Lead),
+            Body::Set { .. } => MessageStyle::request("set", Tone::Follow),
+            Body::Stored(_) => MessageStyle::reply("STORED", Tone::Good),
+            Body::NotStored => MessageStyle::rejection("NOT_STORED", Tone::Bad),
+            Body::Delete => MessageStyle::request("delete", Tone::Candidate),
+            Body::Deleted => MessageStyle::reply("DELETED", Tone::Good),
+            Body::Select => MessageStyle::request("SELECT", Tone::Follow),
+            Body::Row { .. } => MessageStyle::reply(label!("Query result"), Tone::Follow),
+            Body::Error => MessageStyle::rejection(label!("Error"), Tone::Bad),
+            Body::Update(_) => MessageStyle::request("UPDATE", Tone::Candidate),
+            Body::Updated(_) => MessageStyle::reply("OK", Tone::Good),
+            Body::Invalidate { .. } => MessageStyle::request(label!("Invalidate"), Tone::Candidate),
+            Body::Approve { .. } => MessageStyle::reply(label!("Approve"), Tone::Good),
+        }
     }
 
     fn label(&self) -> String {
@@ -47,19 +43,14 @@ impl netsplit_sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        let field = |name, value: Value| InspectorField { name, value, disk: false };
         match self.body {
             Body::Hit(item) | Body::Stored(item) | Body::Row { item, .. } | Body::Updated(item) => {
-                vec![field("price", item.price.into())]
+                fields!["price" => item.price]
             }
-            Body::Set { item, token } => {
-                vec![field("price", item.price.into()), field(msg!("lease token"), token.into())]
-            }
-            Body::Miss { token } => vec![field(msg!("lease token"), token.into())],
-            Body::Update(price) => vec![field("price", price.into())],
-            Body::Invalidate { version } | Body::Approve { version } => {
-                vec![field(msg!("version"), version.into())]
-            }
+            Body::Set { item, token } => fields!["price" => item.price, msg!("lease token") => token],
+            Body::Miss { token } => fields![msg!("lease token") => token],
+            Body::Update(price) => fields!["price" => price],
+            Body::Invalidate { version } | Body::Approve { version } => fields![msg!("version") => version],
             _ => Vec::new(),
         }
     }

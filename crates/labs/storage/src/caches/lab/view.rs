@@ -2,14 +2,9 @@
 
 use super::picture;
 use crate::caches::{Command, Job, Kind, Node, Price, Timer};
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandGestures, CommandIssuer, CommandParser,
-    CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeView, Picture, PictureContext, ProtocolView, Tone,
-    Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
-const PRICE: ArgumentSpec = ArgumentSpec { name: msg!("price"), default: "12", kind: ArgumentKind::Text(3) };
+const PRICE: ArgumentSpec = ArgumentSpec::text(msg!("price"), "12", 3);
 
 fn parse_price(line: &CommandCall) -> Result<Price, CommandError> {
     let euros = line.arg("price").and_then(|text| text.trim().parse().ok()).filter(|euros| *euros < 1_000);
@@ -18,41 +13,17 @@ fn parse_price(line: &CommandCall) -> Result<Price, CommandError> {
 }
 
 impl ProtocolView for Node {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[
-        (
-            CommandSpec {
-                name: "write",
-                label: msg!("Write"),
-                about: "The web server changes the price in the database.",
-                at: &["web server"],
-                issuer: CommandIssuer::User,
-                arguments: &[PRICE],
-            },
-            |line, _| parse_price(line).map(Command::Write),
-        ),
-        (
-            CommandSpec {
-                name: "read",
-                label: msg!("Read"),
-                about: "The web server looks up the price, trying the cache first.",
-                at: &["web server"],
-                issuer: CommandIssuer::User,
-                arguments: &[],
-            },
-            |_, _| Ok(Command::Read),
-        ),
-        (
-            CommandSpec {
-                name: "queue-write",
-                label: msg!("Queue a write"),
-                about: "The web server changes the price as soon as it has finished its current request.",
-                at: &["web server"],
-                issuer: CommandIssuer::User,
-                arguments: &[PRICE],
-            },
-            |line, _| parse_price(line).map(Command::QueueWrite),
-        ),
-    ];
+    const COMMANDS: Commands<Self> = commands! {
+        "write"(PRICE) at "web server": "Write",
+            "The web server changes the price in the database."
+            => |line, _| parse_price(line).map(Command::Write);
+        "read" at "web server": "Read",
+            "The web server looks up the price, trying the cache first."
+            => |_, _| Ok(Command::Read);
+        "queue-write"(PRICE) at "web server": "Queue a write",
+            "The web server changes the price as soon as it has finished its current request."
+            => |line, _| parse_price(line).map(Command::QueueWrite);
+    };
 
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: Some("read") };
 
@@ -98,8 +69,8 @@ impl ProtocolView for Node {
                 out.add_disk_field(msg!("price"), database.item.price);
                 out.add_disk_field(msg!("queries"), database.queries);
                 if node.config.cache().is_none() {
-                    let holders = database.holders.iter().map(|(holder, _)| (*holder).into());
-                    out.add_disk_field(msg!("cached by"), Value::List(holders.collect()));
+                    let holders = Value::list(database.holders.iter().map(|(holder, _)| *holder));
+                    out.add_disk_field(msg!("cached by"), holders);
                 }
             }
             _ => {}

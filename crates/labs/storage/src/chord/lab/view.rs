@@ -1,14 +1,9 @@
-use super::commands::COMMANDS;
 use super::numbers::number;
 use crate::chord::{Chord, Config, Disk, Message, Monitors, Purpose, Timer};
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
-    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Chord {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
 
     const LIVE: Live<Self> = super::live::LIVE;
 
@@ -36,12 +31,9 @@ impl ProtocolView for Chord {
         out.add_disk_field("successor", successors.first().map(|peer| peer.node));
         if let Some(state) = node.state {
             out.add_memory_field("predecessor", state.predecessor.map(|(peer, _)| peer.node));
-            out.add_memory_field(msg!("looking up"), state.lookups.len() as u64);
+            out.add_memory_field(msg!("looking up"), state.lookups.len());
         }
-        out.add_disk_field(
-            msg!("successor list"),
-            Value::List(successors.iter().map(|peer| peer.node.into()).collect()),
-        );
+        out.add_disk_field(msg!("successor list"), Value::list(successors.iter().map(|peer| peer.node)));
         // Most fingers point to the same node.
         let mut known = Vec::new();
         for (i, peer) in fingers.iter().enumerate() {
@@ -53,7 +45,7 @@ impl ProtocolView for Chord {
             }
         }
         out.add_disk_field(msg!("finger table"), Value::Map(known));
-        out.add_disk_field(msg!("known nodes"), known_nodes.len() as u64);
+        out.add_disk_field(msg!("known nodes"), known_nodes.len());
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {

@@ -1,18 +1,14 @@
-use super::commands::COMMANDS;
 use super::picture::server_number;
 use crate::dfs::client::name;
 use crate::dfs::{
     Chunk, Config, Disk, FIRST_CLIENT, FIRST_SERVER, Files, Kind, MASTER, Message, Monitors, Record, Replica,
     Timer,
 };
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogCell, LogGridRow, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{capital, msg, t};
+use netsplit_sim::prelude::*;
+use netsplit_text::capital;
 
 impl ProtocolView for Files {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -39,20 +35,19 @@ impl ProtocolView for Files {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         match node.state {
-            Some(Files::Client(client)) => out.add_memory_field(msg!("queued"), client.queued.len() as u64),
+            Some(Files::Client(client)) => out.add_memory_field(msg!("queued"), client.queued.len()),
             Some(Files::ChunkServer(server)) => {
-                let leads = server.leases.iter().map(|(chunk, _)| (chunk + 1).into()).collect();
-                out.add_memory_field(msg!("chunk leases"), Value::List(leads));
+                let leads = Value::list(server.leases.iter().map(|(chunk, _)| chunk + 1));
+                out.add_memory_field(msg!("chunk leases"), leads);
             }
             _ => {}
         }
         match node.kind {
             Kind::ChunkServer => view_replicas(node.disk, out),
             Kind::Master if node.config.is_nfs() => {
-                let lines = node.disk.file.iter().map(|line| name(*line).into()).collect();
-                out.add_disk_field(msg!("lines"), Value::List(lines));
+                out.add_disk_field(msg!("lines"), Value::list(node.disk.file.iter().map(|line| name(*line))));
             }
-            Kind::Master => out.add_disk_field(msg!("chunks"), node.disk.chunks.len() as u64),
+            Kind::Master => out.add_disk_field(msg!("chunks"), node.disk.chunks.len()),
             Kind::Client => out.add_disk_field(msg!("appends started"), node.disk.lines),
         }
     }
@@ -105,12 +100,10 @@ fn cells(replica: &Replica) -> Vec<LogCell> {
 
 /// Lists a server's chunks, and the version and lines of the newest.
 fn view_replicas(disk: &Disk, out: &mut NodeView) {
-    let chunks = disk.replicas.iter().map(|(chunk, _)| (chunk + 1).into()).collect();
-    out.add_disk_field(msg!("chunks"), Value::List(chunks));
+    out.add_disk_field(msg!("chunks"), Value::list(disk.replicas.iter().map(|(chunk, _)| chunk + 1)));
     if let Some((_, replica)) = disk.replicas.iter().next_back() {
         out.add_disk_field(msg!("version"), replica.version);
-        let lines = cells(replica).into_iter().map(|cell| cell.value.into()).collect();
-        out.add_disk_field(msg!("lines"), Value::List(lines));
+        out.add_disk_field(msg!("lines"), Value::list(cells(replica).into_iter().map(|cell| cell.value)));
     }
 }
 

@@ -1,7 +1,6 @@
 use super::messages::pairs_text;
 use crate::mapreduce::{Job, MASTER, MapReduce, Status, Task};
-use netsplit_sim::{NodeId, NodeState, Panel, Value};
-use netsplit_text::{msg, tr};
+use netsplit_sim::prelude::*;
 
 pub fn all(slots: &[NodeState<MapReduce>]) -> Vec<Panel> {
     let job = match &slots[MASTER.index()].state {

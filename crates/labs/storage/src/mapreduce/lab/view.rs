@@ -1,13 +1,8 @@
-use super::commands::COMMANDS;
 use crate::mapreduce::{Activity, Config, Kind, MapReduce, Message, Monitors, Timer, Worker};
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeId, NodeState, NodeView, Panel,
-    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for MapReduce {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -64,8 +59,5 @@ impl ProtocolView for MapReduce {
 fn view_worker(worker: &Worker, out: &mut NodeView) {
     let mut splits: Vec<u32> = worker.files.iter().map(|((_, split, _), _)| split + 1).collect();
     splits.dedup();
-    out.add_disk_field(
-        msg!("map output of splits"),
-        Value::List(splits.into_iter().map(Value::from).collect()),
-    );
+    out.add_disk_field(msg!("map output of splits"), Value::list(splits));
 }

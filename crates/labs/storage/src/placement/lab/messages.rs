@@ -1,52 +1,31 @@
 use crate::placement::Message;
-use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
-impl netsplit_sim::Message for Message {
-    fn style(&self) -> MessageStyle {
-        let (kind, form, tone) = match self {
-            Message::Newer { .. } => (label!("Newer map?"), MessageRole::Request, Tone::Follow),
-            Message::Map(_) => (label!("Map"), MessageRole::Reply, Tone::Candidate),
-            Message::Transfer { .. } => (label!("Give" => "Transfer keys"), MessageRole::Request, Tone::Lead),
-            Message::TransferDone { .. } => (label!("Got" => "Ack"), MessageRole::Reply, Tone::Follow),
-            Message::Get { .. } => (label!("Get"), MessageRole::Request, Tone::Client),
-            Message::Value { found: true, .. } => (label!("Value"), MessageRole::Reply, Tone::Good),
-            Message::Value { .. } => (label!("Value"), MessageRole::Rejection, Tone::Bad),
-        };
-        MessageStyle {
-            kind,
-            form,
-            tone,
-            routine: matches!(self, Message::Newer { .. } | Message::TransferDone { .. }),
-        }
-    }
+messages! {
+    for Message;
+    Message::Newer { epoch, .. } => request(label!("Newer map?"), Tone::Follow).routine(),
+        label: t!("newer than epoch {epoch}?", epoch),
+        fields: [msg!("epoch") => epoch];
+    Message::Map(map) => reply(label!("Map"), Tone::Candidate),
+        label: t!("epoch {epoch}", epoch = map.epoch),
+        fields: [
+            msg!("epoch") => map.epoch,
+            msg!("weights") => Value::map(map.members.iter().map(|member| (member.node, member.weight))),
+        ];
+    Message::Transfer { key, epoch } => request(label!("Give" => "Transfer keys"), Tone::Lead),
+        label: key_name(*key),
+        fields: [msg!("key") => key_name(*key), msg!("epoch") => epoch];
+    Message::TransferDone { key, epoch } => reply(label!("Got" => "Ack"), Tone::Follow).routine(),
+        label: t!("got k{key}", key),
+        fields: [msg!("key") => key_name(*key), msg!("epoch") => epoch];
+    Message::Get { key, epoch } => request(label!("Get"), Tone::Client),
+        label: t!("read k{key}", key),
+        fields: [msg!("key") => key_name(*key), msg!("epoch") => epoch];
+    Message::Value { key, found } => reply(label!("Value"), Tone::Good).rejection_if(!found),
+        label: if *found { format!("k{key} = v{key}") } else { t!("k{key} not found", key) },
+        fields: [msg!("key") => key_name(*key), msg!("found") => found];
+}
 
-    fn label(&self) -> String {
-        match self {
-            Message::Newer { epoch, .. } => t!("newer than epoch {epoch}?", epoch),
-            Message::Map(map) => t!("epoch {epoch}", epoch = map.epoch),
-            Message::Transfer { key, .. } => format!("k{key}"),
-            Message::TransferDone { key, .. } => t!("got k{key}", key),
-            Message::Get { key, .. } => t!("read k{key}", key),
-            Message::Value { key, found: true } => format!("k{key} = v{key}"),
-            Message::Value { key, .. } => t!("k{key} not found", key),
-        }
-    }
-
-    fn fields(&self) -> Vec<InspectorField> {
-        let key = |key: &u16| (msg!("key"), Value::Text(format!("k{key}")));
-        let pairs: Vec<(&'static str, Value)> = match self {
-            Message::Newer { epoch, .. } => vec![(msg!("epoch"), (*epoch).into())],
-            Message::Map(map) => {
-                let members =
-                    map.members.iter().map(|member| (member.node.into(), member.weight.into())).collect();
-                vec![(msg!("epoch"), map.epoch.into()), (msg!("weights"), Value::Map(members))]
-            }
-            Message::Transfer { key: it, epoch }
-            | Message::TransferDone { key: it, epoch }
-            | Message::Get { key: it, epoch } => vec![key(it), (msg!("epoch"), (*epoch).into())],
-            Message::Value { key: it, found } => vec![key(it), (msg!("found"), Value::Bool(*found))],
-        };
-        pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
-    }
+fn key_name(key: u16) -> String {
+    format!("k{key}")
 }

@@ -1,15 +1,11 @@
-use super::commands::COMMANDS;
 use super::ring;
 use crate::placement::{Config, FailureDomain, KEEPER, Kind, Message, Monitors, Placement, Scheme, Timer};
 use netsplit_kit::store_picture::person;
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, HashRingView, Live, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::HashRingView;
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Placement {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
 
     const LIVE: Live<Self> = super::live::LIVE;
 
@@ -41,12 +37,9 @@ impl ProtocolView for Placement {
             return;
         }
         out.add_disk_field(msg!("weight"), node.disk.map.weight(node.me));
-        out.add_disk_field(
-            msg!("keys"),
-            Value::List(keys.iter().map(|key| Value::Text(format!("k{key}"))).collect()),
-        );
+        out.add_disk_field(msg!("keys"), Value::list(keys.iter().map(|key| format!("k{key}"))));
         if let Some(Placement::Node(state)) = node.state {
-            out.add_memory_field(msg!("pending reads"), state.waiting.len() as u64);
+            out.add_memory_field(msg!("pending reads"), state.waiting.len());
         }
     }
 

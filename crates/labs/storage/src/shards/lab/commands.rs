@@ -1,98 +1,37 @@
 use crate::shards::map::Key;
 use crate::shards::{Action, Change, Command, Node};
 use netsplit_kit::kv::VALUE;
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec, NodeId,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
-const KEY: ArgumentSpec = ArgumentSpec { name: msg!("key"), default: "K", kind: ArgumentKind::Text(1) };
+const KEY: ArgumentSpec = ArgumentSpec::text(msg!("key"), "K", 1);
 const GROUP: ArgumentSpec =
     ArgumentSpec { name: msg!("group"), default: "g2", kind: ArgumentKind::NodeOfRole("group") };
+const NEW_GROUP: ArgumentSpec = ArgumentSpec { default: "g3", ..GROUP };
 
-const AT_CONTROLLER: CommandSpec = CommandSpec {
-    name: "",
-    label: "",
-    about: "",
-    at: &["controller"],
-    issuer: CommandIssuer::User,
-    arguments: &[],
+pub const COMMANDS: Commands<Node> = commands! {
+    "move"(KEY, GROUP) at "controller": "Move shard",
+        "The controller assigns the shard that contains this key to another group."
+        => |line, names| Ok(Command::Reconfigure(Change::Move(key(line)?, group(line, names)?)));
+    "join"(NEW_GROUP) at "controller": "Add group",
+        "A group joins, and the controller gives it an equal share of the shards."
+        => |line, names| Ok(Command::Reconfigure(Change::Join(group(line, names)?)));
+    "leave"(GROUP) at "controller": "Remove group",
+        "A group leaves, and the controller spreads its shards over the remaining groups."
+        => |line, names| Ok(Command::Reconfigure(Change::Leave(group(line, names)?)));
+    "split-shard"(KEY) at "controller": "Divide shard",
+        "The controller splits a shard in two. The second part starts at this key."
+        => |line, _| Ok(Command::Reconfigure(Change::Split(key(line)?)));
+    "write"(KEY, VALUE) at "client": "Write",
+        "The client stores a value under a one-letter key (A to Z)."
+        => |line, _| Ok(Command::Request(key(line)?, Action::Write(value(line)?)));
+    "append"(KEY, VALUE) at "client": "Append",
+        "The client adds text to the end of a key's value."
+        => |line, _| Ok(Command::Request(key(line)?, Action::Append(value(line)?)));
+    "read"(KEY) at "client": "Read",
+        "The client reads a one-letter key (A to Z)."
+        => |line, _| Ok(Command::Request(key(line)?, Action::Read));
 };
-const AT_CLIENT: CommandSpec = CommandSpec { at: &["client"], ..AT_CONTROLLER };
-
-pub const COMMANDS: &[(CommandSpec, CommandParser<Node>)] = &[
-    (
-        CommandSpec {
-            name: "move",
-            label: msg!("Move shard"),
-            about: msg!("The controller assigns the shard that contains this key to another group."),
-            arguments: &[KEY, GROUP],
-            ..AT_CONTROLLER
-        },
-        |line, names| Ok(Command::Reconfigure(Change::Move(key(line)?, group(line, names)?))),
-    ),
-    (
-        CommandSpec {
-            name: "join",
-            label: msg!("Add group"),
-            about: msg!("A group joins, and the controller gives it an equal share of the shards."),
-            arguments: &[ArgumentSpec { default: "g3", ..GROUP }],
-            ..AT_CONTROLLER
-        },
-        |line, names| Ok(Command::Reconfigure(Change::Join(group(line, names)?))),
-    ),
-    (
-        CommandSpec {
-            name: "leave",
-            label: msg!("Remove group"),
-            about: msg!("A group leaves, and the controller spreads its shards over the remaining groups."),
-            arguments: &[GROUP],
-            ..AT_CONTROLLER
-        },
-        |line, names| Ok(Command::Reconfigure(Change::Leave(group(line, names)?))),
-    ),
-    (
-        CommandSpec {
-            name: "split-shard",
-            label: msg!("Divide shard"),
-            about: msg!("The controller splits a shard in two. The second part starts at this key."),
-            arguments: &[KEY],
-            ..AT_CONTROLLER
-        },
-        |line, _| Ok(Command::Reconfigure(Change::Split(key(line)?))),
-    ),
-    (
-        CommandSpec {
-            name: "write",
-            label: msg!("Write"),
-            about: msg!("The client stores a value under a one-letter key (A to Z)."),
-            arguments: &[KEY, VALUE],
-            ..AT_CLIENT
-        },
-        |line, _| Ok(Command::Request(key(line)?, Action::Write(value(line)?))),
-    ),
-    (
-        CommandSpec {
-            name: "append",
-            label: msg!("Append"),
-            about: msg!("The client adds text to the end of a key's value."),
-            arguments: &[KEY, VALUE],
-            ..AT_CLIENT
-        },
-        |line, _| Ok(Command::Request(key(line)?, Action::Append(value(line)?))),
-    ),
-    (
-        CommandSpec {
-            name: "read",
-            label: msg!("Read"),
-            about: msg!("The client reads a one-letter key (A to Z)."),
-            arguments: &[KEY],
-            ..AT_CLIENT
-        },
-        |line, _| Ok(Command::Request(key(line)?, Action::Read)),
-    ),
-];
 
 fn key(line: &CommandCall) -> Result<Key, CommandError> {
     let key = line.arg("key").and_then(Key::parse);

@@ -1,17 +1,12 @@
-use super::commands::COMMANDS;
 use super::{messages, picture};
 use crate::shards::map::{Configuration, Key};
 use crate::shards::{Disk, Kind, Message, Node, Timer};
 use netsplit_kit::store_picture::person;
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeId, NodeView, Payload, Picture,
-    PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 impl ProtocolView for Node {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
 
     const LIVE: Live<Self> = super::live::LIVE;
 
@@ -58,9 +53,9 @@ impl ProtocolView for Node {
 }
 
 pub fn owners(map: &Configuration) -> Value {
-    Value::Map(map.shards.iter().map(|shard| (shard.range.to_string().into(), shard.owner.into())).collect())
+    Value::map(map.shards.iter().map(|shard| (shard.range.to_string(), shard.owner)))
 }
 
 pub fn values<'a>(data: impl Iterator<Item = &'a (Key, Rc<str>)>) -> Value {
-    Value::Map(data.map(|(key, value)| (key.to_string().into(), (**value).into())).collect())
+    Value::map(data.map(|(key, value)| (key.to_string(), value)))
 }

@@ -1,7 +1,6 @@
 use crate::streams::input::{clock, span};
 use crate::streams::{Body, Message};
-use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
@@ -14,12 +13,7 @@ impl netsplit_sim::Message for Message {
             Body::Restarted => (label!("Task restarted"), Tone::Bad),
             Body::Restore { .. } => (label!("Back to checkpoint"), Tone::Lead),
         };
-        MessageStyle {
-            kind,
-            form: MessageRole::Request,
-            tone,
-            routine: matches!(self.body, Body::Trigger(_)),
-        }
+        MessageStyle::request(kind, tone).routine_if(matches!(self.body, Body::Trigger(_)))
     }
 
     fn label(&self) -> String {
@@ -34,21 +28,16 @@ impl netsplit_sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        let mut fields = match self.body {
+        let body = match self.body {
             Body::Event(event) => {
-                vec![(msg!("value"), event.value.into()), (msg!("timestamp"), clock(event.time).into())]
+                fields![msg!("value") => event.value, msg!("timestamp") => clock(event.time)]
             }
-            Body::Watermark(time) => vec![(msg!("watermark"), clock(time).into())],
-            Body::Sum(sum) => {
-                vec![(msg!("time window"), span(sum.window).into()), (msg!("value"), sum.value.into())]
-            }
-            Body::Trigger(barrier) | Body::Barrier(barrier) => {
-                vec![(msg!("checkpoint"), barrier.number.into())]
-            }
-            Body::Restore { checkpoint } => vec![(msg!("checkpoint"), checkpoint.into())],
+            Body::Watermark(time) => fields![msg!("watermark") => clock(time)],
+            Body::Sum(sum) => fields![msg!("time window") => span(sum.window), msg!("value") => sum.value],
+            Body::Trigger(barrier) | Body::Barrier(barrier) => fields![msg!("checkpoint") => barrier.number],
+            Body::Restore { checkpoint } => fields![msg!("checkpoint") => checkpoint],
             Body::Restarted => Vec::new(),
         };
-        fields.push((msg!("attempt"), self.attempt.into()));
-        fields.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
+        fields![body, msg!("attempt") => self.attempt]
     }
 }

@@ -1,15 +1,10 @@
-use super::commands::COMMANDS;
 use super::picture;
 use crate::streams::input::{Sum, clock, span};
 use crate::streams::{Message, OPERATOR, Role, SINK, Task, Timer};
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeView,
-    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Task {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
 
     const LIVE: Live<Self> = super::live::LIVE;
 
@@ -41,7 +36,7 @@ impl ProtocolView for Task {
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         let sums = |sums: &[Sum]| {
             let latest = &sums[sums.len().saturating_sub(picture::SUMS_MAX)..];
-            Value::Map(latest.iter().map(|sum| (span(sum.window).into(), sum.value.into())).collect())
+            Value::map(latest.iter().map(|sum| (span(sum.window), sum.value)))
         };
         match node.state.map(|task| &task.role) {
             Some(Role::Source(source)) => {

@@ -1,21 +1,12 @@
-use crate::swarm::{self, Peer};
-use netsplit_sim::{ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandParser, CommandSpec};
-use netsplit_text::msg;
+use crate::swarm::{Command, Peer};
+use netsplit_sim::prelude::*;
 
 const MAX_TEXT: usize = 500;
 
-pub const COMMANDS: &[(CommandSpec, CommandParser<Peer>)] = &[(
-    CommandSpec {
-        name: "share",
-        label: msg!("Share another file"),
-        about: "Cuts your text into pieces and offers them to the peers.",
-        at: &["seed"],
-        issuer: CommandIssuer::User,
-        arguments: &[ArgumentSpec {
-            name: "text",
-            default: "Cogito, ergo sum.",
-            kind: ArgumentKind::Text(MAX_TEXT),
-        }],
-    },
-    |line: &CommandCall, _| Ok(swarm::Command::Share(line.text_arg("text", MAX_TEXT)?.to_owned())),
-)];
+const TEXT: ArgumentSpec = ArgumentSpec::text("text", "Cogito, ergo sum.", MAX_TEXT);
+
+pub const COMMANDS: Commands<Peer> = commands! {
+    "share"(TEXT) at "seed": "Share another file",
+        "Cuts your text into pieces and offers them to the peers."
+        => |line, _| Ok(Command::Share(line.text_arg("text", MAX_TEXT)?.to_owned()));
+};

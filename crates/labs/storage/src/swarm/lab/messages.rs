@@ -1,52 +1,26 @@
 use crate::swarm::Message;
-use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
-impl netsplit_sim::Message for Message {
-    fn style(&self) -> MessageStyle {
-        let (kind, form, tone) = match self {
-            Message::Have { .. } => (Label::untranslated("have"), MessageRole::Request, Tone::Follow),
-            Message::Choke { unchoke: true } => {
-                (Label::untranslated("unchoke"), MessageRole::Request, Tone::Good)
-            }
-            Message::Choke { unchoke: false } => {
-                (Label::untranslated("choke"), MessageRole::Rejection, Tone::Bad)
-            }
-            Message::Request { .. } => (Label::untranslated("request"), MessageRole::Request, Tone::Client),
-            Message::Piece { .. } => (Label::untranslated("piece"), MessageRole::Reply, Tone::Lead),
-            Message::Describe => (label!("Describe" => "metainfo"), MessageRole::Request, Tone::Follow),
-            Message::Described(_) => (Label::untranslated("torrent"), MessageRole::Reply, Tone::Candidate),
-        };
-        // Only a peer's first piece is worth following individually; later pieces are routine.
-        let routine = !matches!(self, Message::Piece { sent: ..=1, .. } | Message::Described(_));
-        MessageStyle { kind, form, tone, routine }
-    }
+// Only a peer's first piece is worth following individually; later pieces are routine.
+messages! {
+    for Message;
+    Message::Have { pieces, .. } => request("have", Tone::Follow).routine(),
+        fields: [msg!("pieces") => Value::list(pieces.iter().copied().map(number))];
+    Message::Choke { unchoke: true } => request("unchoke", Tone::Good).routine();
+    Message::Choke { unchoke: false } => rejection("choke", Tone::Bad).routine();
+    Message::Request { piece, .. } => request("request", Tone::Client).routine(),
+        label: t!("request piece {piece}", piece = piece + 1),
+        fields: [msg!("piece") => number(*piece)];
+    Message::Piece { piece, text, sent, .. } => reply("piece", Tone::Lead).routine_if(*sent > 1),
+        label: t!("piece {piece}", piece = piece + 1),
+        fields: [msg!("piece") => number(*piece), msg!("text") => text.as_str()];
+    Message::Describe => request(label!("Describe" => "metainfo"), Tone::Follow).routine(),
+        label: t!("which file?");
+    Message::Described(torrent) => reply("torrent", Tone::Candidate),
+        label: t!("new torrent"),
+        fields: [msg!("pieces") => torrent.count()];
+}
 
-    fn label(&self) -> String {
-        match self {
-            Message::Have { .. } => "have".to_owned(),
-            Message::Choke { unchoke: true } => "unchoke".to_owned(),
-            Message::Choke { unchoke: false } => "choke".to_owned(),
-            Message::Request { piece, .. } => t!("request piece {piece}", piece = piece + 1),
-            Message::Piece { piece, .. } => t!("piece {piece}", piece = piece + 1),
-            Message::Describe => t!("which file?").to_owned(),
-            Message::Described(_) => t!("new torrent").to_owned(),
-        }
-    }
-
-    fn fields(&self) -> Vec<InspectorField> {
-        let number = |piece: &u8| Value::from(u32::from(*piece) + 1);
-        let pairs: Vec<(&'static str, Value)> = match self {
-            Message::Have { pieces, .. } => {
-                vec![(msg!("pieces"), Value::List(pieces.iter().map(number).collect()))]
-            }
-            Message::Request { piece, .. } => vec![(msg!("piece"), number(piece))],
-            Message::Piece { piece, text, .. } => {
-                vec![(msg!("piece"), number(piece)), (msg!("text"), text.clone().into())]
-            }
-            Message::Described(torrent) => vec![(msg!("pieces"), (torrent.count() as u64).into())],
-            Message::Choke { .. } | Message::Describe => Vec::new(),
-        };
-        pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
-    }
+fn number(piece: u8) -> u32 {
+    u32::from(piece) + 1
 }

@@ -1,14 +1,9 @@
-use super::commands::COMMANDS;
 use super::picture::text_so_far;
 use crate::swarm::{Config, Disk, Message, Monitors, Neighbour, Peer, Reason, SEED, Timer};
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogCell, LogGridRow, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Peer {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -31,22 +26,16 @@ impl ProtocolView for Peer {
     }
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
-        out.add_disk_field(msg!("pieces"), node.disk.pieces.len() as u64);
+        out.add_disk_field(msg!("pieces"), node.disk.pieces.len());
         out.add_disk_field(msg!("text"), text_so_far(node.disk));
         let Some(peer) = node.state else { return };
         let with = |test: fn(&Neighbour) -> bool| {
-            Value::List(
-                peer.neighbours
-                    .iter()
-                    .filter(|(_, other)| test(other))
-                    .map(|(node, _)| (*node).into())
-                    .collect(),
-            )
+            Value::list(peer.neighbours.iter().filter(|(_, other)| test(other)).map(|(node, _)| *node))
         };
         out.add_memory_field(msg!("unchokes"), with(|other| other.unchoked.is_some()));
         out.add_memory_field(msg!("unchoked by"), with(|other| other.unchokes_me));
         out.add_memory_field(msg!("banned peers"), with(|other| other.banned));
-        out.add_memory_field(msg!("uploads queued"), peer.uploads.len() as u64);
+        out.add_memory_field(msg!("uploads queued"), peer.uploads.len());
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {

@@ -1,29 +1,23 @@
 use crate::broadcast::message::Purpose;
 use crate::broadcast::story::{priority, quotation, quoted};
 use crate::broadcast::{Message, Packet, PostId};
-use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Packet {
     fn style(&self) -> MessageStyle {
         let Packet::Data { message, purpose, .. } = self else {
-            return MessageStyle {
-                kind: label!("Ack"),
-                form: MessageRole::Reply,
-                tone: Tone::Good,
-                routine: true,
-            };
+            return MessageStyle::reply(label!("Ack"), Tone::Good).routine();
         };
-        let (kind, form, tone) = match message {
+        let style = match message {
             Message::Post(_) if *purpose == Purpose::Relay => {
-                (label!("Relay"), MessageRole::Request, Tone::Follow)
+                MessageStyle::request(label!("Relay"), Tone::Follow)
             }
-            Message::Post(_) => (label!("Broadcast"), MessageRole::Request, Tone::Client),
-            Message::Order { .. } => (label!("Order"), MessageRole::Request, Tone::Lead),
-            Message::Propose { .. } => (label!("Propose"), MessageRole::Reply, Tone::Candidate),
-            Message::Agreed { .. } => (label!("Agreed"), MessageRole::Request, Tone::Lead),
+            Message::Post(_) => MessageStyle::request(label!("Broadcast"), Tone::Client),
+            Message::Order { .. } => MessageStyle::request(label!("Order"), Tone::Lead),
+            Message::Propose { .. } => MessageStyle::reply(label!("Propose"), Tone::Candidate),
+            Message::Agreed { .. } => MessageStyle::request(label!("Agreed"), Tone::Lead),
         };
-        MessageStyle { kind, form, tone, routine: *purpose == Purpose::Retransmission }
+        style.routine_if(*purpose == Purpose::Retransmission)
     }
 
     fn label(&self) -> String {
@@ -38,29 +32,25 @@ impl netsplit_sim::Message for Packet {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        let field = |name, value: Value| InspectorField { name, value, disk: false };
-        let (Packet::Data { serial, .. } | Packet::Ack { serial }) = self;
-        let mut fields = Vec::new();
-        if let Packet::Data { message, .. } = self {
-            let (PostId { sender, number }, content) = match message {
-                Message::Post(post) => (post.id, field(msg!("text"), quotation(post))),
-                Message::Order { id, place } => (*id, field(msg!("position"), place.number.into())),
-                Message::Propose { id, place } | Message::Agreed { id, place } => {
-                    (*id, field(msg!("priority"), priority(*place).into()))
-                }
-            };
-            fields = vec![
-                field(msg!("sender"), sender.into()),
-                field(msg!("sequence number"), number.into()),
-                content,
-            ];
-            if let Message::Post(post) = message
-                && !post.vector.is_empty()
-            {
-                fields.push(field("VT(m)", Value::Clock(post.vector.clone())));
-            }
-        }
-        fields.push(field(msg!("number on this link"), (*serial).into()));
-        fields
+        let (serial, message) = match self {
+            Packet::Data { serial, message, .. } => (serial, message_fields(message)),
+            Packet::Ack { serial } => (serial, Vec::new()),
+        };
+        fields![message, msg!("number on this link") => serial]
     }
+}
+
+fn message_fields(message: &Message) -> Vec<InspectorField> {
+    let (PostId { sender, number }, content) = match message {
+        Message::Post(post) => {
+            let clock = Value::Clock(post.vector.clone());
+            let clock = (!post.vector.is_empty()).then(|| InspectorField::new("VT(m)", clock));
+            (post.id, fields![msg!("text") => quotation(post), clock])
+        }
+        Message::Order { id, place } => (*id, fields![msg!("position") => place.number]),
+        Message::Propose { id, place } | Message::Agreed { id, place } => {
+            (*id, fields![msg!("priority") => priority(*place)])
+        }
+    };
+    fields![msg!("sender") => sender, msg!("sequence number") => number, content]
 }

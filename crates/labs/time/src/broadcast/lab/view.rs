@@ -2,34 +2,22 @@ use super::picture;
 use crate::broadcast::link::Link;
 use crate::broadcast::story::quoted;
 use crate::broadcast::{Node, Packet, Post, Say, Timer};
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandIssuer, CommandParser, CommandSpec, Glyph, GlyphShape, Live,
-    NodeContext, NodeId, NodeView, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 /// The maximum length of a post, in characters.
 const TEXT_MAX: usize = 10;
 /// How many of the latest deliveries the inspector lists.
 const LISTED: usize = 12;
 
+const TEXT: ArgumentSpec = ArgumentSpec::text(msg!("text"), "Hello", TEXT_MAX);
+
 impl ProtocolView for Node {
     const LIVE: Live<Self> = super::live::LIVE;
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[(
-        CommandSpec {
-            name: "say",
-            label: msg!("Broadcast"),
-            about: msg!("The member sends your text to the whole group."),
-            at: &["member"],
-            issuer: CommandIssuer::User,
-            arguments: &[ArgumentSpec {
-                name: msg!("text"),
-                default: "Hello",
-                kind: ArgumentKind::Text(TEXT_MAX),
-            }],
-        },
-        |line, _| Ok(Say(line.text_arg("text", TEXT_MAX)?.to_owned())),
-    )];
+    const COMMANDS: Commands<Self> = commands! {
+        "say"(TEXT) at "member": "Broadcast",
+            "The member sends your text to the whole group."
+            => |line, _| Ok(Say(line.text_arg("text", TEXT_MAX)?.to_owned()));
+    };
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -57,8 +45,8 @@ impl ProtocolView for Node {
         if node.kind == Node::Member {
             let latest = disk.chat.iter_from(disk.chat.len().saturating_sub(LISTED));
             out.add_disk_field(msg!("last delivered"), Value::List(latest.map(text).collect()));
-            let queue = disk.queue.iter().map(|held| text(&held.post));
-            out.add_disk_field(msg!("hold-back queue"), Value::List(queue.collect()));
+            let queue = Value::list(disk.queue.iter().map(|held| text(&held.post)));
+            out.add_disk_field(msg!("hold-back queue"), queue);
             out.add_disk_field(
                 msg!("VT (delivered per sender)"),
                 Value::Clock(disk.delivered.vector().to_vec()),

@@ -1,28 +1,11 @@
-use crate::clock_sync::{self, Node};
-use netsplit_sim::{CommandIssuer, CommandParser, CommandSpec};
-use netsplit_text::msg;
+use crate::clock_sync::{Command, Node};
+use netsplit_sim::prelude::*;
 
-pub const COMMANDS: &[(CommandSpec, CommandParser<Node>)] = &[
-    (
-        CommandSpec {
-            name: "ask",
-            label: msg!("Ask for the time"),
-            about: "Asks for the time now instead of waiting until the next request is due.",
-            at: &["computer"],
-            issuer: CommandIssuer::User,
-            arguments: &[],
-        },
-        |_, _| Ok(clock_sync::Command::Ask),
-    ),
-    (
-        CommandSpec {
-            name: "job",
-            label: msg!("Run a job"),
-            about: "Takes a lease of 500 ms and writes a log entry every 100 ms until the lease expires.",
-            at: &["computer"],
-            issuer: CommandIssuer::User,
-            arguments: &[],
-        },
-        |_, _| Ok(clock_sync::Command::RunJob),
-    ),
-];
+pub const COMMANDS: Commands<Node> = commands! {
+    "ask" at "computer": "Ask for the time",
+        "Asks for the time now instead of waiting until the next request is due."
+        => |_, _| Ok(Command::Ask);
+    "job" at "computer": "Run a job",
+        "Takes a lease of 500 ms and writes a log entry every 100 ms until the lease expires."
+        => |_, _| Ok(Command::RunJob);
+};

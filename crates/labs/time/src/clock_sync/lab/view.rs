@@ -1,16 +1,12 @@
-use super::commands::COMMANDS;
 use super::picture;
 use crate::clock_sync::story::clock;
 use crate::clock_sync::{Computer, Config, Kind, MASTER, Method, Monitors, Node, Sample, Timer};
-use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedClockOffset, Glyph, GlyphShape, Live, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::FormattedClockOffset;
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Node {
     const LIVE: Live<Self> = super::live::LIVE;
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

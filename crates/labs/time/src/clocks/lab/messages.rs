@@ -1,12 +1,11 @@
 use super::super::story::entries;
 use crate::clocks::{Message, ShownClock};
-use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
         let tone = if self.cart.0.is_empty() { Tone::Lead } else { Tone::Client };
-        MessageStyle { kind: label!("Message"), form: MessageRole::Request, tone, routine: false }
+        MessageStyle::request(label!("Message"), tone)
     }
 
     fn label(&self) -> String {
@@ -18,16 +17,15 @@ impl netsplit_sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        let field = |name, value| InspectorField { name, value, disk: false };
         let processes = self.timestamp.vector.len() as u64;
-        let mut fields = vec![
-            field("Tm (Lamport)", self.timestamp.lamport.into()),
-            field(msg!("Tm (vector)"), Value::Clock(self.timestamp.vector.to_vec())),
-            field(msg!("Tm (hybrid)"), Value::Text(self.hybrid.to_string())),
+        let mut fields = fields![
+            "Tm (Lamport)" => self.timestamp.lamport,
+            msg!("Tm (vector)") => Value::Clock(self.timestamp.vector.to_vec()),
+            msg!("Tm (hybrid)") => self.hybrid.to_string(),
         ];
         for version in &self.cart.0 {
-            fields.push(field(msg!("cart"), Value::Text(version.items.join(" "))));
-            fields.push(field(msg!("version vector"), entries(&version.vector, processes)));
+            fields.push(InspectorField::new(msg!("cart"), version.items.join(" ")));
+            fields.push(InspectorField::new(msg!("version vector"), entries(&version.vector, processes)));
         }
         fields
     }

@@ -1,22 +1,17 @@
 use super::super::story::{entries, event_name};
-use super::commands::COMMANDS;
 use super::picture;
 use crate::clocks::lamport_clock::total_order;
 use crate::clocks::{
     Cart, Config, Disk, Event, EventKind, Message, Monitors, Process, ShownClock, Timer, Version, name,
 };
-use netsplit_sim::{
-    Causality, CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogicalClock,
-    LogicalClockDisplay, MS, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture,
-    PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
+use netsplit_sim::{Causality, LogicalClock, LogicalClockDisplay};
 
 /// How many events the panel lists.
 const ROWS: usize = 40;
 
 impl ProtocolView for Process {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
     const GESTURES: CommandGestures = CommandGestures { drag: Some("send"), key: Some("local") };
 
@@ -32,7 +27,7 @@ impl ProtocolView for Process {
         let Disk { clock, hybrid, events, cart, .. } = node.disk;
         out.add_disk_field(msg!("C (Lamport clock)"), clock.lamport);
         out.add_disk_field(msg!("V (vector clock)"), Value::Clock(clock.vector.to_vec()));
-        out.add_disk_field(msg!("l, c (hybrid clock)"), Value::Text(hybrid.to_string()));
+        out.add_disk_field(msg!("l, c (hybrid clock)"), hybrid.to_string());
         out.add_disk_field(msg!("events"), *events);
         for version in &cart.0 {
             out.add_disk_field(msg!("cart"), items(version));

@@ -1,16 +1,11 @@
-use super::commands::COMMANDS;
 use super::picture;
 use crate::snapshots::story::{amounts, euros};
 use crate::snapshots::{Bank, Channel, Config, Timer, letter};
-use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
-    NodeView, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Bank {
     const LIVE: Live<Self> = super::live::LIVE;
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const GESTURES: CommandGestures = CommandGestures { drag: Some("pay"), key: Some("record") };
 
     fn timer_name(timer: Timer) -> &'static str {

@@ -1,21 +1,17 @@
 use crate::acid::{AbortReason, Answer, Body, Message, Statement};
-use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t, tr};
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
-        let (kind, form, tone) = match self.body {
-            Body::Ask(statement) => {
-                (Label::untranslated(name(statement)), MessageRole::Request, tone(statement))
-            }
-            Body::Answer(Answer::Committed(_)) => (label!("committed"), MessageRole::Reply, Tone::Good),
-            Body::Answer(Answer::Aborted(..)) => (label!("aborted"), MessageRole::Rejection, Tone::Bad),
+        match self.body {
+            Body::Ask(statement) => MessageStyle::request(name(statement), tone(statement)),
+            Body::Answer(Answer::Committed(_)) => MessageStyle::reply(label!("committed"), Tone::Good),
+            Body::Answer(Answer::Aborted(..)) => MessageStyle::rejection(label!("aborted"), Tone::Bad),
             Body::Answer(Answer::Waits(_)) => {
-                (label!("wait" => "blocked"), MessageRole::Rejection, Tone::Candidate)
+                MessageStyle::rejection(label!("wait" => "blocked"), Tone::Candidate)
             }
-            Body::Answer(_) => (label!("answer" => "reply"), MessageRole::Reply, Tone::Follow),
-        };
-        MessageStyle { kind, form, tone, routine: false }
+            Body::Answer(_) => MessageStyle::reply(label!("answer" => "reply"), Tone::Follow),
+        }
     }
 
     fn label(&self) -> String {
@@ -26,23 +22,18 @@ impl netsplit_sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        let field = |name, value| InspectorField { name, value, disk: false };
-        let mut fields = vec![field(msg!("statement"), self.serial.number.into())];
-        match self.body {
-            Body::Ask(_) => {}
-            Body::Answer(Answer::Begun(tx) | Answer::Committed(tx)) => {
-                fields.push(field(msg!("transaction"), tx.into()));
-            }
+        let answer = match self.body {
+            Body::Ask(_) => Vec::new(),
+            Body::Answer(Answer::Begun(tx) | Answer::Committed(tx)) => fields![msg!("transaction") => tx],
             Body::Answer(Answer::Aborted(tx, why)) => {
-                fields.push(field(msg!("transaction"), tx.into()));
-                fields.push(field(msg!("reason"), tr(reason(why)).into()));
+                fields![msg!("transaction") => tx, msg!("reason") => tr(reason(why))]
             }
-            Body::Answer(Answer::Waits(holder)) => fields.push(field(msg!("blocked by"), holder.into())),
-            Body::Answer(Answer::Value(value)) => fields.push(field(msg!("value"), value.into())),
-            Body::Answer(Answer::Written(value)) => fields.push(field(msg!("value"), value.into())),
-            Body::Answer(Answer::Nothing) => fields.push(field(msg!("value"), Value::None)),
-        }
-        fields
+            Body::Answer(Answer::Waits(holder)) => fields![msg!("blocked by") => holder],
+            Body::Answer(Answer::Value(value)) => fields![msg!("value") => value],
+            Body::Answer(Answer::Written(value)) => fields![msg!("value") => value],
+            Body::Answer(Answer::Nothing) => fields![msg!("value") => Value::None],
+        };
+        fields![msg!("statement") => self.serial.number, answer]
     }
 }
 

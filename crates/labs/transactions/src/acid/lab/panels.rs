@@ -10,8 +10,8 @@ use crate::acid::{
     ScreenLine, SentStatement, Target, Terminal,
 };
 use netsplit_kit::experiment::Possibility;
-use netsplit_sim::{NodeId, NodeState, Panel, TerminalScreen, Tone, Value};
-use netsplit_text::{msg, t, tr};
+use netsplit_sim::TerminalScreen;
+use netsplit_sim::prelude::*;
 
 /// How many log records the panel shows.
 const RECORDS: u64 = 40;

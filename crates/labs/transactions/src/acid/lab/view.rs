@@ -1,17 +1,12 @@
-use super::commands::COMMANDS;
 use super::messages::answer_text;
 use super::{panels, picture};
 use crate::acid::{
     Acid, Config, Database, Disk, Kind, Message, Monitors, Row, SentStatement, Terminal, Timer,
 };
-use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeId, NodeState, NodeView, Panel,
-    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Acid {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -70,8 +65,7 @@ fn view_database(database: &Database, disk: &Disk, out: &mut NodeView) {
         };
         out.fields.push(row_field(row, text, false));
     }
-    let open = database.open.iter().map(|open| open.tx.into()).collect();
-    out.add_memory_field(msg!("active transactions"), Value::List(open));
+    out.add_memory_field(msg!("active transactions"), Value::list(database.open.iter().map(|open| open.tx)));
     view_pages(disk, out);
 }
 
@@ -96,10 +90,7 @@ fn view_terminal(terminal: &Terminal, out: &mut NodeView) {
     out.add_memory_field(msg!("transaction"), terminal.tx);
     out.add_memory_field(msg!("pending"), terminal.sent.map(|sent| sent.statement));
     out.add_memory_field(msg!("blocked by"), waits.map(|(_, holder)| holder));
-    out.add_memory_field(
-        msg!("typed"),
-        Value::List(terminal.typed.iter().map(|next| (*next).into()).collect()),
-    );
+    out.add_memory_field(msg!("typed"), Value::list(terminal.typed.iter()));
     let line = |(statement, answer): (String, Option<String>)| match answer {
         Some(answer) if answer.starts_with('=') => format!("{statement} {answer}"),
         Some(answer) => format!("{statement} → {answer}"),

@@ -1,48 +1,26 @@
-use crate::atomic_commit::{self, Commit, Transfer};
+use crate::atomic_commit::{Command, Commit, Transfer};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec, NodeId,
-    find_node_by_name,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::find_node_by_name;
+use netsplit_sim::prelude::*;
 
 const AMOUNT_DIGITS: usize = 6;
 /// The maximum length of the list of receiving banks, in characters.
 const BANKS_MAX: usize = 40;
 
-pub const COMMANDS: &[(CommandSpec, CommandParser<Commit>)] = &[
-    (
-        CommandSpec {
-            name: "transfer",
-            label: msg!("Transfer"),
-            about: "Starts a transaction that moves money from one bank to one or more others. Each \
-                recipient gets the full amount.",
-            at: &["coordinator"],
-            issuer: CommandIssuer::ImplicitClient,
-            arguments: &[
-                ArgumentSpec {
-                    name: msg!("from"),
-                    default: "p1",
-                    kind: ArgumentKind::NodeOfRole("participant"),
-                },
-                ArgumentSpec { name: msg!("to"), default: "B", kind: ArgumentKind::Text(BANKS_MAX) },
-                ArgumentSpec { name: msg!("amount"), default: "30", kind: ArgumentKind::Text(AMOUNT_DIGITS) },
-            ],
-        },
-        |line, names| Ok(atomic_commit::Command::Transfer(transfer(line, names)?)),
-    ),
-    (
-        CommandSpec {
-            name: "vote-no",
-            label: msg!("Vote No"),
-            about: "Makes the bank vote No on the next transaction.",
-            at: &["participant"],
-            issuer: CommandIssuer::User,
-            arguments: &[],
-        },
-        |_, _| Ok(atomic_commit::Command::VoteNo),
-    ),
-];
+const FROM: ArgumentSpec =
+    ArgumentSpec { name: msg!("from"), default: "p1", kind: ArgumentKind::NodeOfRole("participant") };
+const TO: ArgumentSpec = ArgumentSpec::text(msg!("to"), "B", BANKS_MAX);
+const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "30", AMOUNT_DIGITS);
+
+pub const COMMANDS: Commands<Commit> = commands! {
+    "transfer"(FROM, TO, AMOUNT) at "coordinator" by ImplicitClient: "Transfer",
+        "Starts a transaction that moves money from one bank to one or more others. Each recipient gets the \
+         full amount."
+        => |line, names| Ok(Command::Transfer(transfer(line, names)?));
+    "vote-no" at "participant": "Vote No",
+        "Makes the bank vote No on the next transaction."
+        => |_, _| Ok(Command::VoteNo);
+};
 
 /// Finds a bank by its name on the stage (`Bank B` or `B`), or by its short name (`p2`).
 fn find_bank(name: &str, names: &[String]) -> Option<NodeId> {

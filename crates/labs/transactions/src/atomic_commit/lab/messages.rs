@@ -1,35 +1,27 @@
-use crate::atomic_commit::{Body, Decision, Message, State};
-use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value};
-use netsplit_text::{msg, tr};
+use crate::atomic_commit::{Body, Decision, Message, State, Transfer};
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
-        let (kind, form, tone) = match self.body {
-            Body::VoteReq(_) => (Label::untranslated("VOTE-REQ"), MessageRole::Request, Tone::Lead),
-            Body::Vote(true) | Body::Prepared(_) => {
-                (Label::untranslated("YES"), MessageRole::Reply, Tone::Good)
-            }
-            Body::Vote(false) => (Label::untranslated("NO"), MessageRole::Rejection, Tone::Bad),
-            Body::PreCommit => (Label::untranslated("PRE-COMMIT"), MessageRole::Request, Tone::Lead),
-            Body::Ack => (Label::untranslated("ACK"), MessageRole::Reply, Tone::Good),
-            Body::Decision(Decision::Commit) => {
-                (Label::untranslated("COMMIT"), MessageRole::Request, Tone::Good)
-            }
-            Body::Decision(Decision::Abort) => {
-                (Label::untranslated("ABORT"), MessageRole::Request, Tone::Bad)
-            }
-            Body::DecisionReq => (Label::untranslated("DECISION-REQ"), MessageRole::Request, Tone::Candidate),
-            Body::UrElected => (Label::untranslated("UR-ELECTED"), MessageRole::Request, Tone::Candidate),
-            Body::StateReq => (Label::untranslated("STATE-REQ"), MessageRole::Request, Tone::Candidate),
-            Body::State(_) => (Label::untranslated("STATE"), MessageRole::Reply, Tone::Follow),
-            Body::PreAbort => (Label::untranslated("PRE-ABORT"), MessageRole::Request, Tone::Bad),
-            Body::TakeOver(_) => (Label::untranslated("TAKE-OVER"), MessageRole::Request, Tone::Candidate),
-            Body::Phase1a(_) => (Label::untranslated("PHASE-1A"), MessageRole::Request, Tone::Candidate),
-            Body::Phase1b(_) => (Label::untranslated("PHASE-1B"), MessageRole::Reply, Tone::Follow),
-            Body::Phase2a(_) => (Label::untranslated("PHASE-2A"), MessageRole::Request, Tone::Lead),
-            Body::Phase2b(_) => (Label::untranslated("PHASE-2B"), MessageRole::Reply, Tone::Good),
-        };
-        MessageStyle { kind, form, tone, routine: false }
+        match self.body {
+            Body::VoteReq(_) => MessageStyle::request("VOTE-REQ", Tone::Lead),
+            Body::Vote(true) | Body::Prepared(_) => MessageStyle::reply("YES", Tone::Good),
+            Body::Vote(false) => MessageStyle::rejection("NO", Tone::Bad),
+            Body::PreCommit => MessageStyle::request("PRE-COMMIT", Tone::Lead),
+            Body::Ack => MessageStyle::reply("ACK", Tone::Good),
+            Body::Decision(Decision::Commit) => MessageStyle::request("COMMIT", Tone::Good),
+            Body::Decision(Decision::Abort) => MessageStyle::request("ABORT", Tone::Bad),
+            Body::DecisionReq => MessageStyle::request("DECISION-REQ", Tone::Candidate),
+            Body::UrElected => MessageStyle::request("UR-ELECTED", Tone::Candidate),
+            Body::StateReq => MessageStyle::request("STATE-REQ", Tone::Candidate),
+            Body::State(_) => MessageStyle::reply("STATE", Tone::Follow),
+            Body::PreAbort => MessageStyle::request("PRE-ABORT", Tone::Bad),
+            Body::TakeOver(_) => MessageStyle::request("TAKE-OVER", Tone::Candidate),
+            Body::Phase1a(_) => MessageStyle::request("PHASE-1A", Tone::Candidate),
+            Body::Phase1b(_) => MessageStyle::reply("PHASE-1B", Tone::Follow),
+            Body::Phase2a(_) => MessageStyle::request("PHASE-2A", Tone::Lead),
+            Body::Phase2b(_) => MessageStyle::reply("PHASE-2B", Tone::Good),
+        }
     }
 
     fn label(&self) -> String {
@@ -40,30 +32,23 @@ impl netsplit_sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        let field = |name, value| InspectorField { name, value, disk: false };
-        let mut fields = vec![field(msg!("transaction"), self.tx.into())];
-        match self.body {
-            Body::VoteReq(transfer) => {
-                fields.push(field(msg!("from"), transfer.from.into()));
-                fields.push(field(msg!("to"), transfer.to.into()));
-                fields.push(field(msg!("amount"), Value::Text(format!("€{}", transfer.amount))));
+        let body = match self.body {
+            Body::VoteReq(Transfer { from, to, amount }) => {
+                fields![msg!("from") => from, msg!("to") => to, msg!("amount") => format!("€{amount}")]
             }
-            Body::State(state) => fields.push(field(msg!("state"), tr(word(state)).into())),
-            Body::Phase1a(ballot) | Body::Phase2b(ballot) => {
-                fields.push(field(msg!("ballot"), ballot.into()));
-            }
-            Body::Phase1b(acceptor) => {
-                fields.push(field(msg!("promised ballot"), acceptor.promised.into()));
-                fields.push(field(msg!("accepted ballot"), acceptor.accepted.ballot.into()));
-                fields.push(field(msg!("Yes votes"), acceptor.accepted.yes.into()));
-            }
+            Body::State(state) => fields![msg!("state") => tr(word(state))],
+            Body::Phase1a(ballot) | Body::Phase2b(ballot) => fields![msg!("ballot") => ballot],
+            Body::Phase1b(acceptor) => fields![
+                msg!("promised ballot") => acceptor.promised,
+                msg!("accepted ballot") => acceptor.accepted.ballot,
+                msg!("Yes votes") => acceptor.accepted.yes,
+            ],
             Body::Phase2a(proposal) => {
-                fields.push(field(msg!("ballot"), proposal.ballot.into()));
-                fields.push(field(msg!("Yes votes"), proposal.yes.into()));
+                fields![msg!("ballot") => proposal.ballot, msg!("Yes votes") => proposal.yes]
             }
-            _ => {}
-        }
-        fields
+            _ => Vec::new(),
+        };
+        fields![msg!("transaction") => self.tx, body]
     }
 }
 

@@ -1,16 +1,10 @@
-use super::commands::COMMANDS;
 use super::picture;
 use crate::atomic_commit::{
     ActiveTransaction, Commit, Config, Coordinator, Decision, Disk, Event, Kind, Message, Monitors,
     Participant, Participation, Phase, Record, Stage, Timer,
 };
 use netsplit_kit::quorum::{Tally, vote_dots};
-use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Label, Live, LogCell, LogGridRow,
-    NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
-    ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 /// The number of records that the inspector lists.
 const LISTED: u64 = 5;
@@ -18,7 +12,7 @@ const LISTED: u64 = 5;
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Commit {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -101,7 +95,7 @@ fn role_of(part: &Participation) -> Option<(Label, GlyphShape, Tone)> {
 
 fn view_coordinator(coordinator: &Coordinator, out: &mut NodeView) {
     for run in &coordinator.active {
-        out.add_memory_field(msg!("transaction"), Value::Text(phase(run)));
+        out.add_memory_field(msg!("transaction"), phase(run));
     }
 }
 
@@ -133,7 +127,7 @@ fn phase(run: &ActiveTransaction) -> String {
 }
 
 fn view_balance(disk: &Disk, out: &mut NodeView) {
-    out.add_disk_field(msg!("balance"), Value::Text(euros(disk.balance)));
+    out.add_disk_field(msg!("balance"), euros(disk.balance));
 }
 
 fn euros(amount: i64) -> String {
@@ -143,7 +137,7 @@ fn euros(amount: i64) -> String {
 fn view_participant(participant: &Participant, disk: &Disk, out: &mut NodeView) {
     view_balance(disk, out);
     for part in &participant.parts {
-        out.add_memory_field(msg!("transaction"), Value::Text(stage(part)));
+        out.add_memory_field(msg!("transaction"), stage(part));
         if let Some(leading) = part.leading {
             out.add_memory_field(msg!("uncertain"), leading.uncertain);
             out.add_memory_field(msg!("committable"), leading.committable);
@@ -249,7 +243,7 @@ fn account(bank: NodeId, slot: &NodeState<Commit>) -> Vec<Value> {
         Value::Text(euros(slot.disk.balance)),
         holder.map_or(Value::None, |part| part.tx.into()),
         holder.map_or(Value::None, |part| Value::Text(euros(part.after))),
-        Value::List(waiting.map(|part| part.tx.into()).collect()),
+        Value::list(waiting.map(|part| part.tx)),
     ]
 }
 

@@ -1,60 +1,24 @@
 use crate::optimistic::{Job, Node, ROWS, account};
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec, NodeId,
+use netsplit_sim::prelude::*;
+
+const ACCOUNT: ArgumentSpec = ArgumentSpec::text(msg!("account"), "Bob", 3);
+const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "1", 3);
+
+pub const COMMANDS: Commands<Node> = commands! {
+    "transfer"(ACCOUNT, AMOUNT) at "client": "Transfer",
+        "The client moves money from the chosen account (Bob's or Joe's) to the other account."
+        => |line, _| Ok(Job::Transfer { from: row(line)?, amount: amount(line)? });
+    "withdraw"(ACCOUNT, AMOUNT) at "client": "Withdraw",
+        "The client withdraws money from this account, provided that the two accounts together hold enough \
+         money."
+        => |line, _| Ok(Job::Withdraw { from: row(line)?, amount: amount(line)? });
+    "deposit"(ACCOUNT, AMOUNT) at "client": "Deposit",
+        "The client pays money into Bob's or Joe's account."
+        => |line, _| Ok(Job::Deposit { into: row(line)?, amount: amount(line)? });
+    "read" at "client": "Read both accounts",
+        "The client reads a snapshot of both accounts."
+        => |_, _| Ok(Job::Read);
 };
-use netsplit_text::{msg, t};
-
-const ACCOUNT: ArgumentSpec =
-    ArgumentSpec { name: msg!("account"), default: "Bob", kind: ArgumentKind::Text(3) };
-const AMOUNT: ArgumentSpec = ArgumentSpec { name: msg!("amount"), default: "1", kind: ArgumentKind::Text(3) };
-
-const fn by_a_client(name: &'static str, label: &'static str, about: &'static str) -> CommandSpec {
-    CommandSpec {
-        name,
-        label,
-        about,
-        at: &["client"],
-        issuer: CommandIssuer::User,
-        arguments: &[ACCOUNT, AMOUNT],
-    }
-}
-
-pub const COMMANDS: &[(CommandSpec, CommandParser<Node>)] = &[
-    (
-        by_a_client(
-            "transfer",
-            msg!("Transfer"),
-            msg!("The client moves money from the chosen account (Bob's or Joe's) to the other account."),
-        ),
-        |line, _| Ok(Job::Transfer { from: row(line)?, amount: amount(line)? }),
-    ),
-    (
-        by_a_client(
-            "withdraw",
-            msg!("Withdraw"),
-            msg!(
-                "The client withdraws money from this account, provided that the two accounts together hold \
-                 enough money."
-            ),
-        ),
-        |line, _| Ok(Job::Withdraw { from: row(line)?, amount: amount(line)? }),
-    ),
-    (
-        by_a_client("deposit", msg!("Deposit"), msg!("The client pays money into Bob's or Joe's account.")),
-        |line, _| Ok(Job::Deposit { into: row(line)?, amount: amount(line)? }),
-    ),
-    (
-        CommandSpec {
-            arguments: &[],
-            ..by_a_client(
-                "read",
-                msg!("Read both accounts"),
-                msg!("The client reads a snapshot of both accounts."),
-            )
-        },
-        |_, _| Ok(Job::Read),
-    ),
-];
 
 fn row(line: &CommandCall) -> Result<NodeId, CommandError> {
     let name = line.arg(ACCOUNT.name).unwrap_or(ACCOUNT.default).trim();

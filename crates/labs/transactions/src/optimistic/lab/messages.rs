@@ -1,8 +1,7 @@
 use super::picture::stamp;
 use crate::optimistic::story::euros;
 use crate::optimistic::{Conflict, Lock, Message, Reply, Request, account};
-use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
@@ -37,45 +36,38 @@ impl netsplit_sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        let fields = match *self {
+        match *self {
             Message::Request(_, request) | Message::Notice(request) => match request {
-                Request::Get { start } => vec![(START, start.into())],
-                Request::Prewrite { lock, euros } => lock_fields(lock, Some(balance(euros))),
-                Request::Validate { start, commit } => vec![(START, start.into()), (COMMIT, commit.into())],
-                Request::Commit { lock, commit } => lock_fields(lock, Some((COMMIT, commit.into()))),
-                Request::CleanUp { lock } => lock_fields(lock, None),
+                Request::Get { start } => fields![START => start],
+                Request::Prewrite { lock, euros: amount } => {
+                    fields![lock_fields(lock), BALANCE => euros(amount)]
+                }
+                Request::Validate { start, commit } => fields![START => start, COMMIT => commit],
+                Request::Commit { lock, commit } => fields![lock_fields(lock), COMMIT => commit],
+                Request::CleanUp { lock } => lock_fields(lock),
                 Request::Timestamp | Request::Acquire | Request::Release => Vec::new(),
             },
             Message::Reply(_, reply) => match reply {
-                Reply::Timestamp(at) => vec![(msg!("timestamp"), at.into())],
-                Reply::Value(version) => vec![balance(version.euros), (COMMIT, version.commit.into())],
+                Reply::Timestamp(at) => fields![msg!("timestamp") => at],
+                Reply::Value(version) => fields![BALANCE => euros(version.euros), COMMIT => version.commit],
                 Reply::Locked { lock, is_expired } => {
-                    lock_fields(lock, Some((msg!("expired"), Value::Bool(is_expired))))
+                    fields![lock_fields(lock), msg!("expired") => is_expired]
                 }
                 Reply::Conflict(Conflict::NewerWrite(commit)) | Reply::Outcome(Some(commit)) => {
-                    vec![(COMMIT, commit.into())]
+                    fields![COMMIT => commit]
                 }
                 Reply::Ok | Reply::Conflict(_) | Reply::Outcome(None) => Vec::new(),
             },
-        };
-        fields.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
+        }
     }
 }
 
 pub const START: &str = msg!("start timestamp");
 pub const COMMIT: &str = msg!("commit timestamp");
+const BALANCE: &str = msg!("balance");
 
-type Field = (&'static str, Value);
-
-fn balance(amount: i64) -> Field {
-    (msg!("balance"), euros(amount).into())
-}
-
-fn lock_fields(lock: Lock, more: Option<Field>) -> Vec<Field> {
-    [(START, lock.start.into()), (msg!("primary row"), account(lock.primary).into())]
-        .into_iter()
-        .chain(more)
-        .collect()
+fn lock_fields(lock: Lock) -> Vec<InspectorField> {
+    fields![START => lock.start, msg!("primary row") => account(lock.primary)]
 }
 
 fn request_style(request: &Request) -> (Label, Tone) {

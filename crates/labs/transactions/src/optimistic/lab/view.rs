@@ -1,15 +1,10 @@
-use super::commands::COMMANDS;
 use super::messages::{COMMIT, START};
 use super::picture::{self, COLUMNS};
 use crate::optimistic::{Kind, Node, ORACLE, Timer};
-use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeView, Picture,
-    PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Node {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: Some("read") };
 
@@ -44,12 +39,11 @@ impl ProtocolView for Node {
         match node.kind {
             Kind::Shard => {
                 for (name, cells) in COLUMNS.into_iter().zip(picture::columns(node.me, &node.disk.row)) {
-                    let cells = cells.into_iter().rev().map(|(at, text)| (at.into(), text.into()));
-                    out.add_disk_field(name, Value::Map(cells.collect()));
+                    out.add_disk_field(name, Value::map(cells.into_iter().rev()));
                 }
                 if node.config.pessimistic {
-                    let clients = node.disk.row.queue.clients.iter().map(|(client, _)| (*client).into());
-                    out.add_disk_field(msg!("queue"), Value::List(clients.collect()));
+                    let clients = Value::list(node.disk.row.queue.clients.iter().map(|(client, _)| *client));
+                    out.add_disk_field(msg!("queue"), clients);
                 }
             }
             Kind::Oracle => out.add_disk_field(msg!("last timestamp"), node.disk.issued),

@@ -1,36 +1,29 @@
 use crate::saga::{Message, Purpose, Saga, Signal, Step};
-use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
-        let (kind, form, tone) = match self {
-            Message::Order { .. } => (label!("Buy" => "Order"), MessageRole::Request, Tone::Client),
+        match self {
+            Message::Order { .. } => MessageStyle::request(label!("Buy" => "Order"), Tone::Client),
             Message::Answer { done: true, .. } => {
-                (label!("Answer" => "Reply"), MessageRole::Reply, Tone::Good)
+                MessageStyle::reply(label!("Answer" => "Reply"), Tone::Good)
             }
-            Message::Answer { .. } => (label!("Answer" => "Reply"), MessageRole::Rejection, Tone::Bad),
+            Message::Answer { .. } => MessageStyle::rejection(label!("Answer" => "Reply"), Tone::Bad),
             Message::Step { signal, .. } => match signal {
-                Signal::Do => (label!("Do"), MessageRole::Request, Tone::Lead),
-                Signal::Undo => (label!("Undo"), MessageRole::Request, Tone::Candidate),
-                Signal::Done => (label!("Done"), MessageRole::Reply, Tone::Good),
-                Signal::Refused => (label!("Refused"), MessageRole::Rejection, Tone::Bad),
-                Signal::Undone => (label!("Undone"), MessageRole::Reply, Tone::Candidate),
-                Signal::Ordered => (label!("Ordered"), MessageRole::Request, Tone::Lead),
-                Signal::Heard => (label!("Heard" => "Ack"), MessageRole::Reply, Tone::Follow),
-                Signal::VoteReq => (Label::untranslated("VOTE-REQ"), MessageRole::Request, Tone::Lead),
-                Signal::Yes => (Label::untranslated("YES"), MessageRole::Reply, Tone::Good),
-                Signal::No => (Label::untranslated("NO"), MessageRole::Rejection, Tone::Bad),
-                Signal::Commit => (Label::untranslated("COMMIT"), MessageRole::Request, Tone::Good),
-                Signal::Abort => (Label::untranslated("ABORT"), MessageRole::Request, Tone::Bad),
-                Signal::Ack => (Label::untranslated("ACK"), MessageRole::Reply, Tone::Follow),
+                Signal::Do => MessageStyle::request(label!("Do"), Tone::Lead),
+                Signal::Undo => MessageStyle::request(label!("Undo"), Tone::Candidate),
+                Signal::Done => MessageStyle::reply(label!("Done"), Tone::Good),
+                Signal::Refused => MessageStyle::rejection(label!("Refused"), Tone::Bad),
+                Signal::Undone => MessageStyle::reply(label!("Undone"), Tone::Candidate),
+                Signal::Ordered => MessageStyle::request(label!("Ordered"), Tone::Lead),
+                Signal::Heard => MessageStyle::reply(label!("Heard" => "Ack"), Tone::Follow).routine(),
+                Signal::VoteReq => MessageStyle::request("VOTE-REQ", Tone::Lead),
+                Signal::Yes => MessageStyle::reply("YES", Tone::Good),
+                Signal::No => MessageStyle::rejection("NO", Tone::Bad),
+                Signal::Commit => MessageStyle::request("COMMIT", Tone::Good),
+                Signal::Abort => MessageStyle::request("ABORT", Tone::Bad),
+                Signal::Ack => MessageStyle::reply("ACK", Tone::Follow),
             },
-        };
-        MessageStyle {
-            kind,
-            form,
-            tone,
-            routine: matches!(self, Message::Step { signal: Signal::Heard, .. }),
         }
     }
 
@@ -44,16 +37,11 @@ impl netsplit_sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<InspectorField> {
-        let pairs: Vec<(&'static str, Value)> = match self {
-            Message::Order { serial } => vec![(msg!("order number"), u64::from(*serial).into())],
-            Message::Answer { serial, done } => {
-                vec![(msg!("order number"), u64::from(*serial).into()), (msg!("done"), Value::Bool(*done))]
-            }
-            Message::Step { saga, step, .. } => {
-                vec![(msg!("saga"), (*saga).into()), (msg!("step"), step.service().into())]
-            }
-        };
-        pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
+        match self {
+            Message::Order { serial } => fields![msg!("order number") => serial],
+            Message::Answer { serial, done } => fields![msg!("order number") => serial, msg!("done") => done],
+            Message::Step { saga, step, .. } => fields![msg!("saga") => saga, msg!("step") => step.service()],
+        }
     }
 }
 

@@ -1,21 +1,17 @@
-use super::commands::COMMANDS;
 use super::picture;
 use crate::saga::{
     Account, Config, Customer, Disk, Event, FIRST_CUSTOMER, Kind, Message, Monitors, ORDER_SERVICE, Purpose,
     Saga, Service, Shop, Step, Timer,
 };
 use netsplit_kit::shop::customer_name;
-use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{capital, msg, t, tn, tr};
+use netsplit_sim::prelude::*;
+use netsplit_text::capital;
 
 /// The number of sagas listed in the panel.
 const ROWS: usize = 40;
 
 impl ProtocolView for Shop {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -48,8 +44,7 @@ impl ProtocolView for Shop {
             Some(Shop::Customer(customer)) => view_customer(customer, out),
             _ => {}
         }
-        let unanswered = node.disk.outbox.iter().map(|entry| entry.saga.into()).collect();
-        out.add_disk_field(msg!("outbox"), Value::List(unanswered));
+        out.add_disk_field(msg!("outbox"), Value::list(node.disk.outbox.iter().map(|entry| entry.saga)));
     }
 
     fn title(node: &NodeContext<Self>, name: &str) -> Option<String> {
@@ -100,8 +95,8 @@ pub fn amount(account: Account, amount: i64) -> String {
 }
 
 fn view_books(disk: &Disk, out: &mut NodeView) {
-    let held = disk.books.iter().map(|(account, held)| Value::Text(amount(account, held))).collect();
-    out.add_disk_field(msg!("books"), Value::List(held));
+    let held = Value::list(disk.books.iter().map(|(account, held)| amount(account, held)));
+    out.add_disk_field(msg!("books"), held);
 }
 
 fn view_service(service: &Service, out: &mut NodeView) {
@@ -109,8 +104,7 @@ fn view_service(service: &Service, out: &mut NodeView) {
         out.add_memory_field(msg!("next step"), tr(msg!("refused")));
     }
     if !service.waiting.is_empty() {
-        let waiting = service.waiting.iter().map(|saga| (*saga).into()).collect();
-        out.add_memory_field(msg!("waiting for the lock"), Value::List(waiting));
+        out.add_memory_field(msg!("waiting for the lock"), Value::list(service.waiting.iter()));
     }
 }
 
@@ -153,8 +147,7 @@ fn books(slots: &[NodeState<Shop>]) -> Panel {
     let row = |step: Step| {
         let service = step.service();
         let books = slots[service.index()].disk.books.iter();
-        let held = books.map(|(account, held)| Value::Text(amount(account, held))).collect();
-        vec![service.into(), Value::List(held)]
+        vec![service.into(), Value::list(books.map(|(account, held)| amount(account, held)))]
     };
     let head = vec![msg!("Service"), msg!("Balances")];
     Panel::Table { title: msg!("Books"), head, rows: Step::ALL.into_iter().map(row).collect() }

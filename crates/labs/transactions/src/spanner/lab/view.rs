@@ -1,15 +1,10 @@
-use super::commands::COMMANDS;
 use super::picture;
 use crate::spanner::story::{euros, interval, ms};
 use crate::spanner::{CLIENTS, Entry, Kind, Node, SHARDS, Stage, Timer, Version};
-use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeView, Picture,
-    PictureContext, ProtocolView, Tone, Value, label,
-};
-use netsplit_text::{msg, t};
+use netsplit_sim::prelude::*;
 
 impl ProtocolView for Node {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const COMMANDS: Commands<Self> = super::commands::COMMANDS;
     const LIVE: Live<Self> = super::live::LIVE;
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: Some("read") };
 
