@@ -9,11 +9,10 @@ pub fn on_data(from: NodeId, bit: u32, number: u32, cx: &mut Context) {
     ran!(cx, "on-data", bit);
     ran!(cx, "check-bit", cx.disk.bit);
     if bit != cx.disk.bit || !cx.config.alternate {
-        ran!(cx, "deliver");
         cx.disk.bit = bit;
         cx.disk.number = number;
         cx.disk.delivered += 1;
-        narrate!(cx, story::DELIVERS, number);
+        ran!(cx, "deliver" => story::DELIVERS, number);
     } else {
         narrate!(cx, story::KNOWS, bit);
     }

@@ -1,7 +1,7 @@
 //! Further instances of consensus. Each starts from the initial values and is independent of the earlier ones.
 
 use super::{Config, Context, Disk, Process, story};
-use netsplit_sim::{NodeState, narrate, ran};
+use netsplit_sim::{NodeState, ran};
 use serde::Serialize;
 use std::sync::LazyLock;
 
@@ -20,8 +20,7 @@ impl Serialize for Instance {
 pub fn join(instance: Instance, cx: &mut Context) {
     *cx.disk = Disk::new(cx.config.initial_value(cx.me.index()));
     cx.disk.instance = instance;
-    ran!(cx, "join");
-    narrate!(cx, story::STARTS_AGAIN);
+    ran!(cx, "join" => story::STARTS_AGAIN);
     Process::start(cx);
 }
 

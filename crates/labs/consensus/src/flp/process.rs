@@ -171,7 +171,7 @@ impl Process {
 
     pub fn on_timeout(&mut self, cx: &mut Context) {
         if cx.disk.decided.is_none() {
-            narrate!(cx, story::WAITS, cx.disk.heard.len() as u64, cx.config.quorum());
+            narrate!(cx, story::WAITS, cx.disk.heard.len(), cx.config.quorum());
         }
         self.repeat_vote(cx);
     }
@@ -250,8 +250,7 @@ fn go_on(cx: &mut Context) {
         let other = cx.disk.heard.iter().find(|(node, _)| *node != me).and_then(|(_, vote)| *vote);
         cx.disk.other = other.unwrap_or(cx.disk.x);
         if let Some(value) = vote {
-            ran!(cx, "propose", digit(value));
-            narrate!(cx, story::FINDS_MAJORITY, digit(value));
+            ran!(cx, "propose", digit(value) => story::FINDS_MAJORITY, digit(value));
         } else {
             ran!(cx, "not-sure");
         }
@@ -266,25 +265,21 @@ fn go_on(cx: &mut Context) {
             ran!(cx, "take", digit(value));
             cx.disk.x = value;
             if cx.disk.decided.is_none() {
-                ran!(cx, "decide");
                 cx.disk.decided = Some((value, round));
-                narrate!(cx, story::DECIDES, digit(value), round);
+                ran!(cx, "decide" => story::DECIDES, digit(value), round);
             }
         }
         ReportOutcome::Takes(value) => {
-            ran!(cx, "adopt", digit(value));
-            narrate!(cx, story::TAKES, digit(value));
+            ran!(cx, "adopt", digit(value) => story::TAKES, digit(value));
             cx.disk.x = value;
         }
         ReportOutcome::Nothing if cx.config.coin => {
             cx.disk.x = cx.random(0, 1) == 1;
-            ran!(cx, "flip", digit(cx.disk.x));
-            narrate!(cx, story::THROWS, digit(cx.disk.x));
+            ran!(cx, "flip", digit(cx.disk.x) => story::THROWS, digit(cx.disk.x));
         }
         ReportOutcome::Nothing => {
             cx.disk.x = cx.disk.other;
-            ran!(cx, "give-way", digit(cx.disk.x));
-            narrate!(cx, story::GIVES_WAY, round, digit(cx.disk.x));
+            ran!(cx, "give-way", digit(cx.disk.x) => story::GIVES_WAY, round, digit(cx.disk.x));
         }
     }
     ran!(cx, "next-round");

@@ -6,7 +6,7 @@ use super::server::{Role, Server};
 use super::{Context, Timer, acceptor, story};
 use netsplit_kit::ballot;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{Micros, NodeId, SortedMap, Value, narrate, ran};
+use netsplit_sim::{Micros, NodeId, SortedMap, narrate, ran};
 use serde::Serialize;
 use std::collections::VecDeque;
 
@@ -58,8 +58,7 @@ impl Server {
         let n = ballot::next(cx.disk.promised, cx.me, cx.config.total_servers());
         ran!(cx, "pick", n, cx.disk.promised);
         let slot = cx.disk.first_unknown_slot();
-        ran!(cx, "prepare", slot);
-        narrate!(cx, story::PREPARES, n, slot);
+        ran!(cx, "prepare", slot => story::PREPARES, n, slot);
         self.role = Role::Leader(Leader { n, next: slot, ..Leader::default() });
         self.leader = None;
         self.draw_leader_timeout(cx);
@@ -168,20 +167,17 @@ impl Server {
         }
         if let Some(entry) = leader.begun.get(&slot).filter(|_| cx.config.adopt) {
             let command = entry.command.clone();
-            ran!(cx, "adopt", command.to_string());
-            narrate!(cx, story::TAKES_OVER, command.to_string(), slot);
+            ran!(cx, "adopt", command.to_string() => story::TAKES_OVER, command.to_string(), slot);
             return Some(command);
         }
         // A client's command could fill the gap too, but a no-op is available immediately and lets the later
         // slots be executed (§3).
         if slot < last && cx.config.fill {
-            ran!(cx, "fill");
-            narrate!(cx, story::FILLS, slot);
+            ran!(cx, "fill" => story::FILLS, slot);
             return Some(Command::Noop);
         }
         let command = leader.requests.pop_front()?;
-        ran!(cx, "dequeue", command.to_string());
-        narrate!(cx, story::PROPOSES, command.to_string(), slot);
+        ran!(cx, "dequeue", command.to_string() => story::PROPOSES, command.to_string(), slot);
         Some(command)
     }
 
@@ -223,8 +219,7 @@ impl Server {
     /// (§3).
     pub(super) fn on_heartbeat(&mut self, cx: &mut Context) {
         if !self.members.from(cx.disk.first_unknown_slot()).contains(cx.me) {
-            ran!(cx, "leave");
-            narrate!(cx, story::LEAVES);
+            ran!(cx, "leave" => story::LEAVES);
             self.role = Role::Follower;
             self.leader = None;
             return self.draw_leader_timeout(cx);
@@ -260,7 +255,7 @@ impl Server {
         let Role::Leader(leader) = &self.role else { return };
         let n = leader.n;
         let what = if leader.leads { &story::STEPS_DOWN } else { &story::GIVES_UP };
-        narrate!(cx, what, n, Value::from(other));
+        narrate!(cx, what, n, other);
         cx.cancel_timer(Timer::Heartbeat);
         self.role = Role::Follower;
     }

@@ -62,8 +62,7 @@ impl Server {
 pub fn request_missing_commands(leader: NodeId, slot: u64, cx: &mut Context) {
     let gap = cx.disk.first_unknown_slot();
     if gap < slot {
-        ran!(cx, "catch-up", slot, gap);
-        narrate!(cx, story::LACKS, gap, leader);
+        ran!(cx, "catch-up", slot, gap => story::LACKS, gap, leader);
         cx.send(leader, Message::Lacks { slot: gap });
     }
 }

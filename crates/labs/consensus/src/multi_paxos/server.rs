@@ -152,8 +152,7 @@ impl Server {
             return cx.send(client, Message::ClientReply { origin, answer });
         };
         if let Some(response) = self.store.answered(origin) {
-            ran!(cx, "repeat");
-            narrate!(cx, client::TWICE, client);
+            ran!(cx, "repeat" => client::TWICE, client);
             return cx.send(client, Message::ClientReply { origin, answer: Answer::Done(response) });
         }
         let request = Command::Op { origin: Some(origin), op };

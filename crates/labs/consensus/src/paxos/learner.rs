@@ -3,7 +3,7 @@
 use super::disk::Proposal;
 use super::{Config, Context, Message, Timer, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{NodeId, SortedMap, Value, narrate, ran};
+use netsplit_sim::{NodeId, SortedMap, Value, ran};
 use serde::Serialize;
 
 /// A learner's volatile state.
@@ -30,8 +30,7 @@ impl Learner {
         if cx.config.query {
             // Rotate through the proposers, because any of them might be down.
             let proposer = NodeId(((cx.now / timeout).saturating_sub(1) % cx.config.proposers) as u16);
-            ran!(cx, "query");
-            narrate!(cx, story::QUERIES, Value::Time(timeout), proposer);
+            ran!(cx, "query" => story::QUERIES, Value::Time(timeout), proposer);
             cx.send(proposer, Message::Query);
         }
         cx.set_timer(Timer::Query, timeout);
@@ -47,8 +46,7 @@ impl Learner {
         ran!(cx, "on-accepted", proposal.n);
         ran!(cx, "count-votes", votes);
         if votes >= cx.config.quorum_size() {
-            ran!(cx, "learn", &*proposal.v);
-            narrate!(cx, story::LEARNS, &*proposal.v);
+            ran!(cx, "learn", &*proposal.v => story::LEARNS, &*proposal.v);
             cx.disk.learned = Some(proposal);
             cx.cancel_timer(Timer::Query);
         }

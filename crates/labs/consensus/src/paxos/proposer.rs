@@ -66,8 +66,7 @@ impl Proposer {
         };
         ran!(cx, "pick", n);
         cx.disk.highest = n;
-        narrate!(cx, story::PREPARES, n);
-        ran!(cx, "prepare");
+        ran!(cx, "prepare" => story::PREPARES, n);
         for acceptor in cx.config.acceptors() {
             cx.send(acceptor, Message::Prepare { n });
         }
@@ -91,8 +90,7 @@ impl Proposer {
     /// next proposal anyway.
     fn on_query(&mut self, learner: NodeId, cx: &mut Context) {
         if matches!(self.step, Step::Done(_)) {
-            ran!(cx, "on-query");
-            narrate!(cx, story::PROPOSES_AGAIN, learner);
+            ran!(cx, "on-query" => story::PROPOSES_AGAIN, learner);
             self.prepare(cx);
         }
     }
@@ -177,8 +175,7 @@ impl Proposer {
         if self.number() != Some(refused) {
             return;
         }
-        ran!(cx, "on-refusal", refused);
-        narrate!(cx, story::IS_OUTBID, refused, promised);
+        ran!(cx, "on-refusal", refused => story::IS_OUTBID, refused, promised);
         self.step = Step::Waits;
         cx.cancel_timer(Timer::Patience);
         let pause = cx.random(0, cx.config.backoff);
@@ -197,8 +194,7 @@ impl Proposer {
     /// Starts a new attempt with a higher number, either on schedule or because no majority replied in time.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         if let (Timer::Patience, Some(n)) = (timer, self.number()) {
-            ran!(cx, "retry");
-            narrate!(cx, story::HEARS_TOO_FEW, n);
+            ran!(cx, "retry" => story::HEARS_TOO_FEW, n);
         }
         self.prepare(cx);
     }

@@ -37,10 +37,9 @@ impl Replica {
         cx.disk.checkpoints.push(checkpoint);
         let equal = cx.disk.checkpoints.iter().filter(|other| other.n == n && other.d == d);
         let stable = Stable { n, proof: Rc::new(equal.cloned().collect()), quorum: cx.config.quorum() };
-        ran!(cx, "count-checkpoints", stable.proof.len() as u64);
+        ran!(cx, "count-checkpoints", stable.proof.len());
         if is_stable(&stable) {
-            ran!(cx, "stable");
-            narrate!(cx, story::STABLE, n, stable.proof.len() as u64);
+            ran!(cx, "stable" => story::STABLE, n, stable.proof.len());
             self.discard_to(stable, cx);
         }
     }

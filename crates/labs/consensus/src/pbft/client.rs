@@ -157,8 +157,7 @@ impl Replica {
             && !cx.disk.changing
             && !cx.has_byzantine_fault(&byzantine::SILENT)
         {
-            ran!(cx, "forward", primary);
-            narrate!(cx, story::RELAYS, d.to_string(), primary);
+            ran!(cx, "forward", primary => story::RELAYS, d.to_string(), primary);
             Replica::send(primary, Message::Request(request.clone()), cx);
         }
         self.on_request_known(d, request, cx);

@@ -31,8 +31,7 @@ impl Replica {
             let used = cx.disk.log.iter().rev().find(|(_, entry)| entry.pre_prepare().is_some());
             let n = used.map_or(0, |(n, _)| *n).max(cx.disk.low_water_mark()) + 1;
             if n > cx.disk.low_water_mark() + cx.config.water_mark_distance() {
-                ran!(cx, "full", n);
-                narrate!(cx, story::BUFFERS, d.to_string(), n - 1);
+                ran!(cx, "full", n => story::BUFFERS, d.to_string(), n - 1);
                 return;
             }
             let told = if cx.has_byzantine_fault(&byzantine::SILENT) {
@@ -40,8 +39,7 @@ impl Replica {
             } else {
                 &story::ASSIGNS
             };
-            narrate!(cx, told, d.to_string(), n);
-            ran!(cx, "assign", n);
+            ran!(cx, "assign", n => told, d.to_string(), n);
             let vote = Signed::new(Vote { phase: Phase::PrePrepare, v, n, d }, cx);
             cx.disk.log.get_or_insert_default(n).votes.insert(0, vote.clone());
             ran_unless!(SILENT | OTHER_DIGEST | TWO_FACED, cx, "pre-prepare");
@@ -71,11 +69,10 @@ impl Replica {
         if let Some(m) = m {
             let digest = Digest::of(&m);
             if digest != *d {
-                ran!(cx, "wrong-digest");
                 let known = cx.disk.log.get(&n).and_then(|entry| entry.pre_prepare());
                 let is_copy = known.is_some_and(|known| known.v == v);
                 let told = if is_copy { &story::REFUSES_COPY } else { &story::NO_SUCH_DIGEST };
-                narrate!(cx, told, primary, n);
+                ran!(cx, "wrong-digest" => told, primary, n);
                 return;
             }
             self.on_request_known(digest, m, cx);
@@ -162,8 +159,7 @@ impl Replica {
         if news {
             let is_private = byzantine::withholds_votes(cx) && !Replica::is_primary(cx);
             let told = if is_private { &story::PREPARED_PRIVATELY } else { &story::PREPARED };
-            narrate!(cx, told, commit.d.to_string(), n);
-            ran!(cx, "prepared", n);
+            ran!(cx, "prepared", n => told, commit.d.to_string(), n);
             cx.disk.log.get_or_insert_default(n).prepared = Some(Rc::new(certificate));
             if cx.config.commit_phase {
                 ran_unless!(SILENT | OTHER_DIGEST, cx, "commit");

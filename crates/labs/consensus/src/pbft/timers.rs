@@ -90,8 +90,7 @@ impl Replica {
     /// Handles the user's command to time out: starts a view change immediately.
     pub fn on_timeout_command(&mut self, cx: &mut Context) {
         let v = cx.disk.view + 1;
-        ran!(cx, "on-timeout");
-        narrate!(cx, story::TOLD, v);
+        ran!(cx, "on-timeout" => story::TOLD, v);
         self.start_view_change(v, cx);
         self.update_view_timer(cx);
     }

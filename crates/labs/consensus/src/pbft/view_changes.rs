@@ -7,7 +7,7 @@ use super::replica::Replica;
 use super::signature::Signed;
 use super::{Context, Timer, byzantine, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{narrate, ran};
+use netsplit_sim::ran;
 use std::ops::RangeBounds;
 use std::rc::Rc;
 
@@ -51,8 +51,7 @@ impl Replica {
         let later: Vec<_> = later.map(|(key, _)| *key).collect();
         let who = later.iter().fold(Tally::default(), |who, (_, by)| who.with(*by));
         if let Some((v, _)) = later.first().filter(|_| who.count() > cx.config.f) {
-            ran!(cx, "join", who.count(), *v);
-            narrate!(cx, story::JOINS, *v, who.count());
+            ran!(cx, "join", who.count(), *v => story::JOINS, *v, who.count());
             self.start_view_change(*v, cx);
         }
     }

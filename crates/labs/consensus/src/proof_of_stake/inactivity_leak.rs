@@ -7,7 +7,7 @@
 
 use super::stake::COIN;
 use super::{Block, Context, story};
-use netsplit_sim::{NodeId, SortedSet, narrate, ran};
+use netsplit_sim::{NodeId, SortedSet, ran};
 
 /// Applies the leak to `block` if it is a checkpoint, which ends an epoch. A validator whose vote for the
 /// previous checkpoint isn't in the chain by then loses a fixed fraction of its stake (the simplest of the
@@ -29,10 +29,9 @@ pub fn drain_inactive(block: &mut Block, cx: &mut Context) {
         let loss = block.stake(validator, config) * config.leak_rate / 10_000;
         if loss > 0 && !voters.contains(&validator) {
             ran!(cx, "inactive", validator);
-            ran!(cx, "leak");
             *block.penalties.get_or_insert_default(validator) += loss;
             let left = 100 * block.stake(validator, config) / (config.deposit(validator) * COIN);
-            narrate!(cx, story::LEAKS; validator, block.height, left);
+            ran!(cx, "leak" => story::LEAKS; validator, block.height, left);
         }
     }
 }

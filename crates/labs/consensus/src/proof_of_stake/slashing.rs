@@ -26,8 +26,7 @@ pub fn collect_evidence(vote: Vote, cx: &mut Context) {
     let Some(other) = known.find(|other| is_slashable(&vote, other)) else { return };
     cx.disk.evidence.insert(vote.by, Evidence(other, vote));
     if vote.target_height == other.target_height {
-        ran!(cx, "double-vote", vote.target_height);
-        narrate!(cx, story::DOUBLE_VOTE, vote.by, vote.target_height);
+        ran!(cx, "double-vote", vote.target_height => story::DOUBLE_VOTE, vote.by, vote.target_height);
     } else {
         let (outer, inner) = if surrounds(&vote, &other) { (vote, other) } else { (other, vote) };
         let from = outer.source_height;

@@ -135,8 +135,7 @@ fn propose(slot: u64, cx: &mut Context) {
         payments: payments::waiting(cx.disk),
         hash: Hash::default(),
     };
-    ran!(cx, "build", block.votes.len() as u64);
-    narrate!(cx, story::PROPOSES, block.height);
+    ran!(cx, "build", block.votes.len() => story::PROPOSES, block.height);
     if block.height == (cx.disk.finalized.1 + USUAL_LAG + 1) * cx.config.spacing {
         narrate!(cx, story::LAGS, block.height, cx.disk.finalized.1 * cx.config.spacing);
     }

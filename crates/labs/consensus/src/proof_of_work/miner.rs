@@ -32,7 +32,7 @@ impl Miner {
         let block = Block { nonce: cx.random(0, NONCE_MAX), ..self.next_block(peer, cx) };
         if cx.fault.is_none() {
             ran!(cx, "build", block.height);
-            ran!(cx, "fill", block.payments.len() as u64);
+            ran!(cx, "fill", block.payments.len());
             ran!(cx, "search");
         }
         let first = block.nonce;
@@ -116,8 +116,7 @@ impl Miner {
             narrate!(cx, story::EARNS, block.height);
         }
         if block.target != before.target {
-            ran!(cx, "retarget");
-            narrate!(cx, story::RETARGETS; difficulty(before.target), difficulty(block.target));
+            ran!(cx, "retarget" => story::RETARGETS; difficulty(before.target), difficulty(block.target));
         }
         if cx.fault.is_none() {
             ran!(cx, "publish");
@@ -160,8 +159,7 @@ impl Miner {
         cx.disk.spent += 1;
         let coin = Coin { of: cx.me, number: cx.disk.spent };
         let payment = Payment { coin, after: 0, by: cx.me, to };
-        ran!(cx, "pay", to);
-        narrate!(cx, story::PAYS, to);
+        ran!(cx, "pay", to => story::PAYS, to);
         peer.on_payment(payment);
         tell_everybody(&Message::Payment(payment), cx);
         self.mine(peer, cx);

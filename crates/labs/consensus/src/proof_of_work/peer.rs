@@ -104,8 +104,7 @@ impl Peer {
             // Don't record the block as rejected, because it can become valid later. Its descendants have to
             // wait until then.
             if cx.config.timestamps && is_in_the_future(&block, cx.now, cx.config) {
-                ran!(cx, "future");
-                narrate!(cx, story::REFUSES_FUTURE, block.height, block.miner);
+                ran!(cx, "future" => story::REFUSES_FUTURE, block.height, block.miner);
                 break;
             }
             if is_parent_known {
@@ -148,25 +147,21 @@ impl Peer {
             return false;
         }
         if cx.disk.is_old && block.is_large {
-            ran!(cx, "too-large");
-            narrate!(cx, story::REFUSES_LARGE, block.height);
+            ran!(cx, "too-large" => story::REFUSES_LARGE, block.height);
             return false;
         }
         let before = &cx.disk.chain.get(block.prev).expect("the block before it is known").block;
         let has_work = block.has_work() && block.target == next_target(&cx.disk.chain, before, cx.config);
         if cx.config.work && !has_work {
-            ran!(cx, "no-work", block.hash.short());
-            narrate!(cx, story::REFUSES_IDLE, block.height, block.miner);
+            ran!(cx, "no-work", block.hash.short() => story::REFUSES_IDLE, block.height, block.miner);
             return false;
         }
         if cx.config.check && !allows(&cx.disk.chain, block) {
-            ran!(cx, "theft");
-            narrate!(cx, story::REFUSES_THEFT, block.height, block.miner);
+            ran!(cx, "theft" => story::REFUSES_THEFT, block.height, block.miner);
             return false;
         }
         if cx.config.timestamps && is_backdated(&cx.disk.chain, block) {
-            ran!(cx, "backdated");
-            narrate!(cx, story::REFUSES_BACKDATED, block.height, block.miner);
+            ran!(cx, "backdated" => story::REFUSES_BACKDATED, block.height, block.miner);
             return false;
         }
         true

@@ -20,9 +20,8 @@ impl Miner {
         if cx.disk.is_old {
             return narrate!(cx, story::TOO_OLD);
         }
-        ran!(cx, "plan-large");
         cx.disk.plans_large_block = true;
-        narrate!(cx, story::PLANS_LARGE);
+        ran!(cx, "plan-large" => story::PLANS_LARGE);
         self.mine(peer, cx);
     }
 
@@ -43,8 +42,7 @@ impl Miner {
         {
             disk.head = best.block.hash;
         }
-        ran!(cx, "fall-back");
-        narrate!(cx, story::DOWNGRADES, cx.disk.height());
+        ran!(cx, "fall-back" => story::DOWNGRADES, cx.disk.height());
         *self = Miner::default();
         *peer = Peer::start(cx);
         self.mine(peer, cx);

@@ -33,8 +33,7 @@ impl Server {
         let Role::Leader(leader) = &self.role else { return };
         if checks_quorum(cx.config) && leader.has_lost_quorum(cx) {
             let term = cx.disk.current_term;
-            narrate!(cx, story::LOST_QUORUM, Value::Time(cx.config.timeout_max), term);
-            ran!(cx, "check-quorum");
+            ran!(cx, "check-quorum" => story::LOST_QUORUM, Value::Time(cx.config.timeout_max), term);
             self.step_down(cx);
             self.reset_election_timer(cx);
         }

@@ -96,8 +96,7 @@ impl Server {
     pub(super) fn must_wait_for_lease_expiry(&mut self, cx: &mut Context) -> bool {
         let promised = uses_leases(cx.config) && self.has_heard_from_leader_recently(cx);
         if promised {
-            ran!(cx, "await-lease");
-            narrate!(cx, story::PROMISED);
+            ran!(cx, "await-lease" => story::PROMISED);
             self.reset_election_timer(cx);
         }
         promised

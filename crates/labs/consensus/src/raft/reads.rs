@@ -85,8 +85,7 @@ impl Server {
     pub(super) fn on_read(&mut self, origin: RequestId, op: Op, cx: &mut Context) {
         ran!(cx, "on-read");
         if cx.config.reads == ReadMode::Local {
-            ran!(cx, "read-locally");
-            narrate!(cx, story::READS_LOCALLY, op.to_string());
+            ran!(cx, "read-locally" => story::READS_LOCALLY, op.to_string());
             return self.answer_read_from_state_machine(origin, &op, cx);
         }
         if self.try_answer_read_under_lease(origin, &op, cx) {
@@ -163,8 +162,7 @@ impl Server {
         let (ready, waiting) = std::mem::take(&mut reads.waiting).into_iter().partition(ready);
         reads.waiting = waiting;
         for PendingRead { origin, op, .. } in ready {
-            ran!(cx, "answer-read");
-            narrate!(cx, story::STILL_LEADS, op.to_string());
+            ran!(cx, "answer-read" => story::STILL_LEADS, op.to_string());
             self.answer_read_from_state_machine(origin, &op, cx);
         }
     }

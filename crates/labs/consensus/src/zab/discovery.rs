@@ -76,7 +76,7 @@ impl Server {
     /// proposals accepted.
     fn choose_epoch(&mut self, cx: &mut Context) {
         let Phase::Leading(leading) = &mut self.phase else { return };
-        ran!(cx, "count-cepochs", leading.backups.len() as u64);
+        ran!(cx, "count-cepochs", leading.backups.len());
         if leading.epoch.is_some() || (leading.backups.len() as u64) < majority(cx.config.servers) {
             return;
         }
@@ -84,8 +84,7 @@ impl Server {
         let epoch = latest + 1;
         ran!(cx, "pick", epoch);
         leading.epoch = Some(epoch);
-        narrate!(cx, story::PROPOSES_EPOCH, epoch);
-        ran!(cx, "new-epoch");
+        ran!(cx, "new-epoch" => story::PROPOSES_EPOCH, epoch);
         for follower in leading.followers(cx.me, |_| true) {
             cx.send(follower, Message::NewEpoch { epoch });
         }
@@ -148,7 +147,7 @@ impl Server {
             .iter()
             .filter_map(|(server, backup)| Some((*server, backup.had.clone()?)))
             .collect();
-        ran!(cx, "count-promises", agreed.len() as u64);
+        ran!(cx, "count-promises", agreed.len());
         if (agreed.len() as u64) < majority(cx.config.servers) {
             return;
         }

@@ -34,8 +34,7 @@ impl Server {
 
     fn read(&mut self, origin: RequestId, cx: &mut Context) {
         if !cx.config.sync {
-            ran!(cx, "read");
-            narrate!(cx, story::READS, origin.client);
+            ran!(cx, "read" => story::READS, origin.client);
             self.answer_read_from_state_machine(origin, cx);
         } else if let Phase::Following { leader, .. } = self.phase {
             ran!(cx, "sync");
@@ -56,8 +55,7 @@ impl Server {
         }
         ran!(cx, "on-sync");
         if cx.config.confirm_sync {
-            ran!(cx, "confirm");
-            narrate!(cx, story::CONFIRMS, origin.client);
+            ran!(cx, "confirm" => story::CONFIRMS, origin.client);
             self.broadcast(origin, None, cx);
         }
         if let Phase::Leading(leading) = &mut self.phase {
@@ -87,8 +85,7 @@ impl Server {
     /// retry.
     pub(super) fn on_synced(&mut self, origin: RequestId, index: u64, cx: &mut Context) {
         if index <= self.delivered && self.waiting.iter().any(|(other, _)| *other == origin) {
-            ran!(cx, "on-synced", index);
-            narrate!(cx, story::SYNCED, origin.client);
+            ran!(cx, "on-synced", index => story::SYNCED, origin.client);
             self.answer_read_from_state_machine(origin, cx);
         }
     }

@@ -7,7 +7,7 @@ use super::{Config, Context, Timer, story};
 use netsplit_kit::client::{self, Answer};
 use netsplit_kit::kv::{Op, RequestId, Store};
 use netsplit_kit::quorum::majority;
-use netsplit_sim::{Micros, NodeId, SortedMap, narrate, ran};
+use netsplit_sim::{Micros, NodeId, SortedMap, ran};
 use serde::Serialize;
 
 /// A server's volatile state.
@@ -236,8 +236,7 @@ impl Server {
         if with as u64 >= majority(cx.config.servers) {
             leading.with_majority = cx.now;
         } else if cx.now.saturating_sub(leading.with_majority) > cx.config.timeout_max {
-            ran!(cx, "give-up");
-            narrate!(cx, story::IS_ALONE, with as u64, cx.config.servers);
+            ran!(cx, "give-up" => story::IS_ALONE, with as u64, cx.config.servers);
             return self.look_for_leader(cx);
         }
         let epoch = leading.epoch.unwrap_or(0);
@@ -277,8 +276,7 @@ impl Server {
             }
         };
         if let Some(response) = self.store.answered(origin) {
-            ran!(cx, "repeat");
-            narrate!(cx, client::TWICE, origin.client);
+            ran!(cx, "repeat" => client::TWICE, origin.client);
             return self.answer(origin, Answer::Done(response), cx);
         }
         self.waiting.retain(|(other, _)| *other != origin);
@@ -288,8 +286,7 @@ impl Server {
         } else if leader == cx.me {
             self.broadcast(origin, Some(op), cx);
         } else {
-            ran!(cx, "forward");
-            narrate!(cx, story::FORWARDS, op.to_string(), leader);
+            ran!(cx, "forward" => story::FORWARDS, op.to_string(), leader);
             cx.send(leader, Message::Forward { origin, op });
         }
     }

@@ -96,8 +96,7 @@ impl Server {
         leading.step = Step::Broadcast;
         let ready = leading.followers(cx.me, |backup| backup.accepted.is_some());
         let length = cx.disk.history.last_index();
-        narrate!(cx, story::LEADS, epoch, ready.len() as u64 + 1, cx.config.servers);
-        ran!(cx, "establish");
+        ran!(cx, "establish" => story::LEADS, epoch, ready.len() as u64 + 1, cx.config.servers);
         for follower in ready {
             cx.send(follower, Message::CommitLeader { epoch, length });
         }

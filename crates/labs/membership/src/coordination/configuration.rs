@@ -51,20 +51,17 @@ impl Client {
             (Phase::Reading { host: Some(host) }, _, Answer::Data(_, port)) => {
                 self.phase = Phase::Idle;
                 self.address = Some((host, *port));
-                ran!(cx, "adopt", address(host, *port));
-                narrate!(cx, story::ADOPTS, address(host, *port));
+                ran!(cx, "adopt", address(host, *port) => story::ADOPTS, address(host, *port));
             }
             _ => {
-                ran!(cx, "wait");
-                narrate!(cx, story::NOT_READY);
+                ran!(cx, "wait" => story::NOT_READY);
             }
         }
     }
 
     /// Whatever has been read so far might belong to the old configuration, so the client starts over.
     pub(super) fn on_configuration_notification(&mut self, cx: &mut Context) {
-        ran!(cx, "reread");
-        narrate!(cx, story::STARTS_OVER);
+        ran!(cx, "reread" => story::STARTS_OVER);
         self.read_configuration(cx);
     }
 }

@@ -10,8 +10,7 @@ impl Client {
         self.phase = Phase::Waiting(work);
         self.znode = None;
         self.has_skipped_check = false;
-        ran!(cx, "lock");
-        narrate!(cx, story::WANTS_LOCK);
+        ran!(cx, "lock" => story::WANTS_LOCK);
         let is_simple = cx.config.recipe == Recipe::SimpleLock;
         self.ask(if is_simple { Call::Create(Path::Holder) } else { Call::CreateSequential }, cx);
     }
@@ -34,8 +33,7 @@ impl Client {
             }
             (_, Answer::Children(children)) => self.on_children(&children, cx),
             (Call::Exists(path), Answer::Exists(true)) => {
-                ran!(cx, "wait");
-                narrate!(cx, story::WAITS, path);
+                ran!(cx, "wait" => story::WAITS, path);
             }
             (_, Answer::Exists(false)) => {
                 ran!(cx, "on-missing");
@@ -56,7 +54,7 @@ impl Client {
 
     /// Lines 3 to 5: the lowest znode has the lock, and every other client watches the znode before its own.
     fn on_children(&mut self, children: &[Path], cx: &mut Context) {
-        ran!(cx, "on-children", Value::List(children.iter().map(|child| (*child).into()).collect()));
+        ran!(cx, "on-children", Value::list(children.iter()));
         let ahead = &children[..children.partition_point(|child| Some(*child) < self.znode)];
         let watched = if cx.config.predecessor { ahead.last() } else { ahead.first() };
         if let Some(path) = watched {
@@ -94,8 +92,7 @@ impl Client {
         let Some(path) = self.znode else { return };
         cx.cancel_timer(Timer::WorkDone);
         self.phase = Phase::Releasing;
-        narrate!(cx, story::RELEASES);
-        ran!(cx, "unlock", path);
+        ran!(cx, "unlock", path => story::RELEASES);
         self.ask(Call::Delete(path), cx);
     }
 }

@@ -158,8 +158,7 @@ impl Service {
             Call::SetData(path, data) => {
                 // This also creates the znode if a wipe has removed it.
                 tree.znodes.insert(path, Znode { data, creator: None, is_ephemeral: false });
-                ran!(cx, "set", path);
-                narrate!(cx, story::SETS; client, path, path.content(data));
+                ran!(cx, "set", path => story::SETS; client, path, path.content(data));
                 self.fire_watches(path, &story::FIRES, cx);
                 Answer::Done
             }
@@ -203,8 +202,7 @@ impl Service {
         if woken.count() > 0 {
             ran!(cx, "on-change", path);
             ran!(cx, "notify", woken);
-            ran!(cx, "unwatch");
-            narrate!(cx, sentence; path, woken);
+            ran!(cx, "unwatch" => sentence; path, woken);
             self.woken.push((path, woken));
         }
     }

@@ -185,8 +185,7 @@ impl Member {
             return;
         };
         let incarnation = peer.incarnation;
-        ran!(cx, "declare", member);
-        narrate!(cx, story::DECLARES_DEAD, member);
+        ran!(cx, "declare", member => story::DECLARES_DEAD, member);
         self.apply(Update { member, opinion: Opinion::Failed, incarnation, by: cx.me }, cx);
     }
 }

@@ -82,8 +82,7 @@ impl Member {
         if others.is_empty() {
             return;
         }
-        ran!(cx, "ask-others", target, cx.config.helpers);
-        narrate!(cx, story::ASKS_OTHERS, target);
+        ran!(cx, "ask-others", target, cx.config.helpers => story::ASKS_OTHERS, target);
         for other in others {
             let news = self.news_for(other, cx);
             cx.send(other, Message::PingReq { serial, target, news });

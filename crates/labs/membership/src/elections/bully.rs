@@ -10,8 +10,7 @@ impl Process {
         let higher: Vec<NodeId> = cx.config.all().filter(|other| *other > cx.me).collect();
         ran!(cx, "check-higher");
         if higher.iter().all(|other| Some(*other) == suspected) {
-            ran!(cx, "highest");
-            narrate!(cx, story::WINS_AS_HIGHEST);
+            ran!(cx, "highest" => story::WINS_AS_HIGHEST);
             return self.announce(cx);
         }
         match higher[..] {
@@ -31,8 +30,7 @@ impl Process {
     /// Tells a lower process to stand back, and takes over its election.
     pub(super) fn on_election(&mut self, from: NodeId, cx: &mut Context) {
         ran!(cx, "on-election", from);
-        narrate!(cx, story::ANSWERS, from);
-        ran!(cx, "ok");
+        ran!(cx, "ok" => story::ANSWERS, from);
         cx.send(from, Message::Ok);
         if *self == Process::Leader {
             ran!(cx, "repeat");
@@ -48,8 +46,7 @@ impl Process {
         match *self {
             Process::Candidate => {
                 ran!(cx, "on-ok", from);
-                ran!(cx, "stand-back");
-                narrate!(cx, story::STANDS_BACK, from);
+                ran!(cx, "stand-back" => story::STANDS_BACK, from);
                 self.change_to(Process::Outranked(from), cx);
             }
             Process::Outranked(known) => *self = Process::Outranked(known.max(from)),
@@ -60,15 +57,13 @@ impl Process {
 
     /// Concludes that all higher processes have crashed. Only a synchronous system justifies this.
     pub(super) fn on_no_answer(&mut self, cx: &mut Context) {
-        ran!(cx, "no-answer");
-        narrate!(cx, story::WINS_UNANSWERED);
+        ran!(cx, "no-answer" => story::WINS_UNANSWERED);
         self.announce(cx);
     }
 
     /// Starts again, because the process that took over must have crashed.
     pub(super) fn on_no_announcement(&mut self, cx: &mut Context) {
-        ran!(cx, "retry");
-        narrate!(cx, story::TRIES_AGAIN);
+        ran!(cx, "retry" => story::TRIES_AGAIN);
         self.challenge_higher(None, cx);
     }
 

@@ -21,7 +21,7 @@ pub use message::Message;
 pub use parameters::{Algorithm, Config, RingOrder, param};
 pub use properties::Monitors;
 
-use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition, narrate, ran};
+use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, narrate, ran};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -85,14 +85,7 @@ impl Protocol for Process {
     }
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let process = |id| NodeSpec {
-            name: name(id),
-            kind: (),
-            role: noun!("process"),
-            place: StagePosition::Ring,
-            disk: Disk::default(),
-        };
-        config.all().map(process).collect()
+        config.all().map(|id| NodeSpec::peer(name(id), (), noun!("process"))).collect()
     }
 
     fn start((): (), cx: &mut Context) -> Self {
@@ -141,8 +134,7 @@ impl Protocol for Process {
             _ if self.is_in_election() => narrate!(cx, story::ALREADY_ELECTING),
             (Algorithm::Ring, ..) => self.start_ring_election(cx),
             (Algorithm::Bully, Command::Suspect, Process::Follower(leader)) => {
-                ran!(cx, "suspect", leader);
-                narrate!(cx, story::SUSPECTS, leader);
+                ran!(cx, "suspect", leader => story::SUSPECTS, leader);
                 self.challenge_higher(Some(leader), cx);
             }
             (Algorithm::Bully, ..) => self.challenge_higher(None, cx),

@@ -16,30 +16,25 @@ impl Process {
         ran!(cx, "compare", number(cx.me));
         match candidate.cmp(&cx.me) {
             Ordering::Greater => {
-                narrate!(cx, story::FORWARDS, number(candidate));
-                ran!(cx, "outranked");
+                ran!(cx, "outranked" => story::FORWARDS, number(candidate));
                 self.change_to(Process::Outranked(candidate), cx);
                 ran!(cx, "forward");
                 pass_on(Message::Candidate(candidate), cx);
             }
             Ordering::Less if !cx.config.discard => {
-                ran!(cx, "discard");
-                narrate!(cx, story::FORWARDS_LOWER, number(candidate));
+                ran!(cx, "discard" => story::FORWARDS_LOWER, number(candidate));
                 pass_on(Message::Candidate(candidate), cx);
             }
             Ordering::Less if self.is_in_election() => {
-                ran!(cx, "discard");
-                narrate!(cx, story::DISCARDS, number(candidate));
+                ran!(cx, "discard" => story::DISCARDS, number(candidate));
             }
             Ordering::Less => {
                 ran!(cx, "discard");
-                ran!(cx, "replace");
-                narrate!(cx, story::REPLACES, number(candidate));
+                ran!(cx, "replace" => story::REPLACES, number(candidate));
                 self.stand(cx);
             }
             Ordering::Equal => {
-                narrate!(cx, story::WINS_RING);
-                ran!(cx, "win-ring");
+                ran!(cx, "win-ring" => story::WINS_RING);
                 self.change_to(Process::Leader, cx);
                 ran!(cx, "announce-ring");
                 pass_on(Message::Elected(cx.me), cx);

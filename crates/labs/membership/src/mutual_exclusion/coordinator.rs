@@ -31,8 +31,7 @@ impl Process {
         self.granted = (!self.queue.is_empty()).then(|| self.queue.remove(0));
         ran!(cx, "next", self.granted.map(|holder| holder.process));
         if let Some(next) = self.granted {
-            ran!(cx, "grant");
-            narrate!(cx, story::GRANTS, next.process);
+            ran!(cx, "grant" => story::GRANTS, next.process);
             self.send(next.process, Body::Grant, cx);
         }
     }

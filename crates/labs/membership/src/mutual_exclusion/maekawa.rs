@@ -97,8 +97,7 @@ impl Process {
                 self.turn_down(first, cx);
             }
             None => {
-                ran!(cx, "inquire", holder);
-                narrate!(cx, story::INQUIRES, request.process, holder.process);
+                ran!(cx, "inquire", holder => story::INQUIRES, request.process, holder.process);
                 self.send(holder.process, Body::Inquire, cx);
             }
         }
@@ -130,8 +129,7 @@ impl Process {
             ran!(cx, "give-up");
             self.permissions = self.permissions.without(voter);
             self.candidacy.failed.add(voter);
-            narrate!(cx, story::RELINQUISHES, voter);
-            ran!(cx, "relinquish", voter);
+            ran!(cx, "relinquish", voter => story::RELINQUISHES, voter);
             self.send(voter, Body::Relinquish, cx);
         }
     }

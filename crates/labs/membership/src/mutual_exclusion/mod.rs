@@ -31,7 +31,7 @@ pub use parameters::{Algorithm, Config, param};
 pub use properties::Monitors;
 
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition, narrate, ran};
+use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, narrate, ran};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -102,10 +102,9 @@ impl Protocol for Process {
     }
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let node = |name, role, place| NodeSpec { name, kind: (), role, place, disk: Disk::default() };
-        let process = |id| node(name(id), noun!("process"), StagePosition::Ring);
-        let coordinator = |_| node("C".to_owned(), noun!("coordinator"), StagePosition::Side);
-        config.all().iter().map(process).chain(config.coordinator().map(coordinator)).collect()
+        let processes = config.all().iter().map(|id| NodeSpec::peer(name(id), (), noun!("process")));
+        let coordinator = config.coordinator().map(|_| NodeSpec::side("C", (), noun!("coordinator")));
+        processes.chain(coordinator).collect()
     }
 
     fn start((): (), cx: &mut Context) -> Self {
@@ -232,8 +231,7 @@ impl Process {
     /// Leaves the critical section.
     fn release(&mut self, cx: &mut Context) {
         (self.phase, self.permissions, self.candidacy) = Default::default();
-        ran!(cx, "leave");
-        narrate!(cx, story::LEAVES);
+        ran!(cx, "leave" => story::LEAVES);
         match cx.config.algorithm {
             Algorithm::TokenRing => self.pass_token(cx),
             Algorithm::RicartAgrawala => self.send_deferred_replies(cx),

@@ -3,7 +3,7 @@
 
 use super::{Body, Context, Phase, Process, Request, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{NodeId, narrate, ran};
+use netsplit_sim::{NodeId, ran};
 
 impl Process {
     pub(super) fn on_ricart_agrawala_message(&mut self, from: NodeId, body: Body, cx: &mut Context) {
@@ -20,21 +20,17 @@ impl Process {
         let from = request.process;
         match self.phase {
             Phase::Printing(_) => {
-                ran!(cx, "defer-printing");
-                narrate!(cx, story::DEFERS_WHILE_PRINTING, from);
+                ran!(cx, "defer-printing" => story::DEFERS_WHILE_PRINTING, from);
             }
             Phase::Waiting(own) if own.is_earlier(request, cx) => {
-                ran!(cx, "defer-waiting", own);
-                narrate!(cx, story::DEFERS, from, own.to_string(), request.to_string());
+                ran!(cx, "defer-waiting", own => story::DEFERS, from, own.to_string(), request.to_string());
             }
             Phase::Waiting(own) => {
-                ran!(cx, "reply");
-                narrate!(cx, story::GIVES_WAY, from, own.to_string(), request.to_string());
+                ran!(cx, "reply" => story::GIVES_WAY, from, own.to_string(), request.to_string());
                 return self.send(from, Body::Reply, cx);
             }
             Phase::Idle => {
-                ran!(cx, "reply");
-                narrate!(cx, story::REPLIES, from);
+                ran!(cx, "reply" => story::REPLIES, from);
                 return self.send(from, Body::Reply, cx);
             }
         }
@@ -44,8 +40,7 @@ impl Process {
     pub(super) fn send_deferred_replies(&mut self, cx: &mut Context) {
         let waiting = self.queue.iter().fold(Tally::default(), |all, request| all.with(request.process));
         if waiting.count() > 0 {
-            ran!(cx, "reply-deferred");
-            narrate!(cx, story::REPLIES_AT_LAST, waiting);
+            ran!(cx, "reply-deferred" => story::REPLIES_AT_LAST, waiting);
         }
         for request in std::mem::take(&mut self.queue) {
             self.send(request.process, Body::Reply, cx);

@@ -46,8 +46,7 @@ impl Server {
     /// Drops an unresponsive successor and becomes the tail. Without a master, each server decides this
     /// alone, although it can't tell a crash from a network partition.
     pub(super) fn skip_successor(&mut self, after: NodeId, cx: &mut Context) {
-        ran!(cx, "skip");
-        narrate!(cx, story::DECIDES_ALONE, after);
+        ran!(cx, "skip" => story::DECIDES_ALONE, after);
         self.successor.node = None;
         self.answer_as_tail(cx);
     }

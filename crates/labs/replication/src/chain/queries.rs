@@ -9,7 +9,7 @@ use super::message::Message;
 use super::server::Server;
 use super::{Context, story};
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_sim::{narrate, ran};
+use netsplit_sim::ran;
 
 impl Server {
     /// Handles a query that has reached the end of the chain.
@@ -18,12 +18,10 @@ impl Server {
             return;
         }
         if cx.config.leased && cx.config.master && cx.now >= self.lease_end {
-            ran!(cx, "no-lease");
-            return narrate!(cx, story::NO_LEASE, origin.client);
+            return ran!(cx, "no-lease" => story::NO_LEASE, origin.client);
         }
         let response = self.store.read(&op.key);
-        ran!(cx, "read", response.as_deref());
-        narrate!(cx, story::READS, origin.client, &*op.key, response.as_deref());
+        ran!(cx, "read", response.as_deref() => story::READS, origin.client, &*op.key, response.as_deref());
         cx.send(origin.client, Message::ClientReply { origin, response });
     }
 }

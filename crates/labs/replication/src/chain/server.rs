@@ -162,8 +162,7 @@ impl Server {
         match next {
             Some(_) if passed == cx.config.servers => {}
             Some(next) => {
-                ran!(cx, "redirect");
-                narrate!(cx, story::PASSES_ON, op.to_string(), next);
+                ran!(cx, "redirect" => story::PASSES_ON, op.to_string(), next);
                 cx.send(next, Message::ClientRequest { origin, op, passed: passed + 1 });
             }
             None if op.value.is_some() => self.on_update(Update { origin, op }, cx),

@@ -27,8 +27,7 @@ impl Server {
             return;
         }
         let index = cx.disk.log.last_index() + 1;
-        ran!(cx, "order", index);
-        narrate!(cx, story::ORDERS, update.to_string(), index);
+        ran!(cx, "order", index => story::ORDERS, update.to_string(), index);
         self.append(Entry { term: 0, command: update }, cx);
         ran!(cx, "head-reply");
         if !cx.config.tail_answers {
@@ -95,8 +94,7 @@ impl Server {
         cx.disk.stable = cx.disk.stable.max(stable.min(has));
         if !self.current {
             self.current = true;
-            ran!(cx, "caught-up");
-            narrate!(cx, story::CAUGHT_UP, has);
+            ran!(cx, "caught-up" => story::CAUGHT_UP, has);
             self.report(cx);
         }
         if has > had {

@@ -56,8 +56,7 @@ impl Server {
         ran!(cx, "on-order", op.to_string());
         cx.disk.made += 1;
         let dot = Dot { node: replica_id(cx.me, cx.disk.wipes), count: cx.disk.made };
-        ran!(cx, "number", dot.count);
-        narrate!(cx, story::NUMBERS, op.to_string(), dot.count);
+        ran!(cx, "number", dot.count => story::NUMBERS, op.to_string(), dot.count);
         let update = Rc::new(Update { origin, op, dot, past: VersionSet::default(), stamp: 0, made: cx.now });
         broadcast(&update, cx);
         apply_update(self, &update, cx);

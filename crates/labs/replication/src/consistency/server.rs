@@ -72,8 +72,7 @@ impl Server {
         }
         if let Some(update) = self.early.last() {
             ran!(cx, "check-ready", vector(&cx.disk.known), vector(&update.past), update.dot.count);
-            ran!(cx, "hold", update.to_string());
-            narrate!(cx, story::HOLDS_BACK, update.to_string());
+            ran!(cx, "hold", update.to_string() => story::HOLDS_BACK, update.to_string());
         }
         self.resume_deferred(cx);
     }

@@ -47,8 +47,7 @@ impl Server {
         while let Some(place) = self.deferred.iter().position(|request| cx.disk.known.covers(&request.token))
         {
             let Deferred { origin, op, .. } = self.deferred.remove(place);
-            ran!(cx, "resume", vector(&cx.disk.known));
-            narrate!(cx, story::CAUGHT_UP, origin.client, op.to_string());
+            ran!(cx, "resume", vector(&cx.disk.known) => story::CAUGHT_UP, origin.client, op.to_string());
             self.execute(origin, op, cx);
         }
     }

@@ -55,8 +55,7 @@ impl Replica {
             Edit::Remove(element) => Update::Remove { seen: list.tags(&element), element },
         };
         if update.length() == 0 || matches!(&update, Update::Remove { seen, .. } if seen.is_empty()) {
-            ran!(cx, "nothing");
-            narrate!(cx, story::NOTHING);
+            ran!(cx, "nothing" => story::NOTHING);
             return;
         }
         narrate_edit(&update, cx);
@@ -118,8 +117,7 @@ impl Replica {
         }
         if let Some(operation) = self.held_back.last() {
             ran!(cx, "check-past", vector(&cx.disk.known), vector(&operation.past));
-            ran!(cx, "hold", operation.update.to_string());
-            narrate!(cx, story::HOLDS_BACK, operation.update.to_string());
+            ran!(cx, "hold", operation.update.to_string() => story::HOLDS_BACK, operation.update.to_string());
         }
     }
 

@@ -17,8 +17,7 @@ pub fn admit(guests: i64, cx: &mut Context) -> bool {
     let count = cx.disk.note.guests.value();
     let own = cx.disk.note.guests.contribution(cx.me);
     if guests < 0 && count + guests < 0 {
-        ran!(cx, "too-few", Value::Int(count));
-        narrate!(cx, story::TOO_FEW, Update::Increment(guests).to_string());
+        ran!(cx, "too-few", Value::Int(count) => story::TOO_FEW, Update::Increment(guests).to_string());
         return false;
     }
     if seats == 0 || guests < 0 {

@@ -80,8 +80,7 @@ pub fn on_unclean_shutdown(broker: NodeId, cx: &mut Context) {
     let elr = &mut cx.disk.cluster.partition.elr;
     if elr.contains(broker) {
         *elr = elr.without(broker);
-        ran!(cx, "not-eligible", broker);
-        narrate!(cx, story::NOT_ELIGIBLE, broker);
+        ran!(cx, "not-eligible", broker => story::NOT_ELIGIBLE, broker);
     }
 }
 

@@ -17,14 +17,12 @@ impl Broker {
     pub(super) fn become_follower(&mut self, leader: NodeId, cx: &mut Context) {
         self.resign(cx);
         let epoch = self.partition.leader_epoch;
-        narrate!(cx, story::FOLLOWS, leader, epoch);
-        ran!(cx, "follow", leader);
+        ran!(cx, "follow", leader => story::FOLLOWS, leader, epoch);
         let mut step = Step::Truncating;
         if !cx.config.truncate_by_epoch {
             let offset = cx.disk.high_watermark;
             if offset < cx.disk.log_end_offset() {
-                ran!(cx, "truncate");
-                narrate!(cx, story::TRUNCATES_TO_WATERMARK, offset);
+                ran!(cx, "truncate" => story::TRUNCATES_TO_WATERMARK, offset);
                 cx.disk.truncate_to(offset);
             }
             step = Step::Fetching;
@@ -40,8 +38,7 @@ impl Broker {
             Ok(end) => {
                 let before = cx.disk.log.clone();
                 if let Some(offset) = fetcher.on_epoch_end(end, cx) {
-                    ran!(cx, "truncate");
-                    narrate!(cx, story::TRUNCATES, offset, leader);
+                    ran!(cx, "truncate" => story::TRUNCATES, offset, leader);
                     report_silent_loss(&before, cx);
                 }
             }
@@ -92,7 +89,6 @@ impl Broker {
 fn report_silent_loss(before: &Log, cx: &mut Context) {
     if cx.config.acks == Acks::Zero {
         let deleted = before.from(cx.disk.log_end_offset() + 1);
-        let values = deleted.map(|entry| Value::from(entry.command.to_string())).collect();
-        narrate!(cx, story::LOST_SILENTLY, Value::List(values));
+        narrate!(cx, story::LOST_SILENTLY, Value::list(deleted.map(|entry| entry.command.to_string())));
     }
 }

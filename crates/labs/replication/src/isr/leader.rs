@@ -147,8 +147,7 @@ impl Broker {
             Known::No => {
                 let offset = cx.disk.log_end_offset();
                 let term = self.partition.leader_epoch;
-                ran!(cx, "append", offset);
-                narrate!(cx, story::APPENDS, &*record.value, offset);
+                ran!(cx, "append", offset => story::APPENDS, &*record.value, offset);
                 cx.disk.log.push(Entry { term, command: record.clone() });
                 Ok(Some(offset))
             }
@@ -169,8 +168,7 @@ impl Broker {
         // KIP-966. A replica that the controller has yet to add doesn't count towards the minimum.
         let is_stalled = could_advance && self.partition.is_under_min_isr();
         if !std::mem::replace(&mut leader.is_stalled, is_stalled) && is_stalled {
-            ran!(cx, "stall", self.partition.isr);
-            narrate!(cx, story::STALLS, cx.disk.high_watermark);
+            ran!(cx, "stall", self.partition.isr => story::STALLS, cx.disk.high_watermark);
         }
         if could_advance && !is_stalled {
             ran!(cx, "commit", reached);
@@ -235,8 +233,7 @@ impl Broker {
         let is_behind = |broker: &NodeId| leader.is_behind(*broker, end, cx.now, cx.config.lag_time_max);
         let behind = isr.without(cx.me).iter().filter(is_behind).fold(Tally::default(), Tally::with);
         if behind.count() > 0 {
-            ran!(cx, "shrink", behind);
-            narrate!(cx, story::BEHIND, behind, Value::Time(cx.config.lag_time_max));
+            ran!(cx, "shrink", behind => story::BEHIND, behind, Value::Time(cx.config.lag_time_max));
             self.alter(isr.except(behind), None, cx);
         }
     }
@@ -250,8 +247,7 @@ impl Broker {
         let needed = cx.disk.high_watermark.max(leader.start_offset);
         if may_join && leader.asked_isr.is_none() && leader.end_of(broker) >= needed {
             ran!(cx, "caught-up", broker);
-            ran!(cx, "expand");
-            narrate!(cx, story::CAUGHT_UP, broker);
+            ran!(cx, "expand" => story::CAUGHT_UP, broker);
             let joiner = Joiner { broker, incarnation: leader.incarnation_of(broker) };
             self.alter(self.partition.isr.with(broker), Some(joiner), cx);
         }

@@ -97,8 +97,7 @@ impl Producer {
                 // first if it's old.
                 return self.metadata.ask(cx);
             }
-            ran!(cx, "produce", &*record.value);
-            narrate!(cx, story::PRODUCES, &*record.value, leader);
+            ran!(cx, "produce", &*record.value => story::PRODUCES, &*record.value, leader);
             cx.send(leader, Message::Produce { acks, record });
             if acks != Acks::Zero {
                 return cx.set_timer(Timer::Request, cx.config.request_timeout);
@@ -122,8 +121,7 @@ impl Producer {
         let Some(record) = self.record(cx).filter(|record| record.is(about)) else { return };
         match result {
             Ok(offset) => {
-                ran!(cx, "acknowledged");
-                narrate!(cx, story::ACKNOWLEDGED, &*record.value, offset);
+                ran!(cx, "acknowledged" => story::ACKNOWLEDGED, &*record.value, offset);
                 self.acknowledged = Some(Acknowledged { offset, record });
                 self.finish(Outcome::Ok(Some(offset.to_string())), cx);
                 self.send_next(cx);

@@ -54,15 +54,13 @@ impl Leader {
         while let Some(place) = self.held_back.iter().position(|write| is_deliverable(write, cx)) {
             let write = self.held_back.remove(place);
             ran!(cx, "check-past", vector(&cx.disk.known), vector(&write.version.past));
-            ran!(cx, "deliver");
-            narrate!(cx, story::COPIES, write.to_string(), host(write.version.dot.node));
+            ran!(cx, "deliver" => story::COPIES, write.to_string(), host(write.version.dot.node));
             apply(&write, cx);
             replicate(&write, cx);
         }
         if let Some(write) = self.held_back.last() {
             ran!(cx, "check-past", vector(&cx.disk.known), vector(&write.version.past));
-            ran!(cx, "hold", write.to_string());
-            narrate!(cx, story::HOLDS_BACK, write.to_string());
+            ran!(cx, "hold", write.to_string() => story::HOLDS_BACK, write.to_string());
         }
     }
 
@@ -106,8 +104,7 @@ fn on_request(origin: RequestId, op: Op, cx: &mut Context) {
         narrate!(cx, client::TWICE, client);
     } else {
         let write = new_write(origin, op.key, value, cx);
-        ran!(cx, "apply-own");
-        narrate!(cx, story::ACCEPTS, write.to_string(), client);
+        ran!(cx, "apply-own" => story::ACCEPTS, write.to_string(), client);
         apply(&write, cx);
         replicate(&write, cx);
     }

@@ -118,11 +118,9 @@ impl Server {
         let Round { origin, op, replied, quorum, storing, .. } = self.rounds.remove(place);
         let might_apply = storing && op.value.is_some();
         if might_apply {
-            ran!(cx, "unknown");
-            narrate!(cx, story::UNCONFIRMED, origin.client, op.to_string(), replied.count(), quorum);
+            ran!(cx, "unknown" => story::UNCONFIRMED, origin.client, op.to_string(), replied.count(), quorum);
         } else {
-            ran!(cx, "refuse");
-            narrate!(cx, story::REFUSES, origin.client, op.to_string(), replied.count(), quorum);
+            ran!(cx, "refuse" => story::REFUSES, origin.client, op.to_string(), replied.count(), quorum);
         }
         cx.send(origin.client, Message::ClientReply { origin, answer: Answer::Refused { might_apply } });
         self.refused = Some((origin, op));

@@ -59,8 +59,7 @@ pub fn copy(server: &mut Server, primary: NodeId, index: u64, entry: Entry<Updat
         return cx.send(primary, Message::Copied { view, index: last });
     }
     if !is_copy || cx.config.in_order && index > last + 1 {
-        ran!(cx, "missed");
-        narrate!(cx, story::HAS_MISSED, primary);
+        ran!(cx, "missed" => story::HAS_MISSED, primary);
         return cx.send(primary, Message::Missed { view });
     }
     ran!(cx, "copy");

@@ -15,8 +15,7 @@ impl Primary {
         let has_caught_up = replicated >= cx.disk.log.last_index();
         if self.has_fallen_back && (has_caught_up || cx.config.fallback == 0) {
             self.has_fallen_back = false;
-            ran!(cx, "wait-again");
-            narrate!(cx, story::WAITS_AGAIN);
+            ran!(cx, "wait-again" => story::WAITS_AGAIN);
         } else if !self.has_fallen_back && !has_caught_up && self.time_left(cx) == Some(0) {
             self.has_fallen_back = true;
             ran!(cx, "fall-back", Value::Time(cx.config.fallback));

@@ -47,8 +47,7 @@ impl Server {
             return;
         }
         if self.store.answered(origin).is_some() {
-            ran!(cx, "repeat");
-            narrate!(cx, client::TWICE, origin.client);
+            ran!(cx, "repeat" => client::TWICE, origin.client);
             let answer = Answer::Done(None);
             return cx.send(origin.client, Message::ClientReply { origin, answer, source: None });
         }
@@ -57,8 +56,7 @@ impl Server {
         let entry = Entry { term: cx.disk.view, command: Update { origin, op } };
         cx.disk.log.push(entry.clone());
         let index = cx.disk.log.last_index();
-        narrate!(cx, story::UPDATES, entry.command.to_string(), index);
-        ran!(cx, "append", index);
+        ran!(cx, "append", index => story::UPDATES, entry.command.to_string(), index);
         ran!(cx, "send-copy", view);
         for other in Server::others(cx) {
             cx.send(other, Message::Copy { view, index, entry: entry.clone() });

@@ -41,8 +41,7 @@ impl Server {
             // The previous primary might have acknowledged any of the inherited updates, so the read waits
             // until they are all applied.
             (Role::Primary(primary), _) if self.applied < primary.inherited => {
-                ran!(cx, "hold-read");
-                narrate!(cx, story::HOLDS_READ, client);
+                ran!(cx, "hold-read" => story::HOLDS_READ, client);
                 return primary.reads.insert(origin, key);
             }
             (Role::Primary(_), None) => {}

@@ -59,8 +59,7 @@ impl Server {
         let mut view = cx.disk.view + 1;
         view += (me + servers - (view - 1) % servers) % servers;
         cx.disk.view = view;
-        ran!(cx, "next-view", view);
-        narrate!(cx, story::ASKS, view);
+        ran!(cx, "next-view", view => story::ASKS, view);
         self.role = Role::Candidate(Candidate { heard: Tally::default().with(cx.me), newest: None });
         self.primary = None;
         ran!(cx, "ask");
@@ -130,8 +129,7 @@ impl Server {
             self.replay_log(cx);
         }
         cx.disk.copied = cx.disk.view;
-        narrate!(cx, story::TAKES_OVER, heard, cx.config.servers, cx.disk.log.last_index());
-        ran!(cx, "lead");
+        ran!(cx, "lead" => story::TAKES_OVER, heard, cx.config.servers, cx.disk.log.last_index());
         self.become_primary(cx);
         let state = state(cx);
         for other in Server::others(cx) {

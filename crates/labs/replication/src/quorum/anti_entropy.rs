@@ -68,8 +68,7 @@ pub(super) fn on_hashes(from: NodeId, hashes: &[(NodeId, TreeIndex, u64)], cx: &
         }
     }
     if !below.is_empty() {
-        ran!(cx, "descend");
-        narrate!(cx, story::DESCENDS, from, below.len() as u64 / 2);
+        ran!(cx, "descend" => story::DESCENDS, from, below.len() as u64 / 2);
         cx.send(from, Message::Hashes { hashes: below });
     }
     if !leaves.is_empty() {

@@ -211,10 +211,9 @@ fn give_up(client: &mut Client, cx: &mut Context) {
     let writing = request.what.op.value.is_some() && !client.memory.reads_first;
     let outcome = if writing { Outcome::Unknown } else { Outcome::Fail(msg!("too few replies").to_owned()) };
     let Some(PendingRequest { op, .. }) = client.finish(outcome, cx) else { return };
-    ran!(cx, "abandon");
     client.memory.told = None;
     let sentence = if writing { &story::UNSURE } else { &story::FAILED };
-    narrate!(cx, sentence, story::request(&op));
+    ran!(cx, "abandon" => sentence, story::request(&op));
     send_next(client, cx);
 }
 

@@ -9,7 +9,7 @@ use super::session::OwnWrites;
 use super::{Config, Context, Timer, story};
 use netsplit_kit::dotted_versions::{Siblings, Version};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{MS, Micros, NodeId, narrate, ran};
+use netsplit_sim::{MS, Micros, NodeId, ran};
 use serde::Serialize;
 use std::rc::Rc;
 
@@ -139,8 +139,7 @@ impl Replica {
         let open = self.open.remove(place);
         if !open.told {
             let client = open.origin.client;
-            ran!(cx, "fail");
-            narrate!(cx, story::TOO_FEW, &*open.key, client);
+            ran!(cx, "fail" => story::TOO_FEW, &*open.key, client);
             cx.send(client, Message::Answer { origin: open.origin, result: Answer::Failed });
         }
         open.repair(cx);

@@ -7,7 +7,7 @@
 
 use super::{Context, story};
 use netsplit_kit::dotted_versions::{Siblings, Version};
-use netsplit_sim::{narrate, ran};
+use netsplit_sim::ran;
 use std::rc::Rc;
 
 /// The value of a tombstone.
@@ -51,8 +51,7 @@ pub(super) fn purge(cx: &mut Context) {
     cx.disk.store.retain(|key, versions| keep(key, versions));
     cx.disk.hints.retain(|(_, key), versions| keep(key, versions));
     for (key, versions) in purged {
-        ran!(cx, "purge");
-        narrate!(cx, story::PURGES, &*key);
+        ran!(cx, "purge" => story::PURGES, &*key);
         cx.disk.purged.get_or_insert_default(key).join(&versions.history());
         cx.disk.changes += 1;
     }

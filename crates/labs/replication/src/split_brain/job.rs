@@ -89,9 +89,8 @@ impl Worker {
         let balance = read + amount;
         let expected = cx.config.conditional.then_some(read);
         self.job = Some(Job { token, step: JobStep::Writing { balance, amount, expected } });
-        ran!(cx, "write", read, token);
         let how = if self.lease.is_some() { &story::WRITES } else { &story::WRITES_LATE };
-        narrate!(cx, how, read, balance, token);
+        ran!(cx, "write", read, token => how, read, balance, token);
         self.request(cx);
     }
 
@@ -128,9 +127,8 @@ impl Worker {
             self.send(cx);
             return;
         }
-        ran!(cx, "abandon");
         self.job = None;
-        narrate!(cx, story::GIVES_UP);
+        ran!(cx, "abandon" => story::GIVES_UP);
         self.schedule_next_request(cx);
     }
 }

@@ -107,8 +107,7 @@ impl Worker {
             outbid: false,
             doubtful: Vec::new(),
         });
-        ran!(cx, "ask");
-        narrate!(cx, story::ASKS, token);
+        ran!(cx, "ask" => story::ASKS, token);
         for replica in cx.config.replicas_ids() {
             cx.send(replica, Message::Acquire { token, boot: self.boot, length });
         }
@@ -231,9 +230,8 @@ impl Worker {
     /// (§5).
     pub(super) fn expire(&mut self, due: bool, cx: &mut Context) {
         let Some(lease) = self.lease.take_if(|lease| due || lease.until <= cx.now) else { return };
-        ran!(cx, "expire", Value::Time(lease.until));
         let how = if self.job.is_some() { &story::EXPIRES_AT_WORK } else { &story::EXPIRES };
-        narrate!(cx, how, lease.token);
+        ran!(cx, "expire", Value::Time(lease.until) => how, lease.token);
         self.schedule_next_request(cx);
     }
 
@@ -241,8 +239,7 @@ impl Worker {
     pub(super) fn release(&mut self, cx: &mut Context) {
         let Some(lease) = self.lease.take() else { return };
         cx.cancel_timer(Timer::Expiry);
-        ran!(cx, "release");
-        narrate!(cx, story::RELEASES, lease.token);
+        ran!(cx, "release" => story::RELEASES, lease.token);
         for replica in cx.config.replicas_ids() {
             cx.send(replica, Message::Release { boot: self.boot, token: lease.token, clean: self.clean });
         }

@@ -25,8 +25,7 @@ impl Worker {
     pub(super) fn shoot(&self, cx: &mut Context) {
         let Some(lease) = self.lease.as_ref().filter(|lease| !lease.victims.is_empty()) else { return };
         for victim in &lease.victims {
-            ran!(cx, "shoot", victim.worker);
-            narrate!(cx, story::SHOOTS, victim.worker);
+            ran!(cx, "shoot", victim.worker => story::SHOOTS, victim.worker);
             cx.send(cx.config.power(), Message::Shoot(*victim));
         }
         cx.set_timer(Timer::Answer, cx.config.patience);
@@ -51,8 +50,7 @@ impl PowerSwitch {
                 cx.send(cx.config.storage(), Message::KeepOut { life, by: from });
             }
             Message::KeptOut { life, by } => {
-                ran!(cx, "on-kept-out", life.worker);
-                narrate!(cx, story::CUTS_POWER, life.worker, by);
+                ran!(cx, "on-kept-out", life.worker => story::CUTS_POWER, life.worker, by);
                 cx.send(life.worker, Message::PowerOff { boot: life.boot });
                 cx.send(by, Message::Shot(life));
                 if self.shot.is_empty() {

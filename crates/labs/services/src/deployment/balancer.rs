@@ -74,9 +74,8 @@ impl Balancer {
     fn assign(&mut self, serial: u32, cx: &mut Context) {
         let servers = cx.disk.rollout.in_use(cx.config);
         if servers.is_empty() {
-            ran!(cx, "refuse");
             self.refused += 1;
-            narrate!(cx, story::NOBODY_THERE, Value::from(serial));
+            ran!(cx, "refuse" => story::NOBODY_THERE, serial);
             cx.send(PEOPLE, Message::Answer { serial, done: false });
             return;
         }

@@ -86,8 +86,7 @@ impl Rollout {
             narrate!(cx, story::ROLLS_OUT);
         }
         if leaves_green {
-            ran!(cx, "to-blue");
-            narrate!(cx, story::SWITCHES);
+            ran!(cx, "to-blue" => story::SWITCHES);
         }
         if cx.config.strategy == Strategy::AllAtOnce {
             self.stop_all(cx);
@@ -111,8 +110,7 @@ impl Rollout {
             .map(|(node, _)| *node)
             .filter(|node| !self.misses(*node, cx.config))
             .collect();
-        ran!(cx, "stop-all");
-        narrate!(cx, story::STOPS_ALL);
+        ran!(cx, "stop-all" => story::STOPS_ALL);
         for node in &self.stopping {
             self.servers.insert(*node, ServerVersion { revision, ready: false });
             cx.send(*node, Message::Stop { revision, repeated: false });
@@ -126,10 +124,9 @@ impl Rollout {
             return;
         }
         self.stopping.retain(|node| *node != server);
-        ran!(cx, "on-terminated", self.stopping.len() as u64);
+        ran!(cx, "on-terminated", self.stopping.len());
         if self.stopping.is_empty() {
-            ran!(cx, "start-all");
-            narrate!(cx, story::STARTS_ALL, Value::from(u32::from(self.target)));
+            ran!(cx, "start-all" => story::STARTS_ALL, u32::from(self.target));
             for (node, _) in &self.servers {
                 if !self.misses(*node, cx.config) {
                     cx.send(*node, Message::Install { revision, repeated: false });
@@ -182,8 +179,7 @@ impl Rollout {
         for node in next {
             ran!(cx, "take-out", node);
             self.servers.insert(node, ServerVersion { revision, ready: false });
-            narrate!(cx, story::REPLACES, node, Value::from(u32::from(self.target)));
-            ran!(cx, "install", u32::from(self.target));
+            ran!(cx, "install", u32::from(self.target) => story::REPLACES, node, u32::from(self.target));
             cx.send(node, Message::Install { revision, repeated: false });
         }
     }
@@ -192,9 +188,8 @@ impl Rollout {
     /// ready.
     fn on_all_replaced(&mut self, strategy: Strategy, cx: &mut Context) {
         if strategy.watches() && !self.approved {
-            ran!(cx, "watch");
             self.stage = Stage::Watching(cx.now);
-            narrate!(cx, story::WATCHES, Value::Time(cx.config.watch));
+            ran!(cx, "watch" => story::WATCHES, Value::Time(cx.config.watch));
             return;
         }
         ran!(cx, "finish", u32::from(self.target));
@@ -204,10 +199,9 @@ impl Rollout {
         }
         match cx.config.missed_server().filter(|_| self.target == 2) {
             Some(server) => {
-                ran!(cx, "overlook", server);
-                narrate!(cx, story::MISSES_SERVER, server);
+                ran!(cx, "overlook", server => story::MISSES_SERVER, server);
             }
-            None => narrate!(cx, story::IS_OUT, Value::from(u32::from(self.target))),
+            None => narrate!(cx, story::IS_OUT, u32::from(self.target)),
         }
     }
 

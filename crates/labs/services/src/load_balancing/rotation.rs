@@ -92,10 +92,10 @@ impl Rotation {
     fn update_used(&mut self, cx: &mut Context) {
         let healthy = self.with_status(&[Status::Healthy]);
         let all = self.with_status(&[Status::Healthy, Status::Unhealthy]);
-        ran!(cx, "rotation", healthy.len() as u64);
+        ran!(cx, "rotation", healthy.len());
         let panics = 2 * healthy.len() < all.len() && cx.config.half;
         if panics && self.used.len() < all.len() {
-            narrate!(cx, story::ALL_STAY, Value::from(healthy.len() as u64), Value::from(all.len() as u64));
+            narrate!(cx, story::ALL_STAY, healthy.len(), all.len());
         }
         self.used = if panics {
             ran!(cx, "panic");
@@ -189,8 +189,7 @@ impl Rotation {
             return;
         }
         if let Some(server) = self.with_status(&[Status::Reserve]).first().copied() {
-            ran!(cx, "scale", open, server);
-            narrate!(cx, story::CALLS_RESERVE, Value::from(open), server);
+            ran!(cx, "scale", open, server => story::CALLS_RESERVE, open, server);
             self.backend_mut(server).status = Status::Starting;
             cx.send(server, Message::Start);
         }

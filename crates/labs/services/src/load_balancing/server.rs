@@ -3,7 +3,7 @@
 
 use super::{BALANCER, Context, FIRST_SERVER, Job, Message, Reply, Timer, story};
 use netsplit_kit::load::exponential;
-use netsplit_sim::{narrate, ran};
+use netsplit_sim::ran;
 use serde::Serialize;
 use std::collections::VecDeque;
 
@@ -91,9 +91,8 @@ impl Server {
                     cx.send(BALANCER, Message::Healthy(round));
                 }
                 Some(Task::Work(job)) if cx.config.broken && cx.me == FIRST_SERVER => {
-                    ran!(cx, "error", job.serial);
                     self.errors += 1;
-                    narrate!(cx, story::FAILS_FAST, job.client);
+                    ran!(cx, "error", job.serial => story::FAILS_FAST, job.client);
                     cx.send(BALANCER, Message::Done(job, Reply::Error));
                 }
                 Some(Task::Work(job)) => {
@@ -109,8 +108,7 @@ impl Server {
 
     pub fn on_served(&mut self, worker: u8, cx: &mut Context) {
         if let Some(job) = self.workers[usize::from(worker)].take() {
-            ran!(cx, "done", job.serial);
-            narrate!(cx, story::SERVES, job.client);
+            ran!(cx, "done", job.serial => story::SERVES, job.client);
             cx.send(BALANCER, Message::Done(job, Reply::Success));
         }
         self.dispatch(cx);

@@ -4,7 +4,7 @@
 use super::disk::Order;
 use super::message::Message;
 use super::{Context, Deduplication, QUEUE, Timer, story};
-use netsplit_sim::{MS, Micros, Value, narrate, ran};
+use netsplit_sim::{MS, Micros, narrate, ran};
 use serde::Serialize;
 use std::collections::VecDeque;
 
@@ -49,15 +49,13 @@ impl Packer {
             // AMQP relies on TCP to discard duplicates, even after a restart. The links in this lab don't
             // discard them, so the packer has to.
             if cx.disk.received.contains(&serial) {
-                ran!(cx, "received");
-                narrate!(cx, story::IGNORES, Value::from(serial));
+                ran!(cx, "received" => story::IGNORES, serial);
                 return;
             }
             cx.disk.received.insert(serial, ());
         }
         if cx.disk.processed.contains(&serial) {
-            ran!(cx, "handled");
-            narrate!(cx, story::REMEMBERS, Value::from(serial));
+            ran!(cx, "handled" => story::REMEMBERS, serial);
             cx.send(QUEUE, Message::Done { serial, free: self.deliveries.is_empty() });
             return;
         }
@@ -81,18 +79,15 @@ impl Packer {
         };
         if cx.config.broken > 0 && u64::from(serial).is_multiple_of(cx.config.broken) {
             if acknowledged {
-                ran!(cx, "drop", serial);
-                narrate!(cx, story::CANNOT_RETURN, Value::from(serial));
+                ran!(cx, "drop", serial => story::CANNOT_RETURN, serial);
                 self.finish(cx);
             } else {
-                ran!(cx, "reject", serial);
-                narrate!(cx, story::CANNOT, Value::from(serial));
+                ran!(cx, "reject", serial => story::CANNOT, serial);
                 cx.send(QUEUE, Message::Failed { serial });
                 self.start_next(cx);
             }
         } else if cx.config.deduplication == Deduplication::Shared {
-            ran!(cx, "packed", serial);
-            narrate!(cx, story::ASKS_TO_SHIP, Value::from(serial));
+            ran!(cx, "packed", serial => story::ASKS_TO_SHIP, serial);
             self.committing = true;
             self.commit(cx);
         } else {
@@ -103,7 +98,7 @@ impl Packer {
                 ran!(cx, "list");
                 cx.disk.processed.insert(serial, ());
             }
-            narrate!(cx, story::PACKS, Value::from(serial));
+            narrate!(cx, story::PACKS, serial);
             self.finish(cx);
         }
     }

@@ -87,8 +87,7 @@ impl Queue {
         self.next = last + 1;
         self.early = ReorderBuffer::default();
         cx.disk.resumes_after = Some(last);
-        ran!(cx, "skip", self.next);
-        narrate!(cx, story::RECONNECTS, self.next);
+        ran!(cx, "skip", self.next => story::RECONNECTS, self.next);
     }
 
     fn on_segment(&mut self, order: Order, cx: &mut Context) {
@@ -103,7 +102,7 @@ impl Queue {
             Arrival::Early => {
                 ran!(cx, "early");
                 if cx.config.in_order {
-                    narrate!(cx, story::TOO_EARLY, serial, Value::from(self.next));
+                    narrate!(cx, story::TOO_EARLY, serial, self.next);
                 } else {
                     accept(order, cx);
                 }
@@ -141,8 +140,7 @@ impl Queue {
         cx.cancel_timer(Timer::Silent(packer));
         self.ready.insert(packer, ());
         if self.members.add(packer) && cx.config.by_customer {
-            ran!(cx, "join", packer);
-            narrate!(cx, story::SHARES_ANEW);
+            ran!(cx, "join", packer => story::SHARES_ANEW);
         }
         self.assign(cx);
     }
@@ -159,7 +157,7 @@ impl Queue {
             job.tries = job.tries + 1;
             let order = job.order;
             self.ready.remove(&packer);
-            narrate!(cx, story::GIVES, Value::from(serial), packer);
+            narrate!(cx, story::GIVES, serial, packer);
             let acknowledged = cx.config.before;
             ran!(cx, "assign", packer);
             ran!(cx, "own");
@@ -197,8 +195,7 @@ impl Queue {
             cx.set_timer(Timer::Overdue(serial), cx.config.patience);
             return;
         }
-        ran!(cx, "overdue", serial);
-        narrate!(cx, story::GIVES_AGAIN, Value::from(serial), packer);
+        ran!(cx, "overdue", serial => story::GIVES_AGAIN, serial, packer);
         self.ready.remove(&packer);
         ran!(cx, "leave", packer);
         self.members.remove(packer);
@@ -228,7 +225,7 @@ fn accept(order: Order, cx: &mut Context) {
     cx.disk.jobs.insert(order.serial, Job { order, visible_from: cx.now, tries: 0, packer: None });
     let waiting = cx.disk.jobs.len() as u64;
     if waiting == cx.config.long {
-        narrate!(cx, story::LONG, Value::from(waiting));
+        narrate!(cx, story::LONG, waiting);
     }
 }
 
@@ -241,10 +238,9 @@ fn requeue(serial: u32, packer: NodeId, cx: &mut Context) {
     let tries = u64::from(job.tries);
     cx.cancel_timer(Timer::Overdue(serial));
     if tries >= cx.config.tries {
-        ran!(cx, "dead-letter", tries, cx.config.tries);
         cx.disk.jobs.remove(&serial);
         cx.disk.dead_letters.insert(serial, order);
-        narrate!(cx, story::SETS_ASIDE, Value::from(serial), Value::from(tries));
+        ran!(cx, "dead-letter", tries, cx.config.tries => story::SETS_ASIDE, serial, tries);
     } else {
         ran!(cx, "show");
     }

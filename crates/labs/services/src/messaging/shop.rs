@@ -43,12 +43,7 @@ impl Shop {
         ran!(cx, "take", serial);
         cx.disk.orders.append(Order { serial, customer });
         cx.disk.orders.force();
-        narrate!(
-            cx,
-            story::TAKES,
-            Value::from(serial),
-            Value::from(capital(shop::customer(customer.into())))
-        );
+        narrate!(cx, story::TAKES, serial, capital(shop::customer(customer.into())));
         self.send(cx);
     }
 
@@ -88,8 +83,7 @@ impl Shop {
     pub fn on_resend(&mut self, cx: &mut Context) {
         let missing = cx.disk.acknowledged + 1;
         if missing <= cx.disk.last_serial() {
-            ran!(cx, "resend", missing);
-            narrate!(cx, story::SENDS_AGAIN, Value::from(missing), Value::Time(cx.config.resend));
+            ran!(cx, "resend", missing => story::SENDS_AGAIN, missing, Value::Time(cx.config.resend));
             send_order(missing, cx);
             cx.set_timer(Timer::Resend, cx.config.resend);
         }

@@ -44,8 +44,7 @@ impl Breaker {
                 return None;
             }
             Circuit::Open(_) => {
-                ran!(cx, "half-open");
-                narrate!(cx, story::HALF_OPEN);
+                ran!(cx, "half-open" => story::HALF_OPEN);
                 self.enter(Circuit::HalfOpen(1));
             }
             Circuit::HalfOpen(_) if cx.config.probe => {

@@ -62,8 +62,7 @@ impl Caller {
         let call = self.open.get_mut(&number)?;
         call.permit = self.breaker.admit(cx);
         if call.permit.is_none() {
-            ran!(cx, "fail-fast");
-            narrate!(cx, story::FAILS_FAST);
+            ran!(cx, "fail-fast" => story::FAILS_FAST);
             return self.finish(number, false);
         }
         call.attempt += 1;
@@ -114,13 +113,11 @@ impl Caller {
         ran!(cx, "on-timeout", call.attempt);
         self.breaker.on_failure(call.permit.take()?, cx);
         if u64::from(call.attempt) >= cx.config.tries {
-            ran!(cx, "give-up", cx.config.tries);
-            narrate!(cx, story::GIVES_UP, call.attempt);
+            ran!(cx, "give-up", cx.config.tries => story::GIVES_UP, call.attempt);
             return self.finish(number, false);
         }
         if cx.config.budget && !self.budget.spend() {
-            ran!(cx, "budget-empty");
-            narrate!(cx, story::BUDGET_EMPTY);
+            ran!(cx, "budget-empty" => story::BUDGET_EMPTY);
             return self.finish(number, false);
         }
         ran!(cx, "spend", self.budget.retries());

@@ -109,8 +109,7 @@ impl Contender {
     fn on_written(&mut self, done: bool, cx: &mut Context) {
         self.done = done;
         if done {
-            ran!(cx, "on-success");
-            narrate!(cx, story::CHANGES, self.failures + 1);
+            ran!(cx, "on-success" => story::CHANGES, self.failures + 1);
             return;
         }
         ran!(cx, "on-conflict");

@@ -31,12 +31,12 @@ impl Service {
     pub fn on_call(&mut self, from: NodeId, call: u32, attempt: u32, cx: &mut Context) {
         ran!(cx, "on-call", call, attempt);
         self.received += 1;
-        ran!(cx, "enqueue", self.queue.len() as u64);
+        ran!(cx, "enqueue", self.queue.len());
         self.queue.push_back(Waiting { from, call, attempt, since: cx.now });
         if self.queue.len() == 1 {
             cx.set_timer(Timer::Done, cx.config.work);
         } else if self.queue.len() as u64 == cx.config.long {
-            narrate!(cx, story::LONG_QUEUE, self.queue.len() as u64);
+            narrate!(cx, story::LONG_QUEUE, self.queue.len());
         }
     }
 
@@ -44,8 +44,7 @@ impl Service {
         let Some(Waiting { from, call, attempt, since }) = self.queue.pop_front() else { return };
         let age = cx.now.saturating_sub(since);
         ran!(cx, "on-done", Value::Time(age));
-        narrate!(cx, story::SERVES, from);
-        ran!(cx, "reply", call, attempt);
+        ran!(cx, "reply", call, attempt => story::SERVES, from);
         cx.send(from, Message::Answer { call, attempt });
         self.overdue = if age < cx.config.patience { 0 } else { self.overdue + 1 };
         if cx.config.skip {

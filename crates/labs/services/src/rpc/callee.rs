@@ -76,8 +76,7 @@ impl Callee {
         if cx.config.queueing == 0 {
             self.on_dequeue(number, cx);
         } else {
-            ran!(cx, "queue");
-            narrate!(cx, story::QUEUES, from);
+            ran!(cx, "queue" => story::QUEUES, from);
             cx.set_timer(Timer::Dequeue(number), cx.config.queueing);
         }
     }
@@ -103,8 +102,7 @@ impl Callee {
     fn is_new(&mut self, from: NodeId, id: CallId, export: u32, cx: &mut Context) -> bool {
         ran!(cx, "check-export", self.export);
         if export != self.export {
-            ran!(cx, "refuse");
-            narrate!(cx, story::UNKNOWN_EXPORT, from);
+            ran!(cx, "refuse" => story::UNKNOWN_EXPORT, from);
             cx.send(from, Message::Unknown { id });
             return false;
         }
@@ -113,8 +111,7 @@ impl Callee {
         match last {
             Some(LastCall { id: last, result: Some(result) }) if last == id => {
                 ran!(cx, "repeat");
-                ran!(cx, "duplicate");
-                narrate!(cx, story::KNOWS_THE_CALL, from);
+                ran!(cx, "duplicate" => story::KNOWS_THE_CALL, from);
                 cx.send(from, Message::Reply(Reply { id, result }.pack()));
                 false
             }
@@ -139,8 +136,7 @@ impl Callee {
         }
         let known = cx.disk.keys.get(&(from, call.order)).copied();
         if let Some(result) = known {
-            ran!(cx, "known-key", result);
-            narrate!(cx, story::KNOWS_THE_KEY, from, Value::from(call.order));
+            ran!(cx, "known-key", result => story::KNOWS_THE_KEY, from, call.order);
             cx.send(from, Message::Reply(Reply { id: call.id, result }.pack()));
         }
         known.is_none()
@@ -172,7 +168,7 @@ fn execute(execution: Execution, waited: Micros, cx: &mut Context) -> u32 {
     ran!(cx, "run");
     let mut paid = cx.disk.paid.get(&from).copied().unwrap_or(0);
     if call.procedure == Procedure::Paid {
-        narrate!(cx, story::LOOKS_UP, from, Value::from(paid));
+        narrate!(cx, story::LOOKS_UP, from, paid);
         return paid;
     }
     paid += PRICE;
@@ -188,6 +184,6 @@ fn execute(execution: Execution, waited: Micros, cx: &mut Context) -> u32 {
         ran!(cx, "store-key");
         cx.disk.keys.insert((from, call.order), paid);
     }
-    narrate!(cx, story::TAKES_MONEY, Value::from(PRICE), from, Value::from(paid), call.order);
+    narrate!(cx, story::TAKES_MONEY, PRICE, from, paid, call.order);
     paid
 }

@@ -167,8 +167,7 @@ impl Caller {
         let is_awaited = |pending: &mut PendingCall| pending.call.is_some_and(|call| call.id == id);
         let Some(pending) = self.pending.take_if(is_awaited) else { return };
         ran!(cx, "on-result", id);
-        ran!(cx, "return", result);
-        narrate!(cx, story::RETURNS, Value::from(result));
+        ran!(cx, "return", result => story::RETURNS, result);
         if pending.procedure == Procedure::Pay {
             self.confirmed = Some(pending.order);
         }
@@ -238,8 +237,7 @@ impl Caller {
             }
             return;
         }
-        ran!(cx, "call-again");
-        narrate!(cx, story::TRIES_AGAIN);
+        ran!(cx, "call-again" => story::TRIES_AGAIN);
         let PendingCall { operation, procedure, order, attempt, .. } = pending;
         self.pending = Some(PendingCall::begin(operation, procedure, order, attempt + 1, cx));
         self.transmit(cx);

@@ -84,15 +84,13 @@ impl Collector {
         let took = longest(&spans);
         ran!(cx, "decide", Value::Time(took), Value::Time(cx.config.limit));
         if cx.config.tail && took <= cx.config.limit && !spans.iter().any(|span| span.failed) {
-            ran!(cx, "drop");
-            narrate!(cx, story::DROPS, count, Value::Time(took));
+            ran!(cx, "drop" => story::DROPS, count, Value::Time(took));
             self.dropped.push_back(trace);
             if self.dropped.len() > MAX_TRACES {
                 self.dropped.pop_front();
             }
         } else {
-            ran!(cx, "keep");
-            narrate!(cx, story::KEEPS, count, Value::Time(took));
+            ran!(cx, "keep" => story::KEEPS, count, Value::Time(took));
             store(Trace { trace, spans }, cx);
         }
     }

@@ -55,10 +55,9 @@ impl Customer {
         let span = cx.random(1, u64::MAX);
         ran!(cx, "new-trace", short(trace), short(span));
         let sampled = sample(cx);
-        ran!(cx, "sample", sampled);
         let operation = cx.begin_operation("order", "lamp", None);
         self.open.insert(span, Pending { operation, since: cx.now, order });
-        narrate!(cx, story::ORDERS, Value::from(order));
+        ran!(cx, "sample", sampled => story::ORDERS, order);
         if !sampled {
             narrate!(cx, story::NOT_RECORDED; Value::from(order));
         }

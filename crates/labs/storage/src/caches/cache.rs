@@ -46,27 +46,23 @@ impl Cache {
     fn get(&mut self, from: NodeId, cx: &mut Context) -> Body {
         if let Some(item) = self.item {
             self.hits += 1;
-            narrate!(cx, story::HIT; from, item.price);
-            ran!(cx, "hit", item.price);
+            ran!(cx, "hit", item.price => story::HIT; from, item.price);
             return Body::Hit(item);
         }
         self.misses += 1;
         let has_leases = cx.config.scheme == Scheme::LookAside;
         let recent = self.filler.filter(|(_, since)| cx.now < since + cx.config.token_interval);
         if let Some((filler, _)) = recent.filter(|_| has_leases && cx.config.ration) {
-            narrate!(cx, story::TOLD_TO_WAIT; from, filler);
-            ran!(cx, "wait", filler);
+            ran!(cx, "wait", filler => story::TOLD_TO_WAIT; from, filler);
             return Body::Wait;
         }
         self.filler = Some((from, cx.now));
         if !(has_leases && cx.config.tokens) {
-            narrate!(cx, story::MISS; from);
-            ran!(cx, "miss", Value::None);
+            ran!(cx, "miss", Value::None => story::MISS; from);
             return Body::Miss { token: None };
         }
         cx.disk.counter += 1;
-        narrate!(cx, story::MISS_WITH_TOKEN; from, cx.disk.counter);
-        ran!(cx, "miss", cx.disk.counter);
+        ran!(cx, "miss", cx.disk.counter => story::MISS_WITH_TOKEN; from, cx.disk.counter);
         Body::Miss { token: Some(cx.disk.counter) }
     }
 
@@ -74,8 +70,7 @@ impl Cache {
     fn set(&mut self, from: NodeId, item: Item, token: Option<u64>, cx: &mut Context) -> Body {
         ran!(cx, "on-set", item.price);
         if let Some(token) = token.filter(|token| *token <= self.void_up_to) {
-            narrate!(cx, story::REJECTS_SET; from, item.price, token);
-            ran!(cx, "refuse", token);
+            ran!(cx, "refuse", token => story::REJECTS_SET; from, item.price, token);
             return Body::NotStored;
         }
         ran!(cx, "store");
@@ -102,9 +97,8 @@ impl Cache {
     }
 
     pub(super) fn expire(&mut self, cx: &mut Context) {
-        ran!(cx, "expire");
         self.item = None;
-        narrate!(cx, story::TTL_ENDS; cx.config.ttl / MS);
+        ran!(cx, "expire" => story::TTL_ENDS; cx.config.ttl / MS);
     }
 
     /// Any change to the key invalidates the tokens that were given out before it.

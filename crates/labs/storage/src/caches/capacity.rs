@@ -1,7 +1,7 @@
 //! A database with a single connection for queries. A query that finds it in use hangs until it times out.
 
 use super::{Body, Config, Context, Timer, database, story};
-use netsplit_sim::{Micros, NodeId, narrate, ran};
+use netsplit_sim::{Micros, NodeId, ran};
 use serde::Serialize;
 
 #[derive(Clone, Copy, Debug, Serialize)]
@@ -45,7 +45,6 @@ pub fn end(from: NodeId, cx: &mut Context) {
     database.queries += 1;
     database.failures += 1;
     let answer = database.calls.answer(from, call, Body::Error);
-    ran!(cx, "query-fails");
     cx.send(from, answer);
-    narrate!(cx, story::QUERY_FAILS; from);
+    ran!(cx, "query-fails" => story::QUERY_FAILS; from);
 }

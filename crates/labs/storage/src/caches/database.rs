@@ -94,8 +94,7 @@ fn update(from: NodeId, call: u64, price: Price, cx: &mut Context) {
         ran!(cx, "defer");
         cx.disk.database.holders.clear();
     } else if !database.holders.is_empty() {
-        ran!(cx, "defer");
-        narrate!(cx, story::DEFERS_WRITE; from, price);
+        ran!(cx, "defer" => story::DEFERS_WRITE; from, price);
     }
     chase_holders(cx);
 }
@@ -148,9 +147,8 @@ fn commit_if_free(cx: &mut Context) {
         let database = &mut cx.disk.database;
         database.item = Item { price, version: database.item.version.max(database.lost_version) + 1 };
         let answer = database.calls.answer(writer, call, Body::Updated(database.item));
-        ran!(cx, "commit", price);
         cx.send(writer, answer);
-        narrate!(cx, story::COMMITS; writer, price);
+        ran!(cx, "commit", price => story::COMMITS; writer, price);
     }
 }
 

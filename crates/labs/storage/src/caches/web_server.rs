@@ -88,16 +88,13 @@ impl WebServer {
         self.job = Job::Reading;
         // The clock decides, because a paused server's timer might not have fired yet.
         if let Some((item, _)) = self.copy.filter(|(_, until)| cx.now < *until) {
-            ran!(cx, "local-hit", item.price);
-            narrate!(cx, story::LOCAL_HIT, item.price);
+            ran!(cx, "local-hit", item.price => story::LOCAL_HIT, item.price);
             self.finish(Job::Read { item, was_hit: true }, cx);
         } else if let Some(cache) = cx.config.cache() {
-            ran!(cx, "get");
-            narrate!(cx, story::READS);
+            ran!(cx, "get" => story::READS);
             self.ask(cache, Body::Get, cx);
         } else {
-            ran!(cx, "local-miss");
-            narrate!(cx, story::LOCAL_MISS);
+            ran!(cx, "local-miss" => story::LOCAL_MISS);
             self.ask(cx.config.database(), Body::Select, cx);
         }
     }
@@ -113,8 +110,7 @@ impl WebServer {
         *if to == cx.config.database() { &mut self.from_database } else { &mut self.from_cache } = Some(body);
         match (body, cx.config.cache()) {
             (Body::Hit(item), Some(cache)) if cx.config.is_invalid(item.price) => {
-                ran!(cx, "on-invalid");
-                narrate!(cx, story::FINDS_INVALID, item.price);
+                ran!(cx, "on-invalid" => story::FINDS_INVALID, item.price);
                 self.ask(cache, Body::Delete, cx);
             }
             (Body::Deleted, Some(cache)) if self.from_database.is_none() => {
@@ -122,8 +118,7 @@ impl WebServer {
                 self.ask(cache, Body::Get, cx);
             }
             (Body::Error, Some(cache)) if cx.config.delete_on_error => {
-                ran!(cx, "delete-on-error");
-                narrate!(cx, story::MISTAKES_ERROR);
+                ran!(cx, "delete-on-error" => story::MISTAKES_ERROR);
                 self.ask(cache, Body::Delete, cx);
             }
             (Body::Hit(item), _) => {
@@ -208,9 +203,8 @@ impl WebServer {
             Timer::Resend => self.resend_call(cx),
             Timer::AskAgain => self.read(cx),
             Timer::Expiry => {
-                ran!(cx, "lease-ends");
                 self.copy = None;
-                narrate!(cx, story::LEASE_ENDS);
+                ran!(cx, "lease-ends" => story::LEASE_ENDS);
             }
             Timer::QueryEnd(_) => {}
         }
@@ -247,8 +241,7 @@ impl WebServer {
                 self.finish(Job::Failed, cx);
             }
             Some(Body::Row { item, .. }) if cx.config.is_invalid(item.price) => {
-                ran!(cx, "still-invalid");
-                narrate!(cx, story::STILL_INVALID, item.price);
+                ran!(cx, "still-invalid" => story::STILL_INVALID, item.price);
                 self.finish(Job::Failed, cx);
             }
             Some(Body::Row { item, .. }) => {
@@ -256,8 +249,7 @@ impl WebServer {
                 self.finish(Job::Read { item, was_hit: false }, cx);
             }
             Some(Body::Updated(item)) => {
-                ran!(cx, "written");
-                narrate!(cx, story::WRITTEN, item.price);
+                ran!(cx, "written" => story::WRITTEN, item.price);
                 self.finish(Job::Written(item), cx);
             }
             _ => {}

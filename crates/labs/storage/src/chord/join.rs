@@ -17,8 +17,7 @@ impl Chord {
         };
         cx.set_timer(Timer::Join, cx.config.patience * TIMEOUTS_PER_ATTEMPT);
         if self.lookups.is_empty() {
-            ran!(cx, "join", first);
-            narrate!(cx, story::JOINS, first);
+            ran!(cx, "join", first => story::JOINS, first);
             self.begin(Purpose::Join, cx.disk.me.id.wrapping_add(1), first, cx);
         }
     }

@@ -54,8 +54,7 @@ impl Chord {
             if let Some(next) = cx.disk.successors.first() {
                 narrate!(cx, story::SUCCESSOR_GONE, gone.node, next.node);
             } else {
-                narrate!(cx, story::ALONE, gone.node);
-                ran!(cx, "alone");
+                ran!(cx, "alone" => story::ALONE, gone.node);
                 cx.disk.successors.push(cx.disk.me);
             }
         }
@@ -118,7 +117,7 @@ impl Chord {
         let me = cx.disk.me;
         let after = successors.into_iter().take_while(|peer| *peer != me && *peer != from);
         cx.disk.successors = std::iter::once(from).chain(after).take(cx.config.successors as usize).collect();
-        ran!(cx, "copy-list", Value::List(cx.disk.successors.iter().map(|peer| peer.node.into()).collect()));
+        ran!(cx, "copy-list", Value::list(cx.disk.successors.iter().map(|peer| peer.node)));
         cx.disk.remember(from);
         if cx.disk.fingers.is_empty() {
             cx.disk.fingers = vec![from; BITS as usize];
@@ -127,8 +126,7 @@ impl Chord {
         let closer = predecessor.filter(|peer| cx.config.between && between(peer.id, me.id, from.id));
         if let Some(peer) = closer.filter(|_| !cx.config.verify) {
             // As in the paper, replace a successor that has just replied with a node that might have crashed.
-            narrate!(cx, story::ADOPTS_UNCHECKED, from.node, peer.node);
-            ran!(cx, "between");
+            ran!(cx, "between" => story::ADOPTS_UNCHECKED, from.node, peer.node);
             cx.disk.successors[0] = peer;
         }
         ran!(cx, "notify", cx.disk.successor().node);

@@ -141,8 +141,7 @@ impl ChunkServer {
     /// Drops expired leases and sets a timer for the next expiry.
     pub fn expire_leases(&mut self, cx: &mut Context) {
         if let Some((chunk, _)) = self.leases.iter().rfind(|(_, lease)| lease.until <= cx.now) {
-            ran!(cx, "expire", chunk + 1);
-            narrate!(cx, story::LEASE_EXPIRES, chunk + 1);
+            ran!(cx, "expire", chunk + 1 => story::LEASE_EXPIRES, chunk + 1);
         }
         self.leases.retain(|_, lease| cx.now < lease.until);
         if let Some(next) = self.leases.iter().map(|(_, lease)| lease.until).min() {
@@ -173,8 +172,7 @@ impl ChunkServer {
             return cx.send(record.by, Message::Full { chunk, record });
         }
         replica.records.push(Some(record));
-        ran!(cx, "choose", offset);
-        narrate!(cx, story::CHOOSES_OFFSET, client::name(record), offset);
+        ran!(cx, "choose", offset => story::CHOOSES_OFFSET, client::name(record), offset);
         for secondary in &secondaries {
             ran!(cx, "order");
             cx.send(*secondary, Message::Apply { chunk, version, offset, record });
@@ -221,9 +219,8 @@ impl ChunkServer {
     /// have written it (§3.1).
     pub fn on_unconfirmed(&mut self, at: (u32, u32), cx: &mut Context) {
         let Some(Pending { record, unconfirmed, .. }) = self.pending.remove(&at) else { return };
-        let silent = Value::List(unconfirmed.iter().map(|(server, ())| Value::from(*server)).collect());
-        narrate!(cx, story::NOT_EVERYWHERE, client::name(record), silent);
-        ran!(cx, "fail");
+        let silent = Value::list(unconfirmed.iter().map(|(server, ())| *server));
+        ran!(cx, "fail" => story::NOT_EVERYWHERE, client::name(record), silent);
         cx.send(record.by, Message::Appended { chunk: at.0, record, done: false });
     }
 }
@@ -247,9 +244,8 @@ fn store(chunk: u32, replica: Replica, cx: &mut Context) {
 /// Deletes a stale replica, unless a newer version replaced it while the master's message was in flight.
 fn discard(chunk: u32, version: u32, cx: &mut Context) {
     if cx.disk.replicas.get(&chunk).is_some_and(|replica| replica.version <= version) {
-        ran!(cx, "delete", version);
         cx.disk.replicas.remove(&chunk);
         cx.disk.erasures += 1;
-        narrate!(cx, story::DISCARDS, chunk + 1);
+        ran!(cx, "delete", version => story::DISCARDS, chunk + 1);
     }
 }

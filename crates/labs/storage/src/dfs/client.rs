@@ -8,7 +8,7 @@ use super::disk::Record;
 use super::message::{ChunkLocation, Message};
 use super::{CLIENTS, Command, Context, FIRST_CLIENT, MASTER, Timer, nfs, story};
 use netsplit_kit::client::{set_wake_timer, wake_schedule};
-use netsplit_sim::{MS, Micros, NodeId, Outcome, Probability, Value, narrate, ran};
+use netsplit_sim::{MS, Micros, NodeId, Outcome, Probability, narrate, ran};
 use serde::Serialize;
 use std::collections::VecDeque;
 
@@ -116,7 +116,7 @@ impl Client {
     pub fn on_timeout(&mut self, cx: &mut Context) {
         if let Some(active) = &self.active {
             if active.command == Command::Append && active.step == Step::Appending {
-                narrate!(cx, story::TRIES_AGAIN, Value::from(name(active.record)));
+                narrate!(cx, story::TRIES_AGAIN, name(active.record));
             }
             ran!(cx, "retry");
             self.begin(None, cx);
@@ -165,8 +165,7 @@ impl Client {
                 if done {
                     self.on_appended(chunk, record, cx);
                 } else {
-                    narrate!(cx, story::TRIES_AGAIN, Value::from(name(record)));
-                    ran!(cx, "on-failed");
+                    ran!(cx, "on-failed" => story::TRIES_AGAIN, name(record));
                     // An immediate retry would probably fail for the same reason.
                     cx.set_timer(Timer::Retry, cx.config.patience / 2);
                     active.step = Step::Locating;
@@ -183,8 +182,7 @@ impl Client {
     }
 
     pub fn on_appended(&mut self, chunk: u32, record: Record, cx: &mut Context) {
-        ran!(cx, "done");
-        narrate!(cx, story::APPENDED, Value::from(name(record)));
+        ran!(cx, "done" => story::APPENDED, name(record));
         self.appended = Some((chunk, record));
         self.end(Outcome::Ok(None), cx);
     }

@@ -94,9 +94,8 @@ impl Master {
             if members.is_empty() {
                 return;
             }
-            let names = Value::List(members.iter().copied().map(Value::from).collect());
-            ran!(cx, "new-chunk", count + 1);
-            narrate!(cx, story::NEW_CHUNK, count + 1, names);
+            let names = Value::list(members.iter().copied());
+            ran!(cx, "new-chunk", count + 1 => story::NEW_CHUNK, count + 1, names);
             cx.disk.chunks.push(Chunk { version: 1, members, ..Chunk::default() });
             self.create(count, cx);
         }
@@ -166,8 +165,7 @@ impl Master {
             let survivors = members.len();
             members = self.filled_up(members, cx);
             for server in &members[survivors..] {
-                ran!(cx, "add", *server);
-                narrate!(cx, story::COPIES, chunk + 1, *server);
+                ran!(cx, "add", *server => story::COPIES, chunk + 1, *server);
             }
         }
         if cx.disk.chunks[chunk as usize].set_members(members) {
@@ -250,8 +248,7 @@ impl Master {
                 cx.send(server, Message::Version { chunk, version });
             }
         } else if cx.config.versions {
-            ran!(cx, "stale", server);
-            narrate!(cx, story::STALE, server, chunk + 1);
+            ran!(cx, "stale", server => story::STALE, server, chunk + 1);
             cx.send(server, Message::Discard { chunk, version });
         } else {
             // Without version numbers, every replica is accepted as up to date, whatever it contains.

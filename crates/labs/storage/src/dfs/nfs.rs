@@ -28,7 +28,7 @@ impl NfsServer {
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match *message {
             Message::Size { operation } => {
-                ran!(cx, "size", cx.disk.file.len() as u64);
+                ran!(cx, "size", cx.disk.file.len());
                 cx.send(from, Message::SizeIs { operation, lines: cx.disk.file.len() as u32 });
             }
             Message::Fetch { operation } => {
@@ -44,7 +44,7 @@ impl NfsServer {
                         cx.disk.erasures += 1;
                         let old = super::client::name(*old);
                         let new = super::client::name(record);
-                        narrate!(cx, story::OVERWRITES, Value::from(new), Value::from(old));
+                        narrate!(cx, story::OVERWRITES, new, old);
                     }
                     ran!(cx, "overwrite");
                     cx.disk.file[offset] = record;
@@ -74,8 +74,7 @@ pub fn send_request(client: &mut Client, cx: &mut Context) {
             }
         }
         Command::Read if cx.now < client.cache.until => {
-            ran!(cx, "cached", Value::Time(client.cache.until));
-            narrate!(cx, story::REMEMBERS);
+            ran!(cx, "cached", Value::Time(client.cache.until) => story::REMEMBERS);
             let lines = client.cache.lines.clone();
             client.on_read(0, lines, cx);
         }

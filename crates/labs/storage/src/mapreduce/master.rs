@@ -33,8 +33,7 @@ impl Master {
     pub fn begin(&mut self, cx: &mut Context) {
         cx.disk.jobs += 1;
         self.job = Job::new(cx.disk.jobs, cx.disk.input(), cx.config.splits, cx.config.parts, cx.now);
-        ran!(cx, "begin", self.job.splits.len() as u64, cx.config.parts);
-        narrate!(cx, story::SPLITS, self.job.splits.len() as u64);
+        ran!(cx, "begin", self.job.splits.len(), cx.config.parts => story::SPLITS, self.job.splits.len());
         self.assign(cx);
     }
 
@@ -80,14 +79,12 @@ impl Master {
         }
         for number in lost {
             ran!(cx, "lost", worker);
-            ran!(cx, "redo", number);
-            narrate!(cx, story::LOST_FILES, worker, number);
+            ran!(cx, "redo", number => story::LOST_FILES, worker, number);
         }
         for task in self.job.maps.iter_mut().chain(&mut self.job.reduces) {
             if task.running_since(worker).is_some() && task.backup.is_none() {
                 ran!(cx, "lost", worker);
-                ran!(cx, "release");
-                narrate!(cx, story::LOST_WORKER, worker);
+                ran!(cx, "release" => story::LOST_WORKER, worker);
             }
             task.take_from(worker);
         }
@@ -209,10 +206,9 @@ impl Master {
     /// Ends the job once every reduce task is completed, even if re-executed map tasks or backups are still
     /// running (§3.1).
     fn finish(&mut self, cx: &mut Context) {
-        ran!(cx, "finish");
         let took = cx.now.saturating_sub(self.job.began);
         self.job.took = Some(took);
-        narrate!(cx, story::IS_DONE, Value::Time(took));
+        ran!(cx, "finish" => story::IS_DONE, Value::Time(took));
         for map in self.job.maps.iter_mut().filter(|map| !map.is_completed()) {
             *map = Task::default();
         }
@@ -252,10 +248,9 @@ fn assign_to(worker: NodeId, job: &mut Job, cx: &mut Context) {
     ran!(cx, "free", worker);
     let task = &mut tasks[number];
     if let Some(first) = task.worker {
-        ran!(cx, "backup", number as u64 + 1);
         task.backup_since = cx.now;
         task.backup = Some(worker);
-        narrate!(cx, story::BACKUP, worker, first);
+        ran!(cx, "backup", number as u64 + 1 => story::BACKUP, worker, first);
     } else {
         ran!(cx, "assign", number as u64 + 1);
         *task = Task { status: Status::InProgress, worker: Some(worker), since: cx.now, ..Task::default() };

@@ -82,11 +82,10 @@ impl Worker {
             }
             Message::File { job, split, part, counts } => self.on_file(from, (job, split, part), counts, cx),
             Message::Cancel { job } if self.activity.task().is_some_and(|(current, ..)| current <= job) => {
-                ran!(cx, "cancel");
                 self.activity = Activity::Idle;
                 cx.cancel_timer(Timer::Done);
                 cx.cancel_timer(Timer::Fetch);
-                narrate!(cx, story::CANCELS);
+                ran!(cx, "cancel" => story::CANCELS);
             }
             _ => {}
         }
@@ -202,8 +201,7 @@ impl Worker {
                     ran!(cx, "store");
                     self.files.insert((job, task, part), pairs);
                 }
-                narrate!(cx, story::MAPPED, task + 1, abridged(pairs.texts()));
-                ran!(cx, "mapped");
+                ran!(cx, "mapped" => story::MAPPED, task + 1, abridged(pairs.texts()));
                 cx.send(MASTER, Message::Mapped { job, task, starts: cx.disk.starts });
             }
             Activity::Reduce { job, task, got, .. } => {

@@ -37,8 +37,7 @@ pub fn begin(pending: &mut Option<Pending>, key: Key, action: Action, cx: &mut C
     client.serial += 1;
     let request = Request { serial: client.serial, number: 0, key, action };
     let shard = client.map.shard_of(key);
-    narrate!(cx, story::ROUTES, key.to_string(), shard.range.to_string(), shard.owner);
-    ran!(cx, "begin", request.serial);
+    ran!(cx, "begin", request.serial => story::ROUTES, key.to_string(), shard.range.to_string(), shard.owner);
     ran!(cx, "request", shard.owner);
     send(pending.insert(Pending { operation, request }), cx);
 }
@@ -66,8 +65,7 @@ pub fn on_reply(pending: &mut Option<Pending>, serial: u32, value: Option<Rc<str
 
 pub fn on_wrong_group(pending: Option<&Pending>, serial: u32, cx: &mut Context) {
     if pending.is_some_and(|open| open.request.serial == serial) {
-        narrate!(cx, story::QUERIES);
-        ran!(cx, "query");
+        ran!(cx, "query" => story::QUERIES);
         cx.send(CONTROLLER, Message::Query);
     }
 }
@@ -75,8 +73,7 @@ pub fn on_wrong_group(pending: Option<&Pending>, serial: u32, cx: &mut Context) 
 /// A silent group might have handed the shard over and then crashed, so the client also checks its map.
 pub fn on_timeout(pending: Option<&mut Pending>, cx: &mut Context) {
     if let Some(pending) = pending {
-        narrate!(cx, story::RETRIES);
-        ran!(cx, "retry");
+        ran!(cx, "retry" => story::RETRIES);
         send(pending, cx);
         cx.send(CONTROLLER, Message::Query);
     }
@@ -91,8 +88,7 @@ pub fn on_map(pending: Option<&mut Pending>, map: Rc<Configuration>, cx: &mut Co
     let Some(pending) = pending else { return };
     let owner = cx.disk.configuration().shard_of(pending.request.key).owner;
     if owner != old.shard_of(pending.request.key).owner {
-        narrate!(cx, story::REROUTES, cx.disk.configuration().number, owner);
-        ran!(cx, "reroute", owner);
+        ran!(cx, "reroute", owner => story::REROUTES, cx.disk.configuration().number, owner);
         send(pending, cx);
     }
 }

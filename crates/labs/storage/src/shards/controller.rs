@@ -30,8 +30,7 @@ pub fn reconfigure(change: Change, cx: &mut Context) {
         Change::Join(group) => {
             next.members.push(group);
             let moves = next.rebalance();
-            ran!(cx, "rebalance", moves);
-            narrate!(cx, story::JOINS; group, next.number, moves, next.shards.len() as u32);
+            ran!(cx, "rebalance", moves => story::JOINS; group, next.number, moves, next.shards.len() as u32);
         }
         Change::Leave(group) => {
             next.members.retain(|member| *member != group);
@@ -55,8 +54,7 @@ pub fn reconfigure(change: Change, cx: &mut Context) {
             let Some([low, high]) = next.split(at) else {
                 return narrate!(cx, story::CANNOT_SPLIT; at.to_string());
             };
-            ran!(cx, "split");
-            narrate!(cx, story::SPLITS; next.number, low.to_string(), high.to_string());
+            ran!(cx, "split" => story::SPLITS; next.number, low.to_string(), high.to_string());
         }
     }
     publish(next, cx);
@@ -73,8 +71,7 @@ pub fn on_hot(from: NodeId, at: Key, cx: &mut Context) {
     {
         ran!(cx, "split-hot", to);
         next.assign(at, to);
-        narrate!(cx, story::SPLITS_HOT; next.number, low.to_string(), high.to_string(), to);
-        ran!(cx, "publish-split");
+        ran!(cx, "publish-split" => story::SPLITS_HOT; next.number, low.to_string(), high.to_string(), to);
         publish(next, cx);
     }
 }

@@ -78,12 +78,10 @@ pub fn on_request(load: &mut Load, client: NodeId, request: &Request, cx: &mut C
         execute(client, request, cx);
         watch_load(load, key, range, cx);
     } else if group.owns(key) || request.number > group.configuration.number {
-        ran!(cx, "not-ready");
-        narrate!(cx, story::NOT_READY, client, key.to_string());
+        ran!(cx, "not-ready" => story::NOT_READY, client, key.to_string());
         cx.send(client, Message::NotReady { serial });
     } else {
-        ran!(cx, "wrong-group");
-        narrate!(cx, story::WRONG_GROUP, client, range.to_string());
+        ran!(cx, "wrong-group" => story::WRONG_GROUP, client, range.to_string());
         cx.send(client, Message::WrongGroup { serial });
     }
 }
@@ -101,8 +99,7 @@ fn execute(client: NodeId, request: &Request, cx: &mut Context) {
         Action::Append(end) => format!("{}{end}", old.unwrap_or_default()).into(),
     };
     if group.executed.get(&client).is_some_and(|latest| serial <= *latest) {
-        ran!(cx, "duplicate");
-        narrate!(cx, story::DUPLICATE, client);
+        ran!(cx, "duplicate" => story::DUPLICATE, client);
     } else {
         group.data.insert(key, new.clone());
         group.executed.insert(client, serial);
@@ -131,15 +128,14 @@ fn watch_load(load: &mut Load, key: Key, range: Range, cx: &mut Context) {
     if (keys.len() as u64) < cx.config.hot {
         return;
     }
-    ran!(cx, "hot", keys.len() as u64);
+    ran!(cx, "hot", keys.len());
     load.retain(|(_, key)| !range.contains(*key));
     let below = |at: &Key| keys.iter().filter(|key| *key < at).count();
     let best =
         keys.iter().copied().filter(|at| below(at) > 0).min_by_key(|at| keys.len().abs_diff(2 * below(at)));
     match best {
         Some(at) => {
-            narrate!(cx, story::HOT, range.to_string(), at.to_string());
-            ran!(cx, "ask-split", at.to_string());
+            ran!(cx, "ask-split", at.to_string() => story::HOT, range.to_string(), at.to_string());
             cx.send(CONTROLLER, Message::Hot { at });
         }
         None => narrate!(cx, story::HOT_KEY, key.to_string()),

@@ -36,8 +36,7 @@ fn give_up(Shard { range, owner: to }: Shard, cx: &mut Context) {
     let shard = Rc::new(Handover { number: group.configuration.number, range, to, data, executed });
     group.outgoing.push(shard.clone());
     if cx.config.freeze {
-        ran!(cx, "freeze");
-        narrate!(cx, story::FREEZES, range.to_string(), to);
+        ran!(cx, "freeze" => story::FREEZES, range.to_string(), to);
     } else {
         narrate!(cx, story::COPIES, range.to_string(), to);
     }
@@ -55,8 +54,7 @@ fn send(shard: Rc<Handover>, cx: &mut Context) {
 pub fn resend(cx: &mut Context) {
     if cx.config.resend {
         for shard in cx.disk.group().outgoing.clone() {
-            ran!(cx, "resend", shard.range.to_string());
-            narrate!(cx, story::RESENDS, shard.range.to_string(), shard.to);
+            ran!(cx, "resend", shard.range.to_string() => story::RESENDS, shard.range.to_string(), shard.to);
             send(shard, cx);
         }
     }
@@ -117,8 +115,7 @@ pub fn on_installed(number: u32, range: Range, cx: &mut Context) {
         cx.cancel_timer(Timer::Retry);
     }
     ran!(cx, "on-installed", number, range.to_string());
-    ran!(cx, "delete");
-    narrate!(cx, story::DELETES, range.to_string());
+    ran!(cx, "delete" => story::DELETES, range.to_string());
     report_if_done(cx);
 }
 

@@ -29,7 +29,7 @@ pub use parameters::{Config, param};
 pub use properties::Monitors;
 
 use input::{Event, Minute, Sum};
-use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition, narrate, ran};
+use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition, ran};
 use netsplit_text::noun;
 use operator::Operator;
 use serde::Serialize;
@@ -130,8 +130,7 @@ impl Protocol for Task {
             Role::Source(Source::default())
         };
         if is_restart {
-            narrate!(cx, story::RESTARTED);
-            ran!(cx, "restarted");
+            ran!(cx, "restarted" => story::RESTARTED);
             cx.send(SINK, Message { attempt: 0, body: Body::Restarted });
         } else if cx.me != OPERATOR {
             source::schedule_first(cx);
@@ -155,8 +154,7 @@ impl Protocol for Task {
                 if is_restored {
                     self.attempt = attempt;
                 } else {
-                    ran!(cx, "lost");
-                    narrate!(cx, story::CANNOT_RESTORE, checkpoint);
+                    ran!(cx, "lost" => story::CANNOT_RESTORE, checkpoint);
                 }
             }
             // Whatever is left over from before a rollback will be sent again.

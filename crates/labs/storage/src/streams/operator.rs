@@ -37,9 +37,8 @@ impl Operator {
     fn on_barrier(&mut self, from: NodeId, barrier: Barrier, attempt: u32, cx: &mut Context) {
         ran!(cx, "on-barrier", barrier.number);
         let Some((first, _)) = self.ahead.take() else {
-            ran!(cx, "block");
             self.ahead = Some((from, barrier.number));
-            return narrate!(cx, story::FIRST_BARRIER, barrier.number, from);
+            return ran!(cx, "block" => story::FIRST_BARRIER, barrier.number, from);
         };
         ran!(cx, "save");
         save(&mut cx.disk.states, barrier, self.windows.clone());

@@ -50,9 +50,8 @@ impl Sink {
     /// One write to the disk completes the checkpoint and commits its output, so a crash can't separate the two.
     pub fn on_barrier(&mut self, barrier: Barrier, cx: &mut Context) {
         ran!(cx, "on-complete", barrier.number);
-        ran!(cx, "complete");
         cx.disk.completed = barrier.number;
-        narrate!(cx, story::COMPLETE, barrier.number);
+        ran!(cx, "complete" => story::COMPLETE, barrier.number);
         for sum in std::mem::take(self).pending {
             ran!(cx, "commit", sum.value);
             publish(sum, cx);

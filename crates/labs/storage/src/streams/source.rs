@@ -81,8 +81,7 @@ impl Source {
         let Some(offset) = saved(&cx.disk.offsets, checkpoint) else { return false };
         let read = cx.disk.log.iter().take(offset as usize).filter(|_| cx.config.event_time);
         *self = Source { offset, newest: read.map(|event| event.time).max().unwrap_or(0), watermark: 0 };
-        ran!(cx, "rewind", offset);
-        narrate!(cx, story::REWINDS, offset);
+        ran!(cx, "rewind", offset => story::REWINDS, offset);
         cx.send(OPERATOR, Message { attempt, body: Body::Restore { checkpoint } });
         cx.cancel_timer(Timer::Watermark);
         schedule_first(cx);

@@ -34,8 +34,7 @@ impl Windows {
         let window = event.window();
         let is_late = self.has_fired(event.window());
         if is_late && !cx.config.late {
-            ran!(cx, "late", self.sum(window));
-            return narrate!(cx, story::DROPS, event.value, clock(event.time));
+            return ran!(cx, "late", self.sum(window) => story::DROPS, event.value, clock(event.time));
         }
         self.events.push(event);
         if is_late {
@@ -43,8 +42,7 @@ impl Windows {
             narrate!(cx, story::LATE, event.value, clock(event.time), self.sum(window));
             self.emit(window, attempt, cx);
         } else {
-            ran!(cx, "add", self.sum(window));
-            narrate!(cx, story::ADDS, event.value, span(window), self.sum(window));
+            ran!(cx, "add", self.sum(window) => story::ADDS, event.value, span(window), self.sum(window));
         }
     }
 

@@ -7,7 +7,7 @@ use super::properties::WITHIN;
 use super::torrent::{Piece, Torrent, piece_number};
 use super::{CORRUPT_DATA, Context, SEED, Timer, choking, selection, story};
 use crate::recent_interval::RecentInterval;
-use netsplit_sim::{Micros, NodeId, SortedMap, SortedSet, Value, narrate, ran};
+use netsplit_sim::{Micros, NodeId, SortedMap, SortedSet, narrate, ran};
 use serde::Serialize;
 use std::collections::VecDeque;
 
@@ -77,7 +77,7 @@ impl Peer {
         let (torrent, pieces) = Torrent::of(text, cx.config.pieces, cx.disk.torrent.id + 1);
         self.begin(torrent, cx);
         cx.disk.pieces = pieces;
-        narrate!(cx, story::SHARES, Value::from(cx.disk.pieces.len() as u64));
+        narrate!(cx, story::SHARES, cx.disk.pieces.len());
         self.announce(cx);
     }
 
@@ -201,8 +201,7 @@ impl Peer {
             return self.ask(from, cx);
         }
         if cx.config.check && !cx.disk.torrent.is_valid(piece, &text) {
-            ran!(cx, "ban");
-            narrate!(cx, story::THROWS_AWAY, piece_number(piece), from);
+            ran!(cx, "ban" => story::THROWS_AWAY, piece_number(piece), from);
             if let Some(neighbour) = self.neighbours.get_mut(&from) {
                 neighbour.banned = true;
             }

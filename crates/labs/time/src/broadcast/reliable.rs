@@ -17,8 +17,7 @@ pub fn broadcast(text: String, cx: &mut Context) {
     }
     let post = Post { id, text, vector };
     ran!(cx, "broadcast", quotation(&post));
-    ran!(cx, "number", id.number);
-    narrate!(cx, story::BROADCASTS, quotation(&post));
+    ran!(cx, "number", id.number => story::BROADCASTS, quotation(&post));
     cx.disk.written.push(post.clone());
     cx.disk.received.insert(id);
     ran!(cx, "send");

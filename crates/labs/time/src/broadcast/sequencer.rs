@@ -3,7 +3,7 @@
 use super::message::Purpose;
 use super::story::{self, quotation};
 use super::{Context, Disk, Held, Message, Place, Post, PostId, link, reliable};
-use netsplit_sim::{narrate, ran};
+use netsplit_sim::ran;
 
 /// The sequencer gives a new post the next number and tells every member.
 pub fn on_post(post: &Post, cx: &mut Context) {
@@ -11,8 +11,7 @@ pub fn on_post(post: &Post, cx: &mut Context) {
         ran!(cx, "on-first-copy", quotation(post));
         cx.disk.highest += 1;
         let place = Place { number: cx.disk.highest, by: cx.me };
-        ran!(cx, "assign", place.number);
-        narrate!(cx, story::NUMBERS; quotation(post), place.number);
+        ran!(cx, "assign", place.number => story::NUMBERS; quotation(post), place.number);
         ran!(cx, "order");
         link::send_to_other_members(&Message::Order { id: post.id, place }, Purpose::Original, cx);
         // A number whose post never arrives would hold up all later posts.

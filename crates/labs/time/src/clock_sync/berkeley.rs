@@ -26,7 +26,7 @@ pub fn average_clocks(master: &mut Computer, cx: &mut Context) {
     });
     let ahead: Vec<(NodeId, i64)> = std::iter::once((cx.me, 0)).chain(answers).collect();
     if 2 * ahead.len() <= cx.config.computers as usize {
-        ran!(cx, "too-few", ahead.len() as u64);
+        ran!(cx, "too-few", ahead.len());
         // On slow links, most replies might still be on their way.
         if !master.extend_deadline(cx) {
             narrate!(cx, story::NOBODY_AGREES);
@@ -41,8 +41,7 @@ pub fn average_clocks(master: &mut Computer, cx: &mut Context) {
     let among =
         largest_overlap(&near(gamma / 2)).filter(|(count, _)| 2 * count > ahead.len() || !cx.config.majority);
     let Some((_, (low, _))) = among else {
-        ran!(cx, "no-group");
-        narrate!(cx, story::NOBODY_AGREES);
+        ran!(cx, "no-group" => story::NOBODY_AGREES);
         return;
     };
     let agrees = |by: i64| !cx.config.majority || (by - gamma / 2..=by + gamma / 2).contains(&low);
@@ -55,8 +54,7 @@ pub fn average_clocks(master: &mut Computer, cx: &mut Context) {
     let average = agreeing().map(|(_, by)| by).sum::<i64>() / agreeing().count().max(1) as i64;
     ran!(cx, "average", story::signed(own + average));
     cx.disk.round += 1;
-    narrate!(cx, story::AVERAGE, Value::from(agreeing().count() as u64));
-    ran!(cx, "adjust");
+    ran!(cx, "adjust" => story::AVERAGE, agreeing().count());
     for (node, by) in ahead.iter().skip(1) {
         cx.send(*node, Message::Adjust { round: cx.disk.round, by: average - by });
     }

@@ -95,7 +95,7 @@ impl Computer {
                 narrate!(cx, story::ASKS, server);
             }
         } else {
-            narrate!(cx, story::ASKS_ALL, Value::from(servers.len() as u64));
+            narrate!(cx, story::ASKS_ALL, servers.len());
             cx.set_timer(Timer::Deadline, reply_timeout(cx.config));
         }
         ran!(cx, "ask", clock(cx.now as i64));
@@ -188,8 +188,7 @@ impl Computer {
         ran!(cx, "overlap");
         let agreed = if config.majority { majority_offset(&intervals, all) } else { average(&intervals) };
         let Some((offset, error)) = agreed else {
-            ran!(cx, "no-majority");
-            narrate!(cx, story::NOBODY_AGREES);
+            ran!(cx, "no-majority" => story::NOBODY_AGREES);
             return;
         };
         let outside = |(from, to): &Interval| !(*from..=*to).contains(&offset);

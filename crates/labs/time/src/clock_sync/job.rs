@@ -51,9 +51,8 @@ impl Computer {
         let timestamp = self.clock.reading(cx.now);
         let expired = if cx.config.monotonic { cx.now >= lease.monotonic } else { timestamp >= lease.wall };
         if expired {
-            ran!(cx, "expired");
             self.lease = None;
-            narrate!(cx, story::ENDS_JOB);
+            ran!(cx, "expired" => story::ENDS_JOB);
             return;
         }
         let previous = self.log.back().copied();

@@ -14,8 +14,7 @@ pub fn local(cx: &mut Context) {
 pub fn send(to: NodeId, cx: &mut Context) {
     tick(cx);
     stamp(EventKind::Send(to), cx);
-    narrate!(cx, story::SENDS; this_event(cx), cx.me, to, now(cx));
-    ran!(cx, "lamport-send");
+    ran!(cx, "lamport-send" => story::SENDS; this_event(cx), cx.me, to, now(cx));
     ran!(cx, "vector-send");
     ran!(cx, "hybrid-send");
     let message = Message {

@@ -11,11 +11,9 @@ const MARKER_DELAY: Micros = 30 * MS;
 /// number, so they take one snapshot together.
 pub fn initiate(cx: &mut Context) {
     if cx.disk.is_recording() {
-        ran!(cx, "still-recording");
-        return narrate!(cx, story::STILL_RECORDING);
+        return ran!(cx, "still-recording" => story::STILL_RECORDING);
     }
-    narrate!(cx, story::STARTS, money(cx.disk.balance));
-    ran!(cx, "initiate");
+    ran!(cx, "initiate" => story::STARTS, money(cx.disk.balance));
     record_state(incoming_channels(cx), cx);
     ran!(cx, "first-markers");
     announce(cx);

@@ -127,8 +127,7 @@ impl Database {
             pending: None,
         });
         cx.disk.history.push(HistoryEvent { tx, action: Action::Begun });
-        ran!(cx, "begin");
-        narrate!(cx, story::BEGINS, tx, client);
+        ran!(cx, "begin" => story::BEGINS, tx, client);
         tx
     }
 
@@ -200,8 +199,7 @@ impl Database {
             return false;
         };
         if let Some(holder) = holder.filter(|_| reported_holder != holder) {
-            ran!(cx, "conflict", holder);
-            narrate!(cx, story::WAITS, tx, statement, holder);
+            ran!(cx, "conflict", holder => story::WAITS, tx, statement, holder);
         }
         self.break_deadlock(tx, cx);
         let still = self.open.iter().find(|open| open.tx == tx).map(|open| open.client);
@@ -228,12 +226,10 @@ impl Database {
         self.wait_for_locked_rows(tx)?;
         let changed = Row::all().any(|row| self.visible(tx, row).by == Some(tx));
         let refused = if changed && self.breaks_constraint(tx, cx)? {
-            ran!(cx, "constraint");
-            narrate!(cx, story::REFUSED, tx);
+            ran!(cx, "constraint" => story::REFUSED, tx);
             Some(AbortReason::Constraint)
         } else if let Some((row, other)) = self.first_committer(tx).filter(|_| cx.config.first_committer) {
-            ran!(cx, "first-committer", row);
-            narrate!(cx, story::TOO_LATE, tx, row, other);
+            ran!(cx, "first-committer", row => story::TOO_LATE, tx, row, other);
             Some(AbortReason::FirstCommitter)
         } else {
             None

@@ -5,7 +5,7 @@ use super::database::Database;
 use super::message::AbortReason;
 use super::statement::Tx;
 use super::{Context, story};
-use netsplit_sim::{Value, narrate, ran};
+use netsplit_sim::{Value, ran};
 
 impl Database {
     /// Returns the transactions whose locks `tx` is waiting for.
@@ -48,8 +48,7 @@ impl Database {
     pub(super) fn break_deadlock(&mut self, waits: Tx, cx: &mut Context) {
         while let Some(cycle) = self.cycle(waits).filter(|_| cx.config.deadlocks) {
             let victim = cycle.iter().copied().max().unwrap_or(waits);
-            ran!(cx, "deadlock", victim);
-            narrate!(cx, story::DEADLOCK, cycle_text(&cycle), victim);
+            ran!(cx, "deadlock", victim => story::DEADLOCK, cycle_text(&cycle), victim);
             self.abort_and_report(victim, AbortReason::Deadlock, cx);
         }
     }

@@ -10,7 +10,7 @@ use super::locks::LockRequest;
 use super::message::{AbortReason, Answer};
 use super::statement::{Row, Tx};
 use super::{Context, story};
-use netsplit_sim::{narrate, ran};
+use netsplit_sim::ran;
 
 impl Database {
     pub(super) fn read_for_update(
@@ -22,13 +22,11 @@ impl Database {
         self.lock(tx, LockRequest::to_write(row), cx)?;
         ran!(cx, "lock-for-update");
         if cx.config.first_committer && self.changed_since_snapshot(tx, row) {
-            ran!(cx, "stale");
-            narrate!(cx, story::STALE_SNAPSHOT, tx, row, self.rows[row.index()].image.by);
+            ran!(cx, "stale" => story::STALE_SNAPSHOT, tx, row, self.rows[row.index()].image.by);
             self.roll_back(tx, cx);
             return Ok(Answer::Aborted(tx, AbortReason::FirstCommitter));
         }
-        ran!(cx, "read-for-update");
-        narrate!(cx, story::LOCKS, tx, row);
+        ran!(cx, "read-for-update" => story::LOCKS, tx, row);
         Ok(Answer::Value(self.read_version(tx, row, ReadMethod::Named, cx)))
     }
 

@@ -9,7 +9,7 @@ use super::history::{Action, HistoryEvent};
 use super::statement::{Row, Tx};
 use super::write_ahead_log::Record;
 use super::{Context, story};
-use netsplit_sim::{Value, narrate, ran};
+use netsplit_sim::{narrate, ran};
 
 impl Database {
     /// Undoes a transaction's changes in reverse order. Each undo is logged, so replaying the log after a
@@ -40,8 +40,7 @@ impl Database {
         }
         let log: Vec<Record> = cx.disk.log.iter().copied().collect();
         let first = log.iter().rposition(|record| *record == Record::Checkpoint).map_or(0, |place| place + 1);
-        ran!(cx, "recover");
-        narrate!(cx, story::RESTARTS, (log.len() - first) as u64);
+        ran!(cx, "recover" => story::RESTARTS, (log.len() - first) as u64);
         database.redo(&log, first, cx);
         if let Some(tx) = interrupted {
             narrate!(cx, story::ERASED, tx);
@@ -75,7 +74,7 @@ impl Database {
         rows.dedup();
         if !rows.is_empty() {
             let names: Vec<&str> = rows.into_iter().map(Row::name).collect();
-            narrate!(cx, story::REDOES, Value::Text(names.join(", ")));
+            narrate!(cx, story::REDOES, names.join(", "));
         }
     }
 
@@ -91,8 +90,7 @@ impl Database {
             return;
         }
         for (tx, row, before) in changes.into_iter().rev() {
-            ran!(cx, "undo", tx);
-            narrate!(cx, story::UNDOES, row, tx, before.value);
+            ran!(cx, "undo", tx => story::UNDOES, row, tx, before.value);
             self.log(Record::Undo { tx, row, to: before }, cx);
             self.change(row, before, cx);
         }

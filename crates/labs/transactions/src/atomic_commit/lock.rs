@@ -4,7 +4,7 @@
 use super::participant::{Participant, Stage};
 use super::transaction::Tx;
 use super::{Context, story};
-use netsplit_sim::{Value, narrate, ran};
+use netsplit_sim::{Value, ran};
 
 impl Participant {
     pub(super) fn holder(&self) -> Option<Tx> {
@@ -23,8 +23,7 @@ impl Participant {
     /// Votes No on a transaction that could not get the lock in time. This timeout also resolves deadlocks.
     pub(super) fn on_lock_timeout(&mut self, tx: Tx, cx: &mut Context) {
         if self.part(tx).is_some_and(|part| part.stage == Stage::Waiting) {
-            ran!(cx, "lock-timeout");
-            narrate!(cx, story::NO_LOCK, Value::Time(cx.config.lock_timeout), tx);
+            ran!(cx, "lock-timeout" => story::NO_LOCK, Value::Time(cx.config.lock_timeout), tx);
             self.vote_no(tx, cx);
         }
     }

@@ -73,8 +73,7 @@ impl Coordinator {
         let Some((_, ballot)) = self.ballot(tx) else { return };
         let number = ballot::next(cx.disk.acceptor(tx).promised, cx.me, cx.config.coordinators);
         *ballot = Ballot { number, rounds: ballot.rounds, ..Ballot::default() };
-        ran!(cx, "start-ballot", number);
-        narrate!(cx, story::STARTS_BALLOT, number, tx);
+        ran!(cx, "start-ballot", number => story::STARTS_BALLOT, number, tx);
         self.ask_acceptors(tx, cx);
     }
 
@@ -136,8 +135,7 @@ impl Coordinator {
         ran!(cx, "count-accepted", ballot.replied);
         if ballot.replied.is_majority(cx.config.coordinators) {
             let all_yes = ballot.votes.yes == transfer.participants();
-            ran!(cx, "votes-chosen");
-            narrate!(cx, story::VOTES_CHOSEN, tx);
+            ran!(cx, "votes-chosen" => story::VOTES_CHOSEN, tx);
             self.decide(tx, if all_yes { Decision::Commit } else { Decision::Abort }, Tally::default(), cx);
         }
     }
@@ -145,8 +143,7 @@ impl Coordinator {
     /// Aborts on a No vote. This needs no consensus, because only the bank itself could have proposed Yes.
     pub(super) fn on_no(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         if self.ballot(tx).is_some() {
-            ran!(cx, "on-no");
-            narrate!(cx, story::HEARS_NO, from, tx);
+            ran!(cx, "on-no" => story::HEARS_NO, from, tx);
             self.decide(tx, Decision::Abort, Tally::default().with(from), cx);
         }
     }
@@ -154,8 +151,7 @@ impl Coordinator {
     /// Adopts the decision of another leader that finished first.
     pub(super) fn on_outcome(&mut self, from: NodeId, tx: Tx, decision: Decision, cx: &mut Context) {
         if self.ballot(tx).is_some() {
-            ran!(cx, "learn", decision);
-            narrate!(cx, story::LEARNS, from, decision, tx);
+            ran!(cx, "learn", decision => story::LEARNS, from, decision, tx);
             self.decide(tx, decision, Tally::default(), cx);
         }
     }

@@ -10,7 +10,7 @@ use super::outbox::send;
 use super::transaction::{Transfer, Tx};
 use super::{Context, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{NodeId, narrate, ran};
+use netsplit_sim::{NodeId, ran};
 use serde::Serialize;
 
 /// Votes on a transaction, as proposed in one ballot.
@@ -51,8 +51,7 @@ impl Coordinator {
         let complete = acceptor.accepted.yes == transfer.participants();
         cx.disk.write(tx, Event::Acceptor(acceptor), complete);
         if complete {
-            ran!(cx, "report-votes");
-            narrate!(cx, story::ACCEPTS_VOTES, tx);
+            ran!(cx, "report-votes" => story::ACCEPTS_VOTES, tx);
             self.deliver(tx.coordinator, tx, Body::Phase2b(0), cx);
         }
     }

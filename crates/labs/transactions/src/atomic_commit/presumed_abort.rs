@@ -9,7 +9,7 @@ use super::outbox::send;
 use super::transaction::{Decision, Tx};
 use super::{Config, Context, Timer, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{NodeId, narrate, ran};
+use netsplit_sim::{NodeId, ran};
 
 /// Returns whether a process must force the coordinator's decision to disk. With presumed abort, losing an
 /// abort record is harmless.
@@ -28,8 +28,7 @@ pub fn acknowledge(from: NodeId, tx: Tx, decision: Decision, cx: &mut Context) {
 
 /// Replies with Abort for a transaction that the coordinator has no record of.
 pub fn presume(from: NodeId, tx: Tx, cx: &mut Context) {
-    ran!(cx, "presume");
-    narrate!(cx, story::PRESUMES, tx, from);
+    ran!(cx, "presume" => story::PRESUMES, tx, from);
     send(from, tx, Body::Decision(Decision::Abort), cx);
 }
 
@@ -63,8 +62,7 @@ impl Coordinator {
         acks.add(from);
         ran!(cx, "count-commit-acks", *acks);
         if *acks == transfer.participants() {
-            ran!(cx, "forget");
-            narrate!(cx, story::FORGETS, tx);
+            ran!(cx, "forget" => story::FORGETS, tx);
             cx.disk.write(tx, Event::End, false);
             cx.cancel_timer(Timer::Acks(tx));
             self.active.retain(|run| run.tx != tx);

@@ -34,8 +34,7 @@ impl Coordinator {
     pub(super) fn on_quorum_missed(&mut self, tx: Tx, cx: &mut Context) {
         let Some(run) = self.transaction(tx) else { return };
         run.phase = Phase::Asking { recovering: Tally::default(), rounds: 0 };
-        ran!(cx, "ack-timeout");
-        narrate!(cx, story::TOO_FEW_ACKS, run.transfer.commit_quorum(), tx);
+        ran!(cx, "ack-timeout" => story::TOO_FEW_ACKS, run.transfer.commit_quorum(), tx);
         cx.set_timer(Timer::Decision(tx), cx.config.decision_timeout);
     }
 }
@@ -57,8 +56,7 @@ impl Participant {
     /// bank then replies with its state.
     pub(super) fn on_pre_abort(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         if let Some(part) = self.part(tx).filter(|part| part.stage == Stage::Uncertain) {
-            ran!(cx, "abortable");
-            narrate!(cx, story::ABORTABLE, tx);
+            ran!(cx, "abortable" => story::ABORTABLE, tx);
             part.join_quorum(Decision::Abort, cx);
         }
         self.on_state_req(from, tx, cx);
@@ -101,12 +99,10 @@ impl Participant {
         cx.set_timer(Timer::Decision(tx), cx.config.decision_timeout / 2);
         let can_commit = leading.committable.union(uncertain).count() >= part.transfer.commit_quorum();
         let (decision, request) = if can_commit && leading.committable != Tally::default() {
-            ran!(cx, "seek-commit");
-            narrate!(cx, story::SEEKS_COMMIT, tx);
+            ran!(cx, "seek-commit" => story::SEEKS_COMMIT, tx);
             (Decision::Commit, Body::PreCommit)
         } else if leading.abortable.union(uncertain).count() >= part.transfer.abort_quorum() {
-            ran!(cx, "seek-abort");
-            narrate!(cx, story::SEEKS_ABORT, tx);
+            ran!(cx, "seek-abort" => story::SEEKS_ABORT, tx);
             (Decision::Abort, Body::PreAbort)
         } else {
             ran!(cx, "no-quorum");
@@ -131,12 +127,10 @@ impl Participant {
             Stage::Waiting | Stage::Uncertain => {}
         }
         if leading.committable.count() >= part.transfer.commit_quorum() {
-            ran!(cx, "commit-quorum", leading.committable);
-            narrate!(cx, story::COMMIT_QUORUM, tx, leading.committable);
+            ran!(cx, "commit-quorum", leading.committable => story::COMMIT_QUORUM, tx, leading.committable);
             self.finish(tx, Decision::Commit, cx);
         } else if leading.abortable.count() >= part.transfer.abort_quorum() {
-            ran!(cx, "abort-quorum", leading.abortable);
-            narrate!(cx, story::ABORT_QUORUM, tx, leading.abortable);
+            ran!(cx, "abort-quorum", leading.abortable => story::ABORT_QUORUM, tx, leading.abortable);
             self.finish(tx, Decision::Abort, cx);
         }
     }

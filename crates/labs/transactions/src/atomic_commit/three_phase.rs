@@ -76,8 +76,7 @@ impl Coordinator {
             return;
         };
         let missing = transfer.participants().except(*acks);
-        ran!(cx, "ack-timeout");
-        narrate!(cx, story::ACKS_MISSING, missing, tx);
+        ran!(cx, "ack-timeout" => story::ACKS_MISSING, missing, tx);
         self.decide(tx, Decision::Commit, Tally::default(), cx);
     }
 }

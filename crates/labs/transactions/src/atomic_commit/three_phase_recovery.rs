@@ -44,8 +44,7 @@ impl Coordinator {
     /// Adopts the decision reported by a participant, if the coordinator is still in doubt.
     pub(super) fn on_decision(&mut self, from: NodeId, tx: Tx, decision: Decision, cx: &mut Context) {
         if self.is_in_doubt(tx) {
-            ran!(cx, "learn", decision);
-            narrate!(cx, story::LEARNS, from, decision, tx);
+            ran!(cx, "learn", decision => story::LEARNS, from, decision, tx);
             cx.disk.write(tx, Event::Decided(decision), true);
             client::answer(tx, decision, cx);
             cx.cancel_timer(Timer::Decision(tx));
@@ -64,8 +63,7 @@ impl Coordinator {
         recovering.add(from);
         ran!(cx, "count-recovering", *recovering);
         if *recovering == transfer.participants() {
-            ran!(cx, "total-failure");
-            narrate!(cx, story::TOTAL_FAILURE, tx);
+            ran!(cx, "total-failure" => story::TOTAL_FAILURE, tx);
             self.decide(tx, Decision::Abort, Tally::default(), cx);
         }
     }

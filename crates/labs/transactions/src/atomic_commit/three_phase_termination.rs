@@ -15,7 +15,7 @@ use super::transaction::{Decision, Tx};
 use super::two_phase_termination::send_decision;
 use super::{Context, Timer, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{NodeId, narrate, ran};
+use netsplit_sim::{NodeId, ran};
 use serde::Serialize;
 
 /// A new coordinator's progress through the termination protocol.
@@ -51,12 +51,10 @@ impl Participant {
         ran!(cx, "pick", next);
         part.leader = next;
         if next == cx.me {
-            ran!(cx, "elect-self");
-            narrate!(cx, story::LEADS, silent, tx);
+            ran!(cx, "elect-self" => story::LEADS, silent, tx);
             return self.lead(tx, cx);
         }
-        ran!(cx, "elect-other");
-        narrate!(cx, story::ELECTS, silent, next, tx);
+        ran!(cx, "elect-other" => story::ELECTS, silent, next, tx);
         send(next, tx, Body::UrElected, cx);
         cx.set_timer(Timer::Decision(tx), cx.config.decision_timeout);
     }
@@ -70,8 +68,7 @@ impl Participant {
             Some(part) if part.stage != Stage::Waiting => {
                 if part.operational && part.leading.is_none() {
                     part.leader = cx.me;
-                    ran!(cx, "on-elected");
-                    narrate!(cx, story::IS_ELECTED, from, tx);
+                    ran!(cx, "on-elected" => story::IS_ELECTED, from, tx);
                     self.lead(tx, cx);
                 }
             }
@@ -175,23 +172,20 @@ impl Participant {
 impl Participant {
     /// TR1: some participant has aborted, so the decision is Abort.
     fn tr1(&mut self, aborted: NodeId, tx: Tx, cx: &mut Context) {
-        ran!(cx, "adopt-decision");
-        narrate!(cx, story::TR1, aborted, tx);
+        ran!(cx, "adopt-decision" => story::TR1, aborted, tx);
         self.finish(tx, Decision::Abort, cx);
     }
 
     /// TR2: some participant has committed, so the decision is Commit.
     fn tr2(&mut self, committed: NodeId, tx: Tx, cx: &mut Context) {
-        ran!(cx, "adopt-decision");
-        narrate!(cx, story::TR2, committed, tx);
+        ran!(cx, "adopt-decision" => story::TR2, committed, tx);
         self.finish(tx, Decision::Commit, cx);
     }
 
     /// TR3: every participant that replied is uncertain. No process commits while an operational process is
     /// uncertain, so it is safe to abort, provided that the silent processes really have crashed.
     fn tr3(&mut self, tx: Tx, cx: &mut Context) {
-        ran!(cx, "tr3");
-        narrate!(cx, story::TR3, tx);
+        ran!(cx, "tr3" => story::TR3, tx);
         self.finish(tx, Decision::Abort, cx);
     }
 
@@ -204,8 +198,7 @@ impl Participant {
         part.stage = Stage::Committable;
         let uncertain = leading.uncertain;
         leading.awaited = Some(uncertain);
-        ran!(cx, "tr4");
-        narrate!(cx, story::TR4, tx);
+        ran!(cx, "tr4" => story::TR4, tx);
         if uncertain == Tally::default() {
             return self.commit_by_tr4(tx, cx);
         }
@@ -227,8 +220,7 @@ impl Participant {
 
     /// Completes TR4 by committing, now that all operational participants are committable.
     fn commit_by_tr4(&mut self, tx: Tx, cx: &mut Context) {
-        ran!(cx, "tr4-commit");
-        narrate!(cx, story::decided(Decision::Commit), tx);
+        ran!(cx, "tr4-commit" => story::decided(Decision::Commit), tx);
         self.finish(tx, Decision::Commit, cx);
     }
 

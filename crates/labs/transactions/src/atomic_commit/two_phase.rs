@@ -73,12 +73,10 @@ impl Participant {
         let after = cx.disk.balance + transfer.change(cx.me);
         ran!(cx, "check-balance", Value::Int(after));
         if std::mem::take(&mut self.refuses) {
-            ran!(cx, "vote-no");
-            narrate!(cx, story::VOTES_NO, tx);
+            ran!(cx, "vote-no" => story::VOTES_NO, tx);
             self.vote_no(tx, cx);
         } else if after < 0 {
-            ran!(cx, "vote-no");
-            narrate!(cx, story::LACKS_MONEY, tx, Value::Int(cx.disk.balance));
+            ran!(cx, "vote-no" => story::LACKS_MONEY, tx, Value::Int(cx.disk.balance));
             self.vote_no(tx, cx);
         } else {
             self.vote_yes(place, after, cx);
@@ -99,8 +97,7 @@ impl Participant {
         let prepared = Prepared { transfer, after, locked: cx.now };
         ran!(cx, "log-yes");
         cx.disk.write(tx, Event::Yes(prepared), cx.config.force_vote);
-        narrate!(cx, story::VOTES_YES, tx);
-        ran!(cx, "vote-yes");
+        ran!(cx, "vote-yes" => story::VOTES_YES, tx);
         self.send_yes(tx, transfer, cx);
         cx.set_timer(Timer::Decision(tx), cx.config.decision_timeout);
     }
@@ -135,15 +132,13 @@ impl Coordinator {
             return;
         };
         if !vote {
-            ran!(cx, "on-no");
-            narrate!(cx, story::HEARS_NO, from, tx);
+            ran!(cx, "on-no" => story::HEARS_NO, from, tx);
             return self.decide(tx, Decision::Abort, Tally::default().with(from), cx);
         }
         yes.add(from);
         ran!(cx, "count-votes", *yes);
         if *yes == transfer.participants() {
-            ran!(cx, "all-yes");
-            narrate!(cx, story::ALL_YES, tx);
+            ran!(cx, "all-yes" => story::ALL_YES, tx);
             self.on_all_yes(tx, cx);
         }
     }
@@ -188,8 +183,7 @@ impl Participant {
     pub(super) fn on_decision(&mut self, from: NodeId, tx: Tx, decision: Decision, cx: &mut Context) {
         match self.part(tx).map(|part| part.stage) {
             Some(Stage::Waiting) => {
-                ran!(cx, "early-decision");
-                narrate!(cx, story::TOLD_EARLY, decision, tx);
+                ran!(cx, "early-decision" => story::TOLD_EARLY, decision, tx);
                 self.close(tx, Decision::Abort, is_forced(Decision::Abort, cx.config), cx);
             }
             Some(_) => {
@@ -233,13 +227,11 @@ impl Participant {
 fn on_late_decision(tx: Tx, decision: Decision, cx: &mut Context) {
     match (cx.disk.decision(tx), decision) {
         (None, Decision::Commit) => {
-            ran!(cx, "early-decision");
-            narrate!(cx, story::KNOWS_NOTHING, tx);
+            ran!(cx, "early-decision" => story::KNOWS_NOTHING, tx);
             cx.disk.write(tx, Event::Decided(Decision::Abort), true);
         }
         (Some(known), _) if known != decision && !cx.config.decide_once => {
-            ran!(cx, "late-decision");
-            narrate!(cx, story::REVERSES, tx, decision);
+            ran!(cx, "late-decision" => story::REVERSES, tx, decision);
             cx.disk.write(tx, Event::Decided(decision), true);
             let change = cx.disk.prepared(tx).map_or(0, |prepared| prepared.transfer.change(cx.me));
             cx.disk.balance += if decision == Decision::Commit { change } else { -change };
@@ -258,8 +250,7 @@ impl Coordinator {
             return;
         };
         let missing = transfer.participants().except(*yes);
-        ran!(cx, "vote-timeout");
-        narrate!(cx, story::VOTES_MISSING, Value::Time(cx.config.vote_timeout), missing, tx);
+        ran!(cx, "vote-timeout" => story::VOTES_MISSING, Value::Time(cx.config.vote_timeout), missing, tx);
         if cx.config.all_yes {
             self.decide(tx, Decision::Abort, Tally::default(), cx);
         } else {

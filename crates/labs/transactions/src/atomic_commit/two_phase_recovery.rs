@@ -10,14 +10,13 @@ use super::participant::{Participant, Participation, Stage};
 use super::transaction::{Decision, Tx};
 use super::{Context, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{narrate, ran};
+use netsplit_sim::ran;
 
 impl Coordinator {
     /// Aborts a transaction that has a start-2PC record but no decision. No process can have committed, so
     /// the coordinator can decide unilaterally.
     pub(super) fn recover_undecided(&mut self, tx: Tx, cx: &mut Context) {
-        ran!(cx, "recover-undecided", tx);
-        narrate!(cx, story::COORDINATOR_RECOVERS, tx);
+        ran!(cx, "recover-undecided", tx => story::COORDINATOR_RECOVERS, tx);
         self.decide(tx, Decision::Abort, Tally::default(), cx);
     }
 }
@@ -39,8 +38,7 @@ impl Participant {
             operational: cx.config.quorum || !cx.config.recovered_silent,
             ..Participation::new(tx, prepared.transfer, cx.now)
         });
-        ran!(cx, "recover-in-doubt", tx);
-        narrate!(cx, story::IN_DOUBT_AGAIN, tx);
+        ran!(cx, "recover-in-doubt", tx => story::IN_DOUBT_AGAIN, tx);
         self.ask(tx, cx);
     }
 }

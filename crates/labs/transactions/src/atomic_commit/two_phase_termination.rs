@@ -80,8 +80,7 @@ impl Participant {
     /// Aborts a transaction that this participant has not voted on. No process can have committed such a
     /// transaction.
     pub(super) fn abort_unvoted(&mut self, tx: Tx, cx: &mut Context) {
-        ran!(cx, "abort-unvoted");
-        narrate!(cx, story::NOT_VOTED, tx);
+        ran!(cx, "abort-unvoted" => story::NOT_VOTED, tx);
         if self.part(tx).is_some() {
             send(tx.coordinator, tx, Body::Vote(false), cx);
         }
@@ -92,8 +91,7 @@ impl Participant {
 
 /// Sends the decision to an in-doubt participant.
 pub fn send_decision(from: NodeId, tx: Tx, decision: Decision, cx: &mut Context) {
-    ran!(cx, "tell", decision);
-    narrate!(cx, story::HELPS, decision, tx, from);
+    ran!(cx, "tell", decision => story::HELPS, decision, tx, from);
     send(from, tx, Body::Decision(decision), cx);
 }
 

@@ -89,12 +89,10 @@ pub fn on_reply(open: &mut Option<Transaction>, reply: Reply, cx: &mut Context) 
 /// Lazy clean-up: the reader that runs into an expired lock finishes what its owner left behind.
 fn on_locked(row: NodeId, lock: Lock, is_expired: bool, txn: &mut Transaction, cx: &mut Context) {
     if !is_expired || !cx.config.clean_up {
-        ran!(cx, "back-off");
-        narrate!(cx, story::BACKS_OFF, account(row), lock.owner);
+        ran!(cx, "back-off" => story::BACKS_OFF, account(row), lock.owner);
         return pause(BACKOFF, cx);
     }
-    ran!(cx, "expired");
-    narrate!(cx, story::SUSPECTS, account(row), lock.owner);
+    ran!(cx, "expired" => story::SUSPECTS, account(row), lock.owner);
     go_to(
         if cx.config.ask_primary { Step::AskPrimary(row, lock) } else { Step::Repair(row, lock, None) },
         txn,
@@ -153,8 +151,7 @@ fn abort(txn: &mut Transaction, cx: &mut Context) {
         ran!(cx, "unlock");
         cx.send(row, Message::Notice(Request::CleanUp { lock }));
     }
-    ran!(cx, "retry");
-    narrate!(cx, story::ABORTS);
+    ran!(cx, "retry" => story::ABORTS);
     let time = cx.random(0, (2 * BACKOFF) << txn.aborts.min(2));
     *txn = Transaction { aborts: txn.aborts + 1, ..Transaction::new(txn.client, txn.job, Step::Start) };
     pause(time, cx);

@@ -30,7 +30,7 @@ pub use properties::Monitors;
 pub use row::{Lock, Row, Version, WriteRecord};
 pub use transaction::{Job, Step, Transaction};
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition, narrate, ran};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition, ran};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -160,8 +160,7 @@ fn serve(client: NodeId, id: u32, request: Request, cx: &mut Context) -> Option<
         // §2.3: timestamps strictly increase, even across a crash.
         Request::Timestamp => {
             cx.disk.issued += 1;
-            ran!(cx, "issue", cx.disk.issued);
-            narrate!(cx, story::ISSUES, client, cx.disk.issued);
+            ran!(cx, "issue", cx.disk.issued => story::ISSUES, client, cx.disk.issued);
             Reply::Timestamp(cx.disk.issued)
         }
         Request::Get { start } => row::get(client, start, cx),

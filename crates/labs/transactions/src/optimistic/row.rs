@@ -119,13 +119,11 @@ pub fn prewrite(lock: Lock, amount: i64, cx: &mut Context) -> Reply {
         return Reply::Conflict(Conflict::TooLate);
     }
     if let Some(commit) = row.write_after(lock.start).filter(|_| cx.config.write_check) {
-        ran!(cx, "newer-write", commit);
-        narrate!(cx, story::NEWER_WRITE; lock.owner, name, commit, lock.start);
+        ran!(cx, "newer-write", commit => story::NEWER_WRITE; lock.owner, name, commit, lock.start);
         return Reply::Conflict(Conflict::NewerWrite(commit));
     }
     if let Some(held) = row.held() {
-        ran!(cx, "other-lock");
-        narrate!(cx, story::ALREADY_LOCKED; lock.owner, name, held.owner);
+        ran!(cx, "other-lock" => story::ALREADY_LOCKED; lock.owner, name, held.owner);
         return Reply::Conflict(Conflict::Lock);
     }
     row.data.insert(lock.start, amount);
@@ -146,12 +144,10 @@ pub fn validate(client: NodeId, start: Timestamp, commit: Timestamp, cx: &mut Co
     let row = &cx.disk.row;
     let lock = row.held().filter(|lock| lock.start < commit).map(|_| Conflict::Lock);
     if let Some(conflict) = row.write_after(start).map(Conflict::NewerWrite).or(lock) {
-        ran!(cx, "invalid");
-        narrate!(cx, story::INVALID; client, account(cx.me));
+        ran!(cx, "invalid" => story::INVALID; client, account(cx.me));
         return Reply::Conflict(conflict);
     }
-    ran!(cx, "valid");
-    narrate!(cx, story::VALID; client, account(cx.me));
+    ran!(cx, "valid" => story::VALID; client, account(cx.me));
     Reply::Ok
 }
 

@@ -9,7 +9,7 @@ use super::order_service::end;
 use super::outbox::{OutboxEntry, send_until_answered, take_answered};
 use super::work::{Purpose, Saga, Step};
 use super::{Context, pivot, story};
-use netsplit_sim::{NodeId, narrate, ran};
+use netsplit_sim::{NodeId, ran};
 
 /// Requests the next transaction T or, after an abort, the compensation C of the last T that might have been
 /// executed. Ends the saga if there is nothing left to request.
@@ -42,8 +42,7 @@ pub fn on_answer(from: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
     }
     match (signal, Step::of(from)) {
         (Signal::Refused, Some(step)) => {
-            ran!(cx, "on-refused");
-            narrate!(cx, story::ABORTS, saga, from);
+            ran!(cx, "on-refused" => story::ABORTS, saga, from);
             cx.disk.write(saga, Event::Refused(step));
             cx.disk.write(saga, Event::Abort);
         }
@@ -65,16 +64,14 @@ pub fn is_undoable(saga: Saga, cx: &Context) -> bool {
 /// Aborts the saga because a service hasn't replied. The service might have executed its step, so that step
 /// must be undone too.
 pub fn on_no_answer(OutboxEntry { to, saga, .. }: OutboxEntry, cx: &mut Context) {
-    ran!(cx, "give-up");
-    narrate!(cx, story::GIVES_UP, saga, to);
+    ran!(cx, "give-up" => story::GIVES_UP, saga, to);
     cx.disk.write(saga, Event::Abort);
     continue_saga(saga, cx);
 }
 
 /// Backward recovery: undoes a saga that was interrupted by a crash. Forward recovery would continue it.
 pub fn abort_interrupted(saga: Saga, cx: &mut Context) {
-    ran!(cx, "go-back");
-    narrate!(cx, story::GOES_BACK, saga);
+    ran!(cx, "go-back" => story::GOES_BACK, saga);
     cx.disk.write(saga, Event::Abort);
     continue_saga(saga, cx);
 }

@@ -55,8 +55,7 @@ pub fn restock(cx: &mut Context) {
         return;
     }
     let saga = begin(Purpose::Restock, cx);
-    ran!(cx, "restock");
-    narrate!(cx, story::RESTOCKS, saga);
+    ran!(cx, "restock" => story::RESTOCKS, saga);
     first_step(saga, cx);
 }
 

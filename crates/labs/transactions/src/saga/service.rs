@@ -54,8 +54,7 @@ impl Service {
     pub(super) fn transact(&mut self, saga: Saga, cx: &mut Context) -> bool {
         match cx.disk.latest(saga) {
             Some(Event::Done(_) | Event::Stuck(_)) if cx.config.once => {
-                ran!(cx, "already-done");
-                narrate!(cx, story::REPEATED, saga);
+                ran!(cx, "already-done" => story::REPEATED, saga);
                 return true;
             }
             Some(Event::Refused(_)) => {
@@ -63,8 +62,7 @@ impl Service {
                 return false;
             }
             Some(Event::Undone(_)) if cx.config.remember => {
-                ran!(cx, "already-undone");
-                narrate!(cx, story::TOO_LATE, saga);
+                ran!(cx, "already-undone" => story::TOO_LATE, saga);
                 return false;
             }
             _ => {}
@@ -96,8 +94,7 @@ impl Service {
         match cx.disk.latest(saga) {
             Some(Event::Done(_) | Event::Stuck(_)) => {}
             None if cx.config.remember => {
-                ran!(cx, "cancel");
-                narrate!(cx, story::CANCELS, saga);
+                ran!(cx, "cancel" => story::CANCELS, saga);
                 cx.disk.write(saga, Event::Undone(self.step));
                 return true;
             }

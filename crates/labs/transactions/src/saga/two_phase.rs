@@ -37,8 +37,7 @@ pub fn on_answer(from: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
             ask(saga, cx);
         }
         (Signal::No, Some(step)) => {
-            ran!(cx, "on-no");
-            narrate!(cx, story::ABORTS_ALL, saga, from);
+            ran!(cx, "on-no" => story::ABORTS_ALL, saga, from);
             cx.disk.write(saga, Event::Refused(step));
             abort(saga, cx);
         }
@@ -51,8 +50,7 @@ pub fn on_answer(from: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
 
 /// Aborts the transaction because a service hasn't voted in time.
 pub fn on_no_answer(OutboxEntry { saga, to, .. }: OutboxEntry, cx: &mut Context) {
-    ran!(cx, "give-up");
-    narrate!(cx, story::GIVES_UP, saga, to);
+    ran!(cx, "give-up" => story::GIVES_UP, saga, to);
     abort(saga, cx);
 }
 
@@ -95,9 +93,8 @@ impl Service {
         outbox::send_once(from, saga, Signal::Ack, cx);
         self.waiting.retain(|other| *other != saga);
         if let Some(lock) = cx.disk.lock.filter(|lock| lock.saga == saga) {
-            ran!(cx, "unlock");
             cx.disk.lock = None;
-            narrate!(cx, story::UNLOCKS, saga, Value::Time(cx.now.saturating_sub(lock.since)));
+            ran!(cx, "unlock" => story::UNLOCKS, saga, Value::Time(cx.now.saturating_sub(lock.since)));
             // A refused step leaves the books unlocked, so keep going until a waiting saga takes the lock.
             while cx.disk.lock.is_none() && !self.waiting.is_empty() {
                 let next = self.waiting.remove(0);

@@ -138,8 +138,7 @@ pub fn on_value(running: &mut Option<Running>, shard: NodeId, txn: Txn, version:
     match (open.job, open.read) {
         (Job::ReadOnly, [Some(x), Some(y)]) => {
             let at = open.s_read();
-            ran!(cx, "snapshot-done");
-            narrate!(cx, story::SEES, euros(x.euros), euros(y.euros), timestamp(at));
+            ran!(cx, "snapshot-done" => story::SEES, euros(x.euros), euros(y.euros), timestamp(at));
             finish(running, at, cx);
         }
         (Job::Transfer { from: coordinator, .. } | Job::Deposit { into: coordinator, .. }, _)
@@ -162,12 +161,10 @@ pub fn on_value(running: &mut Option<Running>, shard: NodeId, txn: Txn, version:
 pub fn on_outcome(running: &mut Option<Running>, txn: Txn, committed: Option<Timestamp>, cx: &mut Context) {
     let Some(open) = running.filter(|open| open.txn == txn) else { return };
     if let Some(s) = committed {
-        ran!(cx, "committed");
-        narrate!(cx, story::COMMITTED, timestamp(s));
+        ran!(cx, "committed" => story::COMMITTED, timestamp(s));
         finish(running, s, cx);
     } else {
-        ran!(cx, "retry");
-        narrate!(cx, story::RETRIES);
+        ran!(cx, "retry" => story::RETRIES);
         *running = Some(attempt(open.job, txn.born, cx));
     }
 }

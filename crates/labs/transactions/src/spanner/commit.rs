@@ -47,9 +47,8 @@ fn assign(txn: Txn, least: Timestamp, stage: impl Fn(Timestamp) -> Stage, cx: &m
 fn prepare(txn: Txn, write: Write, cx: &mut Context) {
     let at = assign(txn, true_time::now(cx).earliest, |at| Stage::Prepared(write, at), cx);
     ran!(cx, "prepare", exact_timestamp(at));
-    ran!(cx, "vote");
     cx.send(write.coordinator, Message::Prepared { txn, at });
-    narrate!(cx, story::PREPARES, txn.client, timestamp(at));
+    ran!(cx, "vote" => story::PREPARES, txn.client, timestamp(at));
 }
 
 pub fn on_prepared(txn: Txn, at: Timestamp, cx: &mut Context) {
@@ -151,8 +150,7 @@ pub fn on_silence(cx: &mut Context) {
             let reminder = if is_wounded { Message::Wound { txn } } else { Message::Prepared { txn, at } };
             cx.send(write.coordinator, reminder);
         } else if silence > SILENCE_MAX && abort_if_allowed(txn, cx) {
-            ran!(cx, "expire");
-            narrate!(cx, story::TIMES_OUT, txn.client);
+            ran!(cx, "expire" => story::TIMES_OUT, txn.client);
         }
     }
     if !cx.disk.shard.entries.is_empty() {

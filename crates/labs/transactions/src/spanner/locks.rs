@@ -37,8 +37,7 @@ pub fn on_read(txn: Txn, cx: &mut Context) {
 pub fn tell_if_waiting(txn: Txn, cx: &mut Context) {
     let must_wait = |holder: &Txn| holder.client != txn.client && !may_wound(txn, *holder, cx);
     if let Some(holder) = blockers(txn, cx).into_iter().find(must_wait) {
-        ran!(cx, "wait", holder.client);
-        narrate!(cx, story::WAITS_FOR_LOCK, txn.client, holder.client);
+        ran!(cx, "wait", holder.client => story::WAITS_FOR_LOCK, txn.client, holder.client);
     }
 }
 
@@ -106,8 +105,7 @@ fn wound(victim: Txn, by: Txn, cx: &mut Context) {
             cx.send(other_shard(cx.me), Message::Wound { txn: victim });
         }
         _ => {
-            ran!(cx, "abort-wounded");
-            narrate!(cx, story::WOUNDS, victim.client, by.client);
+            ran!(cx, "abort-wounded" => story::WOUNDS, victim.client, by.client);
             commit::abort_if_allowed(victim, cx);
         }
     }

@@ -97,9 +97,8 @@ pub fn on_time(sent: Micros, time: Timestamp, cx: &mut Context) {
     let epsilon = round_trip / 2 + worst_drift(round_trip, cx.config) + ROUNDING;
     ran!(cx, "check-time", timestamp(epsilon as i64));
     if epsilon <= old.epsilon + worst_drift(cx.now.abs_diff(old.polled), cx.config) {
-        ran!(cx, "set-clock");
         let correction = time + (round_trip / 2) as i64 - cx.now as i64;
         cx.disk.daemon = Daemon { polled: cx.now, correction, epsilon };
-        narrate!(cx, story::POLLED, timestamp(before), timestamp(now(cx).epsilon()));
+        ran!(cx, "set-clock" => story::POLLED, timestamp(before), timestamp(now(cx).epsilon()));
     }
 }
