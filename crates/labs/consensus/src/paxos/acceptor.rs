@@ -1,8 +1,54 @@
-//! The acceptor role: phases 1b and 2b (§2.2).
+//! The acceptor role: phases 1b and 2b (§2.2). The rules come first, and the functions that report them
+//! follow.
 
 use super::disk::Proposal;
 use super::{Context, Message, story};
 use netsplit_sim::{NodeId, narrate, ran};
+
+/// Phase 1b (§2.2): promises to ignore lower numbers, and replies with the highest-numbered proposal accepted
+/// so far.
+///
+/// The paper requires a strictly higher number. Here, a duplicated request is answered again, which is
+/// harmless.
+pub fn on_prepare(proposer: NodeId, n: u64, cx: &mut Context) {
+    let can_promise = n >= cx.disk.max_bal;
+    report_prepare(n, can_promise, cx);
+    if can_promise {
+        cx.disk.max_bal = n;
+        cx.send(proposer, Message::Promise { n, accepted: cx.disk.accepted.clone() });
+    } else {
+        refuse(proposer, n, cx);
+    }
+}
+
+/// Phase 2b (§2.2): accepts the proposal unless a higher number has been promised in the meantime.
+///
+/// Accepting also counts as a promise: it raises `maxBal`, as in the TLA+ specification.
+pub fn on_accept(proposer: NodeId, proposal: &Proposal, cx: &mut Context) {
+    let can_accept = proposal.n >= cx.disk.max_bal || !cx.config.promise;
+    report_accept(proposal, can_accept, cx);
+    if can_accept {
+        cx.disk.max_bal = cx.disk.max_bal.max(proposal.n);
+        cx.disk.accepted = Some(proposal.clone());
+        announce(proposer, proposal, cx);
+    } else {
+        refuse(proposer, proposal.n, cx);
+    }
+}
+
+/// Notifies the proposer and every learner (§2.3). That takes more messages than using one distinguished
+/// learner, but no single crash can hide the result.
+fn announce(proposer: NodeId, proposal: &Proposal, cx: &mut Context) {
+    cx.send(proposer, Message::Accepted(proposal.clone()));
+    for learner in cx.config.learners() {
+        cx.send(learner, Message::Accepted(proposal.clone()));
+    }
+}
+
+/// Tells the proposer to abandon its number. Ignoring the request would be just as safe, but slower (§2.2).
+fn refuse(proposer: NodeId, n: u64, cx: &mut Context) {
+    cx.send(proposer, Message::Refusal { n, promised: cx.disk.max_bal });
+}
 
 /// A restarted acceptor keeps its promise and its accepted proposal (§2.2). If it forgot them, a second value
 /// could be chosen.
@@ -17,55 +63,26 @@ pub fn start(cx: &mut Context) {
     }
 }
 
-/// Phase 1b (§2.2): promises to ignore lower numbers, and reports the highest-numbered proposal accepted so
-/// far.
-///
-/// The network can deliver the same request twice, and answering it twice is harmless.
-pub fn on_prepare(from: NodeId, n: u64, cx: &mut Context) {
+fn report_prepare(n: u64, can_promise: bool, cx: &mut Context) {
     ran!(cx, "on-prepare", n);
     ran!(cx, "check-prepare", cx.disk.max_bal);
-    if n < cx.disk.max_bal {
-        ran!(cx, "refuse-prepare");
-        refuse(from, n, cx);
-        return;
+    if !can_promise {
+        return ran!(cx, "refuse-prepare" => story::REFUSES, n, cx.disk.max_bal);
     }
     ran!(cx, "promise");
-    cx.disk.max_bal = n;
-    let accepted = cx.disk.accepted.clone();
-    match &accepted {
-        Some(Proposal { n: before, v }) => narrate!(cx, story::PROMISES_AND_TELLS, n, &**v, *before),
+    ran!(cx, "report", cx.disk.accepted.as_ref());
+    match &cx.disk.accepted {
+        Some(accepted) => narrate!(cx, story::PROMISES_AND_TELLS, n, &accepted.v, accepted.n),
         None => narrate!(cx, story::PROMISES, n),
     }
-    ran!(cx, "report", accepted.as_ref());
-    cx.send(from, Message::Promise { n, accepted });
 }
 
-/// Phase 2b (§2.2): accepts the proposal unless a higher number has been promised in the meantime.
-///
-/// Accepting also counts as a promise: it raises `maxBal`, as in the TLA+ specification.
-pub fn on_accept(from: NodeId, proposal: &Proposal, cx: &mut Context) {
-    ran!(cx, "on-accept", proposal.n, &*proposal.v);
+fn report_accept(Proposal { n, v }: &Proposal, can_accept: bool, cx: &mut Context) {
+    ran!(cx, "on-accept", n, v);
     ran!(cx, "check-accept", cx.disk.max_bal);
-    if proposal.n < cx.disk.max_bal && cx.config.promise {
-        ran!(cx, "refuse-accept");
-        refuse(from, proposal.n, cx);
-        return;
+    if !can_accept {
+        return ran!(cx, "refuse-accept" => story::REFUSES, n, cx.disk.max_bal);
     }
-    ran!(cx, "accept");
-    cx.disk.max_bal = cx.disk.max_bal.max(proposal.n);
-    narrate!(cx, story::ACCEPTS, &*proposal.v, proposal.n);
-    // The acceptor notifies every learner directly (§2.3). That takes more messages than using one
-    // distinguished learner, but no single crash can hide the result.
-    cx.disk.accepted = Some(proposal.clone());
+    ran!(cx, "accept" => story::ACCEPTS, v, n);
     ran!(cx, "announce");
-    cx.send(from, Message::Accepted(proposal.clone()));
-    for learner in cx.config.learners() {
-        cx.send(learner, Message::Accepted(proposal.clone()));
-    }
-}
-
-fn refuse(from: NodeId, n: u64, cx: &mut Context) {
-    let promised = cx.disk.max_bal;
-    narrate!(cx, story::REFUSES, n, promised);
-    cx.send(from, Message::Refusal { n, promised });
 }

@@ -1,14 +1,19 @@
-//! Leader election (§5.2 and §5.4.1), with two additions from the dissertation: pre-vote (§9.6) and ignoring
-//! disruptive candidates (§4.2.3).
+//! Leader election (§5.2 and §5.4.1). In Figure 2, this is the `RequestVote` RPC and the rules for
+//! candidates.
+//!
+//! Two additions from the dissertation come last: pre-vote (§9.6) and ignoring disruptive candidates
+//! (§4.2.3).
+
+mod report;
 
 use super::disk::LogCommand;
 use super::leases::uses_leases;
 use super::message::{Message, VoteRequest};
 use super::reads::LeaderReadState;
 use super::server::{FollowerProgress, LeaderState, Role, Server};
-use super::{Config, Context, Timer, story};
+use super::{Config, Context, Timer};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{Micros, NodeId, Value, narrate, ran};
+use netsplit_sim::{Micros, NodeId, ran};
 
 /// Starting an election.
 impl Server {
@@ -18,12 +23,11 @@ impl Server {
         cx.set_timer(Timer::Election, self.timeout);
     }
 
-    /// Handles the election timeout. Either no leader has been heard from or the last election had no winner,
-    /// so the server tries to get elected (§5.2).
+    /// Tries to get elected (§5.2), because either no leader has been heard from or the last election had no
+    /// winner.
     pub(super) fn on_election_timeout(&mut self, cx: &mut Context) {
-        let leads = matches!(self.role, Role::Leader(_));
-        if !leads && self.can_start_election(cx) && !self.must_wait_for_lease_expiry(cx) {
-            self.narrate_election_reason(cx);
+        if !self.is_leader() && self.can_start_election(cx) && !self.must_wait_for_lease_expiry(cx) {
+            report::timeout(self, cx);
             self.start_pre_vote_or_election(cx);
         }
     }
@@ -37,45 +41,26 @@ impl Server {
         }
     }
 
-    fn narrate_election_reason(&self, cx: &mut Context) {
-        let configuration = Server::configuration(cx);
-        let term = cx.disk.current_term;
-        let prevote = cx.config.prevote;
-        let servers = configuration.all_members();
-        match self.role {
-            Role::Candidate { votes, answers } => {
-                let why = if configuration.is_majority(answers) { &story::SPLIT } else { &story::UNREACHED };
-                let votes = votes.among(servers).count();
-                narrate!(cx, why, votes, servers.count(), term);
-                let how = if prevote { &story::ASKS_AGAIN_FIRST } else { &story::STANDS_AGAIN };
-                narrate!(cx, how, term + 1);
-            }
-            Role::PreCandidate { .. } => {
-                narrate!(cx, story::ASKS_AGAIN_FIRST, term + 1);
-            }
-            Role::Follower | Role::Leader(_) => {
-                let how = if prevote { &story::ASKS_FIRST } else { &story::STANDS };
-                narrate!(cx, how, Value::Time(self.timeout), term + 1);
-            }
-        }
-    }
-
-    /// Becomes a candidate for the next term, votes for itself and requests votes (§5.2). `transfer` is set
-    /// if the leader asked for this election.
+    /// Becomes a candidate (§5.2), with the four steps of Figure 2. `transfer` is set if the leader asked for
+    /// this election.
     pub(super) fn start_election(&mut self, transfer: bool, cx: &mut Context) {
+        // 1. Move to the next term.
         cx.disk.current_term += 1;
-        ran!(cx, "stand", cx.disk.current_term);
-        cx.disk.voted_for = Some(cx.me);
-        let mut votes = Tally::default();
-        votes.add(cx.me);
-        self.role = Role::Candidate { votes, answers: votes };
         self.leader_id = None;
+        ran!(cx, "stand", cx.disk.current_term);
+        // 2. Vote for itself.
+        cx.disk.voted_for = Some(cx.me);
+        let own_vote = Tally::default().with(cx.me);
+        self.role = Role::Candidate { votes: own_vote, answers: own_vote };
+        // 3. Restart the timer, in case this election has no winner.
         self.reset_election_timer(cx);
+        // 4. Request the other servers' votes.
         ran!(cx, "request-votes");
         let candidacy = VoteRequest { transfer, ..vote_request(cx.disk.current_term, cx) };
         for server in Server::other_members(cx) {
             cx.send(server, Message::RequestVote(candidacy));
         }
+        // In a cluster of one, the server's own vote is already a majority.
         self.count_votes(cx);
     }
 }
@@ -87,68 +72,48 @@ fn vote_request(term: u64, cx: &Context) -> VoteRequest {
     VoteRequest { term, candidate_id: cx.me, last_log_index, last_log_term, transfer: false }
 }
 
-/// Voting.
+/// Voting: the receiver of `RequestVote`. If the request had a higher term, `on_message` has already adopted
+/// it.
 impl Server {
-    /// Handles a vote request and replies. Granting the vote also restarts the election timer, which gives
-    /// the candidate time to win.
+    /// Votes for the candidate unless there is a reason to refuse. Granting the vote also restarts the
+    /// election timer, which gives the candidate time to win.
     pub(super) fn on_request_vote(&mut self, candidacy: VoteRequest, cx: &mut Context) {
-        ran!(cx, "on-request-vote", candidacy.candidate_id);
-        let vote_granted = should_grant_vote(&candidacy, cx);
+        let refusal = reason_to_refuse(&candidacy, cx);
+        report::vote(&candidacy, refusal, cx);
+        let vote_granted = refusal.is_none();
         if vote_granted {
-            ran!(cx, "vote");
             cx.disk.voted_for = Some(candidacy.candidate_id);
-            if !matches!(self.role, Role::Leader(_)) {
+            if !self.is_leader() {
                 self.reset_election_timer(cx);
             }
-            let term = candidacy.term;
-            narrate!(cx, story::VOTES, candidacy.candidate_id, term);
-        } else {
-            ran!(cx, "refuse");
         }
         let term = cx.disk.current_term;
         cx.send(candidacy.candidate_id, Message::RequestVoteReply { term, vote_granted });
     }
 }
 
-/// Returns whether this server should vote for the candidate.
-fn should_grant_vote(candidacy: &VoteRequest, cx: &mut Context) -> bool {
-    let candidate = candidacy.candidate_id;
-    let term = cx.disk.current_term;
-    // Reject a request with a stale term (§5.1).
-    ran!(cx, "check-term", candidacy.term, term);
-    if candidacy.term < term {
-        narrate!(cx, story::REFUSES_TERM, candidate, candidacy.term, term);
-        return false;
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Refusal {
+    /// The candidate's term is already over (§5.1).
+    StaleTerm,
+    /// A server votes for one candidate per term, or two could both win (§5.2). That candidate can have the
+    /// vote again, because the first reply might have been lost.
+    AlreadyVoted,
+    /// The candidate might lack a committed entry, and a leader must have them all (§5.4.1).
+    LogBehind,
+}
+
+/// Checks the three conditions for a vote in Figure 2.
+fn reason_to_refuse(candidacy: &VoteRequest, cx: &Context) -> Option<Refusal> {
+    if candidacy.term < cx.disk.current_term {
+        Some(Refusal::StaleTerm)
+    } else if cx.config.vote_once && cx.disk.voted_for.is_some_and(|voted| voted != candidacy.candidate_id) {
+        Some(Refusal::AlreadyVoted)
+    } else if cx.config.vote_log_check && !is_up_to_date(candidacy, cx) {
+        Some(Refusal::LogBehind)
+    } else {
+        None
     }
-    // Vote at most once per term, or two candidates could both win. If the same candidate asks again, grant
-    // the vote again, because the first reply might have been lost.
-    let voted_for = cx.disk.voted_for;
-    ran!(cx, "check-vote", voted_for);
-    if cx.config.vote_once && voted_for.is_some_and(|other| other != candidate) {
-        narrate!(cx, story::REFUSES_VOTED, candidate, term, voted_for);
-        return false;
-    }
-    // The new leader must have every committed entry, so reject a candidate whose log is less up to date than
-    // ours (§5.4.1).
-    ran!(
-        cx,
-        "check-log",
-        log_end(candidacy.last_log_term, candidacy.last_log_index),
-        log_end(cx.disk.log.last_term(), cx.disk.log.last_index())
-    );
-    if cx.config.vote_log_check && !is_up_to_date(candidacy, cx) {
-        narrate!(
-            cx,
-            story::REFUSES_LOG,
-            candidate,
-            cx.disk.log.last_term(),
-            cx.disk.log.last_index(),
-            candidacy.last_log_term,
-            candidacy.last_log_index,
-        );
-        return false;
-    }
-    true
 }
 
 /// Returns whether the candidate's log is at least as up to date as this server's (§5.4.1). The terms of the
@@ -157,10 +122,6 @@ fn should_grant_vote(candidacy: &VoteRequest, cx: &mut Context) -> bool {
 fn is_up_to_date(candidacy: &VoteRequest, cx: &Context) -> bool {
     let log = &cx.disk.log;
     (candidacy.last_log_term, candidacy.last_log_index) >= (log.last_term(), log.last_index())
-}
-
-fn log_end(term: u64, index: u64) -> String {
-    format!("({term}, {index})")
 }
 
 /// Counting votes.
@@ -186,15 +147,12 @@ impl Server {
     }
 
     /// Becomes leader if a majority has voted for this candidate. No other candidate can get a majority in
-    /// the same term.
+    /// the same term (§5.2).
     fn count_votes(&mut self, cx: &mut Context) {
         if let Role::Candidate { votes, .. } = self.role
             && Server::configuration(cx).is_majority(votes)
         {
-            let term = cx.disk.current_term;
-            let servers = Server::configuration(cx).all_members();
-            let votes = votes.among(servers).count();
-            narrate!(cx, story::ELECTED, term, votes, servers.count());
+            report::elected(votes, cx);
             self.become_leader(cx);
         }
     }
@@ -235,9 +193,7 @@ impl Server {
     /// Asks the other members whether they would vote for this server in the next term. The server's own term
     /// isn't incremented.
     fn ask_for_pre_votes(&mut self, cx: &mut Context) {
-        let mut votes = Tally::default();
-        votes.add(cx.me);
-        self.role = Role::PreCandidate { votes };
+        self.role = Role::PreCandidate { votes: Tally::default().with(cx.me) };
         self.leader_id = None;
         self.reset_election_timer(cx);
         let candidacy = vote_request(cx.disk.current_term + 1, cx);
@@ -251,25 +207,17 @@ impl Server {
     /// Grants a pre-vote if the candidate's log is up to date and this server hasn't heard from a leader
     /// recently. A pre-vote changes none of the server's state.
     pub(super) fn on_pre_vote(&mut self, candidacy: VoteRequest, cx: &mut Context) {
-        let candidate = candidacy.candidate_id;
-        let for_term = candidacy.term;
-        ran!(cx, "on-pre-vote", for_term, candidate);
-        let least = cx.config.timeout_min;
-        let heard = self.heard.is_some_and(|heard| cx.now.saturating_sub(heard) < least);
-        let has_leader = matches!(self.role, Role::Leader(_)) || self.leader_id.is_some() && heard;
-        let electable =
-            for_term > cx.disk.current_term && (is_up_to_date(&candidacy, cx) || !cx.config.vote_log_check);
-        if has_leader {
-            ran!(cx, "has-leader");
-            narrate!(cx, story::WOULD_NOT, candidate, Value::Time(least));
-        } else {
-            ran!(cx, "pre-vote", cx.disk.current_term);
-            let how = if electable { &story::WOULD_VOTE } else { &story::WOULD_NOT_LOG };
-            narrate!(cx, how, candidate, for_term);
-        }
         let term = cx.disk.current_term;
-        let vote_granted = electable && !has_leader;
-        cx.send(candidate, Message::PreVoteReply { term, for_term, vote_granted });
+        let has_leader =
+            self.is_leader() || self.leader_id.is_some() && self.has_heard_from_leader_recently(cx);
+        let is_electable =
+            candidacy.term > term && (is_up_to_date(&candidacy, cx) || !cx.config.vote_log_check);
+        report::pre_vote(&candidacy, has_leader, is_electable, cx);
+        let vote_granted = is_electable && !has_leader;
+        cx.send(
+            candidacy.candidate_id,
+            Message::PreVoteReply { term, for_term: candidacy.term, vote_granted },
+        );
     }
 
     /// Records a reply to this server's pre-vote request.
@@ -299,19 +247,13 @@ impl Server {
     /// ignored.
     pub(super) fn should_ignore_vote_request(&mut self, message: &Message, cx: &mut Context) -> bool {
         let Message::RequestVote(candidacy) = message else { return false };
-        if candidacy.transfer
-            || !is_leader_stickiness_on(cx.config)
-            || !self.has_heard_from_leader_recently(cx)
-        {
-            return false;
+        let is_ignored = !candidacy.transfer
+            && is_leader_stickiness_on(cx.config)
+            && self.has_heard_from_leader_recently(cx);
+        if is_ignored {
+            report::ignored(candidacy.candidate_id, cx);
         }
-        let candidate = candidacy.candidate_id;
-        let least = cx.config.timeout_min;
-        ran!(cx, "recent-leader", Value::Time(least));
-        ran!(cx, "ignore");
-        let why = if uses_leases(cx.config) { &story::KEEPS_PROMISE } else { &story::DISREGARDS };
-        narrate!(cx, why, candidate, Value::Time(least));
-        true
+        is_ignored
     }
 
     /// Returns whether this server has heard from a leader within the minimum election timeout. For the

@@ -69,8 +69,7 @@ impl Server {
         if members == current.members || members.count() == 0 {
             return narrate!(cx, story::NO_CHANGE, members);
         }
-        ran!(cx, "change", members);
-        narrate!(cx, story::CHANGES_MEMBERS, members);
+        ran!(cx, "change", members => story::CHANGES_MEMBERS, members);
         let joint = matches!(wanted, MembershipRequest::Members(_)) && cx.config.joint_consensus;
         let new = members.except(current.members);
         let catch_up = (new.count() > 0).then(|| leader.begin_to_catch_up(new, cx));
@@ -130,8 +129,7 @@ impl Server {
         let Some(PendingMembershipChange { catch_up: Some(catch_up), .. }) = leader.change.take() else {
             return;
         };
-        ran!(cx, "abort-change");
-        narrate!(cx, story::CHANGE_ABORTED, catch_up.servers);
+        ran!(cx, "abort-change" => story::CHANGE_ABORTED, catch_up.servers);
     }
 
     /// Appends the new configuration once both the previous configuration and an entry from the leader's own
@@ -164,7 +162,7 @@ impl Server {
     pub(super) fn on_committed_configuration(&mut self, before: u64, cx: &mut Context) {
         let index = cx.disk.configurations.latest_log_index();
         let current = cx.disk.configurations.latest();
-        if index > self.commit_index || !matches!(self.role, Role::Leader(_)) {
+        if index > self.commit_index || !self.is_leader() {
             return;
         }
         let me = cx.me;
@@ -183,8 +181,7 @@ impl Server {
 
     fn leave(&mut self, cx: &mut Context) {
         let term = cx.disk.current_term;
-        ran!(cx, "leave");
-        narrate!(cx, story::LEAVES, term);
+        ran!(cx, "leave" => story::LEAVES, term);
         self.step_down(cx);
     }
 

@@ -28,7 +28,7 @@ impl Server {
         self.check_quorum(cx);
         self.notice_whether_cut_off(cx);
         self.abort_change_if_new_server_silent(cx);
-        if matches!(self.role, Role::Leader(_)) {
+        if self.is_leader() {
             ran!(cx, "heartbeat");
         }
         self.broadcast_append_entries(cx);
@@ -58,8 +58,7 @@ impl Server {
         ran!(cx, "on-append", append.term, prev);
         // 1. Reject a stale term. The deposed leader learns the new term from the reply (§5.1).
         if append.term < term {
-            ran!(cx, "reject-term", term);
-            narrate!(cx, story::REFUSES_STALE, leader, append.term, term);
+            ran!(cx, "reject-term", term => story::REFUSES_STALE, leader, append.term, term);
             return reply(append, false, cx);
         }
         ran!(cx, "follow");
@@ -91,7 +90,7 @@ impl Server {
     /// from another leader of the same term if servers can vote twice.)
     pub(super) fn follow_leader(&mut self, leader: NodeId, cx: &mut Context) {
         self.heard = Some(cx.now);
-        if matches!(self.role, Role::Leader(_)) {
+        if self.is_leader() {
             return;
         }
         self.role = Role::Follower;
@@ -184,10 +183,9 @@ impl Server {
             narrate!(cx, story::NOT_OWN_TERM, count, servers, n, term);
             return;
         }
-        ran!(cx, "commit", term);
         let before = self.commit_index;
         self.commit_index = n;
-        narrate!(cx, story::COMMITS, n, count, servers);
+        ran!(cx, "commit", term => story::COMMITS, n, count, servers);
         self.apply_committed(cx);
         self.assign_read_index_to_pending_reads(cx);
         self.on_committed_configuration(before, cx);
@@ -234,8 +232,7 @@ fn step_back(from: NodeId, peer: &mut FollowerProgress, reply: AppendEntriesResp
         &story::STEPS_BACK
     };
     let next_index = peer.next_index;
-    ran!(cx, "step-back");
-    narrate!(cx, told, from, next_index);
+    ran!(cx, "step-back" => told, from, next_index);
 }
 
 /// Steps 3 and 4: deletes any conflicting entries and appends the new ones.
@@ -262,9 +259,8 @@ fn store_entries(append: &AppendEntriesRequest, cx: &mut Context) {
         stored += 1;
     }
     if stored > 0 {
-        ran!(cx, "store");
         let last = cx.disk.log.last_index();
-        narrate!(cx, story::STORES, tn!(stored, "one entry", "{n} entries"), append.leader_id, last);
+        ran!(cx, "store" => story::STORES, tn!(stored, "one entry", "{n} entries"), append.leader_id, last);
     }
 }
 

@@ -136,6 +136,10 @@ impl Server {
         server
     }
 
+    pub(super) fn is_leader(&self) -> bool {
+        matches!(self.role, Role::Leader(_))
+    }
+
     /// Returns the configuration in effect: the latest in the log, whether committed or not (dissertation,
     /// §4.1).
     pub(super) fn configuration(cx: &Context) -> Configuration {
@@ -190,7 +194,7 @@ impl Server {
     pub fn on_forced_election_timeout(&mut self, cx: &mut Context) {
         if !self.can_start_election(cx) {
             narrate!(cx, story::NO_MEMBER);
-        } else if !matches!(self.role, Role::Leader(_)) && !self.must_wait_for_lease_expiry(cx) {
+        } else if !self.is_leader() && !self.must_wait_for_lease_expiry(cx) {
             let term = cx.disk.current_term + 1;
             narrate!(cx, story::TOLD, term);
             self.start_pre_vote_or_election(cx);
@@ -241,12 +245,10 @@ impl Server {
         };
         if let Some(response) = self.store.answered(origin) {
             // A duplicate request: resend the stored response instead of executing the command twice (§8).
-            ran!(cx, "repeat");
-            narrate!(cx, client::TWICE, client);
+            ran!(cx, "repeat" => client::TWICE, client);
             cx.send(client, Message::ClientReply { origin, answer: Answer::Done(response) });
         } else if let Some(transfer) = leader.transfer {
-            ran!(cx, "turn-away");
-            narrate!(cx, story::HANDS_OVER, transfer.target, client);
+            ran!(cx, "turn-away" => story::HANDS_OVER, transfer.target, client);
             cx.send(client, Message::ClientReply { origin, answer: Answer::NotLeader(None) });
         } else if op.value.is_none() && cx.config.reads != ReadMode::Log {
             self.on_read(origin, op, cx);
@@ -258,7 +260,7 @@ impl Server {
 
     /// Handles an operation submitted directly to this server rather than through a client.
     pub fn on_request_without_client(&mut self, op: Op, cx: &mut Context) {
-        if matches!(self.role, Role::Leader(_)) {
+        if self.is_leader() {
             ran!(cx, "append", cx.disk.log.last_index() + 1);
             self.append_and_replicate(LogCommand::Op { origin: None, op }, cx);
         } else {
@@ -276,7 +278,7 @@ impl Server {
             let response = self.store.apply(*origin, op);
             // The leader replies once the entry is applied, but only if the entry is from its own term, which
             // means that it received the request itself.
-            let asked_here = matches!(self.role, Role::Leader(_)) && *term == cx.disk.current_term;
+            let asked_here = self.is_leader() && *term == cx.disk.current_term;
             if let Some(origin) = origin.filter(|_| asked_here) {
                 ran!(cx, "answer", origin.client);
                 let answer = Answer::Done(response);

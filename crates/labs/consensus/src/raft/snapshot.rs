@@ -7,7 +7,7 @@
 use super::configuration::{Configuration, ConfigurationHistory};
 use super::disk::Log;
 use super::message::{InstallSnapshot, Message};
-use super::server::{LeaderState, Role, Server};
+use super::server::{LeaderState, Server};
 use super::{Context, story};
 use netsplit_kit::kv::Store;
 use netsplit_sim::{NodeId, narrate, ran};
@@ -89,8 +89,7 @@ impl Server {
 
     fn install(&mut self, leader: NodeId, snapshot: Rc<Snapshot>, cx: &mut Context) {
         let index = snapshot.last_included_index;
-        ran!(cx, "install");
-        narrate!(cx, story::INSTALLS, leader, index);
+        ran!(cx, "install" => story::INSTALLS, leader, index);
         if cx.disk.log.term(index) == Some(snapshot.last_included_term) {
             // 6. The log contains the snapshot's last entry, so keep the entries that follow it.
             cx.disk.compact_up_to(index);
@@ -121,7 +120,7 @@ impl Server {
         round: u64,
         cx: &mut Context,
     ) {
-        if term == cx.disk.current_term && matches!(self.role, Role::Leader(_)) {
+        if term == cx.disk.current_term && self.is_leader() {
             self.record_follower_reply(from, round, cx);
             self.advance_match_index(from, index, cx);
             self.advance_new_server_catch_up(from, cx);
@@ -143,8 +142,7 @@ pub(super) fn send_snapshot_if_needed(to: NodeId, leader: &mut LeaderState, cx: 
     let term = cx.disk.current_term;
     let me = cx.me;
     let round = leader.reads.round;
-    ran!(cx, "send-snapshot", to, next_index);
-    narrate!(cx, story::SENDS_SNAPSHOT, to, next_index);
+    ran!(cx, "send-snapshot", to, next_index => story::SENDS_SNAPSHOT, to, next_index);
     cx.send(to, Message::InstallSnapshot(InstallSnapshot { term, leader_id: me, snapshot, round }));
     true
 }

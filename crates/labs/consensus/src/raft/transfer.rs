@@ -31,8 +31,7 @@ impl Server {
         };
         // Step 1: stop accepting client requests, or the target might never catch up.
         leader.transfer = Some(LeadershipTransfer { target, told: false });
-        ran!(cx, "transfer", target);
-        narrate!(cx, story::TRANSFERS, target);
+        ran!(cx, "transfer", target => story::TRANSFERS, target);
         cx.set_timer(Timer::Transfer, cx.config.timeout_max);
         // Step 2: bring the target's log up to date, or the other servers might not vote for it.
         self.broadcast_append_entries(cx);
@@ -54,19 +53,16 @@ impl Server {
         reads.give_up_lease();
         let me = cx.me;
         let term = cx.disk.current_term;
-        ran!(cx, "hand-over");
-        narrate!(cx, story::SENDS_TIMEOUT_NOW, target);
+        ran!(cx, "hand-over" => story::SENDS_TIMEOUT_NOW, target);
         cx.send(target, Message::TimeoutNow { term, leader_id: me });
     }
 
     /// Handles `TimeoutNow`: starts an election immediately, with permission to depose the current leader.
     pub(super) fn on_timeout_now(&mut self, term: u64, from: NodeId, cx: &mut Context) {
-        if term < cx.disk.current_term || matches!(self.role, Role::Leader(_)) || !self.can_start_election(cx)
-        {
+        if term < cx.disk.current_term || self.is_leader() || !self.can_start_election(cx) {
             return;
         }
-        ran!(cx, "take-over");
-        narrate!(cx, story::TAKES_OVER, from, term + 1);
+        ran!(cx, "take-over" => story::TAKES_OVER, from, term + 1);
         self.start_election(true, cx);
     }
 
@@ -75,8 +71,7 @@ impl Server {
     pub(super) fn on_transfer_timeout(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(transfer) = leader.transfer.take() else { return };
-        ran!(cx, "abort-transfer");
-        narrate!(cx, story::TRANSFER_ABORTED, transfer.target);
+        ran!(cx, "abort-transfer" => story::TRANSFER_ABORTED, transfer.target);
     }
 }
 
