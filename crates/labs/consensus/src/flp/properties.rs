@@ -8,7 +8,7 @@ use netsplit_sim::prelude::*;
 
 /// The deadline for every process to decide, in µs after the last fault. Only one run in many millions misses
 /// it.
-const IN_THE_END: u64 = 20_000 * MS;
+const DEADLINE: u64 = 20_000 * MS;
 
 /// Termination is checked only if the deadline leaves time for this many consecutive retransmissions.
 const RESENDS_BY_THEN: u64 = 40;
@@ -25,12 +25,11 @@ netsplit_sim::properties! {
     VALIDITY "Validity": "If all processes start with the same value, only that value can be decided.";
     TERMINATION "Termination":
         "Every process that doesn't crash eventually decides, with probability 1. Only the coin ensures \
-         this: without it, an adversary can postpone the decision for ever.", eventually IN_THE_END;
+         this: without it, an adversary can postpone the decision for ever.", eventually DEADLINE;
     DURABILITY "Durability":
         "A decided value is never lost. At least one process remembers that it has decided or proposed it.";
 }
 
-/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The latest instance. The other fields describe only this one.
@@ -43,7 +42,7 @@ pub struct Monitors {
     /// The first value decided, and the process that decided it.
     decided: Option<(Value, NodeId)>,
     /// The slowest process's round and the possible outcomes, as of the last update to the story.
-    told: Option<(u64, Outcomes)>,
+    narrated: Option<(u64, Outcomes)>,
     /// Whether 0, and whether 1, has been decided and hasn't been lost since.
     stored: Outcomes,
     /// A process that hasn't decided yet.
@@ -60,7 +59,9 @@ impl Properties for Process {
         if disk.instance > monitors.instance {
             *monitors = Monitors { instance: disk.instance, ..Monitors::default() };
         }
-        if let Some((value, _)) = disk.decided.filter(|_| disk.instance == monitors.instance) {
+        if disk.instance == monitors.instance
+            && let Some((value, _)) = disk.decided
+        {
             if !monitors.deciders.contains(seen.node) {
                 monitors.deciders.add(seen.node);
                 monitors.decided_at = seen.when.at;
@@ -79,12 +80,13 @@ impl Properties for Process {
                 report.add_violation(VALIDITY, &[seen.node], line);
             }
         }
+
         if seen.is_wipe {
             monitors.durability(seen, report);
         }
         monitors.undecided = seen.nodes.iter().position(|slot| slot.disk.decided.is_none()).map(NodeId::from);
-        monitors.tell_stragglers(seen, report);
-        monitors.tell_valence(seen, report);
+        monitors.narrate_stragglers(seen, report);
+        monitors.narrate_valence(seen, report);
     }
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
@@ -93,13 +95,13 @@ impl Properties for Process {
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
-        let has_time = RESENDS_BY_THEN * config.patience <= IN_THE_END;
-        property != TERMINATION || config.coin && !config.by_hand && has_time
+        let has_time = RESENDS_BY_THEN * config.patience <= DEADLINE;
+        property != TERMINATION || (config.coin && !config.by_hand && has_time)
     }
 
     /// Requires a fast, lossless network, because lost or slow messages leave time for too few coin flips.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], _: &Config, network: &NetworkConfig) -> bool {
-        network.loss == 0 && DELAYS_BY_THEN * network.delay_max <= IN_THE_END
+        network.loss == 0 && DELAYS_BY_THEN * network.delay_max <= DEADLINE
     }
 
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
@@ -123,31 +125,32 @@ impl Monitors {
         }
     }
 
-    fn tell_stragglers(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
+    fn narrate_stragglers(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
         let disks = configuration(seen.nodes, seen.config);
         let front = disks.iter().filter(|disk| disk.decided.is_none()).map(|disk| disk.step()).max();
-        let known = std::mem::take(&mut self.stragglers);
+        let before = std::mem::take(&mut self.stragglers);
         for (node, disk) in Tally::first(seen.config.processes).iter().zip(disks) {
             if Some(disk.step() + 2) < front {
                 self.stragglers.add(node);
             }
         }
-        for node in self.stragglers.except(known).iter() {
+        for node in self.stragglers.except(before).iter() {
             report.add_story_line(sentence!(story::LEFT_BEHIND, node));
         }
     }
 
     /// Narrates the valence at the start, after each round that ends bivalent, and when the configuration
     /// becomes univalent.
-    fn tell_valence(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
+    fn narrate_valence(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
         let disks = configuration(seen.nodes, seen.config);
         let round = disks.iter().map(|disk| disk.round()).min().unwrap_or(1);
         if disks.iter().any(|disk| disk.round() > round + LAG_MAX) {
             return;
         }
+
         let outcomes = valence(&disks, seen.config).outcomes;
         let is_bivalent = outcomes == [true; 2];
-        match (self.told.replace((round, outcomes)), only_value(outcomes)) {
+        match (self.narrated.replace((round, outcomes)), only_value(outcomes)) {
             // Every instance starts from the same configuration.
             (None, _) if self.instance > Instance(0) => {}
             (None, Some(value)) => {

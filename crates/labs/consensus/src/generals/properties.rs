@@ -24,7 +24,6 @@ struct Day {
     liars: Tally,
 }
 
-/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     days: SharedVec<Day>,
@@ -48,12 +47,13 @@ impl Properties for General {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let node = seen.node;
-        let slot = &seen.nodes[seen.node.index()];
+        let slot = &seen.nodes[node.index()];
         if slot.state.as_ref().is_some_and(|general| general.is_regrouping) {
             monitors.stopped = monitors.stopped.without(node);
             monitors.days = SharedVec::default();
         }
         monitors.compare_rounds(seen);
+
         let takes_part = |general: &&General| general.day > 0 && !monitors.stopped.contains(node);
         let Some(general) = slot.state.as_ref().filter(takes_part) else { return };
         while monitors.days.len() < general.day as usize {
@@ -61,6 +61,7 @@ impl Properties for General {
         }
         let day = monitors.days.get_mut(general.day as usize - 1);
         let Some(day) = day.filter(|day| !day.finished.contains(node)) else { return };
+
         if slot.fault > 0 {
             day.liars.add(node);
         }
@@ -73,11 +74,12 @@ impl Properties for General {
                 day.attackers.add(node);
             }
         }
+
         let traitors = day.liars.union(monitors.stopped);
         monitors.traitors_max = monitors.traitors_max.max(traitors.count());
         day.check(node, traitors, report);
         if day.finished.union(monitors.stopped).count() == seen.config.generals {
-            day.tell_outcome(traitors, report);
+            day.narrate_outcome(traitors, report);
         }
     }
 
@@ -92,12 +94,14 @@ impl Properties for General {
         if config.round <= run.network.delay_max {
             run.give_up(&[IC1, IC2], &[param::round.key, param::delay_max.key]);
         }
+
         let traitors = monitors.traitors_max.max(monitors.stopped.count());
         if traitors > config.traitors {
             run.add_broken(sentence!(story::TOO_MANY_TRAITORS, traitors, config.generals, config.traitors));
         }
         run.assume_no_partitions();
         run.assume_no_message_loss();
+
         let drift = Tally::first(config.generals).iter().map(|node| run.clock_drift(node)).fold(0, i32::max);
         let round = config.round * 1_000_000 / (1_000_000 + u64::from(drift.unsigned_abs()));
         // A message that arrives just as its round ends is too late.
@@ -116,13 +120,14 @@ impl Monitors {
             seen.nodes[node.index()].state.as_ref().map(|general| (general.day, general.round))
         };
         let all = Tally::first(seen.config.generals);
-        let current = round(seen.node).filter(|_| !self.stopped.contains(seen.node));
+        let current = if self.stopped.contains(seen.node) { None } else { round(seen.node) };
         for (node, slot) in all.iter().zip(seen.nodes) {
             let misses_round = slot.health == Health::Paused && current.is_some() && round(node) != current;
             if slot.health == Health::Crashed || misses_round {
                 self.stopped.add(node);
             }
         }
+
         let since = self.apart_since.unwrap_or(seen.when.at);
         self.lag_max = self.lag_max.max(seen.when.at - since);
         let rounds = || all.except(self.stopped).iter().filter_map(round);
@@ -134,10 +139,12 @@ impl Monitors {
 }
 
 impl Day {
-    fn tell_outcome(&self, traitors: Tally, report: &mut PropertyReport) {
+    fn narrate_outcome(&self, traitors: Tally, report: &mut PropertyReport) {
         let loyal = self.finished.except(traitors);
+        if loyal.without(COMMANDER).count() == 0 {
+            return;
+        }
         let sentence = match loyal.among(self.attackers).count() {
-            _ if loyal.without(COMMANDER).count() == 0 => return,
             0 => &story::ALL_RETREAT,
             count if count == loyal.count() => &story::ALL_ATTACK,
             _ => &story::DIVIDED,
@@ -149,12 +156,16 @@ impl Day {
     fn check(&self, node: NodeId, traitors: Tally, report: &mut PropertyReport) {
         let loyal = self.finished.except(traitors).without(COMMANDER);
         let dissenter = |attacks: bool| loyal.iter().find(|other| self.attackers.contains(*other) != attacks);
-        if let Some(other) = dissenter(self.attackers.contains(node)).filter(|_| loyal.contains(node)) {
+        if loyal.contains(node)
+            && let Some(other) = dissenter(self.attackers.contains(node))
+        {
             let line = sentence!(story::DISAGREE, node, other);
             report.add_violation(IC1, &[node, other], line);
         }
-        let order = self.order.filter(|_| !traitors.contains(COMMANDER));
-        if let Some(other) = order.and_then(|order| dissenter(order == Plan::Attack)) {
+        if !traitors.contains(COMMANDER)
+            && let Some(order) = self.order
+            && let Some(other) = dissenter(order == Plan::Attack)
+        {
             let line = sentence!(story::DISOBEYS, other, COMMANDER);
             report.add_violation(IC2, &[other], line);
         }

@@ -32,7 +32,7 @@ netsplit_sim::properties! {
 
 /// A server's progress when the monitors last checked it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Seen {
+struct Progress {
     /// The last slot of the server's gap-free log.
     log: u64,
     /// The number of chosen commands that the server has learned after the first gap.
@@ -40,17 +40,15 @@ struct Seen {
     executed: u64,
 }
 
-/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    seen: Vec<Seen>,
+    progress: Vec<Progress>,
     /// The command chosen for each slot, and the server at which the choice was first observed.
     chosen: SharedVec<Option<(NodeId, Command)>>,
     /// Each proposal that isn't known to be chosen, with its slot and the servers that have accepted it.
     votes: Vec<(u64, Entry, Tally)>,
     /// The store's contents after each slot, and the server that first reached that state.
     states: SharedVec<Option<(NodeId, Store)>>,
-    /// Checks that the replies to clients are linearizable.
     answers: LinearizabilityMonitor,
     writes: DurabilityMonitor<Write>,
     waits: LivenessMonitor,
@@ -63,7 +61,7 @@ impl Properties for MultiPaxos {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let place = seen.node.index();
-        let slot = &seen.nodes[seen.node.index()];
+        let slot = &seen.nodes[place];
         if place >= seen.config.total_servers() as usize {
             monitors.waits.observe_client(seen);
             if slot.state.is_none() {
@@ -74,18 +72,19 @@ impl Properties for MultiPaxos {
             }
             return;
         }
+
         let leads =
             matches!(server_of(slot), Some(Server { role: Role::Leader(leader), .. }) if leader.leads);
         monitors.waits.observe_server(seen, leads);
-        if monitors.seen.is_empty() {
-            monitors.seen = vec![Seen::default(); seen.config.total_servers() as usize];
-            monitors.take_in_preset(seen.nodes, report);
+        if monitors.progress.is_empty() {
+            monitors.progress = vec![Progress::default(); seen.config.total_servers() as usize];
+            monitors.register_preset(seen.nodes, report);
         }
         monitors.count_votes(seen, report);
-        let before = monitors.seen[place];
-        let after = Seen::of(slot);
+        let before = monitors.progress[place];
+        let after = Progress::of(slot);
         if before != after {
-            monitors.seen[place] = after;
+            monitors.progress[place] = after;
             monitors.compare_learned(seen.node, slot, before, report);
             monitors.same_state(seen.node, slot, before, report);
         }
@@ -118,11 +117,12 @@ impl Properties for MultiPaxos {
 impl Monitors {
     /// Registers the preset's writes with the linearizability monitor, because clients can read them. All
     /// logs start out the same, and only the last write in the log is visible.
-    fn take_in_preset(&mut self, nodes: &[NodeState<MultiPaxos>], report: &mut PropertyReport) {
+    fn register_preset(&mut self, nodes: &[NodeState<MultiPaxos>], report: &mut PropertyReport) {
         let log = &nodes[0].disk.log;
         if let Some(Command::Op { op, .. }) = log.get(log.last_index()).map(|entry| &entry.command) {
             self.answers.apply_write_without_client(op, LINEARIZABILITY, report);
         }
+
         let mut open = SortedMap::default();
         for (slot, entry) in nodes.iter().flat_map(|node| node.disk.beyond.iter().chain(&node.disk.accepted))
         {
@@ -146,8 +146,8 @@ impl Monitors {
             if is_chosen(&self.chosen, *slot, entry) {
                 continue;
             }
-            let known = self.votes.iter().position(|(other, proposal, _)| other == slot && proposal == entry);
-            let place = known.unwrap_or_else(|| {
+            let found = self.votes.iter().position(|(other, proposal, _)| other == slot && proposal == entry);
+            let place = found.unwrap_or_else(|| {
                 self.votes.push((*slot, entry.clone(), Tally::default()));
                 self.votes.len() - 1
             });
@@ -158,8 +158,9 @@ impl Monitors {
                 self.agreement(seen.node, *slot, entry, report);
             }
         }
+
         // A server accepts no more proposals for a slot once it has learned the chosen command.
-        let learned_by_all = self.seen.iter().map(|seen| seen.log).min().unwrap_or(0);
+        let learned_by_all = self.progress.iter().map(|server| server.log).min().unwrap_or(0);
         self.votes
             .retain(|(slot, entry, _)| *slot > learned_by_all && !is_chosen(&self.chosen, *slot, entry));
     }
@@ -169,6 +170,7 @@ impl Monitors {
         if seen.is_wipe {
             self.writes.unsettle();
         }
+
         let disks = || seen.nodes.iter().map(|node| &node.disk);
         let is_learned = |write: &Write| disks().any(|disk| holds(disk.chosen(write.index), write));
         // Without stable storage, a crashed server's votes are gone, although only the restart erases them.
@@ -184,7 +186,7 @@ impl Monitors {
         &mut self,
         node: NodeId,
         slot: &NodeState<MultiPaxos>,
-        before: Seen,
+        before: Progress,
         report: &mut PropertyReport,
     ) {
         let log = (before.log + 1..).zip(slot.disk.log.from(before.log + 1));
@@ -197,7 +199,7 @@ impl Monitors {
     /// Records that `entry` is chosen for `slot`, as just observed at `node`. Reports a violation if the slot
     /// already has a different command.
     fn agreement(&mut self, node: NodeId, slot: u64, entry: &Entry, report: &mut PropertyReport) {
-        match first(&mut self.chosen, slot) {
+        match element(&mut self.chosen, slot) {
             Some((_, command)) if *command == entry.command => return,
             Some((other, command)) => {
                 let new = Value::Text(entry.command.to_string());
@@ -220,14 +222,14 @@ impl Monitors {
         &mut self,
         node: NodeId,
         slot: &NodeState<MultiPaxos>,
-        before: Seen,
+        before: Progress,
         report: &mut PropertyReport,
     ) {
         let Some(Server { executed, early, store, .. }) = server_of(slot) else { return };
         if *executed == before.executed || *executed == 0 || !early.is_empty() {
             return;
         }
-        match first(&mut self.states, *executed) {
+        match element(&mut self.states, *executed) {
             Some((_, same)) if same == store => {}
             Some((other, _)) if *other == node => {
                 let line = sentence!(story::STATE_CHANGED, node, *executed);
@@ -252,17 +254,17 @@ fn is_chosen(chosen: &SharedVec<Option<(NodeId, Command)>>, slot: u64, entry: &E
 }
 
 /// Returns the element for `slot` (counted from 1), growing the list if necessary.
-fn first<T: Clone>(list: &mut SharedVec<Option<T>>, slot: u64) -> &mut Option<T> {
+fn element<T: Clone>(list: &mut SharedVec<Option<T>>, slot: u64) -> &mut Option<T> {
     while (list.len() as u64) < slot {
         list.push(None);
     }
     list.get_mut(slot as usize - 1).expect("the list is as long as that")
 }
 
-impl Seen {
+impl Progress {
     fn of(slot: &NodeState<MultiPaxos>) -> Self {
         let executed = server_of(slot).map_or(0, |server| server.executed);
-        Seen { log: slot.disk.log.last_index(), beyond: slot.disk.beyond.len(), executed }
+        Progress { log: slot.disk.log.last_index(), beyond: slot.disk.beyond.len(), executed }
     }
 }
 

@@ -9,7 +9,7 @@ use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// The liveness deadline after the last fault, long enough for a learner to have asked every proposer.
-const CALM: Micros = 12_000 * MS;
+const DEADLINE: Micros = 12_000 * MS;
 
 netsplit_sim::properties! {
     ONE_VALUE "OneValuePerBallot":
@@ -26,12 +26,11 @@ netsplit_sim::properties! {
         "A learner only learns a value that has been chosen.";
     EVENTUAL_LEARNING "Eventual learning":
         "Every learner eventually learns the chosen value. This holds if a proposer has got that value \
-         chosen and keeps answering learners.", eventually CALM;
+         chosen and keeps answering learners.", eventually DEADLINE;
     DURABILITY "Durability":
         "A chosen value is never lost. At least one acceptor stores it, so that later proposers can adopt it.";
 }
 
-/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The acceptors that have ever accepted each proposal, keyed by number and value. Votes are never
@@ -66,7 +65,7 @@ impl Properties for Paxos {
         if !disk.wish.is_empty() && !monitors.wishes.contains(&disk.wish) {
             Rc::make_mut(&mut monitors.wishes).push(disk.wish.clone());
         }
-        if let Some(accepted) = disk.accepted.as_ref().filter(|it| monitors.is_new(seen.node, it)) {
+        if let Some(accepted) = disk.accepted.as_ref().filter(|vote| monitors.is_new(seen.node, vote)) {
             monitors.vote(accepted, seen, report);
         }
         if let Some(learned) = &disk.learned {
@@ -129,6 +128,7 @@ impl Monitors {
             let line = sentence!(story::UNSAFE, seen.node, &**v, *n, lower);
             report.add_violation(VOTES_SAFE, &[seen.node], line);
         }
+
         let ballot = (*n, v.clone());
         let votes = self.ballots.get(&ballot).copied().unwrap_or_default().with(seen.node);
         Rc::make_mut(&mut self.ballots).insert(ballot, votes);

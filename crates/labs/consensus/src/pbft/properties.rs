@@ -15,7 +15,7 @@ use netsplit_sim::SharedVec;
 use netsplit_sim::prelude::*;
 
 /// Liveness is checked this long after the last fault has healed.
-const CALM: Micros = 15_000 * MS;
+const DEADLINE: Micros = 15_000 * MS;
 /// The longest that a client may have been waiting when liveness is checked.
 const WAIT_MAX: Micros = 10_000 * MS;
 
@@ -32,12 +32,11 @@ netsplit_sim::properties! {
         linearizability_monitor::ABOUT;
     LIVENESS "Liveness":
         "Once the network recovers, every waiting client eventually gets its result. This is only guaranteed \
-         if at most f replicas are faulty.", eventually CALM;
+         if at most f replicas are faulty.", eventually DEADLINE;
     DURABILITY "Durability":
         committed::ABOUT;
 }
 
-/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The replicas that have been Byzantine at any time.
@@ -45,10 +44,9 @@ pub struct Monitors {
     /// The latest view that an honest backup has entered.
     view: u64,
     /// How many sequence numbers each replica had executed when it was last checked.
-    seen: Vec<usize>,
+    checked: Vec<usize>,
     /// The request executed at each sequence number, and the honest replica that executed it first.
     executed: SharedVec<Option<(NodeId, Digest)>>,
-    /// Checks that the results accepted by clients are linearizable.
     answers: LinearizabilityMonitor,
     writes: DurabilityMonitor<Write>,
     waits: LivenessMonitor,
@@ -61,20 +59,23 @@ impl Properties for Pbft {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let replicas = seen.config.replicas() as usize;
-        let lying = (0..replicas).filter(|place| seen.nodes[*place].fault > 0);
-        lying.for_each(|place| monitors.liars.add(NodeId::from(place)));
+        for place in (0..replicas).filter(|place| seen.nodes[*place].fault > 0) {
+            monitors.liars.add(NodeId::from(place));
+        }
+
         let place = seen.node.index();
         if place >= replicas {
             monitors.waits.observe_client(seen);
             monitors.linearizability(seen, report);
             return;
         }
+
         // Every view has a primary, so only clients ever wait.
         monitors.waits.observe_server(seen, true);
-        monitors.seen.resize(replicas, 0);
+        monitors.checked.resize(replicas, 0);
         let disk = &seen.nodes[place].disk;
-        monitors.tell_view(disk, seen, report);
-        let before = std::mem::replace(&mut monitors.seen[place], disk.executed.len());
+        monitors.narrate_view(disk, seen, report);
+        let before = std::mem::replace(&mut monitors.checked[place], disk.executed.len());
         monitors.durability(before, seen, report);
         if before == disk.executed.len() || monitors.liars.contains(seen.node) {
             return;
@@ -93,11 +94,11 @@ impl Properties for Pbft {
     /// forgets nothing here, so it only holds up progress.
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, nodes: &[NodeState<Self>], config: &Config) {
         let replicas = Tally::first(config.replicas());
-        let struck = run.faults.byzantine.iter().chain(run.faults.wiped.iter());
-        let faulty = struck.fold(Tally::default(), Tally::with).among(replicas);
+        let affected = run.faults.byzantine.iter().chain(run.faults.wiped.iter());
+        let faulty = affected.fold(Tally::default(), Tally::with).among(replicas);
         let down = replicas.iter().filter(|node| nodes[node.index()].state.is_none());
         let faulty_or_down = down.fold(faulty, Tally::with);
-        let args = |these: Tally| [these.count().into(), replicas.count().into(), config.f.into()];
+        let args = |faulty_set: Tally| [faulty_set.count().into(), replicas.count().into(), config.f.into()];
         if faulty.count() > config.f {
             run.add_broken(story::TOO_MANY_FAULTY.fill_placeholders(args(faulty)));
         } else if faulty_or_down.count() > config.f {
@@ -125,8 +126,9 @@ impl Properties for Pbft {
         network: &NetworkConfig,
     ) -> bool {
         let replicas = || nodes.iter().take(config.replicas() as usize);
-        let has_backed_off = replicas()
-            .any(|node| matches!(&node.state, Some(Pbft::Replica(it)) if it.patience(config) > CALM));
+        let has_backed_off = replicas().any(
+            |node| matches!(&node.state, Some(Pbft::Replica(replica)) if replica.patience(config) > DEADLINE),
+        );
         // With too many liars, long timeouts are a result of the failure and don't excuse it.
         let has_too_many_liars = replicas().filter(|node| node.fault > 0).count() as u64 > config.f;
         network.loss == 0
@@ -137,13 +139,12 @@ impl Properties for Pbft {
     /// Checks liveness: no client has been waiting for longer than `WAIT_MAX`.
     fn is_liveness_fulfilled(_property: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
         let waited = |client: &Client| client.memory.silences * config.client_timeout;
-        let clients = slots.iter().filter_map(|slot| match &slot.state {
-            Some(Pbft::Client(client)) => Some(client),
-            _ => None,
-        });
-        clients
-            .into_iter()
-            .all(|client| client.requests.outstanding().is_none() || waited(client) <= WAIT_MAX)
+        slots.iter().all(|slot| match &slot.state {
+            Some(Pbft::Client(client)) => {
+                client.requests.outstanding().is_none() || waited(client) <= WAIT_MAX
+            }
+            _ => true,
+        })
     }
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
@@ -154,7 +155,7 @@ impl Properties for Pbft {
 impl Monitors {
     /// Narrates the start of a new view, which is when an honest backup accepts the NEW-VIEW (§4.4), not when
     /// the primary sends it.
-    fn tell_view(&mut self, disk: &Disk, seen: &MonitorContext<Pbft>, report: &mut PropertyReport) {
+    fn narrate_view(&mut self, disk: &Disk, seen: &MonitorContext<Pbft>, report: &mut PropertyReport) {
         let primary = seen.config.primary(disk.view);
         if disk.view > self.view && !disk.changing && primary != seen.node && !self.liars.contains(seen.node)
         {
@@ -189,16 +190,17 @@ impl Monitors {
                 committed::watch(&mut self.writes, place as u64 + 1, Some(request.t), &request.o);
             }
         }
+
         let disks = || seen.nodes.iter().map(|node| &node.disk);
-        let is = |request: &Signed<Request>, write: &Write| {
+        let is_request_for = |request: &Signed<Request>, write: &Write| {
             Some(request.t) == write.origin && request.o == write.op
         };
         let is_applied = |write: &Write| {
             let mut applied = disks().filter_map(|disk| disk.applied.get(write.index as usize - 1)?.as_ref());
-            applied.any(|request| is(request, write))
+            applied.any(|request| is_request_for(request, write))
         };
         let is_logged = |write: &Write| {
-            disks().flat_map(|disk| disk.requests.iter()).any(|(_, request)| is(request, write))
+            disks().flat_map(|disk| disk.requests.iter()).any(|(_, request)| is_request_for(request, write))
         };
         let find = |write: &Write| Copies::from(is_applied(write)).or_transient(|| is_logged(write));
         self.writes.check(seen.node, find, DURABILITY, report);
@@ -206,7 +208,9 @@ impl Monitors {
 
     fn safety(&mut self, node: NodeId, n: u64, executed: &Executed, report: &mut PropertyReport) {
         let place = n as usize - 1;
-        (self.executed.len()..=place).for_each(|_| self.executed.push(None));
+        while self.executed.len() <= place {
+            self.executed.push(None);
+        }
         let Some(first) = self.executed.get_mut(place) else { return };
         match first {
             Some((_, d)) if *d == executed.d => {}

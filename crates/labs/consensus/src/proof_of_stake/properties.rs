@@ -10,7 +10,7 @@ use netsplit_sim::SortedSet;
 use netsplit_sim::prelude::*;
 
 /// The deadline for finalizing a new checkpoint, in µs after the last fault.
-const IN_THE_END: u64 = 10_000 * MS;
+const DEADLINE: u64 = 10_000 * MS;
 
 netsplit_sim::properties! {
     SAFETY "Accountable Safety":
@@ -20,7 +20,7 @@ netsplit_sim::properties! {
     LIVENESS "Plausible Liveness" => "Liveness":
         "New checkpoints are eventually finalized. For that, the faults must have ended, honest validators must \
          hold two thirds of the stake, and votes must arrive in time. Casper itself only proves plausible \
-         liveness: finalizing always remains possible without anybody being slashed.", eventually IN_THE_END;
+         liveness: finalizing always remains possible without anybody being slashed.", eventually DEADLINE;
     FINALITY "Finality":
         "Honest validators never finalize conflicting checkpoints. This is only guaranteed if Byzantine \
          validators hold less than a third of the stake.";
@@ -33,15 +33,13 @@ const CHECKPOINTS_BY_THEN: u64 = 25;
 /// How far back from a validator's finalized checkpoint the monitors look for new votes, in checkpoints.
 const RECENT: u64 = 2;
 
-/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// Every block that any validator has ever held.
     pub blocks: Chain,
-    /// How many blocks each validator had when it was last checked.
-    seen: Vec<usize>,
-    /// How many votes each validator had when it was last checked.
-    heard: Vec<usize>,
+    /// How many blocks and votes each validator had when it was last checked.
+    block_counts: Vec<usize>,
+    vote_counts: Vec<usize>,
     /// Each validator's finalized checkpoint when it was last checked.
     last: Vec<Hash>,
     /// The checkpoints that any validator has finalized.
@@ -83,16 +81,19 @@ impl Durable for Checkpoint {
 impl Monitors {
     /// Records a validator's new blocks and votes, and checks the votes against the commandments.
     fn learn(&mut self, node: NodeId, slot: &NodeState<Validator>) {
-        for entry in slot.disk.chain.since(self.seen[node.index()]) {
+        for entry in slot.disk.chain.since(self.block_counts[node.index()]) {
             if self.blocks.is_empty() {
                 self.blocks.begin(entry.block.clone());
             }
             self.blocks.add(entry.block.clone());
         }
-        self.seen[node.index()] = slot.disk.chain.len();
-        if std::mem::replace(&mut self.heard[node.index()], slot.disk.votes.len()) == slot.disk.votes.len() {
+        self.block_counts[node.index()] = slot.disk.chain.len();
+        if std::mem::replace(&mut self.vote_counts[node.index()], slot.disk.votes.len())
+            == slot.disk.votes.len()
+        {
             return;
         }
+
         // Skip votes for checkpoints that were finalized long ago; they were checked when they were new.
         let recent = |vote: &&Vote| vote.target_height + RECENT > slot.disk.finalized.1;
         for vote in slot.disk.votes.iter().map(|(vote, ())| vote).filter(recent) {
@@ -104,6 +105,7 @@ impl Monitors {
             }
             self.votes.insert(*vote, ());
         }
+
         let oldest = slot.disk.finalized.1.saturating_sub(2 * KEPT);
         self.votes.retain(|vote, ()| vote.target_height >= oldest);
         self.oldest = self.oldest.max(oldest);
@@ -137,10 +139,39 @@ impl Monitors {
         if fork == highest {
             self.highest = Some((new, by));
         }
-        let is_apart = fork != highest && fork != new;
-        let is_known = self.has_split;
-        self.has_split |= is_apart;
-        (is_apart && !is_known).then_some((first, height))
+        let is_first_conflict = fork != highest && fork != new && !self.has_split;
+        self.has_split |= is_first_conflict;
+        is_first_conflict.then_some((first, height))
+    }
+
+    fn report_conflict(
+        &self,
+        rival: NodeId,
+        fork: u64,
+        seen: &MonitorContext<Validator>,
+        report: &mut PropertyReport,
+    ) {
+        let lost: u64 = self.guilty.iter().map(|(node, ())| seen.config.deposit(*node)).sum();
+        let total = seen.config.deposits();
+        let (_, height) = seen.nodes[seen.node.index()].disk.finalized;
+        let blocks = height * seen.config.spacing;
+        let args = [rival.into(), seen.node.into(), blocks.into(), lost.into(), total.into()];
+        if 3 * lost >= total {
+            report.add_story_line(story::TWO_FINAL.fill_placeholders(args));
+        } else if fork < self.oldest * seen.config.spacing {
+            // The votes that prove a validator guilty might have been dropped already.
+            report.mark_undecided(SAFETY);
+        } else {
+            let line = story::TWO_FINAL_FOR_NOTHING.fill_placeholders(args);
+            report.add_violation(SAFETY, &[rival, seen.node], line);
+        }
+
+        let line = if rival == seen.node {
+            sentence!(story::FINALIZES_AGAIN, rival, blocks)
+        } else {
+            sentence!(story::CONFLICT, rival, seen.node, fork)
+        };
+        report.add_violation(FINALITY, &[rival, seen.node], line);
     }
 }
 
@@ -150,54 +181,33 @@ impl Properties for Validator {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        monitors.seen.resize(seen.nodes.len(), 0);
-        monitors.heard.resize(seen.nodes.len(), 0);
+        monitors.block_counts.resize(seen.nodes.len(), 0);
+        monitors.vote_counts.resize(seen.nodes.len(), 0);
         monitors.last.resize(seen.nodes.len(), Hash::default());
         let slot = &seen.nodes[seen.node.index()];
         if slot.fault > 0 {
             monitors.liars.insert(seen.node, ());
         }
         monitors.learn(seen.node, slot);
-        let (last, height) = slot.disk.finalized;
+
+        let (last, _) = slot.disk.finalized;
         let is_new = std::mem::replace(&mut monitors.last[seen.node.index()], last) != last;
         if is_new && !monitors.liars.contains(&seen.node) && !monitors.finalized.contains(&last) {
             monitors.finalized_at = seen.when.at;
-            let rival = monitors.finalize(last, seen.node);
-            if let Some((rival, fork)) = rival {
-                let lost: u64 = monitors.guilty.iter().map(|(node, ())| seen.config.deposit(*node)).sum();
-                let blocks = height * seen.config.spacing;
-                let args = [
-                    rival.into(),
-                    seen.node.into(),
-                    blocks.into(),
-                    lost.into(),
-                    seen.config.deposits().into(),
-                ];
-                if 3 * lost >= seen.config.deposits() {
-                    report.add_story_line(story::TWO_FINAL.fill_placeholders(args));
-                } else if fork < monitors.oldest * seen.config.spacing {
-                    // The votes that prove a validator guilty might have been dropped already.
-                    report.mark_undecided(SAFETY);
-                } else {
-                    let line = story::TWO_FINAL_FOR_NOTHING.fill_placeholders(args);
-                    report.add_violation(SAFETY, &[rival, seen.node], line);
-                }
-                let line = if rival == seen.node {
-                    sentence!(story::FINALIZES_AGAIN, rival, blocks)
-                } else {
-                    sentence!(story::CONFLICT, rival, seen.node, fork)
-                };
-                report.add_violation(FINALITY, &[rival, seen.node], line);
+            if let Some((rival, fork)) = monitors.finalize(last, seen.node) {
+                monitors.report_conflict(rival, fork, seen, report);
             }
         }
         if seen.is_wipe {
             monitors.durability(seen, report);
         }
-        monitors.is_stalled = seen.when.at >= monitors.finalized_at + IN_THE_END / 2;
+
+        monitors.is_stalled = seen.when.at >= monitors.finalized_at + DEADLINE / 2;
         monitors.behind = monitors.behind.without(seen.node);
         if !monitors.liars.contains(&seen.node) && !is_close(&slot.disk, seen.config) {
             monitors.behind.add(seen.node);
         }
+
         let mut slashed = slot.disk.head_block().evidence.iter().map(Evidence::culprit);
         if let Some(honest) = slashed.find(|node| !monitors.liars.contains(node)) {
             report.add_violation(HONEST, &[honest], sentence!(story::HONEST_LOSES, honest));
@@ -218,7 +228,7 @@ impl Properties for Validator {
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
-        property != LIVENESS || CHECKPOINTS_BY_THEN * config.spacing * config.slot <= IN_THE_END
+        property != LIVENESS || CHECKPOINTS_BY_THEN * config.spacing * config.slot <= DEADLINE
     }
 
     fn do_liveness_assumptions_hold(
@@ -247,10 +257,12 @@ impl Properties for Validator {
     }
 
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
-        let is_out = |node: NodeId| slots.iter().any(|slot| slot.disk.evidence.contains(&node));
-        let honest =
-            slots.iter().enumerate().filter(|(place, slot)| slot.fault == 0 && !is_out(NodeId::from(*place)));
-        honest.into_iter().all(|(_, slot)| is_close(&slot.disk, config))
+        let is_slashed = |node: NodeId| slots.iter().any(|slot| slot.disk.evidence.contains(&node));
+        let mut honest = slots
+            .iter()
+            .enumerate()
+            .filter(|(place, slot)| slot.fault == 0 && !is_slashed(NodeId::from(*place)));
+        honest.all(|(_, slot)| is_close(&slot.disk, config))
     }
 }
 

@@ -47,11 +47,10 @@ pub const HEAVY_LOSS: u64 = 2_500;
 /// Fork detection looks for a sibling among this many of the most recent blocks.
 const LATEST: usize = 30;
 
-/// The monitors' record of one node.
 #[derive(Clone, Debug, Default)]
 struct Watched {
     /// How many of the node's blocks have been checked.
-    seen: usize,
+    checked: usize,
     /// The total work of the heaviest valid chain that the node knows.
     best: u64,
     /// The node's head when it was last checked.
@@ -69,11 +68,9 @@ pub struct Validity {
 }
 
 impl Validity {
-    /// The validity of a chain that passes every check.
     pub const VALID: Validity = Validity { has_work: true, is_fair: true, is_in_order: true };
 }
 
-/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// Every block that any node has ever held.
@@ -136,10 +133,10 @@ impl Monitors {
     /// Records the blocks that a node has added since it was last checked.
     fn learn(&mut self, node: NodeId, slot: &NodeState<Node>, report: &mut PropertyReport) {
         let chain = &slot.disk.chain;
-        if self.nodes[node.index()].seen > chain.len() {
+        if self.nodes[node.index()].checked > chain.len() {
             self.nodes[node.index()] = Watched::default();
         }
-        for entry in chain.since(self.nodes[node.index()].seen) {
+        for entry in chain.since(self.nodes[node.index()].checked) {
             let place = match self.blocks.place(entry.block.hash) {
                 Some(place) => place,
                 None => self.judge(entry, report),
@@ -149,7 +146,7 @@ impl Monitors {
                 watched.best = watched.best.max(entry.weight);
             }
         }
-        self.nodes[node.index()].seen = chain.len();
+        self.nodes[node.index()].checked = chain.len();
     }
 
     /// Validates and records a block that is new to all nodes. Returns the block's index.
@@ -163,15 +160,16 @@ impl Monitors {
         if let Some(twin) = self.twin(block) {
             report.add_story_line(sentence!(story::FORKS, twin, block.miner, block.height));
         }
-        let before = self.blocks.place(block.prev).expect("a node knows the block before each of its own");
-        let before = self.judged[before as usize];
-        let judged = Validity {
-            has_work: before.has_work && block.has_work(),
-            is_fair: before.is_fair && allows(&self.blocks, block),
-            is_in_order: before.is_in_order && !is_backdated(&self.blocks, block),
+
+        let place = self.blocks.place(block.prev).expect("a node knows the block before each of its own");
+        let parent = self.judged[place as usize];
+        let validity = Validity {
+            has_work: parent.has_work && block.has_work(),
+            is_fair: parent.is_fair && allows(&self.blocks, block),
+            is_in_order: parent.is_in_order && !is_backdated(&self.blocks, block),
         };
         self.blocks.add(block.clone());
-        self.judged.push(judged);
+        self.judged.push(validity);
         self.judged.len() as u32 - 1
     }
 
@@ -232,14 +230,17 @@ impl Monitors {
     fn find_reversal(&mut self, head: Hash) -> Option<NodeId> {
         let blocks = &self.blocks;
         let mut buyer = None;
-        let is_reversed = |it: &&Payment| {
-            it.to == SHOP && self.confirmed.items().any(|sale| sale == *it) && depth(blocks, head, it) == 0
+        let is_reversed = |payment: &&Payment| {
+            payment.to == SHOP
+                && self.confirmed.items().any(|sale| sale == *payment)
+                && depth(blocks, head, payment) == 0
         };
         for &old in self.shop_heads.iter().filter(|old| work(blocks, **old) < work(blocks, head)) {
             let fork = blocks.common_ancestor(old, head).block.height;
             for entry in blocks.ancestors(old).take_while(|entry| entry.block.height > fork) {
                 self.has_deep_fork |= entry.block.height > fork + DEPTH;
-                buyer = buyer.or_else(|| entry.block.payments.iter().find(is_reversed).map(|it| it.by));
+                buyer =
+                    buyer.or_else(|| entry.block.payments.iter().find(is_reversed).map(|payment| payment.by));
             }
         }
         buyer
@@ -265,7 +266,9 @@ impl Monitors {
         let abandoned = || blocks.ancestors(old).take_while(|entry| entry.block.height > fork);
         let deep = abandoned().skip(seen.config.confirmations as usize - 1);
         let mut payments = deep.flat_map(|entry| &entry.block.payments);
-        if let Some(payment) = payments.find(|it| is_transfer(it) && depth(blocks, head, it) == 0) {
+        if let Some(payment) =
+            payments.find(|payment| is_transfer(payment) && depth(blocks, head, payment) == 0)
+        {
             self.has_deep_fork |= abandoned().count() as u64 > DEPTH;
             let line = sentence!(story::TRANSFER_REVERSED, payment.by, payment.to, seen.node);
             report.add_violation(PERSISTENCE, &[seen.node], line);
@@ -282,7 +285,7 @@ impl Monitors {
             self.confirmed_blocks.watch(ConfirmedBlock { hash: block.hash, height: block.height });
         }
         for payment in deep.flat_map(|entry| &entry.block.payments) {
-            if is_transfer(payment) && !self.confirmed.items().any(|known| known == payment) {
+            if is_transfer(payment) && !self.confirmed.items().any(|other| other == payment) {
                 self.confirmed.watch(*payment);
             }
         }
@@ -294,7 +297,7 @@ impl Monitors {
         let old_head = self.nodes[seen.node.index()].head;
         self.has_lost_blocks |= seen.is_wipe && chains().skip(1).all(|chain| chain.place(old_head).is_none());
         let is_stored = |payment: &Payment| {
-            chains().flat_map(|chain| chain.since(0)).any(|it| it.block.payments.contains(payment))
+            chains().flat_map(|chain| chain.since(0)).any(|entry| entry.block.payments.contains(payment))
         };
         self.watch_confirmed(old_head, seen);
         self.confirmed.unsettle();
@@ -311,6 +314,52 @@ impl Monitors {
         let hashes = config.miners * config.rate;
         let easiest = self.blocks.since(0).map(|entry| difficulty(entry.block.target)).fold(hashes, u64::min);
         config.timely_delay() * easiest / hashes
+    }
+
+    fn is_honest(&self, node: NodeId, slot: &NodeState<Node>) -> bool {
+        !self.liars.contains(&node) && slot.disk.note.is_none()
+    }
+
+    /// Checks an honest node's new head, which is at `place` in `blocks`.
+    fn check_head(&self, place: u32, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
+        let entry = self.blocks.entry(place);
+        let height = entry.block.height;
+        let Validity { has_work, is_fair, is_in_order } = self.judged[place as usize];
+        if !has_work {
+            let line = sentence!(story::WORKS_ON_NOTHING, seen.node, height);
+            report.add_violation(LONGEST, &[seen.node], line);
+        } else if entry.weight < self.nodes[seen.node.index()].best {
+            let line = sentence!(story::IS_BEHIND, seen.node, height);
+            report.add_violation(LONGEST, &[seen.node], line);
+        }
+        if !is_fair {
+            let line = sentence!(story::TAKES_THEFT, seen.node, height);
+            report.add_violation(THEFT, &[seen.node], line);
+        }
+        if !is_in_order {
+            let line = sentence!(story::TAKES_BACKDATED, seen.node, height);
+            report.add_violation(TIMESTAMPS, &[seen.node], line);
+        } else if entry.block.miner != seen.node
+            && is_in_the_future(&entry.block, seen.local_time, seen.config)
+        {
+            let ahead = Value::Time(entry.block.time - seen.local_time);
+            let line = sentence!(story::TAKES_FUTURE, seen.node, height, ahead);
+            report.add_violation(TIMESTAMPS, &[seen.node], line);
+        }
+    }
+
+    fn common_prefix(&mut self, head: Hash, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
+        let mut nodes = seen.nodes.iter().enumerate().map(|(place, slot)| (NodeId::from(place), slot));
+        let dissenter = nodes.find(|(node, slot)| {
+            self.is_honest(*node, slot)
+                && self.blocks.place(slot.disk.head).is_some()
+                && !self.agree(head, slot.disk.head)
+        });
+        if let Some((other, _)) = dissenter {
+            let line = sentence!(story::ARE_APART, seen.node, other, DEPTH);
+            report.add_violation(PREFIX, &[seen.node, other], line);
+            self.has_deep_fork = true;
+        }
     }
 
     /// Returns whether two chains agree except, possibly, in the last `DEPTH` blocks of the shorter chain.
@@ -335,7 +384,8 @@ impl Properties for Node {
         if slot.fault > 0 {
             monitors.liars.insert(seen.node, ());
         }
-        if slot.disk.chain.len() < monitors.nodes[seen.node.index()].seen {
+
+        if slot.disk.chain.len() < monitors.nodes[seen.node.index()].checked {
             monitors.durability(seen, report);
         }
         monitors.learn(seen.node, slot, report);
@@ -346,47 +396,13 @@ impl Properties for Node {
             monitors.persistence_without_shop(head, seen, report);
             monitors.persistence_of_transfers(old, seen, report);
         }
-        let is_honest = |node: NodeId, slot: &NodeState<Self>| {
-            !monitors.liars.contains(&node) && slot.disk.note.is_none()
-        };
-        if old == head || slot.state.is_none() || !is_honest(seen.node, slot) {
-            return;
-        }
-        let Some(place) = monitors.blocks.place(head) else { return };
-        let entry = monitors.blocks.entry(place);
-        let height = entry.block.height;
-        let Validity { has_work, is_fair, is_in_order } = monitors.judged[place as usize];
-        if !has_work {
-            let line = sentence!(story::WORKS_ON_NOTHING, seen.node, height);
-            report.add_violation(LONGEST, &[seen.node], line);
-        } else if entry.weight < monitors.nodes[seen.node.index()].best {
-            let line = sentence!(story::IS_BEHIND, seen.node, height);
-            report.add_violation(LONGEST, &[seen.node], line);
-        }
-        if !is_fair {
-            let line = sentence!(story::TAKES_THEFT, seen.node, height);
-            report.add_violation(THEFT, &[seen.node], line);
-        }
-        if !is_in_order {
-            let line = sentence!(story::TAKES_BACKDATED, seen.node, height);
-            report.add_violation(TIMESTAMPS, &[seen.node], line);
-        } else if entry.block.miner != seen.node
-            && is_in_the_future(&entry.block, seen.local_time, seen.config)
+        if old != head
+            && slot.state.is_some()
+            && monitors.is_honest(seen.node, slot)
+            && let Some(place) = monitors.blocks.place(head)
         {
-            let ahead = Value::Time(entry.block.time - seen.local_time);
-            let line = sentence!(story::TAKES_FUTURE, seen.node, height, ahead);
-            report.add_violation(TIMESTAMPS, &[seen.node], line);
-        }
-        let others = seen.nodes.iter().enumerate().map(|(place, slot)| (NodeId::from(place), slot));
-        let apart = others.filter(|(node, slot)| {
-            is_honest(*node, slot)
-                && monitors.blocks.place(slot.disk.head).is_some()
-                && !monitors.agree(head, slot.disk.head)
-        });
-        if let Some((other, _)) = apart.into_iter().next() {
-            let line = sentence!(story::ARE_APART, seen.node, other, DEPTH);
-            report.add_violation(PREFIX, &[seen.node, other], line);
-            monitors.has_deep_fork = true;
+            monitors.check_head(place, seen, report);
+            monitors.common_prefix(head, seen, report);
         }
     }
 
@@ -454,14 +470,18 @@ fn assume_short_forks(run: &mut Assumptions, monitors: &Monitors, config: &Confi
     } else if byzantine > 0 && monitors.has_deep_fork {
         run.add_broken(story::LUCKY_MINORITY.fill_placeholders(percent));
     }
-    if let Some(miner) = monitors.rewriter.filter(|_| monitors.has_deep_fork) {
+    if monitors.has_deep_fork
+        && let Some(miner) = monitors.rewriter
+    {
         run.add_broken(sentence!(story::REWRITTEN, miner));
     }
+
     let errors = || nodes().map(|node| run.clock_error(node));
     let bound = AHEAD_MAX * config.interval;
     if errors().min().zip(errors().max()).is_some_and(|(low, high)| high.abs_diff(low) > bound) {
         run.add_broken(sentence!(story::CLOCKS_APART, Value::Time(bound)));
     }
+
     // A miner that misses a few blocks catches up, so these faults only matter if a fork has outlasted them.
     let faults = run.faults;
     let was_absent = faults.restarted.iter().chain(faults.paused.iter()).any(|node| node != SHOP);

@@ -46,7 +46,7 @@ netsplit_sim::properties! {
         committed::ABOUT;
 }
 
-/// The parts of a server's state that the monitors compare from one event to the next.
+/// What the monitors compare from one event to the next.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct ServerSummary {
     leads: Option<u64>,
@@ -65,18 +65,16 @@ struct Committed {
     entry: Entry,
 }
 
-/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct PropertyMonitors {
-    seen: Vec<ServerSummary>,
+    servers: Vec<ServerSummary>,
     /// The first leader elected in each term.
     leaders: Rc<SortedMap<u64, NodeId>>,
     /// The committed entries, by index.
     committed: SharedVec<Committed>,
     /// The entry applied at each index, and the server that applied it first.
     applied: SharedVec<(NodeId, Entry)>,
-    /// Checks that the replies to clients are linearizable.
-    answers: LinearizabilityMonitor,
+    replies: LinearizabilityMonitor,
     writes: DurabilityMonitor<Write>,
     waits: LivenessMonitor,
     /// Every server that a leader has counted as a member.
@@ -90,6 +88,13 @@ struct ServerTransition<'a> {
     slots: &'a [NodeState<Raft>],
     before: ServerSummary,
     after: ServerSummary,
+}
+
+impl ServerTransition<'_> {
+    /// Returns the term for which the server has just been elected.
+    fn elected(&self) -> Option<u64> {
+        self.after.leads.filter(|term| self.before.leads != Some(*term))
+    }
 }
 
 impl Properties for Raft {
@@ -108,31 +113,33 @@ impl Properties for Raft {
             monitors.linearizability(seen, report);
             return;
         }
-        if monitors.seen.len() <= place {
-            monitors.seen_at_first(seen);
+        if monitors.servers.len() <= place {
+            monitors.record_baseline(seen);
         }
         let slot = &seen.nodes[place];
-        let before = monitors.seen[place];
+        let before = monitors.servers[place];
         let after = ServerSummary::of(slot);
         if before == after {
             return;
         }
-        monitors.seen[place] = after;
+        monitors.servers[place] = after;
         monitors.liveness(seen, after.leads.is_some(), report);
-        let look = ServerTransition { node: seen.node, disk: &slot.disk, slots: seen.nodes, before, after };
-        monitors.election_safety(&look, report);
-        two_leaders(&look, report);
-        leader_append_only(&look, report);
+
+        let change = ServerTransition { node: seen.node, disk: &slot.disk, slots: seen.nodes, before, after };
+        monitors.election_safety(&change, report);
+        two_leaders(&change, report);
+        leader_append_only(&change, report);
+
         let has_log_changed =
             (before.last_index, before.fingerprint) != (after.last_index, after.fingerprint);
         let has_discarded =
             has_log_changed && slot.disk.log.fingerprint(before.last_index) != before.fingerprint;
         if has_log_changed {
             let kept = if has_discarded { 0 } else { before.last_index };
-            log_matching(&look, kept, seen.config.total_servers() as usize, report);
+            log_matching(&change, kept, seen.config.total_servers() as usize, report);
         }
-        monitors.leader_completeness(&look, &seen.faults.wiped, report);
-        monitors.state_machine_safety(&look, report);
+        monitors.leader_completeness(&change, &seen.faults.wiped, report);
+        monitors.state_machine_safety(&change, report);
         if has_discarded {
             let has_copy = |write: &Write| seen.nodes.iter().any(|node| stores(&node.disk, write));
             monitors.writes.unsettle();
@@ -196,33 +203,33 @@ impl PropertyMonitors {
     /// outstanding requests have unknown outcomes.
     fn linearizability(&mut self, seen: &MonitorContext<Raft>, report: &mut PropertyReport) {
         if seen.nodes[seen.node.index()].state.is_none() {
-            self.answers.give_up(seen.node, None);
+            self.replies.give_up(seen.node, None);
         }
         if !seen.operations.is_empty() {
-            self.answers.observe(MODEL, &seen.operations, LINEARIZABILITY, report);
+            self.replies.observe(MODEL, &seen.operations, LINEARIZABILITY, report);
         }
     }
 
     /// Records the servers' initial logs as the baseline, so that preset entries don't count as changes.
-    fn seen_at_first(&mut self, seen: &MonitorContext<Raft>) {
+    fn record_baseline(&mut self, seen: &MonitorContext<Raft>) {
         let first = |slot: &NodeState<Raft>| ServerSummary {
             last_index: slot.disk.log.last_index(),
             fingerprint: slot.disk.log.fingerprint(slot.disk.log.last_index()),
             ..ServerSummary::default()
         };
-        self.seen = seen.nodes.iter().take(seen.config.total_servers() as usize).map(first).collect();
+        self.servers = seen.nodes.iter().take(seen.config.total_servers() as usize).map(first).collect();
     }
 
-    fn election_safety(&mut self, look: &ServerTransition, report: &mut PropertyReport) {
-        let Some(term) = look.after.leads.filter(|_| look.before.leads != look.after.leads) else { return };
+    fn election_safety(&mut self, change: &ServerTransition, report: &mut PropertyReport) {
+        let Some(term) = change.elected() else { return };
         match self.leaders.get(&term) {
-            Some(first) if *first != look.node => {
-                let line = sentence!(story::TWO_LEADERS, look.node, term, *first);
-                report.add_violation(ELECTION_SAFETY, &[look.node, *first], line);
+            Some(first) if *first != change.node => {
+                let line = sentence!(story::TWO_LEADERS, change.node, term, *first);
+                report.add_violation(ELECTION_SAFETY, &[change.node, *first], line);
             }
             Some(_) => {}
             None => {
-                Rc::make_mut(&mut self.leaders).insert(term, look.node);
+                Rc::make_mut(&mut self.leaders).insert(term, change.node);
             }
         }
     }
@@ -230,23 +237,29 @@ impl PropertyMonitors {
     /// Checks Leader Completeness. An entry counts as committed in the term of the first leader to commit it,
     /// and must be in the log of every leader of a later term. This is checked both when a leader is elected
     /// and when an entry is committed.
-    fn leader_completeness(&mut self, look: &ServerTransition, wiped: &NodeSet, report: &mut PropertyReport) {
-        let Some(term) = look.after.leads else { return };
-        if look.before.leads != look.after.leads {
+    fn leader_completeness(
+        &mut self,
+        change: &ServerTransition,
+        wiped: &NodeSet,
+        report: &mut PropertyReport,
+    ) {
+        let Some(term) = change.after.leads else { return };
+        if change.elected().is_some() {
             // A wiped server counts terms from 0 again, so a later leader can have a lower term.
-            let earlier = self.committed_before(if wiped.contains(look.node) { u64::MAX } else { term });
-            self.check_completeness(look.node, term, &look.disk.log, earlier, report);
+            let earlier = self.committed_before(if wiped.contains(change.node) { u64::MAX } else { term });
+            self.check_completeness(change.node, term, &change.disk.log, earlier, report);
         }
-        let known = self.committed.len() as u64;
-        if look.after.commit_index <= known {
+
+        let count = self.committed.len() as u64;
+        if change.after.commit_index <= count {
             return;
         }
-        for index in known + 1..=look.after.commit_index {
-            let Some(entry) = look.disk.log.recorded(index) else { return };
-            let fingerprint = look.disk.log.fingerprint(index);
+        for index in count + 1..=change.after.commit_index {
+            let Some(entry) = change.disk.log.recorded(index) else { return };
+            let fingerprint = change.disk.log.fingerprint(index);
             self.committed.push(Committed { term, fingerprint, entry: entry.clone() });
         }
-        for (place, slot) in look.slots.iter().enumerate() {
+        for (place, slot) in change.slots.iter().enumerate() {
             if let Some(later) = leads(slot).filter(|later| *later > term) {
                 let all = self.committed.len() as u64;
                 self.check_completeness(NodeId::from(place), later, &slot.disk.log, all, report);
@@ -271,42 +284,45 @@ impl PropertyMonitors {
         up_to: u64,
         report: &mut PropertyReport,
     ) {
-        let present = |index: u64| {
+        let is_present = |index: u64| {
             let committed = self.committed.get(index as usize - 1);
             committed.is_none_or(|committed| committed.fingerprint == log.fingerprint(index))
         };
-        if up_to == 0 || present(up_to) {
+        if up_to == 0 || is_present(up_to) {
             return;
         }
-        let Some(index) = (1..=up_to).find(|index| !present(*index)) else { return };
+        let Some(index) = (1..=up_to).find(|index| !is_present(*index)) else { return };
         let Some(lost) = self.committed.get(index as usize - 1) else { return };
         let line =
             sentence!(story::LEADER_LACKS, leader, term, index, lost.term, lost.entry.command.to_string());
         report.add_violation(LEADER_COMPLETENESS, &[leader], line);
     }
 
-    fn state_machine_safety(&mut self, look: &ServerTransition, report: &mut PropertyReport) {
-        let from =
-            if look.after.last_applied < look.before.last_applied { 0 } else { look.before.last_applied };
-        for index in from + 1..=look.after.last_applied {
-            let Some(entry) = look.disk.log.recorded(index) else { return };
+    fn state_machine_safety(&mut self, change: &ServerTransition, report: &mut PropertyReport) {
+        let from = if change.after.last_applied < change.before.last_applied {
+            0
+        } else {
+            change.before.last_applied
+        };
+        for index in from + 1..=change.after.last_applied {
+            let Some(entry) = change.disk.log.recorded(index) else { return };
             match self.applied.get(index as usize - 1) {
                 Some((_, first)) if first == entry => continue,
                 Some((other, first)) => {
-                    let node = look.node.into();
+                    let node = change.node.into();
                     let new = describe(entry);
                     let old = describe(first);
-                    let line = if *other == look.node {
+                    let line = if *other == change.node {
                         committed::contradiction([node, index.into(), new, old])
                     } else {
                         sentence!(story::APPLIED_OTHER, node, index, new, *other, old)
                     };
-                    report.add_violation(STATE_MACHINE_SAFETY, &[look.node, *other], line);
+                    report.add_violation(STATE_MACHINE_SAFETY, &[change.node, *other], line);
                 }
                 None => {
-                    self.applied.push((look.node, entry.clone()));
+                    self.applied.push((change.node, entry.clone()));
                     if let LogCommand::Op { origin: None, op } = &entry.command {
-                        self.answers.apply_write_without_client(op, LINEARIZABILITY, report);
+                        self.replies.apply_write_without_client(op, LINEARIZABILITY, report);
                     }
                 }
             }
@@ -371,50 +387,58 @@ fn leads(slot: &NodeState<Raft>) -> Option<u64> {
 
 /// Adds a story line when two servers are leaders in different terms. That isn't a violation, because only
 /// one of them can commit anything.
-fn two_leaders(look: &ServerTransition, report: &mut PropertyReport) {
-    let Some(term) = look.after.leads.filter(|_| look.before.leads != look.after.leads) else { return };
-    for (place, slot) in look.slots.iter().enumerate() {
+fn two_leaders(change: &ServerTransition, report: &mut PropertyReport) {
+    let Some(term) = change.elected() else { return };
+    for (place, slot) in change.slots.iter().enumerate() {
         if let Some(other) = leads(slot).filter(|other| *other != term) {
-            report.add_story_line(sentence!(story::BOTH_LEAD, look.node, term, NodeId::from(place), other));
+            report.add_story_line(sentence!(story::BOTH_LEAD, change.node, term, NodeId::from(place), other));
         }
     }
 }
 
-fn leader_append_only(look: &ServerTransition, report: &mut PropertyReport) {
-    let Some(term) = look.after.leads.filter(|_| look.before.leads == look.after.leads) else { return };
-    if look.disk.log.fingerprint(look.before.last_index) != look.before.fingerprint {
-        let line =
-            sentence!(story::LEADER_REWROTE, look.node, term, look.before.last_index, look.after.last_index);
-        report.add_violation(LEADER_APPEND_ONLY, &[look.node], line);
+fn leader_append_only(change: &ServerTransition, report: &mut PropertyReport) {
+    let Some(term) = change.after.leads else { return };
+    if change.before.leads == Some(term)
+        && change.disk.log.fingerprint(change.before.last_index) != change.before.fingerprint
+    {
+        let line = sentence!(
+            story::LEADER_REWROTE,
+            change.node,
+            term,
+            change.before.last_index,
+            change.after.last_index
+        );
+        report.add_violation(LEADER_APPEND_ONLY, &[change.node], line);
     }
 }
 
 /// Checks Log Matching by comparing this server's new entries with the other servers' logs.
 /// The first `kept` entries have already been compared.
-fn log_matching(look: &ServerTransition, kept: u64, servers: usize, report: &mut PropertyReport) {
-    let after = look.after;
-    let mine = &look.disk.log;
-    for (place, slot) in look.slots.iter().enumerate().take(servers) {
+fn log_matching(change: &ServerTransition, kept: u64, servers: usize, report: &mut PropertyReport) {
+    let after = change.after;
+    let mine = &change.disk.log;
+    for (place, slot) in change.slots.iter().enumerate().take(servers) {
         let theirs = &slot.disk.log;
         let end = after.last_index.min(theirs.last_index());
         let first = mine.common_prefix(theirs).max(kept) + 1;
         let Some(index) = (first..=end).find(|index| term(mine, *index) == term(theirs, *index)) else {
             continue;
         };
+
         let other = NodeId::from(place);
         let differ = mine.common_prefix(theirs) + 1;
-        let told = |log: &Log| log.recorded(differ).map_or(Value::None, describe);
+        let entry_in = |log: &Log| log.recorded(differ).map_or(Value::None, describe);
         let line = sentence!(
             story::LOGS_DIFFER,
-            look.node,
+            change.node,
             other,
             term(mine, index),
             index,
             differ,
-            told(mine),
-            told(theirs)
+            entry_in(mine),
+            entry_in(theirs)
         );
-        report.add_violation(LOG_MATCHING, &[look.node, other], line);
+        report.add_violation(LOG_MATCHING, &[change.node, other], line);
         return;
     }
 }

@@ -51,7 +51,7 @@ netsplit_sim::properties! {
 
 /// A server's progress as of the previous check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Seen {
+struct Progress {
     delivered: u64,
     delivered_fingerprint: u64,
     last: u64,
@@ -67,10 +67,9 @@ struct Primary {
     delivered: History,
 }
 
-/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    seen: Vec<Seen>,
+    progress: Vec<Progress>,
     /// The reference order: at each index, the first transaction that any server delivered there.
     order: History,
     /// Whether two servers have delivered different transactions at the same index. If so, there is no single
@@ -81,7 +80,6 @@ pub struct Monitors {
     primaries: Vec<Primary>,
     /// Every transaction that a primary has broadcast.
     broadcast: SharedVec<Transaction>,
-    /// Checks the replies to clients for linearizability.
     answers: LinearizabilityMonitor,
     writes: DurabilityMonitor<Write>,
     /// For each leader, the length of `order` when it was elected, or 0 once its history has been checked.
@@ -106,6 +104,7 @@ impl Properties for Zab {
             monitors.replies(seen, report);
             return;
         }
+
         let phase = server_of(slot).map(|server| &server.phase);
         let leads = matches!(phase, Some(Phase::Leading(LeaderState { step: Step::Broadcast, .. })));
         monitors.waits.observe_server(seen, leads);
@@ -114,27 +113,29 @@ impl Properties for Zab {
         } else {
             monitors.inherited.remove(&seen.node);
         }
-        monitors.seen.resize(seen.config.servers as usize, Seen::default());
-        let before = monitors.seen[place];
-        let after = Seen::of(slot);
+
+        monitors.progress.resize(seen.config.servers as usize, Progress::default());
+        let before = monitors.progress[place];
+        let after = Progress::of(slot);
         if before == after {
             return;
         }
-        monitors.seen[place] = after;
+        monitors.progress[place] = after;
         let history = &slot.disk.history;
         if history.fingerprint(before.last) != before.fingerprint {
             let has_copy = |write: &Write| seen.nodes.iter().any(|node| stores(&node.disk.history, write));
             monitors.writes.unsettle();
             monitors.writes.check(seen.node, has_copy, DURABILITY, report);
         }
+
         let Some(server) = server_of(slot) else { return };
         monitors.note_broadcasts(seen.node, server, slot, before, report);
         // A server whose history is replaced can deliver all of it again in the same event.
         let continues = after.delivered >= before.delivered
             && history.fingerprint(before.delivered) == before.delivered_fingerprint;
-        let judged = if continues { before.delivered } else { 0 };
-        if after.delivered > judged {
-            monitors.deliveries(seen.node, history, judged, after.delivered, report);
+        let checked = if continues { before.delivered } else { 0 };
+        if after.delivered > checked {
+            monitors.deliveries(seen.node, history, checked, after.delivered, report);
         }
     }
 
@@ -181,7 +182,9 @@ impl Monitors {
             return;
         }
         let history = &seen.nodes[seen.node.index()].disk.history;
-        if let Some(write) = self.writes.items().find(|it| it.index <= inherited && !stores(history, it)) {
+        if let Some(write) =
+            self.writes.items().find(|write| write.index <= inherited && !stores(history, write))
+        {
             let line = sentence!(story::LEADS_WITHOUT, seen.node, write.op.to_string());
             report.add_violation(DURABILITY, &[seen.node], line);
         }
@@ -196,13 +199,17 @@ impl Monitors {
         if seen.operations.is_empty() {
             return;
         }
+
         let operations = &seen.operations;
         let ended = || operations.ended.iter().filter_map(|number| operations.operation_by_number(*number));
         if self.has_forked {
             report.mark_undecided(FIFO_CLIENT_ORDER);
         } else {
-            ended().for_each(|operation| self.fifo_client_order(operation, report));
+            for operation in ended() {
+                self.fifo_client_order(operation, report);
+            }
         }
+
         let mut touched =
             ended().chain(operations.history.iter_from(operations.first_new_operation as usize));
         if !seen.config.sync && touched.any(|operation| operation.value.is_none()) {
@@ -217,13 +224,8 @@ impl Monitors {
         let mut found = PropertyReport::default();
         self.answers.observe(MODEL, &seen.operations, 0, &mut found);
         for line in found.violation_lines() {
-            if let [client, asked, answered, ..] = &*line.args {
-                report.add_story_line(sentence!(
-                    story::PAST,
-                    client.clone(),
-                    asked.clone(),
-                    answered.clone()
-                ));
+            if let [client, request, reply, ..] = &*line.args {
+                report.add_story_line(sentence!(story::PAST, client.clone(), request.clone(), reply.clone()));
             }
             if !self.has_plain_reads {
                 report.add_violation(LINEARIZABILITY, &[seen.node], line.clone());
@@ -245,17 +247,20 @@ impl Monitors {
             let op = change.op.as_ref().filter(|op| *op.key == operation.key)?;
             Some((index, change.origin.client, op.value.as_deref()))
         };
+
         let last_seen = (1..=view).rev().find_map(write_at);
         if is_read && last_seen.and_then(|(.., written)| written) == value {
             return;
         }
+
         let mut later = (view + 1..=self.order.last_index()).filter_map(write_at);
         if let Some((index, ..)) =
             later.find(|(_, by, written)| *written == value && (is_read || *by == client))
         {
             self.views.insert(client, index);
-        } else if let Some(newer) =
-            last_seen.filter(|_| is_read).and_then(|(index, ..)| self.order.get(index))
+        } else if is_read
+            && let Some((index, ..)) = last_seen
+            && let Some(newer) = self.order.get(index)
         {
             let line = sentence!(story::WENT_BACK, client, operation.key.clone(), value, text(newer));
             report.add_violation(FIFO_CLIENT_ORDER, &[client], line);
@@ -268,7 +273,7 @@ impl Monitors {
         node: NodeId,
         server: &Server,
         slot: &NodeState<Zab>,
-        before: Seen,
+        before: Progress,
         report: &mut PropertyReport,
     ) {
         let Phase::Leading(LeaderState { epoch: Some(epoch), step: Step::Broadcast, .. }) = server.phase
@@ -286,6 +291,7 @@ impl Monitors {
         if !begins_epoch && self.primaries.iter().any(|other| (other.epoch, other.server) == (epoch, node)) {
             return;
         }
+
         let mut delivered = history.clone();
         delivered.delete_from(server.delivered.min(before.last) + 1);
         let primary = Primary { epoch, server: node, delivered };
@@ -297,11 +303,11 @@ impl Monitors {
     /// Checks that `primary` had delivered the first `earlier` transactions of the reference order before it
     /// began to broadcast.
     fn primary_integrity(&self, primary: &Primary, earlier: u64, report: &mut PropertyReport) {
-        let had = primary.delivered.common_prefix(&self.order);
-        if had >= earlier {
+        let shared = primary.delivered.common_prefix(&self.order);
+        if shared >= earlier {
             return;
         }
-        if let Some(missed) = self.order.get(had + 1) {
+        if let Some(missed) = self.order.get(shared + 1) {
             let line = sentence!(story::LACKED, primary.server, primary.epoch, text(missed));
             report.add_violation(PRIMARY_INTEGRITY, &[primary.server], line);
         }
@@ -317,7 +323,7 @@ impl Monitors {
         delivered: u64,
         report: &mut PropertyReport,
     ) {
-        let known = self.order.last_index();
+        let ordered = self.order.last_index();
         let common = history.common_prefix(&self.order);
         for index in common.max(before) + 1..=delivered {
             let Some(transaction) = history.get(index) else { break };
@@ -330,14 +336,16 @@ impl Monitors {
                 committed::watch(&mut self.writes, index, Some(transaction.command.origin), op);
             }
         }
-        if common < delivered.min(known) {
+
+        if common < delivered.min(ordered) {
             self.has_forked = true;
             // Only the reference order is stored, so later deliveries can't be compared with every earlier
             // delivery.
             report.mark_undecided(TOTAL_ORDER);
             return self.disagreement(node, history, common + 1, report);
         }
-        for index in known + 1..=delivered {
+
+        for index in ordered + 1..=delivered {
             let Some(transaction) = history.get(index) else { return };
             self.order.push(transaction.clone());
             self.first.push(node);
@@ -391,12 +399,12 @@ fn text(transaction: &Transaction) -> Value {
     Value::Text(format!("{} {}", transaction.command, zxid(transaction)))
 }
 
-impl Seen {
+impl Progress {
     fn of(slot: &NodeState<Zab>) -> Self {
         let history = &slot.disk.history;
         let delivered = server_of(slot).map_or(0, |server| server.delivered);
         let last = history.last_index();
-        Seen {
+        Progress {
             delivered,
             delivered_fingerprint: history.fingerprint(delivered),
             last,

@@ -3,7 +3,7 @@
 use crate::multi_paxos::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::{cut, run_command};
-use netsplit_sim::{CommandCall, Input, MS, Micros, RandomStream};
+use netsplit_sim::{Input, MS, Micros, RandomStream};
 
 /// Paxos is safe under any crashes and network faults, as long as no node is Byzantine.
 pub const FAULT_MODEL: FaultModel = FaultModel {
@@ -38,19 +38,16 @@ fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let server = cast.random_with_role("server", rng)?;
     let to = cast.name(server);
     let value = rng.random_in_range(1, 999).to_string();
-    let (node, command) = match (rng.random_in_range(0, 7), cast.random_with_role("client", rng)) {
-        (0 | 1, Some(client)) => (client, CommandCall::new("read", &[("to", to), ("key", "x")])),
-        (2..=5, Some(client)) => {
-            (client, CommandCall::new("write", &[("to", to), ("key", "x"), ("value", &value)]))
-        }
+    Some(match (rng.random_in_range(0, 7), cast.random_with_role("client", rng)) {
+        (0 | 1, Some(client)) => run_command(client, "read", &[("to", to), ("key", "x")]),
+        (2..=5, Some(client)) => run_command(client, "write", &[("to", to), ("key", "x"), ("value", &value)]),
         (6, _) => {
-            let some: Vec<_> =
+            let chosen: Vec<_> =
                 cast.with("server").into_iter().filter(|_| rng.random_in_range(0, 2) > 0).collect();
-            let names: Vec<_> = some.into_iter().map(|server| cast.name(server)).collect();
+            let names: Vec<_> = chosen.into_iter().map(|server| cast.name(server)).collect();
             let members = if names.is_empty() { to.to_owned() } else { names.join(",") };
-            (server, CommandCall::new("reconfigure", &[("members", &members)]))
+            run_command(server, "reconfigure", &[("members", &members)])
         }
-        _ => (server, CommandCall::new("timeout-now", &[])),
-    };
-    Some(Input::Command { node, command })
+        _ => run_command(server, "timeout-now", &[]),
+    })
 }

@@ -4,7 +4,8 @@ use super::scenes::lying::lie;
 use crate::pbft::byzantine::TWO_REQUESTS;
 use crate::pbft::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
-use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, MS, RandomStream, Sim};
 
 /// PBFT is safe with up to f Byzantine replicas and any network faults.
 pub const FAULT_MODEL: FaultModel = FaultModel {
@@ -30,14 +31,9 @@ fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let to = cast.name(replica);
     let value = rng.random_in_range(1, 999).to_string();
     Some(match rng.random_in_range(0, 8) {
-        0 | 1 => {
-            Input::Command { node: client, command: CommandCall::new("read", &[("to", to), ("key", "x")]) }
-        }
-        2..=5 => {
-            let args = [("to", to), ("key", "x"), ("value", &value)];
-            Input::Command { node: client, command: CommandCall::new("write", &args) }
-        }
+        0 | 1 => run_command(client, "read", &[("to", to), ("key", "x")]),
+        2..=5 => run_command(client, "write", &[("to", to), ("key", "x"), ("value", &value)]),
         6 => lie(client, &TWO_REQUESTS),
-        _ => Input::Command { node: replica, command: CommandCall::new("timeout-now", &[]) },
+        _ => run_command(replica, "timeout-now", &[]),
     })
 }

@@ -4,8 +4,8 @@ use super::scenes::A_MINUTE_AHEAD;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, IDLE, THIEF};
 use crate::proof_of_work::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants, Prologue};
-use netsplit_kit::script::byzantine;
-use netsplit_sim::{ByzantineFault, CommandCall, Input, MS, Micros, RandomStream};
+use netsplit_kit::script::{byzantine, run_command};
+use netsplit_sim::{ByzantineFault, Input, MS, Micros, RandomStream};
 
 /// The chain tolerates miner crashes and lost messages, but not partitions: a long partition produces two
 /// chains.
@@ -33,7 +33,6 @@ fn lying(cast: &Participants, kind: &ByzantineFault) -> Vec<(Micros, Input)> {
     cast.with("miner").first().map(|node| (0, byzantine(*node, kind, BYZANTINE_FAULTS))).into_iter().collect()
 }
 
-/// Returns a command that makes a random miner pay the shop.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
-    Some(Input::Command { node: cast.random_with_role("miner", rng)?, command: CommandCall::new("pay", &[]) })
+    Some(run_command(cast.random_with_role("miner", rng)?, "pay", &[]))
 }

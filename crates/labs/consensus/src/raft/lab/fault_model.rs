@@ -4,6 +4,7 @@ use crate::raft::leases::HUNDRED_PERCENT;
 use crate::raft::param;
 use crate::raft::reads::ReadMode;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
+use netsplit_kit::script::run_command;
 use netsplit_sim::{CommandCall, Input, MS, Micros, NodeId, RandomStream, Sim};
 
 /// Raft is safe under all non-Byzantine server and network faults (§2).
@@ -60,8 +61,7 @@ fn slow_leader(cast: &Participants, faults: Faults) -> Vec<(Micros, Input)> {
     let clock =
         |node: NodeId| Input::Skew { node, offset: 0, drift: if node == first { -drift } else { drift } };
     let mut inputs: Vec<_> = servers.into_iter().map(|node| (0, clock(node))).collect();
-    let stand = Input::Command { node: first, command: CommandCall::new("timeout-now", &[]) };
-    inputs.push((100 * MS, stand));
+    inputs.push((100 * MS, run_command(first, "timeout-now", &[])));
     inputs
 }
 
@@ -69,7 +69,7 @@ fn slow_leader(cast: &Participants, faults: Faults) -> Vec<(Micros, Input)> {
 /// missing check too, but often through a membership change, which is harder to follow.
 fn absent_server(cast: &Participants, _: Faults) -> Vec<(Micros, Input)> {
     let Some(node) = cast.with("server").last().copied() else { return Vec::new() };
-    let election = Input::Command { node, command: CommandCall::new("timeout-now", &[]) };
+    let election = run_command(node, "timeout-now", &[]);
     vec![(0, Input::Crash(node)), (600 * MS, Input::Restart(node)), (600 * MS, election)]
 }
 
@@ -79,32 +79,26 @@ fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let client = cast.random_with_role("client", rng);
     let to = cast.name(server);
     let value = rng.random_in_range(1, 999).to_string();
-    match (rng.random_in_range(0, 5), client) {
-        (0 | 1, Some(node)) => {
-            Some(Input::Command { node, command: CommandCall::new("read", &[("to", to), ("key", "x")]) })
-        }
-        (2..=4, Some(node)) => {
-            let args = [("to", to), ("key", "x"), ("value", &value)];
-            Some(Input::Command { node, command: CommandCall::new("write", &args) })
-        }
-        _ => Some(Input::Command { node: server, command: order(cast, rng) }),
-    }
+    Some(match (rng.random_in_range(0, 5), client) {
+        (0 | 1, Some(client)) => run_command(client, "read", &[("to", to), ("key", "x")]),
+        (2..=4, Some(client)) => run_command(client, "write", &[("to", to), ("key", "x"), ("value", &value)]),
+        _ => Input::Command { node: server, command: server_command(cast, rng) },
+    })
 }
 
-/// Returns a random command for a server: a forced timeout, a leadership transfer or a membership change.
-fn order(cast: &Participants, rng: &mut RandomStream) -> CommandCall {
-    let about =
+fn server_command(cast: &Participants, rng: &mut RandomStream) -> CommandCall {
+    let target =
         cast.random_with_role("server", rng).map(|server| cast.name(server).to_owned()).unwrap_or_default();
     match rng.random_in_range(0, 15) {
         0..=5 => CommandCall::new("timeout-now", &[]),
-        6..=8 => CommandCall::new("transfer", &[("to", &about)]),
-        9..=11 => CommandCall::new("add-server", &[("server", &about)]),
-        12..=14 => CommandCall::new("remove-server", &[("server", &about)]),
+        6..=8 => CommandCall::new("transfer", &[("to", &target)]),
+        9..=11 => CommandCall::new("add-server", &[("server", &target)]),
+        12..=14 => CommandCall::new("remove-server", &[("server", &target)]),
         _ => {
-            let some: Vec<_> =
+            let chosen: Vec<_> =
                 cast.with("server").into_iter().filter(|_| rng.random_in_range(0, 2) > 0).collect();
-            let names: Vec<_> = some.into_iter().map(|server| cast.name(server)).collect();
-            let members = if names.is_empty() { about } else { names.join(",") };
+            let names: Vec<_> = chosen.into_iter().map(|server| cast.name(server)).collect();
+            let members = if names.is_empty() { target } else { names.join(",") };
             CommandCall::new("reconfigure", &[("members", &members)])
         }
     }
