@@ -61,6 +61,7 @@ impl Acknowledged {
             self.live_sessions.clear();
             self.live_sessions.extend(tree.sessions.iter().map(|(id, _)| *id));
         }
+
         let has_copy = |Shown(_, item): &Shown| match item {
             Item::Znode(_, session) => !self.wiped_sessions.contains(session),
             Item::Sequence(number) => tree.sequence >= *number,
@@ -77,7 +78,7 @@ impl Acknowledged {
         }
         self.items.release(|Shown(_, item)| match (*item, new) {
             (Item::Znode(..), _) => Some(*item) == old,
-            (Item::Sequence(known), Some(Item::Znode(Path::Lock(number), _))) => known <= number,
+            (Item::Sequence(highest), Some(Item::Znode(Path::Lock(number), _))) => highest <= number,
             (Item::Configuration(reader, _), Some(_)) => client == PUBLISHER || client == reader,
             _ => false,
         });

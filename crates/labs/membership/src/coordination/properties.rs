@@ -27,7 +27,6 @@ netsplit_sim::properties! {
             (§2.3)";
 }
 
-/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The clients that believe that they hold the lock.
@@ -64,6 +63,7 @@ impl Properties for Node {
         if let Some(Node::Client(Client { znode: Some(path), .. })) = seen.nodes[me.index()].state {
             monitors.latest_znodes.insert(me, path);
         }
+
         match &seen.nodes[me.index()].state {
             Some(Node::Service(service)) if seen.config.recipe != Recipe::Configuration => {
                 for (path, woken) in service.woken.iter().filter(|(_, woken)| woken.count() > 1) {
@@ -86,9 +86,11 @@ impl Properties for Node {
             }
             _ => monitors.holders = monitors.holders.without(me),
         }
+
         let waiting = clients(seen).find(|(_, client)| matches!(client.phase, Phase::Waiting(_)));
         let since = monitors.unserved.map_or(seen.when.at, |(_, since)| since);
-        monitors.unserved = waiting.filter(|_| monitors.holders.count() == 0).map(|(id, _)| (id, since));
+        let is_free = monitors.holders.count() == 0;
+        monitors.unserved = if is_free { waiting.map(|(id, _)| (id, since)) } else { None };
     }
 
     /// A client that never restarts must not block the others.

@@ -29,7 +29,6 @@ netsplit_sim::properties! {
          probing also finds every crash eventually, but it can't guarantee a deadline. (§4.3)";
 }
 
-/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// When each crashed member went down, in µs.
@@ -39,7 +38,7 @@ pub struct Monitors {
     /// For each member, the most recent suspicion that the monitors have checked.
     accused: SortedMap<NodeId, (NodeId, Micros)>,
     /// The crashed members that all the others already suspect.
-    known: Vec<NodeId>,
+    detected: Vec<NodeId>,
     /// For each member that suspects others, when the oldest of its suspicions began (in µs), and the suspect.
     oldest_suspicion: SortedMap<NodeId, (Micros, NodeId)>,
     /// The longest detection time that the settings have ever allowed, in µs. Earlier settings still matter,
@@ -89,10 +88,12 @@ impl Properties for Member {
             }
             return;
         }
+
         monitors.down.remove(&node);
-        monitors.known.retain(|known| *known != node);
+        monitors.detected.retain(|dead| *dead != node);
         let since = monitors.running_since(node, now, seen.config);
         let Some(member) = &slot.state else { return };
+
         for (dead, crashed) in &monitors.down {
             let Some(peer) = member.peers.get(dead) else { continue };
             // The member's clock might not show the true time.
@@ -171,8 +172,8 @@ impl Monitors {
     /// indicates a pause.
     fn running_since(&mut self, node: NodeId, now: Micros, config: &Config) -> Micros {
         let pause = 2 * config.every * slowest(config);
-        let known = self.runs.get(&node).copied().filter(|(_, last)| now - last < pause);
-        let since = known.map_or(now, |(since, _)| since);
+        let run = self.runs.get(&node).copied().filter(|(_, last)| now - last < pause);
+        let since = run.map_or(now, |(since, _)| since);
         self.runs.insert(node, (since, now));
         since
     }
@@ -191,14 +192,15 @@ impl Monitors {
                 report.add_story_line(sentence!(story::WRONGLY, node, accused.0));
             }
         }
-        let unknown = self.down.iter().map(|(dead, _)| *dead).find(|dead| !self.known.contains(dead));
-        let Some(dead) = unknown else { return };
-        let knows = |slot: &NodeState<Member>| {
+
+        let undetected = self.down.iter().map(|(dead, _)| *dead).find(|dead| !self.detected.contains(dead));
+        let Some(dead) = undetected else { return };
+        let suspects = |slot: &NodeState<Member>| {
             let Some(member) = &slot.state else { return true };
             member.peers.get(&dead).is_none_or(|peer| peer.opinion != Opinion::Trusted)
         };
-        if seen.nodes.iter().all(knows) && seen.nodes.iter().any(|slot| slot.state.is_some()) {
-            self.known.push(dead);
+        if seen.nodes.iter().all(suspects) && seen.nodes.iter().any(|slot| slot.state.is_some()) {
+            self.detected.push(dead);
             report.add_story_line(sentence!(story::ALL_KNOW, dead));
         }
     }

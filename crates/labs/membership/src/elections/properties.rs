@@ -13,7 +13,6 @@ netsplit_sim::properties! {
         "Eventually, all running processes agree that the one with the highest number is the leader. (E2)", eventually WITHIN;
 }
 
-/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The running processes that act as the leader.
@@ -49,15 +48,17 @@ impl Properties for Process {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let me = seen.node;
-        let state = seen.nodes[seen.node.index()].state;
+        let state = seen.nodes[me.index()].state;
         let is_deposed =
             state != Some(Process::Leader) && matches!(monitors.leaders[..], [_, .., last] if last == me);
-        if is_deposed || state.is_none() && monitors.leaders.contains(&me) {
+        let has_leader_crashed = state.is_none() && monitors.leaders.contains(&me);
+        if is_deposed || has_leader_crashed {
             monitors.phase_began = seen.when.at;
         }
         if state != Some(Process::Leader) {
             monitors.leaders.retain(|leader| *leader != me);
         }
+
         let before = monitors.note_state(seen);
         let was_open = monitors.is_open;
         let Some((highest, top)) = running(seen.nodes).next() else { return };
@@ -66,6 +67,7 @@ impl Properties for Process {
             .map(|(id, _)| id)
             .min();
         monitors.dissent = dissenter.map(|id| (id, highest));
+
         if state == Some(Process::Leader) && !monitors.leaders.contains(&me) {
             if highest != me {
                 monitors.explain_oversight(before, highest, seen);
@@ -79,6 +81,7 @@ impl Properties for Process {
             // The first leader of a Bully run is appointed, not elected.
             monitors.is_open |= seen.when.at > 0;
         }
+
         monitors.is_open |= state.is_some_and(Process::is_in_election);
         if monitors.is_open && !was_open {
             monitors.phase_began = seen.when.at;
@@ -87,7 +90,10 @@ impl Properties for Process {
             monitors.is_open = false;
             report.add_story_line(sentence!(story::AGREED, highest));
         }
-        if let (Process::Outranked(winner), false) = (top, monitors.was_waiting_in_vain) {
+
+        if !monitors.was_waiting_in_vain
+            && let Process::Outranked(winner) = top
+        {
             report.add_story_line(sentence!(story::WAITS_IN_VAIN, highest, winner));
         }
         monitors.was_waiting_in_vain = matches!(top, Process::Outranked(_));

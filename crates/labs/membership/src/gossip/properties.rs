@@ -32,7 +32,6 @@ netsplit_sim::properties! {
         "The latest update or deletion never loses to an earlier one. This is only guaranteed if the clocks agree.";
 }
 
-/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The last observed state of each node.
@@ -91,6 +90,7 @@ impl Properties for Gossip {
         if before == after {
             return monitors.check_unstored(seen, report);
         }
+
         nodes[place] = after;
         newest_wins(seen.node, &before, &after, report);
         removed_is_final(seen.node, &before, &after, report);
@@ -101,7 +101,8 @@ impl Properties for Gossip {
         {
             unstored.watch(gone);
         }
-        let fresh = after.update.filter(|_| after.update > epidemic.update);
+
+        let fresh = if after.update > epidemic.update { after.update } else { None };
         if let Some(update) = fresh {
             updates.push(update);
         }
@@ -144,7 +145,7 @@ impl Properties for Gossip {
             let newest = running().map(|slot| slot.disk.update()).max().flatten();
             // Nodes whose clocks differ discard a certificate at different times.
             let can_expire = config.retention > 0 && newest.is_some_and(|update| update.is_certificate);
-            let agrees = |held: Option<Update>| held == newest || can_expire && held.is_none();
+            let agrees = |held: Option<Update>| held == newest || (can_expire && held.is_none());
             running().all(|slot| agrees(slot.disk.update()))
         } else {
             let spreads = |slot: &NodeState<Self>| {
@@ -189,6 +190,7 @@ fn time_to_settle(config: &Config, network: &NetworkConfig) -> f64 {
     if !config.rumours() {
         return rounds * (period / useful + exchange);
     }
+
     let mut round = period;
     if config.anti_entropy() {
         round *= config.compare_every as f64;
@@ -219,10 +221,15 @@ impl Monitors {
         after: &Seen,
         report: &mut PropertyReport,
     ) {
-        let Some(has) = after.update.filter(|_| after.update > before.update) else { return };
+        let Some(has) = after.update else { return };
+        if after.update <= before.update {
+            return;
+        }
         if has.origin == seen.node && has.stamp == Update::stamp_after(before.update, seen.local_time) {
             self.latest = Some(has);
-            self.skewed = self.skewed.or((seen.local_time != seen.when.at).then_some(seen.node));
+            if seen.local_time != seen.when.at {
+                self.skewed.get_or_insert(seen.node);
+            }
         } else if let Some(had) = before.update
             && self.latest == Some(had)
             // With exact clocks, the two updates were made at the same instant.

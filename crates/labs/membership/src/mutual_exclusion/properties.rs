@@ -27,7 +27,6 @@ struct Wait {
     clock: LogicalClock,
 }
 
-/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The waiting requests, oldest first.
@@ -63,6 +62,7 @@ impl Properties for Process {
             (Phase::Idle, _) => monitors.on_idle(seen, place.is_some()),
             _ => {}
         }
+
         monitors.is_quiet = seen.in_flight().next().is_none();
         monitors.narrate_crashed_peers(seen, report);
         if seen.config.algorithm == Algorithm::TokenRing {
@@ -147,8 +147,9 @@ impl Monitors {
     fn narrate_crashed_peers(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
         let Some(process) = &seen.nodes[seen.node.index()].state else { return };
         let awaited = process.awaited(seen.config);
-        let Some(peer) = awaited.iter().next().filter(|_| awaited.count() == 1) else { return };
-        if seen.nodes[peer.index()].state.is_none() && !self.stuck.contains(seen.node) {
+        let Some(peer) = awaited.iter().next() else { return };
+        if awaited.count() == 1 && seen.nodes[peer.index()].state.is_none() && !self.stuck.contains(seen.node)
+        {
             self.stuck.add(seen.node);
             report.add_story_line(sentence!(story::BLOCKED, seen.node, peer));
         }
@@ -169,14 +170,17 @@ impl Monitors {
         let state = |node: NodeId| seen.nodes[node.index()].state.as_ref();
         let mut group = self.waits.iter().fold(Tally::default(), |group, wait| group.with(wait.process));
         loop {
-            let held =
-                group.iter().filter_map(state).fold(Tally::default(), |all, one| all.union(one.permissions));
-            let can_hope = |node: &NodeId| {
-                state(*node).is_none_or(|one| one.awaited(seen.config).among(held).count() == 0)
+            let held = group
+                .iter()
+                .filter_map(state)
+                .fold(Tally::default(), |all, process| all.union(process.permissions));
+            let is_unblocked = |node: &NodeId| {
+                state(*node).is_none_or(|process| process.awaited(seen.config).among(held).count() == 0)
             };
-            let Some(hopeful) = group.iter().find(can_hope) else { break };
-            group = group.without(hopeful);
+            let Some(unblocked) = group.iter().find(is_unblocked) else { break };
+            group = group.without(unblocked);
         }
+
         self.is_deadlocked = group.count() > 1;
         if self.is_deadlocked && group.among(self.stuck).count() == 0 {
             self.stuck = self.stuck.union(group);

@@ -1,5 +1,3 @@
-//! The faults that the search injects.
-
 use super::scenes::{CONFIGURATION, QUEUED_LOCK, SIMPLE_LOCK, lock, publish, read};
 use crate::coordination::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};

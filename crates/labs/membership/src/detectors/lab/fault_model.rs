@@ -1,5 +1,3 @@
-//! The faults that the search injects.
-
 use crate::detectors::{Method, param};
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;

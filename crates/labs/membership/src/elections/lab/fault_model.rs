@@ -1,5 +1,3 @@
-//! The faults that the search injects.
-
 use super::scenes::{BULLY, DESCENDING, RING, elect};
 use crate::elections::param;
 use netsplit_kit::lab::{FaultModel, Faults};

@@ -1,5 +1,3 @@
-//! The faults that the search injects.
-
 use super::scenes::{COORDINATOR, LAMPORT, MAEKAWA, TOKEN_RING, delegate, print};
 use crate::mutual_exclusion::{Algorithm, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
