@@ -11,7 +11,7 @@ type Seen<'a> = MonitorContext<'a, ChainReplication>;
 
 /// A write that a client knows of.
 #[derive(Clone, Debug)]
-struct Known {
+struct Write {
     client: NodeId,
     op: Op,
     /// The write's request, unless the client has only read the value.
@@ -20,13 +20,13 @@ struct Known {
     event: u64,
 }
 
-impl Known {
-    fn is(&self, update: &Update) -> bool {
+impl Write {
+    fn matches(&self, update: &Update) -> bool {
         self.origin.map_or_else(|| update.op == self.op, |origin| update.origin == origin)
     }
 }
 
-impl Durable for Known {
+impl Durable for Write {
     fn loss(&self, _: NodeId) -> Loss {
         let line = sentence!(story::WRITE_LOST, self.client, self.op.to_string());
         Loss { nodes: vec![self.client], line }
@@ -34,19 +34,18 @@ impl Durable for Known {
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct SeenServer {
-    /// The length of the server's history.
-    has: u64,
+struct Progress {
+    last_index: u64,
     /// The server's incarnation when its disk was last wiped, or 0.
     wiped_in: u64,
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Durability {
-    writes: DurabilityMonitor<Known>,
+    writes: DurabilityMonitor<Write>,
     /// The serial number of each client's latest request.
     serials: SortedMap<NodeId, u32>,
-    servers: Vec<SeenServer>,
+    servers: Vec<Progress>,
     /// The servers whose copies no longer count, because they will discard them when they rejoin.
     removed: Tally,
     /// Whether, at some point, all of the chain's up-to-date members had lost their disks.
@@ -60,16 +59,18 @@ impl Durability {
             self.observe_client(client, seen);
             return self.check(seen, property, report);
         }
-        self.servers.resize(seen.config.servers as usize, SeenServer::default());
+
+        self.servers.resize(seen.config.servers as usize, Progress::default());
         if let Some(server) = self.servers.get_mut(seen.node.index()) {
             if seen.is_wipe {
                 server.wiped_in = slot.disk.incarnation;
             }
-            let had = std::mem::replace(&mut server.has, slot.disk.log.last_index());
-            if server.has < had {
+            let before = std::mem::replace(&mut server.last_index, slot.disk.log.last_index());
+            if server.last_index < before {
                 self.writes.unsettle();
             }
         }
+
         let members = &seen.nodes[master(seen.config).index()].disk.chain.members;
         let is_intact = |member: &Member| {
             member.current && member.incarnation > self.servers[member.node.index()].wiped_in
@@ -87,9 +88,9 @@ impl Durability {
     }
 
     pub fn check(&mut self, seen: &Seen, property: usize, report: &mut PropertyReport) {
-        let find = |write: &Known| {
+        let find = |write: &Write| {
             Copies::from(is_stored(write, self.removed, seen)).or_in_flight(seen, |message| match message {
-                Message::Updates { entries, .. } => entries.iter().any(|entry| write.is(&entry.command)),
+                Message::Updates { entries, .. } => entries.iter().any(|entry| write.matches(&entry.command)),
                 _ => false,
             })
         };
@@ -112,19 +113,19 @@ impl Durability {
             } else if self.writes.items().any(|old| old.op == op) {
                 continue;
             }
-            self.writes.watch(Known { client: seen.node, op, origin, event });
+            self.writes.watch(Write { client: seen.node, op, origin, event });
         }
     }
 }
 
 /// Searches all histories backwards in step, so that a server that lags behind doesn't slow the search down.
-fn is_stored(write: &Known, removed: Tally, seen: &Seen) -> bool {
+fn is_stored(write: &Write, removed: Tally, seen: &Seen) -> bool {
     let servers =
         || (0..seen.config.servers as usize).filter(|place| !removed.contains(NodeId::from(*place)));
     let logs = || servers().map(|place| &seen.nodes[place].disk.log);
     let longest = logs().map(super::Log::last_index).max().unwrap_or(0);
     (0..longest).any(|depth| {
         let mut entries = logs().filter_map(|log| log.get(log.last_index().saturating_sub(depth)));
-        entries.any(|entry| write.is(&entry.command))
+        entries.any(|entry| write.matches(&entry.command))
     })
 }

@@ -26,7 +26,6 @@ netsplit_sim::properties! {
     DURABILITY "Durability": durability::ABOUT;
 }
 
-/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// Checks the replies to clients. A lagging server causes no violation until a read exposes it.
@@ -58,6 +57,7 @@ impl Properties for ChainReplication {
             monitors.answers.observe(MODEL, &seen.operations, CONSISTENCY, report);
         }
         monitors.durability.observe(seen, DURABILITY, report);
+
         let servers = &seen.nodes[..seen.config.servers as usize];
         if seen.node.index() < servers.len() {
             // A chain has no elections, so only the clients' waits count.
@@ -65,6 +65,7 @@ impl Properties for ChainReplication {
         } else {
             monitors.waits.observe_client(seen);
         }
+
         let Some(server) = servers.get(seen.node.index()).and_then(server) else { return };
         monitors.narrate_silent_link(server, seen, report);
         if let Some(before) = server.predecessor {
@@ -85,7 +86,7 @@ impl Properties for ChainReplication {
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         property != LIVENESS
-            || config.master && liveness::fits_deadline(config.patience, config.client_timeout)
+            || (config.master && liveness::fits_deadline(config.patience, config.client_timeout))
     }
 
     /// Requires servers that can't be overloaded, and a lossless network that renews leases in time.
@@ -135,6 +136,7 @@ impl Monitors {
         if link.is_narrated || now - link.since < 2 * seen.config.patience {
             return;
         }
+
         let master = &seen.nodes[master(seen.config).index()];
         let is_member = |node| master.disk.chain.members.iter().any(|member| member.node == node);
         if let Some(next) = me.successor.node
@@ -168,19 +170,20 @@ fn propagation(
     after: NodeId,
     report: &mut PropertyReport,
 ) {
-    let one = &servers[before.index()];
-    let other = &servers[after.index()];
-    let (Some(upper), Some(lower)) = (server(one), server(other)) else { return };
+    let sender = &servers[before.index()];
+    let receiver = &servers[after.index()];
+    let (Some(upper), Some(lower)) = (server(sender), server(receiver)) else { return };
     if upper.successor.node != Some(after) || upper.successor.link != lower.link {
         return;
     }
-    let longer = &one.disk.log;
-    let log = &other.disk.log;
-    let has = log.last_index();
-    if longer.last_index() < has || longer.fingerprint(has) != log.fingerprint(has) {
+
+    let longer = &sender.disk.log;
+    let log = &receiver.disk.log;
+    let end = log.last_index();
+    if longer.last_index() < end || longer.fingerprint(end) != log.fingerprint(end) {
         let first = longer.common_prefix(log) + 1;
-        let what = log.get(first).map(|entry| entry.command.to_string()).unwrap_or_default();
-        let line = sentence!(story::OUT_OF_ORDER, after, first, what, before);
+        let update = log.get(first).map(|entry| entry.command.to_string()).unwrap_or_default();
+        let line = sentence!(story::OUT_OF_ORDER, after, first, update, before);
         report.add_violation(PROPAGATION, &[after, before], line);
     }
 }

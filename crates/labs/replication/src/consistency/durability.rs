@@ -34,14 +34,17 @@ impl Durable for Acknowledged {
 
 /// A write that was acknowledged on its way to the sequencer. That needs a rule to be off.
 #[derive(Clone, Debug)]
-struct Unnumbered(RequestId, Op);
+struct Unnumbered {
+    origin: RequestId,
+    op: Op,
+}
 
 impl Durable for Unnumbered {
     const IS_NARRATED: bool = false;
 
     fn loss(&self, _: NodeId) -> Loss {
-        let line = sentence!(story::NEVER_ORDERED, self.0.client, self.1.to_string());
-        Loss { nodes: vec![self.0.client], line }
+        let line = sentence!(story::NEVER_ORDERED, self.origin.client, self.op.to_string());
+        Loss { nodes: vec![self.origin.client], line }
     }
 }
 
@@ -61,14 +64,14 @@ impl Durability {
             old.op.key == op.key && old.update.as_ref().is_none_or(is_outranked)
         });
         if update.is_none() {
-            self.unnumbered.watch(Unnumbered(origin, op.clone()));
+            self.unnumbered.watch(Unnumbered { origin, op: op.clone() });
         }
         self.writes.watch(Acknowledged { client: origin.client, origin, op, update: update.cloned() });
     }
 
     pub fn on_read(&mut self, client: NodeId, found: &Rc<Update>) {
-        let covers = |known: &Rc<Update>| {
-            known.op.key == found.op.key && (known.dot == found.dot || replaces(known, found))
+        let covers = |other: &Rc<Update>| {
+            other.op.key == found.op.key && (other.dot == found.dot || replaces(other, found))
         };
         if !self.writes.items().any(|write| write.update.as_ref().is_some_and(covers)) {
             let origin = found.origin;
@@ -78,7 +81,7 @@ impl Durability {
     }
 
     pub fn on_created(&mut self, update: &Rc<Update>) {
-        self.unnumbered.release(|write| write.0 == update.origin);
+        self.unnumbered.release(|write| write.origin == update.origin);
         if self.writes.items().any(|write| write.origin == update.origin && write.update.is_none()) {
             self.on_acknowledged(update.origin, update.op.clone(), Some(update));
         }
@@ -91,6 +94,7 @@ impl Durability {
         if seen.nodes[seen.node.index()].state.is_none() {
             self.writes.unsettle();
         }
+
         let recoverable = LazyCell::new(|| {
             recoverable(
                 seen.nodes.iter().map(|node| &node.disk.known),
@@ -115,8 +119,11 @@ impl Durability {
                 })
                 .or_transient(|| is_pending(write))
         };
+
         self.writes.check(seen.node, find, property, report);
-        if let Some((client, write)) = blocked.into_inner().filter(|_| !self.writes.has_lost()) {
+        if !self.writes.has_lost()
+            && let Some((client, write)) = blocked.into_inner()
+        {
             self.has_blocked_write = true;
             report.add_violation(property, &[client], sentence!(BLOCKED, client, write));
         }
@@ -124,7 +131,8 @@ impl Durability {
 
     /// Checks that every acknowledged write can still get its place in the sequencer's order.
     pub fn check_unnumbered(&mut self, seen: &Seen, property: usize, report: &mut PropertyReport) {
-        let find = |write: &Unnumbered| Copies::Gone.or_in_flight(seen, |message| carries(message, write.0));
+        let find =
+            |write: &Unnumbered| Copies::Gone.or_in_flight(seen, |message| carries(message, write.origin));
         self.unnumbered.check(seen.node, find, property, report);
     }
 }

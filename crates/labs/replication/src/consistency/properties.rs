@@ -42,12 +42,11 @@ netsplit_sim::properties! {
     LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
 }
 
-/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     answers: LinearizabilityMonitor,
     /// How much of each server's log has been checked.
-    seen: Vec<u64>,
+    checked: Vec<usize>,
     sessions: Sessions,
     durability: Durability,
     delivery: DeliveryMonitor<Rc<Update>>,
@@ -83,7 +82,6 @@ impl Properties for SharedMemory {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Checks the replies to clients, and compares a server's new updates with those of the other servers.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let node = seen.node;
         let config = seen.config;
@@ -92,6 +90,7 @@ impl Properties for SharedMemory {
         {
             report.add_story_line(sentence!(story::SESSION_ENDS, node));
         }
+
         if Self::is_property_enabled(LINEARIZABLE, config) {
             if is_down {
                 monitors.answers.give_up(node, None);
@@ -107,7 +106,8 @@ impl Properties for SharedMemory {
         }
         monitors.observe_server(seen, report);
         monitors.check_copies(seen, report);
-        let disk = &seen.nodes[seen.node.index()].disk;
+
+        let disk = &seen.nodes[node.index()].disk;
         let prefers = |key: &str, earlier, later| {
             disk.known.contains(later) && disk.store.get(key).is_some_and(|stored| stored.dot == earlier)
         };
@@ -148,10 +148,8 @@ impl Properties for SharedMemory {
             let Some(SharedMemory::Server(server)) = &slot.state else { return true };
             let id = replica_id(NodeId::from(i), slot.disk.wipes);
             let own = slot.disk.log.iter().rev().filter(|update| update.dot.node == id);
-            let last = own
-                .skip_while(|update| update.made + IN_TRANSIT > server.asked)
-                .map(|update| update.dot)
-                .next();
+            let mut old = own.skip_while(|update| update.made + IN_TRANSIT > server.asked);
+            let last = old.next().map(|update| update.dot);
             last.is_none_or(|last| servers.iter().all(|other| other.disk.known.contains_all_up_to(last)))
         })
     }
@@ -169,7 +167,9 @@ impl Properties for SharedMemory {
         if Self::is_property_enabled(LATER_SURVIVES, config) {
             run.give_up(&[LATER_SURVIVES], &[param::promise.key]);
         }
-        if let Some(client) = monitors.strayed.filter(|_| config.promise != Promise::Linearizable) {
+        if config.promise != Promise::Linearizable
+            && let Some(client) = monitors.strayed
+        {
             let line = sentence!(story::CHANGED_SERVER, client);
             run.only_for(&[ONE_ORDER, CAUSE_FIRST, OWN_WRITES, MONOTONIC_READS], |run| run.add_broken(line));
         }
@@ -197,19 +197,17 @@ impl Monitors {
         let node = seen.node;
         let config = seen.config;
         let servers = &seen.nodes[..config.servers as usize];
-        self.seen.resize(servers.len(), 0);
-        let (Some(known), Some(slot)) = (self.seen.get_mut(node.index()), servers.get(node.index())) else {
-            return;
-        };
-        let from = *known;
-        let now = slot.disk.log.len() as u64;
-        *known = now;
-        if from == now && !seen.is_wipe {
+        self.checked.resize(servers.len(), 0);
+        let Some(slot) = servers.get(node.index()) else { return };
+        let end = slot.disk.log.len();
+        let start = std::mem::replace(&mut self.checked[node.index()], end);
+        if start == end && !seen.is_wipe {
             return;
         }
+
         let others = servers.iter().enumerate().map(|(i, slot)| (NodeId::from(i), &slot.disk));
         let others: Vec<_> = others.filter(|(other, _)| *other != node).collect();
-        for place in from as usize..now as usize {
+        for place in start..end {
             let Some(update) = slot.disk.log.get(place) else { continue };
             if update.dot.node == replica_id(node, slot.disk.wipes) && update.op.value.is_some() {
                 self.sessions.add_write(update);
@@ -226,6 +224,7 @@ impl Monitors {
                 report.add_violation(CAUSE_FIRST, &[node], line);
             }
         }
+
         self.delivery.observe(seen, config.servers, |disk, update| disk.known.contains(update.dot));
         for (other, theirs) in others {
             converged((node, &slot.disk), (other, theirs), report);
@@ -265,6 +264,7 @@ impl Monitors {
                 self.places.remove(0);
             }
         }
+
         if let Some(request) = client.requests.outstanding() {
             self.expected.insert(seen.node, self.acknowledged.get(&request.what.op.key).cloned());
             let used = self.servers_used.get_or_insert_default(seen.node);
@@ -303,6 +303,7 @@ impl Monitors {
             report.add_story_line(read.sentence(&story::STALE, &expected.op));
             flaw = Some(Flaw::Stale);
         }
+
         let sessions = &self.sessions;
         let model = match seen.config.promise {
             Promise::Linearizable | Promise::Sequential => (ONE_ORDER, sessions.check_order(read)),
@@ -313,13 +314,16 @@ impl Monitors {
         for (property, line) in [own_writes, (MONOTONIC_READS, sessions.check_monotonic_reads(read)), model] {
             if let Some(line) = line {
                 report.add_violation(property, &[seen.node], line);
-                flaw = flaw.filter(|flaw| *flaw != Flaw::Stale).or(Some(match property {
-                    OWN_WRITES => Flaw::MissesOwnWrite,
-                    MONOTONIC_READS => Flaw::GoesBack,
-                    _ => Flaw::BreaksModel,
-                }));
+                if matches!(flaw, None | Some(Flaw::Stale)) {
+                    flaw = Some(match property {
+                        OWN_WRITES => Flaw::MissesOwnWrite,
+                        MONOTONIC_READS => Flaw::GoesBack,
+                        _ => Flaw::BreaksModel,
+                    });
+                }
             }
         }
+
         if let Some(found) = &read.reply.found {
             self.durability.on_read(seen.node, found);
         }
@@ -341,9 +345,10 @@ fn one_order(
     report: &mut PropertyReport,
 ) {
     for (other, theirs) in others {
-        let there = theirs.log.get(place).filter(|there| there.dot != update.dot);
-        if let Some(there) = there {
-            let line = sentence!(story::TWO_ORDERS, node, update.to_string(), *other, there.to_string());
+        if let Some(rival) = theirs.log.get(place)
+            && rival.dot != update.dot
+        {
+            let line = sentence!(story::TWO_ORDERS, node, update.to_string(), *other, rival.to_string());
             report.add_violation(ONE_ORDER, &[node, *other], line);
         }
     }
@@ -354,12 +359,12 @@ fn converged((node, mine): (NodeId, &Disk), (other, theirs): (NodeId, &Disk), re
     if mine.known != theirs.known {
         return;
     }
-    for (key, here) in &mine.store {
-        let there = theirs.store.get(key);
-        if there.is_none_or(|there| there.dot != here.dot) {
+    for (key, local) in &mine.store {
+        let remote = theirs.store.get(key);
+        if remote.is_none_or(|remote| remote.dot != local.dot) {
             let value = |update: &Update| update.op.value.clone().unwrap_or_default();
-            let there = there.map_or_else(Default::default, |there| value(there));
-            let line = sentence!(story::DIFFER, node, other, &**key, &*value(here), &*there);
+            let remote = remote.map_or_else(Default::default, |remote| value(remote));
+            let line = sentence!(story::DIFFER, node, other, &**key, &*value(local), &*remote);
             report.add_violation(CONVERGENCE, &[node, other], line);
         }
     }

@@ -33,7 +33,6 @@ netsplit_sim::properties! {
          to an older one from the same device.";
 }
 
-/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     devices: Vec<Device>,
@@ -56,7 +55,6 @@ impl Durable for Saved {
     }
 }
 
-/// The monitors' record of one device.
 #[derive(Clone, Debug, Default)]
 struct Device {
     /// The number of entries in the device's log that have been processed.
@@ -75,9 +73,15 @@ struct Device {
 
 impl Device {
     fn on_title(&mut self, new: &Rc<Operation>) {
-        let higher = self.highest_title.take().filter(|old| old.stamp > new.stamp);
-        self.outranked_title = higher.as_ref().filter(|old| old.update != new.update).map(|_| new.clone());
-        self.highest_title = higher.or_else(|| Some(new.clone()));
+        match &self.highest_title {
+            Some(old) if old.stamp > new.stamp => {
+                self.outranked_title = (old.update != new.update).then(|| new.clone());
+            }
+            _ => {
+                self.highest_title = Some(new.clone());
+                self.outranked_title = None;
+            }
+        }
     }
 }
 
@@ -99,16 +103,18 @@ impl Properties for Replica {
         }
         monitors.check_copies(seen, report);
         monitors.check_titles(seen, report);
+
         let counted = disk.note.guests.value();
-        let right = monitors.sum(&disk.known);
-        if counted != right {
-            let line = sentence!(story::MISCOUNTS, node, counted.to_string(), right.to_string());
+        let expected = monitors.expected_guests(&disk.known);
+        if counted != expected {
+            let line = sentence!(story::MISCOUNTS, node, counted.to_string(), expected.to_string());
             report.add_violation(ONCE, &[node], line);
         }
         if Self::is_property_enabled(SEAT_LIMIT, seen.config) && counted > seen.config.seats as i64 {
             let line = sentence!(story::OVERBOOKED, node, counted.to_string(), seen.config.seats);
             report.add_violation(SEAT_LIMIT, &[node], line);
         }
+
         let device = &mut monitors.devices[node.index()];
         if device.known == disk.known && device.counted == counted {
             return;
@@ -188,9 +194,9 @@ impl Monitors {
         let id = replica_id(seen.node, disk.wipes);
         let read = std::mem::replace(&mut self.devices[seen.node.index()].read, disk.log.len());
         for operation in disk.log.iter_from(read).filter(|operation| operation.dot.node == id) {
-            let more = if let Update::Increment(by) = operation.update { by } else { 0 };
+            let added = if let Update::Increment(by) = operation.update { by } else { 0 };
             let totals = self.guests.get_or_insert_default(id);
-            totals.push(totals.last().map_or(more, |before| before + more));
+            totals.push(totals.last().map_or(added, |before| before + added));
             if matches!(operation.update, Update::Assign(_)) {
                 self.devices[seen.node.index()].on_title(operation);
             }
@@ -241,8 +247,7 @@ impl Monitors {
             .unwrap_or(0)
     }
 
-    /// The correct guest count for this version vector.
-    fn sum(&self, known: &VersionSet) -> i64 {
+    fn expected_guests(&self, known: &VersionSet) -> i64 {
         let part = |(node, up_to, beyond): (NodeId, u32, &[u32])| {
             let after = |changes| self.guests_after(node, changes);
             after(up_to) + beyond.iter().map(|count| after(*count) - after(count - 1)).sum::<i64>()

@@ -44,18 +44,20 @@ netsplit_sim::properties! {
 
 /// A broker's state after its last event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Seen {
+struct BrokerSummary {
+    /// The epoch in which the broker leads.
     leads: Option<u64>,
     isr: Tally,
+    /// The leader that the broker fetches from, and its epoch.
     fetches: Option<(NodeId, u64)>,
-    log: (u64, u64),
+    log_end: u64,
+    fingerprint: u64,
     high_watermark: u64,
 }
 
-/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    brokers: Vec<Seen>,
+    brokers: Vec<BrokerSummary>,
     /// The controller's state after its last event.
     partition: Partition,
     /// For each committed record, the epoch in which it was committed and the log's fingerprint up to that
@@ -123,21 +125,22 @@ impl Monitors {
     }
 
     fn on_broker(&mut self, seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
-        self.brokers.resize(seen.config.brokers as usize, Seen::default());
+        self.brokers.resize(seen.config.brokers as usize, BrokerSummary::default());
         let node = seen.node;
-        let slot = &seen.nodes[seen.node.index()];
-        let after = Seen::of(slot);
+        let slot = &seen.nodes[node.index()];
+        let after = BrokerSummary::of(slot);
         let before = std::mem::replace(&mut self.brokers[node.index()], after);
-        if slot.state.is_none() || after.log.0 < before.log.0 {
+        if slot.state.is_none() || after.log_end < before.log_end {
             self.check_copies(seen, report);
             self.acknowledgements.unsettle();
         }
         if before == after {
             return;
         }
+
         if let Some(epoch) = after.leads {
             if before.leads != after.leads {
-                self.has_committed(node, epoch, seen, report);
+                self.check_leader(node, epoch, seen, report);
             }
             if after.high_watermark > self.committed.len() as u64 {
                 enough_copies(seen, report);
@@ -147,15 +150,16 @@ impl Monitors {
         if before.leads != after.leads {
             report_loss(self.acknowledgements.on_leadership(after.leads, seen, report), report);
         }
-        if after.log.0 < before.log.0 {
-            let deleted = self.acknowledgements.on_truncated(node, after.log.0);
+
+        if after.log_end < before.log_end {
+            let deleted = self.acknowledgements.on_truncated(node, after.log_end);
             // A crash also shortens the log, but that is narrated separately.
             let follows = matches!(slot.state, Some(Isr::Broker(Broker { role: Role::Follower(_), .. })));
             if follows && !deleted.is_empty() {
                 report.add_story_line(sentence!(story::ACKNOWLEDGED_DELETED, node, Value::List(deleted)));
             }
         }
-        self.isr_has_committed(seen.nodes, report);
+        self.check_isr(seen.nodes, report);
         self.log_matching(node, seen.nodes, report);
     }
 
@@ -191,23 +195,23 @@ impl Monitors {
             let line = sentence!(story::NOT_IN_ISR, leader, partition.leader_epoch, partition.isr);
             report.add_violation(LEADER_IN_ISR, &[leader], line);
         }
-        self.isr_has_committed(slots, report);
+        self.check_isr(slots, report);
     }
 
     /// Checks `WeakIsr` and `StrongIsr` for every broker that believes it is the leader.
-    fn isr_has_committed(&self, slots: &[NodeState<Isr>], report: &mut PropertyReport) {
+    fn check_isr(&self, slots: &[NodeState<Isr>], report: &mut PropertyReport) {
         for (place, leader) in self.brokers.iter().enumerate() {
             let Some(epoch) = leader.leads else { continue };
             let node = NodeId::from(place);
             let end = leader.high_watermark;
             let own = slots[place].disk.log.fingerprint(end);
-            let lacks =
+            let first_lacking =
                 |isr: Tally| isr.iter().find(|broker| slots[broker.index()].disk.log.fingerprint(end) != own);
             let args = |other: NodeId| [node.into(), epoch.into(), end.into(), other.into()];
-            if let Some(other) = lacks(leader.isr) {
+            if let Some(other) = first_lacking(leader.isr) {
                 report.add_violation(WEAK_ISR, &[node, other], story::WEAK.fill_placeholders(args(other)));
             }
-            if let Some(other) = lacks(self.partition.isr) {
+            if let Some(other) = first_lacking(self.partition.isr) {
                 report.add_violation(
                     STRONG_ISR,
                     &[node, other],
@@ -220,21 +224,22 @@ impl Monitors {
     /// Remembers newly committed records, and checks them against any broker that already leads a later
     /// epoch.
     fn commit(&mut self, epoch: u64, leader: &Disk, seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
-        let known = self.committed.len() as u64;
-        if leader.high_watermark <= known {
+        let count = self.committed.len() as u64;
+        if leader.high_watermark <= count {
             return;
         }
-        let new = (known + 1..=leader.high_watermark).map(|index| (epoch, leader.log.fingerprint(index)));
-        new.for_each(|committed| self.committed.push(committed));
+        for index in count + 1..=leader.high_watermark {
+            self.committed.push((epoch, leader.log.fingerprint(index)));
+        }
         for (place, broker) in self.brokers.iter().enumerate() {
             if let Some(later) = broker.leads.filter(|later| *later > epoch) {
-                self.has_committed(NodeId::from(place), later, seen, report);
+                self.check_leader(NodeId::from(place), later, seen, report);
             }
         }
     }
 
     /// Checks that a leader has every record committed in earlier epochs.
-    fn has_committed(
+    fn check_leader(
         &self,
         leader: NodeId,
         epoch: u64,
@@ -246,6 +251,7 @@ impl Monitors {
         let earlier =
             self.committed.iter().rev().skip_while(|(committed_in, _)| *committed_in >= first_exempt);
         let count = earlier.count() as u64;
+
         let has = |index: u64| {
             self.committed
                 .get(index as usize - 1)
@@ -269,7 +275,7 @@ impl Monitors {
             seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number));
         // With acks=0, an operation ends without an offset.
         let is_new = ended.any(|operation| matches!(operation.ended, Some((_, Outcome::Ok(Some(_))))));
-        if let Some(new) = last.filter(|_| is_new) {
+        if is_new && let Some(new) = last {
             report_loss(self.acknowledgements.on_acknowledged(new, seen, report), report);
         }
     }
@@ -277,10 +283,12 @@ impl Monitors {
     fn log_matching(&self, node: NodeId, slots: &[NodeState<Isr>], report: &mut PropertyReport) {
         for (place, follower) in self.brokers.iter().enumerate() {
             let Some((leader, epoch)) = follower.fetches else { continue };
-            let concerned = leader == node || place == node.index();
-            let known = self.brokers.get(leader.index()).filter(|known| known.leads == Some(epoch));
-            let Some(known) = known.filter(|_| concerned) else { continue };
-            let end = follower.high_watermark.min(known.high_watermark);
+            if leader != node && place != node.index() {
+                continue;
+            }
+            let summary = self.brokers.get(leader.index()).filter(|broker| broker.leads == Some(epoch));
+            let Some(summary) = summary else { continue };
+            let end = follower.high_watermark.min(summary.high_watermark);
             let mine = &slots[place].disk.log;
             let theirs = &slots[leader.index()].disk.log;
             if mine.fingerprint(end) != theirs.fingerprint(end) {
@@ -333,32 +341,36 @@ fn enough_copies(seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
     } else {
         seen.config.effective_min_isr()
     };
+
     let end = disk.high_watermark;
-    let has_it =
+    let has_copy =
         |broker: &NodeId| seen.nodes[broker.index()].disk.log.fingerprint(end) == disk.log.fingerprint(end);
-    let copies = seen.config.broker_ids().filter(has_it).count() as u64;
+    let copies = seen.config.broker_ids().filter(has_copy).count() as u64;
     if copies < required {
         let line = sentence!(story::TOO_FEW_COPIES, seen.node, end - 1, copies, required);
         report.add_violation(MIN_ISR, &[seen.node], line);
     }
 }
 
-impl Seen {
+impl BrokerSummary {
     fn of(slot: &NodeState<Isr>) -> Self {
         let log = &slot.disk.log;
         let end = log.last_index();
-        let seen = Seen {
-            log: (end, log.fingerprint(end)),
+        let summary = BrokerSummary {
+            log_end: end,
+            fingerprint: log.fingerprint(end),
             high_watermark: slot.disk.high_watermark,
-            ..Seen::default()
+            ..BrokerSummary::default()
         };
-        let Some(Isr::Broker(Broker { partition, role })) = &slot.state else { return seen };
+        let Some(Isr::Broker(Broker { partition, role })) = &slot.state else { return summary };
         match role {
-            Role::Leader(_) => Seen { leads: Some(partition.leader_epoch), isr: partition.isr, ..seen },
-            Role::Follower(Fetcher { leader, leader_epoch, step: Step::Fetching, .. }) => {
-                Seen { fetches: Some((*leader, *leader_epoch)), ..seen }
+            Role::Leader(_) => {
+                BrokerSummary { leads: Some(partition.leader_epoch), isr: partition.isr, ..summary }
             }
-            Role::Follower(_) | Role::Waits => seen,
+            Role::Follower(Fetcher { leader, leader_epoch, step: Step::Fetching, .. }) => {
+                BrokerSummary { fetches: Some((*leader, *leader_epoch)), ..summary }
+            }
+            Role::Follower(_) | Role::Waits => summary,
         }
     }
 }

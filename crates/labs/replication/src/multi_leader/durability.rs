@@ -17,7 +17,6 @@ use netsplit_sim::{
 use std::cell::{LazyCell, OnceCell};
 use std::rc::Rc;
 
-/// Tracks the writes that have been acknowledged to clients.
 #[derive(Clone, Debug, Default)]
 pub struct Durability {
     pub order: WriteOrderMonitor,
@@ -52,18 +51,20 @@ impl Durable for Acknowledged {
 
 /// A client and a write that it has read. The writer might never have got an acknowledgement.
 #[derive(Clone, Debug)]
-struct ReadBy(NodeId, Rc<Write>);
+struct ReadBy {
+    client: NodeId,
+    write: Rc<Write>,
+}
 
 impl Durable for ReadBy {
     const IS_NARRATED: bool = false;
 
     fn loss(&self, _: NodeId) -> Loss {
-        on_no_server(self.0, self.1.to_string())
+        on_no_server(self.client, self.write.to_string())
     }
 }
 
 impl Durability {
-    /// Records that `leader` has applied `write`.
     pub fn on_applied(&mut self, leader: NodeId, write: &Rc<Write>, nodes: &[NodeState<MultiLeader>]) {
         if let Some(MultiLeader::Client(client)) = &nodes[write.origin.client.index()].state
             && client.outstanding_for(write.origin).is_some()
@@ -72,7 +73,6 @@ impl Durability {
         }
     }
 
-    /// Checks the replies that a client has just received from `leader`.
     pub fn on_replies(
         &mut self,
         leader: NodeId,
@@ -103,7 +103,8 @@ impl Durability {
     pub fn find_stranded(&mut self, nodes: &[NodeState<MultiLeader>], report: &mut PropertyReport) {
         self.acknowledged.unsettle();
         self.read.unsettle();
-        for Acknowledged { write, .. } in self.acknowledged.items().filter(|it| !survives(&it.write, nodes)) {
+        for Acknowledged { write, .. } in self.acknowledged.items().filter(|ack| !survives(&ack.write, nodes))
+        {
             self.stranded = Some(write.clone());
             if !self.narrated.contains(&write.version.dot) {
                 self.narrated.insert(write.version.dot, ());
@@ -128,6 +129,7 @@ impl Durability {
                 |write, known| !seen.config.causal || known.covers(&write.version.past),
             )
         });
+
         let gone = OnceCell::new();
         let blocked = OnceCell::new();
         let find = |client: NodeId, write: &Rc<Write>| {
@@ -140,12 +142,16 @@ impl Durability {
             }
             copies
         };
-        self.acknowledged.check(seen.node, |it| find(it.write.origin.client, &it.write), property, report);
+
+        self.acknowledged.check(seen.node, |ack| find(ack.write.origin.client, &ack.write), property, report);
         if !self.acknowledged.has_lost() {
-            self.read.check(seen.node, |it| find(it.0, &it.1), property, report);
+            self.read.check(seen.node, |read| find(read.client, &read.write), property, report);
         }
+
         self.lost = gone.into_inner();
-        if let Some((client, write)) = blocked.into_inner().filter(|_| self.lost.is_none()) {
+        if self.lost.is_none()
+            && let Some((client, write)) = blocked.into_inner()
+        {
             let line = sentence!(BLOCKED, client, write.to_string());
             report.add_violation(property, &[client], line);
             self.lost = Some(write);
@@ -157,12 +163,14 @@ impl Durability {
         let Some(stored) = leader.disk.store.get(read.key.as_str()) else { return };
         let was_shown = |part: &str| found.split([',', '|']).any(|shown| shown.trim() == part.trim());
         for version in stored.iter().filter(|version| version.value.split(',').all(was_shown)) {
-            if !self.read.items().any(|it| it.1.version.dot == version.dot)
+            if !self.read.items().any(|old| old.write.version.dot == version.dot)
                 && let Some(write) =
                     leader.disk.log.iter().rev().find(|write| write.version.dot == version.dot)
             {
-                self.read.release(|old| old.1.key == write.key && version.past.contains(old.1.version.dot));
-                self.read.watch(ReadBy(read.client, write.clone()));
+                self.read.release(|old| {
+                    old.write.key == write.key && version.past.contains(old.write.version.dot)
+                });
+                self.read.watch(ReadBy { client: read.client, write: write.clone() });
             }
         }
     }
@@ -183,7 +191,7 @@ impl Durability {
                 conflicts == Conflicts::LastWins || write.version.past.contains(old.version.dot)
             };
             self.acknowledged.release(|old| old.write.key == write.key && replaces(&old.write));
-            self.read.release(|old| old.1.key == write.key && replaces(&old.1));
+            self.read.release(|old| old.write.key == write.key && replaces(&old.write));
             self.acknowledged.watch(entry);
         }
     }

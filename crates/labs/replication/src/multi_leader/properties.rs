@@ -37,7 +37,6 @@ netsplit_sim::properties! {
     LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
 }
 
-/// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// How many entries of each leader's log have been checked.
@@ -51,7 +50,6 @@ impl Properties for MultiLeader {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Checks the writes that this node has just applied, and compares its data with the other leaders'.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let node = seen.node;
         let servers = seen.config.servers as usize;
@@ -65,14 +63,19 @@ impl Properties for MultiLeader {
             monitors.durability.find_stranded(seen.nodes, report);
         }
         monitors.durability.check(seen, DURABILITY, report);
+
         monitors.checked.resize(servers, 0);
         let Some(checked) = monitors.checked.get_mut(node.index()) else { return };
         let disk = &slot.disk;
         let prefers = |key: &str, earlier, later| {
             disk.known.contains(later)
-                && disk.store.get(key).is_some_and(|stored| stored.iter().any(|it| it.dot == earlier))
+                && disk
+                    .store
+                    .get(key)
+                    .is_some_and(|stored| stored.iter().any(|version| version.dot == earlier))
         };
         monitors.durability.order.check(seen.node, prefers, LATER_SURVIVES, report);
+
         let checked = std::mem::replace(checked, disk.log.len());
         for write in disk.log.iter_from(checked) {
             check_applied(node, write, disk, report);
@@ -85,6 +88,7 @@ impl Properties for MultiLeader {
             let author = &seen.nodes[host(write.version.dot.node).index()];
             disk.known.contains(write.version.dot) || disk.is_destroyed || author.disk.is_destroyed
         });
+
         if !is_running(slot) || checked == disk.log.len() {
             return;
         }
@@ -154,7 +158,6 @@ impl Properties for MultiLeader {
     }
 }
 
-/// Checks a write that `node` has just applied.
 fn check_applied(node: NodeId, write: &Write, disk: &Disk, report: &mut PropertyReport) {
     let version = &write.version;
     if !disk.known.covers(&version.past) {
@@ -177,10 +180,10 @@ fn check_convergence(
         return;
     }
     for (key, stored) in &mine.store {
-        let here = config.conflicts.shown(stored);
-        let there = theirs.store.get(key).and_then(|stored| config.conflicts.shown(stored));
-        if here != there {
-            let line = sentence!(story::DIFFER, node, other, &**key, here, there);
+        let local = config.conflicts.shown(stored);
+        let remote = theirs.store.get(key).and_then(|stored| config.conflicts.shown(stored));
+        if local != remote {
+            let line = sentence!(story::DIFFER, node, other, &**key, local, remote);
             report.add_violation(CONVERGENCE, &[node, other], line);
         }
     }

@@ -35,6 +35,11 @@ impl Write {
                 _ => rank(other) > self.bar,
             }
     }
+
+    fn is_kept_by(&self, other: &Version, erased: &[Rc<Version>], config: &Config) -> bool {
+        let can_replace = !erased.contains(&self.version) || other.past.contains(self.version.dot);
+        (can_replace && self.is_covered_by(other, config)) || other.value == self.version.value
+    }
 }
 
 impl Durable for Write {
@@ -72,6 +77,7 @@ impl Durability {
         if seen.nodes[seen.node.index()].state.is_none() {
             self.created.remove(&seen.node);
         }
+
         let ended = seen.operations.ended.iter();
         for operation in ended.filter_map(|number| seen.operations.operation_by_number(*number)) {
             if let (Some(version), Some((_, Outcome::Ok(_)))) =
@@ -82,6 +88,7 @@ impl Durability {
                 self.on_read(&operation.key, found, seen);
             }
         }
+
         if !seen.config.is_cp() {
             self.observe_store(seen);
         }
@@ -93,20 +100,16 @@ impl Durability {
 
     pub fn check(&mut self, seen: &MonitorContext<Register>, property: usize, report: &mut PropertyReport) {
         let find = |write: &Write| {
-            let has_it = |versions: &Siblings| {
-                versions.iter().any(|version| {
-                    let dot = write.version.dot;
-                    let can_replace = !self.erased.contains(&write.version) || version.past.contains(dot);
-                    can_replace && write.is_covered_by(version, seen.config)
-                        || version.value == write.version.value
-                })
+            let has_copy = |versions: &Siblings| {
+                versions.iter().any(|version| write.is_kept_by(version, &self.erased, seen.config))
             };
-            let is_stored = seen.nodes.iter().filter_map(|node| node.disk.store.get(&write.key)).any(has_it);
+            let is_stored =
+                seen.nodes.iter().filter_map(|node| node.disk.store.get(&write.key)).any(has_copy);
             Copies::from(is_stored).or_in_flight(seen, |message| match message {
                 Message::Store { key, stored, .. } | Message::New(key, stored) => {
-                    *key == write.key && has_it(stored)
+                    *key == write.key && has_copy(stored)
                 }
-                Message::Spread(all) => all.iter().any(|(key, stored)| *key == write.key && has_it(stored)),
+                Message::Spread(all) => all.iter().any(|(key, stored)| *key == write.key && has_copy(stored)),
                 Message::Found { stored, .. } => stored.iter().any(|version| *version == write.version),
                 _ => false,
             })
@@ -124,10 +127,10 @@ impl Durability {
             held.extend(slot.disk.store.iter().flat_map(|(_, stored)| stored.iter()).cloned());
             // A copy that has reached a server can lose a conflict there.
             self.erased.retain(|erased| {
-                let has_it = |stored: &Siblings| stored.iter().any(|version| version == erased);
+                let has_copy = |stored: &Siblings| stored.iter().any(|version| version == erased);
                 seen.in_flight().any(|message| match message {
-                    Message::New(_, stored) => has_it(stored),
-                    Message::Spread(all) => all.iter().any(|(_, stored)| has_it(stored)),
+                    Message::New(_, stored) => has_copy(stored),
+                    Message::Spread(all) => all.iter().any(|(_, stored)| has_copy(stored)),
                     _ => false,
                 })
             });
@@ -138,7 +141,7 @@ impl Durability {
         for value in found.split([',', '|']).map(str::trim) {
             let mut stored =
                 seen.nodes.iter().filter_map(|node| node.disk.store.get(key)).flat_map(Siblings::iter);
-            if !self.writes.items().any(|known| *known.key == *key && *known.version.value == *value)
+            if !self.writes.items().any(|old| *old.key == *key && *old.version.value == *value)
                 && let Some(version) = stored.find(|version| *version.value == *value).cloned()
             {
                 let bar = rank(&version);
@@ -165,7 +168,7 @@ impl Durability {
             .map(|old| old.bar)
             .fold(rank(&version), Ord::max);
         self.writes
-            .release(|old| is_earlier(old) || *old.key == write.key && old.is_covered_by(&version, config));
+            .release(|old| is_earlier(old) || (*old.key == write.key && old.is_covered_by(&version, config)));
         let key = write.key.as_str().into();
         let event = write.events.1;
         self.writes.watch(Write { client: write.client, key, version, event, bar });

@@ -34,14 +34,11 @@ netsplit_sim::properties! {
     LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
 }
 
-/// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     answers: LinearizabilityMonitor,
     durability: Durability,
-    /// Whether linearizability has been violated.
     pub is_inconsistent: bool,
-    /// Whether availability has been violated.
     pub is_unavailable: bool,
     /// The servers that have refused a request, and haven't reached a quorum since.
     pub refusing: Vec<NodeId>,
@@ -54,7 +51,6 @@ pub struct Monitors {
 }
 
 impl Monitors {
-    /// Returns whether the client's latest request was refused or returned stale data.
     pub fn is_let_down(&self, client: NodeId) -> bool {
         self.let_down.contains(&client)
     }
@@ -65,7 +61,10 @@ impl Monitors {
             .rounds
             .iter()
             .any(|round| round.storing && (seen.config.ask_first || round.op.value.is_none()));
-        self.refusing.retain(|node| *node != seen.node || !has_quorum);
+        if has_quorum {
+            self.refusing.retain(|node| *node != seen.node);
+        }
+
         let Some((origin, op)) = &server.refused else { return };
         if !self.refusing.contains(&seen.node) {
             self.refusing.push(seen.node);
@@ -102,7 +101,6 @@ impl Properties for Register {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Checks the replies to clients for refusals, stale reads and violations of linearizability.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.check_availability(seen, report);
         let state = &seen.nodes[seen.node.index()].state;
@@ -123,10 +121,14 @@ impl Properties for Register {
             }
         }
         monitors.durability.observe(seen, DURABILITY, report);
+
         let disk = &seen.nodes[seen.node.index()].disk;
         let prefers = |key: &str, earlier, later| {
-            disk.seen.get(key).is_some_and(|known| known.contains(later))
-                && disk.store.get(key).is_some_and(|stored| stored.iter().any(|it| it.dot == earlier))
+            disk.seen.get(key).is_some_and(|dots| dots.contains(later))
+                && disk
+                    .store
+                    .get(key)
+                    .is_some_and(|stored| stored.iter().any(|version| version.dot == earlier))
         };
         monitors.durability.order.check(seen.node, prefers, LATER_SURVIVES, report);
     }
@@ -181,11 +183,14 @@ fn stale_read(read: &Operation, history: &SharedVec<Operation>) -> Option<StoryL
     let precedes = |first: &Operation, second: &Operation| {
         matches!(first.ended, Some((_, Outcome::Ok(_)))) && first.events.1 <= second.events.0
     };
+
     let missed = writes().find(|write| precedes(write, read))?;
     let mut sources = writes().filter(|write| write.value == *found).peekable();
     let is_stale =
         found.is_none() || (sources.peek().is_some() && sources.all(|write| precedes(write, missed)));
-    let value = missed.value.as_deref().filter(|_| is_stale)?;
-    let write = format!("{}←{value}", missed.key);
+    if !is_stale {
+        return None;
+    }
+    let write = format!("{}←{}", missed.key, missed.value.as_deref()?);
     Some(sentence!(story::STALE, read.client, missed.client, write))
 }

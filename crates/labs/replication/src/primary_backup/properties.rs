@@ -22,7 +22,6 @@ netsplit_sim::properties! {
          Setting a replication timeout gives up this guarantee.";
 }
 
-/// A snapshot of a server's log.
 #[derive(Clone, Debug)]
 struct Snapshot {
     view: u64,
@@ -37,22 +36,21 @@ impl Default for Snapshot {
     }
 }
 
-/// Records whether a write has been acknowledged to a client or read by one.
+/// Whether a write has been acknowledged to a client or read by one.
 #[derive(Clone, Copy, Debug, Default)]
-struct Told {
+struct Exposure {
     /// The server whose acknowledgement has reached the writer.
     acknowledged_by: Option<NodeId>,
     /// A client that has read the write.
     reader: Option<NodeId>,
 }
 
-/// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The log of the latest primary.
     current: Snapshot,
-    /// For each entry of `current`, whether it has been acknowledged or read.
-    told: SharedVec<Told>,
+    /// One for each entry of `current`.
+    exposures: SharedVec<Exposure>,
     /// The longest log of each view that a server is still in.
     longest: Vec<Snapshot>,
     /// The servers that are down.
@@ -75,6 +73,7 @@ impl Properties for PrimaryBackup {
             }
             return;
         }
+
         monitors.same_order(seen, report);
         // Without stable storage, every server can forget the latest view, so view numbers can restart.
         let servers = &seen.nodes[..seen.config.servers as usize];
@@ -88,6 +87,7 @@ impl Properties for PrimaryBackup {
             }
             monitors.follow_primary(seen.node, slot, report);
         }
+
         let others = monitors.crashed.without(seen.node);
         monitors.crashed = if slot.state.is_none() { others.with(seen.node) } else { others };
         monitors.check_copies(seen, report);
@@ -120,13 +120,13 @@ impl Monitors {
         }
         let former = std::mem::replace(&mut self.current, Snapshot { view, node, log: log.clone() }).log;
         let kept = former.common_prefix(log);
-        if kept as usize >= self.told.len() {
+        if kept as usize >= self.exposures.len() {
             return;
         }
-        let replaced: Vec<_> = self.told.iter_from(kept as usize).copied().collect();
-        self.told.truncate(kept as usize);
-        for (told, entry) in replaced.into_iter().zip(former.from(kept + 1)) {
-            self.require(&entry.command, told, report);
+        let replaced: Vec<_> = self.exposures.iter_from(kept as usize).copied().collect();
+        self.exposures.truncate(kept as usize);
+        for (exposure, entry) in replaced.into_iter().zip(former.from(kept + 1)) {
+            self.require(&entry.command, exposure, report);
         }
     }
 
@@ -137,41 +137,42 @@ impl Monitors {
         origin: RequestId,
         report: &mut PropertyReport,
     ) {
-        let (value, told) = match (&operation.ended, &operation.value) {
+        let (value, exposure) = match (&operation.ended, &operation.value) {
             (Some((_, Outcome::Ok(_))), Some(written)) => {
-                (written, Told { acknowledged_by: Some(server), reader: None })
+                (written, Exposure { acknowledged_by: Some(server), reader: None })
             }
             (Some((_, Outcome::Ok(Some(read)))), None) => {
-                (read, Told { acknowledged_by: None, reader: Some(operation.client) })
+                (read, Exposure { acknowledged_by: None, reader: Some(operation.client) })
             }
             _ => return,
         };
-        self.require(&Update { origin, op: Op::write(&operation.key, value) }, told, report);
+        self.require(&Update { origin, op: Op::write(&operation.key, value) }, exposure, report);
     }
 
-    /// Finds `write` in the latest primary's log and records `told` for it, or reports a violation if it's
-    /// missing. Searches backwards, because most replies concern recent writes.
-    fn require(&mut self, write: &Update, told: Told, report: &mut PropertyReport) {
+    /// Finds `write` in the latest primary's log and records `exposure` for it, or reports a violation if
+    /// it's missing. Searches backwards, because most replies concern recent writes.
+    fn require(&mut self, write: &Update, exposure: Exposure, report: &mut PropertyReport) {
         let Snapshot { node: primary, ref log, .. } = self.current;
         let is_write = |index: &u64| log.get(*index).is_some_and(|entry| entry.command == *write);
         let Some(index) = (1..=log.last_index()).rev().find(is_write) else {
             let lacked = || Value::Text(write.to_string());
-            if let Some(by) = told.acknowledged_by {
+            if let Some(by) = exposure.acknowledged_by {
                 let line = sentence!(story::LOST, primary, lacked(), by, write.origin.client);
                 report.add_violation(NOTHING_LOST, &[primary, by], line);
             }
-            if let Some(client) = told.reader {
+            if let Some(client) = exposure.reader {
                 let line = sentence!(story::ROLLED_BACK, primary, lacked(), client);
                 report.add_violation(NO_DIRTY_READ, &[primary, client], line);
             }
             return;
         };
-        while self.told.len() < index as usize {
-            self.told.push(Told::default());
+
+        while self.exposures.len() < index as usize {
+            self.exposures.push(Exposure::default());
         }
-        if let Some(known) = self.told.get_mut(index as usize - 1) {
-            known.acknowledged_by = told.acknowledged_by.or(known.acknowledged_by);
-            known.reader = told.reader.or(known.reader);
+        if let Some(earlier) = self.exposures.get_mut(index as usize - 1) {
+            earlier.acknowledged_by = exposure.acknowledged_by.or(earlier.acknowledged_by);
+            earlier.reader = exposure.reader.or(earlier.reader);
         }
     }
 
@@ -179,38 +180,39 @@ impl Monitors {
     /// primary can have it.
     fn check_copies(&mut self, seen: &MonitorContext<PrimaryBackup>, report: &mut PropertyReport) {
         let wanted = &self.current.log;
-        let end = self.told.len() as u64;
+        let end = self.exposures.len() as u64;
         // Without stable storage, a crashed server's log is gone, although only the restart erases it.
         let logs =
             || seen.nodes.iter().filter(|node| seen.config.stable || node.state.is_some()).flat_map(logs_of);
         if logs().any(|log| log.last_index() >= end && log.fingerprint(end) == wanted.fingerprint(end)) {
             return;
         }
+
         let kept = logs().map(|log| log.common_prefix(wanted)).max().unwrap_or(0);
         let mut needed = kept;
         for (index, entry) in (kept + 1..=end).zip(wanted.from(kept + 1)) {
             let write = &entry.command;
-            let has_it = |log: &Log| log.from(1).any(|entry| entry.command == *write);
+            let has_write = |log: &Log| log.from(1).any(|entry| entry.command == *write);
             let carries = |message: &Message| match message {
                 Message::Copy { entry, .. } => entry.command == *write,
-                Message::State(state) => has_it(&state.log),
+                Message::State(state) => has_write(&state.log),
                 _ => false,
             };
-            if logs().any(has_it) || seen.in_flight().any(carries) {
+            if logs().any(has_write) || seen.in_flight().any(carries) {
                 needed = index;
                 continue;
             }
-            let told = self.told.get(index as usize - 1).copied().unwrap_or_default();
-            if told.acknowledged_by.is_some() {
+            let exposure = self.exposures.get(index as usize - 1).copied().unwrap_or_default();
+            if exposure.acknowledged_by.is_some() {
                 let loss = on_no_server(write.origin.client, write.to_string());
                 report.add_violation(NOTHING_LOST, &loss.nodes, loss.line);
             }
-            if let Some(client) = told.reader {
+            if let Some(client) = exposure.reader {
                 let line = sentence!(story::READ_IS_GONE, client, write.to_string());
                 report.add_violation(NO_DIRTY_READ, &[client], line);
             }
         }
-        self.told.truncate(needed as usize);
+        self.exposures.truncate(needed as usize);
     }
 
     fn same_order(&mut self, seen: &MonitorContext<PrimaryBackup>, report: &mut PropertyReport) {
@@ -222,6 +224,7 @@ impl Monitors {
             self.longest.retain(|old| seen.nodes.iter().any(|server| server.disk.copied == old.view));
             return self.longest.push(Snapshot { view, node, log: log.clone() });
         };
+
         let both = log.last_index().min(longest.log.last_index());
         let op = |log: &Log, index| log.get(index).map(|entry| entry.command.op.clone());
         // Compare only the operations: entries that differ only in their view produce the same data.

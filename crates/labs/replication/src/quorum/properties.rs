@@ -18,7 +18,7 @@ use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 /// The deadline for all replicas to agree, in µs after the last fault or action.
-const CALM: u64 = 15_000_000;
+const DEADLINE: u64 = 15_000_000;
 
 /// The model that client histories are checked against. The store doesn't guarantee that they are
 /// linearizable.
@@ -39,7 +39,7 @@ netsplit_sim::properties! {
     CONVERGENCE "Convergence":
         "All replicas eventually agree. The store is eventually consistent: once faults and requests have \
          stopped, all replicas of a key end up with the same versions, and no hints are \
-         left.", eventually CALM;
+         left.", eventually DEADLINE;
     NO_RESURRECTION "No Resurrection":
         "A deleted value stays deleted. Once a replica has stored a tombstone, the deleted value never comes \
          back there.";
@@ -78,8 +78,13 @@ impl Acknowledged {
     fn is_covered_by(&self, versions: &Siblings) -> bool {
         versions.iter().any(|version| {
             let same = version.dot == self.version.dot && version.value == self.version.value;
-            same || version.past.contains(self.version.dot) && !self.older.contains(version)
+            same || (version.past.contains(self.version.dot) && !self.older.contains(version))
         })
+    }
+
+    /// After a delete, an empty result is correct even if it comes from a replica that missed the delete.
+    fn is_moot(&self, found: &Siblings) -> bool {
+        *self.version.value == *TOMBSTONE && live(found).is_empty()
     }
 
     /// Whether a read has found only versions that existed before this write began.
@@ -90,13 +95,16 @@ impl Acknowledged {
 
 /// A client and a write that it has read. The writer might never have got an acknowledgement.
 #[derive(Clone, Debug)]
-struct ReadBy(NodeId, Acknowledged);
+struct ReadBy {
+    client: NodeId,
+    write: Acknowledged,
+}
 
 impl Durable for ReadBy {
     const IS_NARRATED: bool = false;
 
     fn loss(&self, _: NodeId) -> Loss {
-        on_no_server(self.0, format!("{} = {}", self.1.key, self.1.version.value))
+        on_no_server(self.client, format!("{} = {}", self.write.key, self.write.version.value))
     }
 }
 
@@ -106,13 +114,12 @@ struct Pending {
     client: NodeId,
     number: u32,
     regime: u32,
-    must: Vec<Acknowledged>,
+    required: Vec<Acknowledged>,
     /// The stored versions of the key when the request began, if version numbers might have been reused. They
     /// can't include this request's write, even if their vector clocks say so.
     older: Vec<Rc<Version>>,
 }
 
-/// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The acknowledged writes that no other acknowledged write has replaced.
@@ -145,6 +152,7 @@ impl Properties for Quorum {
         }
         monitors.last_write_has_won |= !seen.config.siblings;
         monitors.are_numbers_reused |= !seen.config.persist;
+
         let slot = &seen.nodes[seen.node.index()];
         if let Some(Quorum::Replica(replica)) = &slot.state {
             monitors.activity.watch(replica, seen.nodes, seen.config);
@@ -152,8 +160,8 @@ impl Properties for Quorum {
         if let Some(Quorum::Client(client)) = &slot.state
             && !seen.operations.is_empty()
         {
-            monitors.answered(seen, client, report);
-            monitors.asked(seen);
+            monitors.on_reply(seen, client, report);
+            monitors.on_request(seen);
         } else if monitors.has_changed(seen.node, slot.disk.changes) {
             monitors.acknowledged.unsettle();
             monitors.read.unsettle();
@@ -218,12 +226,9 @@ impl Monitors {
 
     /// Returns whether `found` lacks a write that was acknowledged before a client's pending request began.
     pub(super) fn misses_earlier_write(&self, client: NodeId, found: &Siblings) -> bool {
-        let is_missed = |must: &Acknowledged| {
-            let makes_no_difference = *must.version.value == *TOMBSTONE && live(found).is_empty();
-            !found.cover(must.version.dot) && !makes_no_difference
-        };
+        let is_missed = |write: &Acknowledged| !found.cover(write.version.dot) && !write.is_moot(found);
         let pending = self.pending.iter().rfind(|pending| pending.client == client);
-        pending.is_some_and(|pending| pending.must.iter().any(is_missed))
+        pending.is_some_and(|pending| pending.required.iter().any(is_missed))
     }
 
     /// If no write has replaced any of the versions in `kept`, returns a concurrent value that they lack.
@@ -249,14 +254,13 @@ impl Monitors {
         std::mem::replace(&mut self.changes[node.index()], changes) != changes
     }
 
-    /// Checks the reply that a client has just received.
-    fn answered(&mut self, seen: &MonitorContext<Quorum>, client: &Client, report: &mut PropertyReport) {
+    fn on_reply(&mut self, seen: &MonitorContext<Quorum>, client: &Client, report: &mut PropertyReport) {
         for number in seen.operations.ended {
             let Some(operation) = seen.operations.operation_by_number(*number) else { continue };
             let pending = self.take(*number);
-            let done = matches!(operation.ended, Some((_, Outcome::Ok(_))));
-            let Some(told) = client.memory.told.as_ref().filter(|_| done) else { continue };
-            match (&told.stored, &pending) {
+            let Some((_, Outcome::Ok(_))) = operation.ended else { continue };
+            let Some(outcome) = &client.memory.told else { continue };
+            match (&outcome.stored, &pending) {
                 (Some(version), _) => {
                     let regime = pending.as_ref().map_or(0, |pending| pending.regime);
                     let older = pending.as_ref().map(|pending| pending.older.clone()).unwrap_or_default();
@@ -267,17 +271,17 @@ impl Monitors {
                         older,
                         began: operation.events.0,
                     };
-                    self.acknowledge(write, &told.seen);
+                    self.acknowledge(write, &outcome.seen);
                     self.no_lost_write(seen, report);
                     self.activity.on_success(operation.client, false);
                 }
                 (None, Some(pending)) => {
-                    let reflected = reflected_by(told, &operation.key, seen.nodes);
+                    let reflected = reflected_by(outcome, &operation.key, seen.nodes);
                     let is_fresh =
-                        self.fresh_read(seen, operation, (&told.found, &reflected), pending, report);
+                        self.fresh_read(seen, operation, (&outcome.found, &reflected), pending, report);
                     self.activity.on_success(operation.client, !is_fresh);
-                    self.read_your_writes(operation, told, &reflected, pending, report);
-                    self.watch_read(operation, told);
+                    self.read_your_writes(operation, outcome, &reflected, pending, report);
+                    self.watch_read(operation, outcome);
                     self.no_lost_write(seen, report);
                 }
                 (None, None) => {}
@@ -286,22 +290,21 @@ impl Monitors {
     }
 
     /// Records, for each new request, the writes that had been acknowledged when it began.
-    fn asked(&mut self, seen: &MonitorContext<Quorum>) {
+    fn on_request(&mut self, seen: &MonitorContext<Quorum>) {
         let begun = seen.operations.history.iter_from(seen.operations.first_new_operation as usize);
         for (number, operation) in (seen.operations.first_new_operation..).zip(begun) {
-            let must =
+            let required =
                 self.acknowledged.items().filter(|write| *write.key == operation.key).cloned().collect();
-            let nodes = seen.nodes.iter().filter(|_| self.are_numbers_reused);
-            let older = nodes
-                .flat_map(|node| node.disk.copies(&operation.key))
-                .flat_map(Siblings::iter)
-                .cloned()
-                .collect();
+            let mut older = Vec::new();
+            if self.are_numbers_reused {
+                let copies = seen.nodes.iter().flat_map(|node| node.disk.copies(&operation.key));
+                older.extend(copies.flat_map(Siblings::iter).cloned());
+            }
             Rc::make_mut(&mut self.pending).push(Pending {
                 client: operation.client,
                 number,
                 regime: self.regimes,
-                must,
+                required,
                 older,
             });
             self.activity.on_begin(operation, seen.config);
@@ -316,17 +319,17 @@ impl Monitors {
     /// Records an acknowledged write, dropping the earlier writes that its client had seen.
     fn acknowledge(&mut self, write: Acknowledged, seen: &VersionSet) {
         self.acknowledged.release(|earlier| earlier.key == write.key && seen.contains(earlier.version.dot));
-        self.read.release(|ReadBy(_, old)| old.key == write.key && seen.contains(old.version.dot));
+        self.read.release(|old| old.write.key == write.key && seen.contains(old.write.version.dot));
         self.acknowledged.watch(write);
     }
 
-    fn watch_read(&mut self, read: &Operation, told: &ClientOutcome) {
-        self.read.release(|ReadBy(_, old)| *old.key == read.key && told.seen.contains(old.version.dot));
-        for found in told.found.iter().filter(|found| !is_tombstone(found)) {
+    fn watch_read(&mut self, read: &Operation, outcome: &ClientOutcome) {
+        self.read.release(|old| *old.write.key == read.key && outcome.seen.contains(old.write.version.dot));
+        for found in outcome.found.iter().filter(|found| !is_tombstone(found)) {
             let version = AcknowledgedVersion { dot: found.dot, value: found.value.clone() };
             let key = read.key.as_str().into();
             let write = Acknowledged { key, version, regime: 0, began: 0, older: Vec::new() };
-            self.read.watch(ReadBy(read.client, write));
+            self.read.watch(ReadBy { client: read.client, write });
         }
     }
 
@@ -342,15 +345,13 @@ impl Monitors {
         report: &mut PropertyReport,
     ) -> bool {
         let ended = if self.last_write_has_won { end_of_write(seen, &operation.key, found) } else { 0 };
-        let missed = |must: &&Acknowledged| {
-            // After a delete, an empty result is correct even if it comes from a replica that missed the
-            // delete.
-            let makes_no_difference = *must.version.value == *TOMBSTONE && live(found).is_empty();
-            (!reflected.contains(must.version.dot) || must.is_newer_than(found))
-                && must.began >= ended
-                && !makes_no_difference
+        let is_missed = |write: &&Acknowledged| {
+            (!reflected.contains(write.version.dot) || write.is_newer_than(found))
+                && write.began >= ended
+                && !write.is_moot(found)
         };
-        let Some(missing) = pending.must.iter().rfind(missed) else { return true };
+        let Some(missing) = pending.required.iter().rfind(is_missed) else { return true };
+
         let client = operation.client;
         let key = operation.key.as_str();
         let value = &*missing.version.value;
@@ -364,6 +365,7 @@ impl Monitors {
         } else {
             sentence!(story::STALE, client, key, value)
         };
+
         report.add_story_line(line.clone());
         if pending.regime == self.regimes && Quorum::is_property_enabled(FRESH_READS, seen.config) {
             self.has_missed_across_regimes |= missing.regime != self.regimes;
@@ -383,15 +385,15 @@ impl Monitors {
         pending: &Pending,
         report: &mut PropertyReport,
     ) {
-        let winner = read.own.winner(&read.found).filter(|_| self.last_write_has_won);
-        let is_replaced = winner.is_some_and(|winner| !read.own.has_overwritten(winner));
-        let is_own = |must: &&Acknowledged| {
+        let is_replaced = self.last_write_has_won
+            && read.own.winner(&read.found).is_some_and(|winner| !read.own.has_overwritten(winner));
+        let is_own = |write: &&Acknowledged| {
             read.own
                 .last
                 .as_ref()
-                .is_some_and(|own| (own.dot, &own.value) == (must.version.dot, &must.version.value))
+                .is_some_and(|own| (own.dot, &own.value) == (write.version.dot, &write.version.value))
         };
-        let is_older = pending.must.iter().filter(is_own).any(|own| own.is_newer_than(&read.found));
+        let is_older = pending.required.iter().filter(is_own).any(|own| own.is_newer_than(&read.found));
         if !is_replaced && (is_older || !reflected.covers(&read.own.versions)) {
             let line = sentence!(story::FORGOT_OWN, operation.client, operation.key.as_str());
             report.add_violation(READ_YOUR_WRITES, &[operation.client], line);
@@ -407,7 +409,7 @@ impl Monitors {
         };
         self.acknowledged.check(seen.node, find, NO_LOST_WRITE, report);
         if was_wiped && !self.acknowledged.has_lost() {
-            self.read.check(seen.node, |read| find(&read.1), NO_LOST_WRITE, report);
+            self.read.check(seen.node, |read| find(&read.write), NO_LOST_WRITE, report);
         }
     }
 }
@@ -460,11 +462,11 @@ fn accounts_for(disk: &Disk, write: &Acknowledged) -> bool {
 }
 
 fn carries(message: &Message, write: &Acknowledged) -> bool {
-    let has_it = |key: &Rc<str>, versions: &Siblings| *key == write.key && write.is_covered_by(versions);
+    let covers = |key: &Rc<str>, versions: &Siblings| *key == write.key && write.is_covered_by(versions);
     match message {
-        Message::Write { key, versions, .. } => has_it(key, versions),
+        Message::Write { key, versions, .. } => covers(key, versions),
         Message::Handoff { entries } | Message::Leaves { entries, .. } => {
-            entries.iter().any(|(key, versions)| has_it(key, versions))
+            entries.iter().any(|(key, versions)| covers(key, versions))
         }
         _ => false,
     }

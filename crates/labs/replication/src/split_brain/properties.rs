@@ -42,7 +42,6 @@ struct Holder {
     counts_from: Micros,
 }
 
-/// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// Each node's lease.
@@ -63,8 +62,6 @@ impl Properties for SplitBrain {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
     const OBSERVES_PAUSES: bool = true;
 
-    /// Checks that at most one worker holds the lease, and checks any request that the storage has just
-    /// executed.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.last_event_at = seen.when.at;
         monitors.one_holder(seen, report);
@@ -100,16 +97,18 @@ impl Monitors {
             }
             self.leases.push(Held { at: now, right: FencingToken { token, holder: node } });
         }
+
         let all = self.holders.iter().enumerate().map(|(i, holder)| (NodeId::from(i), holder));
-        let mut running = all.filter(|(_, holder)| holder.token != 0 && holder.counts_from <= now);
-        if let Some((last, its)) =
-            running.clone().max_by_key(|(id, holder)| (holder.counts_from, *id == node))
-            && let Some((other, others)) = running.find(|(id, _)| *id != last)
+        let mut current = all.filter(|(_, holder)| holder.token != 0 && holder.counts_from <= now);
+        if let Some((last, holder)) =
+            current.clone().max_by_key(|(id, holder)| (holder.counts_from, *id == node))
+            && let Some((other, rival)) = current.find(|(id, _)| *id != last)
         {
-            let how = if is_new { &story::TWO_HOLDERS } else { &story::RESUMED_HOLDER };
-            let line = sentence!(how, last, its.token, other, others.token);
+            let template = if is_new { &story::TWO_HOLDERS } else { &story::RESUMED_HOLDER };
+            let line = sentence!(template, last, holder.token, other, rival.token);
             report.add_violation(ONE_HOLDER, &[last, other], line);
         }
+
         // Update after the check: a worker that has just lost its lease, crashed or been paused was still a
         // holder until now.
         let counts_from = if seen.nodes[node.index()].health == Health::Up {

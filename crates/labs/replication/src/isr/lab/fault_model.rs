@@ -24,11 +24,8 @@ fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
         0 => Some(run_command(cast.random_with_role("consumer", rng)?, "seek", &[("offset", "0")])),
         1 | 2 => {
             let broker = cast.random_with_role("broker", rng)?;
-            Some(run_command(
-                cast.random_with_role("controller", rng)?,
-                "elect",
-                &[("broker", cast.name(broker))],
-            ))
+            let controller = cast.random_with_role("controller", rng)?;
+            Some(run_command(controller, "elect", &[("broker", cast.name(broker))]))
         }
         _ => Some(run_command(cast.random_with_role("producer", rng)?, "produce", &[("value", "x")])),
     }

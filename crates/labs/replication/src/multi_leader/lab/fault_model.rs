@@ -1,5 +1,3 @@
-//! The faults that the search injects.
-
 use crate::multi_leader::{Topology, param};
 use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::lab::{FaultModel, Faults};

@@ -1,5 +1,3 @@
-//! The faults that the search injects.
-
 use crate::partitions::{Strategy, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::{cut, heal, run_command};

@@ -3,7 +3,8 @@
 use crate::primary_backup::param;
 use crate::primary_backup::parameters::Synchrony;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
-use netsplit_sim::{CommandCall, Input, MS, RandomStream};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, MS, RandomStream};
 
 /// No crash or network fault loses an acknowledged write. Byzantine faults aren't tolerated.
 pub const FAULT_MODEL: FaultModel = FaultModel {
@@ -22,12 +23,9 @@ fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let server = cast.random_with_role("server", rng)?;
     let to = cast.name(server);
     let value = rng.random_in_range(1, 999).to_string();
-    let (node, command) = match (rng.random_in_range(0, 7), cast.random_with_role("client", rng)) {
-        (0, Some(client)) => (client, CommandCall::new("read", &[("to", to), ("key", "x")])),
-        (1..=5, Some(client)) => {
-            (client, CommandCall::new("write", &[("to", to), ("key", "x"), ("value", &value)]))
-        }
-        _ => (server, CommandCall::new("take-over", &[])),
-    };
-    Some(Input::Command { node, command })
+    Some(match (rng.random_in_range(0, 7), cast.random_with_role("client", rng)) {
+        (0, Some(client)) => run_command(client, "read", &[("to", to), ("key", "x")]),
+        (1..=5, Some(client)) => run_command(client, "write", &[("to", to), ("key", "x"), ("value", &value)]),
+        _ => run_command(server, "take-over", &[]),
+    })
 }

@@ -2,12 +2,12 @@
 
 use crate::quorum::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
-use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
+use netsplit_sim::{CommandCall, Input, MS, RandomStream};
 
 /// The properties hold under all faults except Byzantine ones. No property depends on clocks.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["node"],
-    tolerated,
+    tolerated: |_| Faults::ALL,
     required_settings: &[
         // With overlapping quorums, a client reads its own writes anyway.
         (param::own_writes.key, &[param::session.on(), param::r.is(1), param::w.is(1)]),
@@ -24,10 +24,6 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     length: 5_000 * MS,
     gap: 100 * MS,
 };
-
-fn tolerated(_world: &dyn Sim) -> Faults {
-    Faults::ALL
-}
 
 /// Makes a random client read, write or delete x through a random node.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
