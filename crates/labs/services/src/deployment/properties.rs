@@ -38,13 +38,19 @@ struct Point {
     new: u32,
 }
 
+/// A server's fields of the same names, after its previous event.
+#[derive(Clone, Copy, Debug, Default)]
+struct Failures {
+    aborted: u32,
+    unreadable: u32,
+    missed: Option<u32>,
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     points: SharedVec<Point>,
     now: Point,
-    /// For each server: how many requests it has aborted, how many records it could not read, and the last
-    /// request that it missed.
-    counts: SortedMap<NodeId, (u32, u32, Option<u32>)>,
+    failures: SortedMap<NodeId, Failures>,
     /// The lowest true error rate that the new version has added while being watched. The setting can change
     /// during a run, and the analysis shouldn't be blamed for errors that it had no chance to see.
     watched_error_rate: Option<u64>,
@@ -66,23 +72,18 @@ impl Properties for Deployment {
         let slot = &seen.nodes[node.index()];
         match &slot.state {
             Some(Deployment::People(_)) => {
-                let ended = seen
-                    .operations
-                    .ended
-                    .iter()
-                    .filter_map(|number| seen.operations.operation_by_number(*number));
-                let failed =
-                    |outcome: &netsplit_sim::Outcome| !matches!(outcome, netsplit_sim::Outcome::Ok(_));
-                for operation in ended {
-                    let bad = operation.ended.as_ref().is_some_and(|(_, outcome)| failed(outcome));
-                    monitors.count(seen.when.at, bad, &seen.nodes[BALANCER.index()].disk.rollout);
+                let rollout = &seen.nodes[BALANCER.index()].disk.rollout;
+                for number in seen.operations.ended {
+                    let Some(operation) = seen.operations.operation_by_number(*number) else { continue };
+                    let failed = !matches!(operation.ended, None | Some((_, Outcome::Ok(_))));
+                    monitors.count(seen.when.at, failed, rollout);
                 }
             }
             Some(Deployment::Balancer(_)) => monitors.check_rollout(&slot.disk.rollout, seen, report),
             Some(Deployment::Server(server)) => monitors.check_server(server, seen, report),
             Some(Deployment::Database(_)) => monitors.has_records = !slot.disk.records.is_empty(),
             None => {
-                monitors.counts.remove(&node);
+                monitors.failures.remove(&node);
                 if seen.is_wipe {
                     monitors.check_wipe(node, report);
                 }
@@ -157,10 +158,9 @@ fn is_abandoned(rollout: &Rollout, seen: &MonitorContext<Deployment>) -> bool {
     }
     let servers = rollout.in_use(seen.config);
     let disk = |node: &NodeId| &seen.nodes[node.index()].disk;
-    servers
-        .iter()
-        .map(disk)
-        .any(|it| it.stopped.is_some() || it.installed.version != disk(&servers[0]).installed.version)
+    servers.iter().map(disk).any(|other| {
+        other.stopped.is_some() || other.installed.version != disk(&servers[0]).installed.version
+    })
 }
 
 impl Monitors {
@@ -187,12 +187,14 @@ impl Monitors {
         // A wiped balancer is wrong about its servers, so they are looked at directly.
         let is_booting = |node: NodeId| matches!(&seen.nodes[node.index()].state, Some(Deployment::Server(server)) if server.booting);
         let out =
-            rollout.servers.iter().filter(|(node, runs)| !runs.ready || is_booting(*node)).count() as u64;
+            rollout.servers.iter().filter(|(node, server)| !server.ready || is_booting(*node)).count() as u64;
         if out > config.strategy.max_unavailable(config.servers) {
             report.add_violation(ENOUGH, &[BALANCER], sentence!(story::TOO_MANY_OUT, out));
         }
+
         let is_rolling = rollout.stage == Stage::Rolling || is_abandoned(rollout, seen);
         self.rolling_since = is_rolling.then(|| self.rolling_since.unwrap_or(seen.when.at));
+
         // The bug adds no error to a request that would have failed anyway.
         let added = config.bad * (10_000 - config.noise) / 10_000;
         let watched = self.watched_error_rate.take().map(|rate| rate.min(added));
@@ -212,8 +214,9 @@ impl Monitors {
         report: &mut PropertyReport,
     ) {
         let node = seen.node;
-        let now = (server.aborted, server.unreadable, server.missed);
-        let (aborted, unreadable, missed) = std::mem::replace(self.counts.get_or_insert_default(node), now);
+        let now = Failures { aborted: server.aborted, unreadable: server.unreadable, missed: server.missed };
+        let Failures { aborted, unreadable, missed } =
+            std::mem::replace(self.failures.get_or_insert_default(node), now);
         if server.aborted > aborted {
             let line = sentence!(story::BREAKS_OFF, node, server.aborted - aborted);
             report.add_violation(DRAINED, &[node], line);
@@ -224,11 +227,12 @@ impl Monitors {
         if server.unreadable > unreadable {
             report.add_violation(READABLE, &[node], sentence!(story::UNREADABLE, node));
         }
+
         let is_awaited = |serial: &u32| matches!(&seen.nodes[PEOPLE.index()].state, Some(Deployment::People(users)) if users.open.contains(serial));
         // A duplicate of the request might have gone to another server.
         let is_elsewhere = |serial: &u32| match &seen.nodes[BALANCER.index()].state {
             Some(Deployment::Balancer(balancer)) => {
-                balancer.assigned.get(serial).is_some_and(|it| it.server != node)
+                balancer.assigned.get(serial).is_some_and(|task| task.server != node)
             }
             _ => false,
         };
@@ -252,10 +256,10 @@ impl Monitors {
         }
         self.now.all += 1;
         self.now.failed += u32::from(failed);
-        let all = rollout.servers.iter().filter(|(node, runs)| *node >= FIRST_SERVER && runs.ready);
-        let (new, count) = all
-            .fold((0, 0), |(new, count), (_, runs)| (new + u32::from(runs.revision.version == 2), count + 1));
-        self.now.new = 100 * new / count.max(1);
+
+        let ready = || rollout.servers.iter().filter(|(node, server)| *node >= FIRST_SERVER && server.ready);
+        let updated = ready().filter(|(_, server)| server.revision.version == 2).count();
+        self.now.new = (100 * updated / ready().count().max(1)) as u32;
     }
 
     pub fn series(&self) -> LineChart {

@@ -98,14 +98,14 @@ fn check_balancer(balancer: &Balancer, report: &mut PropertyReport) {
 impl Monitors {
     /// Compares only the ends of the queue: requests leave at the front, and an event adds at most one.
     fn watch_queue(&mut self, server: &Server, seen: &MonitorContext<Balancing>) {
-        let known = self.queues.get_or_insert_default(seen.node);
+        let queue = self.queues.get_or_insert_default(seen.node);
         let first = server.waiting().next();
         let last = server.waiting().next_back();
-        while known.front().is_some_and(|(job, _)| Some(job) != first) {
-            known.pop_front();
+        while queue.front().is_some_and(|(job, _)| Some(job) != first) {
+            queue.pop_front();
         }
-        if let Some(job) = last.filter(|last| known.back().is_none_or(|(job, _)| job != *last)) {
-            known.push_back((*job, seen.when.at));
+        if let Some(job) = last.filter(|last| queue.back().is_none_or(|(job, _)| job != *last)) {
+            queue.push_back((*job, seen.when.at));
         }
     }
 
@@ -122,6 +122,7 @@ impl Monitors {
         if seen.operations.ended.is_empty() {
             return;
         }
+
         let failed = u64::from(client.errors > errors_before);
         self.recent_errors = ((self.recent_errors << 1) | failed) & ((1 << RECENT) - 1);
         let errors = self.recent_errors.count_ones();

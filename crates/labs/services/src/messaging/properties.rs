@@ -8,10 +8,10 @@ use netsplit_kit::shop;
 use netsplit_sim::prelude::*;
 use netsplit_sim::{SharedMap, SharedVec, SortedSet};
 
-/// The liveness deadline, in µs after the last fault. From then on, an order must not wait longer than `OLD`
-/// µs for delivery.
+/// The liveness deadline, in µs after the last fault. From then on, an order must not wait longer than
+/// `WAIT_MAX` µs for delivery.
 const WITHIN: Micros = 30_000_000;
-const OLD: Micros = 8_000_000;
+const WAIT_MAX: Micros = 8_000_000;
 
 netsplit_sim::properties! {
     CHANNEL "Once, In Order":
@@ -43,10 +43,9 @@ impl Durable for Shipment {
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// The serial number of the last order that the queue accepted.
-    last: u32,
+    accepted_up_to: u32,
     /// How many entries of each node's log have been checked.
-    seen: SortedMap<NodeId, u64>,
+    checked: SortedMap<NodeId, u64>,
     /// The number of times that each order has been packed.
     pub packed: SharedMap<u32, u32>,
     /// Each customer's newest packed order.
@@ -90,53 +89,58 @@ impl Properties for Messaging {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let node = seen.node;
         let disk = &seen.nodes[node.index()].disk;
-        let known = monitors.seen.get(&node).copied().unwrap_or(0);
+        let checked = monitors.checked.get(&node).copied().unwrap_or(0);
         if node == SHOP {
             if let Some(order) = disk.order(monitors.orders.len() as u32 + 1) {
                 monitors.orders.push((order, seen.when.at));
             }
         } else if node == QUEUE {
-            monitors.last = monitors.last.max(disk.resumes_after.unwrap_or(0));
-            let (now, news) = disk.arrived.appended_since(known);
-            monitors.seen.insert(node, now);
-            for order in news {
-                monitors.arrived(order.serial, report);
+            monitors.accepted_up_to = monitors.accepted_up_to.max(disk.resumes_after.unwrap_or(0));
+            let (end, appended) = disk.arrived.appended_since(checked);
+            monitors.checked.insert(node, end);
+            for order in appended {
+                monitors.on_arrival(order.serial, report);
             }
         } else {
             monitors.watch_packer(seen);
             monitors.check_shipments(seen, report);
-            let (now, news) = disk.parcels.appended_since(known);
-            monitors.seen.insert(node, now);
-            for serial in news {
-                monitors.packed(node, *serial, seen.nodes, report);
+            let (end, appended) = disk.parcels.appended_since(checked);
+            monitors.checked.insert(node, end);
+            for serial in appended {
+                monitors.on_packed(node, *serial, seen.nodes, report);
             }
         }
+
         if seen.config.before {
-            monitors.unsafe_up_to = monitors.unsafe_up_to.max(monitors.last);
+            monitors.unsafe_up_to = monitors.unsafe_up_to.max(monitors.accepted_up_to);
         }
         if !Self::is_property_enabled(CUSTOMERS, seen.config) {
-            monitors.unordered_up_to = monitors.unordered_up_to.max(monitors.last);
+            monitors.unordered_up_to = monitors.unordered_up_to.max(monitors.accepted_up_to);
         }
         if seen.is_wipe {
             // Dead letters can be lost too, so all orders are looked for again.
             monitors.settled = 0;
             monitors.exposed_up_to = monitors.orders.len() as u32;
         }
+
         // Only a crash or an early acknowledgement can lose an order.
         let is_down = seen.nodes[node.index()].state.is_none();
+        let is_volatile_queue_down = !seen.config.stable && monitors.down.contains(&QUEUE);
+        let has_exposed_orders = monitors.settled < monitors.unsafe_up_to.max(monitors.exposed_up_to);
         if is_down
-            || monitors.down.contains(&QUEUE) && !seen.config.stable
-            || monitors.is_last_copy_under_way
             || monitors.down.contains(&node)
-            || monitors.settled < monitors.unsafe_up_to.max(monitors.exposed_up_to)
+            || is_volatile_queue_down
+            || has_exposed_orders
+            || monitors.is_last_copy_under_way
             || forgotten(seen.nodes).is_some()
         {
-            monitors.report_lost(seen, report);
+            monitors.find_lost(seen, report);
         }
         if node == QUEUE {
             monitors.oldest = disk.jobs.iter().next().map(|(serial, _)| *serial).or(forgotten(seen.nodes));
             monitors.note_dead_letters(&disk.dead_letters);
         }
+
         if is_down {
             monitors.down.insert(node, ());
         } else {
@@ -150,7 +154,7 @@ impl Properties for Messaging {
         report: &mut PropertyReport,
     ) {
         if monitors.is_last_copy_under_way {
-            monitors.report_lost(seen, report);
+            monitors.find_lost(seen, report);
         }
     }
 
@@ -173,7 +177,7 @@ impl Properties for Messaging {
     ) -> bool {
         let is_backlog = |(queue, job): (&Queue, &Job)| {
             job.packer.is_none()
-                && (queue.ready.is_empty() || config.by_customer && awaits_its_packer(queue, job, slots))
+                && (queue.ready.is_empty() || (config.by_customer && awaits_its_packer(queue, job, slots)))
         };
         // A crashed packer's customers are reassigned only after a timeout.
         let rebalances_in_time = !config.by_customer || 2 * config.patience <= WITHIN;
@@ -254,6 +258,23 @@ fn has_stranded_order(slots: &[NodeState<Messaging>]) -> bool {
     })
 }
 
+/// Returns whether the queue or a packer has an order.
+fn is_held(serial: u32, slots: &[NodeState<Messaging>]) -> bool {
+    let queue = &slots[QUEUE.index()];
+    let log = &queue.disk.arrived;
+    // A crashed queue has lost what it hadn't flushed, although only the restart erases it.
+    let is_erased = || {
+        queue.state.is_none()
+            && log.from(log.forced()).any(|order| order.serial == serial)
+            && !log.iter().take(log.forced() as usize).any(|order| order.serial == serial)
+    };
+    let is_packing = |slot: &NodeState<Messaging>| match &slot.state {
+        Some(Messaging::Packer(packer)) => packer.deliveries.iter().any(|held| held.order.serial == serial),
+        _ => false,
+    };
+    (queue.disk.jobs.contains(&serial) && !is_erased()) || slots.iter().any(is_packing)
+}
+
 /// Returns whether an order is in a message, or in the queue's reorder buffer.
 fn is_under_way(serial: u32, seen: &MonitorContext<Messaging>) -> bool {
     let carries = |message: &Message| match *message {
@@ -270,7 +291,7 @@ fn is_under_way(serial: u32, seen: &MonitorContext<Messaging>) -> bool {
 fn late_jobs(slots: &[NodeState<Messaging>]) -> impl Iterator<Item = (&Queue, &Job)> {
     let slot = &slots[QUEUE.index()];
     slot.disk.jobs.iter().filter_map(|(_, job)| match &slot.state {
-        Some(Messaging::Queue(queue)) if job.visible_from + OLD <= queue.clock => Some((queue, job)),
+        Some(Messaging::Queue(queue)) if job.visible_from + WAIT_MAX <= queue.clock => Some((queue, job)),
         _ => None,
     })
 }
@@ -297,34 +318,35 @@ impl Monitors {
             self.committing.remove(&seen.node);
             return;
         };
-        let now = packer.deliveries.front().filter(|_| packer.committing).map(|first| first.order.serial);
-        if let (Some(serial), None) =
-            (std::mem::replace(self.committing.get_or_insert_default(seen.node), now), now)
-        {
+        let current = packer.deliveries.front().map(|first| first.order.serial);
+        let committing = if packer.committing { current } else { None };
+        let previous = std::mem::replace(self.committing.get_or_insert_default(seen.node), committing);
+        if let (Some(serial), None) = (previous, committing) {
             self.shipments.watch(Shipment { serial, packer: seen.node });
         }
     }
 
     fn check_shipments(&mut self, seen: &MonitorContext<Messaging>, report: &mut PropertyReport) {
         let Some(database) = seen.nodes.get(seen.config.database().index()) else { return };
-        let is_stored =
-            |Shipment { serial, .. }: &Shipment| database.disk.parcels.iter().rev().any(|it| it == serial);
+        let is_stored = |Shipment { serial, .. }: &Shipment| {
+            database.disk.parcels.iter().rev().any(|parcel| parcel == serial)
+        };
         if seen.is_wipe && seen.node == seen.config.database() {
             self.shipments.unsettle();
         }
         self.shipments.check(seen.node, is_stored, DURABILITY, report);
     }
 
-    fn arrived(&mut self, serial: u32, report: &mut PropertyReport) {
-        if serial != self.last + 1 {
-            let line = sentence!(story::AFTER, serial, self.last + 1);
+    fn on_arrival(&mut self, serial: u32, report: &mut PropertyReport) {
+        if serial != self.accepted_up_to + 1 {
+            let line = sentence!(story::AFTER, serial, self.accepted_up_to + 1);
             report.add_violation(CHANNEL, &[SHOP, QUEUE], line);
         }
-        self.last = serial;
+        self.accepted_up_to = serial;
         self.accepted.insert(serial, ());
     }
 
-    fn packed(
+    fn on_packed(
         &mut self,
         packer: NodeId,
         serial: u32,
@@ -338,6 +360,7 @@ impl Monitors {
             report.add_violation(ONE_SHIPMENT, &[packer], sentence!(story::SHIPPED_TWICE, serial));
             return;
         }
+
         let Some(Order { customer, .. }) = self.order(serial) else { return };
         let last = self.customers.get_or_insert_default(customer);
         // A slow packer can still finish an order that has been dead-lettered.
@@ -367,26 +390,9 @@ impl Monitors {
     }
 
     /// Reports orders that are neither on a node nor in flight.
-    fn report_lost(&mut self, seen: &MonitorContext<Messaging>, report: &mut PropertyReport) {
-        let slots = seen.nodes;
-        let shop = &slots[SHOP.index()].disk;
-        let queue = &slots[QUEUE.index()].disk;
-        // A crashed queue has lost what it hadn't flushed, although only the restart erases it.
-        let is_erased = |serial: u32| {
-            let mut flushed = queue.arrived.iter().take(queue.arrived.forced() as usize);
-            slots[QUEUE.index()].state.is_none()
-                && queue.arrived.from(queue.arrived.forced()).any(|order| order.serial == serial)
-                && !flushed.any(|order| order.serial == serial)
-        };
-        let is_held = |serial: u32| {
-            let has = |slot: &NodeState<Messaging>| match &slot.state {
-                Some(Messaging::Packer(packer)) => {
-                    packer.deliveries.iter().any(|held| held.order.serial == serial)
-                }
-                _ => false,
-            };
-            queue.jobs.contains(&serial) && !is_erased(serial) || slots.iter().any(has)
-        };
+    fn find_lost(&mut self, seen: &MonitorContext<Messaging>, report: &mut PropertyReport) {
+        let shop = &seen.nodes[SHOP.index()].disk;
+        let queue = &seen.nodes[QUEUE.index()].disk;
         self.is_last_copy_under_way = false;
         let first = self.settled + 1;
         for serial in first..=shop.acknowledged {
@@ -394,7 +400,7 @@ impl Monitors {
                 || queue.dead_letters.contains(&serial)
                 || self.lost.contains(&serial);
             if !is_over {
-                if is_held(serial) {
+                if is_held(serial, seen.nodes) {
                     continue;
                 }
                 if is_under_way(serial, seen) {

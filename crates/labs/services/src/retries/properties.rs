@@ -121,6 +121,10 @@ impl Properties for Retries {
     }
 }
 
+fn has_updated_row(slot: &NodeState<Retries>) -> bool {
+    matches!(&slot.state, Some(Retries::Contender(client)) if client.done)
+}
+
 impl Backlog {
     fn watch(&mut self, is_timely: bool, seen: &MonitorContext<Retries>) {
         let now = seen.when.at;
@@ -148,7 +152,7 @@ impl Backlog {
 
 impl Monitors {
     fn check_updates(&mut self, seen: &MonitorContext<Retries>, report: &mut PropertyReport) {
-        let is_done = matches!(&seen.nodes[seen.node.index()].state, Some(Retries::Contender(it)) if it.done);
+        let is_done = has_updated_row(&seen.nodes[seen.node.index()]);
         let was_done = std::mem::replace(self.is_confirmed.get_or_insert_default(seen.node), is_done);
         if is_done && !was_done {
             self.updates.watch(UpdateBy(seen.node));
@@ -163,9 +167,7 @@ impl Monitors {
     }
 
     fn count_done(&mut self, seen: &MonitorContext<Retries>, report: &mut PropertyReport) {
-        let is_done =
-            |slot: &&NodeState<Retries>| matches!(&slot.state, Some(Retries::Contender(it)) if it.done);
-        let done = seen.nodes.iter().filter(is_done).count() as u32;
+        let done = seen.nodes.iter().filter(|slot| has_updated_row(slot)).count() as u32;
         let writes = match &seen.nodes[0].state {
             Some(Retries::Row(row)) => row.writes,
             _ => 0,

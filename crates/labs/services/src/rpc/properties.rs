@@ -49,8 +49,7 @@ impl Durable for Total {
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// The number of receipts checked so far.
-    seen: u64,
+    receipts_checked: u64,
     /// Every order that a customer has tried to pay for.
     pub orders: SharedMap<OrderId, OrderStatus>,
     /// The calls that have taken money, by order and attempt.
@@ -71,17 +70,17 @@ impl Properties for Rpc {
         match &slot.state {
             Some(Rpc::Caller(caller)) => {
                 if let Some(pending) = caller.pending.filter(|pending| pending.procedure == Procedure::Pay) {
-                    monitors.called((seen.node, pending.order));
+                    monitors.on_call((seen.node, pending.order));
                 }
                 if let Some(order) = caller.confirmed {
-                    monitors.confirmed(seen.node, order, report);
+                    monitors.on_confirmation(seen.node, order, report);
                 }
             }
             _ if seen.node == PAYMENT => {
-                let (now, news) = slot.disk.receipts.appended_since(monitors.seen);
-                monitors.seen = now;
-                for receipt in news {
-                    monitors.paid(*receipt, seen.config.semantics, report);
+                let (end, receipts) = slot.disk.receipts.appended_since(monitors.receipts_checked);
+                monitors.receipts_checked = end;
+                for receipt in receipts {
+                    monitors.on_payment(*receipt, seen.config.semantics, report);
                 }
             }
             _ => {}
@@ -105,10 +104,9 @@ impl Properties for Rpc {
         network.loss == 0 && 4 * network.delay_max + config.queueing + config.work < REPEATED_FOR
     }
 
-    /// Checks that no caller has been retransmitting the same call for longer than `REPEATED_FOR`.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
-        let in_vain = |PendingCall { asked: (first, last), .. }| last.saturating_sub(first) > REPEATED_FOR;
-        !slots.iter().filter_map(pending_call).any(in_vain)
+        let is_overdue = |PendingCall { asked: (first, last), .. }| last.saturating_sub(first) > REPEATED_FOR;
+        !slots.iter().filter_map(pending_call).any(is_overdue)
     }
 
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
@@ -165,26 +163,23 @@ impl Monitors {
                 self.totals.watch(Total { customer, euros });
             }
         }
+
         let paid = &seen.nodes[PAYMENT.index()].disk.paid;
         self.totals.unsettle();
-        self.totals.check(
-            seen.node,
-            |total| paid.get(&total.customer) >= Some(&total.euros),
-            DURABILITY,
-            report,
-        );
+        let is_stored = |total: &Total| paid.get(&total.customer) >= Some(&total.euros);
+        self.totals.check(seen.node, is_stored, DURABILITY, report);
     }
 
-    fn called(&mut self, order: OrderId) {
+    fn on_call(&mut self, order: OrderId) {
         if self.orders.get(&order).is_none() {
             self.orders.get_or_insert_default(order);
         }
     }
 
-    fn paid(&mut self, receipt: Receipt, semantics: Semantics, report: &mut PropertyReport) {
+    fn on_payment(&mut self, receipt: Receipt, semantics: Semantics, report: &mut PropertyReport) {
         let Receipt { order, attempt, waited, true_time_left } = receipt;
-        let known = self.orders.get_or_insert_default(order);
-        known.paid += 1;
+        let status = self.orders.get_or_insert_default(order);
+        status.paid += 1;
         let customer = || Value::from(order.0);
         let number = || Value::from(order.1);
         if let Some(left) = true_time_left.map(Micros::from).filter(|left| waited >= *left) {
@@ -192,8 +187,8 @@ impl Monitors {
                 sentence!(story::RAN_EXPIRED, customer(), number(), Value::Time(waited), Value::Time(left));
             report.add_violation(NOT_EXPIRED, &[PAYMENT, order.0], line);
         }
-        if known.paid > 1 {
-            report.add_story_line(sentence!(story::PAID_TWICE, customer(), number(), known.paid));
+        if status.paid > 1 {
+            report.add_story_line(sentence!(story::PAID_TWICE, customer(), number(), status.paid));
             // An idempotency key covers all calls for an order; a call identifier covers only one.
             if self.executed.get(&(order, attempt)).is_some() || semantics == Semantics::ByKey {
                 let line = sentence!(story::EXECUTED_TWICE, customer(), number());
@@ -203,13 +198,13 @@ impl Monitors {
         self.executed.get_or_insert_default((order, attempt));
     }
 
-    fn confirmed(&mut self, customer: NodeId, order: u32, report: &mut PropertyReport) {
-        if self.orders.get(&(customer, order)).is_some_and(|known| known.confirmed) {
+    fn on_confirmation(&mut self, customer: NodeId, order: u32, report: &mut PropertyReport) {
+        if self.orders.get(&(customer, order)).is_some_and(|status| status.confirmed) {
             return;
         }
-        let known = self.orders.get_or_insert_default((customer, order));
-        known.confirmed = true;
-        if known.paid == 0 {
+        let status = self.orders.get_or_insert_default((customer, order));
+        status.confirmed = true;
+        if status.paid == 0 {
             let line = sentence!(story::NEVER_PAID, customer, order);
             report.add_violation(RETURNED, &[customer, PAYMENT], line);
         }

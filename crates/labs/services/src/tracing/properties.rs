@@ -75,14 +75,14 @@ impl Properties for Tracing {
                             if seen.config.rate == 0 {
                                 monitors.followed = monitors.followed.max(order);
                             }
-                            monitors.begins(span, order, report);
+                            monitors.on_begin(span, order, report);
                         }
-                        SpanEvent::Ends(span) => monitors.ends(node, span, report),
+                        SpanEvent::Ends(span) => monitors.on_end(node, span, report),
                         SpanEvent::Abandoned(span) => monitors.abandoned.insert(span, ()),
                     }
                 }
             }
-            None if service_spec(node).is_some() => monitors.crashed(node),
+            None if service_spec(node).is_some() => monitors.on_crash(node),
             _ => {}
         }
     }
@@ -103,40 +103,37 @@ impl Monitors {
         self.followed_spans().iter().chain(recent).find(|span| span.context.span == id)
     }
 
-    fn begins(&mut self, span: TrueSpan, order: u32, report: &mut PropertyReport) {
-        let is_running = |seen: &TrueSpan| seen.progress == Progress::Running;
+    fn on_begin(&mut self, span: TrueSpan, order: u32, report: &mut PropertyReport) {
+        let is_running = |other: &TrueSpan| other.progress == Progress::Running;
         // A paused service never ends its span, and must not hold the waterfall for ever.
-        let is_awaited = |seen: &TrueSpan| is_running(seen) && span.began < seen.began + GIVES_UP;
+        let is_awaited = |other: &TrueSpan| is_running(other) && span.began < other.began + GIVES_UP;
         if order > self.followed
             && !self.orders.contains(&order)
             && !self.followed_spans().iter().any(is_awaited)
         {
             self.followed = order;
         }
+
         let spans = self.orders.get_or_insert_default(order);
         // After a pause or a clock change, the monitors see the service's last event again.
-        if spans.iter().any(|seen| seen.context.span == span.context.span && is_running(seen)) {
+        if spans.iter().any(|other| other.context.span == span.context.span && is_running(other)) {
             return;
         }
         spans.push(span);
         self.running.insert((span.service, span.context.span), order);
+
         let args = || [span.service.into(), Value::from(order)];
         if spans[0].context.trace != span.context.trace {
-            report.add_violation(
-                ONE,
-                &[spans[0].service, span.service],
-                story::OTHER_TRACE.fill_placeholders(args()),
-            );
+            let line = story::OTHER_TRACE.fill_placeholders(args());
+            report.add_violation(ONE, &[spans[0].service, span.service], line);
         }
-        let parent = spans.iter().find(|seen| Some(seen.context.span) == span.context.parent);
+
+        let parent = spans.iter().find(|other| Some(other.context.span) == span.context.parent);
         // Without context propagation, a span has no parent but still belongs to the order.
         let earlier = parent.unwrap_or(&spans[0]);
         if earlier.context.sampled != span.context.sampled {
-            report.add_violation(
-                TOGETHER,
-                &[earlier.service, span.service],
-                story::ALONE.fill_placeholders(args()),
-            );
+            let line = story::ALONE.fill_placeholders(args());
+            report.add_violation(TOGETHER, &[earlier.service, span.service], line);
         }
         if let Some(parent) = parent {
             check_nesting(spans, &self.abandoned, report);
@@ -153,7 +150,7 @@ impl Monitors {
         self.forget_if_complete(order.saturating_sub(ORDERS));
     }
 
-    fn ends(&mut self, service: NodeId, id: u64, report: &mut PropertyReport) {
+    fn on_end(&mut self, service: NodeId, id: u64, report: &mut PropertyReport) {
         let Some(order) = self.stop(service, id, Progress::Ended(self.now)) else { return };
         check_nesting(self.orders.get_or_insert_default(order), &self.abandoned, report);
         if self.orders.contains(&(order + ORDERS)) {
@@ -161,7 +158,7 @@ impl Monitors {
         }
     }
 
-    fn crashed(&mut self, node: NodeId) {
+    fn on_crash(&mut self, node: NodeId) {
         for ((_, id), _) in self.running.clone() {
             self.stop(node, id, Progress::Crashed(self.now));
         }
@@ -175,8 +172,11 @@ impl Monitors {
     }
 
     fn forget_if_complete(&mut self, order: u32) {
-        let Some(spans) = self.orders.get_mut(&order).filter(|_| order != self.followed) else { return };
-        if spans.len() >= SERVICES.len() && spans.iter().all(|span| span.progress != Progress::Running) {
+        let Some(spans) = self.orders.get_mut(&order) else { return };
+        if order != self.followed
+            && spans.len() >= SERVICES.len()
+            && spans.iter().all(|span| span.progress != Progress::Running)
+        {
             *spans = Vec::new();
         }
     }
@@ -187,14 +187,15 @@ impl Monitors {
 fn check_nesting(spans: &[TrueSpan], abandoned: &SortedSet<u64>, report: &mut PropertyReport) {
     // A restarted service handles a duplicated call again under the same span ID, so skip spans whose ID
     // isn't unique.
-    let only = |id: u64| {
+    let unique = |id: u64| {
         let mut same = spans.iter().filter(|span| span.context.span == id);
-        same.next().filter(|_| same.next().is_none())
+        let first = same.next()?;
+        same.next().is_none().then_some(first)
     };
     for child in spans.iter().filter(|span| span.progress == Progress::Running) {
-        let Some(parent) = child.context.parent.and_then(only) else { continue };
+        let Some(parent) = child.context.parent.and_then(unique) else { continue };
         let id = child.context.span;
-        if matches!(parent.progress, Progress::Ended(_)) && only(id).is_some() && !abandoned.contains(&id) {
+        if matches!(parent.progress, Progress::Ended(_)) && unique(id).is_some() && !abandoned.contains(&id) {
             let line = sentence!(story::OUTLIVES, child.service, parent.service);
             report.add_violation(WITHIN, &[parent.service, child.service], line);
         }
