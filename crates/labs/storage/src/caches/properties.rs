@@ -34,14 +34,20 @@ struct Request {
     is_writing: bool,
 }
 
-/// The state of the property monitors.
+/// A stale copy, the database's version, and since when there have been stale copies of that version.
+#[derive(Clone, Copy, Debug)]
+struct Staleness {
+    copy: Item,
+    version: u64,
+    since: Micros,
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     pub steps: Steps,
     acknowledged: Item,
     requests: SortedMap<NodeId, Request>,
-    /// A stale copy, the database's version, and since when there have been stale copies of that version.
-    stale: Option<(Item, u64, Micros)>,
+    stale: Option<Staleness>,
     /// The number of the cache's answers that have been checked.
     answers: u64,
     /// The web server that the cache has sent to the database since the key last changed, and when.
@@ -107,11 +113,11 @@ impl Properties for Node {
     }
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
-        monitors.stale.map(|(.., since)| since)
+        monitors.stale.map(|stale| stale.since)
     }
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
-        let (copy, ..) = monitors.stale.filter(|_| property == CONVERGES)?;
+        let Staleness { copy, .. } = monitors.stale.filter(|_| property == CONVERGES)?;
         Some(sentence!(story::STILL_STALE, copy.price))
     }
 
@@ -233,15 +239,15 @@ impl Monitors {
             self.is_stuck = false;
             return;
         };
-        let since = self.stale.filter(|(_, version, _)| *version == truth.version);
-        self.stale = Some((copy, truth.version, since.map_or(seen.when.at, |(.., since)| since)));
+        let previous = self.stale.filter(|stale| stale.version == truth.version);
+        let since = previous.map_or(seen.when.at, |stale| stale.since);
+        self.stale = Some(Staleness { copy, version: truth.version, since });
+
         let is_writing =
             |node: &Node| matches!(node, Node::WebServer(WebServer { job: Job::Writing(_), .. }));
-        let has_hope = self.is_delete_on_its_way || states().any(is_writing);
-        if seen.config.scheme == Scheme::LookAside
-            && !has_hope
-            && !std::mem::replace(&mut self.is_stuck, true)
-        {
+        let is_delete_due = self.is_delete_on_its_way || states().any(is_writing);
+        if seen.config.scheme == Scheme::LookAside && !is_delete_due && !self.is_stuck {
+            self.is_stuck = true;
             report.add_story_line(sentence!(story::STUCK, copy.price, truth.price));
         }
     }

@@ -66,8 +66,8 @@ fn check_lookups(seen: &MonitorContext<Chord>, report: &mut PropertyReport) {
     for ended in seen.operations.ended {
         let Some(operation) = seen.operations.operation_by_number(*ended) else { continue };
         let Some((_, Outcome::Ok(Some(found)))) = &operation.ended else { continue };
-        if let Some(owner) =
-            owner(identifier(&operation.key, seen.config), seen.nodes).filter(|owner| *found != owner.name())
+        if let Some(owner) = owner(identifier(&operation.key, seen.config), seen.nodes)
+            && *found != owner.name()
         {
             let line = sentence!(story::WRONG, seen.node, operation.key.as_str(), owner.node);
             report.add_violation(FINDS, &[seen.node, owner.node], line);
@@ -106,6 +106,7 @@ impl Properties for Chord {
         if seen.faults.crashed.is_empty() && !has_grown && !monitors.any_suspicion {
             check_lookups(seen, report);
         }
+
         let snapshot = |slot: &NodeState<Self>| (slot.disk.successors.clone(), is_crashed(slot));
         if monitors.before.is_empty() {
             monitors.before = Rc::new(seen.nodes.iter().map(snapshot).collect());
@@ -114,6 +115,7 @@ impl Properties for Chord {
         if *successors == slot.disk.successors && *was_crashed == is_crashed(slot) {
             return;
         }
+
         check_new_successor(successors, seen, report);
         Rc::make_mut(&mut monitors.before)[seen.node.index()] = snapshot(slot);
         let was_broken = std::mem::replace(&mut monitors.gap, first_gap(seen.nodes)).is_some();

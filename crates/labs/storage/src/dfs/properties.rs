@@ -45,20 +45,30 @@ impl Line {
         let nodes = seen.nodes;
         let line = Some(self.record);
         let master = &nodes[MASTER.index()].disk;
-        let has_it = |server: usize, chunk: u32, replica: &Replica| {
+        let has_line = |server: usize, chunk: u32, replica: &Replica| {
             let is_stale = wiped_out.is_some()
                 && seen.config.versions
-                && master.chunks.get(chunk as usize).is_some_and(|known| {
-                    replica.version < known.confirmed && !known.up_to_date.contains(&NodeId::from(server))
+                && master.chunks.get(chunk as usize).is_some_and(|entry| {
+                    replica.version < entry.confirmed && !entry.up_to_date.contains(&NodeId::from(server))
                 });
             !is_stale && replica.records.contains(&line)
         };
         let servers = || nodes.iter().map(|node| &node.disk.replicas).enumerate();
+        let is_in_own_chunk = || {
+            servers().any(|(server, replicas)| {
+                replicas.get(&self.chunk).is_some_and(|replica| has_line(server, self.chunk, replica))
+            })
+        };
         // A failed attempt can have left the line in another chunk.
+        let is_in_any_chunk = || {
+            servers().any(|(server, replicas)| {
+                replicas.iter().any(|(chunk, replica)| has_line(server, *chunk, replica))
+            })
+        };
+
         let is_stored = master.file.iter().rev().any(|record| *record == self.record)
-            || servers()
-                .any(|(server, all)| all.get(&self.chunk).is_some_and(|it| has_it(server, self.chunk, it)))
-            || servers().any(|(server, all)| all.iter().any(|(chunk, it)| has_it(server, *chunk, it)));
+            || is_in_own_chunk()
+            || is_in_any_chunk();
         Copies::from(is_stored).or_in_flight(seen, |message| match message {
             Message::Copy { records, .. } => records.contains(&line),
             Message::Apply { record, .. } | Message::WriteAt { record, .. } => *record == self.record,
@@ -108,8 +118,9 @@ impl Properties for Files {
             }
             None => {}
         }
-        if (seen.is_wipe || seen.node == MASTER) && seen.faults.wiped.iter().any(|node| node >= FIRST_SERVER)
-        {
+
+        let was_server_wiped = seen.faults.wiped.iter().any(|node| node >= FIRST_SERVER);
+        if was_server_wiped && (seen.is_wipe || seen.node == MASTER) {
             monitors.count_survivors(seen);
         }
         if !monitors.stored.has_lost() {
@@ -195,6 +206,7 @@ impl Monitors {
                 report_difference(chunk, record, seen.nodes, report);
             }
         }
+
         let mut ended =
             seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number));
         if let (Some(read), Some((chunk, lines))) =
@@ -227,6 +239,7 @@ impl Monitors {
             self.stored.unsettle();
         }
         self.stored.check(seen.node, |line| line.copies(self.wiped_out, seen), KEPT, report);
+
         // Replicas are of no use once the master has forgotten their chunk (§4.4).
         if !seen.config.is_nfs()
             && let Some(Line { chunk, record }) = self.stored.items().next_back()
@@ -238,10 +251,10 @@ impl Monitors {
     }
 
     fn count_survivors(&mut self, seen: &MonitorContext<Files>) {
-        for (chunk, known) in (0..).zip(&seen.nodes[MASTER.index()].disk.chunks) {
+        for (chunk, entry) in (0..).zip(&seen.nodes[MASTER.index()].disk.chunks) {
             let has_replica =
                 |(server, ()): &(NodeId, ())| seen.nodes[server.index()].disk.replicas.contains(&chunk);
-            if known.expires.is_some() && !known.up_to_date.iter().any(has_replica) {
+            if entry.expires.is_some() && !entry.up_to_date.iter().any(has_replica) {
                 self.wiped_out.get_or_insert(chunk);
             }
         }
@@ -272,9 +285,10 @@ impl Monitors {
 /// Returns the first under-replicated chunk. Counts the replicas that are on the servers' disks, rather than
 /// those listed in the master's table.
 fn first_under_replicated(nodes: &[NodeState<Files>], config: &Config) -> Option<u32> {
-    let has_too_few = |(chunk, known): &(u32, &Chunk)| {
-        let replicas = known.members.iter().filter_map(|at| nodes[at.index()].disk.replicas.get(chunk));
-        (replicas.filter(|replica| replica.version == known.version).count() as u64) < config.copies
+    let has_too_few = |(chunk, entry): &(u32, &Chunk)| {
+        let replicas =
+            entry.members.iter().filter_map(|server| nodes[server.index()].disk.replicas.get(chunk));
+        (replicas.filter(|replica| replica.version == entry.version).count() as u64) < config.copies
     };
     (0..).zip(&nodes[MASTER.index()].disk.chunks).find(has_too_few).map(|(chunk, _)| chunk)
 }
@@ -286,8 +300,8 @@ fn report_difference(chunk: u32, record: Record, nodes: &[NodeState<Files>], rep
         let count = replica.records.iter().filter(|line| **line == Some(record)).count();
         (count > 0).then_some((count, *server))
     };
-    let Some(known) = nodes[MASTER.index()].disk.chunks.get(chunk as usize) else { return };
-    let counts = known.members.iter().filter_map(count);
+    let Some(entry) = nodes[MASTER.index()].disk.chunks.get(chunk as usize) else { return };
+    let counts = entry.members.iter().filter_map(count);
     let most = counts.clone().min_by_key(|(count, _)| std::cmp::Reverse(*count));
     if let (Some(most), Some(fewest)) = (most, counts.min())
         && most.0 > fewest.0

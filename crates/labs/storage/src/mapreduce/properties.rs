@@ -19,6 +19,12 @@ netsplit_sim::properties! {
 }
 
 #[derive(Clone, Debug, Default)]
+struct Mappers {
+    current: Option<NodeId>,
+    former: Option<NodeId>,
+}
+
+#[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The ID and total word count of the last job whose output was checked.
     judged: Option<(u32, u64)>,
@@ -26,9 +32,9 @@ pub struct Monitors {
     running: Option<(u32, Micros)>,
     /// For the picture: the job, the worker and the pairs of each partition's latest complete shuffle.
     shuffled: SortedMap<u32, (u32, NodeId, Counts)>,
-    /// For the picture: the latest job's ID, and two workers for each map task: the one that has the
-    /// task, and the last one from which it was taken away.
-    mappers: (u32, Vec<[Option<NodeId>; 2]>),
+    /// For the picture: the latest job's ID, and the workers of each of its map tasks.
+    latest_job: u32,
+    mappers: Vec<Mappers>,
     /// Whether the running job counts a text that only the master's disk has.
     has_own_text: bool,
 }
@@ -41,14 +47,15 @@ impl Monitors {
 
     /// Returns the last worker from which a map task was taken away.
     pub(super) fn former_mapper(&self, job: u32, task: usize) -> Option<NodeId> {
-        self.mappers.1.get(task).filter(|_| self.mappers.0 == job)?[1]
+        if self.latest_job == job { self.mappers.get(task)?.former } else { None }
     }
 
     fn remember_mappers(&mut self, job: &super::Job) {
-        if self.mappers.0 != job.id || self.mappers.1.len() != job.maps.len() {
-            self.mappers = (job.id, vec![[None; 2]; job.maps.len()]);
+        if self.latest_job != job.id || self.mappers.len() != job.maps.len() {
+            self.latest_job = job.id;
+            self.mappers = vec![Mappers::default(); job.maps.len()];
         }
-        for ([current, former], task) in self.mappers.1.iter_mut().zip(&job.maps) {
+        for (Mappers { current, former }, task) in self.mappers.iter_mut().zip(&job.maps) {
             // A backup that finishes first hasn't taken anything away.
             if current.is_some() && *current != task.worker && !task.is_completed() {
                 *former = *current;
@@ -61,11 +68,32 @@ impl Monitors {
         if let Some(MapReduce::Worker(worker)) = &seen.nodes[seen.node.index()].state
             && let Activity::Reduce { job, task, files, got } = &worker.activity
             && got.len() == files.len()
-            && self.shuffled.get(task).is_none_or(|(id, node, _)| id < job || id == job && *node != seen.node)
+            && self
+                .shuffled
+                .get(task)
+                .is_none_or(|(id, node, _)| id < job || (id == job && *node != seen.node))
         {
             self.shuffled.insert(*task, (*job, seen.node, merged(got)));
         }
     }
+}
+
+fn check_output(job: &super::Job, report: &mut PropertyReport) {
+    let mut output: Vec<(String, u32)> = job.output.iter().flat_map(|part| part.0.clone()).collect();
+    output.sort();
+    let Counts(expected) = reduce(&map(&job.splits.concat()));
+    if output == expected {
+        return;
+    }
+
+    let count = |pairs: &[(String, u32)], word: &str| {
+        pairs.iter().find(|(other, _)| other == word).map_or(0, |(_, count)| *count)
+    };
+    let wrong =
+        expected.iter().chain(&output).find(|(word, _)| count(&output, word) != count(&expected, word));
+    let word = wrong.map(|(word, _)| word.clone()).unwrap_or_default();
+    let line = sentence!(story::MISCOUNTED, word.clone(), count(&output, &word), count(&expected, &word));
+    report.add_violation(SAME, &[MASTER], line);
 }
 
 impl Properties for MapReduce {
@@ -78,11 +106,11 @@ impl Properties for MapReduce {
         if seen.is_wipe && seen.node == MASTER && monitors.running.is_some() && monitors.has_own_text {
             report.add_violation(EVERY_JOB_ENDS, &[MASTER], sentence!(story::JOB_LOST));
         }
-        let Some(MapReduce::Master(master)) =
-            seen.nodes[MASTER.index()].state.as_ref().filter(|_| seen.node == MASTER)
-        else {
+        if seen.node != MASTER {
             return;
-        };
+        }
+        let Some(MapReduce::Master(master)) = &seen.nodes[MASTER.index()].state else { return };
+
         let job = &master.job;
         monitors.remember_mappers(job);
         monitors.has_own_text = seen.nodes[MASTER.index()].disk.text.is_some();
@@ -90,23 +118,13 @@ impl Properties for MapReduce {
         if running != monitors.running.map(|(id, _)| id) {
             monitors.running = running.map(|id| (id, seen.when.at));
         }
+
         let total = job.output.iter().flat_map(|part| &part.0).map(|(_, count)| u64::from(*count)).sum();
         if running.is_some() || monitors.judged == Some((job.id, total)) {
             return;
         }
         monitors.judged = Some((job.id, total));
-        let mut output: Vec<(String, u32)> = job.output.iter().flat_map(|part| part.0.clone()).collect();
-        output.sort();
-        let Counts(alone) = reduce(&map(&job.splits.concat()));
-        if output != alone {
-            let of = |all: &[(String, u32)], word: &str| {
-                all.iter().find(|(known, _)| known == word).map_or(0, |(_, count)| *count)
-            };
-            let wrong = alone.iter().chain(&output).find(|(word, _)| of(&output, word) != of(&alone, word));
-            let word = wrong.map(|(word, _)| word.clone()).unwrap_or_default();
-            let line = sentence!(story::MISCOUNTED, word.clone(), of(&output, &word), of(&alone, &word));
-            report.add_violation(SAME, &[MASTER], line);
-        }
+        check_output(job, report);
     }
 
     /// The deadline must leave time for the slowest worker to do the whole job alone, and ping replies must

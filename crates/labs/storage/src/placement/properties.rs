@@ -71,16 +71,17 @@ impl Monitors {
 
     fn check_keys(&mut self, seen: &MonitorContext<Placement>, report: &mut PropertyReport) {
         let node = seen.node.index();
-        let keys = &seen.nodes[seen.node.index()].disk.keys;
+        let keys = &seen.nodes[node].disk.keys;
         if !seen.is_wipe && self.keys.get(node) == Some(keys) {
             return;
         }
-        let known = Rc::make_mut(&mut self.keys);
-        known.resize(seen.nodes.len(), Vec::new());
-        for key in known[node].iter().filter(|key| !seen.is_wipe && is_nowhere(**key, seen.nodes)) {
+        let previous = Rc::make_mut(&mut self.keys);
+        previous.resize(seen.nodes.len(), Vec::new());
+        for key in previous[node].iter().filter(|key| !seen.is_wipe && is_nowhere(**key, seen.nodes)) {
             report.add_story_line(sentence!(story::NOWHERE, seen.node, format!("k{key}")));
         }
-        known[node].clone_from(keys);
+        previous[node].clone_from(keys);
+
         self.lost = (1..=KEYS).find(|key| is_nowhere(*key, seen.nodes));
         if let Some(key) = self.lost {
             self.has_lost_key = true;
@@ -143,20 +144,20 @@ impl Properties for Placement {
             Some(Placement::Node(node)) => Some(node.interval.longest),
             _ => None,
         });
-        recent.fold(config.look, Micros::max) <= REFRESH_MAX && network.loss == 0
-            || (1..=KEYS).any(|key| is_nowhere(key, slots))
+        let is_timely = recent.fold(config.look, Micros::max) <= REFRESH_MAX && network.loss == 0;
+        is_timely || (1..=KEYS).any(|key| is_nowhere(key, slots))
     }
 
     fn is_liveness_fulfilled(property: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
         let map = &slots[KEEPER.index()].disk.map;
-        let is_there = |key: u16| {
+        let is_placed = |key: u16| {
             let owners = owners(key, map, config);
             slots
                 .iter()
                 .zip(0..)
                 .all(|(slot, node)| slot.disk.keys.contains(&key) == owners.contains(&NodeId(node)))
         };
-        property == FOUND || (1..=KEYS).all(is_there)
+        property == FOUND || (1..=KEYS).all(is_placed)
     }
 
     /// A wiped node is refilled, as long as each of its keys has another replica.

@@ -69,7 +69,7 @@ impl Straggler {
             let straggler = Straggler { group: id, configuration, missing: group.incoming.first().copied() };
             (group.is_migrating() || configuration <= latest).then_some(straggler)
         });
-        stragglers.min_by_key(|it| (it.configuration, it.missing.is_none()))
+        stragglers.min_by_key(|straggler| (straggler.configuration, straggler.missing.is_none()))
     }
 
     fn describe(self) -> StoryLine {
@@ -107,9 +107,10 @@ impl Properties for Node {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let straggler = Straggler::find(seen);
-        if straggler != monitors.straggler.map(|(known, _)| known) {
+        if straggler != monitors.straggler.map(|(old, _)| old) {
             monitors.straggler = straggler.map(|new| (new, seen.when.at));
         }
+
         let node = &seen.nodes[seen.node.index()];
         match &node.disk {
             Disk::Controller(_) => {
@@ -195,8 +196,12 @@ fn check_owners(group: &Group, seen: &MonitorContext<Node>, report: &mut Propert
 impl Monitors {
     fn check_update(&mut self, group: &Group, id: NodeId, report: &mut PropertyReport) {
         let count = group.updates.map_or(0, |(count, ..)| count);
-        let is_new = std::mem::replace(self.observed.get_or_insert_default(id), count) < count;
-        let Some((_, client, serial)) = group.updates.filter(|_| is_new) else { return };
+        let before = std::mem::replace(self.observed.get_or_insert_default(id), count);
+        let Some((_, client, serial)) = group.updates else { return };
+        if count <= before {
+            return;
+        }
+
         let executors = self.executors.get_or_insert_default(client);
         while executors.len() <= serial as usize {
             executors.push(None);
@@ -209,6 +214,7 @@ impl Monitors {
             };
             report.add_violation(AT_MOST_ONCE, &[id, client], line);
         }
+
         if let Some(key) = group.latest
             && let Some(value) = group.data.get(&key).cloned()
         {
@@ -221,13 +227,16 @@ impl Monitors {
 
     fn check_stored(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
         let find = |Stored { key, value, holder, .. }: &Stored| {
-            let has_it = |id: NodeId| match &seen.nodes[id.index()].disk {
+            let has_copy = |id: NodeId| match &seen.nodes[id.index()].disk {
                 Disk::Group(group) => group.data.get(key) == Some(value),
                 _ => false,
             };
-            Copies::from(has_it(*holder) || seen.config.group_ids().any(has_it)).or_in_flight(seen, |message| {
-matches!(message, Message::Handover(shard) if shard.data.contains(&(*key, value.clone())))
-})
+            let carries = |message: &Message| match message {
+                Message::Handover(shard) => shard.data.contains(&(*key, value.clone())),
+                _ => false,
+            };
+            Copies::from(has_copy(*holder) || seen.config.group_ids().any(has_copy))
+                .or_in_flight(seen, carries)
         };
         self.stored.check(seen.node, find, DURABILITY, report);
     }

@@ -113,7 +113,9 @@ impl Monitors {
     fn narrate_stall(&mut self, seen: &MonitorContext<Task>, report: &mut PropertyReport) {
         let mut tasks = [OPERATOR, SINK, SOURCES[0], SOURCES[1]].into_iter();
         let crashed = tasks.find(|task| seen.nodes[task.index()].state.is_none());
-        if let Some(task) = crashed.filter(|_| !self.is_stall_told) {
+        if !self.is_stall_told
+            && let Some(task) = crashed
+        {
             let line = if SOURCES.contains(&task) { &story::WATERMARK_STUCK } else { &story::OUTPUT_STUCK };
             report.add_story_line(sentence!(line, seen.node, task));
         }
@@ -127,6 +129,7 @@ impl Monitors {
         for event in SOURCES.iter().flat_map(|source| &nodes[source.index()].disk.log) {
             totals[event.window() as usize] += event.value;
         }
+
         let published = &nodes[SINK.index()].disk.published;
         let mut latest = vec![0; totals.len()];
         for (nth, Sum { window, value }) in published.iter().copied().enumerate() {
@@ -141,6 +144,7 @@ impl Monitors {
             }
         }
         self.checked = published.len();
+
         let short = (0..windows_due(seen) as usize).find(|window| latest[*window] < totals[*window]);
         let missing = short.map(|window| Sum { window: window as Window, value: totals[window] });
         if appended > 0 && missing != self.missing {

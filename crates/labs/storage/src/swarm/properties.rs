@@ -18,13 +18,19 @@ netsplit_sim::properties! {
         "No piece of the current file is ever lost. The seed or a peer always stores an intact copy.";
 }
 
+/// The ID of the latest torrent for which each milestone was narrated.
+#[derive(Clone, Debug, Default)]
+struct Milestones {
+    seed_unneeded: u32,
+    piece_lost: u32,
+    all_done: u32,
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// Each peer's torrent ID and piece count, as of its last event.
     counts: SortedMap<NodeId, (u32, usize)>,
-    /// For each of three milestones, the ID of the latest torrent for which it was narrated. The milestones
-    /// are that the seed is no longer needed, that a piece is lost, and that all peers are done.
-    narrated: [u32; 3],
+    narrated: Milestones,
     /// The percentage of all pieces that have been delivered, over time.
     points: SharedVec<(Micros, u32)>,
     /// A peer that lacks a piece of the current file.
@@ -51,6 +57,7 @@ impl Properties for Peer {
         if !crashed {
             monitors.last_piece_at = seen.when.at;
         }
+
         let wrong = disk.pieces.iter().find(|(piece, text)| !disk.torrent.is_valid(*piece, text));
         if let Some((piece, _)) = wrong {
             let line = sentence!(story::CORRUPT_PIECE, node, u32::from(*piece) + 1);
@@ -103,9 +110,11 @@ impl Properties for Peer {
     ) {
         let faults = run.faults;
         let uploads = |node| {
-            node == SEED || config.together && !config.is_free_rider(node) && !faults.byzantine.contains(node)
+            node == SEED
+                || (config.together && !config.is_free_rider(node) && !faults.byzantine.contains(node))
         };
-        if monitors.has_lost_piece || faults.wiped.contains(SEED) && missing_piece(nodes, &uploads).is_some()
+        if monitors.has_lost_piece
+            || (faults.wiped.contains(SEED) && missing_piece(nodes, &uploads).is_some())
         {
             run.assume_disks_survive(ALL_ROLES);
         }
@@ -151,25 +160,34 @@ impl Monitors {
         };
         let peers = || seen.nodes.iter().skip(SEED.index() + 1);
         let all = 0..count as Piece;
+
         let uploads = |node: &u16| seen.config.together && !seen.config.is_free_rider(NodeId(*node));
         let uploaders = || peers().zip(SEED.0 + 1..).filter(|(slot, node)| uploads(node) && slot.fault == 0);
-        if self.narrated[0] < id && all.clone().all(|piece| uploaders().any(|(slot, _)| has(slot, piece))) {
-            self.narrated[0] = id;
+        if self.narrated.seed_unneeded < id
+            && all.clone().all(|piece| uploaders().any(|(slot, _)| has(slot, piece)))
+        {
+            self.narrated.seed_unneeded = id;
             report.add_story_line(sentence!(story::IS_OUT));
         }
+
         let gone = all.clone().find(|piece| !seen.nodes.iter().any(|slot| has(slot, *piece)));
-        if let Some(piece) = gone.filter(|_| self.narrated[1] < id && seen.when.at > 0) {
-            self.narrated[1] = id;
+        if self.narrated.piece_lost < id
+            && seen.when.at > 0
+            && let Some(piece) = gone
+        {
+            self.narrated.piece_lost = id;
             report.add_story_line(sentence!(story::PIECE_GONE, u32::from(piece) + 1));
         }
+
         let running = || peers().filter(|slot| slot.state.is_some());
-        if self.narrated[2] < id
+        if self.narrated.all_done < id
             && running().count() > 0
             && running().all(|slot| all.clone().all(|piece| has(slot, piece)))
         {
-            self.narrated[2] = id;
+            self.narrated.all_done = id;
             report.add_story_line(sentence!(story::ALL_HAVE, Value::Time(seen.when.at)));
         }
+
         let current = peers().filter(|slot| slot.disk.torrent.id == id);
         let share = current.map(|slot| slot.disk.pieces.len()).sum::<usize>() * 100
             / (count * peers().count()).max(1);

@@ -1,5 +1,3 @@
-//! The faults that the search injects.
-
 use super::scenes::{CALLBACKS, EXPIRY, LEASES, read, write};
 use crate::caches::{Scheme, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};

@@ -24,21 +24,16 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 
 fn command(participants: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let node = participants.random_with_role("node", rng)?;
-    let at_keeper = |command| {
-        Some(run_command(
-            *participants.with("keeper").first()?,
-            command,
-            &[("node", participants.name(node))],
-        ))
+    let command = match rng.random_in_range(0, 4) {
+        0 => "take-out",
+        1 => "double",
+        2 => "take-in",
+        _ => {
+            let client = participants.random_with_role("client", rng)?;
+            let key = format!("k{}", rng.random_in_range(1, 40));
+            return Some(run_command(client, "read", &[("key", &key)]));
+        }
     };
-    match rng.random_in_range(0, 4) {
-        0 => at_keeper("take-out"),
-        1 => at_keeper("double"),
-        2 => at_keeper("take-in"),
-        _ => Some(run_command(
-            participants.random_with_role("client", rng)?,
-            "read",
-            &[("key", &format!("k{}", rng.random_in_range(1, 40)))],
-        )),
-    }
+    let keeper = *participants.with("keeper").first()?;
+    Some(run_command(keeper, command, &[("node", participants.name(node))]))
 }
