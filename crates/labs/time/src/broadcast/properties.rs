@@ -68,7 +68,7 @@ impl Properties for Node {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let count = seen.config.members as usize;
         let me = seen.node;
-        let node = &seen.nodes[seen.node.index()];
+        let node = &seen.nodes[me.index()];
         monitors.was_wiped |= seen.is_wipe;
         monitors.members.resize_with(count, || Member::new(count));
         let Some(member) = monitors.members.get_mut(me.index()) else { return };
@@ -79,6 +79,7 @@ impl Properties for Node {
             member.broadcasts.push(Broadcast { post: post.clone(), at: seen.when.at, past, positions });
             member.past[me.index()] = post.id.number;
         }
+
         let first = std::mem::replace(&mut member.observed, node.disk.chat.len());
         for post in node.disk.chat.iter_from(first) {
             if monitors.members[me.index()].delivered.contains(post.id) {
@@ -165,32 +166,35 @@ impl Monitors {
         self.members[id.sender.index()].broadcasts.get(id.number as usize - 1)
     }
 
-    fn quoted(&self, id: PostId) -> netsplit_sim::Value {
+    fn quoted(&self, id: PostId) -> Value {
         self.broadcast(id).map(|broadcast| quoted(&broadcast.post)).into()
     }
 
-    fn signed(&self, id: PostId) -> netsplit_sim::Value {
-        self.broadcast(id).map(|it| format!("{} ({})", quoted(&it.post), story::signature(id))).into()
+    fn signed(&self, id: PostId) -> Value {
+        self.broadcast(id).map(|sent| format!("{} ({})", quoted(&sent.post), story::signature(id))).into()
     }
 
     /// Checks FIFO and causal order, and adds the post to the member's past.
     fn check_causes(&mut self, me: NodeId, id: PostId, flag: &mut Flag) {
         let Some(past) = self.broadcast(id).map(|broadcast| broadcast.past.clone()) else { return };
         let member = &mut self.members[me.index()];
-        let earlier = Some(member.delivered.first_missing(id.sender)).filter(|next| *next != id);
-        let cause = earlier.or_else(|| member.delivered.missing_from(&past, id.sender));
+        let next = member.delivered.first_missing(id.sender);
+        let is_fifo = next == id;
+        let cause = if is_fifo { member.delivered.missing_from(&past, id.sender) } else { Some(next) };
+
         member.delivered.insert(id);
         for (own, theirs) in member.past.iter_mut().zip(past) {
             *own = theirs.max(*own);
         }
         member.past[id.sender.index()] = member.past[id.sender.index()].max(id.number);
+
         let Some(cause) = cause else { return };
         member.too_early = Some((id, cause));
         let args = [me.into(), self.quoted(id), self.quoted(cause), id.sender.into()];
-        if earlier.is_some() {
-            flag(&[FIFO_ORDER, CAUSAL_ORDER], &[me, id.sender], story::NOT_FIFO.fill_placeholders(args));
-        } else {
+        if is_fifo {
             flag(&[CAUSAL_ORDER], &[me, id.sender], story::NOT_CAUSAL.fill_placeholders(args));
+        } else {
+            flag(&[FIFO_ORDER, CAUSAL_ORDER], &[me, id.sender], story::NOT_FIFO.fill_placeholders(args));
         }
     }
 
@@ -204,6 +208,7 @@ impl Monitors {
         };
         let others = broadcast.positions.clone();
         broadcast.positions[me.index()] = Some(position);
+
         let mut disagreement = None;
         for (other, theirs) in (0..).map(NodeId).zip(others).filter_map(|(other, at)| Some((other, at?))) {
             self.members[other.index()].last_shared[me.index()] = Some((position, id));
@@ -229,6 +234,7 @@ impl Monitors {
             AGREEMENT => up().any(|(_, member)| member.delivered.contains(id)),
             _ => false,
         };
+
         let mut waits = Vec::new();
         for (node, member) in up() {
             for (sender, theirs) in (0..).map(NodeId).zip(&self.members) {

@@ -25,6 +25,8 @@ const APART: i64 = 100_000;
 const OFF: u64 = 5_000;
 /// The interval between two points on a curve, in µs.
 const POINT_INTERVAL: Micros = 20_000;
+/// A change of more than this many µs gets a point immediately.
+const POINT_STEP: u64 = 2_000;
 /// How far back the plot on the stage reaches, in µs.
 pub const RECENT: Micros = 6_000_000;
 /// The most that rounding adds when a time is converted between clocks, in µs.
@@ -70,9 +72,10 @@ impl Properties for Node {
                 monitors.check_jump(seen, report);
                 monitors.note_early_message(computer, seen);
                 monitors.watch(node, computer.clock, seen.local_time, now, report);
-                let just =
-                    |last: &&Correction| last.at == seen.local_time && seen.config.method != Method::Berkeley;
-                if let Some(last) = computer.last.as_ref().filter(just) {
+                if let Some(last) = &computer.last
+                    && last.at == seen.local_time
+                    && seen.config.method != Method::Berkeley
+                {
                     check_bound(last, now as i64 - seen.local_time as i64, node, report);
                 }
                 check_majority(computer, seen.local_time, node, report);
@@ -124,8 +127,8 @@ impl Properties for Node {
 
 /// Checks that a newly set clock is within its error bound. `missing` is the actual difference between the
 /// true time and the hardware clock.
-fn check_bound(last: &Correction, missing: i64, node: NodeId, report: &mut PropertyReport) {
-    let off = last.offset.abs_diff(missing);
+fn check_bound(last: &Correction, true_offset: i64, node: NodeId, report: &mut PropertyReport) {
+    let off = last.offset.abs_diff(true_offset);
     let args = || [node.into(), Value::Time(last.error), Value::Time(off)];
     if off > last.error {
         report.add_violation(WITHIN, &[node], story::FURTHER.fill_placeholders(args()));
@@ -135,11 +138,11 @@ fn check_bound(last: &Correction, missing: i64, node: NodeId, report: &mut Prope
 }
 
 /// Checks that most of the replies agree with the new time.
-fn check_majority(computer: &Computer, own: Micros, node: NodeId, report: &mut PropertyReport) {
-    let Some(last) = computer.last.as_ref().filter(|last| last.at == own) else { return };
-    let with = last.intervals.iter().filter(|(low, high)| (*low..=*high).contains(&last.offset)).count();
-    if 2 * with <= last.intervals.len() {
-        let line = sentence!(story::ALONE, node, with as u64, last.intervals.len());
+fn check_majority(computer: &Computer, local_time: Micros, node: NodeId, report: &mut PropertyReport) {
+    let Some(last) = computer.last.as_ref().filter(|last| last.at == local_time) else { return };
+    let agreeing = last.intervals.iter().filter(|(low, high)| (*low..=*high).contains(&last.offset)).count();
+    if 2 * agreeing <= last.intervals.len() {
+        let line = sentence!(story::ALONE, node, agreeing as u64, last.intervals.len());
         report.add_violation(MAJORITY, &[node], line);
     }
 }
@@ -195,8 +198,8 @@ impl Monitors {
             {
                 let now = seen.when.at as i64;
                 let rate = hardware_clock(seen.node, seen).map_or(0, |dial| dial.rate);
-                let asked = now - (t4 as i64 - t1 as i64) * 1_000_000 / (1_000_000 + rate);
-                if (t2 - asked).min(now - t3) + ROUNDING < seen.config.least as i64 {
+                let sent = now - (t4 as i64 - t1 as i64) * 1_000_000 / (1_000_000 + rate);
+                if (t2 - sent).min(now - t3) + ROUNDING < seen.config.least as i64 {
                     self.undercut = Some(seen.config.least);
                 }
             }
@@ -208,7 +211,10 @@ impl Monitors {
         history.expiry = computer.lease.map(|_| history.expiry.unwrap_or(now + LEASE));
         let logged = computer.log.back().map_or(0, |entry| entry.number);
         let has_written = std::mem::replace(&mut history.logged, logged) < logged;
-        if let Some(expiry) = history.expiry.filter(|expiry| has_written && now > *expiry) {
+        if has_written
+            && let Some(expiry) = history.expiry
+            && now > expiry
+        {
             let line = sentence!(story::OVERRUNS, node, Value::Time(now - expiry));
             report.add_violation(LEASE_RESPECTED, &[node], line);
         }
@@ -218,15 +224,15 @@ impl Monitors {
         &mut self,
         node: NodeId,
         current: SoftwareClock,
-        quartz: Micros,
+        local_time: Micros,
         now: Micros,
         report: &mut PropertyReport,
     ) {
-        let reading = current.reading(quartz);
+        let reading = current.reading(local_time);
         let clock = self.clocks.get_or_insert_default(node);
         // Also compare with the old clock's current reading. Otherwise, the time elapsed since the previous
         // event would hide a small backward step.
-        let before = clock.previous.map(|(old, then)| old.reading(quartz).max(then));
+        let before = clock.previous.map(|(old, then)| old.reading(local_time).max(then));
         if let Some(before) = before.filter(|before| reading < *before) {
             let line = sentence!(story::WENT_BACK, node, Value::Time(before.abs_diff(reading)));
             report.add_violation(FORWARD, &[node], line);
@@ -236,13 +242,15 @@ impl Monitors {
             let off = Value::Time(reading.abs_diff(now as i64));
             report.add_story_line(sentence!(story::UNCORRECTED, node, off));
         }
+
         clock.note_recent(now, before, reading);
         clock.previous = Some((current, reading));
         let error = reading - now as i64;
         let last = clock.errors.last().copied();
-        if last.is_none_or(|(at, before)| at + POINT_INTERVAL <= now || error.abs_diff(before) > 2_000) {
+        if last.is_none_or(|(at, before)| at + POINT_INTERVAL <= now || error.abs_diff(before) > POINT_STEP) {
             clock.errors.push_with_downsampling((now, error));
         }
+
         let newest =
             || self.clocks.iter().filter_map(|(_, clock)| clock.errors.last().map(|(_, error)| *error));
         let apart = newest().max().unwrap_or(0) - newest().min().unwrap_or(0);
@@ -263,21 +271,17 @@ impl Monitors {
 
     pub fn series(&self, names: [&'static str; CURVES]) -> LineChart {
         let tones = [Tone::Lead, Tone::Follow, Tone::Candidate, Tone::Client, Tone::Bad];
-        let curve = |(((_, clock), name), tone): ((&(NodeId, ClockHistory), &'static str), Tone)| Curve {
-            name,
-            tone,
-            points: clock
-                .errors
-                .iter()
-                .map(|(at, error)| (*at as f64 / 1e6, error.unsigned_abs() as f64 / 1e3))
-                .collect(),
-        };
-        let curves: Vec<Curve> = self.clocks.iter().zip(names).zip(tones).map(curve).collect();
-        let most = curves.iter().flat_map(|curve| &curve.points).map(|(_, off)| *off).fold(50.0, f64::max);
+        let mut curves: Vec<Curve> = Vec::new();
+        for (((_, clock), name), tone) in self.clocks.iter().zip(names).zip(tones) {
+            let points =
+                clock.errors.iter().map(|(at, error)| (*at as f64 / 1e6, error.unsigned_abs() as f64 / 1e3));
+            curves.push(Curve { name, tone, points: points.collect() });
+        }
+        let highest = curves.iter().flat_map(|curve| &curve.points).map(|(_, off)| *off).fold(50.0, f64::max);
         LineChart {
             title: msg!("Offset"),
             x: (msg!("seconds"), 2.0),
-            y: (msg!("ms from the true time"), most),
+            y: (msg!("ms from the true time"), highest),
             curves,
             marks: Vec::new(),
             measures: Vec::new(),

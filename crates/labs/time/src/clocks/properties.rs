@@ -67,14 +67,16 @@ impl Properties for Process {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.histories.resize_with(seen.nodes.len(), History::default);
         let node = seen.node;
-        let disk = &seen.nodes[seen.node.index()].disk;
+        let disk = &seen.nodes[node.index()].disk;
         if seen.is_wipe {
             monitors.no_write_lost((node, disk.events), disk, seen.config.processes, report);
         }
         let history = &mut monitors.histories[node.index()];
-        let Some(newest) = disk.newest().filter(|_| history.events.len() < disk.events as usize) else {
+        if history.events.len() >= disk.events as usize {
             return;
-        };
+        }
+        let Some(newest) = disk.newest() else { return };
+
         history.events.push(Observation {
             truth: seen.clock.clone(),
             own: newest.clock.clone(),
@@ -84,11 +86,12 @@ impl Properties for Process {
             let text = format!("{}{}", if change.add { "+" } else { "−" }, change.item);
             history.writes.push(Written { event: newest.number, text });
         }
-        let here = (node, newest.number);
-        monitors.clock_condition(here, newest, report);
-        monitors.strong_clock_condition(here, report);
-        monitors.no_write_lost(here, disk, seen.config.processes, report);
-        monitors.narrate_concurrent_pair(here, report);
+
+        let id = (node, newest.number);
+        monitors.clock_condition(id, newest, report);
+        monitors.strong_clock_condition(id, report);
+        monitors.no_write_lost(id, disk, seen.config.processes, report);
+        monitors.narrate_concurrent_pair(id, report);
     }
 }
 
@@ -99,8 +102,8 @@ impl Monitors {
 
     /// Checks the Clock Condition. Happened-before is transitive, so only direct predecessors need checking:
     /// the process's previous event (Lamport's condition C1) and, for a receipt, the send event (C2).
-    fn clock_condition(&self, here: EventId, event: &Event, report: &mut PropertyReport) {
-        let previous = Some((here.0, here.1 - 1));
+    fn clock_condition(&self, id: EventId, event: &Event, report: &mut PropertyReport) {
+        let previous = Some((id.0, id.1 - 1));
         let sending =
             if let EventKind::Receive(from, number) = event.kind { Some((from, number)) } else { None };
         for before in [previous, sending].into_iter().flatten() {
@@ -109,16 +112,16 @@ impl Monitors {
                 let clocks = [cause.own.lamport, event.clock.lamport].map(Value::from);
                 report.add_violation(
                     CLOCK_CONDITION,
-                    &[before.0, here.0],
-                    line(&story::NOT_INCREASING, before, here, clocks),
+                    &[before.0, id.0],
+                    line(&story::NOT_INCREASING, before, id, clocks),
                 );
             }
             if cause.hybrid >= event.hybrid {
                 let clocks = [cause.hybrid, event.hybrid].map(|clock| Value::Text(clock.to_string()));
                 report.add_violation(
                     HYBRID_CLOCK_CONDITION,
-                    &[before.0, here.0],
-                    line(&story::HYBRID_NOT_INCREASING, before, here, clocks),
+                    &[before.0, id.0],
+                    line(&story::HYBRID_NOT_INCREASING, before, id, clocks),
                 );
             }
         }
@@ -127,22 +130,26 @@ impl Monitors {
     /// Checks the Strong Clock Condition. A vector that counts exactly the events in its causal past is
     /// correct (Mattern, Theorem 10). Only a vector that fails this test is compared with every event, using
     /// [`LogicalClock::compare`].
-    fn strong_clock_condition(&mut self, here: EventId, report: &mut PropertyReport) {
-        let Some(event) =
-            self.event(here).filter(|event| !self.broken && event.own.vector != event.truth.vector)
-        else {
+    fn strong_clock_condition(&mut self, id: EventId, report: &mut PropertyReport) {
+        let Some(event) = self.event(id) else { return };
+        if self.broken || event.own.vector == event.truth.vector {
             return;
-        };
+        }
+
         for (process, history) in self.histories.iter().enumerate() {
             for (other, number) in history.events.iter().zip(1..) {
-                let there = (NodeId::from(process), number);
+                let other_id = (NodeId::from(process), number);
                 let truth = other.truth.compare(&event.truth);
                 let own = other.own.compare(&event.own);
-                let Some((template, turned)) = contradiction(truth, own).filter(|_| there != here) else {
+                let Some((template, is_reversed)) = contradiction(truth, own) else { continue };
+                if other_id == id {
                     continue;
+                }
+                let ((first, one), (second, two)) = if is_reversed {
+                    ((id, event), (other_id, other))
+                } else {
+                    ((other_id, other), (id, event))
                 };
-                let ((first, one), (second, two)) =
-                    if turned { ((here, event), (there, other)) } else { ((there, other), (here, event)) };
                 let clocks = [one, two].map(|seen| Value::Clock(seen.own.vector.to_vec()));
                 report.add_violation(
                     STRONG_CLOCK_CONDITION,
@@ -168,11 +175,13 @@ impl Monitors {
         let writes = disk.cart.writes();
         for (process, history) in self.histories.iter().enumerate() {
             let writer = NodeId::from(process);
-            let known = event.truth.vector.get(process).copied().unwrap_or(0);
-            let unheard = |i| history.writes.get(i).is_some_and(|write| write.event > known);
+            let last_in_past = event.truth.vector.get(process).copied().unwrap_or(0);
+            let unheard = |i| history.writes.get(i).is_some_and(|write| write.event > last_in_past);
             let heard = first_index_where(history.writes.len(), unheard);
             let kept = writes.writes_of(writer) as usize;
-            if let Some(lost) = history.writes.get(kept).filter(|_| heard > kept) {
+            if heard > kept
+                && let Some(lost) = history.writes.get(kept)
+            {
                 let text = Value::Text(lost.text.clone());
                 let line = sentence!(story::WRITE_LOST, node, writer, text, entries(&writes, processes));
                 report.add_violation(NO_WRITE_LOST, &[node, writer], line);
@@ -181,11 +190,11 @@ impl Monitors {
     }
 
     /// Adds a story line for the first pair of concurrent events with different Lamport timestamps.
-    fn narrate_concurrent_pair(&mut self, here: EventId, report: &mut PropertyReport) {
+    fn narrate_concurrent_pair(&mut self, id: EventId, report: &mut PropertyReport) {
         if self.narrated {
             return;
         }
-        let Some(event) = self.event(here) else { return };
+        let Some(event) = self.event(id) else { return };
         // Another process's events are concurrent with this event if they lie outside its causal past. Their
         // Lamport timestamps increase, so if any of those timestamps differs from this event's, then the
         // first or the last one does.
@@ -194,12 +203,13 @@ impl Monitors {
             [history.events.len() as u32, heard + 1].map(|number| (NodeId::from(process), number))
         };
         let others = self.histories.iter().enumerate().flat_map(unheard);
-        let pair = others.filter_map(|there| Some((there, self.event(there)?))).find(|(_, other)| {
-            other.own.lamport != event.own.lamport
-                && other.truth.compare(&event.truth) == Causality::Concurrent
-        });
-        if let Some((there, other)) = pair {
-            let mut pair = [(other.own.lamport, there), (event.own.lamport, here)];
+        let pair =
+            others.filter_map(|other_id| Some((other_id, self.event(other_id)?))).find(|(_, other)| {
+                other.own.lamport != event.own.lamport
+                    && other.truth.compare(&event.truth) == Causality::Concurrent
+            });
+        if let Some((other_id, other)) = pair {
+            let mut pair = [(other.own.lamport, other_id), (event.own.lamport, id)];
             pair.sort_unstable();
             let [(low, a), (high, b)] = pair;
             report.add_story_line(sentence!(

@@ -50,7 +50,9 @@ impl Properties for Bank {
         let disk = &seen.nodes[seen.node.index()].disk;
         monitors.observed.resize(seen.nodes.len(), 0);
         let before = std::mem::replace(&mut monitors.observed[seen.node.index()], disk.transfers);
-        if let Some(payment) = disk.last.filter(|_| before < disk.transfers) {
+        if before < disk.transfers
+            && let Some(payment) = disk.last
+        {
             if payment.to == seen.node && !monitors.unreceived.items().any(|other| *other == payment) {
                 let line = sentence!(story::PAID_TWICE, payment.from, payment.to, euros(payment.amount));
                 report.add_violation(DURABILITY, &[seen.node], line);
@@ -61,6 +63,7 @@ impl Properties for Bank {
             }
         }
         monitors.observe_recordings(disk, seen, report);
+
         monitors.balances.resize(seen.nodes.len(), OPENING_BALANCE);
         let balance = std::mem::replace(&mut monitors.balances[seen.node.index()], disk.balance);
         if seen.is_wipe && balance > 0 {
@@ -158,6 +161,7 @@ impl Monitors {
             let oldest = kept.map(|snapshot| snapshot.number).min().unwrap_or(1);
             self.transfers.retain(|transfer| transfer.matters_from(oldest));
         }
+
         if self.unfinished.iter().any(|snapshot| snapshot.occurred.is_some()) {
             let now = self.true_state(seen);
             for snapshot in &mut self.unfinished {
@@ -173,7 +177,7 @@ impl Monitors {
     fn check_payments(&mut self, seen: &MonitorContext<Bank>, report: &mut PropertyReport) {
         let find = |payment: &Payment| {
             Copies::Gone
-                .or_in_flight(seen, |message| matches!(message, Message::Payment(it) if it == payment))
+                .or_in_flight(seen, |message| matches!(message, Message::Payment(other) if other == payment))
         };
         self.unreceived.check(seen.node, find, DURABILITY, report);
         if self.unreceived.has_lost() {
@@ -204,11 +208,14 @@ impl Monitors {
                     occurred,
                 });
             }
+
             let Some(place) = self.unfinished.iter().position(|one| one.number == number) else { continue };
             let is_new = self.unfinished[place].parts[seen.node.index()].replace(recording.clone()).is_none();
-            self.unfinished[place].cut.extend(is_new.then_some((seen.node, seen.when.at)));
-            if is_new && self.unfinished[place].has_cut() {
-                self.check_cut(&self.unfinished[place], seen.config, report);
+            if is_new {
+                self.unfinished[place].cut.push((seen.node, seen.when.at));
+                if self.unfinished[place].has_cut() {
+                    self.check_cut(&self.unfinished[place], seen.config, report);
+                }
             }
             if self.unfinished[place].is_complete() {
                 let snapshot = self.unfinished.remove(place);
