@@ -37,6 +37,9 @@ netsplit_sim::properties! {
 /// part of a cycle.
 const GRAPH_MAX: usize = 16;
 
+/// A row's writer and value.
+type RowVersion = (Option<Tx>, Option<Datum>);
+
 #[derive(Clone, Copy)]
 struct CommittedVersion {
     row: Row,
@@ -56,12 +59,12 @@ impl Durable for CommittedVersion {
 #[derive(Clone, Default)]
 pub struct Monitors {
     /// The number of history events processed so far.
-    seen: usize,
+    processed: usize,
     detector: PhenomenonDetector,
-    /// The writer and value of each row's last committed version.
-    expected: Rc<Vec<(Option<Tx>, Option<Datum>)>>,
-    /// Each row's last committed version. Unlike `expected`, it doesn't adapt to damage.
-    promised: DurabilityMonitor<CommittedVersion>,
+    /// Each row's last committed version.
+    expected: Rc<Vec<RowVersion>>,
+    /// Like `expected`, but doesn't adapt to damage.
+    durable: DurabilityMonitor<CommittedVersion>,
     /// Transactions that have committed changes.
     committed: SharedVec<Tx>,
     /// The expected sum of all rows.
@@ -99,22 +102,23 @@ impl Properties for Acid {
         }
         // A transaction that starts to wait leaves no event in the history.
         if let Some(Acid::Database(database)) = &slot.state {
-            no_deadlock(database, report);
+            check_no_deadlock(database, report);
         } else {
             monitors.check_disk(&slot.disk, report);
         }
         if seen.is_wipe {
-            consistent(&[], sentence!(story::NOBODY_LEFT, DATABASE), config, report);
-            money(&[], monitors.total, config, report);
+            check_consistent(&[], sentence!(story::NOBODY_LEFT, DATABASE), config, report);
+            check_money(&[], monitors.total, config, report);
         }
+
         let history = &slot.disk.history;
-        if history.len() == monitors.seen {
+        if history.len() == monitors.processed {
             return;
         }
-        for event in history.iter_from(monitors.seen) {
-            monitors.note(*event, config, report);
+        for event in history.iter_from(monitors.processed) {
+            monitors.on_event(*event, config, report);
         }
-        monitors.seen = history.len();
+        monitors.processed = history.len();
         if let Some(Acid::Database(database)) = &slot.state {
             monitors.check_rows(database, history, config, report);
         }
@@ -142,7 +146,7 @@ impl Monitors {
         self.total = sum(&self.expected);
     }
 
-    fn note(&mut self, event: HistoryEvent, config: &Config, report: &mut PropertyReport) {
+    fn on_event(&mut self, event: HistoryEvent, config: &Config, report: &mut PropertyReport) {
         for found in self.detector.on_event(event) {
             self.occurrences[found.phenomenon as usize] += 1;
             self.last_phenomenon = Some((found.phenomenon, found.tx));
@@ -156,24 +160,24 @@ impl Monitors {
     /// Adds a committed transaction's writes to the expected state, and checks the properties that depend on
     /// them.
     fn commit(&mut self, tx: Tx, config: &Config, report: &mut PropertyReport) {
-        let Some(known) = self.detector.known(tx) else { return };
+        let Some(watched) = self.detector.known(tx) else { return };
         let expected = Rc::make_mut(&mut self.expected);
-        for change in &known.writes {
-            let (by, value) = &mut expected[change.row.index()];
-            if self.detector.is_later(change.row, *by, tx) {
-                *by = Some(tx);
+        for change in &watched.writes {
+            let (writer, value) = &mut expected[change.row.index()];
+            if self.detector.is_later(change.row, *writer, tx) {
+                *writer = Some(tx);
                 *value = Some(config.stored(Datum::Euros(change.number)));
-                self.promised.release(|old| old.row == change.row);
-                self.promised.watch(CommittedVersion { row: change.row, tx, value: *value });
+                self.durable.release(|old| old.row == change.row);
+                self.durable.watch(CommittedVersion { row: change.row, tx, value: *value });
             }
             self.total += change.number - change.from;
         }
-        if !known.writes.is_empty() {
+        if !watched.writes.is_empty() {
             self.committed.push(tx);
-            consistent(expected, sentence!(story::NOBODY, tx), config, report);
-            money(expected, self.total, config, report);
+            check_consistent(expected, sentence!(story::NOBODY, tx), config, report);
+            check_money(expected, self.total, config, report);
         }
-        self.isolated(tx, config, report);
+        self.check_isolated(tx, config, report);
     }
 
     /// After a crash, checks that each row's last committed version is in its page or in the forced log.
@@ -187,8 +191,8 @@ impl Monitors {
             };
             disk.pages[row.index()].image == image || disk.log.iter().rev().skip(unforced).any(is_copy)
         };
-        self.promised.unsettle();
-        self.promised.check(DATABASE, is_stored, DURABLE, report);
+        self.durable.unsettle();
+        self.durable.check(DATABASE, is_stored, DURABLE, report);
     }
 
     /// Checks that every row holds its last committed version, unless an open transaction has changed it. A
@@ -218,9 +222,10 @@ impl Monitors {
         if damaged.is_empty() {
             return;
         }
+
         self.check_lost_writes(&damaged, database, history, report);
-        consistent(&self.expected, sentence!(story::NOBODY_LEFT, DATABASE), config, report);
-        money(&self.expected, self.total, config, report);
+        check_consistent(&self.expected, sentence!(story::NOBODY_LEFT, DATABASE), config, report);
+        check_money(&self.expected, self.total, config, report);
         self.total = sum(&self.expected);
     }
 
@@ -239,9 +244,11 @@ impl Monitors {
         let mut lost = Vec::new();
         // Scan back only as far as the previous recovery. That recovery ended with a checkpoint, so older
         // writes are safe. The newest event might be the current recovery, so don't stop there.
-        let since_checkpoint = history.iter().rev().enumerate();
-        let since_checkpoint =
-            since_checkpoint.take_while(|(age, event)| *age == 0 || event.action != Action::Recovered);
+        let since_checkpoint = history
+            .iter()
+            .rev()
+            .enumerate()
+            .take_while(|(age, event)| *age == 0 || event.action != Action::Recovered);
         for (_, &HistoryEvent { tx, action }) in since_checkpoint {
             let Action::Wrote { row, value, .. } = action else { continue };
             let is_reached = &mut is_reached[row.index()];
@@ -252,6 +259,7 @@ impl Monitors {
                 lost.push((tx, row));
             }
         }
+
         for (tx, row) in lost.into_iter().rev() {
             let line = sentence!(story::LOST, DATABASE, row, tx);
             report.add_violation(DURABLE, &[DATABASE], line);
@@ -266,23 +274,23 @@ impl Monitors {
         self.committed.iter().rev().any(|committed| *committed == tx)
     }
 
-    /// Checks the Isolated property: adds the transaction's incoming and outgoing dependencies to the graph,
-    /// and looks for a new cycle.
-    fn isolated(&mut self, tx: Tx, config: &Config, report: &mut PropertyReport) {
-        let Some(known) = self.detector.known(tx) else { return };
+    /// Adds the transaction's incoming and outgoing dependencies to the graph, and looks for a new cycle.
+    fn check_isolated(&mut self, tx: Tx, config: &Config, report: &mut PropertyReport) {
+        let Some(watched) = self.detector.known(tx) else { return };
         let level = config.isolation;
-        let mut edges = self.earlier(known);
-        let beside: Vec<&WatchedTransaction> = self.detector.committed_beside(tx).collect();
+        let mut edges = self.pruned_dependencies(watched);
+        let concurrent: Vec<&WatchedTransaction> = self.detector.committed_beside(tx).collect();
         if self.members.len() > GRAPH_MAX {
             self.graph = Rc::default();
             self.members = Rc::default();
-            let pairs = beside.iter().flat_map(|one| beside.iter().map(move |other| (one, other)));
+            let pairs = concurrent.iter().flat_map(|one| concurrent.iter().map(move |other| (one, other)));
             edges.extend(pairs.flat_map(|(one, other)| self.dependencies(one, other, level)));
         }
-        for other in beside {
-            edges.extend(self.dependencies(known, other, level));
-            edges.extend(self.dependencies(other, known, level));
+        for other in concurrent {
+            edges.extend(self.dependencies(watched, other, level));
+            edges.extend(self.dependencies(other, watched, level));
         }
+
         let graph = Rc::make_mut(&mut self.graph);
         let members = Rc::make_mut(&mut self.members);
         let mut closed: Option<Anomaly> = None;
@@ -298,13 +306,14 @@ impl Monitors {
             let new = graph.closed_by(&edge).filter(|new| new.cycle.iter().any(|edge| edge.from == tx.0));
             closed = closed.into_iter().chain(new).min_by_key(|found| (found.phenomenon, found.cycle.len()));
         }
+
         let Some(anomaly) = closed else { return };
         if anomaly.cycle.len() > 2 {
             self.narrate_long_cycle(tx, &anomaly, report);
         }
         if definition_of(level).forbids(anomaly.phenomenon) {
-            let said = anomaly.explain(|tx| Tx(tx).to_string());
-            let line = sentence!(story::NOT_ISOLATED, config.isolation.label().text().to_owned(), said);
+            let cycle = anomaly.explain(|tx| Tx(tx).to_string());
+            let line = sentence!(story::NOT_ISOLATED, config.isolation.label().text().to_owned(), cycle);
             report.add_violation(ISOLATED, &[DATABASE], line);
         }
         self.last_anomaly = Some(Rc::new(anomaly));
@@ -314,7 +323,7 @@ impl Monitors {
     /// best-known example is the read-only anomaly (Fekete, O'Neil and O'Neil 2004).
     fn narrate_long_cycle(&mut self, tx: Tx, anomaly: &Anomaly, report: &mut PropertyReport) {
         let mut members = anomaly.cycle.iter().filter_map(|edge| self.detector.known(Tx(edge.from)));
-        let reader = members.find(|known| known.writes.is_empty()).map(|known| known.tx);
+        let reader = members.find(|watched| watched.writes.is_empty()).map(|watched| watched.tx);
         let (count, sentence, subject) = match reader {
             Some(reader) if anomaly.phenomenon == transactions::Phenomenon::G2Item => {
                 (&mut self.read_only_anomalies, &story::READ_ONLY_ANOMALY, reader)
@@ -326,20 +335,20 @@ impl Monitors {
     }
 
     /// Returns a transaction's dependencies on older transactions that the detector has already pruned.
-    fn earlier(&self, known: &WatchedTransaction) -> Vec<Edge> {
-        let reads = known.reads.iter().filter(|read| read.how != ReadMethod::Missed);
+    fn pruned_dependencies(&self, watched: &WatchedTransaction) -> Vec<Edge> {
+        let reads = watched.reads.iter().filter(|read| read.how != ReadMethod::Missed);
         let reads = reads.filter_map(|read| Some((read.by?, Dependency::WriteRead, read.row)));
         let writes =
-            known.writes.iter().filter_map(|write| Some((write.over?, Dependency::WriteWrite, write.row)));
+            watched.writes.iter().filter_map(|write| Some((write.over?, Dependency::WriteWrite, write.row)));
         let ended = reads.chain(writes).filter(|(by, ..)| self.detector.known(*by).is_none());
-        ended.map(|(by, how, row)| edge(by, known.tx, how, row)).collect()
+        ended.map(|(by, how, row)| edge(by, watched.tx, how, row)).collect()
     }
 
     /// Returns the direct dependencies of `to` on `from`, based on the versions that they read and wrote
     /// (Adya 1999, 3.1).
     fn dependencies(&self, from: &WatchedTransaction, to: &WatchedTransaction, level: Level) -> Vec<Edge> {
         let detector = &self.detector;
-        let wrote = |known: &WatchedTransaction, row| known.writes.iter().any(|change| change.row == row);
+        let wrote = |watched: &WatchedTransaction, row| watched.writes.iter().any(|change| change.row == row);
         let mut edges = Vec::new();
         for change in &from.writes {
             if wrote(to, change.row) && detector.is_later(change.row, Some(from.tx), to.tx) {
@@ -352,8 +361,8 @@ impl Monitors {
         for read in from.reads.iter().filter(|read| read.by != Some(from.tx) && read.by != Some(to.tx)) {
             // Repeatable read is defined in terms of item dependencies, so it guarantees nothing about
             // missing rows.
-            let counts = read.how != ReadMethod::Missed || level != Level::RepeatableRead;
-            if counts && wrote(to, read.row) && detector.is_later(read.row, read.by, to.tx) {
+            let is_covered = read.how != ReadMethod::Missed || level != Level::RepeatableRead;
+            if is_covered && wrote(to, read.row) && detector.is_later(read.row, read.by, to.tx) {
                 edges.push(edge(from.tx, to.tx, Dependency::ReadWrite, read.row));
             }
         }
@@ -389,8 +398,9 @@ fn narrate_phenomenon(found: &Occurrence, level: Level, report: &mut PropertyRep
             row.into(),
         ])
     };
+
     let repeats_scans = matches!(level, Level::Snapshot | Level::Serializable);
-    let excluded = match phenomenon {
+    let is_forbidden = match phenomenon {
         // A cursor lost update is also reported as a plain lost update.
         Phenomenon::CursorLostUpdate => return,
         Phenomenon::DirtyWrite => true,
@@ -406,14 +416,14 @@ fn narrate_phenomenon(found: &Occurrence, level: Level, report: &mut PropertyRep
         Phenomenon::ReadSkew => false,
     };
     report.add_story_line(line());
-    if excluded {
+    if is_forbidden {
         report.add_violation(ISOLATED, &[DATABASE], line());
     }
 }
 
-/// Checks the Consistent property: the committed data must satisfy the constraint.
-fn consistent(
-    expected: &[(Option<Tx>, Option<Datum>)],
+/// The committed data must satisfy the constraint.
+fn check_consistent(
+    expected: &[RowVersion],
     no_doctor: StoryLine,
     config: &Config,
     report: &mut PropertyReport,
@@ -421,30 +431,29 @@ fn consistent(
     if constraint::satisfies_constraint(config.keeps, expected.iter().map(|(_, value)| *value)) {
         return;
     }
-    let mut there = Row::all().zip(expected).filter_map(|(row, (_, value))| Some((row, (*value)?)));
-    let below = there.find(|(_, value)| value.number() < 0);
-    let line = match below {
+    let mut rows = Row::all().zip(expected).filter_map(|(row, (_, value))| Some((row, (*value)?)));
+    let overdrawn = rows.find(|(_, value)| value.number() < 0);
+    let line = match overdrawn {
         Some((row, value)) => sentence!(story::OVERDRAWN, row, value),
         None => no_doctor,
     };
     report.add_violation(CONSISTENT, &[DATABASE], line);
 }
 
-/// Checks the Total Money property: the balances must add up to the initial total plus the changes that
-/// committed transactions intended to make.
-fn money(expected: &[(Option<Tx>, Option<Datum>)], total: i64, config: &Config, report: &mut PropertyReport) {
-    let there = sum(expected);
-    if config.keeps == Dataset::Accounts && there != total {
-        let line = sentence!(story::MONEY, Datum::Euros(there), Datum::Euros(total));
+/// The balances must add up to the initial total plus the changes that committed transactions intended.
+fn check_money(expected: &[RowVersion], total: i64, config: &Config, report: &mut PropertyReport) {
+    let actual = sum(expected);
+    if config.keeps == Dataset::Accounts && actual != total {
+        let line = sentence!(story::MONEY, Datum::Euros(actual), Datum::Euros(total));
         report.add_violation(MONEY, &[DATABASE], line);
     }
 }
 
-fn sum(rows: &[(Option<Tx>, Option<Datum>)]) -> i64 {
+fn sum(rows: &[RowVersion]) -> i64 {
     rows.iter().filter_map(|(_, value)| value.map(Datum::number)).sum()
 }
 
-fn no_deadlock(database: &Database, report: &mut PropertyReport) {
+fn check_no_deadlock(database: &Database, report: &mut PropertyReport) {
     let mut waiting = database.open.iter().filter(|open| open.pending.is_some());
     if let Some(cycle) = waiting.find_map(|open| database.cycle(open.tx)) {
         report.add_violation(DEADLOCK, &[DATABASE], sentence!(story::CIRCLE, cycle_text(&cycle)));

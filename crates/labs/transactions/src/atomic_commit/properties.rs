@@ -78,10 +78,10 @@ struct Decisions {
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The number of log records read so far from each node, including records that were later lost.
-    seen: Vec<u64>,
+    records_read: Vec<u64>,
     /// The sum of each bank's committed transfers, in euros.
     transferred: Vec<i64>,
-    known: SharedMap<Tx, Decisions>,
+    decisions: SharedMap<Tx, Decisions>,
     /// Each node's undecided transactions, with the time at which each wait began.
     undecided: Vec<BTreeMap<Tx, Micros>>,
     /// The time until which a slow timer might still be running, even if its setting has since been lowered.
@@ -93,7 +93,7 @@ pub struct Monitors {
     /// The banks that were taking part in a transfer when they last ran.
     in_doubt: Tally,
     /// The commits that a client or a bank knows of, until all of their banks have forced them to disk.
-    promised: DurabilityMonitor<Tx>,
+    commits: DurabilityMonitor<Tx>,
 }
 
 impl Durable for Tx {
@@ -110,26 +110,26 @@ impl Properties for Commit {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Checks the node's new log records, its balance and its waiting times.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let node = seen.node;
-        let place = seen.node.index();
+        let place = node.index();
         let slot = &seen.nodes[place];
-        monitors.seen.resize(seen.nodes.len(), 0);
+        monitors.records_read.resize(seen.nodes.len(), 0);
         monitors.transferred.resize(seen.nodes.len(), 0);
-        let (now, news) = slot.disk.log.appended_since(monitors.seen[place]);
-        monitors.seen[place] = now;
-        for record in news {
-            monitors.record(node, *record, seen.faulty, report);
+        let (end, appended) = slot.disk.log.appended_since(monitors.records_read[place]);
+        monitors.records_read[place] = end;
+        for record in appended {
+            monitors.on_record(node, *record, seen.faulty, report);
         }
         for &number in seen.operations.ended {
             if let Some(operation) = seen.operations.operation_by_number(number) {
-                monitors.answer(operation, report);
+                monitors.on_reply(operation, report);
             }
         }
+
         if u64::from(node.0) >= seen.config.coordinators {
-            monitors.balance(node, slot.disk.balance, seen.config.balance as i64, report);
-            monitors.total(seen, report);
+            monitors.check_balance(node, slot.disk.balance, seen.config.balance as i64, report);
+            monitors.check_total(seen, report);
             if slot.state.is_none() {
                 monitors.observe_lost_votes(seen, report);
             }
@@ -182,11 +182,12 @@ impl Properties for Commit {
             + rounds * (config.decision_timeout + round_trip)
             + 2 * config.ack_timeout
             + queued.max().unwrap_or(0) * config.send_gap;
-        let replaces = config.replicated || config.is_three_phase();
+
+        let has_failover = config.replicated || config.is_three_phase();
         network.loss == 0
             && config.longest_timeout() <= SLOW_TIMEOUT
             && needed < DECIDED_WITHIN
-            && (!replaces || config.decision_timeout >= 2 * round_trip)
+            && (!has_failover || config.decision_timeout >= 2 * round_trip)
     }
 
     /// With slow timeouts, a wait of any length is allowed, but Termination isn't reported as fulfilled until
@@ -229,6 +230,7 @@ fn copies_of_commit(tx: Tx, banks: Option<Tally>, seen: &MonitorContext<Commit>)
         }
         _ => false,
     };
+
     Copies::from(has_record(&seen.nodes[tx.coordinator.index()]) || seen.nodes.iter().any(has_record))
         .or_transient(|| seen.nodes.iter().any(is_committable))
         .or_in_flight(seen, |message| {
@@ -260,7 +262,7 @@ impl Monitors {
     }
 
     pub(super) fn transfer(&self, tx: Tx) -> Option<Transfer> {
-        self.known.get(&tx)?.transfer
+        self.decisions.get(&tx)?.transfer
     }
 
     /// Termination: times each transaction's wait separately, because a busy process is always waiting for
@@ -272,6 +274,7 @@ impl Monitors {
         let before = &self.undecided[place];
         let waits = undecided(&seen.nodes[place]).into_iter();
         self.undecided[place] = waits.map(|tx| (tx, before.get(&tx).copied().unwrap_or(now))).collect();
+
         let longest = seen.config.longest_timeout();
         if longest > SLOW_TIMEOUT {
             self.excused_until = self.excused_until.max(now + 2 * longest);
@@ -279,13 +282,14 @@ impl Monitors {
     }
 
     /// Money Conserved: checks that the balances add up to the initial total whenever no bank is in doubt.
-    fn total(&mut self, seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
+    fn check_total(&mut self, seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
         if let Some(Commit::Participant(bank)) = &seen.nodes[seen.node.index()].state {
             self.in_doubt = self.in_doubt.without(seen.node);
             if bank.parts.iter().any(|part| part.stage != Stage::Waiting) {
                 self.in_doubt.add(seen.node);
             }
         }
+
         let banks = &seen.nodes[seen.config.coordinators as usize..];
         let first = (seen.config.balance * seen.config.participants) as i64;
         let now: i64 = banks.iter().map(|slot| slot.disk.balance).sum();
@@ -297,8 +301,8 @@ impl Monitors {
 
     /// Durability: once every bank has forced a commit, only a wipe can lose it, which `all_or_nothing` reports.
     fn check_decisions(&mut self, seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
-        let banks = |tx: &Tx| self.known.get(tx).and_then(|known| known.transfer).map(|it| it.participants());
-        self.promised.release(|tx| {
+        let banks = |tx: &Tx| Some(self.decisions.get(tx)?.transfer?.participants());
+        self.commits.release(|tx| {
             let has_forced = |bank: NodeId| {
                 let disk = &seen.nodes[bank.index()].disk;
                 disk.log.forced() == disk.log.len() && disk.decision(*tx) == Some(Decision::Commit)
@@ -306,89 +310,94 @@ impl Monitors {
             banks(tx).is_some_and(|banks| banks.iter().all(has_forced))
         });
         if seen.nodes[seen.node.index()].state.is_none() {
-            self.promised.unsettle();
+            self.commits.unsettle();
         }
-        self.promised.check(seen.node, |tx| copies_of_commit(*tx, banks(tx), seen), DURABILITY, report);
+        self.commits.check(seen.node, |tx| copies_of_commit(*tx, banks(tx), seen), DURABILITY, report);
     }
 
     /// A crash takes a bank's unforced Yes records, and a wipe takes all of them.
     fn observe_lost_votes(&mut self, seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
         let log = &seen.nodes[seen.node.index()].disk.log;
         let lost: Vec<Tx> = if seen.is_wipe {
-            self.known.iter().filter(|(_, known)| known.yes.contains(seen.node)).map(|(tx, _)| *tx).collect()
+            self.decisions
+                .iter()
+                .filter(|(_, state)| state.yes.contains(seen.node))
+                .map(|(tx, _)| *tx)
+                .collect()
         } else {
             let votes = log.from(log.forced()).filter(|record| matches!(record.event, Event::Yes(_)));
             votes.map(|record| record.tx).collect()
         };
+
         for tx in lost {
-            let known = self.known.get_or_insert_default(tx);
-            known.forgotten.add(seen.node);
+            let state = self.decisions.get_or_insert_default(tx);
+            state.forgotten.add(seen.node);
             if seen.is_wipe {
-                known.wiped.add(seen.node);
+                state.wiped.add(seen.node);
             }
-            all_or_nothing(known, tx, report);
+            all_or_nothing(state, tx, report);
         }
     }
 
-    fn record(
+    fn on_record(
         &mut self,
         node: NodeId,
         Record { tx, event }: Record,
         faulty: bool,
         report: &mut PropertyReport,
     ) {
-        let known = self.known.get_or_insert_default(tx);
+        let state = self.decisions.get_or_insert_default(tx);
         match event {
-            Event::Start(transfer) => known.transfer = Some(transfer),
+            Event::Start(transfer) => state.transfer = Some(transfer),
             Event::Yes(_) => {
-                known.yes.add(node);
-                known.forgotten = known.forgotten.without(node);
-                known.wiped = known.wiped.without(node);
+                state.yes.add(node);
+                state.forgotten = state.forgotten.without(node);
+                state.wiped = state.wiped.without(node);
             }
             Event::Decided(decision) => {
                 // A process that loses a commit in a crash applies it again when it relearns the decision, so
                 // count only the first application.
-                let first = decision == Decision::Commit && !known.commit.contains(node);
-                if let (Some(transfer), true) = (known.transfer, first) {
+                let is_new_commit = decision == Decision::Commit && !state.commit.contains(node);
+                if is_new_commit && let Some(transfer) = state.transfer {
                     self.transferred[node.index()] += transfer.change(node);
                     if transfer.participants().contains(node)
-                        && !self.promised.items().any(|other| *other == tx)
+                        && !self.commits.items().any(|other| *other == tx)
                     {
-                        self.promised.watch(tx);
+                        self.commits.watch(tx);
                     }
                 }
-                known.add(node, decision);
-                stable(known, node, tx, decision, report);
-                agreement(known, node, tx, decision, report);
-                commit_needs_all_yes(known, node, tx, decision, report);
-                all_or_nothing(known, tx, report);
+                state.add(node, decision);
+                stable(state, node, tx, decision, report);
+                agreement(state, node, tx, decision, report);
+                commit_needs_all_yes(state, node, tx, decision, report);
+                all_or_nothing(state, tx, report);
             }
             Event::End | Event::Ready(_) | Event::Acceptor(_) => return,
         }
-        abort_justified(known, tx, node, faulty, report);
+        abort_justified(state, tx, node, faulty, report);
     }
 
     /// AC1 for clients: the reply to a client counts as the coordinator's decision, even if no decision is in
     /// the log.
-    fn answer(&mut self, operation: &Operation, report: &mut PropertyReport) {
+    fn on_reply(&mut self, operation: &Operation, report: &mut PropertyReport) {
         let decision = match operation.ended {
             Some((_, Outcome::Ok(_))) => Decision::Commit,
             Some((_, Outcome::Fail(_))) => Decision::Abort,
             _ => return,
         };
         let Some(tx) = Tx::named(&operation.key, operation.client) else { return };
-        let known = self.known.get_or_insert_default(tx);
-        known.add(tx.coordinator, decision);
+        let state = self.decisions.get_or_insert_default(tx);
+        state.add(tx.coordinator, decision);
         if decision == Decision::Commit {
-            self.promised.watch(tx);
+            self.commits.watch(tx);
         }
-        agreement(known, tx.coordinator, tx, decision, report);
+        agreement(state, tx.coordinator, tx, decision, report);
     }
 
     /// Money Conserved: checks that a bank's balance is its initial balance plus the sum of its committed
     /// transfers.
-    fn balance(&self, node: NodeId, balance: i64, first: i64, report: &mut PropertyReport) {
-        let due = first + self.transferred[node.index()];
+    fn check_balance(&self, node: NodeId, balance: i64, initial: i64, report: &mut PropertyReport) {
+        let due = initial + self.transferred[node.index()];
         if balance != due {
             let line = sentence!(story::MONEY_WRONG, node, Value::Int(balance), Value::Int(due));
             report.add_violation(MONEY, &[node], line);
@@ -413,25 +422,25 @@ impl Decisions {
     }
 }
 
-/// AC1: reports a violation if another process has decided differently.
-fn agreement(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &mut PropertyReport) {
-    let (opposite, those) = known.opposite(decision);
-    if let Some(first) = those.without(node).iter().next() {
+fn agreement(state: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &mut PropertyReport) {
+    let (opposite, dissenters) = state.opposite(decision);
+    if let Some(first) = dissenters.without(node).iter().next() {
         let line = sentence!(story::DISAGREE, node, decision, tx, first, opposite);
         report.add_violation(AGREEMENT, &[node, first], line);
     }
 }
 
-/// AC2: reports a violation if a process commits even though some participant has not voted Yes.
 fn commit_needs_all_yes(
-    known: &Decisions,
+    state: &Decisions,
     node: NodeId,
     tx: Tx,
     decision: Decision,
     report: &mut PropertyReport,
 ) {
-    let Some(transfer) = known.transfer.filter(|_| decision == Decision::Commit) else { return };
-    if let Some(missing) = transfer.participants().except(known.yes).iter().next() {
+    if decision == Decision::Commit
+        && let Some(transfer) = state.transfer
+        && let Some(missing) = transfer.participants().except(state.yes).iter().next()
+    {
         let line = sentence!(story::COMMIT_WITHOUT, node, tx, missing);
         report.add_violation(ALL_YES, &[node, missing], line);
     }
@@ -439,16 +448,15 @@ fn commit_needs_all_yes(
 
 /// AC3: reports an unjustified abort. Runs on every vote as well as every decision, because a vote can come
 /// after the decision.
-fn abort_justified(known: &Decisions, tx: Tx, node: NodeId, faulty: bool, report: &mut PropertyReport) {
-    let all_yes = known.transfer.is_some_and(|transfer| transfer.participants() == known.yes);
-    if !faulty && all_yes && known.abort != Tally::default() {
+fn abort_justified(state: &Decisions, tx: Tx, node: NodeId, faulty: bool, report: &mut PropertyReport) {
+    let all_yes = state.transfer.is_some_and(|transfer| transfer.participants() == state.yes);
+    if !faulty && all_yes && state.abort != Tally::default() {
         report.add_violation(JUSTIFIED, &[node], sentence!(story::UNJUSTIFIED, tx));
     }
 }
 
-/// AC4: reports a violation if the process has reversed its own decision.
-fn stable(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &mut PropertyReport) {
-    if known.opposite(decision).1.contains(node) {
+fn stable(state: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &mut PropertyReport) {
+    if state.opposite(decision).1.contains(node) {
         let line = sentence!(story::CHANGED_MIND, node, decision, tx);
         report.add_violation(STABLE, &[node], line);
     }
@@ -457,18 +465,20 @@ fn stable(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &
 /// Money Conserved: reports a violation if a transfer was committed at one bank and aborted at another, or
 /// if a bank no longer has the record that it needs to apply a committed transfer. A wipe also violates
 /// Durability, even if the balance happens to be right.
-fn all_or_nothing(known: &Decisions, tx: Tx, report: &mut PropertyReport) {
-    let Some(transfer) = known.transfer else { return };
-    let one = |those: Tally| those.among(transfer.participants()).iter().next();
-    if let Some(bank) = one(known.wiped).filter(|_| known.commit != Tally::default()) {
+fn all_or_nothing(state: &Decisions, tx: Tx, report: &mut PropertyReport) {
+    let Some(transfer) = state.transfer else { return };
+    let first_bank = |nodes: Tally| nodes.among(transfer.participants()).iter().next();
+    let is_committed = state.commit != Tally::default();
+
+    if is_committed && let Some(bank) = first_bank(state.wiped) {
         report.add_violation(DURABILITY, &[bank], sentence!(story::VOTE_LOST, tx, bank));
     }
-    if let (Some(paid), Some(unpaid)) = (one(known.commit), one(known.abort.except(known.commit))) {
+    if let (Some(paid), Some(unpaid)) =
+        (first_bank(state.commit), first_bank(state.abort.except(state.commit)))
+    {
         let line = sentence!(story::MONEY_LOST, tx, paid, unpaid);
         report.add_violation(MONEY, &[paid, unpaid], line);
-    } else if let Some(bank) = one(known.forgotten.except(known.commit))
-        && known.commit != Tally::default()
-    {
+    } else if is_committed && let Some(bank) = first_bank(state.forgotten.except(state.commit)) {
         report.add_violation(MONEY, &[bank], sentence!(story::VOTE_LOST, tx, bank));
     }
 }
@@ -478,7 +488,7 @@ fn all_or_nothing(known: &Decisions, tx: Tx, report: &mut PropertyReport) {
 fn non_blocking(seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
     let node = seen.node;
     let Some(Commit::Participant(participant)) = &seen.nodes[node.index()].state else { return };
-    let stuck = |part: &&Participation| {
+    let is_blocked = |part: &&Participation| {
         let banks = part.transfer.participants();
         part.operational
             && part.leading.is_none()
@@ -486,7 +496,7 @@ fn non_blocking(seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
             && seen.local_time.saturating_sub(part.since) >= BLOCKED_AFTER
             && banks.with(part.tx.coordinator).iter().any(|other| seen.nodes[other.index()].state.is_none())
     };
-    if let Some(part) = participant.parts.iter().find(stuck) {
+    if let Some(part) = participant.parts.iter().find(is_blocked) {
         let line = sentence!(story::STILL_BLOCKED, node, u64::from(part.rounds), part.tx);
         report.add_violation(NON_BLOCKING, &[node], line);
     }

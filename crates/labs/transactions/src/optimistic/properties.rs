@@ -75,7 +75,8 @@ impl Properties for Node {
                 Some(_) => {}
             }
         } else if let Some((_, earlier)) = monitors.open.remove(&seen.node)
-            && let Some(txn) = node.disk.finished.filter(|_| node.state.is_some())
+            && node.state.is_some()
+            && let Some(txn) = node.disk.finished
         {
             monitors.progress = seen.when.at;
             if txn.commit.is_none() {
@@ -112,9 +113,11 @@ fn check_atomicity(rows: [&Row; 2], report: &mut PropertyReport) {
     for row in ROWS {
         let other = rows[other_row(row).index()];
         for (lock, _) in rows[row.index()].receipts.iter().filter(|(lock, _)| lock.has_secondary) {
-            let mut later =
-                other.receipts.iter().filter(|(known, _)| known.owner == lock.owner && known.has_secondary);
-            if other.held() != Some(*lock) && !later.any(|(known, _)| known.start >= lock.start) {
+            let mut later = other
+                .receipts
+                .iter()
+                .filter(|(receipt, _)| receipt.owner == lock.owner && receipt.has_secondary);
+            if other.held() != Some(*lock) && !later.any(|(receipt, _)| receipt.start >= lock.start) {
                 let line = sentence!(story::HALF, lock.owner, account(row), account(other_row(row)));
                 report.add_violation(ATOMICITY, &ROWS, line);
             }
@@ -168,6 +171,7 @@ impl Monitors {
                 *reader = Some(*txn);
             }
         }
+
         if let Some(other) = self.history.closes_cycle(reads, writes) {
             let line = if other == txn.client {
                 sentence!(story::OWN_CYCLE, other)
@@ -196,6 +200,7 @@ impl Monitors {
             self.blame(txn, SERIALIZABILITY, row, line, report);
             return None;
         };
+
         let Some(next) = self.history.rows[row.index()].get(number + 1) else { return Some(number) };
         let commit = next.version.commit;
         if commit < txn.start {
@@ -204,7 +209,7 @@ impl Monitors {
             let line = sentence!(story::STALE, client, name, commit);
             self.blame(txn, SNAPSHOT_READS, row, line, report);
         }
-        if txn.commit.and(txn.write(row)).is_some() {
+        if txn.commit.is_some() && txn.write(row).is_some() {
             let line = sentence!(story::LOST_UPDATE, client, commit, name);
             self.blame(txn, NO_LOST_UPDATE, row, line, report);
         }

@@ -53,9 +53,8 @@ struct OrderStatus {
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// The number of log records read so far from each node.
-    seen: Vec<u64>,
-    known: SharedMap<Saga, SagaStatus>,
+    records_read: Vec<u64>,
+    sagas: SharedMap<Saga, SagaStatus>,
     /// The orders, by serial number and customer.
     orders: SharedMap<(u32, NodeId), OrderStatus>,
     /// The sagas that haven't ended, each with the time at which the order service lost it, if it has.
@@ -75,36 +74,38 @@ impl Properties for Shop {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Checks the new records in the node's log.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let node = seen.node;
-        let place = seen.node.index();
-        monitors.seen.resize(seen.nodes.len(), 0);
-        let (now, news) = seen.nodes[place].disk.log.appended_since(monitors.seen[place]);
-        monitors.seen[place] = now;
-        for record in news {
+        let place = node.index();
+        let disk = &seen.nodes[place].disk;
+        monitors.records_read.resize(seen.nodes.len(), 0);
+        let (end, appended) = disk.log.appended_since(monitors.records_read[place]);
+        monitors.records_read[place] = end;
+        for record in appended {
             if node == ORDER_SERVICE {
                 monitors.on_order_service_record(*record, report);
             } else {
-                let sold_out = seen.nodes[place].disk.books.get(Account::Shelf) == 0;
+                let sold_out = disk.books.get(Account::Shelf) == 0;
                 monitors.on_service_record(node, *record, sold_out, report);
             }
             monitors.check_order(*record, report);
         }
         monitors.observe_answer(seen, report);
+
         if seen.is_wipe && node == ORDER_SERVICE {
             if let Some(saga) = monitors.saga_that_needs_log(seen) {
                 report.add_violation(DURABILITY, &[node], sentence!(story::LOG_LOST, saga));
             }
             monitors.open.values_mut().for_each(|lost| *lost = lost.or(Some(seen.when.at)));
-        } else if let Some(step) = Step::of(node).filter(|_| seen.is_wipe) {
+        } else if seen.is_wipe
+            && let Some(step) = Step::of(node)
+        {
             monitors.on_books_lost(step, report);
         }
         if node == ORDER_SERVICE {
-            monitors.unanswered = seen.nodes[place].disk.outbox.first().map(|entry| entry.saga);
+            monitors.unanswered = disk.outbox.first().map(|entry| entry.saga);
         } else if let Some(step) = Step::of(node) {
-            monitors.has_assets[step as usize] =
-                seen.nodes[place].disk.books.iter().any(|(_, amount)| amount != 0);
+            monitors.has_assets[step as usize] = disk.books.iter().any(|(_, amount)| amount != 0);
         }
     }
 
@@ -162,10 +163,10 @@ impl Monitors {
     }
 
     fn on_order_service_record(&mut self, Record { saga, event }: Record, report: &mut PropertyReport) {
-        let known = self.known.get_or_insert_default(saga);
-        known.aborted |= event == Event::Abort;
-        known.over |= event == Event::End;
-        check_nothing_half_done(*known, saga, ORDER_SERVICE, report);
+        let status = self.sagas.get_or_insert_default(saga);
+        status.aborted |= event == Event::Abort;
+        status.over |= event == Event::End;
+        check_nothing_half_done(*status, saga, ORDER_SERVICE, report);
         if event == Event::Begin {
             self.open.insert(saga, None);
         } else if event == Event::End {
@@ -177,7 +178,7 @@ impl Monitors {
     fn check_order(&mut self, Record { saga, event }: Record, report: &mut PropertyReport) {
         let Purpose::Buy { customer, serial } = saga.purpose else { return };
         let order = self.orders.get_or_insert_default((serial, customer));
-        let status = |saga| self.known.get(&saga).copied().unwrap_or_default();
+        let status = |saga| self.sagas.get(&saga).copied().unwrap_or_default();
         if let Event::Done(step) = event {
             let before = order.executed[step as usize].replace(saga);
             if before.is_some_and(|other| other != saga && status(other).effects[step as usize] > 0) {
@@ -216,10 +217,10 @@ impl Monitors {
         let line = sentence!(story::LOST, step.service(), newest);
         report.add_story_line(line.clone());
         report.add_violation(DURABILITY, &[step.service()], line);
-        for &(saga, _) in self.known.clone().iter().filter(|(_, known)| known.effects[step as usize] > 0) {
-            let known = self.known.get_or_insert_default(saga);
-            known.lost[step as usize] = true;
-            check_nothing_half_done(*known, saga, step.service(), report);
+        for &(saga, _) in self.sagas.clone().iter().filter(|(_, status)| status.effects[step as usize] > 0) {
+            let status = self.sagas.get_or_insert_default(saga);
+            status.lost[step as usize] = true;
+            check_nothing_half_done(*status, saga, step.service(), report);
         }
     }
 
@@ -230,28 +231,32 @@ impl Monitors {
         sold_out: bool,
         report: &mut PropertyReport,
     ) {
-        let known = self.known.get_or_insert_default(saga);
+        let status = self.sagas.get_or_insert_default(saga);
         match event {
             Event::Done(step) => {
-                known.effects[step as usize] = known.effects[step as usize].saturating_add(1);
-                known.lost[step as usize] = false;
+                status.effects[step as usize] = status.effects[step as usize].saturating_add(1);
+                status.lost[step as usize] = false;
                 self.booked[step as usize] = Some(saga);
-                // A lamp was left after all.
-                self.sold_out.take_if(|_| step == Step::Inventory);
-                if known.effects[step as usize] > 1 {
+                if step == Step::Inventory {
+                    // A lamp was left after all.
+                    self.sold_out = None;
+                }
+                if status.effects[step as usize] > 1 {
                     report.add_violation(ONCE, &[node], sentence!(story::TWICE, node, saga));
                 }
             }
-            Event::Undone(step) if !known.lost[step as usize] => {
-                let later = saga.later_steps(step).find(|later| known.effects[*later as usize] > 0);
-                let effect = &mut known.effects[step as usize];
-                if let (1.., Some(later)) = (*effect, later) {
+            Event::Undone(step) if !status.lost[step as usize] => {
+                let later = saga.later_steps(step).find(|later| status.effects[*later as usize] > 0);
+                let effect = &mut status.effects[step as usize];
+                if *effect > 0
+                    && let Some(later) = later
+                {
                     let later = later.service();
                     let line = sentence!(story::TOO_EARLY, node, saga, later);
                     report.add_violation(IN_REVERSE, &[node, later], line);
                 }
-                let back = step == Step::Inventory && *effect > 0;
-                if let Some(refused) = self.sold_out.take_if(|_| back) {
+                let is_restocked = step == Step::Inventory && *effect > 0;
+                if is_restocked && let Some(refused) = self.sold_out.take() {
                     report.add_story_line(sentence!(story::IN_VAIN, refused, saga));
                 }
                 *effect = effect.saturating_sub(1);
@@ -263,18 +268,20 @@ impl Monitors {
             }
             _ => {}
         }
-        check_nothing_half_done(*known, saga, node, report);
+        check_nothing_half_done(*status, saga, node, report);
     }
 }
 
 /// Nothing Half Done: checks every step of a finished saga.
-fn check_nothing_half_done(known: SagaStatus, saga: Saga, node: NodeId, report: &mut PropertyReport) {
-    let wrong = |step: &&Step| {
+fn check_nothing_half_done(status: SagaStatus, saga: Saga, node: NodeId, report: &mut PropertyReport) {
+    let is_wrong = |step: &&Step| {
         let step = **step as usize;
-        (known.effects[step] > 0) == known.aborted || known.lost[step]
+        (status.effects[step] > 0) == status.aborted || status.lost[step]
     };
-    if let Some(step) = saga.steps().iter().find(wrong).filter(|_| known.over) {
-        let sentence = if known.aborted { &story::LEFT_OVER } else { &story::MISSING };
+    if status.over
+        && let Some(step) = saga.steps().iter().find(is_wrong)
+    {
+        let sentence = if status.aborted { &story::LEFT_OVER } else { &story::MISSING };
         let line = sentence!(sentence, saga, step.service());
         report.add_violation(NOTHING_HALF_DONE, &[node, step.service()], line);
     }
@@ -282,7 +289,9 @@ fn check_nothing_half_done(known: SagaStatus, saga: Saga, node: NodeId, report: 
 
 /// Nothing Half Done, as the customer sees it.
 fn check_cancellation(order: &OrderStatus, customer: NodeId, report: &mut PropertyReport) {
-    if let Some(saga) = order.completed.filter(|_| order.is_cancelled) {
+    if order.is_cancelled
+        && let Some(saga) = order.completed
+    {
         let line = sentence!(story::NOT_CANCELLED, customer, saga);
         report.add_violation(NOTHING_HALF_DONE, &[customer], line);
     }

@@ -140,9 +140,12 @@ impl Monitors {
 
     /// A coordinator applies a write before the participant does, so that is when a commit is noticed.
     fn observe_shard(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
-        if let Some(newest) = self.accounts[seen.node.index()].newest.filter(|_| seen.is_wipe) {
+        if seen.is_wipe
+            && let Some(newest) = self.accounts[seen.node.index()].newest
+        {
             report_loss(newest, seen.node, report);
         }
+
         let shard = &seen.nodes[seen.node.index()].disk.shard;
         let Some(txn) = shard.writer else { return };
         let Some(&Some(attempt)) = self.committing.get(&txn) else { return };
@@ -151,6 +154,7 @@ impl Monitors {
         let other = other_shard(seen.node);
         self.check_real_time_order(commit, attempt, report);
         self.check_timestamp_order(commit, attempt, true, report);
+
         let mut entries = seen.nodes[other.index()].disk.shard.entries.iter();
         let is_prepared = entries.any(|entry| entry.txn == txn && entry.stage.write().is_some());
         if attempt.read[other.index()].is_some() && !is_prepared {
@@ -166,11 +170,12 @@ impl Monitors {
         if self.latest_s[place] != wait.s {
             self.latest_s[place] = wait.s;
             self.wait = Some(ObservedWait { shard, wait, span: (now, now), reader: None });
-        } else if let Some(known) =
-            self.wait.as_mut().filter(|known| known.shard == shard && known.wait != wait)
+        } else if let Some(observed) = &mut self.wait
+            && observed.shard == shard
+            && observed.wait != wait
         {
-            known.wait = wait;
-            known.span.1 = now;
+            observed.wait = wait;
+            observed.span.1 = now;
         }
     }
 
@@ -181,10 +186,11 @@ impl Monitors {
             (Some(Some(running)), None) => {
                 let newest = |account: &History| account.newest.map(|(s, txn)| (s, txn.client));
                 self.open[index] = Some((seen.when.at, self.accounts.each_ref().map(newest)));
-                if let Some(known) =
-                    self.wait.as_mut().filter(|known| known.wait.is_over && running.job == Job::ReadOnly)
+                if running.job == Job::ReadOnly
+                    && let Some(observed) = &mut self.wait
+                    && observed.wait.is_over
                 {
-                    known.reader.get_or_insert((seen.node, running.began));
+                    observed.reader.get_or_insert((seen.node, running.began));
                 }
             }
             (Some(Some(running)), Some((_, earlier)))

@@ -42,9 +42,11 @@ fn command(participants: &Participants, rng: &mut RandomStream) -> Option<Input>
     let coordinator = participants.random_with_role("coordinator", rng)?;
     let others: Vec<NodeId> =
         participants.with("participant").into_iter().filter(|other| *other != bank).collect();
-    let all = rng.random_in_range(0, 2) == 0;
-    let to =
-        if all { others } else { vec![others[rng.random_in_range(0, others.len() as u64 - 1) as usize]] };
+    let to = if rng.random_in_range(0, 2) == 0 {
+        others
+    } else {
+        vec![others[rng.random_in_range(0, others.len() as u64 - 1) as usize]]
+    };
     let to = to.into_iter().map(|node| participants.name(node)).collect::<Vec<_>>().join(",");
     Some(run_command(
         coordinator,
@@ -61,13 +63,13 @@ type Step = (Micros, fn(NodeId) -> Input, usize);
 fn transfer_and(participants: &Participants, then: &[Step]) -> Vec<(Micros, Input)> {
     let coordinators = participants.with("coordinator");
     let banks = participants.with("participant");
-    let who: Vec<NodeId> = coordinators.iter().take(1).chain(banks.iter()).copied().collect();
+    let nodes: Vec<NodeId> = coordinators.iter().take(1).chain(banks.iter()).copied().collect();
     let begin = run_command(
-        who[0],
+        nodes[0],
         "transfer",
-        &[("from", participants.name(who[1])), ("to", participants.name(who[2])), ("amount", "10")],
+        &[("from", participants.name(nodes[1])), ("to", participants.name(nodes[2])), ("amount", "10")],
     );
-    let rest = then.iter().map(|(at, input, place)| (*at, input(who[*place])));
+    let rest = then.iter().map(|(at, input, place)| (*at, input(nodes[*place])));
     std::iter::once((100 * MS, begin)).chain(rest).collect()
 }
 
