@@ -125,7 +125,7 @@ impl Properties for Node {
     }
 }
 
-/// Checks that a newly set clock is within its error bound. `missing` is the actual difference between the
+/// Checks that a newly set clock is within its error bound. `true_offset` is the difference between the
 /// true time and the hardware clock.
 fn check_bound(last: &Correction, true_offset: i64, node: NodeId, report: &mut PropertyReport) {
     let off = last.offset.abs_diff(true_offset);
