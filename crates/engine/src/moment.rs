@@ -9,9 +9,6 @@ use std::rc::Rc;
 /// A line that the reader has drawn, as fractions of the stage's width and height.
 pub type CutStroke = Vec<(f64, f64)>;
 
-/// The width of a card whose node takes no part in the run, such as a service that a module doesn't use.
-pub const OFFSTAGE_WIDTH: u16 = 0;
-
 /// A value that is costly to work out, and that many frames don't need.
 pub type OnDemand<'a, T> = Box<dyn Fn() -> T + 'a>;
 

@@ -7,7 +7,7 @@ use super::geometry::{Point, Rect, nearest_place};
 use super::layout::{Detail, Layout, Spot};
 use super::shape::{Align, Shapes};
 use super::text::Font;
-use netsplit_engine::moment::{Moment, OFFSTAGE_WIDTH};
+use netsplit_engine::moment::Moment;
 use netsplit_sim::{CardForm, NodeId, NodeSet, Picture};
 
 /// How many events are searched, backwards from the playhead, for the one before a node's latest.
@@ -27,8 +27,7 @@ const REACH: f64 = 40.0;
 
 /// Returns how many entries are left without the clients at the end, and before any node that is off the stage.
 pub fn server_entries(picture: &Picture, nodes: usize) -> usize {
-    let nodes =
-        picture.cards.iter().take(nodes).position(|card| card.width == OFFSTAGE_WIDTH).unwrap_or(nodes);
+    let nodes = picture.cards.iter().take(nodes).position(|card| card.is_offstage).unwrap_or(nodes);
     let last = picture.cards.iter().take(nodes).rposition(|card| card.form != CardForm::Person);
     last.map_or(nodes, |last| last + 1)
 }

@@ -5,7 +5,6 @@ use super::{CROWD, gist};
 use crate::cluster::{Exchange, Node};
 use crate::services::RECENT_KEYS;
 use crate::{Reply, Request};
-use netsplit_engine::moment::OFFSTAGE_WIDTH;
 use netsplit_own_runs::printable;
 use netsplit_sim::{Bubble, Card, Icon, NodeId, Note, Part, PictureContext, Row, Tone};
 use netsplit_text::{t, tn};
@@ -51,7 +50,7 @@ pub fn server(world: &PictureContext<Node>, node: NodeId, writes: &Writes) -> Ca
 pub fn service(world: &PictureContext<Node>, node: NodeId) -> Card {
     let mut card = Card { icon: Icon::Database, ..world.card(node) };
     if !world.config.used_services().contains(node) {
-        return Card { width: OFFSTAGE_WIDTH, ..card };
+        return Card { is_offstage: true, ..card };
     }
     let context = world.node(node);
     if let Some(Node::Service(service)) = context.state {

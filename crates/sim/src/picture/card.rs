@@ -22,6 +22,7 @@ impl From<NodeId> for CardId {
 
 /// A node, or a thing that looks like one. The stage itself shows that a node is crashed, paused or Byzantine.
 #[derive(Clone, Debug, Default, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Card {
     pub form: CardForm,
     pub icon: Icon,
@@ -39,6 +40,9 @@ pub struct Card {
     pub is_tinted: bool,
     /// Whether a grey card is also faded, so that it doesn't draw the eye from the action elsewhere.
     pub is_bystander: bool,
+    /// Whether the node takes no part in the run, like a service that nobody calls. Leave its card out of the
+    /// arrangements too. The diagram, the vector clocks and the tables then skip the node.
+    pub is_offstage: bool,
     /// The preferred width in px, with text at its smallest. The stage can take off 15% or add 30%. A phone's
     /// stage is 374 px wide.
     pub width: u16,

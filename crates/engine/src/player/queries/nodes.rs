@@ -1,13 +1,12 @@
 //! Which nodes take part in a run, and what that means for a cut.
 
-use crate::moment::OFFSTAGE_WIDTH;
 use crate::player::timeline::Timeline;
 use netsplit_sim::{Input, NodeId, NodeSet};
 
-/// Whether a node takes part in the run; see [`OFFSTAGE_WIDTH`].
+/// Whether a node takes part in the run.
 pub fn is_on_stage(timeline: &Timeline, node: NodeId) -> bool {
-    let picture = timeline.lab().module().and_then(|_| timeline.playhead.picture());
-    picture.is_none_or(|it| it.cards.get(node.index()).is_some_and(|card| card.width != OFFSTAGE_WIDTH))
+    let picture = timeline.playhead.picture();
+    !picture.is_some_and(|it| it.cards.get(node.index()).is_some_and(|card| card.is_offstage))
 }
 
 pub fn nodes_on_stage(timeline: &Timeline) -> NodeSet {
