@@ -18,13 +18,21 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// A link to one of the lessons on a topic.
+#[derive(PartialEq)]
+pub struct LessonLink {
+    pub address: String,
+    pub title: String,
+    pub is_current: bool,
+}
+
 /// The lab page's interface to the active lesson. The implementation is loaded lazily with the lessons.
 pub trait ActiveLesson {
     fn title(&self) -> &str;
     fn current_step_url(&self) -> String;
-    /// Returns the address and title of each lesson on this lesson's topic. There are none if the lesson only
+    /// Returns a link to each lesson on this lesson's topic. There are none if the lesson only
     /// borrows its lab, or isn't built in.
-    fn topic_lessons(&self) -> Vec<(String, String)>;
+    fn topic_lessons(&self) -> Vec<LessonLink>;
     /// Returns the nodes and labels that the stage should emphasise or hide.
     fn stage_highlights(&self) -> Rc<Highlights>;
     /// Returns the CSS classes that determine which parts of the page are shown.
@@ -211,16 +219,17 @@ impl ActiveLesson for GuidedLesson {
         route::lesson_source_address(&self.which, step)
     }
 
-    fn topic_lessons(&self) -> Vec<(String, String)> {
+    fn topic_lessons(&self) -> Vec<LessonLink> {
         let ids = || lessons::teaching(&self.guide.lesson().lab);
-        if !matches!(&self.which, LessonSource::Ours(own) if ids().any(|id| id == own)) {
+        let is_current = |id: &str| matches!(&self.which, LessonSource::Ours(own) if id == own);
+        if !ids().any(is_current) {
             return Vec::new();
         }
-        ids()
-            .filter_map(|id| {
-                Some((route::lesson_address(id, 0), lessons::of(&LessonSource::Ours(id.to_owned()))?.title))
-            })
-            .collect()
+        let link = |id: &str| {
+            let title = lessons::of(&LessonSource::Ours(id.to_owned()))?.title;
+            Some(LessonLink { address: route::lesson_address(id, 0), title, is_current: is_current(id) })
+        };
+        ids().filter_map(link).collect()
     }
 
     fn stage_highlights(&self) -> Rc<Highlights> {

@@ -12,7 +12,7 @@ mod summaries;
 mod task;
 mod watch;
 
-pub use active_lesson::{ActiveLesson, OPEN_LESSON};
+pub use active_lesson::{ActiveLesson, LessonLink, OPEN_LESSON};
 pub use load::LOAD_LESSON;
 pub use print::PRINT;
 pub use summaries::SUMMARIES;

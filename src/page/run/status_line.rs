@@ -4,7 +4,7 @@ use crate::page::widgets::memo::memo_view;
 use netsplit_draw::class::class;
 use netsplit_draw::icons::icon;
 use netsplit_engine::controls::{Msg, Question};
-use netsplit_engine::player::{Player, StatusReport};
+use netsplit_engine::player::{OutageCost, Player, StatusReport};
 use netsplit_sim::{Input, ServiceState};
 use netsplit_text::t;
 use std::rc::Rc;
@@ -35,7 +35,7 @@ pub enum Voice<'a> {
 #[derive(PartialEq)]
 struct StatusLine {
     report: Rc<StatusReport>,
-    cost: String,
+    cost: OutageCost,
     dispatch: Option<Callback<Msg>>,
 }
 
@@ -56,19 +56,13 @@ pub fn status_line_view(player: &Player, voice: Voice<'_>, dispatch: Option<&Cal
 
 /// Leaves out violations, which the page's main live region announces, and the count of failures, which keeps growing.
 fn spoken_parts(StatusLine { report, cost, .. }: &StatusLine, voice: Voice<'_>) -> [String; 3] {
-    let (duration, _) = split_cost(cost);
-    [report.service.text(), report.broken_assumptions.join(" "), duration.to_owned()].map(
+    [report.service.text(), report.broken_assumptions.join(" "), cost.duration.clone()].map(
         |part| match voice {
             Voice::Silent | Voice::Demo { is_touched: false } => String::new(),
             Voice::Named(name) if !part.is_empty() => format!("{name}: {part}"),
             _ => part,
         },
     )
-}
-
-/// Splits an outage's cost into the sentence about its duration and the one about failed requests.
-fn split_cost(cost: &str) -> (&str, &str) {
-    cost.split_at(cost.find(". ").map_or(cost.len(), |stop| stop + 1))
 }
 
 #[derive(PartialEq, Properties)]
@@ -112,9 +106,11 @@ fn line_view(StatusLine { report, cost, dispatch }: &StatusLine) -> Html {
     let question = if is_outage { Question::Service } else { Question::Status };
     let (violated, how) = violation.unwrap_or_default();
     let assumptions = report.broken_assumptions.join(" ");
-    let letters: usize =
-        [&violated, &how, &service.text(), &assumptions, cost].iter().map(|part| part.chars().count()).sum();
-    let (duration, failures) = split_cost(cost);
+    let failures = spaced(&cost.failures);
+    let letters: usize = [&violated, &how, &service.text(), &assumptions, &cost.duration, &failures]
+        .iter()
+        .map(|part| part.chars().count())
+        .sum();
     html! {
         <div class={class!("status-line", (letters > LONG).then_some("long"))} tabindex="-1"
             data-status-state={report.status.state.as_str()} data-service={look.as_str()}>
@@ -125,8 +121,8 @@ fn line_view(StatusLine { report, cost, dispatch }: &StatusLine) -> Html {
                 <b class="was-violated">{ violated }</b>{ how }
                 <span><b>{ service.headline.clone() }</b>{ spaced(&service.detail) }</span>
                 <span class="caveat">{ spaced(&assumptions) }</span>
-                { optional_view(spaced(duration), letters - failures.chars().count()) }
-                { optional_view(failures.to_owned(), letters) }
+                { optional_view(spaced(&cost.duration), letters - failures.chars().count()) }
+                { optional_view(failures, letters) }
             </p>
             if let Some(dispatch) = dispatch {
                 <div class="status-buttons">

@@ -65,7 +65,7 @@ fn the_timeline_of_a_link_shows_the_outage_and_the_status_gives_its_cost() {
         (states[0], states[1].0, states[2], states[3].1),
         ((Recovering, 0), Working, (Blocked, 1_000), 2_000)
     );
-    let cost = opened.outage_cost().expect("the outage is over");
+    let cost = opened.outage_cost().expect("the outage is over").duration;
     assert!(cost.starts_with("The disruption lasted 1."), "{cost}");
     opened.seek_time(1_500 * MS);
     assert_eq!(opened.outage_cost(), None);
@@ -147,7 +147,8 @@ fn the_cost_of_an_outage_leaves_out_an_earlier_failover() {
     player.act(&Input::Restart(followers[0])).expect("the node exists");
     player.seek_time(6_000 * MS);
     timeline(&mut player);
-    assert_eq!(player.outage_cost().as_deref(), Some("The disruption lasted 20\u{a0}ms."));
+    let cost = player.outage_cost().expect("the outage is over");
+    assert_eq!([cost.duration, cost.failures], ["The disruption lasted 20\u{a0}ms.", ""]);
 }
 
 #[test]

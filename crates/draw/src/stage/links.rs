@@ -88,10 +88,15 @@ pub fn draw(
             continue;
         }
         let is_idle = is_spare || is_down(a) || is_down(b);
+        let is_dimmed = light.dims_link((a, b));
+        let is_open = !is_dimmed && !is_blocked;
+        if is_open && link.is_arrow && !is_down(a) && !is_down(b) {
+            bold_arrow(&mut out, &route);
+            continue;
+        }
         let kind = match () {
-            () if light.dims_link((a, b)) => "link dimmed",
+            () if is_dimmed => "link dimmed",
             () if is_blocked => "link is-cut",
-            () if link.is_arrow && !is_down(a) && !is_down(b) => "link arrow",
             () if is_faint => "link faint",
             () if is_idle && link.hue.is_some() => "link hued idle",
             () if is_idle => "link idle",
@@ -100,16 +105,12 @@ pub fn draw(
             () if goes || returns => "link active",
             () => "link",
         };
-        if kind == "link arrow" {
-            bold_arrow(&mut out, &route);
-            continue;
-        }
         let busy =
             traffic.get(&(a, b)).map(|level| ["busy1", "busy2", "busy3", "busy4"][usize::from(level - 1)]);
         // Faint lines are too many to check, and leave words legible.
         let data = if is_faint || words.is_empty() { route.path() } else { path_around(&route, words) };
         out.path(data, (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
-        if !is_idle && !matches!(kind, "link dimmed" | "link is-cut") {
+        if is_open && !is_idle {
             for (route, _) in [(route, goes), (route.reversed(), returns)].iter().filter(|(_, is_on)| *is_on)
             {
                 out.arrowhead(route.at(0.94), route.at(1.0), (9.0, 4.0), ("link-head", ""));

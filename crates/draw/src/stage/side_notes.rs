@@ -56,7 +56,7 @@ pub fn of(moment: &Moment, picture: &Picture) -> Vec<SideNote> {
         } else {
             t!("{count} of {all}: no majority", count, all)
         };
-        SideNote { nodes: side.clone(), text, is_working }
+        SideNote::counting(side.clone(), is_working, text)
     };
     cut.sides.iter().filter(|side| side.iter().any(|node| voters.contains(node))).map(majority).collect()
 }
@@ -68,7 +68,7 @@ pub fn tint(out: &mut Shapes, notes: &[SideNote], lines: &[CutLine], layout: &La
     let plain = notes.iter().max_by_key(|note| note.nodes.len()).filter(|_| are_all_stuck);
     let tinted = notes.iter().filter(|note| !note.is_working && Some(*note) != plain);
     let stuck: NodeSet = tinted.flat_map(|note| note.nodes.iter()).collect();
-    let field: _ = field(layout);
+    let field = field(layout);
     let mut areas = Shapes::default();
     if let Some(bands) = Bands::of(layout, nodes).filter(|_| !stuck.is_empty()) {
         areas.path(path(&clipped(&bands.region(&stuck), &field), true), ("", ""));
@@ -106,10 +106,7 @@ impl Surroundings<'_> {
     pub fn write(&mut self, out: &mut Shapes, note: &SideNote) -> Option<Rect> {
         let subjects = self.subjects(note);
         let rows = FORMS.map(|(font, widest, _)| font.wrapped(&note.text, widest));
-        // Without a heading or a count, the note would seem to be about the nearest card alone.
-        let is_ambiguous =
-            note.nodes.len() > 1 && !note.text.starts_with(|first: char| first.is_ascii_digit());
-        let heading = Some(t!("this side")).filter(|words| is_ambiguous && !note.text.contains(words));
+        let heading = heading(note);
         let head = heading
             .map_or(Point::default(), |words| Point::new(Font::Small.width(words), Font::Small.height()));
         let mut options = Vec::new();
@@ -178,6 +175,15 @@ impl Surroundings<'_> {
         ];
         Some(cost + 25.0 * faults.iter().filter(|fault| **fault).count() as f64)
     }
+}
+
+/// Returns the heading that keeps a note from seeming to be about the nearest card alone.
+fn heading(note: &SideNote) -> Option<&'static str> {
+    let heading = t!("this side");
+    let is_ambiguous = note.nodes.len() > 1 && !note.has_count;
+    // Whether the note already has these words is up to each translation.
+    let would_repeat = note.text.contains(heading);
+    (is_ambiguous && !would_repeat).then_some(heading)
 }
 
 /// Returns places of this size along the four edges of a card, each with a cost for being off centre.

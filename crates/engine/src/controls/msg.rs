@@ -103,7 +103,7 @@ pub enum Question {
     Status,
     /// Like `Status`, but ignores violations.
     Service,
-    /// The violation of the property with this id or name.
+    /// The violation of the property with this id.
     Property(&'static str),
     /// A client that is waiting for an answer.
     Waiting(NodeId),

@@ -28,7 +28,7 @@ pub enum Notice {
     ModuleHalted(String),
     /// A property was violated.
     Violation {
-        /// The name of the violated property.
+        /// The id of the violated property.
         property: &'static str,
         /// A sentence that names the property and explains the violation.
         text: String,
@@ -158,15 +158,15 @@ impl Notice {
             let text =
                 t!("“{property}” didn't become true in time. {missing}", property = label.text(), missing);
             let cause = describe(&verdict.causes);
-            return Some(Notice::Violation { property: label.text(), text, cause, event: Some(event) });
+            return Some(Notice::Violation { property: label.id(), text, cause, event: Some(event) });
         }
         let verdicts = player.world().verdicts();
         let all = verdicts.iter().filter_map(|verdict| Some((verdict, verdict.violation.as_ref()?)));
         let (verdict, newest) = all.max_by_key(|(_, violation)| violation.when)?;
-        let property = verdict.property.label.text();
+        let label = verdict.property.label;
         Some(Notice::Violation {
-            property,
-            text: describe_violation(property, newest, player),
+            property: label.id(),
+            text: describe_violation(label.text(), newest, player),
             cause: describe(&verdict.causes),
             event: queries::event_behind(&player.timeline, newest),
         })

@@ -1,7 +1,7 @@
 //! The player, which keeps its three parts in step.
 
 use super::describe::describe_action;
-use super::narrator::{Narrator, StatusReport};
+use super::narrator::{Narrator, OutageCost, StatusReport};
 use super::pace::{Cues, FRAME, Pace, StopReason, frames};
 use super::queries::{is_in_challenge_prologue, missed_deadline, nodes_on_stage};
 use super::steps::{self, StepSize};
@@ -216,7 +216,7 @@ impl Player {
     }
 
     /// If the reader has just repaired an outage of their own making, says how long it lasted.
-    pub fn outage_cost(&self) -> Option<String> {
+    pub fn outage_cost(&self) -> Option<OutageCost> {
         self.narrator.outage_cost(&self.timeline, &self.pace)
     }
 

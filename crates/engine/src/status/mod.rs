@@ -60,6 +60,6 @@ pub fn service_status(world: &dyn Sim) -> Status {
 }
 
 /// Joins the sentences that aren't empty.
-pub(crate) fn sentences<const N: usize>(all: [&str; N]) -> String {
+fn sentences<const N: usize>(all: [&str; N]) -> String {
     all.into_iter().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
 }

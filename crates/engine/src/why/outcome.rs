@@ -99,10 +99,9 @@ impl Subject {
             Question::Waiting(client) => {
                 Subject::waiting(player, client).or_else(|| Some(Subject::service(player)))
             }
-            Question::Property(name) => {
-                let is_named = |label: Label| label.id() == name || label.text() == name;
+            Question::Property(id) => {
                 let verdicts = player.world().verdicts();
-                Subject::violation(player, verdicts.iter().find(|it| is_named(it.property.label))?)
+                Subject::violation(player, verdicts.iter().find(|it| it.property.label.id() == id)?)
             }
             Question::Sentence(index) => {
                 let (_, record) = player.trace().story_lines(index..index + 1).next()?;

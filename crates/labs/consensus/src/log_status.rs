@@ -256,7 +256,7 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
             _ if is_working => t!("{count} of {all}: a majority", count, all),
             _ => t!("{count} of {all}: no majority", count, all),
         };
-        SideNote::new(nodes, is_working, text)
+        SideNote { nodes, text, is_working, has_count: count > 0 }
     }
 
     fn evidence(&self, unserved: &NodeSet) -> String {

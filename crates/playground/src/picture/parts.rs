@@ -120,6 +120,8 @@ pub fn cell(field: &Field) -> Result<Cell, Mistake> {
     let extra = |name| field.get(name).present().filter(|_| field.has("text"));
     let above = extra("above").map(|above| above.text(CELL_CHARS_MAX));
     Ok(Cell {
+        // A program has no field for this, and writes a vector clock in brackets.
+        has_vector_clock: above.as_ref().is_some_and(|above| above.starts_with('[')),
         above: above.or(term.map(|term| format!("T{term}"))).unwrap_or_default(),
         hue: Some(colour(field)?.or(term).unwrap_or(1)).filter(|hue| *hue > 0),
         state,

@@ -85,6 +85,8 @@ pub struct Cell {
     pub text: String,
     /// A smaller line above the text, such as the entry's term. A loose cell in a card doesn't show it.
     pub above: String,
+    /// Whether `above` is a vector clock. Readers compare these, so the stage never fades one that is in flight.
+    pub has_vector_clock: bool,
     /// Selects one of eight colours, counting from 1. `None` is white.
     pub hue: Option<u64>,
     pub state: CellState,

@@ -1,5 +1,6 @@
 //! Renders each region around the stage.
 
+use super::title_row::Topic;
 use super::{Event, LayoutSlots, LoadedLabPanels, break_it, rule_off, settings, title_row};
 use crate::page::header::back_to_exercise;
 use crate::page::lesson::ActiveLesson;
@@ -89,7 +90,7 @@ impl LoadedLabPanels {
                     }
                 </>
             };
-            let lessons = topic.as_ref().and_then(|topic| topic.lesson_links(&title));
+            let lessons = topic.as_deref().and_then(Topic::lesson_links);
             let menu = html! { if let Some(lessons) = lessons { <div class="menu-group narrow-only">{ lessons }</div> } };
             run_header_view(
                 RunHeader { page, title: title.clone(), notes, buttons, menu },

@@ -1,7 +1,7 @@
 //! The row above the stage: the topic's bar, a lesson's title and the menu of scenarios.
 
 use crate::page::header::topic_bar::{TopicPage, topic_bar_view};
-use crate::page::lesson::ActiveLesson;
+use crate::page::lesson::{ActiveLesson, LessonLink};
 use crate::page::programs::TITLE_CONTROLS;
 use crate::page::run::incident::incident_button;
 use crate::page::widgets::menu::Menu;
@@ -18,22 +18,22 @@ use yew::prelude::*;
 #[derive(PartialEq)]
 pub struct Topic {
     pub page: TopicPage,
-    /// In a lesson, the address and title of each of the topic's lessons.
-    pub lessons: Vec<(String, String)>,
+    /// In a lesson, all of the topic's lessons.
+    pub lessons: Vec<LessonLink>,
 }
 
 impl Topic {
     /// Renders links to the lessons, if there are several.
-    pub fn lesson_links(&self, current: &str) -> Option<Html> {
-        let link = |(index, (href, title)): (usize, &(String, String))| {
-            html! { <a class="lesson-link" href={href.clone()} aria-current={(title == current).then_some("true")}>{ format!("{}. {title}", index + 1) }</a> }
+    pub fn lesson_links(&self) -> Option<Html> {
+        let link = |(index, LessonLink { address, title, is_current }): (usize, &LessonLink)| {
+            html! { <a class="lesson-link" href={address.clone()} aria-current={is_current.then_some("true")}>{ format!("{}. {title}", index + 1) }</a> }
         };
         (self.lessons.len() > 1).then(|| self.lessons.iter().enumerate().map(link).collect())
     }
 
-    fn lesson_menu(&self, current: &str) -> Option<Html> {
-        let links = self.lesson_links(current)?;
-        let number = self.lessons.iter().position(|(_, title)| title == current)? + 1;
+    fn lesson_menu(&self) -> Option<Html> {
+        let links = self.lesson_links()?;
+        let number = self.lessons.iter().position(|lesson| lesson.is_current)? + 1;
         let name = t!("Lesson {number} of {count}", number, count = self.lessons.len());
         Some(
             html! { <Menu class="lesson-menu" name={t!("Lessons")} label={html! { <>{ name }{ icon(icons::DOWN) }</> }}>{ links }</Menu> },
@@ -79,7 +79,7 @@ pub fn title_row_view(row: &TitleRow) -> Html {
     let about = player.lab().about;
     let (title, has_tools) = row.lesson.clone().unwrap_or_else(|| (tr(about.title).to_owned(), true));
     let scenarios = (has_tools && !about.scenes.is_empty()).then(|| scenario_menu(&player, &row.dispatch));
-    let lessons = row.topic.as_ref().and_then(|topic| topic.lesson_menu(&title));
+    let lessons = row.topic.as_deref().and_then(Topic::lesson_menu);
     html! {
         <>
             if let Some(topic) = &row.topic { { topic_bar_view(about.id, topic.page) } }

@@ -13,6 +13,7 @@ use netsplit_engine::player::Player;
 use netsplit_playground::Program;
 use netsplit_sim::Micros;
 use netsplit_text::{msg, spoken, t, tn, tr};
+use std::ops::RangeInclusive;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -256,9 +257,9 @@ fn form(from: &Form) -> Html {
                 </div>
                 <p class="hint">{ t!("Tolerated: {faults}.", faults) }</p>
                 <div class="hunt-limits">
-                    { number(msg!("Schedules"), wish.runs, RUNS_MAX, wish, |wish, value| wish.runs = value, dispatch) }
-                    { number(msg!("Seconds"), wish.seconds, SECONDS_MAX, wish, |wish, value| wish.seconds = value, dispatch) }
-                    { number(SEED, wish.seed, u64::MAX, wish, |wish, value| wish.seed = value, dispatch) }
+                    { number(msg!("Schedules"), wish.runs, 1..=RUNS_MAX, wish, |wish, value| wish.runs = value, dispatch) }
+                    { number(msg!("Seconds"), wish.seconds, 1..=SECONDS_MAX, wish, |wish, value| wish.seconds = value, dispatch) }
+                    { number(msg!("Seed"), wish.seed, 0..=u64::MAX, wish, |wish, value| wish.seed = value, dispatch) }
                 </div>
             </fieldset>
             <p class="row"><button type="submit" id="hunt-go" class={class!("btn", (!busy && !found).then_some("primary"))}>{ if busy { t!("Cancel") } else { t!("Search") } }</button></p>
@@ -269,13 +270,11 @@ fn form(from: &Form) -> Html {
 /// The maximum number of schedules in one search.
 const RUNS_MAX: u64 = 1_000_000_000;
 const SECONDS_MAX: u64 = 86_400;
-/// The label of the seed field, which is the only field that accepts 0.
-const SEED: &str = msg!("Seed");
 
 fn number(
     label: &'static str,
     value: u64,
-    most: u64,
+    allowed: RangeInclusive<u64>,
     wish: &SearchRequest,
     set: fn(&mut SearchRequest, u64),
     dispatch: &Callback<Msg>,
@@ -284,9 +283,8 @@ fn number(
     let onchange = dispatch.reform(move |event: Event| {
         let field = event.target_unchecked_into::<HtmlInputElement>();
         let text = field.value();
-        let least = u64::from(label != SEED);
         match text.replace([spoken().marks.1, ' '], "").parse() {
-            Ok(value) if (least..=most).contains(&value) => {
+            Ok(value) if allowed.contains(&value) => {
                 let mut wish = wish.clone();
                 set(&mut wish, value);
                 Msg::Search(SearchCardAction::EditRequest(wish))
@@ -297,8 +295,8 @@ fn number(
                     "{field}: `{text}` isn't valid. Enter a whole number from {least} to {most}.",
                     field = tr(label),
                     text,
-                    least,
-                    most = thousands(most),
+                    least = allowed.start(),
+                    most = thousands(*allowed.end()),
                 ))
             }
         }

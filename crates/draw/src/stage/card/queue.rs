@@ -20,7 +20,9 @@ pub fn draw(out: &mut Shapes, queue: &Queue, room: Rect, time: f64) {
     for side in [-11.0, 11.0] {
         lane.line(Point::new(room.at.x, y + side), Point::new(room.right(), y + side), ("rule", ""));
     }
-    let tone = |arrival: u64| match (time - arrival as f64) / queue.too_long.max(1) as f64 {
+    let lateness = |arrival: u64| (time - arrival as f64) / queue.too_long.max(1) as f64;
+    let is_overdue = |arrival| lateness(arrival) >= 1.0;
+    let tone = |arrival| match lateness(arrival) {
         1.0.. => "tone-bad",
         0.5.. => "tone-wait",
         _ => "tone-follow",
@@ -37,10 +39,10 @@ pub fn draw(out: &mut Shapes, queue: &Queue, room: Rect, time: f64) {
         let time = duration(time - *oldest as f64);
         let long = t!("{waiting}, oldest {time}", waiting, time);
         let text = if Font::SmallBold.width(&long) <= room.width - 4.0 { long } else { waiting };
-        let style = if tone(*oldest) == "tone-bad" { ("toned", "tone-bad") } else { ("muted", "") };
+        let style = if is_overdue(*oldest) { ("toned", "tone-bad") } else { ("muted", "") };
         lane.text(&text, (Point::new(room.right() - 4.0, y - 20.0), Align::End), Font::SmallBold, style);
     }
-    let late = queue.arrivals.iter().filter(|arrival| tone(**arrival) == "tone-bad").count();
+    let late = queue.arrivals.iter().filter(|arrival| is_overdue(**arrival)).count();
     let stretch = step * (late * shown / count.max(1)) as f64;
     if stretch >= Font::SmallBold.width(t!("overdue")) {
         let at = Point::new(room.right() - 4.0 - stretch / 2.0, y + 20.0);

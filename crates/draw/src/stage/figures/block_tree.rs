@@ -182,6 +182,8 @@ fn block(
     // A mark on a side branch says that the block's contents no longer count.
     let is_void = node.status == BlockBranchStatus::Side && node.mark.is_some();
     let is_live = is_live && !is_void;
+    let is_ordinary =
+        is_live && !matches!(node.status, BlockBranchStatus::Secret | BlockBranchStatus::Refused);
     let kind = match node.status {
         BlockBranchStatus::Secret => "tree-block secret",
         BlockBranchStatus::Refused => "tree-block refused",
@@ -191,7 +193,7 @@ fn block(
     out.rect(place, 7.0, ("blank", ""));
     out.rect(place, 7.0, (kind, if node.hue == 0 { "unowned" } else { hue(node.hue) }));
     let tone = note.and_then(|note| note.tone);
-    if let Some(tone) = tone.filter(|_| kind == "tree-block") {
+    if let Some(tone) = tone.filter(|_| is_ordinary) {
         out.rect(place, 7.0, ("tree-block-edge", tone_class(tone)));
     }
     let room = place.width - 2.0;

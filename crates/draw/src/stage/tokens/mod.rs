@@ -72,7 +72,7 @@ impl Wanted<'_> {
 
     fn has_vector(&self) -> bool {
         match &self.content {
-            PayloadContent::Cells(cells) => cells.first().is_some_and(|cell| cell.above.starts_with('[')),
+            PayloadContent::Cells(cells) => cells.first().is_some_and(|cell| cell.has_vector_clock),
             content => matches!(content, PayloadContent::VectorClock(_)),
         }
     }

@@ -6,7 +6,7 @@ mod sampling;
 mod sentence;
 mod status;
 
-pub use outage::rough_duration;
+pub use outage::{OutageCost, rough_duration};
 pub(crate) use sampling::is_status_log_behind;
 pub use status::StatusReport;
 
@@ -113,7 +113,7 @@ impl Narrator {
         self.status_report(timeline, pace).map_or_else(blank, |report| report.status.clone())
     }
 
-    pub(super) fn outage_cost(&self, timeline: &Timeline, pace: &Pace) -> Option<String> {
+    pub(super) fn outage_cost(&self, timeline: &Timeline, pace: &Pace) -> Option<OutageCost> {
         let report = self.status_report(timeline, pace)?;
         (pace.seconds_since_change() < outage::SHOWN_SECONDS)
             .then(|| outage::cost(timeline, &report.service))?

@@ -2,12 +2,19 @@
 
 use crate::player::input_kinds::{is_disturbance, is_repair};
 use crate::player::timeline::Timeline;
-use crate::status::sentences;
 use netsplit_sim::{MS, Micros, Outcome, ServiceState, Sim, Status};
 use netsplit_text::{shown, t, tn};
 
 /// The cost is no longer news once the run has played for this many seconds since the repair.
 pub const SHOWN_SECONDS: f64 = 20.0;
+
+/// What an outage has cost, in sentences.
+#[derive(Debug, Default, PartialEq)]
+pub struct OutageCost {
+    pub duration: String,
+    /// Empty if no request is known to have failed.
+    pub failures: String,
+}
 
 /// Formats a duration roughly, as in `40 ms` or `1.3 s`.
 pub fn rough_duration(time: Micros) -> String {
@@ -23,14 +30,14 @@ fn is_healthy(state: ServiceState) -> bool {
 }
 
 /// If the reader has repaired an outage of their own making, says how long it lasted. `service` is the status now.
-pub fn cost(timeline: &Timeline, service: &Status) -> Option<String> {
+pub fn cost(timeline: &Timeline, service: &Status) -> Option<OutageCost> {
     if !is_healthy(service.state) || !service.unserved.is_empty() {
         return None;
     }
     let (from, until) = repaired_outage(timeline)?;
     let time = rough_duration(until - from).replace(' ', "\u{a0}");
     let failures = failures_between(timeline.world(), from, until).unwrap_or_default();
-    Some(sentences([&t!("The disruption lasted {time}.", time), &failures]))
+    Some(OutageCost { duration: t!("The disruption lasted {time}.", time), failures })
 }
 
 /// Returns the start and end of the latest outage, if it began with a fault by the reader and went on without

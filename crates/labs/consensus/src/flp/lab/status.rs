@@ -149,5 +149,5 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     } else {
         t!("{count} of {all}: no quorum", count, all)
     };
-    SideNote::new(nodes, has_quorum, text)
+    SideNote::counting(nodes, has_quorum, text)
 }

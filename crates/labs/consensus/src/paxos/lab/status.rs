@@ -188,7 +188,7 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
         Some(_) if is_working => t!("{count} of {all} acceptors: can choose", count, all),
         Some(_) => t!("{count} of {all} acceptors: can't choose", count, all),
     };
-    SideNote { nodes, text, is_working }
+    SideNote::counting(nodes, is_working, text)
 }
 
 fn evidence(world: &World, outlook: &Outlook) -> String {

@@ -153,5 +153,5 @@ fn side_note(world: &World, groups: &[Electorate], side: NodeSet) -> SideNote {
     } else {
         t!("{share}% stake: can't finalize", share)
     };
-    SideNote::new(side, is_enough, text)
+    SideNote::counting(side, is_enough, text)
 }

@@ -207,7 +207,7 @@ impl Cluster {
             _ if is_working => t!("{count} of {all}: a majority, can commit", count, all),
             _ => t!("{count} of {all}: can't commit", count, all),
         };
-        SideNote { nodes, text, is_working }
+        SideNote { nodes, text, is_working, has_count: count > 0 }
     }
 
     fn evidence(&self, world: &World, unserved: &NodeSet) -> String {

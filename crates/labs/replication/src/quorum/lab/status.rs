@@ -316,5 +316,5 @@ fn side_note(reach: &Reach, all: &[Access], nodes: NodeSet) -> SideNote {
             && reach.voters().any(|voter| nodes.contains(voter) && reach.answers(it.coordinator, voter))
     };
     let is_working = access.map_or_else(|| all.iter().any(serves), |it| it.worst() != Never);
-    SideNote { nodes, text, is_working }
+    SideNote::new(nodes, is_working, text)
 }

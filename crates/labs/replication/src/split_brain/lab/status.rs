@@ -245,5 +245,5 @@ fn side_note(world: &World, served: &NodeSet, nodes: NodeSet) -> SideNote {
     } else {
         t!("can't reach the bank").to_owned()
     };
-    SideNote { nodes, text, is_working: served.contains(worker) }
+    SideNote::new(nodes, served.contains(worker), text)
 }

@@ -233,12 +233,13 @@ pub fn payload(packet: &Packet, to: NodeId, world: &World) -> Option<PayloadCont
                 return Some(PayloadContent::Hidden);
             }
             let above = stamp(post, world);
+            let has_vector_clock = world.config.order == Order::Causal;
             let note = match purpose {
                 Purpose::Original => None,
                 Purpose::Relay => Some(Note::new(t!("relayed"))),
                 Purpose::Retransmission => Some(Note::new(t!("resent"))),
             };
-            Some(PayloadContent::Cells(vec![Cell { above, note, ..cell(post) }]))
+            Some(PayloadContent::Cells(vec![Cell { above, has_vector_clock, note, ..cell(post) }]))
         }
         Packet::Data { .. } => None,
     }

@@ -131,5 +131,5 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
         1 => t!("{process} is cut off", process = world.in_words(known.iter())),
         _ => t!("connected on this side").to_owned(),
     };
-    SideNote { nodes, text, is_working: known.len() > 1 }
+    SideNote::new(nodes, known.len() > 1, text)
 }

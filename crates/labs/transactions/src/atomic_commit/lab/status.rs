@@ -243,7 +243,7 @@ fn side_note(world: &World, forecast: &Forecast, nodes: NodeSet) -> SideNote {
     } else {
         t!("new transfers abort")
     };
-    SideNote { nodes, text: text.to_owned(), is_working }
+    SideNote::new(nodes, is_working, text)
 }
 
 fn evidence(world: &World, forecast: &Forecast) -> String {
