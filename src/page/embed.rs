@@ -12,7 +12,6 @@ use netsplit_catalogue::{labs, languages};
 use netsplit_engine::controls::host_events::EmbedHostEvent;
 use netsplit_engine::player::{Player, queries};
 use netsplit_lessons::embed_command::interpret_embed_command;
-use netsplit_playground::Program;
 use netsplit_sim::{Label, parse_fixed_point};
 use netsplit_text::t;
 use std::cell::OnceCell;
@@ -103,7 +102,7 @@ pub async fn embed(
         RouteLoadResult::Refused(why) => return Err(JsError::new(&why)),
     };
     if let Route::Lab(run) = &route
-        && let Some(why) = labs::find(&run.lab).and_then(|lab| Program::of(lab)?.load_error.as_ref())
+        && let Some(why) = labs::find(&run.lab).and_then(|lab| lab.backend().load_error())
     {
         return Err(JsError::new(&t!("This protocol can't be loaded. {why}", why = why.plain_text(&[]))));
     }

@@ -253,6 +253,19 @@ fn protocol_independent_layers_name_no_protocol() {
 }
 
 #[test]
+fn only_the_playground_and_the_programs_pages_ask_which_kind_of_lab_they_have() {
+    let shared = ["scenario", "search", "status", "player", "controls", "why", "lessons", "draw", "page"];
+    let owners = ["src/page/playground/", "src/page/programs/"];
+    let banned =
+        ["downcast_backend", "Program::of", "LabId::of", "PLAYGROUND_ID", "short_id() ==", "short_id() !="];
+    let why = "ask for one of the lab's `Capabilities`, or move the behaviour into its `Backend`";
+    report(&scan(&shared, why, |source, line| {
+        let is_owner = owners.iter().any(|folder| source.path.starts_with(folder));
+        banned.iter().find(|words| !is_owner && line.contains(*words)).map(|words| format!("`{words}`"))
+    }));
+}
+
+#[test]
 fn deterministic_layers_use_no_hash_collections_system_time_or_thread_rng() {
     // A bare `Instant` could be one of our own names. `.clippy.toml` bans the standard type, however it is
     // imported.

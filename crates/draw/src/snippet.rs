@@ -33,8 +33,8 @@ pub struct Look {
     pub language: &'static str,
     /// The title that is read out by screen readers and shown when scripts don't run.
     pub title: String,
-    /// The lab's ID, which selects the fallback picture. The playground has no picture.
-    pub lab: &'static str,
+    /// The id of the lab whose still is the fallback picture, if it has one.
+    pub still: Option<&'static str>,
 }
 
 /// Returns the HTML that embeds the page at `address`, such as `#/beacon?seed=7`. `home` is Netsplit's URL.
@@ -83,12 +83,12 @@ pub fn snippet(form: Form, address: &str, look: &Look, home: &str) -> String {
 /// scripts.
 fn still(address: &str, look: &Look, home: &str) -> String {
     let theme = if look.theme == "dark" { "dark" } else { "light" };
-    let [picture, link, title] =
-        [&format!("{home}figures/{}-{theme}.svg", look.lab), &format!("{home}{address}"), &look.title]
-            .map(|text| escaped(text));
-    if look.lab == netsplit_engine::lab::PLAYGROUND_ID {
+    let link = escaped(&format!("{home}{address}"));
+    let title = escaped(&look.title);
+    let Some(lab) = look.still else {
         return format!("  <a href=\"{link}\">{title}</a>");
-    }
+    };
+    let picture = escaped(&format!("{home}figures/{lab}-{theme}.svg"));
     format!(
         "  <figure>\n    <img src=\"{picture}\" alt=\"\" width=\"100%\">\n    \
          <figcaption><a href=\"{link}\">{title}</a></figcaption>\n  </figure>"
@@ -140,7 +140,7 @@ mod tests {
             pseudocode: "off",
             language: "en",
             title: "A \"quoted\" title".to_owned(),
-            lab: "beacon",
+            still: Some("beacon"),
         }
     }
 

@@ -82,13 +82,13 @@ pub fn parse_embed_command(line: &str, player: &Player) -> Result<Msg, ParseErro
 /// mistakes are caught here.
 fn read_input(line: &str, player: &Player) -> Result<Input, ParseError> {
     let read = line::read(line, player);
-    let Some(program) = player.lab().program() else { return Ok(read?) };
+    let Some(source) = player.lab().backend().source() else { return Ok(read?) };
     let commands = player.world().commands();
     let nodes = player.node_names();
     // The program might spell a role in capitals and then change its case in `look`.
     let could_be_role = |name: &str| {
         let is_node = nodes.iter().any(|node| node.eq_ignore_ascii_case(name));
-        program.source().contains(name) || !is_node && program.source().to_ascii_lowercase().contains(name)
+        source.contains(name) || !is_node && source.to_ascii_lowercase().contains(name)
     };
     let is_wrong_command = match &read {
         Ok(Input::Command { command, .. }) => !commands.iter().any(|spec| accepts(spec, command)),

@@ -20,7 +20,7 @@ pub fn suggestions(world: &LiveContext<Node>) -> Vec<Split> {
     splits
 }
 
-/// See [`UserModule::adjust_cut`](netsplit_engine::lab::UserModule::adjust_cut).
+/// See [`Backend::adjust_cut`](netsplit_engine::lab::Backend::adjust_cut).
 pub fn adjust(options: &Options, on_stage: &NodeSet, sides: &mut [NodeSet]) {
     let drawn = sides.to_vec();
     let side_of = |node| drawn.iter().position(|side| side.contains(node));

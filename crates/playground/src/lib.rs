@@ -43,7 +43,7 @@ pub use compression::COMPRESSION;
 pub use manifest::Handler;
 pub use meter::steps_so_far;
 pub use mistake::Mistake;
-pub use program::{ID_PREFIX, Program, SOURCE_BYTES_MAX, program_id};
+pub use program::{ID_PREFIX, PLAYGROUND_ID, Program, SOURCE_BYTES_MAX, program_id};
 #[cfg(not(target_family = "wasm"))]
 pub use sandbox::native;
 pub use sandbox::prepare;

@@ -6,18 +6,19 @@ use crate::mistake::{self, Mistake};
 use crate::node::{self, Node};
 use crate::samples::{self, Exercise};
 use crate::{COMPRESSION, causes, properties};
-use netsplit_engine::lab::{Compression, Lab, UserProgram};
+use netsplit_engine::lab::{Backend, Capabilities, Compression, EventCost, Lab, SearchMethod};
 use netsplit_kit::lab::{About, FaultModel, Faults, Participants};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandSpec, EventKind, Input, MS, Param,
-    PropertyDescription, RandomStream, SettingError, Sim, StoryLine, StoryTemplate, Trace, Violation, World,
+    PropertyDescription, RandomStream, SettingError, Sim, StoryLine, StoryTemplate, TimedInput, Trace, World,
     configure_from,
 };
 use netsplit_text::{capital, msg};
-use std::any::Any;
 use std::sync::{Mutex, OnceLock, PoisonError};
 
+/// The short id that the labs of all programs share.
+pub const PLAYGROUND_ID: &str = "playground";
 /// The prefix of every playground lab's id.
 pub const ID_PREFIX: &str = "js:";
 /// The maximum size of a protocol's source, which has to fit in a link.
@@ -25,6 +26,15 @@ pub const SOURCE_BYTES_MAX: usize = 64_000;
 /// The maximum length of a command argument, in characters.
 pub const ARGUMENT_CHARS_MAX: usize = 100;
 pub const CLIENT: &str = "client";
+
+const CAPABILITIES: Capabilities = Capabilities {
+    is_editable: true,
+    event_cost: EventCost::SlowEveryTime,
+    search: SearchMethod::CommonMistakes,
+    is_explained_by_events: true,
+    reports_every_wait: true,
+    ..Capabilities::PLAIN
+};
 
 /// Returns the id of the lab that runs `source`. The id embeds the code, so anything that names a lab (a
 /// link, a scenario file, a worker's job) can carry a program. An exercise supplies its own faults and
@@ -46,15 +56,15 @@ pub struct Program {
     pub load_mistake: Option<Mistake>,
     /// `load_mistake` as a preformatted message. The page's main module needs this because it doesn't include
     /// the explanations.
-    pub load_error: Option<StoryLine>,
+    load_error: Option<StoryLine>,
     /// The program's settings.
     pub params: &'static [Param],
     /// The faults that the program claims to tolerate.
     pub faults: Faults,
     /// The names of the program's handlers, which include every kind of message that it can receive.
-    pub handler_names: Vec<&'static str>,
+    handler_names: Vec<&'static str>,
     /// A remark shown to the author if the search finds no violation.
-    pub passing_remark: Option<&'static str>,
+    passing_remark: Option<&'static str>,
     /// Whether the code calls `node.say`. If not, the story is generated from the messages that the nodes
     /// exchange.
     pub(crate) tells_own_story: bool,
@@ -98,8 +108,13 @@ impl Program {
 
     /// Returns the program that `lab` runs, if it is a playground lab.
     pub fn of(lab: &Lab) -> Option<&'static Program> {
-        let program: &dyn Any = lab.program()?;
-        program.downcast_ref()
+        lab.downcast_backend().copied()
+    }
+
+    /// Creates the program's lab, which is never freed.
+    pub fn new_lab(&'static self) -> &'static Lab {
+        let backend = Box::leak(Box::new(self));
+        Box::leak(Box::new(Lab::loaded(&self.about, CAPABILITIES, backend)))
     }
 
     fn new(id: &'static str, exercise_id: &str, source: &'static str) -> Self {
@@ -159,42 +174,59 @@ impl Program {
     }
 }
 
-impl UserProgram for Program {
-    fn build(&'static self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
+/// A world refers to its program for as long as it lives, so the backend is a `'static` reference.
+impl Backend for &'static Program {
+    fn build(&self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
         let (config, network) = configure_from(ProgramConfig::new(self), settings)?;
         Ok(Box::new(World::<Node>::new(config, network, seed)))
-    }
-
-    fn source(&self) -> &'static str {
-        self.source
     }
 
     fn params(&self) -> &'static [Param] {
         self.params
     }
 
-    fn faults(&self) -> Faults {
-        self.faults
+    fn claimed_faults(&self) -> Option<Faults> {
+        Some(self.faults)
     }
 
-    fn handler_names(&self) -> &[&'static str] {
-        &self.handler_names
+    fn short_id(&self) -> Option<&'static str> {
+        Some(PLAYGROUND_ID)
+    }
+
+    /// A link contains the source code.
+    fn compression(&self) -> Option<Compression> {
+        Some(COMPRESSION)
+    }
+
+    fn source(&self) -> Option<&'static str> {
+        Some(self.source)
     }
 
     fn load_error(&self) -> Option<&StoryLine> {
         self.load_error.as_ref()
     }
 
-    fn is_exercise(&self) -> bool {
-        self.exercise.is_some()
+    fn exercise(&self) -> Option<&'static str> {
+        self.exercise.map(|exercise| exercise.id)
     }
 
-    fn causes(&self, world: &dyn Sim, trace: &Trace, violation: &Violation, most: usize) -> Vec<u64> {
-        causes::of_violation(self, world, trace, violation, most)
+    fn passing_remark(&self) -> Option<&'static str> {
+        self.passing_remark
     }
 
-    fn compression(&self) -> Compression {
-        COMPRESSION
+    fn message_kinds(&self) -> &[&'static str] {
+        &self.handler_names
+    }
+
+    fn causes(&self, world: &dyn Sim, trace: &Trace, event: u64, most: usize) -> Option<Vec<u64>> {
+        let mut violations = world.verdicts().into_iter().filter_map(|verdict| verdict.violation);
+        let violation = violations.find(|violation| violation.when.events == event)?;
+        Some(causes::of_violation(self, world, trace, &violation, most))
+    }
+
+    /// A link with changes to the network usually comes from a student who reloads a failing schedule.
+    fn injected_inputs<'a>(&self, inputs: &'a [TimedInput]) -> &'a [TimedInput] {
+        inputs
     }
 }
 

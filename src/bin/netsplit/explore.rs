@@ -4,7 +4,8 @@ use crate::common::Source;
 use crate::progress;
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::{file, link, resolve, route};
-use netsplit_engine::controls::search::{PROGRAM_RUNS, SCHEDULES_TO_PASS, SearchRequest};
+use netsplit_engine::controls::search::{SCHEDULES_TO_PASS, SearchRequest};
+use netsplit_engine::lab::EventCost;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_engine::scenario::verdict::describe_causes;
 use netsplit_engine::scenario::{Scenario, preset};
@@ -134,15 +135,16 @@ pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
     Ok((output, code))
 }
 
-/// Returns the maximum number of schedules and of seconds. A program gets the page's limits, but an exercise has
+/// Returns the maximum number of schedules and of seconds. A slow lab gets the page's limits, but an exercise has
 /// no time limit, because its mark must not depend on the machine.
 fn limits(search: &Search, args: &Args) -> (u64, Option<f64>) {
-    let page = SearchRequest::default();
-    let (runs, seconds) = match (args.runs, search.lab().program()) {
+    let lab = search.lab();
+    let page = SearchRequest::for_lab(lab);
+    let (runs, seconds) = match (args.runs, lab.capabilities.event_cost) {
         (Some(runs), _) => (runs, None),
-        (None, None) => (page.runs, None),
-        (None, Some(program)) if program.is_exercise() => (SCHEDULES_TO_PASS, None),
-        (None, Some(_)) => (PROGRAM_RUNS, Some(page.seconds as f64)),
+        (None, _) if lab.backend().exercise().is_some() => (SCHEDULES_TO_PASS, None),
+        (None, EventCost::SlowEveryTime) => (page.runs, Some(page.seconds as f64)),
+        (None, _) => (page.runs, None),
     };
     (runs, args.seconds.or(seconds))
 }

@@ -133,9 +133,11 @@ impl LabPage {
         (has_room && is_due).then(|| html! { <p class="kill-hint">{ hint }</p> })
     }
 
-    /// Explains why a user's module has halted the run at the instant shown.
+    /// Explains why the run has halted at the instant shown, if the lab can.
     fn halt_alert(&self) -> Option<Html> {
-        self.player().lab().module()?;
+        if !self.player().lab().capabilities.explains_halts {
+            return None;
+        }
         self.player().world().halt_reason()?;
         let props = (self.playback.current_player(Side::Left).clone(), self.dispatch.clone());
         Some(html! { <>{ lazy_view("halt", props, &HALT_ALERT) }</> })

@@ -71,10 +71,10 @@ impl LabPage {
         }
     }
 
-    /// Whether this is an embed that shows pseudocode. A program has none.
+    /// Whether this is an embed that shows pseudocode.
     pub(super) fn embeds_pseudocode(&self) -> bool {
         matches!(&self.place, HostMode::Embedded(embedding) if embedding.shows_pseudocode)
-            && self.player().lab().is_built_in()
+            && self.player().lab().capabilities.has_pseudocode
     }
 
     /// Renders the diagram if the active lesson uses it.

@@ -340,7 +340,7 @@ impl LabPage {
     }
 
     fn has_workbench(&self) -> bool {
-        self.player().lab().program().is_some() && !self.place.is_embedded()
+        self.player().lab().capabilities.is_editable && !self.place.is_embedded()
     }
 
     /// Renders the code editor if this is a playground lab.

@@ -33,7 +33,7 @@ pub fn run_status_view((handle, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
                 { chip("duplicate", t!("Duplication"), value("duplicate") + "%") }
             </div>
             // The playground says this beside its editor.
-            if player.is_computing() && player.lab().program().is_none() {
+            if player.is_computing() && !player.lab().capabilities.is_editable {
                 <span class="then">
                     <span class="chip past" role="status">{ t!("Computing the run…") }</span>
                     if player.timeline.is_catching_up() {

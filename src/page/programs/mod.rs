@@ -30,7 +30,7 @@ type LoadLab = fn(String) -> LoadFuture<Result<(), Obstacle>>;
 /// Makes the lab with this id available to the router.
 pub static LOAD_LAB: Lazy<LoadLab> = lazy!(programs: LoadLab = |id| Box::pin(link::load_lab(id)));
 
-/// The controls beside the title of a module's lab.
+/// The controls beside the title of a module's lab. Other labs get none.
 pub static TITLE_CONTROLS: Lazy<fn(PlayerHandle) -> Html> =
     lazy!(programs: fn(PlayerHandle) -> Html = title::view);
 

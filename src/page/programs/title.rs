@@ -20,8 +20,12 @@ thread_local! {
 }
 
 pub fn view(player: PlayerHandle) -> Html {
+    let lab = player.get().lab();
+    if LabId::of(lab).is_none() {
+        return Html::default();
+    }
     // A replayed failure can bring other options to the same player.
-    let key = player.get().lab().about.id;
+    let key = lab.about.id;
     html! { <TitleControls {key} {player} /> }
 }
 

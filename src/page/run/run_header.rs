@@ -41,7 +41,7 @@ pub fn run_header_view(header: RunHeader, player: &Player, dispatch: &Callback<M
     header_view(HeaderExtras {
         skip_link: html! { <a class="skip" href="#lab" onclick={skip}>{ t!("Skip to the stage") }</a> },
         title: Some(header.title),
-        is_own_code: !player.lab().is_built_in(),
+        is_own_code: !player.lab().capabilities.is_listed,
         buttons: html! {
             <>
                 { header.buttons }
@@ -79,7 +79,7 @@ fn menu_entries(page: RunPage, player: &Player, dispatch: &Callback<Msg>) -> Htm
             <div class="menu-group">
                 if page == RunPage::Comparison {
                     { entry(icons::COMPARE, t!("Compare…"), open(Dialog::Compare)) }
-                } else if !saved_file::is_open() && player.lab().module().is_none() {
+                } else if !saved_file::is_open() && player.lab().capabilities.has_complete_links {
                     { entry(icons::EMBED, t!("Embed"), open(Dialog::Embed)) }
                 }
                 { entry(icons::HELP, t!("Keyboard shortcuts"), open(Dialog::Help)) }

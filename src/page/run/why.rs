@@ -68,9 +68,8 @@ impl Component for AnswerPanel {
         let player = ctx.props().player.get();
         let question = ctx.props().question;
         let inquiry = Inquiry::new(&player, question);
-        // A program says little about itself, so its author is better served by the events and their messages.
         let event = match (&inquiry, question) {
-            (Some(inquiry), _) => inquiry.event.filter(|_| player.lab().program().is_some()),
+            (Some(inquiry), _) => inquiry.event.filter(|_| player.lab().capabilities.is_explained_by_events),
             (None, Question::Event(event)) => Some(event),
             (None, _) => None,
         };

@@ -4,9 +4,9 @@
 use super::Card;
 use crate::languages::{self, learn_texts};
 use crate::lazy::{Lazy, LoadError, LoadFuture, lazy};
-use netsplit_engine::lab::{Compression, Lab, PLAYGROUND_ID};
+use netsplit_engine::lab::{Compression, Lab};
 use netsplit_playground::samples::{EXAMPLES, EXERCISES, Example, Exercise};
-use netsplit_playground::{COMPRESSION, ID_PREFIX, Program};
+use netsplit_playground::{COMPRESSION, ID_PREFIX, PLAYGROUND_ID, Program};
 use netsplit_text::msg;
 use std::sync::{Mutex, PoisonError};
 
@@ -57,7 +57,7 @@ fn open(id: &str) -> Option<&'static Lab> {
     let mut labs = LABS.lock().unwrap_or_else(PoisonError::into_inner);
     let known = labs.iter().rev().copied().find(|lab| std::ptr::eq(lab.about, &raw const program.about));
     Some(known.unwrap_or_else(|| {
-        let lab = Box::leak(Box::new(Lab::for_program(&program.about, program)));
+        let lab = program.new_lab();
         labs.push(lab);
         lab
     }))

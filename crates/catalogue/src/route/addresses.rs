@@ -18,7 +18,7 @@ pub fn address(scenario: &Scenario) -> String {
 /// Fails if the scenario's lab, scene or challenge doesn't exist.
 pub fn start_address(scenario: &Scenario) -> Result<String, RouteError> {
     let lab = find_lab(&scenario.lab)?;
-    if !lab.is_built_in() {
+    if !lab.capabilities.is_listed {
         let settings = scenario.settings.clone();
         let seed = scenario.seed;
         return Ok(address(&Scenario { settings, seed, ..fresh(lab) }));

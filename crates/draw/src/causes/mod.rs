@@ -20,22 +20,23 @@ pub struct Cause {
 /// The maximum number of faults in a list of causes.
 const FAULTS_MAX: usize = 8;
 
-/// Describes `events`, earliest first. If the lab runs a user's program, the most recent faults leading up to
+/// Describes `events`, earliest first. If the lab is explained by events, the most recent faults leading up to
 /// those events are listed too. A pause or a partition isn't an event, but it's usually what a student has to
 /// understand.
 pub fn describe_causes(player: &Player, events: &[u64]) -> Vec<Cause> {
     let trace = player.trace();
     let names = player.node_titles();
+    let is_detailed = player.lab().capabilities.is_explained_by_events;
     let of_event = |&event: &u64| {
         let mut told = told(trace, event, names);
-        if player.lab().program().is_some() {
+        if is_detailed {
             program_event::complete(&mut told, player, event, events);
         }
         let text = if told.is_empty() { cause(trace, event, names) } else { told.join(" ") };
         Some(Cause { when: player.timeline.instant_after_event(event)?, event: Some(event), text })
     };
     let mut all: Vec<Cause> = events.iter().filter_map(of_event).collect();
-    let Some(end) = all.last().map(|last| last.when).filter(|_| player.lab().program().is_some()) else {
+    let Some(end) = all.last().map(|last| last.when).filter(|_| is_detailed) else {
         return all;
     };
     let earlier = (0..trace.story_index_after(end)).rev().map_while(|index| trace.story.get(index));

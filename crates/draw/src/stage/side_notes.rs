@@ -29,8 +29,8 @@ pub fn of(moment: &Moment, picture: &Picture) -> Vec<SideNote> {
     let has_side = |cut: &Cut, node| cut.sides.iter().any(|side| side.contains(node));
     let is_server = |node: &NodeId| match &picture.voters {
         Some(voters) => voters.contains(*node),
-        // The services of a module are on no side, and pass no messages on.
-        None if moment.lab.module().is_some() => frame.nodes[node.index()].kind == "server",
+        // Services are then on no side, and pass no messages on.
+        None if moment.lab.capabilities.partitions_only_servers => frame.nodes[node.index()].kind == "server",
         None => picture
             .cards
             .get(node.index())

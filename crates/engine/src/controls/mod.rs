@@ -36,7 +36,7 @@ pub use questions::OpenQuestion;
 pub use runs::{RunController, SingleRun};
 pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
 
-use crate::lab::Lab;
+use crate::lab::{Lab, SearchMethod};
 use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices, queries};
 use crate::scenario::{Scenario, ScenarioError};
 use announcements::{Announcer, on_side};
@@ -186,17 +186,13 @@ impl Playback {
         }
         let (mut player, faithful) = in_slices(|| Player::from_scenario(lab, &scenario))?;
         let fell_short = Notice::fell_short(&player, scenario.shown.at);
-        // A link doesn't record who changed the network. In the playground, a link with network changes
-        // usually comes from a student reloading a failing schedule.
-        if player.lab().program().is_some() {
-            player.timeline.injected.add(&scenario.inputs);
-        } else if let Some(module) = lab.module() {
-            player.timeline.injected.add(module.test_inputs(&scenario.inputs));
-        }
+        // A link doesn't record who changed the network, so the lab has to tell.
+        player.timeline.injected.add(lab.backend().injected_inputs(&scenario.inputs));
         player.pace.set_cues(Cues::PaceAndPause);
         player.pace.set_follows_reader(true);
         // Until the reader acts, a link with only a seed and settings is the run that the command line computes.
-        if scenario.scene.is_some() || !scenario.inputs.is_empty() || lab.module().is_some() {
+        let is_bare = scenario.scene.is_none() && scenario.inputs.is_empty();
+        if !is_bare || lab.capabilities.search == SearchMethod::OwnTests {
             player.timeline.start_work();
         }
         player.pace.set_playing(scenario.digest.is_none() && fell_short.is_none());
@@ -438,9 +434,7 @@ impl Playback {
                 self.is_playing() || self.player().pace.cue_at_playhead(&self.player().timeline).is_none()
             }
             Some(Notice::ReadersTurn) => self.is_playing(),
-            Some(Notice::ModuleHalted(_)) => {
-                !self.current_players.iter().any(|run| run.get().world().is_stuck())
-            }
+            Some(Notice::Halted(_)) => !self.current_players.iter().any(|run| run.get().world().is_stuck()),
             _ => false,
         };
         self.notice.take_if(|_| is_past);

@@ -24,8 +24,8 @@ const CAUSES_MAX: usize = 2;
 pub enum Notice {
     /// An error message that explains what failed and how to fix it.
     Error(String),
-    /// A user's module can't go on. This notice lasts until the reader leaves that instant.
-    ModuleHalted(String),
+    /// The run can't go on, and the lab explains why. This notice lasts until the reader leaves that instant.
+    Halted(String),
     /// A property was violated.
     Violation {
         /// The id of the violated property.
@@ -94,7 +94,11 @@ impl Notice {
     /// Returns a notice if the run is stuck at the instant shown.
     pub fn for_stuck_run(player: &Player) -> Option<Notice> {
         let text = player.world().stuck_explanation()?;
-        Some(if player.lab().module().is_some() { Notice::ModuleHalted(text) } else { Notice::Error(text) })
+        Some(if player.lab().capabilities.explains_halts {
+            Notice::Halted(text)
+        } else {
+            Notice::Error(text)
+        })
     }
 
     /// Returns a notice if the goal has been reached as of the instant shown.
@@ -174,7 +178,7 @@ impl Notice {
 
     /// Returns whether this notice reports an error or a violation.
     pub fn is_error(&self) -> bool {
-        matches!(self, Notice::Error(_) | Notice::ModuleHalted(_) | Notice::Violation { .. })
+        matches!(self, Notice::Error(_) | Notice::Halted(_) | Notice::Violation { .. })
     }
 
     /// Returns whether this notice reports that a goal was reached or missed.
@@ -197,7 +201,7 @@ impl Notice {
     pub fn text(&self) -> &str {
         match self {
             Notice::Error(text)
-            | Notice::ModuleHalted(text)
+            | Notice::Halted(text)
             | Notice::Violation { text, .. }
             | Notice::ActionEffect(text)
             | Notice::Explanation(text)

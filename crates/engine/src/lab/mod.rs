@@ -1,42 +1,38 @@
 //! A lab: a protocol together with its description. The rest of the engine reaches a protocol only through one.
 
+mod backend;
+mod capabilities;
 mod commands;
-mod module;
-mod program;
 
+pub use backend::{Backend, Compression, Pace, Playhead};
+pub use capabilities::{Capabilities, EventCost, SearchMethod};
 pub use commands::{CommandUsage, RejectedInput, command_usages};
-pub use module::{MODULE_ID, MODULE_PREFIX, Playhead, UserModule};
-pub use program::{Compression, PLAYGROUND_ID, UserProgram};
 
+use backend::Compiled;
 use netsplit_kit::lab::{About, Challenge, Faults, Scene};
-use netsplit_sim::{
-    ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, PropertyStatus, Setting,
-    SettingError, Sim, Verdict, When,
-};
+use netsplit_sim::{ByzantineFault, Factory, Input, Label, Param, Setting, SettingError, Sim, Verdict};
 use netsplit_text::t;
+use std::any::Any;
 use std::fmt;
+
+/// The prefix of the ids of labs that run a WebAssembly module. It tells the router what to load before the lab exists.
+pub const MODULE_PREFIX: &str = "wasm:";
 
 /// Settings as pairs of key and raw value. A missing key takes the lab's default.
 pub type Settings = Vec<(String, i64)>;
-
-/// Settings that a lab fixes for its protocol, so that the user cannot change them.
-type Fixed = &'static [Setting];
 
 /// A protocol together with its scenes and challenges.
 pub struct Lab {
     /// The lab's description and teaching material.
     pub about: &'static About,
-    protocol: Protocol,
+    pub capabilities: Capabilities,
+    backend: StoredBackend,
 }
 
-/// The protocol that a lab runs.
-#[derive(Clone, Copy)]
-enum Protocol {
-    BuiltIn(&'static Factory, Fixed),
-    /// A user's own protocol, written in the playground.
-    Program(&'static dyn UserProgram),
-    /// A user's own program, compiled to WebAssembly.
-    Module(&'static dyn UserModule),
+/// A `const fn` can't allocate, so a compiled protocol is stored in its lab.
+enum StoredBackend {
+    Compiled(Compiled),
+    Loaded(&'static dyn Backend),
 }
 
 impl PartialEq for Lab {
@@ -53,105 +49,71 @@ impl fmt::Debug for Lab {
 
 impl Lab {
     /// Creates the lab of a protocol written in Rust. The user can't change the settings in `fixed`.
-    pub const fn new(about: &'static About, factory: &'static Factory, fixed: Fixed) -> Self {
-        Lab { about, protocol: Protocol::BuiltIn(factory, fixed) }
+    pub const fn new(about: &'static About, factory: &'static Factory, fixed: &'static [Setting]) -> Self {
+        let backend = StoredBackend::Compiled(Compiled { factory, fixed });
+        Lab { about, capabilities: Capabilities::BUILT_IN, backend }
     }
 
-    /// Creates the lab of a playground program.
-    pub fn for_program(about: &'static About, program: &'static dyn UserProgram) -> Self {
-        Lab { about, protocol: Protocol::Program(program) }
+    /// Creates the lab of a protocol that is loaded while Netsplit runs.
+    pub fn loaded(about: &'static About, capabilities: Capabilities, backend: &'static dyn Backend) -> Self {
+        Lab { about, capabilities, backend: StoredBackend::Loaded(backend) }
     }
 
-    /// Creates the lab of a WebAssembly module.
-    pub fn for_module(about: &'static About, module: &'static dyn UserModule) -> Self {
-        Lab { about, protocol: Protocol::Module(module) }
-    }
-
-    /// Returns an id that is short enough for a file name. A program's full id contains its source code.
-    pub fn short_id(&self) -> &'static str {
-        match self.protocol {
-            Protocol::BuiltIn(..) => self.about.id,
-            Protocol::Program(_) => PLAYGROUND_ID,
-            Protocol::Module(_) => MODULE_ID,
+    pub fn backend(&self) -> &dyn Backend {
+        match &self.backend {
+            StoredBackend::Compiled(compiled) => compiled,
+            StoredBackend::Loaded(loaded) => *loaded,
         }
+    }
+
+    /// Gives a [loaded](Lab::loaded) backend back to the code that has made it. All other code asks for
+    /// [`Capabilities`].
+    pub fn downcast_backend<T: Backend>(&self) -> Option<&'static T> {
+        let StoredBackend::Loaded(backend) = self.backend else { return None };
+        (backend as &dyn Any).downcast_ref()
+    }
+
+    /// Returns an id that is short enough for a file name.
+    pub fn short_id(&self) -> &'static str {
+        self.backend().short_id().unwrap_or(self.about.id)
     }
 
     /// Returns how the lab's links are compressed, if they are.
     pub fn compression(&self) -> Option<Compression> {
-        self.program().map(UserProgram::compression)
+        self.backend().compression()
     }
 
-    /// Returns the program if this is a playground lab.
-    pub fn program(&self) -> Option<&'static dyn UserProgram> {
-        if let Protocol::Program(program) = self.protocol { Some(program) } else { None }
-    }
-
-    /// Returns the WebAssembly module that the lab runs, if any.
-    pub fn module(&self) -> Option<&'static dyn UserModule> {
-        if let Protocol::Module(module) = self.protocol { Some(module) } else { None }
-    }
-
-    /// If the lab's events are slow, returns the event count at which `world` should next offer a pause on its way to
-    /// `until`. See [`UserModule::prepare`].
-    pub(crate) fn prepare_slow_events(&self, world: &mut dyn Sim, until: When) -> u64 {
-        match self.module() {
-            Some(module) => module.prepare(world, until),
-            None => world.when().events + 1,
-        }
-    }
-
-    /// Returns the verdicts to show. A module's property gets no tick while it [awaits](Verdict::awaited) evidence.
+    /// Returns the verdicts to show.
     pub fn verdicts(&self, world: &dyn Sim) -> Vec<Verdict> {
-        let mut verdicts = world.verdicts();
-        for verdict in &mut verdicts {
-            if self.module().is_some()
-                && verdict.standing == PropertyStatus::Holds
-                && verdict.awaited.is_some()
-            {
-                verdict.standing = PropertyStatus::Unknown;
-            }
-        }
-        verdicts
+        self.backend().verdicts(world)
     }
 
-    /// Whether the lab comes with Netsplit, and so has a chapter and pseudocode.
-    pub fn is_built_in(&self) -> bool {
-        matches!(self.protocol, Protocol::BuiltIn(..))
+    /// Whether the lab has a [pace of its own](Backend::pace).
+    pub fn runs_in_bursts(&self) -> bool {
+        self.backend().pace().is_some()
     }
 
-    /// Formats a property name for use in a sentence. A program's property names are quoted, because they can
-    /// be sentences themselves.
+    /// Formats a property name for use in a sentence. A name that the reader has typed is quoted, because it can be a
+    /// sentence itself.
     pub fn property_in_sentence(&self, name: &str) -> String {
-        if self.program().is_some() { t!("“{rule}”", rule = name) } else { name.to_owned() }
+        if self.capabilities.is_editable { t!("“{rule}”", rule = name) } else { name.to_owned() }
     }
 
     /// Returns the faults under which the lab's properties are guaranteed, given the settings of `world`.
     pub fn tolerated_faults(&self, world: &dyn Sim) -> Faults {
-        self.program().map_or_else(|| (self.about.fault_model.tolerated)(world), UserProgram::faults)
+        self.backend().claimed_faults().unwrap_or_else(|| (self.about.fault_model.tolerated)(world))
     }
 
     /// Returns the Byzantine faults that the lab's nodes support.
     pub fn byzantine_faults(&self) -> &'static [ByzantineFault] {
-        match self.protocol {
-            Protocol::BuiltIn(factory, _) => factory.byzantine_faults,
-            Protocol::Program(_) | Protocol::Module(_) => &[],
-        }
+        self.backend().byzantine_faults()
     }
 
     /// Returns the protocol's adjustable parameters, followed by the network's.
     pub fn params(&self) -> impl Iterator<Item = &'static Param> {
-        let own = match self.protocol {
-            Protocol::BuiltIn(factory, _) => (factory.params)(),
-            Protocol::Program(program) => program.params(),
-            Protocol::Module(module) => module.params(),
-        };
-        let network = if self.module().is_some() { &[] } else { NetworkConfig::params() };
-        own.iter().filter(|param| !self.is_fixed(param.key)).chain(network)
-    }
-
-    /// Returns whether the lab fixes the value of this setting.
-    fn is_fixed(&self, key: &str) -> bool {
-        matches!(self.protocol, Protocol::BuiltIn(_, fixed) if fixed.iter().any(|setting| setting.key == key))
+        let backend = self.backend();
+        let own = backend.params().iter().filter(|param| !backend.is_fixed(param.key));
+        own.chain(backend.network_params())
     }
 
     /// Looks up a parameter by key.
@@ -201,9 +163,7 @@ impl Lab {
     /// Fails if the input changes a fixed setting or the world rejects it.
     pub fn check(&self, world: &dyn Sim, input: &Input) -> Result<(), RejectedInput> {
         match input {
-            Input::Set { key, .. }
-                if self.is_fixed(key) || self.module().is_some() && self.param(key).is_err() =>
-            {
+            Input::Set { key, .. } if self.backend().is_fixed(key) => {
                 Err(SettingError::unknown(key, self.params().filter(|param| param.live)).into())
             }
             _ => world.check_input(input),
@@ -219,13 +179,6 @@ impl Lab {
         for (key, _) in settings {
             self.param(key)?;
         }
-        match self.protocol {
-            Protocol::BuiltIn(factory, fixed) => {
-                let fixed = fixed.iter().map(Setting::to_pair);
-                (factory.build)(&fixed.chain(settings.iter().cloned()).collect::<Settings>(), seed)
-            }
-            Protocol::Program(program) => program.build(settings, seed),
-            Protocol::Module(module) => module.build(settings, seed),
-        }
+        self.backend().build(settings, seed)
     }
 }

@@ -455,8 +455,8 @@ impl Player {
             self.timeline.branches.current_mut().violations.push(here);
             return self.seek(earliest);
         }
-        // A module's failure is a story with long gaps, which its pace skips.
-        if self.lab().module().is_some() {
+        // The lab's own pace skips the long gaps between bursts.
+        if self.lab().runs_in_bursts() {
             return self.seek(earliest);
         }
         let times: Vec<f64> = frames(self.trace(), self.world(), earliest.at, here.at).collect();

@@ -37,7 +37,7 @@ pub fn describe_missed_deadline(verdict: &Verdict, names: &[String]) -> Option<S
 pub fn causes_heading(lab: &Lab, causes: &[Cause]) -> Option<&'static str> {
     match causes {
         [] => None,
-        [Cause::BrokenAssumption(_) | Cause::Settings(_)] if lab.is_built_in() => Some(t!("Cause:")),
+        [Cause::BrokenAssumption(_) | Cause::Settings(_)] if lab.capabilities.is_listed => Some(t!("Cause:")),
         [_] => Some(t!("Possible cause:")),
         _ => Some(t!("Possible causes:")),
     }

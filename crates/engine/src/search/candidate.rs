@@ -1,7 +1,7 @@
 //! A candidate run for the search, made up of its starting point and timed inputs, and any violation that it
 //! causes.
 
-use crate::lab::{Lab, Settings};
+use crate::lab::{Lab, SearchMethod, Settings};
 use crate::scenario::{Scenario, payload};
 use netsplit_sim::{
     FormattedMs, Input, Micros, PropertyKind, PropertyStatus, RunOutcome, Sim, TimedInput, Verdict, When,
@@ -191,7 +191,7 @@ impl SearchBase {
     /// Whether a program has missed a deadline only because its clients are still working through the commands
     /// that the search gave them.
     fn is_only_busy(&self, world: &dyn Sim, known: usize) -> bool {
-        if self.lab.program().is_none() {
+        if self.lab.capabilities.search != SearchMethod::CommonMistakes {
             return false;
         }
         let mut later = world.fork();

@@ -7,7 +7,7 @@
 use super::candidate::{Candidate, Moment, Outcome, SearchBase};
 use super::family::{FAMILIES, Family, family_of, is_blind};
 use super::schedule::Plan;
-use crate::lab::{Lab, Settings, UserProgram};
+use crate::lab::{Lab, SearchMethod, Settings};
 use crate::scenario::payload::{self, LinkError};
 use crate::scenario::{Scenario, ScenarioError, preset};
 use netsplit_kit::lab::{Faults, Prologue};
@@ -20,9 +20,8 @@ use std::rc::Rc;
 /// The distance between the run seeds of consecutive searches.
 const SEARCHES_APART: u64 = 1_000_000_000;
 
-/// The distance between the run seeds of consecutive searches of a playground program. These searches are
-/// much shorter.
-const PROGRAM_SEARCHES_APART: u64 = 10_000;
+/// The distance between the run seeds of consecutive harsh searches. These searches are much shorter.
+const HARSH_SEARCHES_APART: u64 = 10_000;
 
 /// The number of extra runs to try after a liveness violation, in the hope of finding a safety violation.
 const RUNS_FOR_SAFETY: u64 = 300;
@@ -109,7 +108,7 @@ impl Search {
     pub fn new(lab: &'static Lab, question: &SearchQuestion) -> Result<Self, SearchError> {
         let mut scenario = payload::decode(&question.run, lab.compression())?;
         scenario.check(lab)?;
-        if let Some(error) = lab.program().and_then(UserProgram::load_error) {
+        if let Some(error) = lab.backend().load_error() {
             return Err(SearchError::Program(error.plain_text(&[])));
         }
         if !question.from_shown {
@@ -130,7 +129,8 @@ impl Search {
                 tolerated
             };
             let plan = Plan::of(world, attack.targets, faults, attack.length, attack.gap);
-            Plan { command: attack.command, is_harsh: lab.program().is_some(), ..plan }
+            let is_harsh = lab.capabilities.search == SearchMethod::CommonMistakes;
+            Plan { command: attack.command, is_harsh, ..plan }
         };
         if question.from_shown {
             let moment = moment_of(&scenario, build(&scenario.settings)?);
@@ -290,13 +290,14 @@ impl Search {
         let calm = Faults { crash: false, pause: false, cut: false, ..faults };
         let late =
             |faults| Plan { faults: Faults { network: false, ..faults }, gap: 2 * gap, ..plan.clone() };
-        let inputs = match (self.lab().program(), number % 8) {
-            (Some(program), 1) if all.network => {
-                late(calm).draw_slow_kinds(program.handler_names(), &mut rng)
+        let knows_message_kinds = self.lab().capabilities.search == SearchMethod::CommonMistakes;
+        let inputs = match number % 8 {
+            1 if knows_message_kinds && all.network => {
+                late(calm).draw_slow_kinds(self.lab().backend().message_kinds(), &mut rng)
             }
-            (_, 1 | 2) if plan.is_harsh && all.network => late(calm).draw_stragglers(&mut rng),
-            (_, 6) if plan.is_harsh && all.network => late(faults).draw_stragglers(&mut rng),
-            (_, 3 | 7) if plan.is_harsh => plan.draw_lasting_fault(&mut rng),
+            1 | 2 if plan.is_harsh && all.network => late(calm).draw_stragglers(&mut rng),
+            6 if plan.is_harsh && all.network => late(faults).draw_stragglers(&mut rng),
+            3 | 7 if plan.is_harsh => plan.draw_lasting_fault(&mut rng),
             _ => Plan { faults, ..plan.clone() }.draw(&mut rng),
         };
         let inputs = self.with_opening(inputs, plan, number, &mut rng);
@@ -328,7 +329,7 @@ impl Search {
 
     fn run_seed(&self, number: u64) -> u64 {
         // Students see the seed of the failing run above the stage, where ten digits would look like an error.
-        let short = self.seed.saturating_sub(1).wrapping_mul(PROGRAM_SEARCHES_APART).wrapping_add(number);
+        let short = self.seed.saturating_sub(1).wrapping_mul(HARSH_SEARCHES_APART).wrapping_add(number);
         if self.casts[0].0.is_harsh { short } else { self.schedule_seed(number) }
     }
 

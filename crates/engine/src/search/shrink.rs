@@ -9,6 +9,7 @@
 
 use super::candidate::{Candidate, Outcome, SearchBase};
 use super::explorer::{Failure, Search, failure};
+use crate::lab::{EventCost, SearchMethod};
 use crate::scenario::DryRun;
 use crate::scenario::text::InputFormat;
 use netsplit_sim::{Input, MS, Micros, NodeSet, Unit};
@@ -18,9 +19,9 @@ use std::ops::Range;
 const TRIED_MAX: u64 = 60_000;
 /// The number of alternative seeds to try when removing an input.
 const SEEDS: u64 = 60;
-/// Once shrinking a program's schedule has taken this many events, no other seeds are tried. Each seed costs
+/// Once shrinking a schedule has taken this many slow events, no other seeds are tried. Each seed costs
 /// a whole run in the interpreter, which keeps a student waiting.
-const PROGRAM_EVENTS_FOR_SEEDS: u64 = 70_000;
+const SLOW_EVENTS_FOR_SEEDS: u64 = 70_000;
 /// The shrinker only tries removing every pair of inputs if the schedule has at most this many inputs.
 const PAIRS_MAX: usize = 24;
 /// The units that times are rounded to, in µs, coarsest first.
@@ -230,7 +231,8 @@ impl Shrinker {
     }
 
     fn can_afford_other_seeds(&self) -> bool {
-        self.ground.lab.program().is_none() || self.events < PROGRAM_EVENTS_FOR_SEEDS
+        self.ground.lab.capabilities.event_cost != EventCost::SlowEveryTime
+            || self.events < SLOW_EVENTS_FOR_SEEDS
     }
 
     fn without_two_by_another_seed(&self, number: usize) -> Next {
@@ -264,8 +266,9 @@ impl Shrinker {
     /// Drops a setting or lowers a count, such as the number of nodes. Settings supplied by the user are
     /// kept, because changing them would answer a different question.
     fn smaller_setting(&self, number: usize) -> Next {
-        // The meaning of a count in a user's own protocol is unknown: it might be the size of a quorum.
-        if self.ground.moment.is_some() || self.ground.lab.program().is_some() {
+        // The meaning of a count in an unfamiliar protocol is unknown: it might be the size of a quorum.
+        let is_unfamiliar = self.ground.lab.capabilities.search == SearchMethod::CommonMistakes;
+        if self.ground.moment.is_some() || is_unfamiliar {
             return Next::End;
         }
         if let Some((key, _)) = self.best.settings.get(number) {

@@ -179,7 +179,8 @@ impl Subject {
         let Some(violation) = &verdict.violation else {
             let text = describe_missed_deadline(verdict, names)?;
             let subject = Subject::at_playhead(player, Outcome::MissedDeadline(label.id()), title, text);
-            return Some(Subject { event: player.lab().program().map(|_| subject.when.events), ..subject });
+            let event = player.lab().capabilities.is_explained_by_events.then_some(subject.when.events);
+            return Some(Subject { event, ..subject });
         };
         Some(Subject {
             outcome: Outcome::Violation(label.id()),
@@ -188,10 +189,7 @@ impl Subject {
             inputs: player.current_branch().inputs.partition_point(|timed| timed.when <= violation.when),
             event: queries::event_behind(&player.timeline, violation),
             nodes: violation.nodes.clone().into(),
-            witnesses: player
-                .lab()
-                .module()
-                .map_or_else(Vec::new, |module| module.witnesses(violation, player.trace())),
+            witnesses: player.lab().backend().witnesses(violation, player.trace()),
             conclusion: violation.line.plain_text(names),
             headline: None,
             outage: None,

@@ -181,7 +181,7 @@ impl<'a> Replay<'a> {
             offer_pause().await;
             self.case.progress.update(|progress| Progress { at: self.world.when().at, ..progress });
             let events = until.events.min(match self.world.steps_taken() {
-                Some(_) => self.case.setup.lab.prepare_slow_events(&mut *self.world, until),
+                Some(_) => self.case.setup.lab.backend().prepare(&mut *self.world, until),
                 None => self.world.when().events + EVENTS_BETWEEN_PAUSES,
             });
             match self.listen(|world, trace| world.run(When { events, ..until }, trace)) {

@@ -230,9 +230,12 @@ fn command_label<'a>(case: &Case, name: &'a str) -> &'a str {
     commands.iter().find(|command| command.name == name).map_or(name, |command| tr(command.label))
 }
 
-/// A module's clients stay with their nodes, and mustn't be counted as nodes.
+/// Clients that merely stay with their servers mustn't be counted as nodes.
 fn side_in_words(case: &Case, side: &NodeSet) -> String {
-    let picture = case.setup.lab.module().and_then(|_| case.snapshots[0].0.picture()).unwrap_or_default();
+    if !case.setup.lab.capabilities.partitions_only_servers {
+        return nodes_in_words(case, side);
+    }
+    let picture = case.snapshots[0].0.picture().unwrap_or_default();
     let is_node =
         |node: &NodeId| picture.cards.get(node.index()).is_some_and(|card| card.form != CardForm::Person);
     let nodes: NodeSet = side.iter().filter(is_node).collect();

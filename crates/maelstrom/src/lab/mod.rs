@@ -12,13 +12,12 @@ pub use module::{Module, ModuleHash};
 use crate::cluster::{Cluster, Command, Node};
 use crate::display::sentences::{SENTENCES, STALE};
 use crate::partitions;
-use netsplit_engine::lab::{Lab, Playhead, UserModule};
+use netsplit_engine::lab::{Backend, Capabilities, EventCost, Lab, Pace, Playhead, SearchMethod};
 use netsplit_kit::lab::{About, FaultModel, Faults};
 use netsplit_sim::{
-    NodeSet, Param, SettingError, Sim, StoryTemplate, TimedInput, Trace, Violation, When, World,
-    configure_from, network_param,
+    Micros, NodeSet, Param, PropertyStatus, SettingError, Sim, StoryTemplate, TimedInput, Trace, Verdict,
+    Violation, When, World, configure_from, network_param,
 };
-use std::any::Any;
 
 /// A [`Test`](crate::Test) takes the place of the engine's search, so only the targets matter.
 const FAULT_MODEL: FaultModel = FaultModel {
@@ -32,6 +31,16 @@ const FAULT_MODEL: FaultModel = FaultModel {
     gap: 0,
 };
 
+const CAPABILITIES: Capabilities = Capabilities {
+    // A link holds only the module's hash.
+    has_complete_links: false,
+    event_cost: EventCost::Memoised,
+    search: SearchMethod::OwnTests,
+    partitions_only_servers: true,
+    explains_halts: true,
+    ..Capabilities::PLAIN
+};
+
 static STORY: [&[&StoryTemplate]; 1] = [SENTENCES];
 
 impl LabId {
@@ -40,17 +49,16 @@ impl LabId {
         let title = Module::find(self.module)?.name.clone().leak();
         let about = About { story: &STORY, ..About::bare(self.to_string().leak(), title, FAULT_MODEL) };
         let (about, id) = Box::leak(Box::new((about, self)));
-        Some(Box::leak(Box::new(Lab::for_module(about, id))))
+        Some(Box::leak(Box::new(Lab::loaded(about, CAPABILITIES, id))))
     }
 
     /// Returns the id of a module's lab.
     pub fn of(lab: &Lab) -> Option<&'static LabId> {
-        let module: &dyn Any = lab.module()?;
-        module.downcast_ref()
+        lab.downcast_backend()
     }
 }
 
-impl UserModule for LabId {
+impl Backend for LabId {
     fn build(&self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
         let module = self.installed()?;
         let test = Cluster::world(&self.options, module.runtime(), seed);
@@ -72,8 +80,31 @@ impl UserModule for LabId {
         settings::params(&self.options)
     }
 
-    fn speed(&self, playhead: &Playhead) -> (f64, f64) {
-        pace::speed(&self.options, playhead)
+    fn network_params(&self) -> &'static [Param] {
+        &[]
+    }
+
+    fn is_fixed(&self, key: &str) -> bool {
+        self.params().iter().all(|param| param.key != key)
+    }
+
+    fn short_id(&self) -> Option<&'static str> {
+        Some("program")
+    }
+
+    fn pace(&self) -> Option<&dyn Pace> {
+        Some(self)
+    }
+
+    /// A program that does nothing violates nothing, so a property gets no tick while it awaits evidence.
+    fn verdicts(&self, world: &dyn Sim) -> Vec<Verdict> {
+        let mut verdicts = world.verdicts();
+        for verdict in &mut verdicts {
+            if verdict.standing == PropertyStatus::Holds && verdict.awaited.is_some() {
+                verdict.standing = PropertyStatus::Unknown;
+            }
+        }
+        verdicts
     }
 
     fn witnesses(&self, violation: &Violation, trace: &Trace) -> Vec<u64> {
@@ -90,11 +121,22 @@ impl UserModule for LabId {
         events
     }
 
-    fn test_inputs<'a>(&self, inputs: &'a [TimedInput]) -> &'a [TimedInput] {
+    /// These are the inputs of the finished test that a run begins with, if any.
+    fn injected_inputs<'a>(&self, inputs: &'a [TimedInput]) -> &'a [TimedInput] {
         &inputs[..inputs.iter().position(|timed| Command::ends_test(&timed.input)).unwrap_or(0)]
     }
 
     fn adjust_cut(&self, on_stage: &NodeSet, sides: &mut [NodeSet]) {
         partitions::adjust(&self.options, on_stage, sides);
+    }
+}
+
+impl Pace for LabId {
+    fn speed(&self, playhead: &Playhead) -> (f64, f64) {
+        pace::speed(&self.options, playhead)
+    }
+
+    fn lookahead_us(&self) -> Micros {
+        pace::LOOKAHEAD_US
     }
 }

@@ -9,6 +9,8 @@ use netsplit_sim::{
 };
 use std::collections::BTreeSet;
 
+/// How far the player records ahead. A module's timers have nothing to do with its delays.
+pub const LOOKAHEAD_US: Micros = SECOND / 2;
 /// The seconds on the screen of a client's request, of its reply, and of the pause in which the reply is read.
 const REQUEST_SECONDS: f64 = 0.85;
 const REPLY_SECONDS: f64 = 0.55;
@@ -38,7 +40,7 @@ struct Highlight {
     ends_outage: bool,
 }
 
-/// See [`UserModule::speed`](netsplit_engine::lab::UserModule::speed).
+/// See [`Pace::speed`](netsplit_engine::lab::Pace::speed).
 pub fn speed(options: &Options, playhead: &Playhead) -> (f64, f64) {
     let Playhead { world, inputs, trace, recorded_until, .. } = *playhead;
     let now = world.when().at;

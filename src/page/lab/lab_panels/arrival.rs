@@ -34,7 +34,7 @@ impl LoadedLabPanels {
             playback.set_playing(playing != "off");
             playback.refresh_after_change();
         }
-        if value("panel") == Some("algorithm") && playback.player().lab().is_built_in() {
+        if value("panel") == Some("algorithm") && playback.player().lab().capabilities.has_pseudocode {
             self.open_tab(panels::ALGORITHM);
         }
         if let Some(key) = value("rule") {
@@ -58,11 +58,12 @@ impl LoadedLabPanels {
         let visit = ExerciseVisit::of(address);
         let lessons = lesson.map(ActiveLesson::topic_lessons);
         let is_homework = visit.as_ref().is_some_and(|visit| visit.exercise.starts_with("#/homework"));
-        if is_homework || lab.program().is_some() || lessons.as_ref().is_some_and(Vec::is_empty) {
+        if is_homework || lab.capabilities.is_editable || lessons.as_ref().is_some_and(Vec::is_empty) {
             return;
         }
         let page = if lesson.is_some() { TopicPage::Lesson } else { TopicPage::Lab };
-        self.topic = lab.is_built_in().then(|| Rc::new(Topic { page, lessons: lessons.unwrap_or_default() }));
+        self.topic =
+            lab.capabilities.is_listed.then(|| Rc::new(Topic { page, lessons: lessons.unwrap_or_default() }));
         // An exercise's run must not replace the reader's own.
         if visit.is_none() {
             let run = lesson.is_none().then(|| playback.current_player(Side::Left).clone());

@@ -10,13 +10,12 @@ use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::link;
 use netsplit_engine::controls::search::describe::{failure_branch_name, screen_reader_text};
 use netsplit_engine::controls::search::{
-    PROGRAM_RUNS, SearchCardAction, SearchPhase, SearchRequest, SearchState, WorkerInstruction,
+    SearchCardAction, SearchPhase, SearchRequest, SearchState, WorkerInstruction,
 };
 use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_engine::player::queries;
 use netsplit_engine::scenario::payload;
 use netsplit_engine::search::JobUpdate;
-use netsplit_playground::Program;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::Callback;
@@ -99,8 +98,9 @@ impl SearchRunner {
     }
 }
 
-fn is_program(playback: &Playback) -> bool {
-    playback.player().lab().program().is_some()
+/// Whether the card shares the page with a code editor, which leaves less room for everything else.
+fn has_editor(playback: &Playback) -> bool {
+    playback.player().lab().capabilities.is_editable
 }
 
 impl LoadedLabPanels {
@@ -109,7 +109,7 @@ impl LoadedLabPanels {
         match ask {
             SearchCardAction::OpenAndStart => {
                 // In the playground, a list of causes would hide the card.
-                if is_program(playback) {
+                if has_editor(playback) {
                     self.dispatch.emit(Msg::Select(None));
                 }
                 self.try_to_break_it(playback);
@@ -124,7 +124,7 @@ impl LoadedLabPanels {
                 self.search.cancel();
                 // Without this, the previous failure would stay on the stage next to the description of the
                 // new failure.
-                if is_program(playback) {
+                if has_editor(playback) {
                     self.play_found(playback);
                 }
             }
@@ -150,11 +150,11 @@ impl LoadedLabPanels {
             self.tab = Some(BREAK_IT);
             // Switching tabs can remove the focused element, except in the playground, where the search
             // button stays in place.
-            self.search.wants_focus = (!is_program(playback)).then_some("hunt-go");
+            self.search.wants_focus = (!has_editor(playback)).then_some("hunt-go");
         }
         self.are_panels_open = true;
-        if is_program(playback) && self.search.state.form == SearchRequest::default() {
-            self.search.state().form.runs = PROGRAM_RUNS;
+        if self.search.state.form == SearchRequest::default() {
+            self.search.state().form = SearchRequest::for_lab(playback.player().lab());
         }
         self.search.state().open = true;
         if !self.search.state.is_running() {
@@ -246,10 +246,10 @@ impl LoadedLabPanels {
             self.dispatch.emit(Msg::Search(SearchCardAction::PlayBesideCard));
         }
         let lab = playback.player().lab();
-        if let Some(exercise) = Program::of(lab).and_then(|program| program.exercise)
+        if let Some(exercise) = lab.backend().exercise()
             && self.search.state.has_passed()
         {
-            mark_solved(lab.short_id(), exercise.id);
+            mark_solved(lab.short_id(), exercise);
         }
         // The button that started the search can vanish during the replay, and would take the keyboard's focus along.
         let is_found = matches!(self.search.state.phase, SearchPhase::Found(..));
@@ -274,7 +274,7 @@ impl LoadedLabPanels {
         let from = self.search.state.replay_start_instant();
         let Ok(scenario) = link::decode(&found.failure.link) else { return };
         // The playground's branch list is too narrow to fit a property name.
-        let name = if is_program(playback) {
+        let name = if has_editor(playback) {
             t!("Violation").to_owned()
         } else {
             failure_branch_name(&found.failure)

@@ -28,7 +28,7 @@ pub fn settings_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
                 { seed_control(player.current_branch().setup.seed, dispatch) }
                 { for lab.params().filter(|param| !param.rule).map(|param| param_view(param, player, dispatch)) }
             </section>
-            if lab.is_built_in() { { about_view(lab) } }
+            if lab.capabilities.is_listed { { about_view(lab) } }
         </>
     }
 }

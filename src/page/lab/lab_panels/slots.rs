@@ -78,7 +78,7 @@ impl LoadedLabPanels {
             let buttons = html! {
                 <>
                     if notes.is_some() && page != RunPage::GuidedLesson {
-                        if player.get().lab().is_built_in() {
+                        if player.get().lab().capabilities.has_pseudocode {
                             <button class="btn wide-only" aria-pressed={algorithm.to_string()} onclick={toggle_algorithm}>{ t!("Algorithm") }</button>
                         }
                         <button class="btn wide-only" aria-pressed={diagram.to_string()} onclick={happens.reform(move |_| Event::Diagram(!diagram))}>{ t!("Diagram") }</button>

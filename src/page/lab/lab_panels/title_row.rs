@@ -85,7 +85,7 @@ pub fn title_row_view(row: &TitleRow) -> Html {
             if let Some(topic) = &row.topic { { topic_bar_view(about.id, topic.page) } }
             <div class="run-title">
                 if row.topic.is_none() || row.lesson.is_some() { <h1>{ title }</h1> }
-                { player.lab().module().and(TITLE_CONTROLS.get()).map(|view| view(row.player.clone())) }
+                { TITLE_CONTROLS.get().map(|view| view(row.player.clone())) }
                 { lessons }
                 { scenarios }
                 { incident_button(&player, &row.dispatch).filter(|_| has_tools) }

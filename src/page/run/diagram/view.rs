@@ -86,12 +86,12 @@ impl DiagramProps {
         }
     }
 
-    /// Returns the factor by which to spread a module's latest exchange, which is often far shorter than the
+    /// Returns the factor by which to spread the latest burst of messages, which is often far shorter than the
     /// silence around it. `span` is the time that would otherwise fit into the view.
     fn zoom_for_exchange(&self, span: f64) -> f64 {
         let player = self.player.get();
         let latest = self.followed_time(0.0);
-        if player.lab().module().is_none() {
+        if !player.lab().runs_in_bursts() {
             return 1.0;
         }
         let from = (latest - span) as u64;

@@ -52,7 +52,8 @@ pub fn EmbedCodeForm(props: &Props) -> Html {
     let pseudocode = use_state(|| 0_usize);
     let height = use_state(|| None);
     let copied = use_state(|| false);
-    let title = tr(props.player.get().lab().about.title);
+    let lab = props.player.get().lab();
+    let title = tr(lab.about.title);
     let look = Look {
         height: height.unwrap_or(default_height(PSEUDOCODE[*pseudocode].0)),
         theme: THEMES[*theme].0,
@@ -60,7 +61,7 @@ pub fn EmbedCodeForm(props: &Props) -> Html {
         pseudocode: PSEUDOCODE[*pseudocode].0,
         language: spoken().code,
         title: t!("Netsplit: {title}", title),
-        lab: props.player.get().lab().short_id(),
+        still: lab.capabilities.is_listed.then_some(lab.about.id),
     };
     let home = platform::full_address("");
     let at_home = ["//localhost", "//127.0.0.1", "//[::1]"].iter().any(|host| home.contains(host));
@@ -108,7 +109,7 @@ pub fn EmbedCodeForm(props: &Props) -> Html {
                 { choose(&form, t!("Format"), FORMS.iter().map(|(_, label)| *label).collect()) }
                 { choose(&theme, t!("Theme"), THEMES.iter().map(|(_, label)| *label).collect()) }
                 { choose(&controls, t!("Controls"), CONTROLS.iter().map(|(_, label)| *label).collect()) }
-                if props.player.get().lab().is_built_in() {
+                if lab.capabilities.has_pseudocode {
                     { choose(&pseudocode, t!("Algorithm"), PSEUDOCODE.iter().map(|(_, label)| *label).collect()) }
                 }
                 <label class="line">{ t!("Height (px)") }

@@ -120,11 +120,10 @@ pub fn PartitionForm(props: &Props) -> Html {
         };
         html! { <fieldset key={name.clone()} class="row"><legend>{ name }</legend>{ for GROUPS.iter().enumerate().map(choice) }</fieldset> }
     };
-    // A module's lab places its clients and services itself.
-    let is_module = player.lab().module().is_some();
+    let only_servers = player.lab().capabilities.partitions_only_servers;
     let frame = player.frame();
     let listed =
-        frame.nodes.iter().take_while(|node| !is_module || node.place == StagePosition::Ring).count();
+        frame.nodes.iter().take_while(|node| !only_servers || node.place == StagePosition::Ring).count();
     let mut chosen = groups[..listed].to_vec();
     chosen.resize(groups.len(), groups[0]);
     let mut sides = sides(&chosen);
@@ -150,7 +149,7 @@ pub fn PartitionForm(props: &Props) -> Html {
             </div>
             <h3>{ t!("Or choose the groups") }</h3>
             <p class="hint">{ t!("Nodes can only reach others in their own group.") }</p>
-            if is_module { <p class="hint">{ t!("Each client stays with its node, and all groups can reach the services.") }</p> }
+            if only_servers { <p class="hint">{ t!("Each client stays with its node, and all groups can reach the services.") }</p> }
             if names.len() > SWARM_THRESHOLD {
                 { share(&groups) }
             } else {

@@ -60,7 +60,7 @@ fn texts(Props { player, beside, lesson, .. }: &Props, caption: &str) -> Texts {
     let qr = match &lesson {
         Some(lesson) => qr::of(lesson, None),
         // The phone that scans the code wouldn't have the module.
-        None if player.lab().module().is_some() => None,
+        None if !player.lab().capabilities.has_complete_links => None,
         None => qr::of(&link, start.as_deref()),
     };
     Texts { link, done, lesson, qr, file }
@@ -104,7 +104,7 @@ pub fn ShareLinkForm(props: &Props) -> Html {
     };
     let select =
         Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select());
-    let needs_module = props.player.get().lab().module().is_some();
+    let needs_module = !props.player.get().lab().capabilities.has_complete_links;
     let too_long = props.player.get().current_instant().events > EVENTS_MAX;
     let open = |dialog: Dialog| props.dispatch.reform(move |_: MouseEvent| Msg::Dialog(Some(dialog.clone())));
     html! {

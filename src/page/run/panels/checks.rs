@@ -89,15 +89,11 @@ fn statement_and_source(about: &str) -> (&str, Option<&str>) {
 fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback<Msg>) -> Html {
     let names = player.node_titles();
     let glossary = labs::words_of(player.lab());
-    // A running playground program is the only kind of protocol that always reports what it is waiting for,
-    // so only then does `None` mean that the property currently holds.
-    let is_true_now =
-        player.lab().program().is_some() && !player.world().is_stuck() && verdict.awaited.is_none();
+    let reports_every_wait = player.lab().capabilities.reports_every_wait;
+    let is_true_now = reports_every_wait && !player.world().is_stuck() && verdict.awaited.is_none();
     // A lab's clients are often waiting for a moment, so this line would flicker while all is well.
     let is_wait_shown = match verdict.standing {
-        PropertyStatus::Holds | PropertyStatus::Pending => {
-            player.lab().program().is_some() || !player.pace.is_playing()
-        }
+        PropertyStatus::Holds | PropertyStatus::Pending => reports_every_wait || !player.pace.is_playing(),
         PropertyStatus::Unknown => true,
         PropertyStatus::Violated => false,
     };

@@ -150,9 +150,10 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let flagged = violated.then_some(BREAK_IT);
     let panel = &*id;
     let [list, inner] = lists;
-    // A program has its own code instead of pseudocode.
-    let tabs =
-        TABS.into_iter().enumerate().filter(|(tab, _)| *tab != ALGORITHM || player.lab().is_built_in());
+    let tabs = TABS
+        .into_iter()
+        .enumerate()
+        .filter(|(tab, _)| *tab != ALGORITHM || player.lab().capabilities.has_pseudocode);
     let main = TabList { tabs: tabs.collect(), selected, flagged, panel, list };
     let further = titles.iter().copied().enumerate().skip(TABS.len());
     let tabs = std::iter::once((INSPECT, msg!("Details"))).chain(further).collect();

@@ -8,9 +8,8 @@ use netsplit_engine::controls::Msg;
 use netsplit_engine::controls::search::{
     FoundFailure, SearchCardAction, SearchPhase, SearchRequest, SearchState, describe,
 };
-use netsplit_engine::lab::Lab;
+use netsplit_engine::lab::{Backend, Lab};
 use netsplit_engine::player::Player;
-use netsplit_playground::Program;
 use netsplit_sim::Micros;
 use netsplit_text::{msg, spoken, t, tn, tr};
 use std::ops::RangeInclusive;
@@ -19,7 +18,7 @@ use yew::prelude::*;
 
 /// Renders the button that starts a search.
 pub fn search_button(lab: &Lab, dispatch: &Callback<Msg>) -> Html {
-    let disabled = Program::of(lab).is_some_and(|program| program.load_error.is_some());
+    let disabled = lab.backend().load_error().is_some();
     html! {
         <button type="button" class="btn primary hunt-start" {disabled} onclick={ask(dispatch, SearchCardAction::OpenAndStart)}
             title={t!("Tries thousands of fault schedules to find a violation.")}>{ t!("Try to break it") }</button>
@@ -66,12 +65,11 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
         SearchPhase::Found(it, whole) => found(searched, search, it, *whole, dispatch),
         SearchPhase::NothingFound { late } => {
             let words = describe::describe_nothing_found(search, lab.about.title, *late);
-            let remark = Program::of(lab).filter(|_| search.has_passed()).map(passing_remark);
             // An exercise's faults can't be changed.
-            let can_narrow = *late && Program::of(lab).is_some_and(|program| program.exercise.is_none());
+            let can_narrow = *late && lab.capabilities.is_editable && lab.backend().exercise().is_none();
             html! {
                 <>
-                    { remark.unwrap_or_default() }
+                    if search.has_passed() { { passing_remark(lab.backend()) } }
                     { nothing(search, &words, dispatch) }
                     if can_narrow {
                         <p class="hint">{ t!("A rare bug can take more schedules to find. Increase “Seconds”, or export “faults” with just one kind of fault to focus the search.") }</p>
@@ -93,14 +91,14 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// Explains what it means for a program to pass the search. If the program solves an exercise, also links to
-/// the next exercise.
-fn passing_remark(program: &Program) -> Html {
+/// Explains what it means to pass the search, if the lab has something to say. If its code solves an exercise,
+/// also links to the next exercise.
+fn passing_remark(backend: &dyn Backend) -> Html {
     let exercises = labs::playground().map_or(&[][..], |playground| playground.exercises);
-    let next = exercises.iter().skip_while(|one| program.exercise.is_none_or(|own| own.id != one.id)).nth(1);
+    let next = exercises.iter().skip_while(|one| backend.exercise() != Some(one.id)).nth(1);
     html! {
         <>
-            if let Some(remark) = program.passing_remark { <p><b>{ tr(remark) }</b></p> }
+            if let Some(remark) = backend.passing_remark() { <p><b>{ tr(remark) }</b></p> }
             if let Some(next) = next {
                 <p class="row"><a class="btn primary" href={format!("#/playground?exercise={}", next.id)}>{ t!("Next exercise") }</a></p>
             }

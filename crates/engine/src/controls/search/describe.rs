@@ -1,7 +1,7 @@
 //! User-facing descriptions of a search and its results.
 
 use super::{FoundFailure, SearchPhase, SearchRequest, SearchState};
-use crate::lab::Lab;
+use crate::lab::{Lab, SearchMethod};
 use crate::player::describe_input;
 use crate::scenario::{Scenario, payload};
 use crate::search::Failure;
@@ -133,7 +133,8 @@ pub fn describe_nothing_found(search: &SearchState, title: &str, late: bool) -> 
             "No violation in {n} schedules with faults of any kind ({events} events).",
             events,
         )
-    } else if search.searched_lab().and_then(Lab::program).is_some() {
+    } else if search.searched_lab().is_some_and(|lab| lab.capabilities.search == SearchMethod::CommonMistakes)
+    {
         tn!(
             runs,
             "No violation in {n} schedule ({events} events). That's a test, not a proof.",

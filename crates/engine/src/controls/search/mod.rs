@@ -5,6 +5,6 @@ pub mod describe;
 mod state;
 
 pub use state::{
-    FoundFailure, PROGRAM_RUNS, SCHEDULES_TO_PASS, SearchCardAction, SearchPhase, SearchRequest, SearchState,
+    FoundFailure, SCHEDULES_TO_PASS, SearchCardAction, SearchPhase, SearchRequest, SearchState,
     WorkerInstruction,
 };

@@ -2,7 +2,7 @@
 //! controls the workers by following each [`WorkerInstruction`] that is returned.
 
 use super::describe;
-use crate::lab::{Lab, UserProgram};
+use crate::lab::{EventCost, Lab};
 use crate::player::{Player, queries};
 use crate::scenario::{Scenario, payload};
 use crate::search::{Failure, Job, JobProgress, JobUpdate, SearchProgress, SearchQuestion};
@@ -12,9 +12,8 @@ use netsplit_sim::{Micros, NetworkConfig, When};
 /// solutions.
 pub const SCHEDULES_TO_PASS: u64 = 1_000;
 
-/// The default number of schedules to try in the playground, where JavaScript runs far more slowly than the
-/// built-in protocols.
-pub const PROGRAM_RUNS: u64 = 10_000;
+/// The default number of schedules to try in a lab whose events are slow.
+const SLOW_LAB_RUNS: u64 = 10_000;
 
 /// An action that the reader can take on the search card.
 #[derive(Clone, Debug, PartialEq)]
@@ -59,6 +58,16 @@ pub struct SearchRequest {
 impl Default for SearchRequest {
     fn default() -> Self {
         SearchRequest { from_shown: false, any_fault: false, runs: 100_000, seconds: 60, seed: 1 }
+    }
+}
+
+impl SearchRequest {
+    /// Returns the default request, with as many schedules as `lab` can afford.
+    pub fn for_lab(lab: &Lab) -> Self {
+        match lab.capabilities.event_cost {
+            EventCost::SlowEveryTime => SearchRequest { runs: SLOW_LAB_RUNS, ..SearchRequest::default() },
+            EventCost::Negligible | EventCost::Memoised => SearchRequest::default(),
+        }
     }
 }
 
@@ -153,7 +162,7 @@ impl SearchState {
         }
         let mut run = queries::scenario_without_injected_faults(&player.timeline);
         // An exercise is always marked on the default network.
-        if player.lab().program().is_some_and(UserProgram::is_exercise) {
+        if player.lab().backend().exercise().is_some() {
             run.settings = run.settings_at(run.shown);
             run.settings.retain(|(key, _)| !NetworkConfig::has_setting(key));
             run.inputs.clear();

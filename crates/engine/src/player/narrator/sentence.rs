@@ -149,8 +149,8 @@ impl Narration {
                 None => self.familiar.clear(),
             }
         }
-        // A module's picture moves on faster than its sentences, which are short and much alike, would take to read.
-        let is_glance = !self.is_important && timeline.lab().module().is_some();
+        // A burst moves on faster than its sentences, which are short and much alike, would take to read.
+        let is_glance = !self.is_important && timeline.lab().runs_in_bursts();
         self.unread_seconds = if is_glance { GLANCE_SECONDS } else { reading_seconds(told) };
         true
     }

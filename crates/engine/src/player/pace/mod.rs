@@ -188,11 +188,11 @@ impl Pace {
         if let SpeedMode::Fixed(exponent) = self.mode {
             return Speed::steady(libm::pow(10.0, exponent));
         }
-        if let Some(module) = timeline.lab().module().filter(|_| !timeline.world().holds_messages()) {
+        if let Some(own) = timeline.lab().backend().pace().filter(|_| !timeline.world().holds_messages()) {
             // Its speeds are too far apart to ease from one to the next.
             self.speed = 0.0;
             let branch = timeline.current_branch();
-            let (factor, until_us) = module.speed(&Playhead {
+            let (factor, until_us) = own.speed(&Playhead {
                 world: timeline.world(),
                 frame: timeline.frame(),
                 state: state(timeline, self),
@@ -214,10 +214,9 @@ impl Pace {
     /// Records far enough ahead of the playhead for the automatic speed to anticipate upcoming messages.
     fn record_ahead(&self, timeline: &mut Timeline) {
         let here = timeline.current_instant();
-        let ahead = if timeline.lab().module().is_some() {
-            speed::MODULE_LOOKAHEAD_US
-        } else {
-            speed::lookahead_us(timeline.world())
+        let ahead = match timeline.lab().backend().pace() {
+            Some(own) => own.lookahead_us(),
+            None => speed::lookahead_us(timeline.world()),
         };
         let head = timeline.current_branch().last_recorded_instant();
         if head.at < here.at + ahead && head.events < here.events + TICK_EVENTS {

@@ -48,8 +48,6 @@ const IDLE_MEAN_DELAYS_PER_SECOND: f64 = 8.0;
 const MANUAL_MEAN_DELAYS_PER_SECOND: f64 = 1.0;
 /// How far the player records ahead, in mean delays.
 const LOOKAHEAD_MEAN_DELAYS: f64 = 100.0;
-/// A module's timers have nothing to do with its delays.
-pub(super) const MODULE_LOOKAHEAD_US: Micros = 500_000;
 /// The frame duration used to estimate viewing time, in seconds.
 pub const FRAME: f64 = 1.0 / 30.0;
 /// How many earlier messages to examine when looking for a previous loss on the same link.

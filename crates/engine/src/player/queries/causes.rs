@@ -59,20 +59,15 @@ fn causal_chain(timeline: &Timeline, event: u64, most: usize) -> Vec<u64> {
     chain
 }
 
-/// Returns the events that should be replayed to explain `event`. These are its causal chain, unless it
-/// violates a program's property, which needs a fuller explanation.
+/// Returns the events that should be replayed to explain `event`. These are its causal chain, unless the
+/// lab has a fuller explanation.
 pub fn causes_to_replay(timeline: &Timeline, event: u64, most: usize) -> Vec<u64> {
     if is_last_before_missed_deadline(timeline, event) {
         return latest_story_events(timeline, event, most);
     }
-    let mut chain = causal_chain(timeline, event, most);
-    if let Some(program) = timeline.lab().program() {
-        let world = &*timeline.current_branch().head.world;
-        let mut violations = world.verdicts().into_iter().filter_map(|verdict| verdict.violation);
-        if let Some(violation) = violations.find(|found| found.when.events == event) {
-            chain = program.causes(world, timeline.trace(), &violation, most);
-        }
-    }
+    let head = &*timeline.current_branch().head.world;
+    let causes = timeline.lab().backend().causes(head, timeline.trace(), event, most);
+    let mut chain = causes.unwrap_or_else(|| causal_chain(timeline, event, most));
     chain.sort_unstable();
     chain.dedup();
     chain

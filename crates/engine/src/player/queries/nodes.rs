@@ -16,10 +16,10 @@ pub fn nodes_on_stage(timeline: &Timeline) -> NodeSet {
         .collect()
 }
 
-/// See [`UserModule::adjust_cut`](crate::lab::UserModule::adjust_cut).
+/// See [`Backend::adjust_cut`](crate::lab::Backend::adjust_cut).
 pub fn adjust_cut(timeline: &Timeline, sides: &mut [NodeSet]) {
-    if let Some(module) = timeline.lab().module() {
-        module.adjust_cut(&nodes_on_stage(timeline), sides);
+    if timeline.lab().capabilities.partitions_only_servers {
+        timeline.lab().backend().adjust_cut(&nodes_on_stage(timeline), sides);
     }
 }
 

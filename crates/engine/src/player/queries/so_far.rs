@@ -52,10 +52,12 @@ pub fn violation_instant(timeline: &Timeline, name: &str) -> Option<When> {
     verdict.violation.map(|violation| violation.when)
 }
 
-/// If the lab runs a user's program, returns a liveness property that is overdue at the instant shown, if
+/// If the lab is explained by events, returns a liveness property that is overdue at the instant shown, if
 /// any. Returns `None` if a safety property has been violated.
 pub fn missed_deadline(timeline: &Timeline) -> Option<Verdict> {
-    timeline.lab().program().filter(|_| timeline.world().violation_count() == 0)?;
+    if !timeline.lab().capabilities.is_explained_by_events || timeline.world().violation_count() > 0 {
+        return None;
+    }
     timeline.world().verdicts().into_iter().find(|verdict| verdict.standing == PropertyStatus::Violated)
 }
 

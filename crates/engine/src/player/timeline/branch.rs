@@ -7,6 +7,7 @@ use super::setup::Setup;
 use super::snapshots::{Snapshot, Snapshots};
 use super::status_log::StatusLog;
 use super::work::{WorkSchedule, work_limit};
+use crate::lab::EventCost;
 use crate::player::input_kinds::is_work;
 use crate::player::slices::is_slice_over;
 use crate::scenario::{DryRun, Origin, Scenario, has_reached, preset};
@@ -247,9 +248,9 @@ impl Branch {
         self.head.world.steps_taken().is_some()
     }
 
-    /// Whether events are slow even the second time. A module's are memoised.
+    /// Whether events are slow even the second time.
     pub(crate) fn has_slow_replays(&self) -> bool {
-        self.setup.lab.program().is_some()
+        self.setup.lab.capabilities.event_cost == EventCost::SlowEveryTime
     }
 }
 
@@ -300,7 +301,7 @@ impl Branch {
             // `until`.
             let goal = When { events: goal.events.min(until.events), ..goal };
             if is_slow {
-                let ready = self.setup.lab.prepare_slow_events(&mut *self.head.world, goal);
+                let ready = self.setup.lab.backend().prepare(&mut *self.head.world, goal);
                 pause = pause.min(ready);
                 is_waiting = ready == events;
             }
@@ -426,10 +427,10 @@ impl Branch {
         room.checked_sub(events).unwrap_or(room)
     }
 
-    /// Estimates how much of a module's memo this branch needs and `other` doesn't. A module counts the bytes of its
-    /// memo as [steps](netsplit_sim::Sim::steps_taken).
+    /// Estimates how much of the [memo](EventCost::Memoised) this branch needs and `other` doesn't.
     pub(super) fn memo_bytes_beyond(&self, other: &Branch) -> usize {
-        let Some(all) = self.setup.lab.module().and(self.head.world.steps_taken()) else { return 0 };
+        let is_memoised = self.setup.lab.capabilities.event_cost == EventCost::Memoised;
+        let Some(all) = self.head.world.steps_taken().filter(|_| is_memoised) else { return 0 };
         let shared = self.snapshots.last_shared_with(&other.snapshots);
         (all - shared.and_then(|snapshot| snapshot.world.steps_taken()).unwrap_or(0)) as usize
     }

@@ -2,8 +2,9 @@
 
 use super::branch::Branch;
 use super::memory::INACTIVE_BRANCHES_BYTES;
-use super::retention::{DETAILED_EVENTS_MAX, DETAILED_MODULE_EVENTS_MAX};
+use super::retention::{DETAILED_EVENTS_MAX, DETAILED_MEMOISED_EVENTS_MAX};
 use super::undo::UndoHistory;
+use crate::lab::EventCost;
 use netsplit_sim::When;
 
 pub struct Branches {
@@ -75,9 +76,11 @@ impl Branches {
     /// Shrinks the other branches so that their combined details don't exceed the limit for the current
     /// branch, and their worlds fit into their share of the memory. The newest branches keep the most.
     pub(super) fn shrink_others(&mut self, history: &mut UndoHistory) {
-        let (mut events, mut bytes) = match self.current().setup.lab.module() {
-            Some(_) => (DETAILED_MODULE_EVENTS_MAX / 2, INACTIVE_BRANCHES_BYTES / 2),
-            None => (DETAILED_EVENTS_MAX, INACTIVE_BRANCHES_BYTES),
+        let (mut events, mut bytes) = match self.current().setup.lab.capabilities.event_cost {
+            EventCost::Memoised => (DETAILED_MEMOISED_EVENTS_MAX / 2, INACTIVE_BRANCHES_BYTES / 2),
+            EventCost::Negligible | EventCost::SlowEveryTime => {
+                (DETAILED_EVENTS_MAX, INACTIVE_BRANCHES_BYTES)
+            }
         };
         for index in (0..self.all.len()).rev().filter(|index| *index != self.current) {
             let memo_bytes = self.all[index].memo_bytes_beyond(&self.all[self.current]);

@@ -2,6 +2,7 @@
 
 use super::branch::Branch;
 use super::replay::Replay;
+use crate::lab::SearchMethod;
 use crate::scenario::Origin;
 use netsplit_sim::{Input, Micros, TimedInput};
 
@@ -24,7 +25,7 @@ pub fn hand_over(
     let now = shown.when().at;
     let is_guided = !has_cues && partner.is_none();
     // The rest of a test would judge the program as if the reader had done nothing.
-    if branch.setup.lab.module().is_some() {
+    if branch.setup.lab.capabilities.search == SearchMethod::OwnTests {
         branch.inputs.truncate(shown.inputs);
         if branch.work.is_some() || !is_guided {
             branch.start_work(now);

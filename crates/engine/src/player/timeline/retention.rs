@@ -2,25 +2,25 @@
 
 use super::replay::Replay;
 use super::snapshots::{Snapshot, Snapshots};
-use crate::lab::Lab;
+use crate::lab::{EventCost, Lab};
 use netsplit_sim::{TimedInput, Trace, When};
 
 /// The maximum number of events whose details are kept. At this limit, the events, their messages and their
 /// lines in the story take about 60 MB.
 pub const DETAILED_EVENTS_MAX: u64 = 100_000;
-/// The same for a module, whose processes need most of the memory.
-pub const DETAILED_MODULE_EVENTS_MAX: u64 = 20_000;
+/// The same for a lab whose memo and processes need most of the memory.
+pub const DETAILED_MEMOISED_EVENTS_MAX: u64 = 20_000;
 /// The number of events before the playhead whose details are needed for drawing.
 pub const DETAILED_EVENTS_BEFORE_PLAYHEAD: u64 = 10_000;
 /// The number of events after the playhead whose details are kept.
 const DETAILED_EVENTS_AFTER_PLAYHEAD: u64 = 5_000;
 
 pub(super) fn detailed_events_max(lab: &Lab) -> u64 {
-    match (lab.program(), lab.module()) {
-        // A program's step budget keeps its run short, and re-recording it would be expensive.
-        (Some(_), _) => u64::MAX,
-        (_, Some(_)) => DETAILED_MODULE_EVENTS_MAX,
-        _ => DETAILED_EVENTS_MAX,
+    match lab.capabilities.event_cost {
+        // A step budget keeps such a run short, and re-recording it would be expensive.
+        EventCost::SlowEveryTime => u64::MAX,
+        EventCost::Memoised => DETAILED_MEMOISED_EVENTS_MAX,
+        EventCost::Negligible => DETAILED_EVENTS_MAX,
     }
 }
 

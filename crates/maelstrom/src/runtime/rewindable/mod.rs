@@ -60,7 +60,7 @@ impl Rewindable {
         }
     }
 
-    /// See [`UserModule::prepare`](netsplit_engine::lab::UserModule::prepare).
+    /// See [`Backend::prepare`](netsplit_engine::lab::Backend::prepare).
     ///
     /// A handler can't be interrupted, so the events are tried on a copy of the world. A refused step ruins only that
     /// copy, and the work up to it isn't lost.

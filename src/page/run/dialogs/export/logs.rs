@@ -27,7 +27,7 @@ pub fn log_export_view(player: &PlayerHandle, say: &Callback<ExportStatus>) -> H
     html! {
         <section class="export-logs" aria-labelledby="export-logs">
             <h3 id="export-logs">{ t!("Log of the run so far") }</h3>
-            <p class="hint">{ about(player.get().lab().module().is_some()) }</p>
+            <p class="hint">{ about(!player.get().lab().capabilities.has_complete_links) }</p>
             <p class="buttons">
                 <button class="btn" onclick={save(shiviz)}>{ t!("Save for ShiViz") }</button>
                 <button class="btn" onclick={save(json)}>{ t!("Save trace as JSON") }</button>
