@@ -2,7 +2,7 @@
 
 use super::{LoadedLabPanels, scroll_to_stage};
 use crate::page::run::panels::BREAK_IT;
-use crate::page::run::search::{SearchWorkers, WorkerUpdate};
+use crate::page::run::search::{SearchWorkers, WorkerUpdate, panel};
 use crate::page::run::solved_challenges::mark_solved;
 use crate::platform;
 use netsplit_catalogue::file::print;
@@ -14,7 +14,6 @@ use netsplit_engine::controls::search::{
 };
 use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_engine::player::queries;
-use netsplit_engine::scenario::payload;
 use netsplit_engine::search::JobUpdate;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
@@ -34,8 +33,6 @@ pub struct SearchRunner {
     said: String,
     /// The id of the card's button to focus once it is rendered.
     wants_focus: Option<&'static str>,
-    /// Whether to scroll the top of the card into view. The result could otherwise be below the end of
-    /// the panel.
     wants_scroll: bool,
 }
 
@@ -60,7 +57,7 @@ impl SearchRunner {
     /// Carries out any pending request to focus the card or scroll to it, once the card has been rendered.
     pub fn focus_card_if_requested(&mut self) {
         self.wants_focus.take_if(|id| platform::focus(id));
-        self.wants_scroll = self.wants_scroll && !platform::scroll_to(".hunt");
+        self.wants_scroll = self.wants_scroll && !panel::scroll_into_view();
     }
 
     /// Stops the search and discards its result, which applied to the old code. The form is kept.
@@ -296,17 +293,12 @@ impl LoadedLabPanels {
         let Some(found) = self.search.state.found_failure() else { return };
         let Ok(scenario) = link::decode(&found.failure.link) else { return };
         let name = format!("{}-broken-in-{}.json", playback.player().lab().short_id(), found.failure.inputs);
-        let saved = print::write(&scenario).map(|text| platform::save_text(&name, "application/json", &text));
-        if !matches!(saved, Ok(Ok(()))) {
-            playback.notice = Some(Notice::Error(
-                t!("Your browser couldn't save the file. Copy the link instead.").to_owned(),
-            ));
-        }
+        panel::save(&name, print::write(&scenario).ok().as_deref(), playback);
     }
 
     fn copy_found(&mut self) {
         if let SearchPhase::Found(found, _) = &self.search.state.phase {
-            platform::copy(&platform::full_address(&payload::moment_address(&found.failure.link)));
+            panel::copy_link(&found.failure.link);
             self.search.state().copied = true;
         }
     }

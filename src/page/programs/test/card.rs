@@ -1,10 +1,10 @@
-//! The card under *Try to break it*. It has the look and the names of the search's card.
+//! The card under *Try to break it*, which shows a test's progress or its result.
 
 use super::Event;
 use super::form::{Form, describe_faults, form_view};
 use super::job::Outcome;
 use super::outcome::outcome_view;
-use crate::page::run::search::meter_view;
+use crate::page::run::search::panel::{self, Panel};
 use crate::page::widgets::memo::memo_view;
 use netsplit_maelstrom::lab::LabId;
 use netsplit_maelstrom::{Phase, Plans, Progress, Session, Verdict};
@@ -65,30 +65,30 @@ pub fn card_view(card: &Card, send: &Callback<Event>) -> Html {
     let is_open = !matches!(card.state, State::Idle);
     let is_busy = matches!(card.state, State::Searching(_) | State::Shrinking(..));
     let form = (card.form.clone(), card.has_saved_failure && is_open, send.clone());
-    html! {
-        <section class="sect hunt program-test" aria-label={t!("Search for a violation")} data-search={card.state.as_str()} data-schedules={card.run_count().to_string()}>
-            <div class="row hunt-head">
-                <button type="button" class="btn primary hunt-start" onclick={(!is_busy).then(|| send.reform(|_| Event::Start))}
-                    title={t!("Tests your program with random requests and faults.")}>{ t!("Try to break it") }</button>
-                if is_open {
-                    <button type="button" class="btn ghost" aria-label={t!("Close the search")} onclick={send.reform(|_| Event::Close)}>{ "✕" }</button>
-                }
-            </div>
-            if is_open {
-                <div class="hunt-card">
-                    <div class="hunt-now">
-                        { state_view(card, send) }
-                        if is_busy {
-                            <p class="row"><button type="button" class="btn" onclick={send.reform(|_| Event::Cancel)}>{ t!("Cancel") }</button></p>
-                        }
-                    </div>
-                </div>
-            } else if card.has_saved_failure {
+    let title = t!("Tests your program with random requests and faults.");
+    let now = html! {
+        <>
+            { state_view(card, send) }
+            if is_busy { <p class="row">{ panel::button(t!("Cancel"), send.reform(|_| Event::Cancel)) }</p> }
+        </>
+    };
+    let footer = html! {
+        <>
+            if card.has_saved_failure && !is_open {
                 <button type="button" class="btn test-again" onclick={send.reform(|_| Event::TrySavedFailure)}>{ t!("Try the saved failure") }</button>
             }
             { memo_view(form, form_view) }
-        </section>
-    }
+        </>
+    };
+    panel::view(Panel {
+        class: Some("program-test"),
+        phase: card.state.as_str(),
+        runs: card.run_count(),
+        start_button: panel::start_button(title, false, (!is_busy).then(|| send.reform(|_| Event::Start))),
+        close: send.reform(|_| Event::Close),
+        card: is_open.then(|| panel::Card { now, form: Html::default() }),
+        footer,
+    })
 }
 
 fn state_view(card: &Card, send: &Callback<Event>) -> Html {
@@ -138,5 +138,5 @@ fn describe_progress(now: Option<Progress>, passed: u64) -> String {
 
 fn progress_view(now: Option<Progress>, words: &str) -> Html {
     let percent = now.map_or(0, |now| now.seconds_max.map_or(100, |most| 100 * now.seconds / most.max(1)));
-    html! { <>{ meter_view(percent) }<p class="num">{ words }</p></> }
+    html! { <>{ panel::meter_view(percent) }<p class="num">{ words }</p></> }
 }

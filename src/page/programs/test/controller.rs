@@ -8,12 +8,11 @@ use super::saved::{SavedFailure, Standing};
 use super::{Callbacks, Event, Tester, outcome, stage};
 use crate::page::programs::{open, toast};
 use crate::page::run::panels::BREAK_IT;
+use crate::page::run::search::panel;
 use crate::platform;
-use netsplit_engine::controls::{Msg, Notice, Playback};
-use netsplit_engine::scenario::payload;
+use netsplit_engine::controls::{Msg, Playback};
 use netsplit_maelstrom::lab::{LabId, Module};
 use netsplit_maelstrom::{Options, Phase, Plan, Plans, Session, Verdict};
-use netsplit_text::t;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::{Callback, Html};
@@ -106,10 +105,12 @@ impl Tester for Controller {
             }
             (Event::Seek(at), State::Ended(outcome)) => stage::seek(outcome, at, playback),
             (Event::CopyLink, State::Ended(Outcome { replay: Some(link), .. })) => {
-                platform::copy(&platform::full_address(&payload::moment_address(link)));
+                panel::copy_link(link);
                 self.card.is_copied = true;
             }
-            (Event::Save, State::Ended(Outcome { file: Some(file), .. })) => save(file, playback),
+            (Event::Save, State::Ended(Outcome { file: Some(file), .. })) => {
+                panel::save(Plan::FILE_NAME, Some(file), playback)
+            }
             _ => {}
         }
         self.render();
@@ -119,7 +120,7 @@ impl Tester for Controller {
         if std::mem::take(&mut self.had_focus) && !platform::exists(".hunt :focus") {
             platform::focus_first(&["#hunt-play", ".hunt-start"]);
         }
-        self.wants_scroll = self.wants_scroll && !platform::scroll_to(".hunt");
+        self.wants_scroll = self.wants_scroll && !panel::scroll_into_view();
     }
 }
 
@@ -203,12 +204,5 @@ impl Controller {
         self.runner = None;
         self.card.state = State::Ended(outcome);
         self.wants_scroll = true;
-    }
-}
-
-fn save(file: &str, playback: &mut Playback) {
-    if platform::save_text(Plan::FILE_NAME, "application/json", file).is_err() {
-        let why = t!("Your browser couldn't save the file. Copy the link instead.");
-        playback.notice = Some(Notice::Error(why.to_owned()));
     }
 }

@@ -3,6 +3,7 @@
 use super::Event;
 use crate::page::programs::drop::choose_failure;
 use crate::page::run::panels::fold_view;
+use crate::page::run::search::panel;
 use crate::page::widgets::file_button::file_button;
 use netsplit_maelstrom::lab::LabId;
 use netsplit_maelstrom::{Nemesis, Options, Session};
@@ -86,7 +87,7 @@ pub fn form_view((form, offers_saved_failure, send): &(Form, bool, Callback<Even
                 <button type="submit" class="btn">{ t!("Search") }</button>
             </div>
             if *offers_saved_failure {
-                <button type="button" class="btn" onclick={send.reform(|_| Event::TrySavedFailure)}>{ t!("Try the saved failure") }</button>
+                { panel::button(t!("Try the saved failure"), send.reform(|_| Event::TrySavedFailure)) }
             }
             { file_button(t!("Open a saved failure").into(), "btn", choose_failure.into()) }
         </form>

@@ -4,8 +4,8 @@ use super::Event;
 use super::job::Outcome;
 use crate::page::programs::halt::excerpt_view;
 use crate::page::run::panels::fold_view;
+use crate::page::run::search::panel;
 use netsplit_draw::class::class;
-use netsplit_draw::numbers::seconds;
 use netsplit_maelstrom::cluster::ProgramError;
 use netsplit_maelstrom::lab::{LabId, Module};
 use netsplit_maelstrom::{CheckResult, Failure, Plan, Plans, Step, Summary, Verdict, shell_word};
@@ -48,7 +48,7 @@ pub fn outcome_view(
             { for summary.notes.iter().map(|note| html! { <p role="note">{ note }</p> }) }
             if !is_folded { { details.clone() } }
             { actions_view(outcome, plans, send) }
-            <p class="hint" role="status">if is_copied { { t!("Copied.") } }</p>
+            { panel::copied_view(is_copied) }
             if is_folded { { fold_view(t!("About the whole run").to_owned(), false, details) } }
         </>
     }
@@ -66,17 +66,13 @@ fn sign(status: &str) -> Html {
 fn failure_view(failure: &Failure, can_seek: bool, send: &Callback<Event>) -> Html {
     let step = |step: &Step| {
         let at = step.at_us;
-        html! {
-            <li><button type="button" disabled={!can_seek} onclick={send.reform(move |_| Event::Seek(Some(at)))}>
-                <span class="t mono">{ seconds(at) }</span><span>{ &step.text }</span>
-            </button></li>
-        }
+        html! { <button type="button" disabled={!can_seek} onclick={send.reform(move |_| Event::Seek(Some(at)))}>{ panel::step_view(at, &step.text) }</button> }
     };
     html! {
         <>
             <p>{ &failure.message }{ " " }{ &failure.hint }</p>
             <p class="statement">{ failure.introduction() }</p>
-            <ol class="hunt-steps" aria-label={t!("Steps")}>{ for failure.story.iter().map(step) }</ol>
+            { panel::steps_view(failure.story.iter().map(step).collect()) }
         </>
     }
 }
@@ -92,9 +88,6 @@ fn error_view(error: &ProgramError) -> Html {
 }
 
 fn actions_view(outcome: &Outcome, plans: &Plans, send: &Callback<Event>) -> Html {
-    let button = |label: &str, event: Event| {
-        html! { <button type="button" class="btn" onclick={send.reform(move |_| event.clone())}>{ label }</button> }
-    };
     match outcome.summary.verdict {
         Verdict::Pass if plans.is_saved() => html! {
             <p>{ t!("A change in timing can also hide a bug. Press “Try to break it” to test other runs.") }</p>
@@ -102,7 +95,7 @@ fn actions_view(outcome: &Outcome, plans: &Plans, send: &Callback<Event>) -> Htm
         Verdict::Pass => html! {
             <>
                 <p>{ t!("A pass doesn't prove that the program is correct. Try more seeds or other faults.") }</p>
-                <p class="row">{ button(&t!("Continue with seed {seed}", seed = outcome.summary.seed.wrapping_add(1)), Event::Continue) }</p>
+                { panel::continue_view(outcome.summary.seed, send.reform(|_| Event::Continue)) }
             </>
         },
         Verdict::Inconclusive => Html::default(),
@@ -113,11 +106,11 @@ fn actions_view(outcome: &Outcome, plans: &Plans, send: &Callback<Event>) -> Htm
                 }
                 <p class="row">
                     if outcome.replay.is_some() {
-                        <button type="button" id="hunt-play" class="btn primary" onclick={send.reform(|_| Event::Play)}>{ t!("Play it") }</button>
-                        { button(t!("Skip to the end"), Event::Seek(None)) }
-                        { button(t!("Copy link"), Event::CopyLink) }
+                        { panel::play_button(send.reform(|_| Event::Play)) }
+                        { panel::button(t!("Skip to the end"), send.reform(|_| Event::Seek(None))) }
+                        { panel::button(t!("Copy link"), send.reform(|_| Event::CopyLink)) }
                     }
-                    { button(t!("Save the failure"), Event::Save) }
+                    { panel::button(t!("Save the failure"), send.reform(|_| Event::Save)) }
                 </p>
                 <p class="hint">{ t!("Load a new build to see whether it fixes this failure.") }</p>
             </>

@@ -1,16 +1,16 @@
 //! The search card, which shows a search's parameters, progress and result.
 
+use super::panel::{self, Card, Panel};
 use crate::page::widgets::memo::memo_view;
 use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
-use netsplit_draw::numbers::{seconds, shown, thousands};
+use netsplit_draw::numbers::{shown, thousands};
 use netsplit_engine::controls::Msg;
 use netsplit_engine::controls::search::{
     FoundFailure, SearchCardAction, SearchPhase, SearchRequest, SearchState, describe,
 };
 use netsplit_engine::lab::{Backend, Lab};
 use netsplit_engine::player::Player;
-use netsplit_sim::Micros;
 use netsplit_text::{msg, spoken, t, tn, tr};
 use std::ops::RangeInclusive;
 use web_sys::HtmlInputElement;
@@ -19,10 +19,8 @@ use yew::prelude::*;
 /// Renders the button that starts a search.
 pub fn search_button(lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     let disabled = lab.backend().load_error().is_some();
-    html! {
-        <button type="button" class="btn primary hunt-start" {disabled} onclick={ask(dispatch, SearchCardAction::OpenAndStart)}
-            title={t!("Tries thousands of fault schedules to find a violation.")}>{ t!("Try to break it") }</button>
-    }
+    let title = t!("Tries thousands of fault schedules to find a violation.");
+    panel::start_button(title, disabled, Some(ask(dispatch, SearchCardAction::OpenAndStart)))
 }
 
 fn ask(dispatch: &Callback<Msg>, ask: SearchCardAction) -> Callback<MouseEvent> {
@@ -31,22 +29,19 @@ fn ask(dispatch: &Callback<Msg>, ask: SearchCardAction) -> Callback<MouseEvent> 
 
 /// Renders the search button, followed by the search card if the card is open.
 pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callback<Msg>) -> Html {
-    html! {
-        <section class="sect hunt" aria-label={t!("Search for a violation")} data-search={search.phase.as_str()} data-schedules={search.schedule_and_event_counts().0.to_string()}>
-            <div class="row hunt-head">
-                { search_button(player.lab(), dispatch) }
-                if search.open {
-                    <button type="button" class="btn ghost" aria-label={t!("Close the search")} onclick={ask(dispatch, SearchCardAction::Close)}>{ "✕" }</button>
-                }
-            </div>
-            if search.open {
-                <div class="hunt-card">
-                    <div class="hunt-now">{ now(search, player.lab(), dispatch) }</div>
-                    { memo_view(Form::of(search, player, dispatch), form) }
-                </div>
-            }
-        </section>
-    }
+    let card = search.open.then(|| Card {
+        now: now(search, player.lab(), dispatch),
+        form: memo_view(Form::of(search, player, dispatch), form),
+    });
+    panel::view(Panel {
+        class: None,
+        phase: search.phase.as_str(),
+        runs: search.schedule_and_event_counts().0,
+        start_button: search_button(player.lab(), dispatch),
+        close: ask(dispatch, SearchCardAction::Close),
+        card,
+        footer: Html::default(),
+    })
 }
 
 /// Renders the search's progress or its result.
@@ -60,7 +55,9 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     let network = run.and_then(|run| describe::describe_custom_network(lab, &run));
     let body = match &search.phase {
         SearchPhase::NotStarted => return Html::default(),
-        SearchPhase::Searching => html! { <>{ meter_view(search.progress_percent()) }{ figures(search) }</> },
+        SearchPhase::Searching => {
+            html! { <>{ panel::meter_view(search.progress_percent()) }{ figures(search) }</> }
+        }
         SearchPhase::Shrinking(found) => shrinking(found),
         SearchPhase::Found(it, whole) => found(searched, search, it, *whole, dispatch),
         SearchPhase::NothingFound { late } => {
@@ -70,7 +67,8 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
             html! {
                 <>
                     if search.has_passed() { { passing_remark(lab.backend()) } }
-                    { nothing(search, &words, dispatch) }
+                    <p><span class="ok" aria-hidden="true">{ "✔ " }</span>{ words }</p>
+                    { panel::continue_view(search.request().seed, ask(dispatch, SearchCardAction::ContinueWithNextSeed)) }
                     if can_narrow {
                         <p class="hint">{ t!("A rare bug can take more schedules to find. Increase “Seconds”, or export “faults” with just one kind of fault to focus the search.") }</p>
                     }
@@ -103,16 +101,6 @@ fn passing_remark(backend: &dyn Backend) -> Html {
                 <p class="row"><a class="btn primary" href={format!("#/playground?exercise={}", next.id)}>{ t!("Next exercise") }</a></p>
             }
         </>
-    }
-}
-
-/// Renders a search's progress bar.
-pub fn meter_view(percent: u64) -> Html {
-    let percent = percent.to_string();
-    html! {
-        <div class="meter" role="progressbar" aria-label={t!("Search")} aria-valuemin="0" aria-valuemax="100" aria-valuenow={percent.clone()}>
-            <svg preserveAspectRatio="none" viewBox="0 0 100 1" aria-hidden="true"><rect width={percent} height="1" /></svg>
-        </div>
     }
 }
 
@@ -152,10 +140,11 @@ fn found(lab: &Lab, search: &SearchState, it: &FoundFailure, whole: bool, dispat
         .searched_scenario()
         .map(|run| describe::describe_changed_settings(lab, &run, &it.failure, search.setting_overrides()))
         .unwrap_or_default();
+    let steps: Vec<Html> = it.steps.iter().map(|(at, text)| panel::step_view(*at, text)).collect();
     html! {
         <>
             <p class="hunt-found"><span class="bad" aria-hidden="true">{ "✖ " }</span>{ describe::describe_failure(lab, &it.failure) }</p>
-            { steps(&it.steps) }
+            if !steps.is_empty() { { panel::steps_view(steps) } }
             if !settings.is_empty() {
                 <p>{ t!("The search made this new run as small as it could. Your own run is kept as a branch.") }</p>
                 <p class="hint">{ t!("Changed settings: {settings}", settings = settings.join(", ")) }</p>
@@ -164,33 +153,12 @@ fn found(lab: &Lab, search: &SearchState, it: &FoundFailure, whole: bool, dispat
                 <p>{ t!("The replay starts by itself, and you can play it again.") }</p>
             }
             <p class="row">
-                <button type="button" id="hunt-play" class="btn primary" onclick={ask(dispatch, SearchCardAction::PlayAndCloseDrawer)}>{ t!("Play it") }</button>
-                <button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::CopyLink)}>{ t!("Copy link") }</button>
-                <button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::SaveScenario)}>{ t!("Save scenario") }</button>
+                { panel::play_button(ask(dispatch, SearchCardAction::PlayAndCloseDrawer)) }
+                { panel::button(t!("Copy link"), ask(dispatch, SearchCardAction::CopyLink)) }
+                { panel::button(t!("Save scenario"), ask(dispatch, SearchCardAction::SaveScenario)) }
             </p>
-            <p class="hint" role="status">{ if search.copied { t!("Copied.") } else { "" } }</p>
+            { panel::copied_view(search.copied) }
             <p class="hint num">{ describe::describe_discovery_and_shrinking(it, whole) }</p>
-        </>
-    }
-}
-
-/// Lists the steps of a schedule, one per line.
-fn steps(steps: &[(Micros, String)]) -> Html {
-    let step = |(i, (at, words)): (usize, &(Micros, String))| {
-        html! { <li key={i}><span class="t mono">{ seconds(*at) }</span><span>{ words }</span></li> }
-    };
-    if steps.is_empty() {
-        return Html::default();
-    }
-    html! { <ol class="hunt-steps" aria-label={t!("Steps")}>{ for steps.iter().enumerate().map(step) }</ol> }
-}
-
-fn nothing(search: &SearchState, words: &str, dispatch: &Callback<Msg>) -> Html {
-    let next = search.request().seed.wrapping_add(1);
-    html! {
-        <>
-            <p><span class="ok" aria-hidden="true">{ "✔ " }</span>{ words }</p>
-            <p class="row"><button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::ContinueWithNextSeed)}>{ t!("Continue with seed {seed}", seed = next) }</button></p>
         </>
     }
 }
