@@ -1,7 +1,8 @@
-//! Compiles the labs' lessons and the message catalogues in `static`, so that the page needs no parser for either.
-//! A malformed file fails the build, and the error gives the position of the mistake.
+//! Compiles the labs' text files and lessons, and the message catalogues in `static`, so that the page needs no
+//! parser for them. A malformed file fails the build, and the error gives the position of the mistake.
 
-use netsplit_lab_folders::{LESSON_ORDER, LessonFile, REGISTRY, folder_of, root};
+use netsplit_lab_folders::{LESSON_ORDER, LessonFile, REGISTRY, root};
+use netsplit_lab_text::{FileKind, INCIDENT_ORDER, LabText, Problem};
 use netsplit_lesson_format::algorithm::Algorithm;
 use netsplit_lesson_format::{Heading, Lesson};
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,10 +20,17 @@ fn main() {
     for path in lists.iter().map(PathBuf::as_path).chain(files.iter().filter_map(|file| file.path.parent())) {
         println!("cargo::rerun-if-changed={}", path.display());
     }
+    let labs = match write_labs() {
+        Ok(labs) => labs,
+        Err(problem) => {
+            println!("cargo::error={problem}");
+            return;
+        }
+    };
     write("lessons.rs", lessons(&files, "", |file| Some(file.path.clone())));
     write("algorithms.rs", algorithms());
     write("contents", headings(&files, |_| None));
-    write("taught", files.iter().filter_map(taught).collect::<String>());
+    write("taught", files.iter().filter_map(|file| taught(file, &labs)).collect::<String>());
     let rule_texts = write_rules();
     let protocols = netsplit_lab_folders::labs().into_iter().map(|lab| lab.name).collect();
     for catalogue in catalogues() {
@@ -53,6 +61,22 @@ fn catalogues() -> Vec<PathBuf> {
         files.filter(|file| file.extension().is_some_and(|end| end == "po")).collect();
     catalogues.sort();
     catalogues
+}
+
+/// Compiles the text files of all labs to Rust.
+fn write_labs() -> Result<Vec<LabText>, Problem> {
+    let incident_order = root().join(INCIDENT_ORDER);
+    for file in netsplit_lab_text::all_files().iter().chain([&incident_order]) {
+        println!("cargo::rerun-if-changed={}", file.display());
+    }
+    let mut labs = Vec::new();
+    for folder in netsplit_lab_folders::labs() {
+        let lab = LabText::read(&folder)?;
+        write(&format!("lab-{}.rs", lab.id.replace('-', "_")), netsplit_lab_text::compile_lab(&lab));
+        labs.push(lab);
+    }
+    write("incidents.rs", netsplit_lab_text::compile_incidents(&labs, &read(&incident_order))?);
+    Ok(labs)
 }
 
 /// Returns the lessons for which `path` finds a file, as Rust source for a list of ids and bytes.
@@ -88,9 +112,10 @@ fn headings(files: &[LessonFile], translation: impl Fn(&LessonFile) -> Option<Pa
 }
 
 /// Returns a line with the ids of a lesson and its lab, unless the lesson only borrows the lab for another subject.
-fn taught(file: &LessonFile) -> Option<String> {
+fn taught(file: &LessonFile, labs: &[LabText]) -> Option<String> {
     let Lesson { lab, topic, .. } = lesson(&file.path);
-    (topic == folder_of(&lab).about("group")).then(|| format!("{} {lab}\n", file.id))
+    let is_its_topic = labs.iter().any(|text| text.id == lab && text.about.group.value == topic);
+    is_its_topic.then(|| format!("{} {lab}\n", file.id))
 }
 
 /// Writes each protocol's rules for *Find*, and returns their texts. If *Find* used the labs' own tables, the
@@ -129,17 +154,19 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
     let steps: Vec<&str> = file.trim_end_matches(".rs").split('/').collect();
     match steps[..] {
         _ if file.ends_with("algorithm.txt") || steps.contains(&"algorithm") => vec!["algorithm"],
-        ["crates", "labs", _, "src", protocol, ref inside @ ..] if protocols.contains(protocol) => {
-            match inside {
-                ["lab", "mod", ..] => vec![protocol, "catalogue"],
-                ["lab", "scenes" | "comparisons" | "challenges", ..] => vec![protocol, "find"],
-                ["lab", "glossary", ..] => vec!["words"],
-                ["lab", "incidents"] => vec!["incidents"],
-                ["lab", "variants"] => vec!["practice"],
-                _ => vec![protocol],
+        ["crates", "labs", _, "src", protocol, ..] if protocols.contains(protocol) => {
+            match FileKind::of(file) {
+                Some(FileKind::About) => vec![protocol, "catalogue"],
+                Some(FileKind::Scenes | FileKind::Comparisons | FileKind::Challenges) => {
+                    vec![protocol, "find"]
+                }
+                Some(FileKind::Glossary) => vec!["words"],
+                Some(FileKind::Incidents) => vec!["incidents"],
+                Some(FileKind::Variants) => vec!["practice"],
+                None => vec![protocol],
             }
         }
-        ["crates", "kit", "src", "glossary"] => vec!["words"],
+        ["crates", "labs", "glossary.md"] => vec!["words"],
         ["crates", "practice", "src", "course", ..] | ["src", "page", "teaching", "courses", ..] => {
             vec!["courses"]
         }

@@ -56,7 +56,7 @@ pub fn the_lab_has_challenges_sorted_by_par(lab: &'static Lab) {
 
 pub fn each_solution_reaches_the_goal_and_needs_all_its_actions(lab: &'static Lab) {
     for challenge in lab.about.challenges {
-        let solution = (challenge.solution)();
+        let solution = preset::inputs(lab, challenge.solution);
         for left_out in 0..1_u32 << solution.len() {
             let kept = solution.iter().enumerate().filter(|(i, _)| left_out >> i & 1 == 0);
             let some: Vec<_> = kept.map(|(_, action)| action.clone()).collect();
@@ -110,7 +110,7 @@ fn playing_stops_where_the_goal_is_reached() {
     for challenge in raft().about.challenges {
         let scenario = preset::from_challenge(raft(), challenge.id).expect("the challenge exists");
         let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
-        for (at, input) in (challenge.solution)() {
+        for (at, input) in preset::inputs(raft(), challenge.solution) {
             player.seek_time(at);
             player.act(&input).expect("a solution's actions are valid");
         }
@@ -167,7 +167,7 @@ fn a_goal_is_preserved_in_links_and_files() {
     let challenge = raft().challenge("lost-write").expect("the challenge exists");
     let scenario = preset::from_challenge(raft(), challenge.id).expect("the challenge exists");
     let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
-    for (at, input) in (challenge.solution)() {
+    for (at, input) in preset::inputs(raft(), challenge.solution) {
         player.seek_time(at);
         player.act(&input).expect("a solution's actions are valid");
     }
@@ -247,6 +247,7 @@ fn published_goals_stay_readable() {
 pub fn every_listed_par_is_the_length_of_the_solution(lab: &'static Lab) {
     let cards = netsplit_catalogue::labs::challenges().into_iter().filter(|card| card.lab.id == lab.about.id);
     let listed: Vec<_> = cards.map(|card| (card.id, usize::from(card.par))).collect();
-    let solved: Vec<_> = lab.about.challenges.iter().map(|it| (it.id, (it.solution)().len())).collect();
+    let solved: Vec<_> =
+        lab.about.challenges.iter().map(|it| (it.id, preset::inputs(lab, it.solution).len())).collect();
     assert_eq!(listed, solved);
 }

@@ -31,6 +31,9 @@ impl TestPlan {
 /// lab can do without a chapter, pictures and translations at first.
 macro_rules! common_tests {
     ($id:literal) => {
+        tests_from! { text, $id:
+            quick the_lab_accepts_every_setting_and_action_in_its_text,
+        }
         tests_from! { scenes, $id:
             quick every_scene_matches_its_golden_transcript_and_is_the_same_without_a_trace,
             quick the_lab_shows_a_non_routine_message_within_three_seconds,

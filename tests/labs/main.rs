@@ -29,6 +29,7 @@ mod sequences;
 mod settings;
 mod stage;
 mod status;
+mod text;
 mod verdicts;
 mod vocabulary;
 

@@ -103,7 +103,7 @@ pub fn the_lab_has_counterexamples_and_a_safe_variant(lab: &'static Lab) {
         !has_rules,
         "record the counterexamples with UPDATE_GOLDEN=1"
     );
-    assert!(!variants.safe.is_empty(), "add a safe variant to lab/variants.rs");
+    assert!(!variants.safe.is_empty(), "add a safe variant to variants.md");
 }
 
 /// The number of parts that the cores share out.

@@ -29,7 +29,7 @@ pub fn every_scene_matches_its_golden_transcript_and_is_the_same_without_a_trace
 fn assert_tracing_and_forking_change_nothing(lab: &Lab, played: &Played) {
     let scene = played.scene;
     let mut world = world(lab, &pairs(scene.settings), scene.seed);
-    for (at, input) in (scene.script)() {
+    for (at, input) in preset::inputs(lab, scene.script) {
         while world.run(When::after_all_events_at(at), None) == RunOutcome::Violated {}
         world.apply_input(&input, None).expect("a scene's inputs can be");
         world = world.fork();
@@ -173,7 +173,8 @@ pub fn every_scene_starts_before_its_fault_runs_long_enough_and_pauses(lab: &'st
         let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
         let mut playback = resolve::playback(&scenario).expect("a scene can be opened");
         let is_fault = |input: &Input| matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Cut { .. });
-        let fault = (scene.script)().into_iter().find(|(at, input)| *at > 0 && is_fault(input));
+        let fault =
+            preset::inputs(lab, scene.script).into_iter().find(|(at, input)| *at > 0 && is_fault(input));
         let mut calm = 0.0;
         let seconds = watch_to_a_pause(&mut playback, |player, seconds| {
             if fault.as_ref().is_some_and(|(at, _)| player.current_instant().at < *at) {
@@ -205,7 +206,7 @@ pub fn every_challenge_pauses_for_the_reader_and_can_be_won_from_there(lab: &'st
         let mut playback = resolve::playback(&scenario).expect("a challenge can be opened");
         watch_to_a_pause(&mut playback, |_, _| {});
         assert_eq!(playback.notice, Some(Notice::ReadersTurn), "{name}");
-        let solution = (challenge.solution)();
+        let solution = preset::inputs(lab, challenge.solution);
         assert_eq!(playback.player().current_instant().at, solution[0].0, "{name}");
         let mut is_violation_shown = false;
         for (at, input) in solution {

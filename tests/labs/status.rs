@@ -3,13 +3,14 @@
 //! The lab's judge must share no code with the status, send other requests, and wait for longer.
 
 use netsplit_engine::lab::Lab;
-use netsplit_kit::lab::{About, Settings};
+use netsplit_engine::scenario::preset;
+use netsplit_kit::lab::Settings;
 use netsplit_sim::{
-    Factory, Health, Input, Margin, Micros, NodeId, NodeSet, Outcome, RunOutcome, ServiceState, Setting, Sim,
-    Status, When, scramble_bits,
+    Health, Input, Margin, Micros, NodeId, NodeSet, Outcome, RunOutcome, ServiceState, Setting, Sim, Status,
+    When, scramble_bits,
 };
 use netsplit_test_support::effort::effort;
-use netsplit_test_support::runs::schedules_or;
+use netsplit_test_support::runs::{self, schedules_or};
 
 /// What happened when a copy of the world was given work and left alone. A node that got only a part of the
 /// service is in both sets.
@@ -183,12 +184,13 @@ pub fn run_for(world: &mut dyn Sim, time: Micros) {
 }
 
 /// Returns the world at the end of a scene.
-pub fn after_scene(factory: &Factory, about: &About, id: &str) -> Box<dyn Sim> {
-    let scene = about.scenes.iter().find(|scene| scene.id == id).expect("the scene exists");
+pub fn after_scene(lab_id: &str, id: &str) -> Box<dyn Sim> {
+    let lab = runs::lab(lab_id);
+    let scene = lab.scene(id).expect("the scene exists");
     let settings: Vec<_> = scene.settings.iter().map(Setting::to_pair).collect();
-    let mut world = (factory.build)(&settings, scene.seed).expect("the settings are valid");
+    let mut world = lab.build(&settings, scene.seed).expect("the settings are valid");
     let mut now = 0;
-    for (at, input) in (scene.script)() {
+    for (at, input) in preset::inputs(lab, scene.script) {
         run_for(&mut *world, at - now);
         apply(&mut *world, &input);
         now = at;

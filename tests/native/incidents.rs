@@ -1,6 +1,7 @@
 //! Checks the real incidents. Their scenes also get the tests of every scene, in `tests/labs`.
 
 use netsplit_catalogue::incidents;
+use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::{Aim, Incident};
 use netsplit_lab_folders::{folder_of, root};
 use netsplit_test_support::runs::{Played, lab, played, run};
@@ -32,9 +33,13 @@ fn a_remedy_has_the_seed_and_every_input_of_its_incident() {
     for incident in incidents::all() {
         let [harmful, remedied] = [incident.scene, incident.remedy_scene]
             .map(|id| lab(incident.lab).scene(id).expect("the scene exists"));
-        let inputs = (remedied.script)();
+        let inputs = preset::inputs(lab(incident.lab), remedied.script);
         assert_eq!(harmful.seed, remedied.seed, "{}", incident.scene);
-        assert!((harmful.script)().iter().all(|input| inputs.contains(input)), "{}", incident.scene);
+        assert!(
+            preset::inputs(lab(incident.lab), harmful.script).iter().all(|input| inputs.contains(input)),
+            "{}",
+            incident.scene
+        );
     }
 }
 

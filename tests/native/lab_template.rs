@@ -1,23 +1,42 @@
 //! Checks that the template lab for `cargo xtask new-lab` compiles as a real lab would, and that its scenes
 //! behave as described.
 
-use alternating_bit::lab::{ABOUT, FACTORY};
-use netsplit_sim::{Input, NodeId, ServiceState, Setting, When};
+use alternating_bit::lab::{CODE, FACTORY};
+use netsplit_engine::lab::Lab;
+use netsplit_kit::lab::About;
+use netsplit_lab_folders::{LabFolder, root};
+use netsplit_lab_text::LabText;
+use netsplit_sim::{Input, NodeId, ServiceState, When};
+use netsplit_test_support::lab_text;
 
 #[path = "../../examples/lab/mod.rs"]
 pub mod alternating_bit;
 
+static LAB: Lab = Lab::new(&About::bare("alternating-bit", "", CODE.fault_model), &FACTORY, &[]);
+
+fn text() -> LabText {
+    let path = root().join("examples/lab");
+    let folder = LabFolder { id: "alternating-bit".to_owned(), name: "alternating_bit".to_owned(), path };
+    LabText::read(&folder).unwrap_or_else(|why| panic!("{why}"))
+}
+
+#[test]
+fn the_sample_lab_accepts_every_setting_and_action_in_its_text() {
+    assert_eq!(lab_text::problems(&LAB, &text()), []);
+}
+
 #[test]
 fn the_sample_lab_violates_a_property_only_in_its_bug_scenes() {
-    for scene in ABOUT.scenes {
-        let settings: Vec<_> = scene.settings.iter().map(Setting::to_pair).collect();
-        let mut world = (FACTORY.build)(&settings, scene.seed).expect("its settings are valid");
-        for (at, input) in (scene.script)() {
+    for scene in text().scenes {
+        let id = &scene.run.id.value;
+        let settings = lab_text::settings(&LAB, &scene.run).expect("its settings are valid");
+        let mut world = LAB.build(&settings, scene.run.seed).expect("its settings don't conflict");
+        for (at, input) in lab_text::inputs(&LAB, &scene.run, &[]).expect("its script is valid") {
             world.run(When::after_all_events_at(at), None);
             world.apply_input(&input, None).expect("its inputs are valid");
         }
         world.run(When::after_all_events_at(scene.until), None);
-        assert_eq!(world.violation_count() > 0, scene.id.ends_with("-bug"), "{}", scene.id);
+        assert_eq!(world.violation_count() > 0, id.ends_with("-bug"), "{id}");
     }
 }
 

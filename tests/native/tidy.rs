@@ -21,7 +21,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("lazy", &[]),
     ("languages", &["lazy"]),
     ("labs", &["lazy", "languages", "protocols"]),
-    ("incidents", &["lazy", "languages", "protocols"]),
+    ("incidents", &["lazy", "languages"]),
     ("link", &["labs"]),
     ("resolve", &["lazy", "labs", "link"]),
     ("file", &["labs", "resolve"]),

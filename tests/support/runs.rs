@@ -2,6 +2,7 @@
 
 use netsplit_catalogue::labs::find;
 use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::scenario::preset;
 use netsplit_engine::search::schedule::Plan as Schedule;
 use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
 use netsplit_kit::lab::Scene;
@@ -52,7 +53,7 @@ pub struct Played {
 pub fn play(lab: &'static Lab, scene: &'static Scene) -> Played {
     let mut world = world(lab, &pairs(scene.settings), scene.seed);
     let mut trace = Trace::default();
-    for (at, input) in (scene.script)() {
+    for (at, input) in preset::inputs(lab, scene.script) {
         run(&mut *world, at, &mut trace);
         world.apply_input(&input, Some(&mut trace)).expect("a scene's inputs can be");
     }

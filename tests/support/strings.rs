@@ -30,9 +30,11 @@ pub fn strings() -> impl Iterator<Item = &'static SourceString> {
 fn extract() -> Cache {
     let cache = root().join("target/strings.cache");
     let mut known: Cache = postcard::from_bytes(&fs::read(&cache).unwrap_or_default()).unwrap_or_default();
-    let extractor =
-        fs::read_dir(root().join("xtask/wording/src")).expect("the extractor's files can be listed");
-    let extractor = hash(&extractor.flatten().map(|file| fs::read(file.path()).ok()).collect::<Vec<_>>());
+    let extractor = ["xtask/wording/src", "xtask/lab-text/src"]
+        .map(|folder| fs::read_dir(root().join(folder)).expect("the extractor's files can be listed"));
+    let extractor = hash(
+        &extractor.into_iter().flatten().flatten().map(|file| fs::read(file.path()).ok()).collect::<Vec<_>>(),
+    );
     let entry = |(path, code): (String, String)| {
         let key = hash(&(extractor, &path, &code));
         (key, known.remove(&key).unwrap_or_else(|| strings_in(&path, code)))

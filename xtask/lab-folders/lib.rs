@@ -67,7 +67,7 @@ impl LabFolder {
     }
 
     /// In a shared folder, the names of a lab's own files begin with its id.
-    fn own(&self, file: &str) -> String {
+    pub fn own(&self, file: &str) -> String {
         if self.is_shared() { format!("{}-{file}", self.id) } else { file.to_owned() }
     }
 }
@@ -147,7 +147,8 @@ mod tests {
 
     #[test]
     fn the_registry_is_read() {
-        let registry = "macro {\n}\n\nlabs! {\n    raft, raft: ABOUT;\n    two_phase_commit, atomic_commit: A with B;\n}\n";
+        let registry =
+            "macro {\n}\n\nlabs! {\n    raft, raft: CODE;\n    two_phase_commit, atomic_commit: A;\n}\n";
         let wanted = [("raft".to_owned(), "raft"), ("two-phase-commit".to_owned(), "atomic_commit")];
         assert_eq!(registered(registry), wanted);
         assert!(labs().len() > 6);

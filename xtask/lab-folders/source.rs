@@ -1,19 +1,9 @@
-//! Reads a few facts from a lab's source text. A test in `crates/catalogue` compares them with the compiled labs.
+//! Reads a lab's rules from its source text. A test in `crates/catalogue` compares them with the compiled labs.
 
 use crate::{LabFolder, read};
 use std::path::PathBuf;
 
 impl LabFolder {
-    /// Returns a text field of the lab's `About`, such as `title`.
-    pub fn about(&self, field: &str) -> String {
-        let source = read(self.path.join("lab/mod.rs"));
-        let find = || {
-            let (_, own) = source.split_once(&format!("id: \"{}\"", self.id))?;
-            next_string(&mut own.split_once(&format!(" {field}: "))?.1.chars())
-        };
-        find().unwrap_or_else(|| panic!("{}: lab/mod.rs has no `{field}` after the lab's `id`", self.name))
-    }
-
     /// Returns the path of the file that declares the protocol's settings and rules.
     pub fn parameters(&self) -> PathBuf {
         self.path.join("parameters.rs")

@@ -53,7 +53,7 @@ impl Frame {
     /// Returns the bar for a lab and the id of its first lesson.
     pub fn topic_bar(&self, lab: &str, lesson: Option<&str>) -> String {
         let folder = netsplit_lab_folders::labs().into_iter().find(|folder| folder.id == lab);
-        let title = folder.map(|folder| folder.about("title")).unwrap_or_default();
+        let title = folder.and_then(|folder| netsplit_lab_text::title_of(&folder).ok()).unwrap_or_default();
         let lesson = lesson.map_or_else(|| "lessons".to_owned(), |id| format!("lesson/{id}"));
         let links = [
             format!("<a href=\"../#/{lab}?resume\">{}</a>", self.label("Lab")),

@@ -68,6 +68,7 @@ impl<'a> Place<'a> {
         text.replace("alternating_bit", self.name)
             .replace("alternating-bit", &self.id())
             .replace("\"bit.", &format!("\"{}.", self.id()))
+            .replace(": bit.", &format!(": {}.", self.id()))
     }
 
     /// Returns the registry's source with the new lab appended.
@@ -78,7 +79,7 @@ impl<'a> Place<'a> {
         let (labs, rest) = rest.split_once("}\n")?;
         Some(format!(
             "{before}use netsplit_{group}::{name};\nuse netsplit_{between}\nlabs! {{\n\
-             {labs}    {name}, {name}: ABOUT;\n}}\n{rest}"
+             {labs}    {name}, {name}: CODE;\n}}\n{rest}"
         ))
     }
 }
@@ -114,11 +115,11 @@ mod tests {
         let registry = std::fs::read_to_string(root().join(REGISTRY)).expect("there is a registry");
         let entered = place.entered(&registry).expect("it is as expected");
         assert!(entered.contains("use netsplit_consensus::multi_paxos;"));
-        assert!(entered.contains("multi_paxos, multi_paxos: ABOUT;\n}\n"));
+        assert!(entered.contains("multi_paxos, multi_paxos: CODE;\n}\n"));
         assert_eq!(with_module("pub mod a;\n", "b"), "pub mod a;\npub mod b;\n");
         assert_eq!(
-            place.renamed("use crate::alternating_bit; \"bit.sends\""),
-            "use crate::multi_paxos; \"multi-paxos.sends\""
+            place.renamed("use crate::alternating_bit; \"bit.sends\" reaches: bit.sends"),
+            "use crate::multi_paxos; \"multi-paxos.sends\" reaches: multi-paxos.sends"
         );
     }
 }

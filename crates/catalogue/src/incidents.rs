@@ -3,41 +3,13 @@
 
 use crate::languages::{self, learn_texts};
 use crate::lazy::{Lazy, LoadError, lazy};
-use netsplit_consensus::{proof_of_work, raft};
 use netsplit_engine::player::Player;
-use netsplit_kit::lab::Incident;
-use netsplit_membership::coordination;
-use netsplit_replication::{primary_backup, split_brain};
-use netsplit_services::{deployment, retries};
-use netsplit_storage::caches;
+use netsplit_kit::lab::{self as kit, Incident};
 
-/// Declares the list. Each line gives a protocol's folder and an [`Incident`] in its `lab/incidents.rs`.
-macro_rules! incidents {
-    ($($folder:ident: $name:ident;)+) => {
-        static INCIDENTS: Lazy<&'static [&'static Incident]> =
-            lazy!(incidents: &'static [&'static Incident] = const { &[$(&$folder::lab::incidents::$name),+] });
+// `ALL` has the incidents in the order of the home page. `SCENES` has each one's lab and two scenes.
+include!(concat!(env!("OUT_DIR"), "/incidents.rs"));
 
-        /// Each incident's lab and scenes, copied at compile time so that they come without its prose.
-        static SCENES: &[(&str, [&str; 2])] = &[$({
-            let incident = &$folder::lab::incidents::$name;
-            (incident.lab, [incident.scene, incident.remedy_scene])
-        }),+];
-    };
-}
-
-// In the order of the home page.
-incidents! {
-    primary_backup: GITHUB;
-    retries: DYNAMODB;
-    raft: CLOUDFLARE;
-    caches: FACEBOOK;
-    deployment: KNIGHT;
-    proof_of_work: BITCOIN;
-    raft: ETCD;
-    split_brain: REDLOCK_CLOCK_JUMP;
-    split_brain: REDLOCK_PAUSE;
-    coordination: CURATOR;
-}
+static INCIDENTS: Lazy<&'static [&'static Incident]> = lazy!(incidents: &'static [&'static Incident] = ALL);
 
 /// Returns all incidents, or none if they aren't loaded yet.
 pub fn all() -> &'static [&'static Incident] {

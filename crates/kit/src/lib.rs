@@ -9,7 +9,6 @@ pub mod dotted_versions;
 pub mod durability;
 pub mod experiment;
 pub mod forecast;
-pub mod glossary;
 pub mod items;
 pub mod kv;
 pub mod lab;

@@ -1,4 +1,4 @@
-//! Shorthand constructors for the inputs in scenario scripts.
+//! Shorthand constructors for inputs.
 
 use netsplit_sim::{ByzantineFault, CommandCall, Input, MessageId, Micros, NodeId, NodeSet, Setting};
 

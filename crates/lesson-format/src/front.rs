@@ -53,6 +53,9 @@ fn set(name: &str, value: &str, place: SourcePos, lesson: &mut Lesson) -> Result
 }
 
 /// Parses a space-separated list of `name=value` pairs.
+///
+/// # Errors
+/// Fails if a pair has no `=`.
 pub fn settings(value: &str) -> Result<Vec<(String, String)>, ProblemKind> {
     let form = msg!("`servers=5 loss=2`, with spaces only between settings");
     let wrong = |pair: &str| ProblemKind::Form(pair.to_owned(), form);

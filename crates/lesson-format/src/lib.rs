@@ -24,6 +24,7 @@ mod tests;
 
 pub use chapter::{Chapter, Element, Figure, ReviewQuestion, read_chapter};
 pub use directive::{EVERYTHING, PARTS, phrase, time};
+pub use front::settings;
 pub use model::{
     Action, Answers, Block, Choice, Goal, Heading, Inline, Lesson, Move, Pace, Part, Phrase, Piece, Question,
     Role, Section, SourcePos, Step, Task,

@@ -87,4 +87,4 @@ pub use value::{
 pub use view::{
     CommandGestures, CommandParser, Commands, Message, MessageRole, MessageStyle, NodeContext, ProtocolView,
 };
-pub use world::World;
+pub use world::{WORLD_STORY, World};

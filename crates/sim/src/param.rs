@@ -23,7 +23,7 @@ pub enum Unit {
 
 impl Unit {
     /// Returns the number of implied decimal places in the stored integer.
-    pub fn decimal_places(self) -> u32 {
+    pub const fn decimal_places(self) -> u32 {
         match self {
             Unit::Ms => 3,
             Unit::Percent | Unit::PerSecond => 2,
@@ -207,7 +207,12 @@ pub fn parse_fixed_point(text: &str, places: u32) -> Option<i64> {
 /// A protocol's configuration. [`config!`](crate::config) generates the implementation from a table.
 pub trait Config: Clone + Default + 'static {
     /// Every parameter, in the order in which the page shows them.
-    fn params() -> &'static [Param];
+    const PARAMS: &'static [Param] = &[];
+
+    /// Returns [`Config::PARAMS`].
+    fn params() -> &'static [Param] {
+        Self::PARAMS
+    }
     /// Returns this configuration's parameters. These are the same as `Self::params()`, unless the protocol
     /// is defined at run time.
     fn own_params(&self) -> &'static [Param] {
@@ -225,10 +230,6 @@ pub trait Config: Clone + Default + 'static {
 
 /// The configuration of a protocol without parameters.
 impl Config for () {
-    fn params() -> &'static [Param] {
-        &[]
-    }
-
     fn get(&self, _key: &str) -> Option<i64> {
         None
     }
@@ -331,16 +332,13 @@ macro_rules! config {
         }
         #[allow(clippy::cast_lossless, reason = "a field is a number, a switch or a choice")]
         impl $crate::Config for $name {
-            fn params() -> &'static [$crate::Param] {
-                const PARAMS: &[$crate::Param] = &[$($crate::Param {
-                    key: stringify!($key), label: $label, about: $about,
-                    unit: $crate::config!(@unit $kind $($units::$unit)?),
-                    min: $crate::config!(@min $($min)?), max: $crate::config!(@max $kind $($max)?),
-                    default: $default as i64,
-                    live: $crate::config!(@live $how), rule: $crate::config!(@rule $how),
-                },)*];
-                PARAMS
-            }
+            const PARAMS: &'static [$crate::Param] = &[$($crate::Param {
+                key: stringify!($key), label: $label, about: $about,
+                unit: $crate::config!(@unit $kind $($units::$unit)?),
+                min: $crate::config!(@min $($min)?), max: $crate::config!(@max $kind $($max)?),
+                default: $default as i64,
+                live: $crate::config!(@live $how), rule: $crate::config!(@rule $how),
+            },)*];
             fn get(&self, key: &str) -> Option<i64> {
                 match key { $(stringify!($key) => Some(self.$key as i64),)* _ => None }
             }

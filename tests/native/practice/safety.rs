@@ -21,8 +21,7 @@ use std::sync::Mutex;
 
 fn kind_of(lab: &Lab) -> &'static Kind {
     let id = format!("safety-{}", lab.about.id);
-    kinds::find(&id)
-        .unwrap_or_else(|| panic!("add a safe variant of {} to its lab/variants.rs", lab.about.id))
+    kinds::find(&id).unwrap_or_else(|| panic!("add a safe variant of {} to its variants.md", lab.about.id))
 }
 
 fn name(variant: &Variant) -> String {
@@ -68,7 +67,7 @@ fn every_lab_has_a_kind_that_loads_only_that_lab() {
 fn a_question_can_say_what_the_nodes_do_without_any_rule() {
     check_all(&lab_ids(), |id| {
         let untold = lab(id).params().filter(|param| param.rule && behaviour(id, param.key).is_none());
-        untold.map(|rule| format!("add {id}'s rule {} to its lab/variants.rs", rule.key)).collect()
+        untold.map(|rule| format!("add {id}'s rule {} to its variants.md", rule.key)).collect()
     });
 }
 

@@ -86,7 +86,10 @@ pub fn reword(sources: &[Source], changes: &[Change]) -> Result<Reworded, Vec<St
         let mut code = source.code.clone();
         for (literal, change) in edits.into_values().rev() {
             let written = format!("\"{}\"", escape(&change.new));
-            if literal.is_id {
+            if !source.is_rust() {
+                let lines = netsplit_lab_text::wrapped(&code[..literal.range.start], &change.new);
+                code.replace_range(literal.range.clone(), &lines);
+            } else if literal.is_id {
                 code.insert_str(literal.range.end, &format!(" => {written}"));
                 reworded.ids.insert(change.old.clone());
             } else {
@@ -227,6 +230,29 @@ fn view() -> Html { html! { <p class="Cut">{ t!("Cut") }{ t!(verb: "Cut") }{ tn!
         assert_eq!(reworded.keys[&key(None, "Heartbeat")], key(None, "Beat"));
         assert_eq!(reworded.keys.len(), 6);
         assert_eq!(reworded.ids, BTreeSet::from(["stands".to_owned()]));
+    }
+
+    #[test]
+    fn rewording_changes_a_labs_text_files_and_the_references_to_a_shared_term() {
+        let sources = [
+            ("x/scenes.md", "# Scenes\n\n## Cut\nid: Cut\n\nOne\ntwo.\n"),
+            ("x/glossary.md", "# Glossary\n\n- boss\n- log: One two.\n"),
+            ("glossary.md", "# Shared\n\n- boss: It leads.\n"),
+        ]
+        .map(|(path, code)| Source::new(path.into(), code.into()));
+        let line = ["word"; 20].join(" ");
+        let long = format!("{line} extraordinary.");
+        let changes = [change("Cut", "Split"), change("One two.", &long), change("word: boss", "leader")];
+        let files = reword(&sources, &changes).expect("they can be made").files;
+        assert_eq!(
+            files["x/scenes.md"],
+            format!("# Scenes\n\n## Split\nid: Cut\n\n{line}\nextraordinary.\n")
+        );
+        assert_eq!(
+            files["x/glossary.md"],
+            format!("# Glossary\n\n- leader\n- log: {line}\n  extraordinary.\n")
+        );
+        assert_eq!(files["glossary.md"], "# Shared\n\n- leader: It leads.\n");
     }
 
     #[test]

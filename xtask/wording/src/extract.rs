@@ -1,6 +1,8 @@
-//! Extracts translatable strings, which are marked by a macro or by their position in the code.
+//! Extracts translatable strings, which are marked by a macro or by their position in the code, and the
+//! prose of the labs' text files.
 
 use crate::source::{Literal, Source, inside, is, name, text};
+use netsplit_lab_text::{Document, FileKind, Translatable, Usage, translatable};
 use proc_macro2::TokenTree;
 use std::collections::BTreeMap;
 
@@ -28,6 +30,8 @@ pub struct Occurrence {
     pub plural: Option<Literal>,
     /// The file's index in the list of sources.
     pub file: usize,
+    /// Whether it only names a term in the shared glossary, and so has to be reworded along with that term.
+    pub is_reference: bool,
 }
 
 /// The struct fields whose values are user-facing text.
@@ -37,7 +41,8 @@ const TOLD: &[&str] = &["title", "about", "caption", "group", "goal", "hook", "a
 pub fn messages(sources: &[Source]) -> Vec<Message> {
     let mut messages: Vec<Message> = Vec::new();
     let mut known: BTreeMap<_, usize> = BTreeMap::new();
-    for Occurrence { context, text: Literal { text, .. }, plural, file } in occurrences(sources) {
+    let said = occurrences(sources).into_iter().filter(|found| !found.is_reference);
+    for Occurrence { context, text: Literal { text, .. }, plural, file, .. } in said {
         let plural = plural.map(|plural| plural.text);
         let file = &sources[file].path;
         let place = *known.entry((context.clone(), text.clone())).or_insert(messages.len());
@@ -59,10 +64,10 @@ pub fn occurrences(sources: &[Source]) -> Vec<Occurrence> {
     let mut found = Found::default();
     for (file, source) in sources.iter().enumerate() {
         found.file = file;
-        if source.path.ends_with("glossary.rs") {
-            found.pairs(&source.tokens);
+        match FileKind::of(&source.path) {
+            Some(kind) => found.lab_text(kind, source),
+            None => found.walk(&source.tokens),
         }
-        found.walk(&source.tokens);
     }
     found.occurrences
 }
@@ -76,7 +81,7 @@ struct Found {
 impl Found {
     fn add(&mut self, context: Option<String>, text: Literal, plural: Option<Literal>) {
         if text.text.contains(char::is_alphabetic) {
-            self.occurrences.push(Occurrence { context, text, plural, file: self.file });
+            self.occurrences.push(Occurrence { context, text, plural, file: self.file, is_reference: false });
         }
     }
 
@@ -193,19 +198,19 @@ impl Found {
         }
     }
 
-    /// Extracts glossary entries, which are pairs of strings at any nesting depth.
-    fn pairs(&mut self, tokens: &[TokenTree]) {
-        for token in tokens {
-            let Some(inside) = inside(Some(token)) else { continue };
-            if let [word, _, about] | [word, _, about, _] = inside.as_slice()
-                && let (Some(word), Some(about)) = (text(Some(word)), text(Some(about)))
-            {
+    /// Extracts the prose and the terms from one of a lab's text files.
+    fn lab_text(&mut self, kind: FileKind, source: &Source) {
+        let document = Document::parse(&source.path, &source.code).unwrap_or_else(|why| panic!("{why}"));
+        for Translatable { text, usage } in translatable(kind, &document) {
+            self.occurrences.push(Occurrence {
                 // A glossary term lists all its forms, so it gets its own context, separate from role and
                 // field names (crates/draw/src/words.rs).
-                self.add(Some("word".to_owned()), word, None);
-                self.plain(Some(about));
-            }
-            self.pairs(&inside);
+                context: (usage != Usage::Prose).then(|| "word".to_owned()),
+                text: Literal { text: text.value, range: text.range, is_id: false },
+                plural: None,
+                file: self.file,
+                is_reference: usage == Usage::SharedTerm,
+            });
         }
     }
 }

@@ -1,6 +1,7 @@
 //! `cargo xtask reword`: changes English strings in the source and updates everything that refers to them.
 
 use netsplit_lab_folders::{PICTURES, is_for_tests, root};
+use netsplit_lab_text::FileKind;
 use netsplit_wording::catalogue::{self, Key};
 use netsplit_wording::{
     Change, Source, all_messages, mentions, pieces, read, replace_quoted, reword, sources, wrap,
@@ -72,8 +73,12 @@ fn run(args: &[String]) -> Result<(), String> {
         .map_err(|wrong| format!("{}\nNothing was changed.", wrong.join("\n")))?;
     let texts: Vec<&str> = changes.iter().map(|change| change.new.as_str()).collect();
     for (path, code) in &reworded.files {
-        let source = Source::new(path.clone(), formatted(code)?);
-        write(&root().join(path), &formatted(&wrap(&source, &texts))?)?;
+        if FileKind::of(path).is_some() {
+            write(&root().join(path), code)?;
+        } else {
+            let source = Source::new(path.clone(), formatted(code)?);
+            write(&root().join(path), &formatted(&wrap(&source, &texts))?)?;
+        }
     }
     println!("texts changed: {}, in files: {}", changes.len(), reworded.files.len());
     languages(&reworded.keys)?;

@@ -1,6 +1,7 @@
 //! Tokenises source files and finds their string literals.
 
 use netsplit_lab_folders::{is_for_tests, root};
+use netsplit_lab_text::FileKind;
 use proc_macro2::{TokenStream, TokenTree};
 use std::fs;
 use std::ops::Range;
@@ -17,23 +18,23 @@ pub struct Source {
     pub path: String,
     /// The file's contents.
     pub code: String,
-    /// The file's tokens, excluding test code.
+    /// The file's tokens, excluding test code. A lab's text file has none.
     pub tokens: Vec<TokenTree>,
 }
 
-/// A string literal.
+/// A string literal, or a piece of a lab's text file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Literal {
     /// The unescaped value.
     pub text: String,
-    /// The literal's byte range in the file, including the quotation marks.
+    /// The literal's byte range in the file, including any quotation marks.
     pub range: Range<usize>,
     /// Whether the literal is also a label's id. If so, rewording keeps the literal and adds the new text
     /// after it.
     pub is_id: bool,
 }
 
-/// Returns every Rust file that can contain translatable text, sorted by path.
+/// Returns every Rust file that can contain translatable text, and the labs' text files, sorted by path.
 pub fn sources() -> Vec<Source> {
     source_texts().into_iter().map(|(path, code)| Source::new(path, code)).collect()
 }
@@ -44,6 +45,7 @@ pub fn source_texts() -> Vec<(String, String)> {
     for folder in SPEAKING {
         rust_files(&root().join(folder), &mut files);
     }
+    files.extend(netsplit_lab_text::all_files());
     files.sort();
     files
         .into_iter()
@@ -64,8 +66,15 @@ impl Source {
     /// # Panics
     /// Panics if the code can't be tokenised as Rust.
     pub fn new(path: String, code: String) -> Self {
+        if FileKind::of(&path).is_some() {
+            return Source { path, code, tokens: Vec::new() };
+        }
         let tokens: TokenStream = code.parse().unwrap_or_else(|why| panic!("{path}: {why}"));
         Source { path, tokens: without_tests(tokens.into_iter().collect()), code }
+    }
+
+    pub fn is_rust(&self) -> bool {
+        FileKind::of(&self.path).is_none()
     }
 }
 

@@ -1,6 +1,6 @@
 //! Lab metadata that is available before the lab itself is loaded. The card is always available, the summary
-//! is loaded for the home page, and the contents are loaded when the user searches. All three are derived
-//! from the lab at compile time.
+//! is loaded for the home page, and the contents are loaded when the user searches. All three are compiled
+//! from the lab's text files.
 
 use netsplit_kit::lab::About;
 
@@ -54,82 +54,18 @@ pub struct Title {
     pub title: &'static str,
 }
 
-/// Several of a lab's strings, joined with newlines. If they were kept separate, they would be merged with
-/// the lab's own copies and so be loaded with the main page.
-pub(super) struct Lines<const N: usize> {
-    pub bytes: [u8; N],
-    pub length: usize,
-}
-
-impl<const N: usize> Lines<N> {
-    /// Joins the strings of a lab's summary. With `N` = 0, only the length is computed.
-    pub const fn summary(about: &About) -> Self {
-        let mut lines = Lines { bytes: [0; N], length: 0 };
-        lines.add(about.group);
-        lines.add(about.hook);
-        lines
-    }
-
-    /// Joins the strings of a lab's contents. Empty lines separate the scenes, comparisons and challenges.
-    /// The last line has a character for each par.
-    pub const fn contents(about: &About) -> Self {
-        let mut lines = Lines { bytes: [0; N], length: 0 };
-        lines.add(about.also);
-        let mut n = 0;
-        while n < about.scenes.len() {
-            lines.add(about.scenes[n].id);
-            lines.add(about.scenes[n].title);
-            n += 1;
-        }
-        lines.add("");
-        let mut n = 0;
-        while n < about.comparisons.len() {
-            lines.add(about.comparisons[n].id);
-            lines.add(about.comparisons[n].title);
-            n += 1;
-        }
-        lines.add("");
-        let mut n = 0;
-        while n < about.challenges.len() {
-            lines.add(about.challenges[n].id);
-            lines.add(about.challenges[n].title);
-            n += 1;
-        }
-        lines.add("");
-        let mut n = 0;
-        while n < about.challenges.len() {
-            assert!(about.challenges[n].par < 64, "a par must fit in one ASCII character");
-            lines.put(b'0' + about.challenges[n].par as u8);
-            n += 1;
-        }
-        lines
-    }
-
-    const fn add(&mut self, text: &str) {
-        let mut n = 0;
-        while n < text.len() {
-            self.put(text.as_bytes()[n]);
-            n += 1;
-        }
-        self.put(b'\n');
-    }
-
-    const fn put(&mut self, byte: u8) {
-        if self.length < N {
-            self.bytes[self.length] = byte;
-        }
-        self.length += 1;
-    }
-}
+// A summary and the contents each arrive as a single string. The linker would merge separate strings with the
+// lab's own copies, which would then be loaded with the main page.
 
 impl Summary {
     pub(super) fn read(lines: &'static str) -> Self {
-        let (group, hook) = lines.trim_end().split_once('\n').unwrap_or_default();
+        let (group, hook) = lines.split_once('\n').unwrap_or_default();
         Summary { group, hook }
     }
 }
 
 impl Contents {
+    /// Reads the search terms, three lists of ids and titles that each end with an empty line, and the pars.
     pub(super) fn read(lines: &'static str) -> Self {
         let mut lines = lines.lines();
         let mut next = || lines.next().unwrap_or_default();
@@ -142,6 +78,6 @@ impl Contents {
             std::iter::from_fn(title).collect()
         };
         let titles = [titles(), titles(), titles()];
-        Contents { also, titles, pars: next().bytes().map(|digit| u16::from(digit - b'0')).collect() }
+        Contents { also, titles, pars: lines.filter_map(|par| par.parse().ok()).collect() }
     }
 }

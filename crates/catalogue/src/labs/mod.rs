@@ -9,6 +9,7 @@ mod challenges;
 pub mod find;
 pub mod full_text;
 mod modules;
+mod names;
 mod programs;
 mod rules;
 pub mod systems;
@@ -21,12 +22,10 @@ pub use rules::RuleCard;
 
 use crate::languages::{Texts, learn_texts, texts};
 use crate::lazy::{Lazy, LoadError, lazy};
-use card::Lines;
 use netsplit_consensus::{flp, generals, multi_paxos, paxos, pbft, proof_of_stake, proof_of_work, raft, zab};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::ScenarioError;
-use netsplit_kit::glossary::Word;
-use netsplit_kit::lab::Variants;
+use netsplit_kit::lab::{Variants, Word};
 use netsplit_membership::{coordination, detectors, elections, gossip, mutual_exclusion};
 use netsplit_replication::{
     chain, consistency, crdt, isr, multi_leader, partitions, primary_backup, quorum, split_brain,
@@ -43,67 +42,60 @@ struct Entry {
     texts: Texts,
 }
 
-/// Packs some of a lab's strings into [`Lines`], which can be loaded without the lab.
-macro_rules! lines {
-    ($which:ident of $about:expr) => {{
-        static LINES: [u8; Lines::<0>::$which($about).length] = Lines::$which($about).bytes;
-        std::str::from_utf8(&LINES).unwrap_or_default()
-    }};
-}
-
-macro_rules! variants_in {
-    ($folder:ident) => {
-        &$folder::lab::VARIANTS
-    };
-    ($folder:ident $variants:ident) => {
-        &$folder::lab::$variants
-    };
-}
-
 /// Declares the registry. Each line gives the lab's id (with `_` for `-`), its protocol's folder, and the
-/// [`About`] in that folder's `lab` module. Labs that share a protocol add `with`, their fixed settings and
-/// their variants.
+/// `LabCode` in that folder's `lab` module.
 macro_rules! labs {
-    ($($file:ident, $folder:ident: $about:ident $(with $fixed:ident, $variants:ident)?;)+) => {
+    ($($file:ident, $folder:ident: $code:ident;)+) => {
+        /// The labs' text files, as `build.rs` has compiled them.
+        #[allow(clippy::pedantic, reason = "the code is generated")]
+        mod compiled {
+            $(pub mod $file {
+                use crate::labs::names;
+                use crate::labs::$folder::lab::$code as CODE;
+                pub use crate::labs::$folder::lab::Protocol;
+                use netsplit_kit::lab as kit;
+
+                include!(concat!(env!("OUT_DIR"), "/lab-", stringify!($file), ".rs"));
+            })+
+        }
+
         static LABS: [Entry; [$(stringify!($file)),+].len()] = [$(Entry {
-            card: Card::of(&$folder::lab::$about),
-            lab: lazy!($file: &'static Lab = const { &Lab::new(
-                &$folder::lab::$about,
-                &$folder::lab::FACTORY,
-                [$($folder::lab::$fixed,)? &[]][0],
-            ) }),
+            card: Card::of(&compiled::$file::ABOUT),
+            lab: lazy!($file: &'static Lab = const {
+                &Lab::new(&compiled::$file::ABOUT, &$folder::lab::FACTORY, compiled::$file::FIXED)
+            }),
             texts: texts!($folder),
         }),+];
 
         /// Returns every lab's home page summary, in card order. In the browser, summaries and contents are
         /// loaded with the code that uses them.
         pub fn summaries() -> impl Iterator<Item = Summary> {
-            [$(lines!(summary of &$folder::lab::$about)),+].into_iter().map(Summary::read)
+            [$(compiled::$file::SUMMARY),+].into_iter().map(Summary::read)
         }
 
         /// Returns every lab's searchable contents, in card order.
         pub fn contents() -> impl Iterator<Item = Contents> {
-            [$(lines!(contents of &$folder::lab::$about)),+].into_iter().map(Contents::read)
+            [$(compiled::$file::CONTENTS),+].into_iter().map(Contents::read)
         }
 
         /// Returns every lab's rules, in card order.
         pub fn rules() -> impl Iterator<Item = Vec<RuleCard>> {
             static RULES: &[(&str, &[netsplit_sim::Setting])] = &[$((
                 include_str!(concat!(env!("OUT_DIR"), "/rules-", stringify!($folder))),
-                [$($folder::lab::$fixed,)? &[]][0],
+                compiled::$file::FIXED,
             )),+];
             RULES.iter().map(|(lines, fixed)| rules::read(lines, fixed))
         }
 
         /// Returns the variants of the lab with this id. In the browser, they are loaded with the exercises.
         pub fn variants(id: &str) -> Option<&'static Variants> {
-            static VARIANTS: &[&Variants] = &[$(variants_in!($folder $($variants)?)),+];
+            static VARIANTS: &[&Variants] = &[$(&compiled::$file::VARIANTS),+];
             cards().position(|card| card.id == id).map(|place| VARIANTS[place])
         }
 
         /// Every lab's glossary, in card order.
         static WORDS: Lazy<&'static [&'static [Word]]> =
-            lazy!(words: &'static [&'static [Word]] = const { &[$($folder::lab::GLOSSARY),+] });
+            lazy!(words: &'static [&'static [Word]] = const { &[$(compiled::$file::GLOSSARY),+] });
 
         #[cfg(test)]
         const FILES: &[&str] = &[$(stringify!($file)),+];
@@ -112,53 +104,53 @@ macro_rules! labs {
 
 // All labs, in the order they appear on the home page.
 labs! {
-    raft, raft: ABOUT;
-    paxos, paxos: ABOUT;
-    multi_paxos, multi_paxos: ABOUT;
-    zab, zab: ABOUT;
-    pbft, pbft: ABOUT;
-    generals, generals: ABOUT;
-    flp, flp: ABOUT;
-    proof_of_work, proof_of_work: ABOUT;
-    proof_of_stake, proof_of_stake: ABOUT;
-    acid, acid: ABOUT;
-    two_phase_commit, atomic_commit: TWO_PHASE with TWO_PHASE_FIXED, TWO_PHASE_VARIANTS;
-    three_phase_commit, atomic_commit: THREE_PHASE with THREE_PHASE_FIXED, THREE_PHASE_VARIANTS;
-    saga, saga: ABOUT;
-    spanner, spanner: ABOUT;
-    optimistic, optimistic: ABOUT;
-    primary_backup, primary_backup: ABOUT;
-    chain, chain: ABOUT;
-    multi_leader, multi_leader: ABOUT;
-    crdt, crdt: ABOUT;
-    partitions, partitions: ABOUT;
-    consistency, consistency: ABOUT;
-    quorum, quorum: ABOUT;
-    isr, isr: ABOUT;
-    split_brain, split_brain: ABOUT;
-    detectors, detectors: ABOUT;
-    gossip, gossip: ABOUT;
-    elections, elections: ABOUT;
-    mutual_exclusion, mutual_exclusion: ABOUT;
-    coordination, coordination: ABOUT;
-    rpc, rpc: ABOUT;
-    retries, retries: ABOUT;
-    messaging, messaging: ABOUT;
-    load_balancing, load_balancing: ABOUT;
-    tracing, tracing: ABOUT;
-    deployment, deployment: ABOUT;
-    caches, caches: ABOUT;
-    placement, placement: ABOUT;
-    chord, chord: ABOUT;
-    shards, shards: ABOUT;
-    mapreduce, mapreduce: ABOUT;
-    streams, streams: ABOUT;
-    dfs, dfs: ABOUT;
-    swarm, swarm: ABOUT;
-    clocks, clocks: ABOUT;
-    clock_sync, clock_sync: ABOUT;
-    snapshots, snapshots: ABOUT;
-    broadcast, broadcast: ABOUT;
+    raft, raft: CODE;
+    paxos, paxos: CODE;
+    multi_paxos, multi_paxos: CODE;
+    zab, zab: CODE;
+    pbft, pbft: CODE;
+    generals, generals: CODE;
+    flp, flp: CODE;
+    proof_of_work, proof_of_work: CODE;
+    proof_of_stake, proof_of_stake: CODE;
+    acid, acid: CODE;
+    two_phase_commit, atomic_commit: TWO_PHASE;
+    three_phase_commit, atomic_commit: THREE_PHASE;
+    saga, saga: CODE;
+    spanner, spanner: CODE;
+    optimistic, optimistic: CODE;
+    primary_backup, primary_backup: CODE;
+    chain, chain: CODE;
+    multi_leader, multi_leader: CODE;
+    crdt, crdt: CODE;
+    partitions, partitions: CODE;
+    consistency, consistency: CODE;
+    quorum, quorum: CODE;
+    isr, isr: CODE;
+    split_brain, split_brain: CODE;
+    detectors, detectors: CODE;
+    gossip, gossip: CODE;
+    elections, elections: CODE;
+    mutual_exclusion, mutual_exclusion: CODE;
+    coordination, coordination: CODE;
+    rpc, rpc: CODE;
+    retries, retries: CODE;
+    messaging, messaging: CODE;
+    load_balancing, load_balancing: CODE;
+    tracing, tracing: CODE;
+    deployment, deployment: CODE;
+    caches, caches: CODE;
+    placement, placement: CODE;
+    chord, chord: CODE;
+    shards, shards: CODE;
+    mapreduce, mapreduce: CODE;
+    streams, streams: CODE;
+    dfs, dfs: CODE;
+    swarm, swarm: CODE;
+    clocks, clocks: CODE;
+    clock_sync, clock_sync: CODE;
+    snapshots, snapshots: CODE;
+    broadcast, broadcast: CODE;
 }
 
 /// Returns the cards of all labs.

@@ -1,7 +1,9 @@
 //! Builds the scenarios that come with a lab: its opening, its scenes and its challenges.
 
 use crate::lab::{Lab, Settings};
+use crate::scenario::text::InputFormat;
 use crate::scenario::{Goal, RoleBinding, Scenario, ScenarioError};
+use netsplit_kit::lab::Script;
 use netsplit_sim::{Input, Micros, Setting, TimedInput, When};
 
 /// The seed used when a URL doesn't give one. It was chosen because the first minute of its run makes a good
@@ -19,8 +21,7 @@ pub fn fresh(lab: &Lab) -> Scenario {
 /// Fails if the lab has no such scene.
 pub fn from_scene(lab: &Lab, id: &str) -> Result<Scenario, ScenarioError> {
     let scene = lab.scene(id).ok_or_else(|| unknown_scene(lab, id))?;
-    let run = (scene.settings, scene.seed, scene.script);
-    Ok(scripted(lab, scene.id, run))
+    Ok(scripted(lab, scene.id, scene.seed, scene.script))
 }
 
 /// Returns the error for a scene that `lab` doesn't have.
@@ -49,14 +50,34 @@ pub fn rebind_roles(lab: &Lab, scenario: &mut Scenario) {
 pub fn script(lab: &Lab, id: Option<&str>, settings: &Settings, seed: u64) -> Vec<TimedInput> {
     match id.map(|id| (lab.scene(id), lab.challenge(id))) {
         Some((Some(scene), _)) => RoleBinding::new(lab, scene, settings, seed).inputs,
-        Some((None, Some(challenge))) => timed((challenge.script)()),
+        Some((None, Some(challenge))) => timed(lab, challenge.script),
         _ => Vec::new(),
     }
 }
 
+/// Parses the script of one of the lab's scenes or challenges. Returns the inputs with their times in µs.
+///
+/// # Panics
+/// Panics if the script doesn't fit the lab, which `tests/labs/text.rs` reports with the file and the line.
+pub fn inputs(lab: &Lab, script: Script) -> Vec<(Micros, Input)> {
+    if script.lines.is_empty() {
+        return Vec::new();
+    }
+    let settings: Settings = script.settings.iter().map(Setting::to_pair).collect();
+    let Ok(world) = lab.build(&settings, DEFAULT_SEED) else { panic!("a script's settings are invalid") };
+    let format = InputFormat { lab, nodes: world.node_names() };
+    let mut inputs = Vec::new();
+    for (at, action) in script.actions() {
+        let Ok(input) = format.parse(action) else { panic!("a script's action is invalid: {action}") };
+        inputs.push((at, input));
+    }
+    inputs
+}
+
 /// Converts a script into inputs that are scheduled by time alone.
-fn timed(script: Vec<(Micros, Input)>) -> Vec<TimedInput> {
-    script.into_iter().map(|(at, input)| TimedInput { when: When::after_all_events_at(at), input }).collect()
+pub(super) fn timed(lab: &Lab, script: Script) -> Vec<TimedInput> {
+    let inputs = inputs(lab, script).into_iter();
+    inputs.map(|(at, input)| TimedInput { when: When::after_all_events_at(at), input }).collect()
 }
 
 /// Builds the scenario for one of a lab's challenges. To keep links short, the caption isn't copied into the
@@ -69,25 +90,21 @@ pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, ScenarioError> {
         let known = lab.about.challenges.iter().map(|challenge| challenge.id).collect::<Vec<_>>().join(", ");
         ScenarioError::Challenge(id.chars().take(40).collect(), known)
     })?;
-    let run = (challenge.settings, challenge.seed, challenge.script);
-    let mut scenario = scripted(lab, challenge.id, run);
+    let mut scenario = scripted(lab, challenge.id, challenge.seed, challenge.script);
     let given = scenario.inputs.len() as u32;
     let aim = challenge.aim.map(|name| (*name).to_owned());
     scenario.goal = Some(Goal { aim, par: challenge.par, given });
     Ok(scenario)
 }
 
-/// The settings, seed and script of a scene or challenge.
-type Run = (&'static [Setting], u64, fn() -> Vec<(Micros, Input)>);
-
-/// Builds the scenario for the scene or challenge `id` from its settings, seed and script.
-fn scripted(lab: &Lab, id: &str, (settings, seed, script): Run) -> Scenario {
+/// Builds the scenario for the scene or challenge `id`.
+fn scripted(lab: &Lab, id: &str, seed: u64, script: Script) -> Scenario {
     Scenario {
         lab: lab.about.id.to_owned(),
-        settings: settings.iter().map(Setting::to_pair).collect(),
+        settings: script.settings.iter().map(Setting::to_pair).collect(),
         seed,
         scene: Some(id.to_owned()),
-        inputs: timed(script()),
+        inputs: timed(lab, script),
         ..Scenario::default()
     }
 }

@@ -2,6 +2,7 @@
 //! roles. With another seed, a different node may be the leader, so inputs aimed at the leader are redirected
 //! to that node.
 
+use super::preset;
 use super::text::InputFormat;
 use crate::lab::{Lab, Settings};
 use netsplit_kit::lab::Scene;
@@ -27,13 +28,7 @@ impl RoleBinding {
     /// Works out which node holds each role under the given seed. If the run's nodes differ from the scene's,
     /// the script is used unchanged.
     pub fn new(lab: &Lab, scene: &Scene, settings: &Settings, seed: u64) -> Self {
-        let script = || (scene.script)().into_iter();
-        let as_written = || RoleBinding {
-            inputs: script()
-                .map(|(at, input)| TimedInput { when: When::after_all_events_at(at), input })
-                .collect(),
-            names: Vec::new(),
-        };
+        let as_written = || RoleBinding { inputs: preset::timed(lab, scene.script), names: Vec::new() };
         if seed == scene.seed {
             return as_written();
         }
@@ -46,7 +41,8 @@ impl RoleBinding {
         }
         let nodes = own.node_names().to_vec();
         let mut casting = RoleFinder { lab, own, other, cast: (0..nodes.len()).collect(), nodes, late: 0 };
-        let inputs = script().map(|(at, input)| casting.play(at, &input)).collect();
+        let script = preset::inputs(lab, scene.script);
+        let inputs = script.into_iter().map(|(at, input)| casting.play(at, &input)).collect();
         let RoleFinder { cast, nodes, .. } = casting;
         let names = cast.iter().enumerate().filter(|(node, other)| node != *other);
         RoleBinding {

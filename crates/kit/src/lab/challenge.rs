@@ -1,7 +1,7 @@
-//! Challenges: goals for the user to achieve by hand, defined as data next to the protocol they target.
+//! Challenges: goals for the user to achieve by hand.
 
-use super::Settings;
-use netsplit_sim::{Input, MS, Micros};
+use super::{Script, Settings};
+use netsplit_sim::{MS, Micros};
 use serde::{Deserialize, Serialize};
 
 /// The time allowed between the last action and reaching the goal, in simulated µs. Every challenge can be
@@ -47,13 +47,12 @@ pub struct Challenge {
     /// The settings that differ from the lab's defaults.
     pub settings: Settings,
     pub seed: u64,
-    /// Returns the setup inputs with their times in µs, in chronological order. The challenge starts after
-    /// the last input.
-    pub script: fn() -> Vec<(Micros, Input)>,
+    /// The setup. The challenge starts after its last action.
+    pub script: Script,
     /// The condition that completes the challenge.
     pub aim: Aim<&'static str>,
-    /// The number of actions in `solution`. Lists show it without loading the lab's code.
+    /// The number of actions in `solution`.
     pub par: u16,
-    /// Returns the shortest known solution, as inputs with their times in µs.
-    pub solution: fn() -> Vec<(Micros, Input)>,
+    /// The shortest known solution.
+    pub solution: Script,
 }

@@ -1,4 +1,4 @@
-//! One-click comparisons, each defined as data next to the protocol of its left-hand run.
+//! One-click comparisons, each of which belongs to the lab of its left-hand run.
 
 use super::Settings;
 

@@ -146,6 +146,7 @@ impl Participants {
 pub type Prologue = fn(&Participants, Faults) -> Vec<(Micros, Input)>;
 
 /// Describes how the search should try to break a lab.
+#[derive(Clone, Copy)]
 pub struct FaultModel {
     /// The roles of the nodes that may crash, pause or have skewed clocks.
     pub targets: &'static [&'static str],

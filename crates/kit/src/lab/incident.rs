@@ -3,7 +3,7 @@
 use super::Aim;
 
 /// The true story behind two of a lab's scenes. It isn't part of [`About`](super::About), so that the page
-/// downloads it only when it is shown. All prose must be marked for translation.
+/// downloads it only when it is shown.
 pub struct Incident {
     /// The lab's id.
     pub lab: &'static str,

@@ -1,5 +1,5 @@
-//! The types that a protocol's `lab` folder uses to describe its lab: title, scenes, challenges, comparisons
-//! and fault model.
+//! The types that describe a lab. Its `lab` module supplies a [`LabCode`], and the catalogue compiles the rest
+//! from the text files in its folder (`docs/lab-text.md`).
 
 mod challenge;
 mod comparison;
@@ -12,7 +12,7 @@ pub use challenge::{Aim, Challenge, GOAL_TIMEOUT};
 pub use comparison::Comparison;
 pub use fault_model::{FaultModel, Faults, Participants, Prologue, SLIGHT_DRIFT};
 pub use incident::{Incident, IncidentKind, RemedySource};
-pub use scene::Scene;
+pub use scene::{Scene, Script};
 pub use variants::{RuleOff, SafeVariant, Variants};
 
 use crate::experiment::Experiment;
@@ -21,6 +21,9 @@ use netsplit_sim::{Setting, StoryTemplate};
 
 /// A list of settings, such as `&[param::servers.is(3), param::timeout.ms(150)]`.
 pub type Settings = &'static [Setting];
+
+/// A glossary term and its definition.
+pub type Word = (&'static str, &'static str);
 
 /// The run that a lab shows when it is opened without any options.
 #[derive(Clone, Copy, Debug)]
@@ -32,24 +35,22 @@ pub struct Opening {
     pub subject: &'static str,
 }
 
-impl Opening {
-    /// Opens on the lab's default run, which must show `subject`.
-    pub const fn plain(subject: &'static str) -> Self {
-        Opening { scene: None, subject }
-    }
-
-    /// Opens on the scenario `scene`, which must show `subject`.
-    pub const fn scene(scene: &'static str, subject: &'static str) -> Self {
-        Opening { scene: Some(scene), subject }
-    }
-}
-
 /// The configurations of a lab that the benchmark page runs.
+#[derive(Clone, Copy)]
 pub struct Measured {
     /// Named workloads, such as idle and busy, for measuring seek time in long runs.
     pub loads: &'static [(&'static str, Settings)],
     /// Named cluster sizes for measuring the time to draw a frame.
     pub sizes: &'static [(&'static str, Settings)],
+}
+
+/// The fields of [`About`] that are written in Rust.
+pub struct LabCode {
+    pub story: &'static [&'static [&'static StoryTemplate]],
+    pub experiments: &'static [Experiment],
+    pub fault_model: FaultModel,
+    pub judged: Option<Model>,
+    pub measured: Measured,
 }
 
 impl About {
@@ -65,7 +66,7 @@ impl About {
             about: "",
             source: "",
             simplifications: &[],
-            opening: Opening::plain(""),
+            opening: Opening { scene: None, subject: "" },
             scenes: &[],
             family: None,
             comparisons: &[],
@@ -84,7 +85,7 @@ impl About {
     }
 }
 
-/// The description of a lab, defined in its protocol's folder.
+/// The description of a lab.
 pub struct About {
     /// The identifier used in links, such as `raft`.
     pub id: &'static str,

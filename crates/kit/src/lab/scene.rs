@@ -1,7 +1,28 @@
 //! Scenes: the ready-made scenarios that a lab offers.
 
 use super::{Aim, Settings};
-use netsplit_sim::{Input, Micros};
+use netsplit_sim::Micros;
+
+/// Timed actions, in the language of lessons. The engine turns them into inputs (`preset::inputs`).
+#[derive(Clone, Copy, Debug)]
+pub struct Script {
+    /// The settings that determine which nodes the names refer to.
+    pub settings: Settings,
+    /// A line for each action, with its time in µs: `550000 kill n1`. A single string keeps the script in its
+    /// lab's download, whereas the linker would share a common action such as `heal` among labs.
+    pub lines: &'static str,
+}
+
+impl Script {
+    /// Returns the actions and their times, in chronological order. Each is applied after all other events
+    /// that are due at its time.
+    pub fn actions(self) -> impl Iterator<Item = (Micros, &'static str)> {
+        self.lines.lines().filter_map(|line| {
+            let (at, action) = line.split_once(' ')?;
+            Some((at.parse().ok()?, action))
+        })
+    }
+}
 
 /// A ready-made scenario: settings, a seed and a script of timed inputs, with a title and a caption.
 #[derive(Debug)]
@@ -15,9 +36,7 @@ pub struct Scene {
     /// Overrides of the lab's default settings.
     pub settings: Settings,
     pub seed: u64,
-    /// Returns the inputs and their times in µs, in chronological order. Each input is applied after all other
-    /// events due at that time.
-    pub script: fn() -> Vec<(Micros, Input)>,
+    pub script: Script,
     /// The end time, in µs. The transcript and the tests run up to this time.
     pub until: Micros,
     /// The event that the scene demonstrates: a milestone, another story sentence, or the violation of a

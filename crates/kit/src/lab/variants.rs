@@ -22,7 +22,7 @@ pub struct SafeVariant {
     pub change: Settings,
     /// The property's id.
     pub keeps: &'static str,
-    /// The argument for why no run violates the property, marked for translation.
+    /// The argument for why no run violates the property.
     pub because: &'static str,
 }
 
@@ -30,6 +30,6 @@ pub struct SafeVariant {
 /// which would give the answer away.
 pub struct RuleOff {
     pub rule: Switch,
-    /// A sentence or two, marked for translation.
+    /// A sentence or two.
     pub behaviour: &'static str,
 }

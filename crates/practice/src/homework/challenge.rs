@@ -82,7 +82,7 @@ impl ChallengeItem {
             return Err(RunError::Missed);
         };
         // Changing a setting would make many challenges trivial, but a few challenges are about a setting.
-        let solution = (self.challenge.solution)().into_iter();
+        let solution = preset::inputs(self.lab, self.challenge.solution).into_iter();
         let keys = solution
             .filter_map(|(_, input)| if let Input::Set { key, .. } = input { Some(key) } else { None });
         replay(&self.start(), &self.challenge.aim, &keys.collect::<Vec<_>>(), &payload)

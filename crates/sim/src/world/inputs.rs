@@ -20,6 +20,7 @@ use netsplit_text::{marked, t, tr};
 macro_rules! templates {
     ($($name:ident $id:literal $text:literal;)*) => {
         $(static $name: crate::StoryTemplate = crate::StoryTemplate { id: $id, text: $text, milestone: None };)*
+        pub(super) const STORY: &[&crate::StoryTemplate] = &[$(&$name),*];
     };
 }
 pub(super) use templates;

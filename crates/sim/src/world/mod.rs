@@ -27,6 +27,9 @@ use nodes::ProtocolState;
 pub(crate) use runtime::NodeRuntime;
 use runtime::SkewedClock;
 
+/// The sentences in which the simulator narrates faults and other inputs.
+pub const WORLD_STORY: &[&[&crate::StoryTemplate]] = &[inputs::STORY, disks::STORY];
+
 /// A reusable buffer whose contents are not copied when the world is cloned.
 #[derive(Debug, Default)]
 struct Scratch<T>(T);

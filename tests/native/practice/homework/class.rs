@@ -33,7 +33,7 @@ pub fn hand_in(homework: &Homework, id: &str, is_right: impl Fn(usize, usize) ->
         }
     }
     for (index, item) in homework.challenges.iter().enumerate() {
-        let mut actions = (item.challenge.solution)();
+        let mut actions = preset::inputs(item.lab, item.challenge.solution);
         if !is_right(variant.problems.len() + index, 0) {
             actions.pop();
         }

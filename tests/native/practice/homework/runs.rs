@@ -13,7 +13,7 @@ use netsplit_test_support::runs::{chosen_labs, set};
 /// Returns the verdict on a challenge's solution after `forge` has tampered with its link.
 fn forged(challenge: &str, forge: impl FnOnce(&mut Scenario)) -> Result<usize, RunError> {
     let item = homework(&format!("challenges={challenge}")).challenges[0];
-    let shared = shared_run(&item, &(item.challenge.solution)());
+    let shared = shared_run(&item, &preset::inputs(item.lab, item.challenge.solution));
     let mut run = link::decode(shared.rsplit('/').next().unwrap()).unwrap();
     forge(&mut run);
     item.check(&payload::moment_address(&link::encode(&run)))
@@ -28,7 +28,7 @@ fn every_challenge_accepts_its_solution_but_not_without_the_last_action() {
     for lab in chosen_labs() {
         for challenge in lab.about.challenges {
             let item = ChallengeItem { lab, challenge, points: None };
-            let solution = (challenge.solution)();
+            let solution = preset::inputs(lab, challenge.solution);
             assert_eq!(item.check(&shared_run(&item, &solution)), Ok(solution.len()), "{item}");
             let unfinished = shared_run(&item, &solution[..solution.len() - 1]);
             assert_eq!(item.check(&unfinished), Err(RunError::Missed), "{item}");

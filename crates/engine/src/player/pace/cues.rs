@@ -97,5 +97,5 @@ impl Cues {
 fn first_move(branch: &Branch) -> Option<Micros> {
     let challenge = branch.setup.lab.challenge(branch.setup.scene?)?;
     let untouched = branch.inputs.len() == branch.setup.goal.as_ref()?.given as usize;
-    (challenge.solution)().first().map(|(at, _)| *at).filter(|_| untouched)
+    challenge.solution.actions().next().map(|(at, _)| at).filter(|_| untouched)
 }

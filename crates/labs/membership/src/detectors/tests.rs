@@ -6,6 +6,7 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
 use crate::settings::standing;
+use netsplit_engine::scenario::preset;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill};
 use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};
@@ -82,7 +83,7 @@ fn each_application_reacts_when_phi_reaches_its_threshold() {
         let reaction = told.find(|((at, _), facts)| *at > crash && facts[..2] == ["n1", "n3"]);
         let ((at, _), _) = reaction.expect("n1 reacts");
         let mut world = world(lab("detectors"), &pairs(played.scene.settings), played.scene.seed);
-        play_on(&mut *world, &(played.scene.script)()[..2]);
+        play_on(&mut *world, &preset::inputs(lab("detectors"), played.scene.script)[..2]);
         run(&mut *world, (at + 1) * MS, &mut Trace::default());
         let threshold = plot(&*world).levels[2 - line].0;
         let phi = level(&*world);
@@ -128,7 +129,7 @@ fn after_warm_up_phi_accrual_avoids_the_false_suspicions_of_a_timeout() {
         let settings = [pairs(uneven.settings), vec![("method", method)]].concat();
         let mut world = world(lab("detectors"), &settings, uneven.seed);
         let mut trace = Trace::default();
-        play_on(&mut *world, &(uneven.script)());
+        play_on(&mut *world, &preset::inputs(lab("detectors"), uneven.script));
         run(&mut *world, uneven.until, &mut trace);
         assert_eq!(world.violation_count(), 0, "every suspicion ends");
         let shown = trace.story.iter().filter(|told| told.when.at > uneven.opens);

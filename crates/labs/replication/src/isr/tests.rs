@@ -60,7 +60,7 @@ fn a_record_is_acknowledged_when_all_in_sync_replicas_have_it() {
 fn the_picture_shows_a_record_that_waits_for_a_crashed_replica() {
     let scene = lab("isr").scene("remedy").expect("the scene exists");
     let mut world = world(lab("isr"), &pairs(scene.settings), scene.seed);
-    runs::play_on(&mut *world, &(scene.script)()[..3]);
+    runs::play_on(&mut *world, &preset::inputs(lab("isr"), scene.script)[..3]);
     let mut picture_at = |ms: u64| {
         world.run(When::after_all_events_at(ms * MS), None);
         world.picture().expect("the lab has a picture")
@@ -222,7 +222,10 @@ fn an_eligible_replica_is_preferred_to_a_leader_that_lost_records() {
     assert_eq!((played.violated(), logs(&played)), (vec![], ["x1"; 2].map(str::to_owned)));
     let settings = [&pairs(played.scene.settings)[..], &[("eligible_leaders", 0)]].concat();
     let mut before_kip_966 = world(lab("isr"), &settings, played.scene.seed);
-    assert!(runs::play_on(&mut *before_kip_966, &(played.scene.script)()).contains(ACKNOWLEDGED_LOST));
+    assert!(
+        runs::play_on(&mut *before_kip_966, &preset::inputs(lab("isr"), played.scene.script))
+            .contains(ACKNOWLEDGED_LOST)
+    );
 }
 
 #[test]

@@ -7,6 +7,7 @@ mod status;
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay;
+use netsplit_engine::scenario::preset;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, run_command};
 use netsplit_sim::{Figure, MS, NodeId, PropertyStatus, When};
@@ -34,7 +35,7 @@ fn zaves_corrections_keep_a_live_successor() {
     for (id, rule) in [("broken-ring-bug", "verify"), ("dead-successor-bug", "join_with_list")] {
         let original = played(lab("chord"), id);
         assert_eq!(original.violated(), ["One Live Successor"], "{id}");
-        let mut inputs = (original.scene.script)();
+        let mut inputs = preset::inputs(lab("chord"), original.scene.script);
         inputs.insert(0, (0, set(rule, 1)));
         let mut corrected = world(lab("chord"), &pairs(original.scene.settings), original.scene.seed);
         assert!(play_on(&mut *corrected, &inputs).is_empty(), "{id}");

@@ -14,7 +14,7 @@
 //! | §4.3 and 4.5: re-replication, stale replicas | `master` |
 //!
 //! Replica placement follows HDFS (see *Replica Placement* in its documentation): one replica near the
-//! writer, and two on a single other rack. The simplifications are listed in `lab/mod.rs`.
+//! writer, and two on a single other rack. The simplifications are listed in `about.md`.
 //!
 //! For comparison, `nfs` has a single server, and clients that cache what they have read (RFC 1813, §4.11).
 

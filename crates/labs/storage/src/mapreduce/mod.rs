@@ -13,7 +13,7 @@
 //! | §3.6, backup tasks | `master` |
 //! | §4.3, the combiner function | `word_count`, `worker` |
 //!
-//! The simplifications are listed in `lab/mod.rs`.
+//! The simplifications are listed in `about.md`.
 
 mod job;
 pub mod lab;

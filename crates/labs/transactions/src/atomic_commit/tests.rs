@@ -8,6 +8,7 @@ use crate::every::TestPlan;
 use crate::replay::{all_causes, broken, replay, scripted, typed, violated_at};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::preset;
 use netsplit_kit::script::{delay, kill, restart, run_command};
 use netsplit_sim::{
     CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When,
@@ -117,7 +118,7 @@ fn while_banks_are_blocked_termination_is_pending_and_the_lock_is_shown() {
     let lab = two();
     let scene = lab.scene("coordinator-crash").expect("the scene exists");
     let mut world = world(lab, &pairs(scene.settings), scene.seed);
-    for (at, input) in (scene.script)().into_iter().filter(|(at, _)| *at < 2_000 * MS) {
+    for (at, input) in preset::inputs(lab, scene.script).into_iter().filter(|(at, _)| *at < 2_000 * MS) {
         world.run(When::after_all_events_at(at), None);
         world.apply_input(&input, None).expect("a scene's inputs can be");
     }
@@ -219,7 +220,7 @@ fn a_transaction_missing_from_the_log_is_presumed_aborted() {
 fn with_presumed_abort_a_bank_forces_commits_but_not_aborts() {
     let scene = two().scene("presumed-abort").expect("the scene exists");
     let mut world = world(two(), &pairs(scene.settings), scene.seed);
-    play_on(&mut *world, &(scene.script)());
+    play_on(&mut *world, &preset::inputs(two(), scene.script));
     let last_record = |world: &dyn Sim| {
         let cell = log_cells(world, NodeId(1)).pop().expect("p1 has a log");
         (cell.mark, cell.committed)
@@ -283,7 +284,7 @@ fn quorums_survive_the_four_scenes_that_break_three_phase_commit() {
     for id in ["split", "pause", "late", "late-pre-commit"] {
         let scene = three().scene(id).expect("the scene exists");
         let mut world = world(three(), &[&pairs(scene.settings)[..], &[("quorum", 1)]].concat(), scene.seed);
-        play_on(&mut *world, &(scene.script)());
+        play_on(&mut *world, &preset::inputs(three(), scene.script));
         world.run(When::after_all_events_at(scene.until + SECOND), None);
         assert_eq!(world.violation_count(), 0, "{id}");
     }
@@ -350,7 +351,7 @@ fn partitions_pauses_and_delays_break_agreement_in_three_phase_commit() {
 fn without_the_late_message_the_same_crashes_violate_nothing() {
     for scene in ["late", "late-pre-commit"] {
         let scene = three().scene(scene).expect("the scene exists");
-        let script = (scene.script)();
+        let script = preset::inputs(three(), scene.script);
         let late = |(_, input): &(Micros, Input)| matches!(input, Input::Postpone(..));
         assert_eq!(script.iter().filter(|step| late(step)).count(), 1, "{}", scene.id);
         let mut world = world(three(), &pairs(scene.settings), scene.seed);

@@ -55,7 +55,7 @@ fn authored(lab: &Lab) -> impl Iterator<Item = (&'static str, Scenario)> {
         let Aim::Violate(property) = challenge.aim else { return None };
         let mut run = Scenario { scene: None, goal: None, ..preset::from_challenge(lab, challenge.id).ok()? };
         let timed = |(at, input)| TimedInput { when: When::after_all_events_at(at), input };
-        run.inputs.extend((challenge.solution)().into_iter().map(timed));
+        run.inputs.extend(preset::inputs(lab, challenge.solution).into_iter().map(timed));
         Some((property, run))
     });
     scenes.chain(challenges)

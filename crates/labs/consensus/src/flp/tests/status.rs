@@ -1,7 +1,6 @@
 //! Tests the status of asynchronous consensus, and the instances that follow a fault.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
-use netsplit_consensus::flp::lab::{ABOUT, FACTORY};
 use netsplit_consensus::flp::param;
 use netsplit_kit::script::{cut, kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Unknown, Working};
@@ -52,13 +51,13 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn the_status_tells_the_adversary_from_a_livelock() {
     for (scene, words) in [("for-ever", "adversary"), ("five", "adversary"), ("dead-or-slow", "swap 0 and 1")]
     {
-        assert_status(&*after_scene(&FACTORY, &ABOUT, scene), Blocked, words);
+        assert_status(&*after_scene("flp", scene), Blocked, words);
     }
 }
 
 #[test]
 fn a_process_that_has_missed_an_instance_catches_up_without_a_violation() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "coin");
+    let world = &mut *after_scene("flp", "coin");
     apply(world, &kill(NodeId(0)));
     assert_status(world, Finished, "stands. A new instance");
     work_for(world, 1_000 * MS);
@@ -70,7 +69,7 @@ fn a_process_that_has_missed_an_instance_catches_up_without_a_violation() {
 
 #[test]
 fn a_process_that_is_rounds_behind_is_not_written_off() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "dead-or-slow");
+    let world = &mut *after_scene("flp", "dead-or-slow");
     run_for(world, 1_000 * MS);
     let crashed = world.frame().nodes.into_iter().find(|node| node.health == Health::Crashed);
     apply(world, &restart(crashed.expect("the scene kills a process").id));
@@ -79,7 +78,7 @@ fn a_process_that_is_rounds_behind_is_not_written_off() {
 
 #[test]
 fn no_side_is_singled_out_if_none_has_a_quorum() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "for-ever");
+    let world = &mut *after_scene("flp", "for-ever");
     apply(world, &cut(&[&[NodeId(0)], &[NodeId(1)], &[NodeId(2)]]));
     assert_status(world, Blocked, "no side has that many");
 }

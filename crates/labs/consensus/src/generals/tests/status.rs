@@ -1,7 +1,6 @@
 //! Tests the generals' status, and how they regroup.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, work_for};
-use netsplit_consensus::generals::lab::{ABOUT, FACTORY};
 use netsplit_consensus::generals::parameters::Order;
 use netsplit_consensus::generals::{Traitor, param};
 use netsplit_kit::script::{cut, drift, kill, restart, run_command};
@@ -58,7 +57,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn a_crash_counts_as_a_fault_until_the_general_has_regrouped() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "traitor-lieutenant");
+    let world = &mut *after_scene("generals", "traitor-lieutenant");
     apply(world, &kill(NodeId(1)));
     assert_status(world, Blocked, "2 of 4 generals are traitors or down.");
     apply(world, &restart(NodeId(1)));
@@ -68,7 +67,7 @@ fn a_crash_counts_as_a_fault_until_the_general_has_regrouped() {
 
 #[test]
 fn correcting_a_clock_gets_the_rounds_back_in_step() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "traitor-lieutenant");
+    let world = &mut *after_scene("generals", "traitor-lieutenant");
     for (ppm, state, words) in [(100_000, Partial, "out of step"), (0, Working, "will obey")] {
         apply(world, &drift(NodeId(1), ppm));
         work_for(world, 2_000 * MS);
@@ -78,14 +77,14 @@ fn correcting_a_clock_gets_the_rounds_back_in_step() {
 
 #[test]
 fn one_cut_link_does_not_cut_the_traitor_off() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "traitor-lieutenant");
+    let world = &mut *after_scene("generals", "traitor-lieutenant");
     apply(world, &cut(&[&[NodeId(1)], &[NodeId(3)]]));
     assert_status(world, Working, "Only the traitor's links are affected.");
 }
 
 #[test]
 fn a_commander_that_regroups_is_not_undecided() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "traitor-lieutenant");
+    let world = &mut *after_scene("generals", "traitor-lieutenant");
     apply(world, &run_command(NodeId(0), "regroup", &[]));
     work_for(world, MS);
     assert_eq!(cards(world)[0].1, "starts over");

@@ -1,7 +1,7 @@
 //! Tests Paxos's status, and the proposals that follow a fault.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
-use netsplit_consensus::paxos::lab::{ABOUT, FACTORY};
+use netsplit_consensus::paxos::lab::FACTORY;
 use netsplit_consensus::paxos::param;
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
@@ -66,7 +66,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "debit");
+    let world = &mut *after_scene("paxos", "debit");
     assert_status(world, Finished, "debit 500 is chosen for good.");
     assert_eq!(world.ongoing_work(), []);
     apply(world, &cut(&[&[0, 1].map(NodeId), &[2, 3, 4, 5, 6].map(NodeId)]));
@@ -83,7 +83,7 @@ fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
 
 #[test]
 fn proposals_need_a_majority_of_the_acceptors() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "debit");
+    let world = &mut *after_scene("paxos", "debit");
     for (input, state, words) in [
         (kill(NodeId(2)), Finished, "2 of the 3 acceptors and need 2"),
         (kill(NodeId(3)), Blocked, "Restart A1."),
@@ -98,8 +98,8 @@ fn proposals_need_a_majority_of_the_acceptors() {
 
 #[test]
 fn a_duel_is_blocked_until_a_proposer_gives_way() {
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "duel"), Blocked, "Tell P2 to give way.");
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "one-gives-way"), Finished, "stays chosen");
+    assert_status(&*after_scene("paxos", "duel"), Blocked, "Tell P2 to give way.");
+    assert_status(&*after_scene("paxos", "one-gives-way"), Finished, "stays chosen");
 }
 
 #[test]

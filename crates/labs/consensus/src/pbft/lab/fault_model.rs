@@ -1,11 +1,10 @@
 //! The faults that a search may inject when looking for a violation of PBFT's properties.
 
-use super::scenes::lying::lie;
-use crate::pbft::byzantine::TWO_REQUESTS;
+use crate::pbft::byzantine::{BYZANTINE_FAULTS, TWO_REQUESTS};
 use crate::pbft::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
-use netsplit_kit::script::run_command;
-use netsplit_sim::{Input, MS, RandomStream, Sim};
+use netsplit_kit::script::{byzantine, run_command};
+use netsplit_sim::{ByzantineFault, Input, MS, NodeId, RandomStream, Sim};
 
 /// PBFT is safe with up to f Byzantine replicas and any network faults.
 pub const FAULT_MODEL: FaultModel = FaultModel {
@@ -36,4 +35,9 @@ fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
         6 => lie(client, &TWO_REQUESTS),
         _ => run_command(replica, "timeout-now", &[]),
     })
+}
+
+/// Returns an input that gives `node` the Byzantine fault `way`.
+fn lie(node: NodeId, way: &ByzantineFault) -> Input {
+    byzantine(node, way, BYZANTINE_FAULTS)
 }

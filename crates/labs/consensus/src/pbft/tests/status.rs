@@ -2,12 +2,13 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
 use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, FORGED_REPLY, SILENT};
-use netsplit_consensus::pbft::lab::{ABOUT, FACTORY};
+use netsplit_consensus::pbft::lab::FACTORY;
 use netsplit_consensus::pbft::param;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{byzantine, cut, heal, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Factory, Input, MS, NodeId, PropertyStatus, Sim};
+use netsplit_test_support::runs::lab;
 
 const R0: NodeId = NodeId(0);
 const R3: NodeId = NodeId(3);
@@ -37,7 +38,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 }
 
 fn opening() -> Box<dyn Sim> {
-    let mut world = after_scene(&FACTORY, &ABOUT, "three-against-one");
+    let mut world = after_scene("pbft", "three-against-one");
     work_for(&mut *world, 1_000 * MS);
     world
 }
@@ -52,7 +53,7 @@ fn the_status_is_true_with_every_kind_of_liar() {
         },
         ..FACTORY
     };
-    TRIAL.check(&Lab::new(&ABOUT, &WITH_LIAR, &[]));
+    TRIAL.check(&Lab::new(lab("pbft").about, &WITH_LIAR, &[]));
 }
 
 #[test]

@@ -2,7 +2,6 @@
 
 use crate::replay::typed;
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
-use netsplit_consensus::proof_of_stake::lab::{ABOUT, FACTORY};
 use netsplit_consensus::proof_of_stake::param;
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
@@ -51,7 +50,7 @@ fn the_status_reports_missing_stake_slashing_and_conflicting_finality() {
         ("surround", Working, "surround vote"),
         ("leak-split", Partial, "Start a new run"),
     ] {
-        assert_status(&*after_scene(&FACTORY, &ABOUT, scene), state, words);
+        assert_status(&*after_scene("proof-of-stake", scene), state, words);
     }
 }
 
@@ -65,7 +64,7 @@ fn payments_from_both_sides_become_final_only_after_the_partition() {
 #[test]
 fn the_status_stays_green_once_finality_has_recovered() {
     for outage in [300, 500, 700, 900] {
-        let world = &mut *after_scene(&FACTORY, &ABOUT, "both-sides");
+        let world = &mut *after_scene("proof-of-stake", "both-sides");
         for (input, wait) in [
             (kill(NodeId(3)), 250),
             (kill(NodeId(2)), outage),

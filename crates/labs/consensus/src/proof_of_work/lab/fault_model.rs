@@ -1,11 +1,14 @@
 //! The faults that a search may inject when looking for a violation.
 
-use super::scenes::A_MINUTE_AHEAD;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, IDLE, THIEF};
 use crate::proof_of_work::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants, Prologue};
 use netsplit_kit::script::{byzantine, run_command};
-use netsplit_sim::{ByzantineFault, Input, MS, Micros, RandomStream};
+use netsplit_sim::{ByzantineFault, Input, MS, Micros, NodeId, RandomStream};
+
+const M1: NodeId = NodeId(1);
+/// Sets m1's clock a minute ahead.
+const A_MINUTE_AHEAD: Input = Input::Skew { node: M1, offset: 60_000_000, drift: 0 };
 
 /// The chain tolerates miner crashes and lost messages, but not partitions: a long partition produces two
 /// chains.

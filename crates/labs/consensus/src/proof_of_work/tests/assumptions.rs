@@ -1,6 +1,7 @@
 //! What the lab says about lost data and broken assumptions.
 
 use crate::consensus::{assumptions, each, liar, lost_at_ms, play, verdict};
+use netsplit_engine::scenario::preset;
 use netsplit_kit::script::{cut, kill, restart};
 use netsplit_sim::{Cause, Input, MS, NodeId};
 use netsplit_test_support::runs::{assert_says, lab, pairs, played, scripted, told_in_file};
@@ -12,7 +13,10 @@ fn a_reversed_payment_is_a_violation_even_if_the_shop_has_forgotten_the_sale() {
     let scene = lab("proof-of-work").scene("split").expect("the scene exists");
     let expected = [(vec!["Persistence"], 1), (vec!["Persistence", "Delivered Only Once"], 0)];
     for (fault, expected) in [kill, Input::Wipe].into_iter().zip(expected) {
-        let mut inputs: Vec<_> = (scene.script)().into_iter().map(|(at, input)| (at / MS, input)).collect();
+        let mut inputs: Vec<_> = preset::inputs(lab("proof-of-work"), scene.script)
+            .into_iter()
+            .map(|(at, input)| (at / MS, input))
+            .collect();
         inputs.extend([(2_500, fault(NodeId(0))), (2_500, restart(NodeId(0)))]);
         let played = scripted(lab("proof-of-work"), &pairs(scene.settings), scene.seed, &inputs, 5_000);
         assert_eq!((played.violated(), played.milestones("payment gone")), expected);

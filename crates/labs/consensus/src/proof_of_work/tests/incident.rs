@@ -2,13 +2,12 @@
 
 use crate::replay::{broken, typed};
 use crate::status::{after_scene, apply, assert_status, run_for};
-use netsplit_consensus::proof_of_work::lab::{ABOUT, FACTORY};
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Partial, Recovering, Working};
 use netsplit_sim::{MS, NodeId, Sim};
 
 fn incident() -> Box<dyn Sim> {
-    after_scene(&FACTORY, &ABOUT, "bitcoin-2013")
+    after_scene("proof-of-work", "bitcoin-2013")
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! Tests the status against the blocks that the shop goes on to accept.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
-use netsplit_consensus::proof_of_work::lab::{ABOUT, FACTORY};
 use netsplit_consensus::proof_of_work::{SHOP, param};
 use netsplit_kit::script::{cut, heal, kill};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -53,7 +52,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn the_status_counts_the_hash_rate_that_is_online_on_each_side() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "chain");
+    let world = &mut *after_scene("proof-of-work", "chain");
     let nodes: Vec<_> = (0..6).map(NodeId).collect();
     apply(world, &kill(nodes[5]));
     assert_status(world, Working, "80% of the hash rate");
@@ -64,13 +63,13 @@ fn the_status_counts_the_hash_rate_that_is_online_on_each_side() {
 #[test]
 fn the_status_names_a_miner_whose_blocks_are_rejected() {
     for scene in ["majority", "wrong-clock"] {
-        assert_status(&*after_scene(&FACTORY, &ABOUT, scene), Working, "Miner 1's blocks fail");
+        assert_status(&*after_scene("proof-of-work", scene), Working, "Miner 1's blocks fail");
     }
 }
 
 #[test]
 fn a_healed_partition_is_a_fork_until_the_shop_has_changed_branches() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "chain");
+    let world = &mut *after_scene("proof-of-work", "chain");
     let nodes: Vec<_> = (0..6).map(NodeId).collect();
     apply(world, &cut(&[&nodes[..2], &nodes[2..]]));
     run_for(world, 30_000 * MS);

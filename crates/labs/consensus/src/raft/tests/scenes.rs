@@ -1,6 +1,7 @@
 //! Tests for the scenes of the Raft lab.
 
 use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::preset;
 use netsplit_sim::{LogCell, Panel, Setting, Trace};
 use netsplit_test_support::runs::{self, Played, lab, play, run};
 use std::collections::BTreeSet;
@@ -114,7 +115,7 @@ fn had(id: &str, at: u64, term: u64) -> usize {
     let settings: Vec<_> = scene.settings.iter().map(Setting::to_pair).collect();
     let mut world = raft().build(&settings, scene.seed).expect("a scene's settings can be");
     let mut trace = Trace::default();
-    for (time, input) in (scene.script)().into_iter().filter(|(time, _)| *time <= at) {
+    for (time, input) in preset::inputs(raft(), scene.script).into_iter().filter(|(time, _)| *time <= at) {
         run(&mut *world, time, &mut trace);
         world.apply_input(&input, None).expect("a scene's inputs can be");
     }

@@ -1,7 +1,6 @@
 //! Tests Zab's status.
 
 use crate::status::{StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for};
-use netsplit_consensus::zab::lab::{ABOUT, FACTORY};
 use netsplit_consensus::zab::param;
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -29,7 +28,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn a_failover_names_the_phases_in_order() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "new-epoch");
+    let mut world = after_scene("zab", "new-epoch");
     apply(&mut *world, &kill(NodeId(2)));
     for words in ["will elect", "Discovery", "Synchronization", "leads epoch 3 and can reach 2 of 3"] {
         let is_said = (0..200).any(|_| {
@@ -42,6 +41,6 @@ fn a_failover_names_the_phases_in_order() {
 
 #[test]
 fn a_slow_link_makes_reads_either_stale_or_slow() {
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "past"), Working, "can be stale");
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "sync"), Working, "wait for a sync");
+    assert_status(&*after_scene("zab", "past"), Working, "can be stale");
+    assert_status(&*after_scene("zab", "sync"), Working, "wait for a sync");
 }

@@ -1,6 +1,6 @@
 //! Counts the clients that one release wakes.
 
-use super::scenes::lock;
+use super::inputs::lock;
 use crate::coordination::{Config, Node, Recipe, story};
 use netsplit_kit::experiment::{
     About, Experiment, Kind, Measure, PublishedFigure, Sample, Trial, experiment,

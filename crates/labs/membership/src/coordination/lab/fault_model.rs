@@ -1,7 +1,11 @@
-use super::scenes::{CONFIGURATION, QUEUED_LOCK, SIMPLE_LOCK, lock, publish, read};
-use crate::coordination::param;
+use super::inputs::{lock, publish, read};
+use crate::coordination::{Recipe, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
-use netsplit_sim::{Input, MS, RandomStream};
+use netsplit_sim::{Input, MS, RandomStream, Setting};
+
+const QUEUED_LOCK: Setting = param::recipe.is(Recipe::QueuedLock);
+const SIMPLE_LOCK: Setting = param::recipe.is(Recipe::SimpleLock);
+const CONFIGURATION: Setting = param::recipe.is(Recipe::Configuration);
 
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["client", "service"],

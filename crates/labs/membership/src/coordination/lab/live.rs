@@ -1,7 +1,7 @@
 //! The jobs that keep the clients busy, and the partitions that are worth trying.
 
+use super::inputs::{lock, publish};
 use super::picture::tree;
-use super::scenes::{lock, publish};
 use super::status::status;
 use crate::coordination::{Client, Kind, Node, PUBLISHER, Path, Phase, Recipe};
 use netsplit_kit::script::run_command;

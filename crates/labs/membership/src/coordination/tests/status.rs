@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, work_for};
 use netsplit_kit::script::{cut, kill};
-use netsplit_membership::coordination::lab::{ABOUT, FACTORY};
 use netsplit_membership::coordination::{Recipe, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, Input, MS, NodeId, NodeSet, Setting, Sim};
@@ -42,7 +41,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 #[test]
 fn the_status_stays_the_same_in_a_healthy_run() {
     for scene in ["queue", "herd", "missed-change"] {
-        let mut world = after_scene(&FACTORY, &ABOUT, scene);
+        let mut world = after_scene("coordination", scene);
         for _ in 0..100 {
             work_for(&mut *world, 13 * MS);
             assert_status(&*world, Working, "3 of 3");
@@ -52,7 +51,7 @@ fn the_status_stays_the_same_in_a_healthy_run() {
 
 #[test]
 fn a_restarted_holder_still_has_to_wait_for_its_old_session() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "queue");
+    let mut world = after_scene("coordination", "queue");
     apply(&mut *world, &kill(NodeId(1)));
     apply(&mut *world, &Input::Restart(NodeId(1)));
     assert_status(&*world, Recovering, "C2's session");
@@ -60,12 +59,12 @@ fn a_restarted_holder_still_has_to_wait_for_its_old_session() {
 
 #[test]
 fn nothing_repairs_a_regular_znode_that_was_left_behind() {
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "regular-znode-bug"), Blocked, "Start a new run.");
+    assert_status(&*after_scene("coordination", "regular-znode-bug"), Blocked, "Start a new run.");
 }
 
 #[test]
 fn the_side_of_a_crashed_zookeeper_does_not_blame_the_cut() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "queue");
+    let mut world = after_scene("coordination", "queue");
     apply(&mut *world, &kill(NodeId(3)));
     apply(&mut *world, &cut(&[&[NodeId(1)], &[0, 2, 3].map(NodeId)]));
     assert!(world.status().unwrap().sides.iter().any(|side| side.text == "ZooKeeper isn't working"));

@@ -1,7 +1,6 @@
 //! Tests the status against what the members go on to believe.
 
 use crate::status::{Experience, StatusTrial, after_scene, assert_status, run_for};
-use netsplit_membership::detectors::lab::{ABOUT, FACTORY};
 use netsplit_membership::detectors::{Method, param};
 use netsplit_sim::ServiceState::{Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Setting, Sim, Value};
@@ -54,6 +53,6 @@ fn the_status_tells_a_crash_from_a_bad_link_and_a_slow_member() {
         ("slow-member", Partial, "too late"),
         ("for-ever-bug", Partial, "never withdrawn"),
     ] {
-        assert_status(&*after_scene(&FACTORY, &ABOUT, scene), state, words);
+        assert_status(&*after_scene("detectors", scene), state, words);
     }
 }

@@ -1,6 +1,6 @@
 //! Counts the messages of one election, in the best and the worst case.
 
-use super::scenes::{elect, suspect};
+use super::inputs::{elect, suspect};
 use crate::elections::{Algorithm, Config, Process, RingOrder};
 use netsplit_kit::experiment::{About, Experiment, MESSAGES, PublishedFigure, Sample, Trial, experiment};
 use netsplit_kit::script::kill;

@@ -1,7 +1,11 @@
-use super::scenes::{BULLY, DESCENDING, RING, elect};
-use crate::elections::param;
+use super::inputs::elect;
+use crate::elections::{Algorithm, RingOrder, param};
 use netsplit_kit::lab::{FaultModel, Faults};
-use netsplit_sim::MS;
+use netsplit_sim::{MS, Setting};
+
+const BULLY: Setting = param::algorithm.is(Algorithm::Bully);
+const RING: Setting = param::algorithm.is(Algorithm::Ring);
+const DESCENDING: Setting = param::order.is(RingOrder::Descending);
 
 /// The two algorithms tolerate opposite faults. The Bully algorithm survives crashes, but anything that delays an
 /// answer looks like one. The ring survives any delay, but no crash.

@@ -1,7 +1,7 @@
 //! The elections that follow a fault, and the partitions that are worth trying.
 
+use super::inputs::elect;
 use super::outlook::{follows_highest, highest, is_agreed, is_electing, is_ring, ring_gap};
-use super::scenes::elect;
 use super::status::status;
 use crate::elections::Process;
 use netsplit_sim::{Input, Live, LiveContext, NodeId, Resizing, Split, Work};

@@ -1,10 +1,10 @@
 //! The status of an election: who leads, who is going to, and what keeps the processes from agreeing.
 
+use super::inputs::elect;
 use super::live::World;
 use super::outlook::{
     highest, is_agreed, is_electing, is_ring, leaders, outlook, outlook_at, ring_gap, settled,
 };
-use super::scenes::elect;
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
 use netsplit_kit::script::{kill, restart};

@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, work_for};
 use netsplit_kit::script::{cut, heal, kill};
-use netsplit_membership::elections::lab::{ABOUT, FACTORY};
 use netsplit_membership::elections::{Algorithm, param};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering};
 use netsplit_sim::{Health, MS, NodeId, Part, Setting, Sim};
@@ -58,7 +57,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn split_brain_is_foreseen_and_ends_with_the_partition() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "next-in-line");
+    let world = &mut *after_scene("elections", "next-in-line");
     apply(world, &cut(&[&[0, 1].map(NodeId), &[2, 3, 4].map(NodeId)]));
     assert_status(world, Partial, "P2 and P4 will both lead");
     work_for(world, 1_000 * MS);
@@ -70,7 +69,7 @@ fn split_brain_is_foreseen_and_ends_with_the_partition() {
 #[test]
 fn a_followers_crash_blocks_the_ring_but_not_the_bully_algorithm() {
     for (scene, state, words) in [("ring", Blocked, "P2 is down"), ("next-in-line", Finished, "3 of 5")] {
-        let world = &mut *after_scene(&FACTORY, &ABOUT, scene);
+        let world = &mut *after_scene("elections", scene);
         apply(world, &kill(NodeId(1)));
         assert_status(world, state, words);
     }

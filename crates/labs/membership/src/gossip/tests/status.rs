@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
 use netsplit_kit::script::{cut, heal, kill, set};
-use netsplit_membership::gossip::lab::{ABOUT, FACTORY};
 use netsplit_membership::gossip::param;
 use netsplit_membership::gossip::parameters::{Mode, Spread};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
@@ -54,7 +53,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn a_fault_leaves_the_old_update_alone_and_is_followed_by_one_new_update() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "push-pull");
+    let world = &mut *after_scene("gossip", "push-pull");
     assert!(world.ongoing_work().is_empty());
     let nodes: Vec<_> = (0..16).map(NodeId).collect();
     apply(world, &cut(&[&nodes[..8], &nodes[8..]]));
@@ -70,7 +69,7 @@ fn a_fault_leaves_the_old_update_alone_and_is_followed_by_one_new_update() {
 
 #[test]
 fn no_new_update_replaces_one_that_a_partition_holds_up() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "spreads");
+    let world = &mut *after_scene("gossip", "spreads");
     let update = world.work().expect("a node is running").input;
     apply(world, &update);
     run_for(world, MS);
@@ -85,7 +84,7 @@ fn no_new_update_replaces_one_that_a_partition_holds_up() {
 
 #[test]
 fn a_rumour_can_die_out_or_die_with_its_origin() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "residue");
+    let world = &mut *after_scene("gossip", "residue");
     assert_status(world, Finished, "died out");
     let update = world.work().expect("a node is running").input;
     apply(world, &update);

@@ -1,6 +1,6 @@
 //! Counts the messages that one entry into the critical section costs.
 
-use super::scenes::print;
+use super::inputs::print;
 use crate::mutual_exclusion::{Algorithm, Config, Process, voting_set};
 use netsplit_kit::experiment::{
     About, Experiment, Kind, Measure, PublishedFigure, Sample, Trial, advance, experiment,

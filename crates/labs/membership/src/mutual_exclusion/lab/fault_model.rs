@@ -1,7 +1,12 @@
-use super::scenes::{COORDINATOR, LAMPORT, MAEKAWA, TOKEN_RING, delegate, print};
+use super::inputs::{delegate, print};
 use crate::mutual_exclusion::{Algorithm, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream, Setting};
+
+const COORDINATOR: Setting = param::algorithm.is(Algorithm::Coordinator);
+const TOKEN_RING: Setting = param::algorithm.is(Algorithm::TokenRing);
+const LAMPORT: Setting = param::algorithm.is(Algorithm::Lamport);
+const MAEKAWA: Setting = param::algorithm.is(Algorithm::Maekawa);
 
 /// The algorithms tolerate any delay, but neither crashes nor lost messages. Only reliable channels turn a
 /// partition into a mere delay.

@@ -1,6 +1,6 @@
 //! The print jobs that keep the processes busy, and the partitions that are worth trying.
 
-use super::scenes::{P1, print};
+use super::inputs::{P1, print};
 use super::status::status;
 use crate::mutual_exclusion::{Phase, Process, param};
 use netsplit_sim::{Input, Live, LiveContext, Micros, NodeId, Resizing, Split, Work};

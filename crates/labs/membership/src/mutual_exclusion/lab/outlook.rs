@@ -1,7 +1,7 @@
 //! Finds out which processes will go on getting turns, by giving them jobs in a copy of the world.
 
+use super::inputs::print;
 use super::live::{World, is_busy, running, turn_time};
-use super::scenes::print;
 use crate::mutual_exclusion::{Algorithm, Process};
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::outlook::Outlook;

@@ -1,8 +1,8 @@
 //! The status of mutual exclusion: which processes get turns at the printer, and what the others are missing.
 
+use super::inputs::print;
 use super::live::{World, running, turn_time};
 use super::outlook::{can_deadlock, is_any_turn_left, loses_messages, outlook, owners_of_stale_requests};
-use super::scenes::print;
 use crate::mutual_exclusion::Algorithm;
 use netsplit_kit::forecast::later;
 use netsplit_kit::outlook::Outlook;

@@ -2,7 +2,6 @@
 
 use super::print;
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
-use netsplit_membership::mutual_exclusion::lab::{ABOUT, FACTORY};
 use netsplit_membership::mutual_exclusion::{Algorithm, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, Input, MS, NodeId, Sim, Tone};
@@ -46,7 +45,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn a_coordinator_survives_an_idle_crash_but_not_that_of_the_holder() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "coordinator");
+    let mut world = after_scene("mutual-exclusion", "coordinator");
     apply(&mut *world, &Input::Crash(NodeId(1)));
     assert_status(&*world, Working, "P2 is down.");
     apply(&mut *world, &print(2));
@@ -57,8 +56,8 @@ fn a_coordinator_survives_an_idle_crash_but_not_that_of_the_holder() {
 
 #[test]
 fn damage_that_no_repair_undoes_is_named() {
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "deadlock-bug"), Blocked, "deadlocked");
-    let mut world = after_scene(&FACTORY, &ABOUT, "token-ring");
+    assert_status(&*after_scene("mutual-exclusion", "deadlock-bug"), Blocked, "deadlocked");
+    let mut world = after_scene("mutual-exclusion", "token-ring");
     apply(&mut *world, &Input::Crash(NodeId(1)));
     run_for(&mut *world, 500 * MS);
     assert_status(&*world, Blocked, "A lost token is never replaced. Start a new run.");
@@ -66,7 +65,7 @@ fn damage_that_no_repair_undoes_is_named() {
 
 #[test]
 fn a_restart_does_not_bring_back_a_lost_request() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "deferred-reply");
+    let world = &mut *after_scene("mutual-exclusion", "deferred-reply");
     for input in [Input::Crash(NodeId(2)), print(0), print(1), Input::Restart(NodeId(2))] {
         run_for(world, 500 * MS);
         apply(world, &input);

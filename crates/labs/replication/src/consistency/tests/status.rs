@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
 use netsplit_kit::script::{cut, heal, kill, run_command};
-use netsplit_replication::consistency::lab::{ABOUT, FACTORY};
 use netsplit_replication::consistency::{Promise, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Input, MS, NodeId, Setting, Sim};
@@ -41,7 +40,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "cause-first");
+    let world = &mut *after_scene("consistency", "cause-first");
     apply(world, &cut(&[&[2, 5].map(NodeId), &[0, 1, 3, 4].map(NodeId)]));
     work_for(world, 1_500 * MS);
     assert_status(world, Partial, "diverging");
@@ -53,7 +52,7 @@ fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
 
 #[test]
 fn local_reads_outlast_the_sequencer() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "old-answer");
+    let world = &mut *after_scene("consistency", "old-answer");
     apply(world, &kill(NodeId(0)));
     work_for(world, 1_500 * MS);
     assert_status(world, Partial, "Read-only");
@@ -61,7 +60,7 @@ fn local_reads_outlast_the_sequencer() {
 
 #[test]
 fn a_load_balancer_eventually_traps_every_client_at_a_crashed_server() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "causal-token");
+    let world = &mut *after_scene("consistency", "causal-token");
     apply(world, &kill(NodeId(2)));
     assert_status(world, Partial, "picks Sydney");
     work_for(world, 10_000 * MS);
@@ -70,7 +69,7 @@ fn a_load_balancer_eventually_traps_every_client_at_a_crashed_server() {
 
 #[test]
 fn the_remedy_serves_every_client() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "two-readers");
+    let world = &mut *after_scene("consistency", "two-readers");
     for server in 0..3 {
         apply(world, &kill(NodeId(server)));
     }

@@ -1,6 +1,5 @@
 //! The edits that keep the devices busy, the partitions worth trying, and the routes that edits take.
 
-use super::scenes::{LAPTOP, PHONE, TABLET, add_guest, list, titles};
 use super::status::status;
 use crate::convergence::{LOOK_BACK, Replicated, versions_missing};
 use crate::crdt::workload::{THINGS, TITLES, WORDS};
@@ -10,6 +9,10 @@ use netsplit_kit::reach::{can_talk, delivers};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, Micros, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
+
+const LAPTOP: NodeId = NodeId(0);
+const PHONE: NodeId = NodeId(1);
+const TABLET: NodeId = NodeId(2);
 
 pub type World<'a> = LiveContext<'a, Replica>;
 
@@ -84,4 +87,16 @@ impl Replicated for Replica {
     fn feeds(world: &World, from: NodeId, to: NodeId) -> bool {
         if world.config.sends_state() { delivers(world, from, to) } else { can_talk(world, from, to) }
     }
+}
+
+fn add_guest(device: NodeId) -> Input {
+    run_command(device, "guests", &[("guests", "1")])
+}
+
+fn titles(device: NodeId, title: &str) -> Input {
+    run_command(device, "title", &[("title", title)])
+}
+
+fn list(device: NodeId, command: &str, thing: &str) -> Input {
+    run_command(device, command, &[("thing", thing)])
 }

@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
 use netsplit_kit::script::{cut, heal, kill, run_command};
-use netsplit_replication::crdt::lab::{ABOUT, FACTORY};
 use netsplit_replication::crdt::param;
 use netsplit_replication::crdt::parameters::ReplicationMethod;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -49,7 +48,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "same-place");
+    let world = &mut *after_scene("crdt", "same-place");
     apply(world, &cut(&[&[1].map(NodeId), &[0, 2].map(NodeId)]));
     work_for(world, 1_500 * MS);
     assert_status(world, Partial, "diverging");
@@ -61,7 +60,7 @@ fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
 
 #[test]
 fn one_device_is_enough_to_edit() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "same-place");
+    let world = &mut *after_scene("crdt", "same-place");
     apply(world, &kill(NodeId(0)));
     apply(world, &kill(NodeId(1)));
     assert_status(world, Partial, "Still editable");
@@ -71,7 +70,7 @@ fn one_device_is_enough_to_edit() {
 
 #[test]
 fn a_wrong_merge_is_reported_even_while_edits_are_in_flight() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "red-or-big-bug");
+    let world = &mut *after_scene("crdt", "red-or-big-bug");
     for _ in 0..40 {
         work_for(world, 10 * MS);
         assert_status(world, Partial, "Diverged");

@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
 use netsplit_kit::script::{cut, kill, restart, run_command, set};
-use netsplit_replication::isr::lab::{ABOUT, FACTORY};
 use netsplit_replication::isr::{Acks, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Sim};
@@ -54,7 +53,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn a_healthy_run_keeps_its_status() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "record");
+    let mut world = after_scene("isr", "record");
     for _ in 0..50 {
         work_for(&mut *world, 37 * MS);
         assert_status(&*world, Working, "can survive 2 replica crashes");
@@ -63,7 +62,7 @@ fn a_healthy_run_keeps_its_status() {
 
 #[test]
 fn the_status_counts_the_replicas_in_sync() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "follower-cut-off");
+    let mut world = after_scene("isr", "follower-cut-off");
     apply(&mut *world, &kill(NodeId(2)));
     assert_status(&*world, Recovering, "ISR without Broker 3");
     work_for(&mut *world, 2_000 * MS);
@@ -74,7 +73,7 @@ fn the_status_counts_the_replicas_in_sync() {
 
 #[test]
 fn a_replaced_leader_that_acknowledges_records_is_named() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "record");
+    let mut world = after_scene("isr", "record");
     apply(&mut *world, &set(param::acks.is(Acks::One)));
     apply(&mut *world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4, 5].map(NodeId)]));
     work_for(&mut *world, 2_000 * MS);
@@ -83,7 +82,7 @@ fn a_replaced_leader_that_acknowledges_records_is_named() {
 
 #[test]
 fn the_status_keeps_up_with_the_isr_in_the_picture() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "record");
+    let mut world = after_scene("isr", "record");
     apply(&mut *world, &kill(NodeId(2)));
     run_for(&mut *world, 2_000 * MS);
     apply(&mut *world, &restart(NodeId(2)));

@@ -3,7 +3,6 @@
 use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
 use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::script::{cut, heal, kill, run_command};
-use netsplit_replication::multi_leader::lab::{ABOUT, FACTORY};
 use netsplit_replication::multi_leader::{Topology, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{MS, NodeId, Setting, Sim};
@@ -34,7 +33,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "near");
+    let world = &mut *after_scene("multi-leader", "near");
     apply(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
     work_for(world, 1_500 * MS);
     assert_status(world, Partial, "diverging");
@@ -46,7 +45,7 @@ fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
 
 #[test]
 fn writes_that_only_a_crashed_leader_has_are_reported() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "near");
+    let world = &mut *after_scene("multi-leader", "near");
     apply(world, &cut(&[&[0].map(NodeId), &[1, 2].map(NodeId)]));
     work_for(world, 1_500 * MS);
     apply(world, &kill(NodeId(0)));
@@ -57,20 +56,20 @@ fn writes_that_only_a_crashed_leader_has_are_reported() {
 
 #[test]
 fn a_fire_has_no_remedy() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "fire");
+    let world = &mut *after_scene("multi-leader", "fire");
     assert_status(world, Partial, "new run");
 }
 
 #[test]
 fn a_failover_does_not_hide_a_partition() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "near");
+    let world = &mut *after_scene("multi-leader", "near");
     apply(world, &cut(&[&[NodeId(0)], &[1, 2, 3, 4].map(NodeId)]));
     assert_status(world, Partial, "Europe can't sync");
 }
 
 #[test]
 fn the_remedy_restarts_the_leader_with_the_newest_writes() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "near");
+    let world = &mut *after_scene("multi-leader", "near");
     for leader in [0, 2, 1] {
         work_for(world, 3_000 * MS);
         apply(world, &kill(NodeId(leader)));

@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
 use netsplit_kit::script::{cut, heal, kill, run_command};
-use netsplit_replication::partitions::lab::{ABOUT, FACTORY};
 use netsplit_replication::partitions::{Strategy, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{MS, NodeId, Setting, Sim};
@@ -36,7 +35,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "split-both");
+    let world = &mut *after_scene("partitions", "split-both");
     apply(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
     work_for(world, 1_500 * MS);
     assert_status(world, Partial, "diverging");
@@ -48,7 +47,7 @@ fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
 
 #[test]
 fn killing_a_refused_client_is_no_repair() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "read-refused");
+    let world = &mut *after_scene("partitions", "read-refused");
     assert_status(world, Partial, "only to Ben. Server 1 has no quorum");
     apply(world, &kill(NodeId(3)));
     assert_status(world, Partial, "Ann is down");
@@ -58,7 +57,7 @@ fn killing_a_refused_client_is_no_repair() {
 
 #[test]
 fn a_minority_without_clients_still_costs_availability() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "without-split");
+    let world = &mut *after_scene("partitions", "without-split");
     apply(world, &cut(&[&[NodeId(2)], &[0, 1, 3, 4].map(NodeId)]));
     assert_status(world, Partial, "Server 3 would refuse requests");
 }

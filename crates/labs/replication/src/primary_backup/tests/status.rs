@@ -4,7 +4,6 @@ use crate::status::{
     Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
 };
 use netsplit_kit::script::{cut, kill, run_command, set};
-use netsplit_replication::primary_backup::lab::{ABOUT, FACTORY};
 use netsplit_replication::primary_backup::param;
 use netsplit_replication::primary_backup::parameters::{Readers, Synchrony};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -37,7 +36,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn a_healthy_run_keeps_its_status() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "copied");
+    let mut world = after_scene("primary-backup", "copied");
     for _ in 0..50 {
         work_for(&mut *world, 37 * MS);
         assert_status(&*world, Working, "can survive 1 replica crash");
@@ -46,7 +45,7 @@ fn a_healthy_run_keeps_its_status() {
 
 #[test]
 fn the_status_counts_the_backups_that_are_left() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "copied");
+    let mut world = after_scene("primary-backup", "copied");
     apply(&mut *world, &kill(NodeId(2)));
     assert_status(&*world, Working, "1 of 2 backups");
     apply(&mut *world, &kill(NodeId(1)));
@@ -57,7 +56,7 @@ fn the_status_counts_the_backups_that_are_left() {
 
 #[test]
 fn two_asynchronous_primaries_are_a_split_brain() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "copied");
+    let mut world = after_scene("primary-backup", "copied");
     apply(&mut *world, &set(param::copies_first.off()));
     apply(&mut *world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
     work_for(&mut *world, 2_000 * MS);

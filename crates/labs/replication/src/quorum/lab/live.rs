@@ -1,7 +1,6 @@
 //! The reads and writes that keep the store busy, and the partitions that are worth trying on it.
 
 use super::reach::{Reach, Success};
-use super::scenes;
 use super::status::status;
 use crate::quorum::{Kind, Quorum, param};
 use netsplit_kit::script::run_command;
@@ -43,9 +42,10 @@ fn idle_client(world: &World) -> Option<NodeId> {
 fn write(world: &World, client: NodeId) -> Work {
     let reach = main_key(world);
     let value = (world.commands_given + 1).to_string();
+    let coordinator = world.name(reach.access(client).coordinator);
     Work {
         label: t!("Write {key} = {value}", key = reach.key, value),
-        input: scenes::write(client, world.name(reach.access(client).coordinator), reach.key, &value),
+        input: run_command(client, "write", &[("to", coordinator), ("key", reach.key), ("value", &value)]),
     }
 }
 

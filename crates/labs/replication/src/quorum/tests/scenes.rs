@@ -3,6 +3,7 @@
 use super::{C1, C2, SECOND, quorum};
 use netsplit_checkers::history::History;
 use netsplit_checkers::sessions::{self, GuaranteeVerdict, UnknownReason};
+use netsplit_engine::scenario::preset;
 use netsplit_kit::model::Model;
 use netsplit_kit::script::heal;
 use netsplit_sim::{Input, MS, NodeId, Outcome, Panel, Part, PropertyStatus, Tone, When};
@@ -147,7 +148,7 @@ fn version_vectors_match_figure_3_of_the_dynamo_paper() {
         assert_eq!(row[3], "n1→3  n2→1  n3→1", "D5 [(Sx,3),(Sy,1),(Sz,1)]");
     }
     let mut world = world(quorum(), &pairs(played.scene.settings), played.scene.seed);
-    for (at, input) in (played.scene.script)().into_iter().take(4) {
+    for (at, input) in preset::inputs(quorum(), played.scene.script).into_iter().take(4) {
         world.run(When::after_all_events_at(at), None);
         world.apply_input(&input, None).expect("a scene's inputs can be");
     }
@@ -197,7 +198,8 @@ fn a_tombstone_keeps_a_value_deleted_until_it_is_purged() {
 #[test]
 fn the_picture_shows_a_stale_replica_and_the_client_that_has_read_it() {
     let scene = quorum().scene("stale-read").expect("the scene exists");
-    let inputs: Vec<_> = (scene.script)().into_iter().map(|(at, input)| (at / MS, input)).collect();
+    let inputs: Vec<_> =
+        preset::inputs(quorum(), scene.script).into_iter().map(|(at, input)| (at / MS, input)).collect();
     // The script's last input is a second read.
     let played = runs::scripted(quorum(), &pairs(scene.settings), scene.seed, &inputs[..4], 800);
     let picture = played.world.picture().expect("the lab has a picture");

@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
 use netsplit_kit::script::{cut, heal, kill, run_command, set};
-use netsplit_replication::quorum::lab::{ABOUT, FACTORY};
 use netsplit_replication::quorum::param;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
@@ -48,7 +47,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn reads_can_outlast_writes() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
+    let world = &mut *after_scene("quorum", "stale-read");
     assert_status(world, Working, "survive 2 crashes. Reads might be stale");
     assert_status(world, Working, "Server 1's link to Server 3 is slow.");
     apply(world, &set(param::w.is(3)));
@@ -60,7 +59,7 @@ fn reads_can_outlast_writes() {
 
 #[test]
 fn small_quorums_serve_both_sides_of_a_partition() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
+    let world = &mut *after_scene("quorum", "stale-read");
     apply(world, &cut(&[&[0, 3, 4, 5].map(NodeId), &[1, 2, 6].map(NodeId)]));
     work_for(world, 5_000 * MS);
     assert_status(world, Partial, "diverging");
@@ -76,7 +75,7 @@ fn small_quorums_serve_both_sides_of_a_partition() {
 
 #[test]
 fn a_quorum_that_replies_too_late_is_unavailable() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "siblings");
+    let world = &mut *after_scene("quorum", "siblings");
     apply(world, &set(param::patience.ms(5)));
     assert_status(world, Blocked, "too late");
     assert!(judge(world).served.is_empty());
@@ -84,7 +83,7 @@ fn a_quorum_that_replies_too_late_is_unavailable() {
 
 #[test]
 fn the_remedy_names_a_replica_with_the_newest_value() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
+    let world = &mut *after_scene("quorum", "stale-read");
     apply(world, &kill(NodeId(0)));
     apply(world, &kill(NodeId(1)));
     apply(world, &run_command(NodeId(6), "write", &[("to", "n3"), ("key", "x"), ("value", "9")]));
@@ -95,7 +94,7 @@ fn the_remedy_names_a_replica_with_the_newest_value() {
 
 #[test]
 fn the_store_is_recovering_while_a_client_waits_for_a_crashed_coordinator() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
+    let world = &mut *after_scene("quorum", "stale-read");
     apply(world, &run_command(NodeId(6), "read", &[("to", "n3"), ("key", "x")]));
     run_for(world, 1);
     apply(world, &kill(NodeId(2)));
@@ -106,7 +105,7 @@ fn the_store_is_recovering_while_a_client_waits_for_a_crashed_coordinator() {
 
 #[test]
 fn a_harmless_crash_is_acknowledged() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
+    let world = &mut *after_scene("quorum", "stale-read");
     apply(world, &kill(NodeId(3)));
     assert_status(world, Working, "Server 4 is down. No replica of x is affected.");
 }

@@ -4,7 +4,7 @@ use super::access::{
     World, always_needs_stonith, can_get_lease, lacks_stonith, next_in_turn, reaches_bank, rivals,
     turn_interval, workers,
 };
-use super::scenes::ask;
+use super::inputs::ask;
 use crate::split_brain::{Disk, StorageOperation, Verdict};
 use netsplit_kit::forecast::{eventually, later};
 use netsplit_kit::reach::loses_everything;

@@ -1,7 +1,7 @@
 //! The lease requests that keep the workers busy, and the changes that are worth trying on them.
 
 use super::access::{World, is_idle, next_in_turn, turn_interval, workers};
-use super::scenes::ask;
+use super::inputs::ask;
 use super::status::status;
 use crate::split_brain::SplitBrain;
 use netsplit_sim::{Input, Live, NodeId, Resizing, Split, Work};

@@ -1,11 +1,10 @@
 //! The next rollout, and the partitions that are worth trying on it.
 
-use super::scenes::release;
 use super::status::status;
 use super::traffic::rollout;
 use crate::deployment::{BALANCER, DATABASE, Deployment, FIRST_SERVER, PEOPLE, Stage};
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Live, LiveContext, Resizing, Split, Work};
+use netsplit_sim::{Input, Live, LiveContext, Resizing, Split, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Deployment>;
@@ -34,4 +33,8 @@ fn work(world: &World) -> Option<Work> {
         return None;
     };
     world.is_up(BALANCER).then(|| Work { label: label.to_owned(), input })
+}
+
+fn release() -> Input {
+    run_command(BALANCER, "release", &[])
 }

@@ -2,12 +2,11 @@
 
 use crate::replay::typed;
 use crate::status::{after_scene, apply, assert_status, run_for};
-use netsplit_services::deployment::lab::{ABOUT, FACTORY};
 use netsplit_sim::ServiceState::{Finished, Partial};
 use netsplit_sim::{MS, Sim};
 
 fn incident() -> Box<dyn Sim> {
-    after_scene(&FACTORY, &ABOUT, "knight-2012")
+    after_scene("deployment", "knight-2012")
 }
 
 const SETUP: &str = "deployment servers=8 boot=50 delay_min=20 delay_max=30 rate=20 miss_server=on";

@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
 use netsplit_kit::script::{kill, set};
-use netsplit_services::deployment::lab::{ABOUT, FACTORY};
 use netsplit_services::deployment::{FIRST_SERVER, PEOPLE, Strategy, param};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
 use netsplit_sim::{Health, MS, Micros, Outcome, Sim};
@@ -49,7 +48,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn the_stated_share_of_requests_fails() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "one-by-one");
+    let mut world = after_scene("deployment", "one-by-one");
     for (input, share) in
         [(kill(FIRST_SERVER), 33), (set(param::bad.percent(25)), 50), (set(param::loss.percent(10)), 73)]
     {
@@ -62,7 +61,7 @@ fn the_stated_share_of_requests_fails() {
 
 #[test]
 fn a_rollback_starts_only_on_request_and_gets_stuck_at_a_crashed_server() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "one-by-one");
+    let mut world = after_scene("deployment", "one-by-one");
     apply(&mut *world, &kill(FIRST_SERVER));
     work_for(&mut *world, 15_000 * MS);
     assert_status(&*world, Partial, "About 33%");

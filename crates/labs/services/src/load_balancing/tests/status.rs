@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
 use netsplit_kit::script::{cut, kill, restart};
-use netsplit_services::load_balancing::lab::{ABOUT, FACTORY};
 use netsplit_services::load_balancing::{Algorithm, BALANCER, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, Input, MS, NodeId, Outcome, Sim};
@@ -37,7 +36,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn requests_pile_up_only_when_the_status_says_overloaded() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+    let mut world = after_scene("load-balancing", "round-robin");
     for (node, state, load) in [(1, Working, "93%"), (2, Partial, "140%")] {
         apply(&mut *world, &kill(NodeId(node)));
         run_for(&mut *world, 3_000 * MS);
@@ -49,14 +48,14 @@ fn requests_pile_up_only_when_the_status_says_overloaded() {
 
 #[test]
 fn a_crashed_client_takes_its_share_of_the_load_away() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+    let mut world = after_scene("load-balancing", "round-robin");
     apply(&mut *world, &kill(NodeId(5)));
     assert_status(&*world, Working, "35%");
 }
 
 #[test]
 fn refusals_do_not_starve_the_last_reachable_server() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+    let mut world = after_scene("load-balancing", "round-robin");
     apply(&mut *world, &cut(&[&[1, 2, 3].map(NodeId), &[0, 4, 5, 6].map(NodeId)]));
     assert_status(&*world, Partial, "Panic mode");
     assert!(world.status().is_some_and(|status| status.evidence.contains("ignores its health checks")));
@@ -65,7 +64,7 @@ fn refusals_do_not_starve_the_last_reachable_server() {
 
 #[test]
 fn the_remedy_for_panic_mode_ends_the_overload_too() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+    let mut world = after_scene("load-balancing", "round-robin");
     for server in 1..=3 {
         apply(&mut *world, &kill(NodeId(server)));
     }
@@ -75,7 +74,7 @@ fn the_remedy_for_panic_mode_ends_the_overload_too() {
 #[test]
 fn a_restarted_balancer_recovers_without_a_relapse() {
     for downtime in [30, 250, 410, 900] {
-        let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+        let mut world = after_scene("load-balancing", "round-robin");
         apply(&mut *world, &kill(BALANCER));
         run_for(&mut *world, downtime * MS);
         apply(&mut *world, &restart(BALANCER));
@@ -95,7 +94,7 @@ fn a_reconnected_client_loses_no_requests_under_a_green_status() {
         world.client_operations().iter().filter(|it| matches!(it.ended, Some((_, Outcome::Unknown)))).count()
     };
     for downtime in [130, 410, 900] {
-        let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+        let mut world = after_scene("load-balancing", "round-robin");
         apply(&mut *world, &cut(&[&[NodeId(5)], &[0, 1, 2, 3, 4, 6].map(NodeId)]));
         run_for(&mut *world, downtime * MS);
         apply(&mut *world, &Input::HealAll);

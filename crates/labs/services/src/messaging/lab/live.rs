@@ -1,12 +1,14 @@
 //! The orders that keep the packers busy, and the changes that are worth trying.
 
-use super::scenes::{PACK1, orders};
 use super::status::status;
 use crate::messaging::{Deduplication, Kind, Messaging, QUEUE, SHOP, param};
 use netsplit_kit::reach::{can_talk, is_responsive};
+use netsplit_kit::script::run_command;
 use netsplit_kit::shop::CUSTOMERS;
 use netsplit_sim::{Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
+
+const PACK1: NodeId = NodeId(2);
 
 pub type World<'a> = LiveContext<'a, Messaging>;
 
@@ -71,4 +73,8 @@ fn splits(world: &World) -> Vec<Split> {
         splits.push(Split::new(t!("Cut off all consumers"), packers(world).chain(database(world))));
     }
     splits
+}
+
+fn orders(customer: &str) -> Input {
+    run_command(SHOP, "order", &[("customer", customer)])
 }

@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
 use netsplit_kit::script::{kill, restart, run_command, set};
-use netsplit_services::messaging::lab::{ABOUT, FACTORY};
 use netsplit_services::messaging::{Deduplication, QUEUE, SHOP, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Panel, Sim, Value};
@@ -43,7 +42,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn an_order_stays_unacknowledged_although_its_packer_has_restarted() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "burst");
+    let mut world = after_scene("messaging", "burst");
     for input in [kill(NodeId(3)), restart(NodeId(3))] {
         apply(&mut *world, &input);
         assert_status(&*world, Recovering, "is unacknowledged");
@@ -53,7 +52,7 @@ fn an_order_stays_unacknowledged_although_its_packer_has_restarted() {
 #[test]
 fn a_healthy_run_never_looks_troubled() {
     for scene in ["burst", "idempotent"] {
-        let mut world = after_scene(&FACTORY, &ABOUT, scene);
+        let mut world = after_scene("messaging", scene);
         for _ in 0..1_000 {
             work_for(&mut *world, 17 * MS);
             assert_status(&*world, Working, "flowing");
@@ -63,13 +62,13 @@ fn a_healthy_run_never_looks_troubled() {
 
 #[test]
 fn overload_and_a_forgotten_order_are_named() {
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "grows"), Partial, "backlog");
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "not-written-bug"), Blocked, "forgotten order 1");
+    assert_status(&*after_scene("messaging", "grows"), Partial, "backlog");
+    assert_status(&*after_scene("messaging", "not-written-bug"), Blocked, "forgotten order 1");
 }
 
 #[test]
 fn a_duplicate_is_announced_when_the_queue_has_missed_an_acknowledgement() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "burst");
+    let mut world = after_scene("messaging", "burst");
     apply(&mut *world, &kill(QUEUE));
     run_for(&mut *world, 1_000 * MS);
     apply(&mut *world, &restart(QUEUE));

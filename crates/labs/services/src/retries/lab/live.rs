@@ -1,9 +1,9 @@
 //! The work that keeps the lab busy when the crowds don't, and the changes that are worth trying.
 
 use super::picture::caller;
-use super::scenes::orders;
 use super::{contention, status};
 use crate::retries::{Kind, Retries, last_service, param};
+use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
 
@@ -42,4 +42,9 @@ fn splits(world: &World) -> Vec<Split> {
     }
     let service = last_service(world.config);
     vec![world.isolation_of(NodeId(service.0 + 1)), world.isolation_of(service)]
+}
+
+/// Returns a command that makes a user in `crowd` order a lamp.
+fn orders(crowd: NodeId) -> Input {
+    run_command(crowd, "order", &[])
 }

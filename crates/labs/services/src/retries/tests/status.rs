@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
 use netsplit_kit::script::{cut, heal, kill, run_command};
-use netsplit_services::retries::lab::{ABOUT, FACTORY};
 use netsplit_services::retries::param;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
 use netsplit_sim::{Figure, Health, MS, NodeId, Outcome, Sim, Tone};
@@ -60,7 +59,7 @@ fn judge_updates(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn a_storm_lasts_only_while_retries_exceed_the_capacity() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "slow-moment-bug");
+    let mut world = after_scene("retries", "slow-moment-bug");
     assert_status(&*world, Blocked, "150% of capacity");
     apply(&mut *world, &kill(NodeId(1)));
     assert_status(&*world, Recovering, "Client 1 is down.");
@@ -68,7 +67,7 @@ fn a_storm_lasts_only_while_retries_exceed_the_capacity() {
 
 #[test]
 fn recovery_lasts_while_the_plot_shows_the_retries() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "shedding");
+    let mut world = after_scene("retries", "shedding");
     apply(&mut *world, &cut(&[&[NodeId(0)], &[NodeId(1), NodeId(2)]]));
     run_for(&mut *world, 700 * MS);
     apply(&mut *world, &heal());
@@ -82,7 +81,7 @@ fn recovery_lasts_while_the_plot_shows_the_retries() {
 
 #[test]
 fn attempts_multiply_up_to_the_broken_link() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "layers-bug");
+    let mut world = after_scene("retries", "layers-bug");
     assert_status(&*world, Blocked, "81 calls");
     apply(&mut *world, &kill(NodeId(1)));
     assert_status(&*world, Blocked, "9 calls");
@@ -90,7 +89,7 @@ fn attempts_multiply_up_to_the_broken_link() {
 
 #[test]
 fn the_plot_falls_to_zero_without_clients() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "shedding");
+    let mut world = after_scene("retries", "shedding");
     assert_status(&*world, Working, "averages 50%");
     for crowd in running(&*world, "crowd") {
         apply(&mut *world, &kill(crowd));

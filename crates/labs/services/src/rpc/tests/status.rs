@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_services::rpc::lab::{ABOUT, FACTORY};
 use netsplit_services::rpc::{PAYMENT, Semantics, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Outcome, Sim};
@@ -44,7 +43,7 @@ fn a_restart_breaks_bindings_only_with_at_most_once_semantics() {
     for (scene, state, words) in
         [("call", Recovering, "Ann and Ben must bind"), ("known-order", Working, "keys")]
     {
-        let mut world = after_scene(&FACTORY, &ABOUT, scene);
+        let mut world = after_scene("rpc", scene);
         apply(&mut *world, &kill(PAYMENT));
         apply(&mut *world, &restart(PAYMENT));
         assert_status(&*world, state, words);
@@ -53,7 +52,7 @@ fn a_restart_breaks_bindings_only_with_at_most_once_semantics() {
 
 #[test]
 fn the_crash_of_a_customer_is_acknowledged() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "call");
+    let mut world = after_scene("rpc", "call");
     apply(&mut *world, &kill(NodeId(1)));
     assert_status(&*world, Working, "Ann is down.");
     apply(&mut *world, &kill(NodeId(2)));
@@ -62,5 +61,5 @@ fn the_crash_of_a_customer_is_acknowledged() {
 
 #[test]
 fn a_hopeless_deadline_is_compared_with_the_reply_time() {
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "deadline"), Blocked, "at least 250");
+    assert_status(&*after_scene("rpc", "deadline"), Blocked, "at least 250");
 }

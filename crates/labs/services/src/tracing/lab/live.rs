@@ -1,8 +1,8 @@
 //! The orders that keep the shop busy, and the partitions that are worth trying on it.
 
-use super::scenes::order;
 use super::status::status;
 use crate::tracing::{BANK, COLLECTOR, CUSTOMER, Tracing};
+use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, MS, Micros, Work};
 use netsplit_text::t;
 
@@ -27,4 +27,8 @@ fn ongoing_work(world: &World) -> Vec<Input> {
     let last_end = world.latest_operation(CUSTOMER).and_then(|latest| latest.ended.as_ref());
     let is_due = world.config.rate == 0 && last_end.is_none_or(|(at, _)| world.now >= at + PAUSE);
     (is_idle && is_due && world.is_up(CUSTOMER)).then(order).into_iter().collect()
+}
+
+fn order() -> Input {
+    run_command(CUSTOMER, "order", &[])
 }

@@ -2,7 +2,6 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
 use netsplit_kit::script::{kill, run_command, set};
-use netsplit_services::tracing::lab::{ABOUT, FACTORY};
 use netsplit_services::tracing::{COLLECTOR, CUSTOMER, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Figure, Health, MS, NodeId, NodeSet, Outcome, Panel, Sim, Tone};
@@ -59,7 +58,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 #[test]
 fn the_status_counts_the_spans_that_a_crash_leaves() {
     for service in (2..=8).map(NodeId) {
-        let mut world = after_scene(&FACTORY, &ABOUT, "order");
+        let mut world = after_scene("tracing", "order");
         apply(&mut *world, &kill(service));
         let spans = trace_an_order(&mut *world).len();
         assert_status(&*world, Blocked, &format!("{spans} of 8"));
@@ -68,7 +67,7 @@ fn the_status_counts_the_spans_that_a_crash_leaves() {
 
 #[test]
 fn a_crashed_collector_shows_no_new_spans() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "order");
+    let mut world = after_scene("tracing", "order");
     apply(&mut *world, &kill(COLLECTOR));
     trace_an_order(&mut *world);
     let picture = world.picture().expect("the lab has a picture");
@@ -81,7 +80,7 @@ fn a_crashed_collector_shows_no_new_spans() {
 
 #[test]
 fn the_collector_is_no_evidence_for_failed_orders() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "order");
+    let mut world = after_scene("tracing", "order");
     let [before, after] = [NodeId(2), COLLECTOR].map(|node| {
         apply(&mut *world, &kill(node));
         world.status().expect("the lab has a status").evidence
@@ -91,7 +90,7 @@ fn the_collector_is_no_evidence_for_failed_orders() {
 
 #[test]
 fn the_stage_rounds_durations_as_the_story_does() {
-    let world = after_scene(&FACTORY, &ABOUT, "order");
+    let world = after_scene("tracing", "order");
     let picture = world.picture().expect("the lab has a picture");
     let Figure::Waterfall(shown) = &picture.figures[0] else { panic!("the waterfall comes first") };
     let Panel::Waterfall(exact) = world.panels().remove(0) else { panic!("the waterfall comes first") };

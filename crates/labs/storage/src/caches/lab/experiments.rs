@@ -1,6 +1,6 @@
 //! Counts the database queries that simultaneous misses cause.
 
-use super::scenes::read;
+use super::inputs::read;
 use crate::caches::{Config, Node, story};
 use netsplit_kit::experiment::{
     About, Experiment, Kind, Measure, PublishedFigure, Sample, Trial, experiment,

@@ -1,7 +1,11 @@
-use super::scenes::{CALLBACKS, EXPIRY, LEASES, read, write};
+use super::inputs::{read, write};
 use crate::caches::{Scheme, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream, Setting, Sim};
+
+const EXPIRY: Setting = param::scheme.is(Scheme::Expiry);
+const CALLBACKS: Setting = param::scheme.is(Scheme::Callbacks);
+const LEASES: Setting = param::scheme.is(Scheme::Leases);
 
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["web server", "database", "cache"],

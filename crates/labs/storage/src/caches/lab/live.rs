@@ -1,7 +1,7 @@
 //! The page views that keep the cache busy, and the partitions that are worth trying on it.
 
+use super::inputs::{W1, read, write};
 use super::picture::web_server;
-use super::scenes::{W1, read, write};
 use super::status::{is_connected, reaches_cache, status};
 use crate::caches::{Job, Kind, Node, Price, param};
 use netsplit_kit::script::run_command;

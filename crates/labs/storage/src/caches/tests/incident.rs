@@ -1,15 +1,15 @@
 //! Facebook's outage of 2010, and what ends it.
 
 use crate::status::{after_scene, apply, assert_status, run_for};
+use netsplit_engine::scenario::preset;
 use netsplit_kit::script::set;
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{MS, Sim, Trace};
-use netsplit_storage::caches::lab::{ABOUT, FACTORY};
 use netsplit_storage::caches::param;
-use netsplit_test_support::runs::{pairs, run};
+use netsplit_test_support::runs::{lab, pairs, run};
 
 fn incident() -> Box<dyn Sim> {
-    after_scene(&FACTORY, &ABOUT, "facebook-2010")
+    after_scene("caches", "facebook-2010")
 }
 
 fn failures_in_a_second(world: &mut dyn Sim) -> usize {
@@ -56,7 +56,8 @@ fn without_the_loop_queries_fail_only_while_the_price_is_invalid() {
     let scene = super::scene("facebook-2010").scene;
     let mut settings = pairs(scene.settings);
     settings.retain(|(key, _)| *key != param::delete_on_error.key);
-    let inputs: Vec<_> = (scene.script)().into_iter().map(|(at, input)| (at / MS, input)).collect();
+    let inputs: Vec<_> =
+        preset::inputs(lab("caches"), scene.script).into_iter().map(|(at, input)| (at / MS, input)).collect();
     let play = |inputs| super::scripted(super::lab("caches"), &settings, scene.seed, inputs, 1_600);
     let mut corrected = play(&inputs);
     let mut uncorrected = play(&inputs[..inputs.len() - 1]);

@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, Setting, Sim};
-use netsplit_storage::caches::lab::{ABOUT, FACTORY};
 use netsplit_storage::caches::{Scheme, param};
 
 const QUIET: Setting = param::pause.ms(0);
@@ -44,7 +43,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn a_warm_cache_outlasts_the_database() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "warm-up");
+    let world = &mut *after_scene("caches", "warm-up");
     apply(world, &kill(NodeId(2)));
     assert_status(world, Partial, "Cache hits still work");
     apply(world, &kill(NodeId(3)));
@@ -53,14 +52,14 @@ fn a_warm_cache_outlasts_the_database() {
 
 #[test]
 fn hits_on_one_side_of_a_partition_are_mentioned() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "warm-up");
+    let world = &mut *after_scene("caches", "warm-up");
     apply(world, &cut(&[&[NodeId(0), NodeId(3)], &[NodeId(1), NodeId(2)]]));
     assert_status(world, Partial, "W2 can't reach the cache. W1 can serve only cache hits.");
 }
 
 #[test]
 fn a_queued_write_follows_the_current_request() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "warm-up");
+    let world = &mut *after_scene("caches", "warm-up");
     apply(world, &run_command(NodeId(0), "read", &[]));
     apply(world, &run_command(NodeId(0), "queue-write", &[("price", "77")]));
     run_for(world, 500 * MS);

@@ -2,11 +2,10 @@
 
 use super::overlay::members;
 use super::picture::has_wrong_successor;
-use super::scenes::looks_up;
 use super::status::status;
 use crate::chord::{Chord, param};
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Input, Live, LiveContext, MS, Micros, Resizing, Split, Work};
+use netsplit_sim::{Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Chord>;
@@ -59,4 +58,8 @@ fn splits(world: &World) -> Vec<Split> {
     let half = world.ids().filter(|node| id(*node) < id(members[members.len() / 2]));
     let halves = (members.len() > 3).then(|| Split::new(t!("Cut the ring in half"), half));
     halves.into_iter().chain([world.isolation_of(first)]).collect()
+}
+
+fn looks_up(node: NodeId, key: &str) -> Input {
+    run_command(node, "look-up", &[("key", key)])
 }

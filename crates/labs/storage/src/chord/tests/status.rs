@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
-use netsplit_storage::chord::lab::{ABOUT, FACTORY};
 use netsplit_storage::chord::{Config, Peer, identifier, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -54,7 +53,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn the_ring_closes_around_a_crashed_node() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "fingers");
+    let world = &mut *after_scene("chord", "fingers");
     apply(world, &kill(NodeId(0)));
     assert_status(world, Recovering, "N9 is down.");
     run_for(world, 1_000 * MS);

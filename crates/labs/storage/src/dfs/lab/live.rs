@@ -1,6 +1,6 @@
 //! The appends and reads that keep the file system busy, and the partitions that are worth trying.
 
-use super::scenes::{ANN, append, read};
+use super::inputs::{ANN, append, read};
 use super::status::status;
 use crate::dfs::{Files, Kind, MASTER, param, rack, servers};
 use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};

@@ -1,8 +1,8 @@
 //! The facts behind the status: how many replicas are left, and which clients will be able to append.
 
+use super::inputs::append;
 use super::live::World;
 use super::picture::is_new;
-use super::scenes::append;
 use crate::dfs::{Chunk, Files, Kind, MASTER, Replica, param, servers};
 use netsplit_kit::forecast::{eventually, later};
 use netsplit_kit::outlook::Outlook;

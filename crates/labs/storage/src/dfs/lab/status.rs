@@ -1,11 +1,11 @@
 //! The file system's status: who can append, and how many replicas the worst-off chunks have left.
 
+use super::inputs::{ANN, BEN};
 use super::live::World;
 use super::outlook::{
     delayed_chunk, fewest_replicas, outlook, reachable_servers, replica_counts, stranded_replicas,
     will_exceed,
 };
-use super::scenes::{ANN, BEN};
 use crate::dfs::{Client, Command, Files, Kind, MASTER};
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::{can_talk, is_responsive, loses_everything};

@@ -6,7 +6,6 @@ use crate::status::{
 use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{MS, NodeId, Setting, Sim};
-use netsplit_storage::dfs::lab::{ABOUT, FACTORY};
 use netsplit_storage::dfs::param;
 use netsplit_storage::dfs::parameters::System;
 
@@ -35,7 +34,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn the_status_counts_the_replicas_that_are_left() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "append");
+    let world = &mut *after_scene("dfs", "append");
     for (server, state, words) in
         [(3, Recovering, "2 of 3"), (5, Recovering, "1 of 3"), (6, Blocked, "Restart Server 1.")]
     {
@@ -46,7 +45,7 @@ fn the_status_counts_the_replicas_that_are_left() {
 
 #[test]
 fn an_old_chunk_can_be_unavailable_while_appends_work() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "three-chunks");
+    let world = &mut *after_scene("dfs", "three-chunks");
     for server in [4, 7, 8] {
         apply(world, &kill(NodeId(server)));
     }
@@ -55,7 +54,7 @@ fn an_old_chunk_can_be_unavailable_while_appends_work() {
 
 #[test]
 fn new_chunks_do_not_make_the_status_flicker() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "three-chunks");
+    let world = &mut *after_scene("dfs", "three-chunks");
     for _ in 0..500 {
         work_for(world, 9 * MS);
         assert_status(world, Working, "Every chunk has 3 replicas.");
@@ -64,7 +63,7 @@ fn new_chunks_do_not_make_the_status_flicker() {
 
 #[test]
 fn replicas_that_were_never_created_are_not_counted() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "chunks");
+    let world = &mut *after_scene("dfs", "chunks");
     for _ in 0..2 {
         apply(world, &run_command(NodeId(1), "append", &[]));
     }
@@ -81,7 +80,7 @@ fn replicas_that_were_never_created_are_not_counted() {
 
 #[test]
 fn a_client_cannot_append_until_the_lease_has_moved_to_its_side() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "append");
+    let world = &mut *after_scene("dfs", "append");
     apply(world, &cut(&[&[1, 3, 4].map(NodeId), &[0, 2, 5, 6, 7, 8].map(NodeId)]));
     assert_status(world, Partial, "Ben must wait for a new primary.");
     run_for(world, 3_000 * MS);

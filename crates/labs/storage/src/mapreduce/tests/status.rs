@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, set};
 use netsplit_sim::ServiceState::{Blocked, Finished, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Setting, Sim};
-use netsplit_storage::mapreduce::lab::{ABOUT, FACTORY};
 use netsplit_storage::mapreduce::{MASTER, param};
 
 const ONE_JOB: Setting = param::next.ms(0);
@@ -38,7 +37,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn the_job_runs_once_more_after_a_late_fault() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "three-lines");
+    let world = &mut *after_scene("mapreduce", "three-lines");
     apply(world, &kill(NodeId(1)));
     assert_status(world, Finished, "runs again");
     work_for(world, 250 * MS);
@@ -49,5 +48,5 @@ fn the_job_runs_once_more_after_a_late_fault() {
 
 #[test]
 fn no_repair_brings_back_map_output_without_re_execution() {
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "not-again-bug"), Blocked, "is off. Start a new job.");
+    assert_status(&*after_scene("mapreduce", "not-again-bug"), Blocked, "is off. Start a new job.");
 }

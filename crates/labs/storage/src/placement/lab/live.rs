@@ -2,7 +2,6 @@
 
 use super::picture::{shown_nodes, storage_nodes};
 use super::ring::place;
-use super::scenes::change_map;
 use super::status::status;
 use crate::placement::{KEEPER, KEYS, Kind, Placement, Scheme, owners, param, rack};
 use netsplit_kit::reach::can_talk;
@@ -88,4 +87,8 @@ fn resizing(world: &World) -> Resizing {
         join: change("take-in", spare),
         leave: change("take-out", leaver.filter(|_| map.members.len() > 1)),
     }
+}
+
+fn change_map(command: &str, node: &str) -> Input {
+    run_command(KEEPER, command, &[("node", node)])
 }

@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
-use netsplit_storage::placement::lab::{ABOUT, FACTORY};
 use netsplit_storage::placement::{KEEPER, Scheme, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -42,7 +41,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn removing_a_crashed_node_does_not_bring_its_only_replicas_back() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "ring");
+    let world = &mut *after_scene("placement", "ring");
     apply(world, &kill(NodeId(6)));
     assert_status(world, Partial, "8 of the 40 unreplicated keys. Restart Node 6.");
     apply(world, &run_command(KEEPER, "take-out", &[("node", "n6")]));
@@ -53,7 +52,7 @@ fn removing_a_crashed_node_does_not_bring_its_only_replicas_back() {
 #[test]
 fn a_read_that_is_pending_at_a_repair_succeeds() {
     for outage in (300..700).step_by(20) {
-        let world = &mut *after_scene(&FACTORY, &ABOUT, "joins");
+        let world = &mut *after_scene("placement", "joins");
         (1..=4).for_each(|node| apply(world, &kill(NodeId(node))));
         work_for(world, outage * MS);
         let latest = world.client_operations().len() - 1;

@@ -1,6 +1,6 @@
 //! Counts the shards that travel when a group joins.
 
-use super::scenes::join;
+use super::inputs::join;
 use crate::shards::{Config, Node};
 use netsplit_kit::experiment::{
     About, Experiment, Kind, Measure, PublishedFigure, Sample, Trial, experiment,

@@ -1,6 +1,6 @@
 //! The requests and moves that keep the store busy, and the changes that are worth trying on it.
 
-use super::scenes::{self, G1};
+use super::inputs::{self, G1};
 use super::status::{can_use, is_settled, status};
 use crate::coverage::faults;
 use crate::shards::map::{Key, Shard};
@@ -46,7 +46,7 @@ fn move_shard(world: &World) -> Option<Work> {
         map.members.iter().filter(|group| **group != shard.owner).min_by_key(|group| map.count(**group))?;
     world.is_up(CONTROLLER).then(|| Work {
         label: t!("Move shard {range}", range = shard.range),
-        input: scenes::move_shard(&shard.range.first.to_string(), *to),
+        input: inputs::move_shard(&shard.range.first.to_string(), *to),
     })
 }
 
@@ -57,7 +57,7 @@ fn write(world: &World, client: NodeId) -> Option<Work> {
     let key = keys.min_by_key(|key| can_use(world, client, *key) != is_outage_shown)?.to_string();
     // A card has room for only a short value.
     let value = (world.commands_given % 99 + 1).to_string();
-    Some(Work { input: scenes::write(client, &key, &value), label: t!("Write {key} = {value}", key, value) })
+    Some(Work { input: inputs::write(client, &key, &value), label: t!("Write {key} = {value}", key, value) })
 }
 
 fn next_command(world: &World) -> Option<Input> {
@@ -70,7 +70,7 @@ fn next_command(world: &World) -> Option<Input> {
     let is_move_due = is_calm && (world.commands_given + 1).is_multiple_of(COMMANDS_PER_MOVE);
     match (move_shard(world), world.latest_operation(client)) {
         (Some(work), _) if is_move_due => Some(work.input),
-        (_, Some(latest)) if is_calm && latest.f == "write" => Some(scenes::read(client, &latest.key)),
+        (_, Some(latest)) if is_calm && latest.f == "write" => Some(inputs::read(client, &latest.key)),
         _ => Some(write(world, client)?.input),
     }
 }

@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, Input, MS, NodeId, Outcome, Setting, Sim};
-use netsplit_storage::shards::lab::{ABOUT, FACTORY};
 use netsplit_storage::shards::{CONTROLLER, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -46,7 +45,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn a_shard_that_moves_to_a_crashed_group_becomes_unavailable() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "two-clients");
+    let world = &mut *after_scene("shards", "two-clients");
     apply(world, &kill(NodeId(3)));
     assert_status(world, Partial, "shard K–O. Restart Group 3.");
     apply(world, &run_command(CONTROLLER, "move", &[("key", "A"), ("group", "g3")]));
@@ -55,7 +54,7 @@ fn a_shard_that_moves_to_a_crashed_group_becomes_unavailable() {
 
 #[test]
 fn every_affected_client_is_named() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "two-clients");
+    let world = &mut *after_scene("shards", "two-clients");
     apply(world, &kill(CONTROLLER));
     apply(world, &kill(NodeId(2)));
     assert_status(world, Partial, "Ann and Ben");
@@ -63,7 +62,7 @@ fn every_affected_client_is_named() {
 
 #[test]
 fn a_side_is_captioned_with_the_client_that_is_worst_off() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "two-clients");
+    let world = &mut *after_scene("shards", "two-clients");
     apply(world, &cut(&[&[CONTROLLER], &[1, 2, 3, 4, 5].map(NodeId)]));
     assert!(world.status().unwrap().sides.iter().any(|side| side.text == "Ben can use 4 shards"));
 }

@@ -1,4 +1,4 @@
-use super::scenes::{add, checkpoint};
+use super::inputs::{add, checkpoint};
 use crate::streams::input::END;
 use crate::streams::param;
 use crate::streams::parameters::Order;

@@ -1,6 +1,6 @@
 //! The events that keep the stream going after the running example, and the partitions that are worth trying.
 
-use super::scenes::checkpoint;
+use super::inputs::checkpoint;
 use super::status::status;
 use crate::streams::input::{END, LENGTH, Minute};
 use crate::streams::{SINK, SOURCES, Task};

@@ -1,7 +1,7 @@
 //! Finds out whether the job will go on, by taking checkpoints in a copy of the world.
 
+use super::inputs::checkpoint;
 use super::live::World;
-use super::scenes::checkpoint;
 use crate::streams::{OPERATOR, SINK, SOURCES, Task};
 use netsplit_kit::forecast::eventually;
 use netsplit_sim::{MS, NodeId};

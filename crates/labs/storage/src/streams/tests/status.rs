@@ -5,7 +5,7 @@ use crate::verdicts::violated;
 use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Input, MS, Part, Sim};
-use netsplit_storage::streams::lab::{ABOUT, FACTORY};
+use netsplit_storage::streams::lab::FACTORY;
 use netsplit_storage::streams::parameters::Order;
 use netsplit_storage::streams::{OPERATOR, SINK, SOURCES, param};
 
@@ -48,7 +48,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn a_silent_source_is_named_as_the_one_that_holds_the_watermark_back() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "windows");
+    let mut world = after_scene("streams", "windows");
     apply(&mut *world, &Input::Crash(SOURCES[1]));
     assert_status(&*world, Blocked, "Source 2 holds back the watermark");
     apply(&mut *world, &Input::Restart(SOURCES[1]));
@@ -73,7 +73,7 @@ fn the_endless_stream_survives_a_long_outage_of_each_task_at_any_lag() {
 
 #[test]
 fn new_events_do_not_hide_a_dropped_one() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "dropped-bug");
+    let mut world = after_scene("streams", "dropped-bug");
     work_for(&mut *world, 3_000 * MS);
     assert_eq!(violated(&*world), ["Every Event Counts"]);
 }

@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::kill;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, NodeSet, Setting, Sim};
-use netsplit_storage::swarm::lab::{ABOUT, FACTORY};
 use netsplit_storage::swarm::{PieceOrder, SEED, param};
 
 const THREE: Setting = param::peers.is(3);
@@ -43,13 +42,13 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn the_status_names_what_holds_a_download_up() {
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "too-early"), Blocked, "No reachable uploader has piece");
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "waits-for-ever-bug"), Partial, "Repeat requests");
+    assert_status(&*after_scene("swarm", "too-early"), Blocked, "No reachable uploader has piece");
+    assert_status(&*after_scene("swarm", "waits-for-ever-bug"), Partial, "Repeat requests");
 }
 
 #[test]
 fn one_new_file_follows_a_late_fault() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "spreads");
+    let world = &mut *after_scene("swarm", "spreads");
     apply(world, &kill(NodeId(1)));
     assert_status(world, Finished, "Peer 1 is down. Next,");
     work_for(world, 1_300 * MS);

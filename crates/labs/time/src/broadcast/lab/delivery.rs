@@ -1,7 +1,7 @@
 //! Which members would deliver a new post from which senders.
 
+use super::inputs::say;
 use super::live::World;
-use super::scenes::say;
 use crate::broadcast::{Node, Order, PostId, param};
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::reach::delivers;

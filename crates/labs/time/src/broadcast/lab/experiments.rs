@@ -1,6 +1,6 @@
 //! Counts the messages that one broadcast costs.
 
-use super::scenes::{ANN, say};
+use super::inputs::{ANN, say};
 use crate::broadcast::{Config, Node, Order};
 use netsplit_kit::experiment::{About, Experiment, MESSAGES, PublishedFigure, Sample, Trial, experiment};
 use netsplit_sim::{MS, NetworkConfig, Trace, Unit, When, World};

@@ -1,7 +1,12 @@
-use super::scenes::{AGREED, FIFO, SEQUENCER, UNORDERED, say};
+use super::inputs::say;
 use crate::broadcast::{Order, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
-use netsplit_sim::{Input, MS, RandomStream, Sim};
+use netsplit_sim::{Input, MS, RandomStream, Setting, Sim};
+
+const UNORDERED: Setting = param::order.is(Order::Unordered);
+const FIFO: Setting = param::order.is(Order::Fifo);
+const SEQUENCER: Setting = param::order.is(Order::Sequencer);
+const AGREED: Setting = param::order.is(Order::Agreed);
 
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["member"],

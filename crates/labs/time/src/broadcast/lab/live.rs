@@ -1,6 +1,6 @@
 //! The chat that goes on after a scene, and the partitions that are worth trying.
 
-use super::scenes::say;
+use super::inputs::say;
 use super::status::status;
 use crate::broadcast::{Node, chat, param};
 use netsplit_sim::{Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};

@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, Input, MS, NodeId, Setting, Sim};
-use netsplit_time::broadcast::lab::{ABOUT, FACTORY};
 use netsplit_time::broadcast::{Order, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -52,13 +51,13 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn without_relaying_only_the_crashed_sender_can_fill_a_gap() {
-    let world = after_scene(&FACTORY, &ABOUT, "best-effort-bug");
+    let world = after_scene("broadcast", "best-effort-bug");
     assert_status(&*world, Partial, "behind a missing one. Restart Ann.");
 }
 
 #[test]
 fn a_member_that_has_lost_its_disk_never_catches_up() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "causal-is-not-total");
+    let world = &mut *after_scene("broadcast", "causal-is-not-total");
     apply(world, &Input::Wipe(NodeId(2)));
     apply(world, &Input::Restart(NodeId(2)));
     work_for(world, 500 * MS);
@@ -67,7 +66,7 @@ fn a_member_that_has_lost_its_disk_never_catches_up() {
 
 #[test]
 fn a_member_is_catching_up_even_before_its_lost_message_is_overdue() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "causal-is-not-total");
+    let world = &mut *after_scene("broadcast", "causal-is-not-total");
     apply(world, &kill(NodeId(2)));
     apply(world, &run_command(NodeId(0), "say", &[("text", "Hi")]));
     run_for(world, 100 * MS);

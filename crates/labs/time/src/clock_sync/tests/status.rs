@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Figure, Health, MS, NodeId, Sim};
-use netsplit_time::clock_sync::lab::{ABOUT, FACTORY};
 use netsplit_time::clock_sync::{Adjustment, Method, param};
 
 /// Every clock drifts, so a computer is served if its correction keeps changing.
@@ -46,7 +45,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 #[test]
 fn healthy_clocks_stay_within_the_stated_bound() {
     for (scene, bound) in [("again", "200 ms"), ("each-other", "150 ms"), ("one-of-four", "100 ms")] {
-        let world = &mut *after_scene(&FACTORY, &ABOUT, scene);
+        let world = &mut *after_scene("clock-sync", scene);
         for _ in 0..100 {
             run_for(world, 73 * MS);
             assert_status(world, Working, bound);
@@ -56,7 +55,7 @@ fn healthy_clocks_stay_within_the_stated_bound() {
 
 #[test]
 fn berkeley_clocks_that_have_drifted_too_far_need_a_larger_tolerance() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "each-other");
+    let world = &mut *after_scene("clock-sync", "each-other");
     apply(world, &kill(NodeId(0)));
     assert_status(world, Blocked, "30 ms a second");
     run_for(world, 30_000 * MS);
@@ -66,7 +65,7 @@ fn berkeley_clocks_that_have_drifted_too_far_need_a_larger_tolerance() {
 
 #[test]
 fn a_restart_begins_a_new_curve() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "again");
+    let world = &mut *after_scene("clock-sync", "again");
     for input in [kill(NodeId(1)), restart(NodeId(1))] {
         run_for(world, 500 * MS);
         apply(world, &input);

@@ -4,7 +4,7 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, Input, MS, NodeId, Sim};
-use netsplit_time::clocks::lab::{ABOUT, FACTORY};
+use netsplit_time::clocks::lab::FACTORY;
 use netsplit_time::clocks::param;
 
 /// Every process keeps sending to every other. The simulator's own clocks then show who has heard of whom.
@@ -44,7 +44,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn events_must_be_concurrent_only_if_no_chain_of_messages_is_left() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "who-knows-what");
+    let world = &mut *after_scene("clocks", "who-knows-what");
     let [a, b, c] = [0, 1, 2].map(NodeId);
     apply(world, &cut(&[&[a], &[c]]));
     assert_status(world, Working, "be relayed");
@@ -59,7 +59,7 @@ fn events_must_be_concurrent_only_if_no_chain_of_messages_is_left() {
 #[test]
 fn messages_follow_the_opening_but_leave_a_small_example_alone() {
     for (scene, goes_on) in [("who-knows-what", true), ("worked-example", false)] {
-        let world = &mut *after_scene(&FACTORY, &ABOUT, scene);
+        let world = &mut *after_scene("clocks", scene);
         let before = world.message_count();
         work_for(world, 5_000 * MS);
         assert_eq!((world.message_count() > before, world.violation_count()), (goes_on, 0), "{scene}");

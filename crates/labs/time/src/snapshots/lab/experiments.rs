@@ -1,6 +1,6 @@
 //! Counts the markers of one snapshot.
 
-use super::scenes::{A, record};
+use super::inputs::{A, record};
 use crate::snapshots::{Bank, Config};
 use netsplit_kit::experiment::{
     About, Experiment, MESSAGES, PublishedFigure, Sample, Trial, experiment, messages,

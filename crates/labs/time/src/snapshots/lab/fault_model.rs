@@ -1,4 +1,4 @@
-use super::scenes::record;
+use super::inputs::record;
 use crate::snapshots::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;

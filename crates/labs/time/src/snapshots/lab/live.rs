@@ -1,7 +1,7 @@
 //! The snapshot that follows a fault, the main button, and the partitions that are worth trying.
 
+use super::inputs::record;
 use super::progress::{can_finish, has_lost_marker, initiator, unfinished, yet_to_record};
-use super::scenes::record;
 use super::status::status;
 use crate::snapshots::{Bank, param};
 use netsplit_sim::{Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};

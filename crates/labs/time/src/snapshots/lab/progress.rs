@@ -1,7 +1,7 @@
 //! Whether the current snapshot, or a later one, is going to finish.
 
+use super::inputs::record;
 use super::live::World;
-use super::scenes::record;
 use crate::snapshots::Bank;
 use crate::snapshots::cut::Snapshot;
 use netsplit_kit::forecast::eventually;

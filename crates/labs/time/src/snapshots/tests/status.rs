@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, NodeSet, Sim};
-use netsplit_time::snapshots::lab::{ABOUT, FACTORY};
 use netsplit_time::snapshots::param;
 
 /// Returns the number on the snapshot's card, and whether the card has a verdict.
@@ -47,7 +46,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn a_new_snapshot_replaces_one_whose_markers_a_crash_has_lost() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "two-initiators");
+    let world = &mut *after_scene("snapshots", "two-initiators");
     assert_status(world, Finished, "€280 in the banks and €20 in transit");
     apply(world, &kill(NodeId(2)));
     work_for(world, 500 * MS);
@@ -60,7 +59,7 @@ fn a_new_snapshot_replaces_one_whose_markers_a_crash_has_lost() {
 
 #[test]
 fn a_restart_does_not_bring_lost_payments_back() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "count-the-money");
+    let world = &mut *after_scene("snapshots", "count-the-money");
     for input in [kill(NodeId(2)), restart(NodeId(2))] {
         apply(world, &input);
         work_for(world, 1_000 * MS);

@@ -1,12 +1,13 @@
 //! The transactions that keep the database busy, and the partitions that are worth trying.
 
-use super::scenes::C1;
 use super::status::{is_connected, status};
 use crate::acid::parameters::Dataset;
 use crate::acid::{Acid, DATABASE, Database, Datum, Kind, Row, param};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Outcome, Resizing, Split, Work};
 use netsplit_text::t;
+
+const C1: NodeId = NodeId(1);
 
 pub type World<'a> = LiveContext<'a, Acid>;
 

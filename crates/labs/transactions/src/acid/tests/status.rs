@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, Input, MS, NodeId, Outcome, Setting, Sim};
-use netsplit_transactions::acid::lab::{ABOUT, FACTORY};
 use netsplit_transactions::acid::parameters::Dataset;
 use netsplit_transactions::acid::{Level, param};
 
@@ -52,7 +51,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn ongoing_work_never_changes_the_state() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "retry");
+    let world = &mut *after_scene("acid", "retry");
     for _ in 0..500 {
         work_for(world, 13 * MS);
         assert_status(world, Working, "Available.");
@@ -62,7 +61,7 @@ fn ongoing_work_never_changes_the_state() {
 
 #[test]
 fn a_paused_client_keeps_its_locks_but_a_crashed_one_loses_them() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "transfer");
+    let world = &mut *after_scene("acid", "transfer");
     apply(world, &run_command(NodeId(1), "sum", &[]));
     apply(world, &Input::Pause(NodeId(1)));
     assert_status(world, Blocked, "T2 keeps its locks. Resume Client 1.");
@@ -72,7 +71,7 @@ fn a_paused_client_keeps_its_locks_but_a_crashed_one_loses_them() {
 
 #[test]
 fn no_work_disturbs_a_transaction_that_is_being_typed() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "transfer");
+    let world = &mut *after_scene("acid", "transfer");
     apply(world, &run_command(NodeId(1), "sum", &[]));
     let before = world.client_operations().len();
     work_for(world, 2_000 * MS);

@@ -1,6 +1,6 @@
 //! Replays the paper's Figure 4, and measures what contention costs with and without locking.
 
-use super::scenes::{FIRST, order};
+use super::inputs::{FIRST, order};
 use crate::optimistic::{BOB, Config, JOE, Node, ORACLE, Timestamp, client_id};
 use netsplit_kit::experiment::{
     About, Experiment, Kind, Measure, PublishedFigure, Sample, Trial, advance, experiment,

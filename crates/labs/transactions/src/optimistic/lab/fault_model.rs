@@ -1,4 +1,4 @@
-use super::scenes::{order, read};
+use super::inputs::{order, read};
 use crate::optimistic::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};

@@ -1,6 +1,6 @@
 //! The transactions that keep the table busy, and the partitions that are worth trying.
 
-use super::scenes::{FIRST, order, read};
+use super::inputs::{FIRST, order, read};
 use super::status::{reaches_servers, status};
 use crate::database_service::in_turn;
 use crate::optimistic::story::euros;

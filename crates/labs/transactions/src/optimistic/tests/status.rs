@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Setting, Sim, Value};
-use netsplit_transactions::optimistic::lab::{ABOUT, FACTORY};
 use netsplit_transactions::optimistic::{JOE, ORACLE, client_id, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -54,7 +53,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn ongoing_work_never_changes_the_state() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "conflict");
+    let world = &mut *after_scene("optimistic", "conflict");
     for _ in 0..500 {
         work_for(world, 13 * MS);
         assert_status(world, Working, "Available.");
@@ -64,7 +63,7 @@ fn ongoing_work_never_changes_the_state() {
 
 #[test]
 fn the_commit_point_decides_what_becomes_of_a_lock() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "conflict");
+    let world = &mut *after_scene("optimistic", "conflict");
     apply(world, &run_command(client_id(0), "transfer", &[]));
     for (ms, fate) in [(95, "back"), (125, "forward"), (135, "forward")] {
         let world = &mut *world.fork();
@@ -79,7 +78,7 @@ fn the_commit_point_decides_what_becomes_of_a_lock() {
 #[test]
 fn either_the_oracle_or_a_shard_is_enough_to_block_transfers() {
     for server in [ORACLE, JOE] {
-        let world = &mut *after_scene(&FACTORY, &ABOUT, "conflict");
+        let world = &mut *after_scene("optimistic", "conflict");
         apply(world, &kill(server));
         assert_status(world, Blocked, "Transfers are blocked.");
     }

@@ -1,13 +1,14 @@
 //! The orders that keep the shop busy, and the changes that are worth trying on it.
 
 use super::progress::{World, is_abandoned, longest_order, open_sagas, outlook, pending_order, services};
-use super::scenes::{buys, refuse_next_parcel};
 use super::status::status;
 use crate::saga::{Account, Kind, ORDER_SERVICE, Shop, Step};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, MS, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
+
+const SHIPPING: NodeId = NodeId(3);
 
 const ORDERS_PER_REFUSAL: u32 = 3;
 
@@ -67,4 +68,13 @@ fn next_order(world: &World) -> Vec<Input> {
         && world.now > longest_order(world)
         && world.node(ORDER_SERVICE).disk.begun.is_multiple_of(ORDERS_PER_REFUSAL);
     is_refused.then(refuse_next_parcel).into_iter().chain([buys(customer)]).collect()
+}
+
+fn buys(customer: NodeId) -> Input {
+    run_command(customer, "buy", &[])
+}
+
+/// Makes the shipping service refuse the next parcel.
+fn refuse_next_parcel() -> Input {
+    run_command(SHIPPING, "refuse", &[])
 }

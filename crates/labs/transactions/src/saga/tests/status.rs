@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
-use netsplit_transactions::saga::lab::{ABOUT, FACTORY};
 use netsplit_transactions::saga::{Coordination, ORDER_SERVICE, Step, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -45,7 +44,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 /// Returns a world in which a customer has just paid for another order.
 fn after_payment(scene: &str) -> Box<dyn Sim> {
-    let mut world = after_scene(&FACTORY, &ABOUT, scene);
+    let mut world = after_scene("saga", scene);
     apply(&mut *world, &run_command(NodeId(4), "buy", &[]));
     run_for(&mut *world, 45 * MS);
     world
@@ -53,7 +52,7 @@ fn after_payment(scene: &str) -> Box<dyn Sim> {
 
 #[test]
 fn an_undisturbed_shop_keeps_its_status_and_never_runs_out() {
-    let mut world = after_scene(&FACTORY, &ABOUT, "parcel-fails");
+    let mut world = after_scene("saga", "parcel-fails");
     let first = world.status().unwrap().text();
     for _ in 0..200 {
         work_for(&mut *world, 137 * MS);

@@ -1,6 +1,6 @@
 //! Measures the sawtooth of ε, and the commit wait that it causes.
 
-use super::scenes::{A, ALICE, deposit};
+use super::inputs::{A, ALICE, deposit};
 use crate::spanner::{Config, Node};
 use netsplit_kit::experiment::{
     About, Experiment, Kind, Measure, PublishedFigure, Sample, Trial, advance, experiment,

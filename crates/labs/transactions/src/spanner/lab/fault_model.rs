@@ -1,4 +1,4 @@
-use super::scenes::{deposit, read, transfer};
+use super::inputs::{deposit, read, transfer};
 use crate::spanner::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants, Settings};
 use netsplit_sim::{Input, MS, RandomStream};

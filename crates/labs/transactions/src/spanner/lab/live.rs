@@ -1,6 +1,6 @@
 //! The transactions that keep the shards busy, and the partitions that are worth trying.
 
-use super::scenes::{A, ALICE, B, read};
+use super::inputs::{A, ALICE, B, read};
 use super::status::{reaches_shards, status};
 use crate::database_service::in_turn;
 use crate::spanner::story::euros;

@@ -1,7 +1,7 @@
 //! Spanner's status: who can commit across both shards, which locks are stuck, and what the uncertainty costs.
 
+use super::inputs::{A, B};
 use super::live::{World, open_transaction};
-use super::scenes::{A, B};
 use super::time_axis::reading_at;
 use crate::database_service::{
     are_separated, available, change, delayed, explanation, impaired, network_fault, recovering, side_notes,

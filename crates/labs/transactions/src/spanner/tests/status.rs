@@ -4,7 +4,6 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, Setting, Sim};
-use netsplit_transactions::spanner::lab::{ABOUT, FACTORY};
 use netsplit_transactions::spanner::{CLIENTS, SHARDS, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -46,7 +45,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn ongoing_work_never_changes_the_state() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "safe-time");
+    let world = &mut *after_scene("spanner", "safe-time");
     for _ in 0..500 {
         work_for(world, 13 * MS);
         assert_status(world, Working, "Available.");
@@ -56,7 +55,7 @@ fn ongoing_work_never_changes_the_state() {
 
 #[test]
 fn the_commit_wait_grows_without_the_time_master() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "master-down");
+    let world = &mut *after_scene("spanner", "master-down");
     assert_status(world, Partial, "24 ms");
     work_for(world, 10_000 * MS);
     assert_status(world, Partial, "28 ms");
@@ -64,7 +63,7 @@ fn the_commit_wait_grows_without_the_time_master() {
 
 #[test]
 fn a_prepared_participant_waits_for_its_coordinator() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "safe-time");
+    let world = &mut *after_scene("spanner", "safe-time");
     apply(world, &run_command(CLIENTS[0], "transfer", &[]));
     run_for(world, 15 * MS);
     apply(world, &kill(SHARDS[0]));
@@ -73,7 +72,7 @@ fn a_prepared_participant_waits_for_its_coordinator() {
 
 #[test]
 fn wound_wait_ends_a_deadlock() {
-    let world = &mut *after_scene(&FACTORY, &ABOUT, "deadlock-bug");
+    let world = &mut *after_scene("spanner", "deadlock-bug");
     assert_status(world, Blocked, "Deadlock.");
     let remedy = world.status().expect("the lab has a status").remedy;
     apply(world, &remedy[0]);

@@ -1,0 +1,73 @@
+//! Where the text files are.
+
+use crate::{Document, Problem};
+use netsplit_lab_folders::{LabFolder, labs, root};
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The definitions that several labs use.
+pub(crate) const SHARED_GLOSSARY: &str = "crates/labs/glossary.md";
+
+/// The file that lists the incidents in the order of the home page, each as its lab and its scene.
+pub const INCIDENT_ORDER: &str = "crates/labs/incidents.txt";
+
+/// The kinds of text file.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum FileKind {
+    About,
+    Scenes,
+    Challenges,
+    Comparisons,
+    Variants,
+    Glossary,
+    /// Only a lab with incidents has this file.
+    Incidents,
+}
+
+const NAMES: [(FileKind, &str); 7] = [
+    (FileKind::About, "about.md"),
+    (FileKind::Scenes, "scenes.md"),
+    (FileKind::Challenges, "challenges.md"),
+    (FileKind::Comparisons, "comparisons.md"),
+    (FileKind::Variants, "variants.md"),
+    (FileKind::Glossary, "glossary.md"),
+    (FileKind::Incidents, "incidents.md"),
+];
+
+impl FileKind {
+    /// Returns the kind of a text file, or `None` for any other file, such as Rust source.
+    pub fn of(file: &str) -> Option<Self> {
+        NAMES.iter().find(|(_, name)| file.ends_with(name)).map(|(kind, _)| *kind)
+    }
+
+    /// Labs that share a protocol also share its variants and its glossary.
+    pub(crate) fn path_in(self, lab: &LabFolder) -> PathBuf {
+        let (_, name) = NAMES.iter().find(|(kind, _)| *kind == self).expect("every kind has a name");
+        match self {
+            FileKind::Variants | FileKind::Glossary => lab.path.join(name),
+            _ => lab.path.join(lab.own(name)),
+        }
+    }
+}
+
+/// Returns the text files of all labs, and the shared glossary.
+pub fn all_files() -> BTreeSet<PathBuf> {
+    let mut files = BTreeSet::from([root().join(SHARED_GLOSSARY)]);
+    for lab in labs() {
+        files.extend(NAMES.iter().map(|(kind, _)| kind.path_in(&lab)).filter(|file| file.exists()));
+    }
+    files
+}
+
+impl Document {
+    /// Reads and parses a file.
+    ///
+    /// # Errors
+    /// Fails if the file can't be read or is malformed.
+    pub fn open(file: &Path) -> Result<Self, Problem> {
+        let name = file.strip_prefix(root()).unwrap_or(file).display().to_string();
+        let source = fs::read_to_string(file).map_err(|why| Problem::new(&name, 1, why))?;
+        Document::parse(&name, &source)
+    }
+}

@@ -1,0 +1,231 @@
+//! Reads all the text of one lab.
+
+use crate::document::Section;
+use crate::files::SHARED_GLOSSARY;
+use crate::runs::{self, Aim, Comparison, find_scene};
+use crate::script::Nodes;
+use crate::{Challenge, Document, FileKind, Problem, Scene, Setting, Text};
+use netsplit_lab_folders::{LabFolder, root};
+use std::path::{Path, PathBuf};
+
+/// A lab's text. The types in `netsplit_kit::lab`, to which it is compiled, explain the fields.
+#[derive(Debug)]
+pub struct LabText {
+    pub id: String,
+    pub about: About,
+    pub scenes: Vec<Scene>,
+    pub challenges: Vec<Challenge>,
+    pub(crate) comparisons: Vec<Comparison>,
+    pub(crate) safe_variants: Vec<SafeVariant>,
+    /// Each rule, with what the nodes do without it.
+    pub(crate) rules_off: Vec<(Text, Text)>,
+    pub(crate) counterexamples: PathBuf,
+    pub(crate) glossary: Vec<(Text, Text)>,
+    pub(crate) incidents: Vec<Incident>,
+}
+
+#[derive(Debug)]
+pub struct About {
+    pub(crate) title: Text,
+    pub(crate) standard_name: Option<Text>,
+    pub group: Text,
+    pub(crate) family: Option<Text>,
+    pub(crate) hook: Text,
+    pub(crate) also: Text,
+    pub(crate) source: Text,
+    pub(crate) description: Text,
+    pub(crate) simplifications: Vec<Text>,
+    pub(crate) opening: Option<Text>,
+    pub(crate) subject: Text,
+    pub(crate) nodes: Nodes,
+    pub(crate) fixed: Vec<Setting>,
+}
+
+#[derive(Debug)]
+pub(crate) struct SafeVariant {
+    pub change: Vec<Setting>,
+    pub keeps: Text,
+    pub because: Text,
+}
+
+#[derive(Debug)]
+pub(crate) struct Incident {
+    pub name: Text,
+    pub scene: Text,
+    pub remedy_scene: Text,
+    /// A variant of `IncidentKind`.
+    pub kind: &'static str,
+    pub date: Option<Text>,
+    pub hook: Text,
+    pub account: Text,
+    pub report: Text,
+    pub harm: Aim,
+    /// A variant of `RemedySource`.
+    pub remedy_source: &'static str,
+    pub remedy: Text,
+    pub differences: Text,
+}
+
+/// Returns a lab's title.
+///
+/// # Errors
+/// Fails if its `about.md` is malformed.
+pub fn title_of(lab: &LabFolder) -> Result<String, Problem> {
+    Ok(Document::open(&FileKind::About.path_in(lab))?.sections[0].heading.value.clone())
+}
+
+impl LabText {
+    /// Reads the files in a lab's folder.
+    ///
+    /// # Errors
+    /// Fails at the first mistake that can be found without the lab's code.
+    pub fn read(lab: &LabFolder) -> Result<Self, Problem> {
+        Self::read_with(lab, &Document::open)
+    }
+
+    /// Like [`LabText::read`], but gets each file from `open`, so that tests can plant mistakes.
+    ///
+    /// # Errors
+    /// See [`LabText::read`].
+    pub fn read_with(
+        lab: &LabFolder,
+        open: &dyn Fn(&Path) -> Result<Document, Problem>,
+    ) -> Result<Self, Problem> {
+        let file = |kind: FileKind| open(&kind.path_in(lab));
+        let about = about(&file(FileKind::About)?)?;
+        let scenes = runs::scenes(&file(FileKind::Scenes)?, &about.nodes)?;
+        if let Some(opening) = &about.opening {
+            find_scene(&scenes, opening)?;
+        }
+        let variants = file(FileKind::Variants)?;
+        let mut text = LabText {
+            id: lab.id.clone(),
+            challenges: runs::challenges(&file(FileKind::Challenges)?, &about.nodes)?,
+            comparisons: Vec::new(),
+            safe_variants: safe_variants(&variants, lab)?,
+            rules_off: variants.items().map(definition).collect::<Result<_, _>>()?,
+            counterexamples: lab.path.join("lab/counterexamples.txt"),
+            glossary: glossary(&file(FileKind::Glossary)?, &open(&root().join(SHARED_GLOSSARY))?)?,
+            incidents: Vec::new(),
+            about,
+            scenes,
+        };
+        for section in file(FileKind::Comparisons)?.entries() {
+            text.comparisons.push(runs::comparison(section, &text.scenes)?);
+        }
+        if FileKind::Incidents.path_in(lab).exists() {
+            for section in file(FileKind::Incidents)?.entries() {
+                text.incidents.push(incident(section, &text.scenes)?);
+            }
+        }
+        Ok(text)
+    }
+}
+
+fn about(document: &Document) -> Result<About, Problem> {
+    const KEYS: [&str; 10] = [
+        "standard-name",
+        "group",
+        "family",
+        "hook",
+        "also",
+        "source",
+        "nodes",
+        "fixed",
+        "opening",
+        "subject",
+    ];
+    let top = &document.sections[0];
+    top.allow_keys(&KEYS)?;
+    Ok(About {
+        title: top.heading.clone(),
+        standard_name: top.field("standard-name").cloned(),
+        group: top.required("group")?,
+        family: top.field("family").cloned(),
+        hook: top.required("hook")?,
+        also: top.required("also")?,
+        source: top.required("source")?,
+        description: top.prose()?,
+        simplifications: document.items().cloned().collect(),
+        opening: top.field("opening").cloned(),
+        subject: top.required("subject")?,
+        nodes: Nodes(top.required("nodes")?.value),
+        fixed: Setting::list(top.field("fixed"))?,
+    })
+}
+
+fn safe_variants(document: &Document, lab: &LabFolder) -> Result<Vec<SafeVariant>, Problem> {
+    let mut variants = Vec::new();
+    for section in document.entries() {
+        section.allow_keys(&["lab", "keeps"])?;
+        if let Some(owner) = section.field("lab").filter(|owner| owner.value != lab.id) {
+            let labs = netsplit_lab_folders::labs();
+            if labs.iter().any(|other| other.id == owner.value && other.path == lab.path) {
+                continue;
+            }
+            return Err(owner.problem(format!("this folder has no lab called `{}`", owner.value)));
+        }
+        variants.push(SafeVariant {
+            change: Setting::list(Some(&section.heading))?,
+            keeps: section.required("keeps")?,
+            because: section.prose()?,
+        });
+    }
+    Ok(variants)
+}
+
+fn definition(item: &Text) -> Result<(Text, Text), Problem> {
+    item.split_at_colon().ok_or_else(|| item.problem("write a name, a colon and then the explanation"))
+}
+
+/// Returns the terms with their definitions. A term that has none gets it from the shared glossary.
+fn glossary(own: &Document, shared: &Document) -> Result<Vec<(Text, Text)>, Problem> {
+    let shared: Vec<(Text, Text)> = shared.items().map(definition).collect::<Result<_, _>>()?;
+    let mut words = Vec::new();
+    for item in own.items() {
+        let borrowed = || shared.iter().find(|(term, _)| term.value == item.value).cloned();
+        let Some(word) = item.split_at_colon().or_else(borrowed) else {
+            let term = &item.value;
+            return Err(item.problem(format!("`{term}` isn't in {SHARED_GLOSSARY}. Write `- {term}: …`")));
+        };
+        words.push(word);
+    }
+    Ok(words)
+}
+
+fn incident(section: &Section, scenes: &[Scene]) -> Result<Incident, Problem> {
+    section.allow_keys(&[
+        "kind",
+        "date",
+        "hook",
+        "report",
+        "scene",
+        "reaches",
+        "violates",
+        "remedy-scene",
+        "remedy-source",
+        "remedy",
+        "differences",
+    ])?;
+    let scene = |key| Ok(find_scene(scenes, &section.required(key)?)?.run.id.clone());
+    Ok(Incident {
+        name: section.heading.clone(),
+        scene: scene("scene")?,
+        remedy_scene: scene("remedy-scene")?,
+        kind: one_of(&section.required("kind")?, &["Outage", "Bug", "Warning"])?,
+        date: section.field("date").cloned(),
+        hook: section.required("hook")?,
+        account: section.prose()?,
+        report: section.required("report")?,
+        harm: Aim::read(section)?,
+        remedy_source: one_of(&section.required("remedy-source")?, &["Report", "Ours"])?,
+        remedy: section.required("remedy")?,
+        differences: section.required("differences")?,
+    })
+}
+
+/// Returns the variant of an enum that `text` names in lower case.
+fn one_of(text: &Text, variants: &[&'static str]) -> Result<&'static str, Problem> {
+    let found = variants.iter().copied().find(|variant| variant.to_lowercase() == text.value);
+    found.ok_or_else(|| text.problem(format!("write one of: {}", variants.join(", ").to_lowercase())))
+}

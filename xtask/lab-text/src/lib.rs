@@ -1,0 +1,22 @@
+//! Reads the text files of a lab: its description, scenes, challenges, comparisons, variants, glossary and
+//! incidents. `docs/lab-text.md` describes the format, and says which step finds which mistake.
+//!
+//! The catalogue's build script compiles the text to Rust, so the page needs no parser for it.
+
+mod compile;
+mod document;
+mod files;
+mod lab;
+mod runs;
+mod script;
+#[cfg(test)]
+mod tests;
+mod translation;
+
+pub use compile::{compile_incidents, compile_lab};
+pub use document::{Document, Problem, Text, wrapped};
+pub use files::{FileKind, INCIDENT_ORDER, all_files};
+pub use lab::{LabText, title_of};
+pub use runs::{Challenge, Run, Scene, Setting};
+pub use script::{ACTIONS, Action};
+pub use translation::{Translatable, Usage, translatable};

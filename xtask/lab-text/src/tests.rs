@@ -1,0 +1,103 @@
+//! Plants mistakes in the template for new labs.
+
+use crate::{Document, LabText, Problem, compile_incidents, compile_lab};
+use netsplit_lab_folders::{LabFolder, root};
+use std::fs;
+use std::path::Path;
+
+fn template() -> LabFolder {
+    LabFolder {
+        id: "alternating-bit".into(),
+        name: "alternating_bit".into(),
+        path: root().join("examples/lab"),
+    }
+}
+
+/// Reads the template with `right` replaced by `wrong` in one file. Also returns that file and line.
+fn plant(file: &str, right: &str, wrong: &str) -> (Result<LabText, Problem>, String) {
+    let path = template().path.join(file);
+    let source = fs::read_to_string(&path).expect("the template has this file");
+    let (before, after) = source.split_once(right).unwrap_or_else(|| panic!("{file} lacks `{right}`"));
+    let open = |wanted: &Path| {
+        if wanted == path {
+            Document::parse(file, &[before, wrong, after].concat())
+        } else {
+            Document::open(wanted)
+        }
+    };
+    (LabText::read_with(&template(), &open), format!("{file}:{}: ", before.split('\n').count()))
+}
+
+#[test]
+fn a_mistake_is_reported_with_its_file_and_line() {
+    for (file, right, wrong, advice) in [
+        ("about.md", "hook:", "hoock:", "there is no key called `hoock`"),
+        ("about.md", "subject:", "opening: lost\nsubject:", "there is no scene called `lost`"),
+        ("scenes.md", "# Scenes", "Scenes", "start the file with a title"),
+        ("scenes.md", "until: 190 ms", "until 190 ms", "write `key: value`"),
+        ("scenes.md", "until: 190 ms", "until: 190", "`190` isn't a time"),
+        ("scenes.md", "until: 190 ms", "seed: one\nuntil: 1 s", "a seed is a whole number"),
+        ("scenes.md", "until: 190 ms", "id: again", "`id` is given twice"),
+        ("scenes.md", "pause=0", "pause 0", "can't read `pause`"),
+        ("scenes.md", "script: lost-ack", "script: lost", "there is no scene called `lost`"),
+        ("scenes.md", "```netsplit", "```netspilt", "start a script with"),
+        ("scenes.md", "wait 30 ms", "wait 30 sec", "`30 sec` isn't a time"),
+        ("scenes.md", "wait 30 ms", "wiat 30 ms", "start the line with `do` or `wait`"),
+        ("scenes.md", "do drop", "do dorp", "`dorp` is neither an action nor a node"),
+        ("scenes.md", "B>A#1", "B>C#1", "there is no node called `C`"),
+        ("scenes.md", "B>A#1", "B>A", "`B>A` isn't a message"),
+        ("scenes.md", "drop B>A#1", "cut A | b", "there is no node called `b`"),
+        ("scenes.md", "drop B>A#1", "skew A ofset=5", "there is no option called `ofset`"),
+        ("scenes.md", "drop B>A#1", "A send text=\"open", "can't read `text=\"open`"),
+        ("challenges.md", "#1 100", "#1 100 ms", "`100 ms` should be a number without a unit"),
+        ("glossary.md", "- timeout", "- timeuot", "`timeuot` isn't in crates/labs/glossary.md"),
+    ] {
+        let (text, place) = plant(file, right, wrong);
+        let report = text.expect_err(wrong).to_string();
+        assert!(report.starts_with(&(place + advice)), "{report}");
+    }
+}
+
+/// The tests in `crates/catalogue/src/labs/names.rs` check the lookups themselves.
+#[test]
+fn a_name_from_the_labs_code_is_looked_up_with_its_file_and_line() {
+    for (right, wrong, lookup, advice) in [
+        ("pause=0", "puase=0", "param::<Protocol>(\"puase\")", "the lab has no setting called `puase`"),
+        ("pause=0", "pause=0ms", ", \"0ms\")", "`pause` can't be `0ms`"),
+        (
+            "violates: In",
+            "violates: On",
+            "has_property::<Protocol>(\"On Order, Once\")",
+            "the lab has no property",
+        ),
+        ("reaches: sent", "reaches: snet", "has_sentence(&CODE, \"snet again\")", "the lab has no milestone"),
+        (
+            "drop B>A#1",
+            "set pause 1",
+            "needs_restart::<Protocol>(\"pause\")",
+            "`pause` can only be set at the start",
+        ),
+        (
+            "drop B>A#1",
+            "byzantine A mute",
+            "has_byzantine_fault::<Protocol>(\"mute\")",
+            "the lab has no Byzantine",
+        ),
+        ("drop B>A#1", "A sned", "command::<Protocol>(\"sned\").is_some()", "the lab has no command"),
+        ("drop B>A#1", "A send ot=B", "lacks_argument(", "`send` has no argument called `ot`"),
+        ("drop B>A#1", "A send to=C", "takes_node(", "`to` should be a node"),
+    ] {
+        let (text, place) = plant("scenes.md", right, wrong);
+        let code = compile_lab(&text.expect("only the compiler can tell"));
+        let message = place + advice;
+        assert!(code.lines().any(|line| line.contains(lookup) && line.contains(&message)), "{wrong}: {code}");
+    }
+}
+
+#[test]
+fn the_list_of_incidents_must_match_the_labs() {
+    let raft = [LabText::read(netsplit_lab_folders::folder_of("raft")).expect("it has no mistakes")];
+    let report = |order| compile_incidents(&raft, order).expect_err(order).to_string();
+    assert!(report("raft etcd-741\nraft cloudfare").starts_with("crates/labs/incidents.txt:2: "));
+    assert!(report("raft etcd-741").contains("add the line `raft cloudflare-2020`"));
+}
