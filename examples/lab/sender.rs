@@ -74,8 +74,9 @@ fn send(cx: &mut Context) {
     cx.set_timer(Timer::Timeout, cx.config.timeout);
 }
 
-/// Schedules the next message after a random pause.
+/// Schedules the next message after a random pause. Without a minimum, that message could overtake a
+/// retransmission of this one even on a healthy network.
 fn pause(cx: &mut Context) {
-    let pause = cx.random(0, 2 * cx.config.pause);
+    let pause = cx.random(cx.config.pause / 2, 3 * cx.config.pause / 2);
     cx.set_timer(Timer::Next, pause);
 }
