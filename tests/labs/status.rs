@@ -226,7 +226,7 @@ pub fn ask_every_client(world: &mut dyn Sim, request: fn(NodeId) -> Input, horiz
     let running =
         world.frame().nodes.into_iter().filter(|node| node.kind == "client" && node.health == Health::Up);
     let clients: Vec<NodeId> = running.map(|node| node.id).collect();
-    let since: _ = world.when().at;
+    let since = world.when().at;
     for client in &clients {
         apply(world, &request(*client));
     }

@@ -110,7 +110,7 @@ impl<T: Durable> DurabilityMonitor<T> {
     pub fn release(&mut self, is_obsolete: impl Fn(&T) -> bool) {
         let Some(first) = self.items().position(&is_obsolete) else { return };
         let rest: Vec<_> = self.items.iter_from(first).cloned().collect();
-        let settled: _ = self.settled;
+        let settled = self.settled;
         self.items.truncate(first);
         for (index, item) in (first..).zip(rest) {
             if is_obsolete(&item) {

@@ -107,7 +107,7 @@ impl<'a> Placer<'a> {
     /// Returns one token per message, in the same order.
     pub fn tokens(mut self, wanted: &'a [Wanted]) -> Vec<Token> {
         let mut tokens: Vec<Token> = wanted.iter().map(bare).collect();
-        let mut owners: _ = Vec::new();
+        let mut owners = Vec::new();
         for nth in sorted_indices(wanted.iter().map(rank)).into_iter().take(TRIED_MAX) {
             self.label(&wanted[nth], tokens[nth].bounds);
             owners.resize(self.labels.len(), nth);

@@ -180,7 +180,7 @@ fn valence_matches_brute_force_in_round_1_with_three_processes() {
 fn valence_matches_brute_force_along_random_runs_of_four_processes() {
     for (n, t, ones) in [(4, 1, 2), (4, 1, 3)] {
         let everybody: Vec<usize> = (0..n as usize).collect();
-        let mut known: _ = BTreeMap::new();
+        let mut known = BTreeMap::new();
         for seed in 0..3 {
             let mut rng = RandomStream::new(seed, NodeId(0));
             let mut next = vec![by_hand(n, t, ones)];

@@ -150,7 +150,7 @@ fn stretches(text: &Text, ahead: &Text, original: Option<Run>) -> Vec<Cell> {
         None => ahead.shows(letter).then_some((letter, CellState::Pending)),
     });
     let mut cells: Vec<Cell> = Vec::new();
-    let mut next: _ = None;
+    let mut next = None;
     for (letter, state) in letters.take(LETTERS_MAX) {
         let Stamp { count, node } = letter.stamp;
         let hue = original.is_none_or(|run| !run.contains(letter.stamp)).then(|| colour(node));

@@ -148,7 +148,7 @@ fn server_card(world: &World, node: NodeId, keys: &[&str]) -> Card {
     let role = (is_coordinating && has_band).then(|| Note::new(t!("coordinator")));
     let note = remark.map(|(tone, word)| Note::toned(word, tone)).or(role);
     let mut parts: Vec<Part> = held.iter().map(part).collect();
-    let mut status: _ = String::new();
+    let mut status = String::new();
     // The header of a narrow card rarely has room for a status, so use the second key's line if it's free.
     if has_band && keys.len() == 1 {
         parts.push(Part::Note(note.unwrap_or_default()));

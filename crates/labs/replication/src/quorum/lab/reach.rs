@@ -148,7 +148,7 @@ impl Reach<'_> {
         let config = self.world.config;
         let mut unasked = self.voters().peekable();
         let mut replies: Vec<Micros> = Vec::new();
-        let mut now: _ = 0;
+        let mut now = 0;
         let count_by = |replies: &[Micros], time| replies.iter().filter(|at| **at <= time).count() as u64;
         while unasked.peek().is_some() && count_by(&replies, now) < needed {
             let asked = unasked.by_ref().take((config.n - count_by(&replies, now)) as usize);

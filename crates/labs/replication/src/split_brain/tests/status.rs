@@ -32,7 +32,7 @@ fn depositors(world: &dyn Sim, since: Micros) -> NodeSet {
 fn watch_deposits(world: &mut dyn Sim) -> Experience {
     let running = world.frame().nodes.into_iter().filter(|it| it.kind == "worker" && it.health == Health::Up);
     let workers: Vec<_> = running.map(|it| it.id).collect();
-    let since: _ = world.when().at + 12_000 * MS;
+    let since = world.when().at + 12_000 * MS;
     let mut served = NodeSet::default();
     let mut left_alone = world.fork();
     for worker in workers.iter().cycle().take(40) {

@@ -73,7 +73,7 @@ fn unreliability(world: &World) -> Option<&'static str> {
 }
 
 fn available(world: &World, coordinator: NodeId) -> Status {
-    let config: _ = world.config;
+    let config = world.config;
     let among: NodeSet = working_coordinators(world).collect();
     let reached = among.iter().filter(|other| reaches(world, coordinator, *other)).count() as u64;
     let spare = reached.saturating_sub(majority(config.coordinators));

@@ -98,7 +98,7 @@ fn haste() -> &'static str {
 /// Describes a broken hop, together with the others from the same sender.
 fn severed(world: &World, hop: (NodeId, NodeId)) -> String {
     let broken = hops(world).into_iter().filter(|(from, to)| *from == hop.0 && !delivers(world, *from, *to));
-    let from: _ = world.title(hop.0);
+    let from = world.title(hop.0);
     let receivers: NodeSet = broken.map(|(_, to)| to).collect();
     if receivers.len() == Step::ALL.len() {
         t!("{from} can't reach any service.", from)
