@@ -139,14 +139,14 @@ fn every_text_anchor_lies_inside_the_figure_and_every_server_is_named() {
             for moved in text.ancestors().filter_map(|node| node.attribute("transform")) {
                 if let Some(scale) = moved.strip_prefix("scale(").and_then(|rest| rest.strip_suffix(')')) {
                     let scale = scale.parse::<f64>().expect("a number");
-                    x = x * scale;
-                    y = y * scale;
+                    x *= scale;
+                    y *= scale;
                 }
                 let Some(inside) = moved.strip_prefix("translate(") else { continue };
                 let (dx, dy) =
                     inside.split_once(')').and_then(|(at, _)| at.split_once(' ')).expect("two numbers");
-                x = x + dx.parse::<f64>().expect("a number");
-                y = y + dy.parse::<f64>().expect("a number");
+                x += dx.parse::<f64>().expect("a number");
+                y += dy.parse::<f64>().expect("a number");
             }
             let fits = (0.0..=f64::from(width)).contains(&x) && (0.0..=f64::from(height)).contains(&y);
             assert!(fits, "{servers} servers: {:?} at {x} {y}", text.text());

@@ -34,12 +34,11 @@ pub fn read(block: &str, first: u32, moves: &mut Vec<Move>, problems: &mut Vec<P
         }
         let indent = line.chars().take_while(|c| c.is_whitespace()).count() as u32;
         let place = SourcePos { line: number, column: indent + 1 };
-        let last = moves[block_start..].last_mut();
         let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
         let rest = rest.trim();
         let result = match word {
-            "-" | "answer" | "right" | "wrong" => add_answer(last, word, rest, text),
-            "goal" | "solution" => task::add_line(last, word, rest, text),
+            "-" | "answer" | "right" | "wrong" => add_answer(&mut moves[block_start..], word, rest, text),
+            "goal" | "solution" => task::add_line(&mut moves[block_start..], word, rest, text),
             _ => action(word, rest, text).map(|what| moves.push(Move { place, what })),
         };
         problems.extend(result.err().map(|wrong| Problem { place, wrong }));
@@ -64,8 +63,8 @@ impl Question {
     }
 }
 
-fn add_answer(last: Option<&mut Move>, word: &str, rest: &str, line: &str) -> Result<(), ProblemKind> {
-    let Some(Move { what: Action::Ask(question), .. }) = last else {
+fn add_answer(moves: &mut [Move], word: &str, rest: &str, line: &str) -> Result<(), ProblemKind> {
+    let Some(Move { what: Action::Ask(question), .. }) = moves.last_mut() else {
         return Err(ProblemKind::Stray(line.to_owned()));
     };
     match (word, &mut question.answers) {

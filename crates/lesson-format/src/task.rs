@@ -8,8 +8,8 @@ use netsplit_text::msg;
 const WITHIN_MAX: u64 = 60_000_000;
 
 /// Adds a `goal` or `solution` line to the task before it.
-pub fn add_line(last: Option<&mut Move>, word: &str, rest: &str, line: &str) -> Result<(), ProblemKind> {
-    let Some(Move { what: Action::Task(task), .. }) = last else {
+pub fn add_line(moves: &mut [Move], word: &str, rest: &str, line: &str) -> Result<(), ProblemKind> {
+    let Some(Move { what: Action::Task(task), .. }) = moves.last_mut() else {
         return Err(ProblemKind::OutsideTask(line.to_owned()));
     };
     let form = |form| ProblemKind::Form(line.to_owned(), form);

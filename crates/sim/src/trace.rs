@@ -311,8 +311,8 @@ impl Trace {
         self.messages.forget_before(before);
         let sum = &mut self.forgotten.traffic;
         for block in self.blocks.drain(..(self.messages.first_kept_index() - first) / BLOCK) {
-            sum.bytes = sum.bytes + block.bytes;
-            sum.lost = sum.lost + block.lost;
+            sum.bytes += block.bytes;
+            sum.lost += block.lost;
         }
         let begin = self.events.get(self.events.first_kept_index()).map_or(0, |event| event.at);
         let losses = &mut self.forgotten.late_losses;
@@ -432,8 +432,8 @@ impl Trace {
         sum.lost += self.forgotten.late_losses.iter().filter(|lost| **lost <= at).count() as u64;
         for (first, known) in self.blocks_before(end) {
             if first + BLOCK <= end && known.latest <= at {
-                sum.bytes = sum.bytes + known.bytes;
-                sum.lost = sum.lost + known.lost;
+                sum.bytes += known.bytes;
+                sum.lost += known.lost;
                 continue;
             }
             for message in self.messages.iter_from(first).take(BLOCK.min(end - first)) {

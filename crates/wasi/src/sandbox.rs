@@ -129,7 +129,7 @@ impl Process for Sandboxed {
         self.host = host.clone();
         self.globals = *globals;
         self.busy_waits = *busy_waits;
-        self.fault = fault.clone();
+        self.fault.clone_from(fault);
         Ok(())
     }
 

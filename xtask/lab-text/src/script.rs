@@ -101,7 +101,7 @@ fn check_action(action: &Text, nodes: &Nodes) -> Result<Option<Reference>, Strin
             check_options(others, &["offset", "drift"], nodes)?;
         }
         "slow" => {
-            check_options(rest, &["from", "to", "kind", "min", "max", "mean", "shape", "share"], nodes)?
+            check_options(rest, &["from", "to", "kind", "min", "max", "mean", "shape", "share"], nodes)?;
         }
         "set" => return Ok(Some(Reference::Setting(Setting::new(first, others, action)))),
         "byzantine" => {

@@ -19,20 +19,6 @@ pub enum Selection {
     Pair(u64, u64),
 }
 
-impl Selection {
-    /// Encodes a selection as a unique number, for use as a memoisation key.
-    pub fn to_memo_key(selection: Option<Self>) -> u64 {
-        match selection {
-            None => 0,
-            Some(Selection::Node(node)) => u64::from(node.0) << 3 | 1,
-            Some(Selection::Message(number)) => number << 3 | 2,
-            Some(Selection::Event(number)) => number << 3 | 3,
-            Some(Selection::Cut(id)) => u64::from(id) << 3 | 4,
-            Some(Selection::Pair(a, b)) => (a << 24 | b) << 3 | 5,
-        }
-    }
-}
-
 /// What a click or drag on the stage does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {

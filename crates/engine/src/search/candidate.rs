@@ -282,7 +282,7 @@ impl SearchBase {
         };
         if let Some(moment) = &self.moment {
             scenario.seed = moment.seed;
-            scenario.scene = moment.scene.clone();
+            scenario.scene.clone_from(&moment.scene);
             scenario.inputs.clone_from(&moment.inputs);
             let reseed = TimedInput { when: moment.world.when(), input: Input::Reseed(trial.seed) };
             scenario.inputs.push(reseed);

@@ -325,7 +325,7 @@ impl Shrinker {
         let way = number % (2 * GRAINS.len());
         let Some((at, _)) = self.best.inputs.get(place) else { return Next::End };
         let grain = GRAINS[way / 2];
-        let round = if way % 2 == 0 { at / grain * grain } else { at.div_ceil(grain) * grain };
+        let round = if way.is_multiple_of(2) { at / grain * grain } else { at.div_ceil(grain) * grain };
         self.moved(place, round).into()
     }
 

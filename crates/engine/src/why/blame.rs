@@ -211,8 +211,8 @@ impl<'a> Search<'a> {
                 left_out.push(set.remove(next));
                 needed = 0;
             } else {
-                next = next + 1;
-                needed = needed + 1;
+                next += 1;
+                needed += 1;
             }
         }
     }

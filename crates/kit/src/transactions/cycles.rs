@@ -223,7 +223,7 @@ impl<F: Fn(&Arrow) -> bool> Way<'_, F> {
             }
             next += 1;
             if next == level {
-                edges = edges + 1;
+                edges += 1;
                 level = reached.len();
             }
         }

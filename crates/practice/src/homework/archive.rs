@@ -128,7 +128,7 @@ fn inflated(mut packed: &[u8], declared_size: usize) -> Contents {
     for _ in 0..32 + declared_size / 1024 {
         let (status, read, written) = decompress(&mut state, packed, &mut bytes, length, flags);
         packed = &packed[read..];
-        length = length + written;
+        length += written;
         match status {
             TINFLStatus::BlockBoundary => {}
             TINFLStatus::Done => {

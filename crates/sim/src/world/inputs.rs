@@ -231,23 +231,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                 self.network.held = *held;
                 self.narrate_if_changed(changed, if *held { &HELD } else { &RELEASED }, Vec::new(), trace)
             }
-            Input::Byzantine(node, fault) => {
-                let before = self.protocol.byzantine_fault(*node);
-                self.protocol.set_byzantine_fault(*node, *fault);
-                if *fault != 0 {
-                    self.faults.byzantine.insert(*node);
-                }
-                let now = self.protocol.byzantine_fault(*node);
-                let changed = before != now;
-                let way = now.map(|fault| tr(fault.label).into());
-                let said = if way.is_some() { &BYZANTINE } else { &HONEST };
-                self.narrate_if_changed(
-                    changed,
-                    said,
-                    std::iter::once((*node).into()).chain(way).collect(),
-                    trace,
-                )
-            }
+            Input::Byzantine(node, fault) => self.set_byzantine_fault(*node, *fault, trace),
             Input::Reseed(seed) => {
                 self.seed = *seed;
                 for (i, runtime) in self.nodes.iter_mut().enumerate() {
@@ -262,6 +246,21 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                 }
             }
         }
+    }
+
+    /// Makes a node Byzantine, or honest again if `fault` is 0.
+    fn set_byzantine_fault(&mut self, node: NodeId, fault: u8, trace: &mut OptionalTrace) -> bool {
+        let before = self.protocol.byzantine_fault(node);
+        self.protocol.set_byzantine_fault(node, fault);
+        if fault != 0 {
+            self.faults.byzantine.insert(node);
+        }
+        let after = self.protocol.byzantine_fault(node);
+        let (template, args) = match after {
+            Some(fault) => (&BYZANTINE, vec![node.into(), tr(fault.label).into()]),
+            None => (&HONEST, vec![node.into()]),
+        };
+        self.narrate_if_changed(before != after, template, args, trace)
     }
 
     /// Adds a line to the story if `changed` is true. Returns `changed`.

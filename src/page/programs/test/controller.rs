@@ -109,7 +109,7 @@ impl Tester for Controller {
                 self.card.is_copied = true;
             }
             (Event::Save, State::Ended(Outcome { file: Some(file), .. })) => {
-                panel::save(Plan::FILE_NAME, Some(file), playback)
+                panel::save(Plan::FILE_NAME, Some(file), playback);
             }
             _ => {}
         }

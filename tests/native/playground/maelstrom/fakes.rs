@@ -182,7 +182,7 @@ impl<H: Fn(&mut Node, &Value) + Clone + 'static> Process for Fake<H> {
         node.message = serde_json::from_str(line.unwrap_or("null")).expect("a node reads JSON");
         let body = node.message["body"].clone();
         if let (Some(id), Some(all)) = (body["node_id"].as_str(), body["node_ids"].as_array()) {
-            node.id = id.to_owned();
+            node.id = id.into();
             node.peers = all.iter().filter(|peer| *peer != id).cloned().collect();
         }
         node.neighbours.extend(body["topology"][&node.id].as_array().into_iter().flatten().cloned());

@@ -103,7 +103,7 @@ impl Flow<'_> {
                     self.place_card(*card, middle, out);
                 }
                 out.ellipse = ellipse;
-                out.ring = cards.clone();
+                out.ring.clone_from(cards);
                 if let Some(figure) = figure.and_then(|figure| out.figures.get_mut(usize::from(figure))) {
                     *figure = Some(ellipse);
                 }

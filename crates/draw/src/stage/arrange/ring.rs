@@ -218,8 +218,8 @@ fn on_ellipse(frame: &Rect, shares: impl Iterator<Item = f64>) -> Vec<Point> {
         let mut step = 0;
         let mut left = whole * (share - libm::floor(share));
         while step < STEPS && left > pieces[step] {
-            left = left - pieces[step];
-            step = step + 1;
+            left -= pieces[step];
+            step += 1;
         }
         frame.middle() + point_at(&outline[step..], left)
     };

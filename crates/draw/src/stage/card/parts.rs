@@ -76,8 +76,8 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
     let mut right = rect.right();
     if row.is_large || row.is_locked {
         out.rect(rect.widened(2.0), 6.0, (if row.is_locked { "locked" } else { "slot" }, ""));
-        left = left + 5.0;
-        right = right - 5.0;
+        left += 5.0;
+        right -= 5.0;
     }
     flash(out, rect, has_changed);
     if row.is_locked {

@@ -85,10 +85,10 @@ fn places(
                 + usize::from(!bars[nth].remark.text.is_empty());
             place = f64::max(place, places[nth].0 + if lanes.is_tall && lines > 2 { 1.3 } else { 1.0 });
             places[nth].1 = place;
-            open = open - 1;
+            open -= 1;
         } else {
             places[nth].0 = place;
-            open = open + 1;
+            open += 1;
         }
     }
     place += step(now - last, open);

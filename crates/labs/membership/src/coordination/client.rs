@@ -125,7 +125,7 @@ impl Client {
     /// Makes a call. The answer to any earlier call will be ignored.
     pub(super) fn ask(&mut self, call: Call, cx: &mut Context) {
         self.call = Some(call);
-        self.xid = self.xid + 1;
+        self.xid += 1;
         self.keep_alive(cx);
     }
 

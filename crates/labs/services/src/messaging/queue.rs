@@ -154,7 +154,7 @@ impl Queue {
             };
             let Some(job) = cx.disk.jobs.get_mut(&serial) else { continue };
             job.packer = Some(packer);
-            job.tries = job.tries + 1;
+            job.tries += 1;
             let order = job.order;
             self.ready.remove(&packer);
             narrate!(cx, story::GIVES, serial, packer);

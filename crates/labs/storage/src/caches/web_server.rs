@@ -69,7 +69,7 @@ impl WebServer {
             return narrate!(cx, story::BUSY);
         }
         cx.cancel_timer(Timer::NextRequest);
-        self.jobs = self.jobs + 1;
+        self.jobs += 1;
         self.from_cache = None;
         self.from_database = None;
         match command {

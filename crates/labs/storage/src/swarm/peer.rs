@@ -243,7 +243,7 @@ impl Peer {
             let before = other.unchoked;
             let now = chosen.get(node).copied();
             other.unchoked = now;
-            other.rate = other.rate / 2;
+            other.rate /= 2;
             // Resend the unchoke in every round, in case an earlier one was lost.
             if now.or(before).is_some() {
                 cx.send(*node, Message::Choke { unchoke: now.is_some() });

@@ -127,7 +127,7 @@ fn block_tree(world: &World, head: &pos::Block, double_vote: Option<Evidence>) -
             (0, t!("proposed"), None)
         };
         node.hue = hue;
-        node.label = label.to_owned();
+        node.label = label.into();
         let note = match tone {
             Some(tone) => Some(Note::toned(label, tone)).filter(|_| !has_final_child[nth]),
             None => support(world, block).filter(|_| !node.at.is_empty()),

@@ -70,7 +70,8 @@ fn miner_card(world: &World, node: NodeId) -> Card {
         hue => hue,
     });
     // Rounded to whole numbers, the shares wouldn't add up to 100.
-    let label = t!("{share}%", share = shown(share as f64 / 100.0, u32::from(share % 100 != 0)));
+    let decimal_places = u32::from(!share.is_multiple_of(100));
+    let label = t!("{share}%", share = shown(share as f64 / 100.0, decimal_places));
     let conduct = match world.node(node).fault {
         Some(_) => Note::toned(t!("attacker"), Tone::Byzantine),
         None if world.node(node).state.is_none() => Note::default(),

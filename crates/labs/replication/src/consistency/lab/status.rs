@@ -60,7 +60,7 @@ fn obstructed(world: &World) -> Option<Status> {
     if unserved.iter().any(|client| can_read(world, client)) {
         let headline = if status.state == Blocked { t!("Read-only.") } else { t!("Partly available.") };
         status.state = Partial;
-        status.headline = headline.to_owned();
+        status.headline = headline.into();
     }
     if why == Obstacle::NoSequencer {
         status.evidence = t!(

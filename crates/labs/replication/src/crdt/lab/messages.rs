@@ -26,10 +26,10 @@ messages! {
 }
 
 fn summary(changes: &[Rc<Operation>]) -> String {
-    match changes {
-        [only] => only.update.to_string(),
-        _ => tn!(changes.len() as u64, "{n} operation", "{n} operations"),
+    if let [only] = changes {
+        return only.update.to_string();
     }
+    tn!(changes.len() as u64, "{n} operation", "{n} operations")
 }
 
 fn list(changes: &[Rc<Operation>]) -> Value {

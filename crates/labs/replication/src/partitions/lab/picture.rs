@@ -107,7 +107,7 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
     let mut consistency = card(t!("Consistency"), monitors.is_inconsistent);
     if monitors.has_stale_read && !monitors.is_inconsistent && world.config.is_cp() {
         // Only a local read can have been stale.
-        consistency.status = t!("waived").to_owned();
+        consistency.status = t!("waived").into();
         consistency.tone = Some(Tone::Lead);
         consistency.icon = Icon::Cross;
     }
@@ -119,11 +119,11 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
         }
     } else if has_stranded_client(world) {
         // The theorem only counts requests that reach a running server, so this is no violation.
-        availability.status = t!("outage").to_owned();
+        availability.status = t!("outage").into();
         availability.tone = Some(Tone::Lead);
         availability.icon = Icon::Cross;
     } else if refuses {
-        availability.status = t!("at risk").to_owned();
+        availability.status = t!("at risk").into();
         availability.tone = Some(Tone::Lead);
     } else if monitors.is_unavailable {
         t!("restored").clone_into(&mut availability.status);

@@ -48,7 +48,7 @@ fn for_new_requests(world: &World) -> Status {
     let (mut worse, better) = if health(&y) < health(&x) { (y, x) } else { (x, y) };
     if !worse.unserved.is_empty() && worse.state != better.state {
         worse.state = Partial;
-        worse.headline = t!("Partly available.").to_owned();
+        worse.headline = t!("Partly available.").into();
     }
     Status { unserved: worse.unserved.iter().chain(better.unserved.iter()).collect(), ..worse }
 }
