@@ -19,14 +19,14 @@ pub fn goal_and_caption_view(handle: &PlayerHandle, away: bool, close: &Callback
     if goal.is_none() && caption.is_none() {
         return html! { <div class="goal-place"></div> };
     }
-    let stands = goal.map(|(goal, now)| {
-        let reached = now.reached.map(|(_, actions)| describe_challenge_result(actions, goal.par));
+    let goal_line = goal.map(|(goal, progress)| {
+        let reached = progress.reached.map(|(_, actions)| describe_challenge_result(actions, goal.par));
         html! {
             <p class={class!("goal", reached.is_some().then_some("reached"))} data-goal={goal.aim.name().clone()} data-par={goal.par.to_string()}
-                data-deeds={now.actions.to_string()} data-reached={reached.is_some().to_string()}>
+                data-deeds={progress.actions.to_string()} data-reached={reached.is_some().to_string()}>
                 <span><b>{ t!("Goal:") }{ " " }</b>{ describe_goal(player.lab(), &goal.aim) }</span>
                 <span class="num">{ t!("Par {par}", par = goal.par) }</span>
-                <span class="num">{ describe_action_count(now.actions) }</span>
+                <span class="num">{ describe_action_count(progress.actions) }</span>
                 if let Some(reached) = reached { <span class="num"><span aria-hidden="true">{ "✔ " }</span>{ reached }</span> }
             </p>
         }
@@ -34,7 +34,7 @@ pub fn goal_and_caption_view(handle: &PlayerHandle, away: bool, close: &Callback
     let close = close.reform(|_: MouseEvent| ());
     html! {
         <section class="goal-place" aria-label={t!("About this run")}>
-            { stands }
+            { goal_line }
             if let Some(caption) = caption {
                 <div class="caption"><p>{ caption }</p><button class="btn ghost small" aria-label={t!("Hide the caption")} onclick={close}>{ "✕" }</button></div>
             }

@@ -42,9 +42,9 @@ impl HostMode {
 
     /// Returns whether an embed should leave this key to the host page, as it does for scrolling keys and
     /// presenter shortcuts.
-    pub fn leaves_key_to_host(&self, key: &str, asked: &Msg) -> bool {
+    pub fn leaves_key_to_host(&self, key: &str, msg: &Msg) -> bool {
         let scrolls = matches!(key, "PageUp" | "PageDown" | "Home" | "End");
-        let shows = matches!(asked, Msg::Present | Msg::Blackout | Msg::Spotlight(_));
+        let shows = matches!(msg, Msg::Present | Msg::Blackout | Msg::Spotlight(_));
         self.is_embedded() && (scrolls || shows)
     }
 

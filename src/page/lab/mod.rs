@@ -168,8 +168,9 @@ impl Component for LabPage {
         // Yew can call `rendered` a moment after the page is shown, so listen now to avoid losing a key
         // pressed in between.
         page.keys = (!page.place.is_embedded()).then(|| page.listen(ctx));
-        if let Some(set_up) =
-            LAB_PANELS.get().filter(|_| !page.place.is_embedded() && CONTROLS.get().is_some())
+        if !page.place.is_embedded()
+            && CONTROLS.get().is_some()
+            && let Some(set_up) = LAB_PANELS.get()
         {
             page.install_panels(ctx, set_up);
         }

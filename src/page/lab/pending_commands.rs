@@ -63,11 +63,12 @@ impl LabPage {
     /// Runs the oldest pending command if a node now has the role that it names, or rejects the command if it
     /// has timed out. Returns whether it did either.
     pub(super) fn run_next_pending_command(&mut self) -> bool {
-        let first = self
-            .pending_commands
-            .first()
-            .filter(|_| self.host_queue.is_idle() && !self.playback.is_catching_up());
-        let Some(CommandWaitingForRole { command, until, .. }) = first else { return false };
+        let Some(CommandWaitingForRole { command, until, .. }) = self.pending_commands.first() else {
+            return false;
+        };
+        if !self.host_queue.is_idle() || self.playback.is_catching_up() {
+            return false;
+        }
         let action = (command.read)(&command.line, &self.player());
         if matches!(action, EmbedCommandAction::WaitFor(_)) && self.player().current_instant().at < *until {
             return false;

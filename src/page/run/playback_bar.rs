@@ -139,7 +139,7 @@ const ALONG: i32 = 5;
 fn TimeSlider(props: &RailProps) -> Html {
     // The x position at which the current touch began. It is cleared once the touch moves sideways.
     let resting = use_mut_ref(|| None::<i32>);
-    let asked = |input: HtmlInputElement| input.value_as_number();
+    let value_of = |input: HtmlInputElement| input.value_as_number();
     let down = {
         let resting = resting.clone();
         Callback::from(move |event: PointerEvent| {
@@ -157,7 +157,7 @@ fn TimeSlider(props: &RailProps) -> Html {
         let seek = props.seek.clone();
         Callback::from(move |event: PointerEvent| {
             if resting.borrow_mut().take().is_some() {
-                seek.emit(asked(event.target_unchecked_into()));
+                seek.emit(value_of(event.target_unchecked_into()));
             }
         })
     };
@@ -175,7 +175,7 @@ fn TimeSlider(props: &RailProps) -> Html {
         let seek = props.seek.clone();
         Callback::from(move |event: InputEvent| {
             if resting.borrow().is_none() {
-                seek.emit(asked(event.target_unchecked_into()));
+                seek.emit(value_of(event.target_unchecked_into()));
             }
         })
     };
@@ -271,9 +271,9 @@ pub fn rewound_notice_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> H
         } else {
             format!("{} s", shown(seconds, if seconds < 0.1 { 3 } else { 1 }))
         };
-        let said = t!("{time} ago", time);
+        let text = t!("{time} ago", time);
         // On narrow screens, show only the duration and hide the words around it.
-        let (before, after) = said.split_once(&time).unwrap_or_default();
+        let (before, after) = text.split_once(&time).unwrap_or_default();
         let word = |word: &str| {
             let word = Some(word.to_owned()).filter(|word| !word.is_empty());
             word.map(|word| html! { <span class="wide-only">{ word }</span> })

@@ -77,12 +77,12 @@ struct Speech {
 /// because screen readers miss text that arrives together with its region.
 #[component]
 fn LiveRegions(speech: &Speech) -> Html {
-    let said = use_mut_ref(<[String; 3]>::default);
+    let spoken = use_mut_ref(<[String; 3]>::default);
     if let Some(parts) = &speech.parts {
-        said.borrow_mut().clone_from(parts);
+        spoken.borrow_mut().clone_from(parts);
     }
     let (role, live) = if speech.has_role { (Some("status"), None) } else { (None, Some("polite")) };
-    let parts = said.borrow().clone();
+    let parts = spoken.borrow().clone();
     parts
         .into_iter()
         .map(|part| html! { <div class="unseen" {role} aria-live={live} aria-atomic="true">{ part }</div> })
@@ -96,29 +96,29 @@ fn optional_view(text: String, letters: usize) -> Html {
 
 fn line_view(StatusLine { report, cost, dispatch }: &StatusLine) -> Html {
     let service = &report.service;
-    let look = if report.is_violation_news { ServiceState::Violated } else { service.state };
+    let state = if report.is_violation_news { ServiceState::Violated } else { service.state };
     let violation = report.violation.as_ref().map(|violation| {
         let detail = if report.is_violation_news { spaced(&violation.detail) } else { String::new() };
         (violation.headline.clone(), format!("{detail} {} ", t!("Now:")))
     });
     // An outage matters more than an old violation.
-    let is_outage = !matches!(look, ServiceState::Violated | ServiceState::Working | ServiceState::Finished);
+    let is_outage = !matches!(state, ServiceState::Violated | ServiceState::Working | ServiceState::Finished);
     let question = if is_outage { Question::Service } else { Question::Status };
-    let (violated, how) = violation.unwrap_or_default();
+    let (violated, detail) = violation.unwrap_or_default();
     let assumptions = report.broken_assumptions.join(" ");
     let failures = spaced(&cost.failures);
-    let letters: usize = [&violated, &how, &service.text(), &assumptions, &cost.duration, &failures]
+    let letters: usize = [&violated, &detail, &service.text(), &assumptions, &cost.duration, &failures]
         .iter()
         .map(|part| part.chars().count())
         .sum();
     html! {
         <div class={class!("status-line", (letters > LONG).then_some("long"))} tabindex="-1"
-            data-status-state={report.status.state.as_str()} data-service={look.as_str()}>
+            data-status-state={report.status.state.as_str()} data-service={state.as_str()}>
             // A tick must not stand in front of a violation, even an old one.
             { icon(state_icon(report.status.state)) }
             // A click or tap gives the text the focus, which unfolds whatever doesn't fit.
             <p tabindex="-1">
-                <b class="was-violated">{ violated }</b>{ how }
+                <b class="was-violated">{ violated }</b>{ detail }
                 <span><b>{ service.headline.clone() }</b>{ spaced(&service.detail) }</span>
                 <span class="caveat">{ spaced(&assumptions) }</span>
                 { optional_view(spaced(&cost.duration), letters - failures.chars().count()) }

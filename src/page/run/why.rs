@@ -69,13 +69,15 @@ impl Component for AnswerPanel {
         let question = ctx.props().question;
         let inquiry = Inquiry::new(&player, question);
         let event = match (&inquiry, question) {
-            (Some(inquiry), _) => inquiry.event.filter(|_| player.lab().capabilities.is_explained_by_events),
+            (Some(inquiry), _) if player.lab().capabilities.is_explained_by_events => inquiry.event,
             (None, Question::Event(event)) => Some(event),
-            (None, _) => None,
+            _ => None,
         };
         let steps = event.map(|event| events_behind(&player, event)).unwrap_or_default();
         AnswerPanel {
-            title: inquiry.as_ref().map_or_else(|| t!("What led to this").to_owned(), |it| it.title.clone()),
+            title: inquiry
+                .as_ref()
+                .map_or_else(|| t!("What led to this").to_owned(), |inquiry| inquiry.title.clone()),
             inquiry,
             asked_at_ms: platform::now(),
             progress: None,

@@ -20,15 +20,14 @@ use netsplit_text::{t, tn, tr};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The number of recent milestones shown.
-const MILESTONES: usize = 3;
+const MILESTONES_SHOWN: usize = 3;
 
 impl ComparePage {
     /// Renders one side as a labelled region.
     pub(super) fn side_view(&self, ctx: &Context<Self>, side: Side) -> Html {
         let player = self.playback.current_player(side).get();
         let running = player.pace.is_playing();
-        let alone = ctx.link().callback(move |_: MouseEvent| Event::Alone(side));
+        let open_alone = ctx.link().callback(move |_: MouseEvent| Event::Alone(side));
         let title = format!("{}: {}", capital(tr(side.as_str())), tr(player.lab().about.title));
         html! {
             <section class="side-view" aria-label={title.clone()} data-side={side.as_str()}
@@ -41,7 +40,7 @@ impl ComparePage {
                 data-digest={(!running).then(|| format!("{:016x}", player.timeline.playhead.digest()))}>
                 <header class="side-head">
                     <h2>{ title }</h2>{ self.differing(side) }
-                    <button class="btn ghost small" onclick={alone}>{ t!("Open this run") }</button>
+                    <button class="btn ghost small" onclick={open_alone}>{ t!("Open this run") }</button>
                 </header>
                 <div class="status-place">{ status_line_view(&player, Voice::Named(&capital(tr(side.as_str()))), Some(&self.dispatch[side as usize])) }</div>
                 <div class="stage" ref={self.stages[side as usize].clone()}>
@@ -62,7 +61,7 @@ impl ComparePage {
         stage_view(StageProps {
             player,
             time,
-            selection: self.playback.stage_selection().filter(|_| self.playback.side == side),
+            selection: if self.playback.side == side { self.playback.stage_selection() } else { None },
             tool: self.playback.tool,
             size: self.sizes[side as usize],
             big: self.shown.is_presenting(),
@@ -111,8 +110,9 @@ fn facts(own: &PlayerHandle, other: &PlayerHandle, dispatch: &Callback<Msg>) -> 
     let other = other.get();
     let mine = rows(&queries::run_stats(&own.timeline));
     let theirs = rows(&queries::run_stats(&other.timeline));
-    let asked = !own.world().client_operations().is_empty() || !other.world().client_operations().is_empty();
-    let counts = mine.iter().zip(&theirs).filter(|(row, _)| asked || !row.of_clients);
+    let has_clients =
+        !own.world().client_operations().is_empty() || !other.world().client_operations().is_empty();
+    let counts = mine.iter().zip(&theirs).filter(|(row, _)| has_clients || !row.of_clients);
     html! {
         <div class="facts">
             <dl class="counts" aria-label={t!("Statistics")}>{ for counts.map(|(mine, theirs)| count(mine, theirs)) }</dl>
@@ -133,7 +133,6 @@ struct Row {
     value: Option<u64>,
     /// Whether the value is a duration in µs rather than a count.
     is_time: bool,
-    /// A note shown next to the value.
     note: Option<String>,
 }
 
@@ -190,7 +189,7 @@ fn count(mine: &Row, theirs: &Row) -> Html {
 fn verdicts(own: &Player, other: &Player) -> Html {
     let theirs = other.lab().verdicts(other.world());
     let mine = own.lab().verdicts(own.world());
-    let law = |verdict: &netsplit_sim::Verdict| {
+    let item = |verdict: &netsplit_sim::Verdict| {
         let name = verdict.property.label.id();
         let (mark, class) = verdict_symbol_and_css_class(verdict);
         let same = theirs.iter().any(|other| {
@@ -202,7 +201,7 @@ fn verdicts(own: &Player, other: &Player) -> Html {
             </li>
         }
     };
-    html! { <ul class="laws" aria-label={tn!(mine.len() as u64, "{n} property", "{n} properties")}>{ for mine.iter().map(law) }</ul> }
+    html! { <ul class="laws" aria-label={tn!(mine.len() as u64, "{n} property", "{n} properties")}>{ for mine.iter().map(item) }</ul> }
 }
 
 /// Renders the latest milestones, newest first.
@@ -211,8 +210,8 @@ fn milestones(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let names = player.node_titles();
     let glossary = labs::words_of(player.lab());
     let end = trace.story_index_after(player.current_instant());
-    let told = trace.story_lines(0..end).rev();
-    let told = told.filter(|(_, line)| line.line.milestone.is_some()).take(MILESTONES);
+    let lines = trace.story_lines(0..end).rev();
+    let lines = lines.filter(|(_, line)| line.line.milestone.is_some()).take(MILESTONES_SHOWN);
     let line = |(place, line): (usize, &netsplit_sim::StoryRecord)| {
         let when = line.when;
         let time = seconds(line.when.at);
@@ -225,5 +224,5 @@ fn milestones(player: &Player, dispatch: &Callback<Msg>) -> Html {
             </li>
         }
     };
-    html! { <ol class="say" reversed=true aria-label={t!("Latest milestones")}>{ for told.map(line) }</ol> }
+    html! { <ol class="say" reversed=true aria-label={t!("Latest milestones")}>{ for lines.map(line) }</ol> }
 }

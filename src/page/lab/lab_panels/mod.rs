@@ -39,7 +39,7 @@ pub trait LabPanels {
     /// Returns the node in the presenter's spotlight, if any.
     fn spotlight_node(&self) -> Option<NodeId>;
     /// Handles a message, and hands it back if the caller needs to handle it too.
-    fn handle_msg(&mut self, asked: Msg, playback: &mut Playback) -> Option<Msg>;
+    fn handle_msg(&mut self, msg: Msg, playback: &mut Playback) -> Option<Msg>;
     /// Handles a panel event and returns whether the page needs to re-render. `lesson` is true if a lesson is
     /// active.
     fn on_event(&mut self, event: Event, lesson: bool, playback: &mut Playback) -> bool;
@@ -203,11 +203,11 @@ impl LabPanels for LoadedLabPanels {
         self.shown.spot
     }
 
-    fn handle_msg(&mut self, asked: Msg, playback: &mut Playback) -> Option<Msg> {
-        if matches!(asked, Msg::Tab(_) | Msg::ShowSettings | Msg::Search(_)) {
+    fn handle_msg(&mut self, msg: Msg, playback: &mut Playback) -> Option<Msg> {
+        if matches!(msg, Msg::Tab(_) | Msg::ShowSettings | Msg::Search(_)) {
             playback.close_question();
         }
-        match asked {
+        match msg {
             Msg::Tab(tab) => self.open_tab(tab),
             Msg::ShowSettings => self.open_tab(panels::SETTINGS),
             Msg::Search(_) if self.tester.is_some() => self.happens.emit(Event::Test(test::Event::Start)),
@@ -240,7 +240,7 @@ impl LabPanels for LoadedLabPanels {
                 playback.close_question();
                 self.are_panels_open = is_open;
             }
-            Event::Searched(told) => return self.on_worker_update(told, playback),
+            Event::Searched(update) => return self.on_worker_update(update, playback),
             Event::Test(event) => {
                 if let Some(tester) = &mut self.tester {
                     tester.on_event(event, playback);

@@ -30,21 +30,21 @@ pub struct SearchRunner {
     began: f64,
     since_drawn: f64,
     /// The last status announced to screen readers.
-    said: String,
+    announced: String,
     /// The id of the card's button to focus once it is rendered.
     wants_focus: Option<&'static str>,
     wants_scroll: bool,
 }
 
 impl SearchRunner {
-    /// Creates an idle runner. `told` receives the workers' updates.
-    pub fn new(told: Callback<WorkerUpdate>) -> Self {
+    /// Creates an idle runner. `on_update` receives the workers' updates.
+    pub fn new(on_update: Callback<WorkerUpdate>) -> Self {
         SearchRunner {
             state: Rc::default(),
-            team: SearchWorkers::new(told),
+            team: SearchWorkers::new(on_update),
             began: 0.0,
             since_drawn: 0.0,
-            said: String::new(),
+            announced: String::new(),
             wants_focus: None,
             wants_scroll: false,
         }
@@ -66,7 +66,7 @@ impl SearchRunner {
         let form = self.state.form.clone();
         self.state = Rc::default();
         self.state().form = form;
-        self.said.clear();
+        self.announced.clear();
     }
 
     /// Stops the workers and marks the search as cancelled.
@@ -192,12 +192,12 @@ impl LoadedLabPanels {
     }
 
     /// Handles a worker's update and returns whether the page needs to re-render immediately.
-    pub(super) fn on_worker_update(&mut self, told: WorkerUpdate, playback: &mut Playback) -> bool {
-        if !self.search.team.is_from_current_search(&told) {
+    pub(super) fn on_worker_update(&mut self, report: WorkerUpdate, playback: &mut Playback) -> bool {
+        if !self.search.team.is_from_current_search(&report) {
             return false;
         }
-        let news = match told.update {
-            Some(update) => self.search.on_update(told.part, update),
+        let news = match report.update {
+            Some(update) => self.search.on_update(report.part, update),
             // The worker failed before doing any work, so assume that workers are unavailable.
             None if self.search.state.schedule_and_event_counts().0 == 0 => {
                 self.search_without_workers(playback);
@@ -259,10 +259,10 @@ impl LoadedLabPanels {
 
     /// Announces the search's status to screen readers, if it has changed.
     fn announce_search(&mut self, playback: &mut Playback) {
-        let said = screen_reader_text(&self.search.state, tr(playback.player().lab().about.title));
-        if let Some(said) = said.filter(|said| *said != self.search.said) {
-            self.search.said.clone_from(&said);
-            playback.announce_to_screen_reader(said);
+        let text = screen_reader_text(&self.search.state, tr(playback.player().lab().about.title));
+        if let Some(text) = text.filter(|text| *text != self.search.announced) {
+            self.search.announced.clone_from(&text);
+            playback.announce_to_screen_reader(text);
         }
     }
 

@@ -22,7 +22,7 @@ impl LoadedLabPanels {
         let player = playback.player_at_last_panel_refresh(Side::Left);
         let has_tools = lesson.is_none_or(ActiveLesson::has_tools);
         let diagram = DiagramProps::new(playback, has_tools, &self.dispatch);
-        let topic = self.topic.clone().filter(|_| !self.shown.is_presenting());
+        let topic = if self.shown.is_presenting() { None } else { self.topic.clone() };
         let title = title_row::TitleRow::new(player, topic, lesson, &self.dispatch);
         LayoutSlots {
             header: self.header(playback, lesson),

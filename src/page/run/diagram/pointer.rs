@@ -13,8 +13,8 @@ use yew::prelude::*;
 
 /// How far the pointer must move for a press to become a drag, in pixels.
 const SLOP: f64 = 4.0;
-/// The hit radii for a mouse and for touch, in pixels.
-const RADIUS: (f64, f64) = (12.0, 22.0);
+const MOUSE_REACH_PX: f64 = 12.0;
+const FINGER_REACH_PX: f64 = 22.0;
 
 /// The share of the width at which the playhead stops.
 const PLAYHEAD_MAX: f64 = 0.85;
@@ -26,9 +26,9 @@ pub struct PointerState {
     pub exchange_zoom: f64,
     /// The id and latest x coordinate of each pressed pointer.
     down: Vec<(i32, f64)>,
-    /// The x coordinate of the first press, and the time at the window's left edge when that press began, in
-    /// µs.
-    start: (f64, f64),
+    start_x: f64,
+    /// The time at the window's left edge when the first press began.
+    start_left_us: f64,
     /// The distance between the two fingers when a pinch began, and the scale at that time.
     spread: Option<(f64, f64)>,
     dragged: bool,
@@ -39,7 +39,6 @@ pub struct PointerState {
 /// A message that is being dragged from one lane to another.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageDrag {
-    /// The sending node.
     pub from: NodeId,
     /// The current pointer position.
     pub at: (f64, f64),
@@ -60,7 +59,6 @@ pub struct DiagramPointerHandler {
     /// The `<svg>` element. Yew listens at the root of the page, so an event's current target can't be used
     /// instead.
     pub svg: NodeRef,
-    /// The state handle used to pan the view.
     pub view: UseStateHandle<View>,
     /// Sets the scale, in pixels per µs.
     pub rescale: Callback<f64>,
@@ -68,11 +66,9 @@ pub struct DiagramPointerHandler {
     /// Whether a click also seeks to the item that it selects. In a lesson, seeking would take the reader
     /// away from the current step.
     pub seeks: bool,
-    /// The message being dragged, if any.
     pub sending: UseStateHandle<Option<MessageDrag>>,
     /// The event or message under the pointer.
     pub hover: UseStateHandle<Option<Pick>>,
-    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
@@ -88,8 +84,8 @@ impl DiagramPointerHandler {
     fn place(&self, event: &PointerEvent) -> Option<(f64, f64)> {
         let svg = self.svg.cast::<Element>()?.get_bounding_client_rect();
         // In presenter mode, the style sheet scales the drawing up.
-        let large = svg.width() / (self.window.width + self.gutter);
-        let at = |client: i32, edge: f64| (f64::from(client) - edge) / large;
+        let zoom = svg.width() / (self.window.width + self.gutter);
+        let at = |client: i32, edge: f64| (f64::from(client) - edge) / zoom;
         Some((
             at(event.client_x(), svg.left()) - self.gutter,
             at(event.client_y(), svg.top()) + self.cropped_top,
@@ -98,17 +94,21 @@ impl DiagramPointerHandler {
 
     fn pick(&self, event: &PointerEvent) -> Option<Pick> {
         let place = self.place(event).filter(|(x, _)| *x >= -6.0)?;
-        let radius = if event.pointer_type() == "touch" { RADIUS.1 } else { RADIUS.0 };
+        let radius = if event.pointer_type() == "touch" { FINGER_REACH_PX } else { MOUSE_REACH_PX };
         let player = self.player.get();
         hit::pick(player.trace(), player.timeline.recording_end(), self.window, &self.lanes, place, radius)
     }
 
     pub fn on_pointer_down(&self, event: &PointerEvent) {
-        let Some((x, y)) = self.place(event).filter(|_| event.button() == 0) else { return };
+        if event.button() != 0 {
+            return;
+        }
+        let Some((x, y)) = self.place(event) else { return };
         let mut state = self.state.borrow_mut();
         if state.down.is_empty() {
             *state = PointerState {
-                start: (x, self.window.left),
+                start_x: x,
+                start_left_us: self.window.left,
                 sender: self.handle_at((x, y)),
                 ..PointerState::default()
             };
@@ -134,21 +134,24 @@ impl DiagramPointerHandler {
             drop(state);
             return self.zoom_to(scale * distance / spread, middle);
         }
-        let (start, left) = state.start;
+
         if let Some(from) = state.sender {
             state.dragged = true;
             self.capture(event);
             self.sending.set(Some(MessageDrag { from, at: (x, y) }));
             return;
         }
-        if !state.dragged && (x - start).abs() > SLOP {
+
+        let moved_px = x - state.start_x;
+        if !state.dragged && moved_px.abs() > SLOP {
             state.dragged = true;
             self.capture(event);
         }
         if state.dragged {
+            let left = state.start_left_us;
             drop(state);
             self.hover.set(None);
-            self.view.set(View::Panned(left - (x - start) / self.window.scale));
+            self.view.set(View::Panned(left - moved_px / self.window.scale));
         }
     }
 
@@ -164,10 +167,12 @@ impl DiagramPointerHandler {
         let mut state = self.state.borrow_mut();
         let before = state.down.len();
         state.down.retain(|(id, _)| *id != event.pointer_id());
-        let sender = state.sender.take().filter(|_| state.dragged);
-        let clicked = before == 1 && state.down.is_empty() && !state.dragged;
+        let sender = state.sender.take();
+        let dragged = state.dragged;
+        let clicked = before == 1 && state.down.is_empty() && !dragged;
         drop(state);
-        if let Some(from) = sender {
+
+        if dragged && let Some(from) = sender {
             self.sending.set(None);
             return self.send(from, event);
         }
@@ -183,8 +188,8 @@ impl DiagramPointerHandler {
             Some(pick) if !self.seeks => self.dispatch.emit(Msg::Select(Some(selection(pick)))),
             Some(pick) => {
                 self.view.set(View::Rest(self.window.left));
-                let asked = choose(&self.player.get(), pick);
-                for msg in asked {
+                let msgs = click_msgs(&self.player.get(), pick);
+                for msg in msgs {
                     self.dispatch.emit(msg);
                 }
             }
@@ -204,10 +209,10 @@ impl DiagramPointerHandler {
     fn handle_at(&self, (x, y): (f64, f64)) -> Option<NodeId> {
         let player = self.player.get();
         let drag = player.world().command_gestures().drag;
-        let near =
-            drag.is_some() && (self.playhead_x(player.timeline.playhead.time_us()) - x).abs() <= RADIUS.0;
-        let lane = self.lane_at(y).filter(|(_, far)| near && *far <= RADIUS.0);
-        lane.map(|(node, _)| node)
+        let near = drag.is_some()
+            && (self.playhead_x(player.timeline.playhead.time_us()) - x).abs() <= MOUSE_REACH_PX;
+        let (node, distance) = self.lane_at(y)?;
+        (near && distance <= MOUSE_REACH_PX).then_some(node)
     }
 
     /// Returns the lane nearest to `y` and its distance from `y`.
@@ -219,7 +224,8 @@ impl DiagramPointerHandler {
     /// Sends a message from `from` to the node whose lane is under the pointer.
     fn send(&self, from: NodeId, event: &PointerEvent) {
         let to = self.place(event).and_then(|(_, y)| self.lane_at(y));
-        let Some((to, _)) = to.filter(|(to, far)| *to != from && *far <= self.lanes.gap / 2.0) else {
+        let Some((to, _)) = to.filter(|(to, distance)| *to != from && *distance <= self.lanes.gap / 2.0)
+        else {
             return;
         };
         let input = command_for_drag(&self.player.get(), from, to);
@@ -261,8 +267,8 @@ fn selection(pick: Pick) -> Selection {
 
 /// Returns the messages for a click on `pick`. They select the item, then either seek to it or pause
 /// playback.
-fn choose(player: &Player, pick: Pick) -> Vec<Msg> {
-    let go = match pick {
+fn click_msgs(player: &Player, pick: Pick) -> Vec<Msg> {
+    let seek_or_pause = match pick {
         Pick::Event(n) => player.timeline.instant_after_event(n).map(Msg::Seek),
         Pick::Message(n) => {
             let now = player.current_instant();
@@ -274,5 +280,5 @@ fn choose(player: &Player, pick: Pick) -> Vec<Msg> {
             }
         }
     };
-    [Some(Msg::Select(Some(selection(pick)))), go].into_iter().flatten().collect()
+    [Some(Msg::Select(Some(selection(pick)))), seek_or_pause].into_iter().flatten().collect()
 }

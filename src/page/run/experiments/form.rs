@@ -36,7 +36,7 @@ pub fn experiment_form_view(form: &ExperimentFormProps) -> Html {
         setting_control_view("experiment", param, form.plan.show(param), None, &change)
     };
     // A table has a row for each value of its axis, so the axis parameter needs no field.
-    let asked = |param: &&'static Param| !(form.plan.is_table() && param.key == chosen.axis);
+    let has_field = |param: &&'static Param| !(form.plan.is_table() && param.key == chosen.axis);
     html! {
         <div class="experiment-form">
             <div class="line">
@@ -46,7 +46,7 @@ pub fn experiment_form_view(form: &ExperimentFormProps) -> Html {
             <p>{ tr(chosen.about) }</p>
             <fieldset disabled={form.running}>
                 <legend class="unseen">{ t!("Settings") }</legend>
-                { for form.plan.params().filter(asked).map(field) }
+                { for form.plan.params().filter(has_field).map(field) }
             </fieldset>
         </div>
     }

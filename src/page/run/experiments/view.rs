@@ -131,7 +131,7 @@ impl Component for ExperimentsDialog {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let asked = ExperimentFormProps {
+        let form_props = ExperimentFormProps {
             all: ctx.props().lab.about.experiments,
             plan: self.plan.clone(),
             running: self.run.as_ref().is_some_and(ExperimentRun::is_running),
@@ -142,7 +142,7 @@ impl Component for ExperimentsDialog {
         let seen = Seen { plan, rows, shown: self.shown, width: self.width };
         html! {
             <div class="experiments">
-                { memo_view(asked, experiment_form_view) }
+                { memo_view(form_props, experiment_form_view) }
                 <div class="experiment-result">
                     { self.buttons(ctx) }
                     { self.progress() }

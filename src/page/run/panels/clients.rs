@@ -24,14 +24,13 @@ use yew::prelude::*;
 /// The minimum width of the chart, in pixels. This is what remains of a 348 px panel after subtracting the
 /// margins and the column of client names.
 const WIDTH: f64 = 284.0;
-/// The width of the column of client names, in pixels.
-const NAMES: f64 = 28.0;
-/// The width of one character in a bar's label, in pixels.
-const LETTER: f64 = 7.2;
+const NAME_COLUMN_PX: f64 = 28.0;
+/// The width of one character in a bar's label.
+const LETTER_PX: f64 = 7.2;
 /// The name of the property that a lab declares if it guarantees linearizability.
 const LINEARIZABILITY: &str = "Linearizability";
-/// The space reserved to the right of the current time, in pixels, so that the labels of the last bars fit.
-const TAIL: f64 = 90.0;
+/// The space reserved to the right of the current time, so that the labels of the last bars fit.
+const TAIL_PX: f64 = 90.0;
 
 /// Shows the operations of all clients as a chart and as a table.
 #[component]
@@ -49,6 +48,7 @@ pub fn ClientOperationsPanel(props: &PanelProps) -> Html {
             }
         });
     }
+
     let model = player.lab().about.judged;
     let judged = use_memo((fingerprint(history), model.is_some()), |_| {
         model.and_then(|model| judgement(history, model))
@@ -56,7 +56,8 @@ pub fn ClientOperationsPanel(props: &PanelProps) -> Html {
     if history.is_empty() {
         return html! { <section class="sect"><p class="empty">{ t!("No client has sent a request yet.") }</p></section> };
     }
-    let chart = chart(history, now, WIDTH - TAIL);
+
+    let chart = chart(history, now, WIDTH - TAIL_PX);
     let judged = judged.as_ref().as_ref();
     let marks = Marks::of(judged);
     let client = |node| name(names, node).to_owned();
@@ -69,7 +70,7 @@ pub fn ClientOperationsPanel(props: &PanelProps) -> Html {
         <section class="sect" aria-label={t!("Clients")}>
             <div class="ops-head">
                 <h3>{ tn!(all as u64, "{n} operation, {open} pending", "{n} operations, {open} pending", open) }</h3>
-                if model.is_some() && !platform::saved_file::is_open() { { on_the_board(&props.player) } }
+                if model.is_some() && !platform::saved_file::is_open() { { open_board_button(&props.player) } }
             </div>
             if model.is_some() { { headline(words, all, promised) } }
             <div class="ops-row">
@@ -86,7 +87,7 @@ pub fn ClientOperationsPanel(props: &PanelProps) -> Html {
 
 /// Renders a button that opens the history on the consistency board. There, the reader can edit the history
 /// and see which models allow it.
-fn on_the_board(player: &PlayerHandle) -> Html {
+fn open_board_button(player: &PlayerHandle) -> Html {
     let player = player.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let player = player.get();
@@ -185,7 +186,7 @@ fn seek(operation: &Operation, dispatch: &Callback<Msg>) -> Callback<MouseEvent>
 /// Draws the client names, which stay in place while the bars scroll.
 fn lane_names(chart: &HistoryChart, names: &[String]) -> Html {
     html! {
-        <svg width={px(NAMES)} height={px(chart.size.1 + 18.0)} aria-hidden="true">
+        <svg width={px(NAME_COLUMN_PX)} height={px(chart.size.1 + 18.0)} aria-hidden="true">
             { for chart.clients.iter().map(|(client, top)| html! {
                 <text key={client.0.to_string()} class="ops-client" x="0" y={px(top + HEAD + 14.0)}>{ name(names, *client) }</text>
             }) }
@@ -199,12 +200,12 @@ fn picture(
     marks: &Marks,
     dispatch: &Callback<Msg>,
 ) -> Html {
-    let width = chart.size.0 + TAIL;
+    let width = chart.size.0 + TAIL_PX;
     let height = chart.size.1 + 18.0;
     let bar = |bar: &PlacedBar| {
         let onclick = seek(history.get(bar.number)?, dispatch);
         let unplaced = marks.is_unplaced(bar.number);
-        Some(draw(bar, width, history.get(bar.number)?, unplaced, onclick))
+        Some(bar_view(bar, width, history.get(bar.number)?, unplaced, onclick))
     };
     let orders = orders(chart, history, |number| marks.point(number).map(|(at, _)| at));
     html! {
@@ -252,7 +253,6 @@ fn ticks(chart: &HistoryChart, height: f64) -> Html {
     html! { <g>{ for ticks }</g> }
 }
 
-/// Returns the CSS class for an operation's outcome.
 fn outcome_class(operation: &Operation) -> &'static str {
     match &operation.ended {
         None => "open",
@@ -263,7 +263,7 @@ fn outcome_class(operation: &Operation) -> &'static str {
 }
 
 /// Returns two labels for a bar: the full request and reply, and a short form for when space is tight.
-fn texts(operation: &Operation, unplaced: bool) -> [String; 2] {
+fn bar_labels(operation: &Operation, unplaced: bool) -> [String; 2] {
     let (before, after) = match &operation.ended {
         _ if unplaced => ("✖ ", String::new()),
         Some((_, Outcome::Fail(_))) => ("", " ✖".to_owned()),
@@ -277,7 +277,7 @@ fn texts(operation: &Operation, unplaced: bool) -> [String; 2] {
     [call_text(operation) + &answer, short_call_text(operation)].map(|text| format!("{before}{text}{after}"))
 }
 
-fn draw(
+fn bar_view(
     bar: &PlacedBar,
     edge: f64,
     operation: &Operation,
@@ -287,11 +287,11 @@ fn draw(
     let (x, y, width) = bar.place;
     let room = bar.room.min(edge - x - width);
     let place = |text: String| {
-        let length = text.chars().count() as f64 * LETTER + 8.0;
+        let length = text.chars().count() as f64 * LETTER_PX + 8.0;
         let at = if length <= width { x + 4.0 } else { x + width + 4.0 };
         (length <= width.max(room)).then_some((at, text))
     };
-    let text = texts(operation, unplaced).into_iter().find_map(place);
+    let text = bar_labels(operation, unplaced).into_iter().find_map(place);
     let open = operation.ended.is_none().then_some("url(#ops-open)");
     html! {
         <g key={bar.number} class={class!("op", outcome_class(operation), unplaced.then_some("unplaced"))} data-operation={bar.number.to_string()}

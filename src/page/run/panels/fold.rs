@@ -20,7 +20,7 @@ struct FoldProps {
 fn Fold(props: &FoldProps) -> Html {
     let details = use_node_ref();
     use_effect_with((details.clone(), props.should_open), |(details, should_open)| {
-        if let Some(details) = details.cast::<Element>().filter(|_| *should_open) {
+        if *should_open && let Some(details) = details.cast::<Element>() {
             let _ = details.set_attribute("open", "");
         }
     });

@@ -64,7 +64,7 @@ pub fn Terminal(props: &Props) -> Html {
         let onclick = send.reform(move |_: MouseEvent| line.to_owned());
         html! { <button key={line} type="button" class="btn small" {onclick}>{ line }</button> }
     };
-    let said = |(i, (typed, answer)): (usize, &(String, Option<String>))| {
+    let line_view = |(i, (typed, answer)): (usize, &(String, Option<String>))| {
         html! {
             <li key={i}><code>{ typed }</code><span>{ answer.as_deref().unwrap_or("…") }</span></li>
         }
@@ -76,7 +76,7 @@ pub fn Terminal(props: &Props) -> Html {
     html! {
         <section class="terminal" aria-label={t!("Terminal on {who}", who)}>
             <h3>{ title }<span class="hint">{ for status.iter() }</span></h3>
-            <ol role="log" ref={bottom}>{ for lines.iter().enumerate().map(said) }</ol>
+            <ol role="log" ref={bottom}>{ for lines.iter().enumerate().map(line_view) }</ol>
             <form onsubmit={submit}>
                 <input class="field" ref={field} aria-label={t!("Command for {who}", who)} placeholder={examples.first().copied()}
                     autocomplete="off" autocapitalize="none" spellcheck="false" enterkeyhint="send" />

@@ -71,7 +71,7 @@ pub fn current_presentation_id() -> Option<String> {
 struct Audience {
     name: String,
     channel: Channel,
-    told: Vec<u8>,
+    last_sent: Vec<u8>,
     /// The cached scene id, seed and description. Computing the description requires two runs.
     scene: Option<(&'static str, u64, String)>,
     _leaving: Listener,
@@ -91,7 +91,7 @@ fn join(name: &str, heard: Callback<NotesEvent>) -> Option<Box<dyn NotesWindowCo
     Some(Box::new(Audience {
         name: name.to_owned(),
         channel,
-        told: Vec::new(),
+        last_sent: Vec::new(),
         scene: None,
         _leaving: leaving,
     }))
@@ -102,14 +102,17 @@ impl Audience {
     fn about(&mut self, player: &Player) -> String {
         let own = caption_of_run(player);
         let Setup { lab, settings, seed, scene, .. } = &player.current_branch().setup;
-        let scene = scene.filter(|_| !player.current_branch().is_readers_own());
-        let Some(scene) = scene.and_then(|id| lab.scene(id)).filter(|_| own.is_empty()) else { return own };
-        let told = self.scene.take().filter(|(id, of, _)| (*id, *of) == (scene.id, *seed));
-        let told = told.map(|(.., told)| told);
-        let told =
-            told.unwrap_or_else(|| RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about)));
-        self.scene = Some((scene.id, *seed, told.clone()));
-        player.names().with_titles(&told)
+        if !own.is_empty() || player.current_branch().is_readers_own() {
+            return own;
+        }
+        let Some(scene) = scene.and_then(|id| lab.scene(id)) else { return own };
+
+        let text = match self.scene.take() {
+            Some((id, cached_seed, text)) if id == scene.id && cached_seed == *seed => text,
+            _ => RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about)),
+        };
+        self.scene = Some((scene.id, *seed, text.clone()));
+        player.names().with_titles(&text)
     }
 }
 
@@ -132,14 +135,14 @@ impl NotesWindowConnection for Audience {
             lesson,
             window,
         ))));
-        if message != self.told {
+        if message != self.last_sent {
             self.channel.send(&message);
-            self.told = message;
+            self.last_sent = message;
         }
     }
 
     fn forget_last_status(&mut self) {
-        self.told.clear();
+        self.last_sent.clear();
     }
 
     fn open_notes_window(&self) -> Result<(), String> {
@@ -188,7 +191,7 @@ fn presentation_status(
 
 fn msg_for_action(action: &SpeakerAction, player: &Player, lesson: bool) -> Option<Msg> {
     let frame = player.frame();
-    let there = |node: u16| frame.nodes.get(usize::from(node)).map(|node| (node.id, node.health));
+    let find_node = |node: u16| frame.nodes.get(usize::from(node)).map(|node| (node.id, node.health));
     Some(match action {
         SpeakerAction::Continue if lesson => Msg::Lesson(LessonAction::ContinueByClicker),
         SpeakerAction::Back if lesson => Msg::Lesson(LessonAction::Back),
@@ -202,13 +205,14 @@ fn msg_for_action(action: &SpeakerAction, player: &Player, lesson: bool) -> Opti
         SpeakerAction::NextStoryLine => Msg::Forward(StepSize::Story),
         SpeakerAction::PreviousStoryLine => Msg::Back(StepSize::Story),
         SpeakerAction::Black => Msg::Blackout,
-        SpeakerAction::Spotlight(node) => Msg::Spotlight(there(*node)?.0),
-        SpeakerAction::KillOrRestart(node) => Msg::Act(match there(*node)? {
+        SpeakerAction::Spotlight(node) => Msg::Spotlight(find_node(*node)?.0),
+        SpeakerAction::KillOrRestart(node) => Msg::Act(match find_node(*node)? {
             (node, Health::Crashed) => Input::Restart(node),
             (node, _) => Input::Crash(node),
         }),
         SpeakerAction::Split(apart) => {
-            let nodes = apart.iter().map(|node| Some(there(*node)?.0)).collect::<Option<Vec<NodeId>>>()?;
+            let nodes =
+                apart.iter().map(|node| Some(find_node(*node)?.0)).collect::<Option<Vec<NodeId>>>()?;
             cut(&nodes, &frame)?
         }
         SpeakerAction::Heal => Msg::Act(Input::HealAll),

@@ -120,8 +120,8 @@ impl Presentation {
     }
 
     /// Handles presentation messages. Returns the message if the caller still needs to handle it.
-    pub fn handle_msg(&mut self, asked: Msg, playback: &mut Playback) -> Option<Msg> {
-        match asked {
+    pub fn handle_msg(&mut self, msg: Msg, playback: &mut Playback) -> Option<Msg> {
+        match msg {
             Msg::Notes => self.open_notes(playback),
             Msg::Spotlight(node) => self.put_spotlight(node, playback),
             Msg::Present => {
@@ -230,10 +230,12 @@ impl Presentation {
     /// Toggles the spotlight on a node. Turning the spotlight on clears the selection, because the action bar
     /// would otherwise cover the spotlight.
     fn put_spotlight(&mut self, node: NodeId, playback: &mut Playback) {
-        let there = playback.player().frame().nodes.len() > node.index();
-        let on = self.is_presenting() && there && self.spot != Some(node);
+        let exists = playback.player().frame().nodes.len() > node.index();
+        let on = self.is_presenting() && exists && self.spot != Some(node);
         self.spot = on.then_some(node);
-        playback.selection = playback.selection.filter(|_| !on);
+        if on {
+            playback.selection = None;
+        }
     }
 }
 

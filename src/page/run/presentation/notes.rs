@@ -141,7 +141,7 @@ impl Component for SpeakerNotesWindow {
                 self.began = self.now;
                 remember(&ctx.props().name, self.began);
             }
-            Event::Tick(node) if self.ticked.contains(&node) => self.ticked.retain(|known| *known != node),
+            Event::Tick(node) if self.ticked.contains(&node) => self.ticked.retain(|ticked| *ticked != node),
             Event::Tick(node) => self.ticked.push(node),
             Event::Split => {
                 let apart = std::mem::take(&mut self.ticked);
@@ -154,14 +154,14 @@ impl Component for SpeakerNotesWindow {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let ask = ctx.link().callback(Event::Ask);
         html! {
-            <div class="notes" data-notes="" data-state={self.word()}>
+            <div class="notes" data-notes="" data-state={self.connection_state()}>
                 { self.header(ctx) }
                 <main>
-                    <p class="notes-state" role="status">{ self.says() }</p>
-                    if let Some(stands) = self.status.as_deref().filter(|_| !self.lost()) {
-                        { lesson_notes_view(stands, &ask) }
-                        { self.audience_summary_view(stands, ctx, &ask) }
-                        { controls(stands, &ask) }
+                    <p class="notes-state" role="status">{ self.connection_text() }</p>
+                    if let Some(status) = self.status.as_deref().filter(|_| !self.lost()) {
+                        { lesson_notes_view(status, &ask) }
+                        { self.audience_summary_view(status, ctx, &ask) }
+                        { controls(status, &ask) }
                     }
                 </main>
             </div>
@@ -178,10 +178,9 @@ impl SpeakerNotesWindow {
 
     fn hear(&mut self, bytes: &[u8]) -> bool {
         match decode(bytes) {
-            Some(MessageFromAudienceWindow::Status(stands)) => {
-                let there = |node: &u16| stands.nodes.iter().any(|known| known.node == *node);
-                self.ticked.retain(there);
-                self.status = Some(stands);
+            Some(MessageFromAudienceWindow::Status(status)) => {
+                self.ticked.retain(|ticked| status.nodes.iter().any(|node| node.node == *ticked));
+                self.status = Some(status);
                 self.silent = 0;
             }
             Some(MessageFromAudienceWindow::Gone) => {
@@ -197,7 +196,7 @@ impl SpeakerNotesWindow {
         self.silent >= LOST
     }
 
-    fn word(&self) -> &'static str {
+    fn connection_state(&self) -> &'static str {
         match (&self.status, self.lost()) {
             (_, true) => "alone",
             (Some(_), _) => "together",
@@ -205,8 +204,8 @@ impl SpeakerNotesWindow {
         }
     }
 
-    fn says(&self) -> &'static str {
-        match (&self.channel, self.word()) {
+    fn connection_text(&self) -> &'static str {
+        match (&self.channel, self.connection_state()) {
             (None, _) => t!("The notes window doesn't work in this browser. Try a different one."),
             (_, "alone") => {
                 t!("Can't reach the audience's window. If it's closed, open a lab, start presenter mode and \
@@ -224,7 +223,7 @@ impl SpeakerNotesWindow {
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return None;
         }
-        let spot = self.status.as_ref().and_then(|stands| stands.spot);
+        let spot = self.status.as_ref().and_then(|status| status.spot);
         Some(match (&*key, event.shift_key()) {
             ("PageDown", _) => SpeakerAction::Continue,
             ("PageUp", _) => SpeakerAction::Back,
@@ -241,14 +240,14 @@ impl SpeakerNotesWindow {
     }
 
     fn header(&self, ctx: &Context<Self>) -> Html {
-        let title = self.status.as_ref().map_or(t!("Notes"), |stands| &*stands.title).to_owned();
-        let passed = ((self.now - self.began) / 1_000.0).max(0.0) as u64;
+        let title = self.status.as_ref().map_or(t!("Notes"), |status| &*status.title).to_owned();
+        let seconds = ((self.now - self.began) / 1_000.0).max(0.0) as u64;
         html! {
             <header class="top">
                 <span class="brand">{ logo() }</span>
                 <div class="crumb"><h1>{ title }</h1></div>
                 <span class="grow"></span>
-                <output class="talk-time mono" aria-label={t!("Time since the talk began")}>{ format!("{}:{:02}", passed / 60, passed % 60) }</output>
+                <output class="talk-time mono" aria-label={t!("Time since the talk began")}>{ format!("{}:{:02}", seconds / 60, seconds % 60) }</output>
                 <button type="button" class="btn" onclick={ctx.link().callback(|_| Event::Begin)}>{ t!("Restart the timer") }</button>
                 <button type="button" class="btn ghost" onclick={Callback::from(|_: MouseEvent| theme::toggle_for_this_window())}>{ t!("Switch theme") }</button>
             </header>
@@ -258,12 +257,12 @@ impl SpeakerNotesWindow {
     /// Renders a text summary of what the audience sees, with controls for the nodes and the network.
     fn audience_summary_view(
         &self,
-        stands: &PresentationStatus,
+        status: &PresentationStatus,
         ctx: &Context<Self>,
         ask: &Callback<SpeakerAction>,
     ) -> Html {
-        let time = clock(stands.at as f64);
-        let state = match (stands.running, stands.black) {
+        let time = clock(status.at as f64);
+        let state = match (status.running, status.black) {
             (true, false) => t!("{time}, running", time),
             (false, false) => t!("{time}, paused", time),
             (true, true) => t!("{time}, running, black screen", time),
@@ -273,12 +272,12 @@ impl SpeakerNotesWindow {
             <section class="notes-seen" aria-labelledby="seen-head">
                 <h2 id="seen-head">{ t!("Audience view") }</h2>
                 <p class="num" data-seen-time="">{ state }</p>
-                <p class="newest">{ stands.newest.clone().unwrap_or_default() }</p>
-                <ul class="notes-nodes">{ for stands.nodes.iter().map(|node| self.node(node, stands, ctx, ask)) }</ul>
-                if stands.more > 0 { <p class="hint">{ t!("and {count} more", count = stands.more) }</p> }
+                <p class="newest">{ status.newest.clone().unwrap_or_default() }</p>
+                <ul class="notes-nodes">{ for status.nodes.iter().map(|node| self.node(node, status, ctx, ask)) }</ul>
+                if status.more > 0 { <p class="hint">{ t!("and {count} more", count = status.more) }</p> }
                 <p class="buttons">
                     <button type="button" class="btn" disabled={self.ticked.is_empty()} onclick={ctx.link().callback(|_| Event::Split)}>{ t!("Split off ticked nodes") }</button>
-                    { button(t!("Heal the network"), "", SpeakerAction::Heal, !stands.cut, ask) }
+                    { button(t!("Heal the network"), "", SpeakerAction::Heal, !status.cut, ask) }
                 </p>
             </section>
         }
@@ -287,15 +286,15 @@ impl SpeakerNotesWindow {
     fn node(
         &self,
         node: &NodeStatus,
-        stands: &PresentationStatus,
+        status: &PresentationStatus,
         ctx: &Context<Self>,
         ask: &Callback<SpeakerAction>,
     ) -> Html {
         let number = node.node;
-        let lit = stands.spot == Some(number);
+        let lit = status.spot == Some(number);
         let tick = ctx.link().callback(move |_: yew::Event| Event::Tick(number));
         let ask_for = |action: SpeakerAction| ask.reform(move |_: MouseEvent| action.clone());
-        let (kill, kill_it) = if node.crashed {
+        let (kill, kill_label) = if node.crashed {
             (t!("Restart"), t!("Restart {name}", name = node.name))
         } else {
             (t!("Kill"), t!("Kill {name}", name = node.name))
@@ -305,7 +304,7 @@ impl SpeakerNotesWindow {
                 <label><input type="checkbox" checked={self.ticked.contains(&number)} onchange={tick} aria-label={t!("Tick {name}", name = node.name)} /><span>{ &node.spoken }</span></label>
                 <button type="button" class={class!("btn", "small", lit.then_some("on"))} aria-pressed={lit.to_string()} aria-label={t!("Spotlight on {name}", name = node.name)}
                     onclick={ask_for(SpeakerAction::Spotlight(number))}>{ t!("Spotlight") }</button>
-                <button type="button" class="btn small" aria-label={kill_it} onclick={ask_for(SpeakerAction::KillOrRestart(number))}>{ kill }</button>
+                <button type="button" class="btn small" aria-label={kill_label} onclick={ask_for(SpeakerAction::KillOrRestart(number))}>{ kill }</button>
             </li>
         }
     }
@@ -315,19 +314,19 @@ fn button(
     label: &str,
     class: &'static str,
     action: SpeakerAction,
-    off: bool,
+    disabled: bool,
     ask: &Callback<SpeakerAction>,
 ) -> Html {
     let onclick = ask.reform(move |_: MouseEvent| action.clone());
-    html! { <button type="button" class={class!("btn", class)} disabled={off} {onclick}>{ label.to_owned() }</button> }
+    html! { <button type="button" class={class!("btn", class)} {disabled} {onclick}>{ label.to_owned() }</button> }
 }
 
 /// Renders the current lesson step, its speaker notes and a preview of the next step.
-fn lesson_notes_view(stands: &PresentationStatus, ask: &Callback<SpeakerAction>) -> Html {
-    let Some(lesson) = &stands.lesson else {
+fn lesson_notes_view(status: &PresentationStatus, ask: &Callback<SpeakerAction>) -> Html {
+    let Some(lesson) = &status.lesson else {
         return html! {
             <section class="notes-said" aria-label={t!("Lesson")}>
-                if !stands.about.is_empty() { <div class="speaker"><p>{ &stands.about }</p></div> }
+                if !status.about.is_empty() { <div class="speaker"><p>{ &status.about }</p></div> }
                 <p class="hint">{ t!("No lesson is open. To get notes, open a lesson in the audience's window.") }</p>
             </section>
         };
@@ -339,7 +338,7 @@ fn lesson_notes_view(stands: &PresentationStatus, ask: &Callback<SpeakerAction>)
                 <p class="stray">{ t!("The audience's window has left the lesson.") }{ " " }{ button(t!("Back to the lesson"), "primary", SpeakerAction::ReturnToLesson, false, ask) }</p>
             }
             { for lesson.said.iter().map(|line| html! { <p>{ line }</p> }) }
-            { asked(lesson) }
+            { quiz_view(lesson) }
             { for lesson.then.iter().map(|line| html! { <p>{ line }</p> }) }
             <h3>{ t!("Notes") }</h3>
             <div class="speaker">
@@ -355,9 +354,9 @@ fn lesson_notes_view(stands: &PresentationStatus, ask: &Callback<SpeakerAction>)
 }
 
 /// Renders the quiz question with the correct answers marked.
-fn asked(lesson: &LessonStatus) -> Html {
-    let answer = |QuizAnswerOption { right, text, feedback: told }: &QuizAnswerOption| {
-        html! { <li class={class!(right.then_some("right"))}>{ if *right { "✔ " } else { "" } }{ text }<span class="told">{ " " }{ told }</span></li> }
+fn quiz_view(lesson: &LessonStatus) -> Html {
+    let answer = |QuizAnswerOption { right, text, feedback }: &QuizAnswerOption| {
+        html! { <li class={class!(right.then_some("right"))}>{ if *right { "✔ " } else { "" } }{ text }<span class="told">{ " " }{ feedback }</span></li> }
     };
     html! {
         if let Some(question) = &lesson.question {
@@ -369,25 +368,25 @@ fn asked(lesson: &LessonStatus) -> Html {
 }
 
 /// Renders the playback, navigation and blackout controls for the audience window.
-fn controls(stands: &PresentationStatus, ask: &Callback<SpeakerAction>) -> Html {
-    let (back, on) = match &stands.lesson {
+fn controls(status: &PresentationStatus, ask: &Callback<SpeakerAction>) -> Html {
+    let (back, next) = match &status.lesson {
         Some(lesson) => (t!("Back"), &*lesson.button),
         None => (t!("Previous milestone"), t!("Next milestone")),
     };
-    let play = if stands.running { t!("Pause") } else { t!("Play") };
+    let play = if status.running { t!("Pause") } else { t!("Play") };
     let black = ask.reform(|_: MouseEvent| SpeakerAction::Black);
     html! {
         <div class="notes-controls" role="group" aria-label={t!("Controls for the audience's window")}>
             { button(back, "", SpeakerAction::Back, false, ask) }
-            { button(on, "primary", SpeakerAction::Continue, false, ask) }
+            { button(next, "primary", SpeakerAction::Continue, false, ask) }
             { button(play, "", SpeakerAction::Toggle, false, ask) }
             { button(t!("Step back"), "", SpeakerAction::PreviousStoryLine, false, ask) }
             { button(t!("Step forward"), "", SpeakerAction::NextStoryLine, false, ask) }
-            if stands.lesson.is_some() {
+            if status.lesson.is_some() {
                 { button(t!("Previous milestone"), "", SpeakerAction::PreviousMilestone, false, ask) }
                 { button(t!("Next milestone"), "", SpeakerAction::NextMilestone, false, ask) }
             }
-            <button type="button" class="btn" aria-pressed={stands.black.to_string()} onclick={black}>{ t!("Black screen") }</button>
+            <button type="button" class="btn" aria-pressed={status.black.to_string()} onclick={black}>{ t!("Black screen") }</button>
         </div>
     }
 }

@@ -59,7 +59,7 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
             html! { <>{ panel::meter_view(search.progress_percent()) }{ figures(search) }</> }
         }
         SearchPhase::Shrinking(found) => shrinking(found),
-        SearchPhase::Found(it, whole) => found(searched, search, it, *whole, dispatch),
+        SearchPhase::Found(finding, whole) => found(searched, search, finding, *whole, dispatch),
         SearchPhase::NothingFound { late } => {
             let words = describe::describe_nothing_found(search, lab.about.title, *late);
             // An exercise's faults can't be changed.
@@ -135,15 +135,23 @@ fn shrinking(found: &FoundFailure) -> Html {
     html! { <><p class="num">{ words }</p><p class="hint">{ &found.failure.text }</p></> }
 }
 
-fn found(lab: &Lab, search: &SearchState, it: &FoundFailure, whole: bool, dispatch: &Callback<Msg>) -> Html {
+fn found(
+    lab: &Lab,
+    search: &SearchState,
+    finding: &FoundFailure,
+    whole: bool,
+    dispatch: &Callback<Msg>,
+) -> Html {
     let settings = search
         .searched_scenario()
-        .map(|run| describe::describe_changed_settings(lab, &run, &it.failure, search.setting_overrides()))
+        .map(|run| {
+            describe::describe_changed_settings(lab, &run, &finding.failure, search.setting_overrides())
+        })
         .unwrap_or_default();
-    let steps: Vec<Html> = it.steps.iter().map(|(at, text)| panel::step_view(*at, text)).collect();
+    let steps: Vec<Html> = finding.steps.iter().map(|(at, text)| panel::step_view(*at, text)).collect();
     html! {
         <>
-            <p class="hunt-found"><span class="bad" aria-hidden="true">{ "✖ " }</span>{ describe::describe_failure(lab, &it.failure) }</p>
+            <p class="hunt-found"><span class="bad" aria-hidden="true">{ "✖ " }</span>{ describe::describe_failure(lab, &finding.failure) }</p>
             if !steps.is_empty() { { panel::steps_view(steps) } }
             if !settings.is_empty() {
                 <p>{ t!("The search made this new run as small as it could. Your own run is kept as a branch.") }</p>
@@ -158,7 +166,7 @@ fn found(lab: &Lab, search: &SearchState, it: &FoundFailure, whole: bool, dispat
                 { panel::button(t!("Save scenario"), ask(dispatch, SearchCardAction::SaveScenario)) }
             </p>
             { panel::copied_view(search.copied) }
-            <p class="hint num">{ describe::describe_discovery_and_shrinking(it, whole) }</p>
+            <p class="hint num">{ describe::describe_discovery_and_shrinking(finding, whole) }</p>
         </>
     }
 }
@@ -203,10 +211,10 @@ fn form(from: &Form) -> Html {
     };
     let submit = {
         let dispatch = dispatch.clone();
-        let asked = if busy { SearchCardAction::Cancel } else { SearchCardAction::Restart };
+        let action = if busy { SearchCardAction::Cancel } else { SearchCardAction::Restart };
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            dispatch.emit(Msg::Search(asked.clone()));
+            dispatch.emit(Msg::Search(action.clone()));
         })
     };
     html! {

@@ -73,11 +73,12 @@ fn use_anchored(bar: NodeRef, anchor: Anchor, contents: String, placed: Callback
         };
         set("left", place.at.x);
         set("top", place.at.y);
+
         let (from, to) = anchor.tether(&place);
         set("--tether-length", from.distance(to));
-        let way = (to - from).unit();
+        let along = (to - from).unit();
         let start = from - place.at;
-        let matrix = [way.x, way.y, -way.y, way.x, start.x, start.y].map(|entry| fixed(entry, 3));
+        let matrix = [along.x, along.y, -along.y, along.x, start.x, start.y].map(|entry| fixed(entry, 3));
         let _ = style.set_property("--tether", &format!("matrix({})", matrix.join(",")));
         placed.emit(place);
     });
@@ -86,14 +87,11 @@ fn use_anchored(bar: NodeRef, anchor: Anchor, contents: String, placed: Callback
 #[derive(Properties, PartialEq)]
 pub struct NodeActionBarProps {
     pub player: PlayerHandle,
-    /// The selected node.
     pub node: NodeId,
-    /// The anchor beside which the bar is placed.
     pub anchor: Anchor,
     /// Called with the bar's bounds once it has been positioned.
     #[prop_or_default]
     pub placed: Callback<Rect>,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
@@ -102,17 +100,18 @@ pub struct NodeActionBarProps {
 pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     let bar = use_node_ref();
     let node = props.node;
-    let (kind, health, fault, name, count, commands, faults, (disk, is_stalled)) = {
+    let (kind, health, fault, [name, title], count, commands, faults, (disk, is_stalled)) = {
         let player = props.player.get();
         let frame = player.frame();
         let Some(shown) = frame.nodes.get(node.index()) else { return Html::default() };
-        let name = [player.node_names(), player.node_titles()].map(|names| names[node.index()].clone());
+        let name_and_title =
+            [player.node_names(), player.node_titles()].map(|names| names[node.index()].clone());
         let world = player.world();
         (
             shown.kind,
             shown.health,
             shown.fault,
-            name,
+            name_and_title,
             frame.nodes.len(),
             world.commands(),
             world.byzantine_faults(),
@@ -122,7 +121,7 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     let is_waiting = health == Health::Up
         && !props.player.get().narrator.is_status_hidden()
         && queries::waiting_since(&props.player.get().timeline, node).is_some();
-    let more = use_state(|| false);
+    let shows_all = use_state(|| false);
     let shows_faults = use_state(|| false);
     let is_disk_open = use_state(|| false);
     let shows_disk = *is_disk_open || is_stalled;
@@ -131,7 +130,7 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
         props.anchor.clone(),
         format!(
             "{node:?} {health:?} {} {} {fault:?} {shows_disk} {is_stalled} {is_waiting}",
-            *more, *shows_faults
+            *shows_all, *shows_faults
         ),
         props.placed.clone(),
     );
@@ -139,32 +138,35 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
         .into_iter()
         .filter(|command| health != Health::Crashed && command.at.contains(&kind))
         .collect();
-    let shown =
-        if *more { offered.len() } else { fitting(offered.iter().map(|command| command_label(command))) };
+    let shown = if *shows_all {
+        offered.len()
+    } else {
+        count_fitting(offered.iter().map(|command| command_label(command)))
+    };
     let command = |command: &&CommandSpec| {
         button(command.label, &command_label(command), &props.dispatch, command_msg(command, node))
     };
     let act = |label: &str, input: Input| button(label, tr(label), &props.dispatch, Msg::Act(input));
     let down = health == Health::Crashed;
-    let pause = if health == Health::Paused {
+    let (pause_label, pause) = if health == Health::Paused {
         (msg!("Resume node"), Input::Resume(node))
     } else {
         (msg!("Pause node"), Input::Pause(node))
     };
     let clock = Msg::Dialog(Some(Dialog::Skew(node)));
     html! {
-        <div class="bar" ref={bar} role="toolbar" aria-label={name[0].clone()}>
-            <b>{ &name[1] }</b>
+        <div class="bar" ref={bar} role="toolbar" aria-label={name}>
+            <b>{ &title }</b>
             // These two keep their keys when their labels change, so that they keep the keyboard's focus.
             { kill_or_restart_button(node, down, &props.dispatch) }
-            if !down { { button("pause", tr(pause.0), &props.dispatch, Msg::Act(pause.1)) } }
+            if !down { { button("pause", tr(pause_label), &props.dispatch, Msg::Act(pause)) } }
             // The number of the other buttons varies, and the fragment keeps that from shifting these two.
             <>
-                { for (1_u8..).zip(faults).filter(|(_, way)| *shows_faults && way.at.contains(&kind)).map(|(place, way)| html! {
-                    <span key={way.id} title={tr(way.about)}>{ act(way.label, Input::Byzantine(node, place)) }</span>
+                { for (1_u8..).zip(faults).filter(|(_, lie)| *shows_faults && lie.at.contains(&kind)).map(|(place, lie)| html! {
+                    <span key={lie.id} title={tr(lie.about)}>{ act(lie.label, Input::Byzantine(node, place)) }</span>
                 }) }
                 if fault.is_some() { { act(msg!("Make it honest"), Input::Byzantine(node, 0)) } }
-                if !*shows_faults && faults.iter().any(|way| way.at.contains(&kind)) {
+                if !*shows_faults && faults.iter().any(|lie| lie.at.contains(&kind)) {
                     <button key="lie" class="btn" type="button" aria-expanded="false"
                         onclick={Callback::from(move |_: MouseEvent| shows_faults.set(true))}>{ t!("Make it lie…") }</button>
                 }
@@ -180,7 +182,7 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
                 { for offered[..shown].iter().map(command) }
                 if shown < offered.len() {
                     <button key="more" class="btn" type="button" aria-expanded="false"
-                        onclick={Callback::from(move |_: MouseEvent| more.set(true))}>{ t!("More…") }</button>
+                        onclick={Callback::from(move |_: MouseEvent| shows_all.set(true))}>{ t!("More…") }</button>
                 }
             </>
             if is_waiting { { button("why", t!("Why no answer?"), &props.dispatch, Msg::Why(Question::Waiting(node))) } }
@@ -206,7 +208,7 @@ fn kill_or_restart_button(node: NodeId, is_down: bool, dispatch: &Callback<Msg>)
 }
 
 /// Returns how many of `labels` fit in the bar, counting from the first.
-fn fitting(labels: impl Iterator<Item = String>) -> usize {
+fn count_fitting(labels: impl Iterator<Item = String>) -> usize {
     let mut letters = 0;
     let fits = |label: &String| {
         letters += label.chars().count();
@@ -215,18 +217,17 @@ fn fitting(labels: impl Iterator<Item = String>) -> usize {
     labels.take_while(fits).count()
 }
 
-/// Returns whether a command needs a dialog before it can run.
-fn asks(command: &CommandSpec) -> bool {
+fn needs_dialog(command: &CommandSpec) -> bool {
     command.issuer == CommandIssuer::Client || !command.arguments.is_empty()
 }
 
 fn command_label(command: &CommandSpec) -> String {
     let label = tr(command.label);
-    if asks(command) { t!("{label}…", label) } else { label.to_owned() }
+    if needs_dialog(command) { t!("{label}…", label) } else { label.to_owned() }
 }
 
 fn command_msg(command: &CommandSpec, node: NodeId) -> Msg {
-    if asks(command) {
+    if needs_dialog(command) {
         return Msg::Dialog(Some(Dialog::Command(command.name, Some(node))));
     }
     Msg::Act(Input::Command { node, command: CommandCall::new(command.name, &[]) })
@@ -243,12 +244,10 @@ pub struct MessageActionBarProps {
     pub held: bool,
     /// How long *Delay* postpones the message, in µs.
     pub delay: Micros,
-    /// The anchor beside which the bar is placed.
     pub anchor: Anchor,
     /// Called with the bar's bounds once it has been positioned.
     #[prop_or_default]
     pub placed: Callback<Rect>,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
@@ -263,7 +262,7 @@ pub fn MessageActionBar(props: &MessageActionBarProps) -> Html {
         props.placed.clone(),
     );
     let act = |label: &str, input: Input| button(label, tr(label), &props.dispatch, Msg::Act(input));
-    let by = t!("Arrives {time} later", time = netsplit_sim::FormattedMs(props.delay));
+    let delay_hint = t!("Arrives {time} later", time = netsplit_sim::FormattedMs(props.delay));
     html! {
         <div class="bar" ref={bar} role="toolbar" aria-label={props.label.clone()}>
             <b>{ props.label.clone() }</b>
@@ -272,7 +271,7 @@ pub fn MessageActionBar(props: &MessageActionBarProps) -> Html {
                 { act(msg!("Drop"), Input::Drop(props.name)) }
                 { act(msg!("Duplicate"), Input::Duplicate(props.name)) }
                 if !props.held {
-                    <span title={by}>{ act(msg!("Delay"), Input::Postpone(props.name, props.delay)) }</span>
+                    <span title={delay_hint}>{ act(msg!("Delay"), Input::Postpone(props.name, props.delay)) }</span>
                 }
             }
             { close(&props.dispatch) }

@@ -11,7 +11,7 @@ use netsplit_draw::stage::lane_cuts;
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::links::nearest_link;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
-use netsplit_engine::player::network_links::command_for_drag;
+use netsplit_engine::player::network_links::{command_for_drag, toggle_link_inputs};
 use netsplit_engine::player::queries;
 use netsplit_sim::{Frame, Health, Input, NodeId, SWARM_THRESHOLD};
 use std::cell::RefCell;
@@ -44,15 +44,10 @@ pub struct PointerContext {
 
 /// The stage's pointer event handlers, and the state of the current gesture.
 pub struct PointerHandlers {
-    /// Handles `pointerdown`.
     pub down: Callback<PointerEvent>,
-    /// Handles `pointermove`.
     pub moved: Callback<PointerEvent>,
-    /// Handles `pointerup`.
     pub up: Callback<PointerEvent>,
-    /// Handles `pointercancel`.
     pub cancel: Callback<PointerEvent>,
-    /// Handles `pointerleave`.
     pub leave: Callback<PointerEvent>,
     pub click: Callback<MouseEvent>,
     /// The message under the pointer.
@@ -100,16 +95,16 @@ enum PointerAction {
 struct Press {
     node: usize,
     at: Point,
-    /// The time of the press, in ms. Set only for a touch in an embed, because such a touch might be the
+    /// Set only for a touch in an embed, because such a touch might be the
     /// start of a page scroll.
-    passing: Option<f64>,
+    touched_ms: Option<f64>,
 }
 
 impl Press {
     /// Returns whether the touch is a page scroll: a mostly vertical movement without an initial pause.
     fn scrolls(&self, to: Point, now: f64) -> bool {
-        let way = to - self.at;
-        self.passing.is_some_and(|since| now - since < REST) && way.y.abs() > way.x.abs()
+        let movement = to - self.at;
+        self.touched_ms.is_some_and(|since| now - since < GRAB_MS) && movement.y.abs() > movement.x.abs()
     }
 }
 
@@ -123,7 +118,7 @@ struct Gesture {
     touched: Option<u64>,
     /// Whether to ignore the next click, because the gesture has already dragged, drawn or selected
     /// something.
-    spent: bool,
+    skips_click: bool,
     /// The offset that the dragged card had when it was picked up.
     picked_up_at: Point,
 }
@@ -132,10 +127,10 @@ struct Gesture {
 const SLACK: f64 = 5.0;
 /// How far the pointer must move across empty stage before it draws a cut, in pixels.
 const CUT_SLACK: f64 = 14.0;
-/// How long a finger must rest on a node to grab it, in ms.
-const REST: f64 = 250.0;
-/// The hit radii around a message for a mouse and for a finger, in pixels.
-const REACH: (f64, f64) = (8.0, 18.0);
+/// How long a finger must rest on a node to grab it.
+const GRAB_MS: f64 = 250.0;
+const MOUSE_REACH_PX: f64 = 8.0;
+const FINGER_REACH_PX: f64 = 18.0;
 
 impl PointerContext {
     pub fn new(props: &StageProps, svg: &NodeRef, layout: &Rc<Layout>, flights: &ClickableFlights) -> Self {
@@ -151,8 +146,8 @@ impl PointerContext {
     }
 
     fn point(&self, event: &MouseEvent) -> Point {
-        let frame = self.svg.cast::<Element>().map(|svg| svg.get_bounding_client_rect());
-        let (left, top) = frame.map_or((0.0, 0.0), |frame| (frame.left(), frame.top()));
+        let bounds = self.svg.cast::<Element>().map(|svg| svg.get_bounding_client_rect());
+        let (left, top) = bounds.map_or((0.0, 0.0), |bounds| (bounds.left(), bounds.top()));
         Point::new(f64::from(event.client_x()) - left, f64::from(event.client_y()) - top)
             * (1.0 / self.layout.scale)
     }
@@ -164,8 +159,12 @@ impl PointerContext {
     fn message_at(&self, at: Point, reach: f64) -> Option<u64> {
         // On a card, only a direct hit counts, so that a message nearby doesn't take the card's click.
         let reach = if self.node_at(at, 2.0).is_some() { 0.0 } else { reach };
-        let is_killing = self.tool == Tool::Kill && self.node_at(at, 0.0).is_some();
-        Drawing::message_at(&self.flights.borrow(), at, reach).filter(|_| !is_killing)
+        let is_pickable = match self.tool {
+            Tool::Select => true,
+            Tool::Kill => self.node_at(at, 0.0).is_none(),
+            _ => false,
+        };
+        if is_pickable { Drawing::message_at(&self.flights.borrow(), at, reach) } else { None }
     }
 
     fn capture(&self, event: &PointerEvent) {
@@ -180,8 +179,7 @@ impl PointerContext {
         Some(cut)
     }
 
-    /// Returns whether dragging from one node to another sends a message.
-    fn sends(&self) -> bool {
+    fn drag_sends_message(&self) -> bool {
         self.player.get().world().command_gestures().drag.is_some()
     }
 
@@ -191,10 +189,6 @@ impl PointerContext {
         self.dispatch.emit(Msg::Select(Some(Selection::Message(number))));
     }
 
-    fn picks_messages(&self) -> bool {
-        matches!(self.tool, Tool::Select | Tool::Kill)
-    }
-
     /// Handles a press by starting a stroke, selecting a message or beginning a possible drag.
     fn down(&self, gesture: &mut Gesture, event: &PointerEvent) {
         if event.button() != 0 || !event.is_primary() {
@@ -202,7 +196,7 @@ impl PointerContext {
         }
         *gesture = Gesture::default();
         let at = self.point(event);
-        if on(event, ".pill").is_some() {
+        if closest(event, ".pill").is_some() {
             return;
         }
         if self.tool == Tool::Cut {
@@ -210,20 +204,21 @@ impl PointerContext {
             gesture.action = PointerAction::Drawing(Stroke::new(at));
             return;
         }
+
         let touch = event.pointer_type() == "touch";
-        let reach = if touch { REACH.1 } else { REACH.0 };
-        if let Some(number) = self.message_at(at, reach).filter(|_| self.picks_messages()) {
+        let reach = if touch { FINGER_REACH_PX } else { MOUSE_REACH_PX };
+        if let Some(number) = self.message_at(at, reach) {
             if touch {
                 gesture.touched = Some(number);
             } else {
-                gesture.spent = true;
+                gesture.skips_click = true;
                 self.pick(number);
             }
         } else if let Some(node) = self.node_at(at, 2.0) {
             // A moving finger scrolls the page, unless dragging sends messages in this lab.
-            if self.tool == Tool::Select && (!touch || self.sends()) {
-                let passing = (touch && on(event, ".embed").is_some()).then(|| event.time_stamp());
-                gesture.action = PointerAction::Pressing(Press { node, at, passing });
+            if self.tool == Tool::Select && (!touch || self.drag_sends_message()) {
+                let touched_ms = (touch && closest(event, ".embed").is_some()).then(|| event.time_stamp());
+                gesture.action = PointerAction::Pressing(Press { node, at, touched_ms });
             }
         } else {
             // If a finger moves up or down from here, the browser scrolls and cancels the pointer.
@@ -248,8 +243,8 @@ impl PointerContext {
                     return false;
                 }
                 self.capture(event);
-                gesture.spent = true;
-                gesture.action = if self.sends() && !event.shift_key() {
+                gesture.skips_click = true;
+                gesture.action = if self.drag_sends_message() && !event.shift_key() {
                     PointerAction::Sending(MessageDrag { from: press.node, at, to: None })
                 } else {
                     gesture.picked_up_at = *offsets.get_or_insert_default(press.node);
@@ -258,7 +253,7 @@ impl PointerContext {
                 self.moved(gesture, offsets, event)
             }
             PointerAction::Sending(sending) => {
-                let to = self.node_at(at, REACH.0).filter(|to| *to != sending.from);
+                let to = self.node_at(at, MOUSE_REACH_PX).filter(|to| *to != sending.from);
                 sending.at = at;
                 sending.to = to;
                 true
@@ -271,8 +266,8 @@ impl PointerContext {
             }
             _ if event.pointer_type() == "touch" => false,
             _ => {
-                let hovered = self.message_at(at, REACH.0).filter(|_| self.picks_messages());
-                let aimed = self.aim(at, REACH.0);
+                let hovered = self.message_at(at, MOUSE_REACH_PX);
+                let aimed = self.aim(at, MOUSE_REACH_PX);
                 let changed = (hovered, aimed) != (gesture.hovered, gesture.aimed);
                 gesture.hovered = hovered;
                 gesture.aimed = aimed;
@@ -282,8 +277,8 @@ impl PointerContext {
     }
 
     fn aim(&self, at: Point, reach: f64) -> Option<(NodeId, NodeId)> {
-        let free = self.tool == Tool::Links && self.node_at(at, 0.0).is_none();
-        free.then(|| nearest_link(&self.layout, self.frame.nodes.len(), at, reach)).flatten()
+        let is_aiming = self.tool == Tool::Links && self.node_at(at, 0.0).is_none();
+        if is_aiming { nearest_link(&self.layout, self.frame.nodes.len(), at, reach) } else { None }
     }
 
     /// Sends a dragged card back to where it was picked up if it would cover another card.
@@ -311,7 +306,7 @@ impl PointerContext {
             }
             _ => return,
         };
-        gesture.spent = true;
+        gesture.skips_click = true;
         let at = self.point(event);
         let Some(division) = self.divide(&stroke) else {
             if let Some(node) = self.node_at(at, 2.0) {
@@ -335,16 +330,12 @@ impl PointerContext {
             self.pick(number);
             return;
         }
-        if std::mem::take(&mut gesture.spent) || on(event, "[data-node], .pill").is_some() {
+        if std::mem::take(&mut gesture.skips_click) || closest(event, "[data-node], .pill").is_some() {
             return;
         }
         if self.tool == Tool::Links {
-            let Some((a, b)) = self.aim(self.point(event), REACH.1) else { return };
-            self.dispatch.emit(Msg::ActAll(netsplit_engine::player::network_links::toggle_link_inputs(
-                &self.frame.cuts,
-                a,
-                b,
-            )));
+            let Some((a, b)) = self.aim(self.point(event), FINGER_REACH_PX) else { return };
+            self.dispatch.emit(Msg::ActAll(toggle_link_inputs(&self.frame.cuts, a, b)));
         } else {
             self.dispatch.emit(Msg::Select(None));
         }
@@ -352,7 +343,7 @@ impl PointerContext {
 }
 
 /// Returns the closest element that matches `selector`, starting from the event's target.
-fn on(event: &MouseEvent, selector: &str) -> Option<Element> {
+fn closest(event: &MouseEvent, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok().flatten()
 }
 
@@ -366,7 +357,7 @@ fn use_hold(svg: &NodeRef, gesture: &Rc<RefCell<Gesture>>) {
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&svg, "touchmove", options, move |event| {
                 let holds = match &gesture.borrow().action {
-                    PointerAction::Pressing(press) => press.passing.is_none(),
+                    PointerAction::Pressing(press) => press.touched_ms.is_none(),
                     PointerAction::Sending(_) => true,
                     _ => false,
                 };
@@ -397,6 +388,7 @@ pub fn use_pointer_handlers(
     };
     let hovered = gesture.borrow().hovered;
     let aimed = gesture.borrow().aimed;
+
     let pointer = |act: fn(&PointerContext, &mut Gesture, &mut NodeDragOffsets, &PointerEvent) -> bool| {
         let hit_test = hit_test.clone();
         let gesture = gesture.clone();
@@ -413,6 +405,7 @@ pub fn use_pointer_handlers(
         let gesture = gesture.clone();
         Callback::from(move |event: MouseEvent| hit_test.click(&mut gesture.borrow_mut(), &event))
     };
+
     PointerHandlers {
         down: pointer(|hit_test, gesture, _, event| {
             hit_test.down(gesture, event);
@@ -489,6 +482,7 @@ pub fn use_node_key_handler(svg: &NodeRef, on_press: &Callback<NodeId>) -> Callb
             };
             event.prevent_default();
             event.stop_propagation();
+
             let Some(svg) = svg.cast::<Element>() else { return };
             let card = |nth: usize| {
                 svg.query_selector(&format!("[data-seat='{}']", (node.index() + nth * step) % count)).ok()?

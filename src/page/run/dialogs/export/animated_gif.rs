@@ -104,7 +104,7 @@ pub fn GifExportForm(props: &Props) -> Html {
             form.set(new);
         })
     };
-    let told = {
+    let on_progress = {
         let form = form.clone();
         Callback::from(move |making| form.set(Form { making, ..(*form).clone() }))
     };
@@ -120,12 +120,12 @@ pub fn GifExportForm(props: &Props) -> Html {
             let stop = Rc::new(Cell::new(false));
             stopped.replace(stop.clone());
             let props = props.clone();
-            let told = told.clone();
+            let on_progress = on_progress.clone();
             spawn_local(async move {
-                let said = render_and_save_gif(&props.player, plan, &stop, &told).await;
+                let status = render_and_save_gif(&props.player, plan, &stop, &on_progress).await;
                 if !stop.get() {
-                    told.emit(None);
-                    props.say.emit(said);
+                    on_progress.emit(None);
+                    props.say.emit(status);
                 }
             });
         })
@@ -165,13 +165,13 @@ async fn render_and_save_gif(
     player: &PlayerHandle,
     plan: Plan,
     stop: &Cell<bool>,
-    told: &Callback<Option<(usize, usize)>>,
+    on_progress: &Callback<Option<(usize, usize)>>,
 ) -> ExportStatus {
     let (name, player) = {
         let player = player.get();
         (format!("{}-film.gif", stem(&player)), player.clone_with_current_branch_only())
     };
-    match render_gif(player, plan, stop, told).await {
+    match render_gif(player, plan, stop, on_progress).await {
         Ok(Some(file)) => saved(&name, &platform::save_bytes(&name, "image/gif", &file)),
         Ok(None) => ExportStatus::Done(String::new()),
         Err(why) => ExportStatus::Failed(why),
@@ -183,14 +183,14 @@ async fn render_gif(
     mut player: netsplit_engine::player::Player,
     plan: Plan,
     stop: &Cell<bool>,
-    told: &Callback<Option<(usize, usize)>>,
+    on_progress: &Callback<Option<(usize, usize)>>,
 ) -> Result<Option<Vec<u8>>, String> {
     let refused = |_| t!("The frames are too large for this browser. Choose a smaller scale.").to_owned();
     let broken = |why: gif::EncodingError| t!("The GIF couldn't be made: {why}.", why);
     let all = plan.instants.len();
     let mut film = None;
     for (done, at) in plan.instants.into_iter().enumerate() {
-        told.emit(Some((done, all)));
+        on_progress.emit(Some((done, all)));
         // Yield between frames so that the page can repaint and respond to *Cancel*.
         TimeoutFuture::new(0).await;
         player.seek_time(at);

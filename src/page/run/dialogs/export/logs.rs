@@ -38,7 +38,7 @@ pub fn log_export_view(player: &PlayerHandle, say: &Callback<ExportStatus>) -> H
 
 /// Renders the description of the log formats, filling its placeholders with a link and a command.
 fn about(needs_module: bool) -> Html {
-    let said = t!(
+    let text = t!(
         "{shiviz} draws the log as a space-time diagram with vector clocks. The JSON trace contains every \
          event. To save the same files from a terminal, run {command}."
     );
@@ -46,13 +46,13 @@ fn about(needs_module: bool) -> Html {
     let shiviz = html! { <a {href} target="_blank" rel="noreferrer">{ name }</a> };
     let module_option = needs_module.then_some(" --bin MODULE");
     let command = html! { <code>{ COMMAND }{ module_option }</code> };
-    sentence_with_links_view(said, &[("shiviz", shiviz), ("command", command)])
+    sentence_with_links_view(text, &[("shiviz", shiviz), ("command", command)])
 }
 
 fn shiviz(player: &PlayerHandle) -> ExportStatus {
     let player = player.get();
-    if let Some(said) = too_long(player.current_instant().events) {
-        return said;
+    if let Some(refusal) = too_long(player.current_instant().events) {
+        return refusal;
     }
     let name = format!("{}-shiviz.log", text_export::stem(&player));
     match text_export::shiviz(text_export::again(&player).as_ref().unwrap_or(&player)) {
@@ -63,8 +63,8 @@ fn shiviz(player: &PlayerHandle) -> ExportStatus {
 
 fn json(player: &PlayerHandle) -> ExportStatus {
     let player = player.get();
-    if let Some(said) = too_long(player.current_instant().events) {
-        return said;
+    if let Some(refusal) = too_long(player.current_instant().events) {
+        return refusal;
     }
     let name = format!("{}-trace.json", text_export::stem(&player));
     let text = text_export::json(text_export::again(&player).as_ref().unwrap_or(&player));

@@ -44,18 +44,18 @@ const WHAT: [(FigureContent, &str, &str); 3] = [
 #[component]
 fn Export(props: &Props) -> Html {
     let ask = use_state(|| FigureForm::new(props.dark));
-    let said = use_state(|| None::<ExportStatus>);
+    let status = use_state(|| None::<ExportStatus>);
     let figure = use_memo((props.player.clone(), (*ask).clone()), |(player, ask)| draw(player, ask));
     let say = {
-        let said = said.setter();
-        use_callback((), move |new: ExportStatus, ()| said.set(Some(new)))
+        let status = status.setter();
+        use_callback((), move |new: ExportStatus, ()| status.set(Some(new)))
     };
     let change = {
         let ask = ask.clone();
-        let said = said.setter();
+        let status = status.setter();
         Callback::from(move |new: FigureForm| {
             ask.set(new);
-            said.set(None);
+            status.set(None);
         })
     };
     let save = {
@@ -65,7 +65,7 @@ fn Export(props: &Props) -> Html {
         let stem = stem(&props.player.get());
         Callback::from(move |_: MouseEvent| save(&figure, &ask, &stem, &say))
     };
-    let problem = match (&*figure, &*said) {
+    let problem = match (&*figure, &*status) {
         (_, Some(ExportStatus::Failed(why))) | (Err(why), _) => Some(why.clone()),
         _ => None,
     };
@@ -79,7 +79,7 @@ fn Export(props: &Props) -> Html {
             <animated_gif::GifExportForm player={props.player.clone()} ask={(*ask).clone()} say={say.clone()} />
             { log_export_view(&props.player, &say) }
             <div class="export-said">
-                <p class="hint" role="status">{ for said.as_ref().and_then(ExportStatus::done) }</p>
+                <p class="hint" role="status">{ for status.as_ref().and_then(ExportStatus::done) }</p>
                 <div role="alert">{ for problem.map(|why| html! { <p class="problem">{ why }</p> }) }</div>
             </div>
         </div>

@@ -18,8 +18,8 @@ pub fn event_comparison_view(player: &Player, a: u64, b: u64, dispatch: &Callbac
     let trace = player.trace();
     let names = player.node_titles();
     let edge = player.timeline.recording_end().events;
-    let known = |n: u64| trace.event(n).filter(|_| n <= edge);
-    let (Some(first), Some(second)) = (known(a), known(b)) else {
+    let recorded = |n: u64| trace.event(n).filter(|_| n <= edge);
+    let (Some(first), Some(second)) = (recorded(a), recorded(b)) else {
         return missing_selection_view(t!("One of these events hasn't happened on this branch."));
     };
     let Some(relation) = relation(first, second) else {

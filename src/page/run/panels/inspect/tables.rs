@@ -147,22 +147,22 @@ fn messages(player: &Player, dispatch: &Callback<Msg>) -> Html {
     }
     let row = |(number, message): &(u64, &netsplit_sim::MessageRecord)| {
         let number = *number;
-        let called = message.name;
-        let link = format!("{}→{}", name(names, called.from), name(names, called.to));
+        let id = message.name;
+        let link = format!("{}→{}", name(names, id.from), name(names, id.to));
         let select = dispatch.reform(move |_: MouseEvent| Msg::Select(Some(Selection::Message(number))));
-        let alive = player.world().message_fields(called).is_some();
+        let alive = player.world().message_fields(id).is_some();
         let text = format!("{} {link}", message.label);
-        let delay = Input::Postpone(called, (DELAY_MS * MS as f64) as u64);
+        let delay = Input::Postpone(id, (DELAY_MS * MS as f64) as u64);
         html! {
             <tr key={number.to_string()}>
                 <th scope="row"><button type="button" class="textlink" onclick={select}>{ &text }</button></th>
                 <td class="acts">
                     if alive && player.world().holds_messages() {
-                        { action_button(t!("Deliver"), t!("Deliver {message}", message = text), Msg::Act(Input::Deliver(called)), dispatch) }
+                        { action_button(t!("Deliver"), t!("Deliver {message}", message = text), Msg::Act(Input::Deliver(id)), dispatch) }
                     }
                     if alive {
-                        { action_button(t!("Drop"), t!("Drop {message}", message = text), Msg::Act(Input::Drop(called)), dispatch) }
-                        { action_button(t!("Duplicate"), t!("Duplicate {message}", message = text), Msg::Act(Input::Duplicate(called)), dispatch) }
+                        { action_button(t!("Drop"), t!("Drop {message}", message = text), Msg::Act(Input::Drop(id)), dispatch) }
+                        { action_button(t!("Duplicate"), t!("Duplicate {message}", message = text), Msg::Act(Input::Duplicate(id)), dispatch) }
                         { action_button(t!("Delay"), t!("Delay {message}", message = text), Msg::Act(delay), dispatch) }
                     } else {
                         { t!("will be lost") }
