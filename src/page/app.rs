@@ -27,7 +27,6 @@ use yew::html::Scope;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The root component.
 pub struct App {
     page: PageState,
     /// A navigation counter, used as a key so that each navigation creates a fresh page.
@@ -40,15 +39,12 @@ type Draw = fn(u32, &Rc<Route>) -> Html;
 
 /// The page for the current URL, or the reason it can't be shown.
 pub enum PageState {
-    /// No page has loaded yet.
     Loading,
-    /// A route and the function that renders its page.
-    Of(Rc<Route>, Draw),
+    Ready(Rc<Route>, Draw),
     /// A page that asks for a file that the URL needs.
     NeedsFile(Html),
     /// The URL is invalid.
     Error {
-        /// The error message.
         why: String,
         /// The lab that the URL appears to refer to.
         lab: Option<&'static str>,
@@ -57,14 +53,11 @@ pub enum PageState {
     Unloaded(LoadError),
 }
 
-/// An event handled by the root component.
 pub enum Event {
-    /// The URL changed.
     Navigated,
     /// A page finished loading. Holds the navigation number, the URL fragment and the result.
     Opened(u32, String, PageState),
-    /// The system's theme changed.
-    Theme,
+    ThemeChanged,
 }
 
 impl Component for App {
@@ -76,13 +69,13 @@ impl Component for App {
         let link = ctx.link().clone();
         let navigated = platform::listen("hashchange", move |_| link.send_message(Event::Navigated));
         let link = ctx.link().clone();
-        let themed = platform::listen_media(theme::DARK, move |_| link.send_message(Event::Theme));
-        let [over, dropped] = own_runs::listen_for_files();
+        let scheme = platform::listen_media(theme::DARK, move |_| link.send_message(Event::ThemeChanged));
+        let [drag, dropped] = own_runs::listen_for_files();
         open(0, ctx.link());
         App {
             page: PageState::Loading,
             visit: 0,
-            _listeners: [Some(navigated), Some(over), Some(dropped), themed].into_iter().flatten().collect(),
+            _listeners: [Some(navigated), Some(drag), Some(dropped), scheme].into_iter().flatten().collect(),
         }
     }
 
@@ -102,10 +95,11 @@ impl Component for App {
                 true
             }
             Event::Opened(..) => false,
-            Event::Theme => {
+            Event::ThemeChanged => {
                 // Pages meant for printing keep their white background.
-                if !matches!(&self.page, PageState::Of(route, _) if matches!(**route, Route::Print(_) | Route::Summaries(_)))
-                {
+                let is_for_print = matches!(&self.page, PageState::Ready(route, _)
+                    if matches!(**route, Route::Print(_) | Route::Summaries(_)));
+                if !is_for_print {
                     theme::apply_current_theme();
                 }
                 false
@@ -116,7 +110,7 @@ impl Component for App {
     fn view(&self, _: &Context<Self>) -> Html {
         match &self.page {
             PageState::Loading => html! { <p id="boot" role="status">{ t!("Loading Netsplit…") }</p> },
-            PageState::Of(route, draw) => draw(self.visit, route),
+            PageState::Ready(route, draw) => draw(self.visit, route),
             PageState::NeedsFile(page) => page.clone(),
             PageState::Error { why, lab } => invalid_link_view(why, *lab),
             PageState::Unloaded(why) => load_failure_view(why),
@@ -132,21 +126,21 @@ fn open(visit: u32, link: &Scope<App>) {
         && let Ok(Route::Lesson { which: LessonSource::From { path, watch: true }, .. }) = route::parse(&hash)
     {
         let link = link.clone();
-        let named = path.clone();
+        let watched_path = path.clone();
         poll_lesson_file_for_change(
             path,
-            move || platform::hash().contains(&named),
+            move || platform::hash().contains(&watched_path),
             move || link.send_message(Event::Navigated),
         );
     }
     spawn_local(async move {
-        let page = PageState::of(&hash, visit == 0).await.unwrap_or_else(PageState::Unloaded);
+        let page = PageState::load(&hash, visit == 0).await.unwrap_or_else(PageState::Unloaded);
         link.send_message(Event::Opened(visit, hash, page));
     });
 }
 
 impl PageState {
-    async fn of(hash: &str, is_first_page: bool) -> Result<Self, LoadError> {
+    async fn load(hash: &str, is_first_page: bool) -> Result<Self, LoadError> {
         let hash = &match playground::query_of(hash) {
             Some(query) => format!("#/playground?{}", RESTORE_DRAFT.load().await?(query)),
             None => hash.to_owned(),
@@ -158,7 +152,7 @@ impl PageState {
                 if let Some(styles) = styles {
                     styles.await.ok_or(LoadError)?;
                 }
-                PageState::Of(Rc::new(route), draw)
+                PageState::Ready(Rc::new(route), draw)
             }
             RouteLoadResult::NeedsFile(page) => PageState::NeedsFile(page),
             RouteLoadResult::Refused(why) => PageState::Error { why, lab: mentioned_lab(hash) },
@@ -211,7 +205,7 @@ fn mentioned_lab(hash: &str) -> Option<&'static str> {
     let path = hash.trim_start_matches("#/");
     let id = path.split(['?', '/']).next()?;
     let mut ids = labs::cards().map(|card| card.id);
-    ids.find(|known| *known == id).or_else(|| labs::cards().map(|card| card.id).next())
+    ids.find(|lab| *lab == id).or_else(|| labs::cards().map(|card| card.id).next())
 }
 
 /// Explains why a link can't be opened, and offers to start afresh.

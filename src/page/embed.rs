@@ -23,18 +23,19 @@ use yew::AppHandle;
 use yew::prelude::*;
 
 /// The command interpreter, loaded lazily because only embeds need it.
-static ASK: Lazy<EmbedCommandInterpreter> = lazy!(embed: EmbedCommandInterpreter = interpret_embed_command);
+static INTERPRETER: Lazy<EmbedCommandInterpreter> =
+    lazy!(embed: EmbedCommandInterpreter = interpret_embed_command);
 
 thread_local! {
     /// The language of the first lab embedded in the page. All later labs use the same language.
-    static FIRST: OnceCell<String> = const { OnceCell::new() };
+    static LANGUAGE: OnceCell<String> = const { OnceCell::new() };
 }
 
 /// A lab running inside an element of a host page.
 #[wasm_bindgen]
 pub struct Engine {
     app: AppHandle<LabPage>,
-    ask: EmbedCommandInterpreter,
+    interpreter: EmbedCommandInterpreter,
     /// The URL that the embed was opened with, if it points to a lesson. This URL never changes.
     lesson: Option<String>,
 }
@@ -88,9 +89,10 @@ pub async fn embed(
     tell: Function,
 ) -> Result<Engine, JsError> {
     platform::set_home(&home);
-    let language = FIRST.with(|first| first.get_or_init(|| language).clone());
+    let language = LANGUAGE.with(|first| first.get_or_init(|| language).clone());
     // If the translation fails to load, show the lab anyway.
     let _ = languages::learn(&language).await;
+
     let route = match route_loader::parse_and_load_route(&address).await? {
         RouteLoadResult::Route(route @ (Route::Lab(_) | Route::Lesson { .. })) => route,
         RouteLoadResult::Route(_) | RouteLoadResult::NeedsFile(_) => {
@@ -106,38 +108,40 @@ pub async fn embed(
     {
         return Err(JsError::new(&t!("This protocol can't be loaded. {why}", why = why.plain_text(&[]))));
     }
+
     let lesson = matches!(route, Route::Lesson { .. }).then(|| address.clone());
-    let (born, keep) = promise();
+    let (mounted, resolve) = promise();
     let embedding = EmbedOptions {
         controls: options.controls,
         shows_pseudocode: options.shows_pseudocode,
         running: options.running,
         repeat: options.repeat,
         address,
-        on_mounted: Box::new(move || drop(keep.call0(&JsValue::NULL))),
-        on_event: Box::new(move |told| {
-            let (name, more) = said(&told);
-            let _ = tell.call2(&JsValue::NULL, &name.into(), &more);
+        on_mounted: Box::new(move || drop(resolve.call0(&JsValue::NULL))),
+        on_event: Box::new(move |event| {
+            let (name, details) = event_for_host(&event);
+            let _ = tell.call2(&JsValue::NULL, &name.into(), &details);
         }),
     };
     let props = Props { route: Rc::new(route), place: HostMode::Embedded(Rc::new(embedding)) };
     let app = yew::Renderer::<LabPage>::with_root_and_props(root, props).render();
-    JsFuture::from(born).await.map_err(|_| JsError::new(t!("the lab didn't start. Reload the page")))?;
-    let ask = match ASK.load().await {
-        Ok(ask) => ask,
+    JsFuture::from(mounted).await.map_err(|_| JsError::new(t!("the lab didn't start. Reload the page")))?;
+
+    let interpreter = match INTERPRETER.load().await {
+        Ok(interpreter) => interpreter,
         Err(why) => {
             app.destroy();
             return Err(why.into());
         }
     };
-    Ok(Engine { app, ask, lesson })
+    Ok(Engine { app, interpreter, lesson })
 }
 
 /// Returns a new promise and its `resolve` function.
 fn promise() -> (Promise, Function) {
-    let mut kept = None;
-    let promise = Promise::new(&mut |keep, _| kept = Some(keep));
-    (promise, kept.expect("a promise says at once what keeps it"))
+    let mut captured = None;
+    let promise = Promise::new(&mut |resolve, _| captured = Some(resolve));
+    (promise, captured.expect("a promise says at once what keeps it"))
 }
 
 #[wasm_bindgen]
@@ -146,27 +150,27 @@ impl Engine {
     /// fails. If `waits` is set, a command that names a role (`kill leader`) waits until a node has that
     /// role.
     pub fn ask(&self, line: &str, waits: bool) -> Promise {
-        Promise::new(&mut |keep, break_off| {
+        Promise::new(&mut |resolve, reject| {
             let answer = Callback::from(move |why: Option<String>| {
                 let _ = match why {
-                    None => keep.call0(&JsValue::NULL),
-                    Some(why) => break_off.call1(&JsValue::NULL, &js_sys::Error::new(&why)),
+                    None => resolve.call0(&JsValue::NULL),
+                    Some(why) => reject.call1(&JsValue::NULL, &js_sys::Error::new(&why)),
                 };
             });
-            let command = HostCommand { line: line.to_owned(), read: self.ask, waits, answer };
+            let command = HostCommand { line: line.to_owned(), read: self.interpreter, waits, answer };
             self.app.send_message(Event::HostCommand(command));
         })
     }
 
     /// Returns the URL that opens the current moment on a standalone page.
     pub fn link(&self) -> String {
-        let address = self.look(|player| route::address(&queries::to_scenario(&player.timeline)));
+        let address = self.with_player(|player| route::address(&queries::to_scenario(&player.timeline)));
         platform::full_address(self.lesson.as_ref().unwrap_or(&address))
     }
 
     /// Returns the playback state: `lab`, `seed`, `time` and `end` (both in ms), `events` and `running`.
     pub fn state(&self) -> Object {
-        self.look(state)
+        self.with_player(state)
     }
 
     /// Suspends or resumes the animation. Embeds that are out of view should be suspended.
@@ -185,15 +189,15 @@ impl Engine {
         self.app.destroy();
     }
 
-    fn look<T>(&self, at: impl FnOnce(&Player) -> T) -> T {
+    fn with_player<T>(&self, read: impl FnOnce(&Player) -> T) -> T {
         let page = self.app.get_component().expect("it is there until it is ended");
-        at(&page.player())
+        read(&page.player())
     }
 }
 
 /// Converts an event into the name and the details object that are passed to the host page.
-fn said(told: &EmbedHostEvent<'_>) -> (&'static str, Object) {
-    match told {
+fn event_for_host(event: &EmbedHostEvent<'_>) -> (&'static str, Object) {
+    match event {
         EmbedHostEvent::Time(player) => ("time", state(player)),
         EmbedHostEvent::Story(record, player) => {
             let name = if record.line.milestone.is_some() { "milestone" } else { "story" };
@@ -206,8 +210,8 @@ fn said(told: &EmbedHostEvent<'_>) -> (&'static str, Object) {
             ];
             (name, object(fields))
         }
-        EmbedHostEvent::Violation(property, how) => {
-            ("violation", object([("property", (*property).into()), ("text", (*how).into())]))
+        EmbedHostEvent::Violation(property, text) => {
+            ("violation", object([("property", (*property).into()), ("text", (*text).into())]))
         }
         EmbedHostEvent::Status(report) => {
             let assumptions: js_sys::Array = report.broken_assumptions.iter().map(JsValue::from).collect();

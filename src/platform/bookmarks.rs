@@ -50,8 +50,10 @@ pub fn bookmark_on_leaving(plain: String, address: impl Fn() -> Option<String> +
 
 /// Returns the name of the page's history entry, or `None` if the reader has already moved on.
 fn claim_history_entry() -> Option<String> {
-    let history = window().history().ok().filter(|_| SHOWN.with_borrow(|shown| *shown == Some(hash())))?;
-    let name = history.state().ok()?.as_string()?;
+    if SHOWN.with_borrow(|shown| *shown != Some(hash())) {
+        return None;
+    }
+    let name = window().history().ok()?.state().ok()?.as_string()?;
     // An earlier bookmark is out of date from now on, and must not be followed after a crash.
     keep(&storage_key(&name), None);
     Some(name)

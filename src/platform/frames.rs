@@ -17,20 +17,21 @@ pub struct FrameLoop {
 }
 
 impl FrameLoop {
-    /// Starts the loop.
-    pub fn new(mut each: impl FnMut(f64) + 'static) -> Self {
+    pub fn new(mut on_frame: impl FnMut(f64) + 'static) -> Self {
         let callback: Rc<RefCell<Option<Callback>>> = Rc::default();
         let next = Rc::new(Cell::new(Some(0)));
-        let again = Rc::downgrade(&callback);
-        let asked = next.clone();
+        let weak = Rc::downgrade(&callback);
+        let pending = next.clone();
         let mut last = None;
         let run = move |now: f64| {
-            let passed = last.map_or(0.0, |last| (now - last) / 1_000.0);
+            let seconds = last.map_or(0.0, |last| (now - last) / 1_000.0);
             last = Some(now);
-            each(passed);
+            on_frame(seconds);
             // The callback might have dropped the loop during this frame.
-            if let (Some(again), true) = (again.upgrade(), asked.get().is_some()) {
-                asked.set(request(&again));
+            if pending.get().is_some()
+                && let Some(callback) = weak.upgrade()
+            {
+                pending.set(request(&callback));
             }
         };
         *callback.borrow_mut() = Some(Closure::new(run));

@@ -20,37 +20,28 @@ use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Properties of [`HomePageDemo`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// Called when the demo is about to show its stage, or an error instead.
     pub on_shown: Callback<()>,
 }
 
-/// An event handled by the home page demo.
 pub enum Event {
-    /// The demo's lab finished loading, or failed to load.
     Loaded(Result<(), LoadError>),
-    /// *Try again* was pressed.
-    Again,
+    Retry,
     /// An animation frame, with the seconds elapsed since the previous one.
     Frame(f64),
-    /// The stage was resized.
     Size(f64, f64),
-    /// The demo was scrolled into or out of view.
-    Seen(bool),
-    /// A message from the stage.
-    Do(Msg),
-    /// *Play* or *Pause* was pressed.
+    Visible(bool),
+    Stage(Msg),
     Play(bool),
-    /// *Start over* was pressed.
     StartOver,
     /// The link to the lab was clicked.
     Open(MouseEvent),
 }
 
-/// The scene to show and the milestone to start at: a network partition with two leaders.
-const SCENE: (&str, &str) = ("leader-in-minority", "two leaders at once");
+const SCENE: &str = "leader-in-minority";
+const OPENING_MILESTONE: &str = "two leaders at once";
 
 /// A small view of a scene from the first lab, with the kill tool selected.
 pub struct HomePageDemo {
@@ -59,7 +50,7 @@ pub struct HomePageDemo {
     /// The size of the stage, once it has been measured.
     size: Option<(f64, f64)>,
     reduced: bool,
-    seen: bool,
+    is_visible: bool,
     dispatch: Callback<Msg>,
     stage: NodeRef,
     observers: Option<(SizeObserver, Option<VisibilityObserver>)>,
@@ -70,7 +61,7 @@ pub struct HomePageDemo {
 struct Run {
     playback: Playback,
     /// Whether the run should play whenever it is in view.
-    wanted: bool,
+    should_play: bool,
     /// Whether the reader has interacted with the demo. Until then, nothing is announced to screen readers.
     touched: bool,
 }
@@ -100,8 +91,8 @@ impl Component for HomePageDemo {
             failed: None,
             size: None,
             reduced,
-            seen: false,
-            dispatch: ctx.link().callback(Event::Do),
+            is_visible: false,
+            dispatch: ctx.link().callback(Event::Stage),
             stage: NodeRef::default(),
             observers: None,
             frames: None,
@@ -109,24 +100,27 @@ impl Component for HomePageDemo {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let Some(element) = self.stage.cast::<web_sys::Element>().filter(|_| self.observers.is_none()) else {
+        if self.observers.is_some() {
             return;
-        };
-        let size = ctx.link().clone();
-        let sight = ctx.link().clone();
-        let sized =
-            SizeObserver::new(&element, move |width, height| size.send_message(Event::Size(width, height)));
-        let seen = VisibilityObserver::new(&element, move |seen| sight.send_message(Event::Seen(seen)));
-        self.seen |= seen.is_none();
-        self.observers = sized.map(|sized| (sized, seen));
+        }
+        let Some(element) = self.stage.cast::<web_sys::Element>() else { return };
+
+        let link = ctx.link().clone();
+        let size =
+            SizeObserver::new(&element, move |width, height| link.send_message(Event::Size(width, height)));
+        let link = ctx.link().clone();
+        let visibility =
+            VisibilityObserver::new(&element, move |seen| link.send_message(Event::Visible(seen)));
+        self.is_visible |= visibility.is_none();
+        self.observers = size.map(|size| (size, visibility));
         ctx.props().on_shown.emit(());
-        self.move_or_rest(ctx);
+        self.sync_playback(ctx);
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         match event {
-            Event::Frame(passed) => {
-                if self.run.as_mut().is_some_and(|run| run.frame(passed)) {
+            Event::Frame(seconds) => {
+                if self.run.as_mut().is_some_and(|run| run.frame(seconds)) {
                     return true;
                 }
             }
@@ -135,35 +129,35 @@ impl Component for HomePageDemo {
                 self.failed = Some(why);
                 ctx.props().on_shown.emit(());
             }
-            Event::Again => {
+            Event::Retry => {
                 self.failed = None;
                 load(ctx);
             }
             Event::Size(width, height) => self.size = Some((width, height)),
-            Event::Seen(seen) => self.seen = seen,
-            Event::StartOver => self.run = Run::begin(self.run.as_ref().is_none_or(|run| run.wanted)),
+            Event::Visible(is_visible) => self.is_visible = is_visible,
+            Event::StartOver => self.run = Run::begin(self.run.as_ref().is_none_or(|run| run.should_play)),
             Event::Open(click) => self.open(&click),
-            Event::Do(_) | Event::Play(_) => {
+            Event::Stage(_) | Event::Play(_) => {
                 if let Some(run) = &mut self.run {
                     run.handle_event(event);
                 }
             }
         }
-        self.move_or_rest(ctx);
+        self.sync_playback(ctx);
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         if let Some(why) = &self.failed {
-            return load_error_view(why, ctx.link().callback(|_| Event::Again));
+            return load_error_view(why, ctx.link().callback(|_| Event::Retry));
         }
         let Some(run) = &self.run else {
             return html! { <p class="hint loading" role="status">{ t!("Loading…") }</p> };
         };
         let player = run.playback.player();
-        let slow = run.playback.player_at_last_panel_refresh(Side::Left).clone();
+        let throttled = run.playback.player_at_last_panel_refresh(Side::Left).clone();
         let open = ctx.link().callback(Event::Open);
-        let links = links(&slow, &open);
+        let lab_link = lab_link_view(&throttled, &open);
         html! {
             <section class="hero" aria-label={t!("Try it")} data-lab={demo_lab().id} data-time={format_decimal(player.current_instant().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()} data-running={player.pace.is_playing().to_string()}>
@@ -173,10 +167,10 @@ impl Component for HomePageDemo {
                 </div>
                 <div class="hero-stage" ref={self.stage.clone()}>{ self.drawing(run) }</div>
                 <div class="hero-buttons">
-                    { play(run.wanted, ctx) }
+                    { play_button(run.should_play, ctx) }
                     <button type="button" class="btn" onclick={ctx.link().callback(|_| Event::StartOver)}>{ t!("Start over") }</button>
                     { sentence(&player) }
-                    { links }
+                    { lab_link }
                 </div>
                 <div class="unseen" role="status" aria-live="polite">{ run.touched.then_some(run.playback.screen_reader_text()) }</div>
             </section>
@@ -186,28 +180,27 @@ impl Component for HomePageDemo {
 
 impl HomePageDemo {
     /// Plays the run and requests animation frames, but only while the demo is visible and not paused.
-    fn move_or_rest(&mut self, ctx: &Context<Self>) {
-        let moves = self.seen && self.run.as_ref().is_some_and(|run| run.wanted);
-        if let Some(run) = self.run.as_mut().filter(|run| run.playback.is_playing() != moves) {
-            run.playback.set_playing(moves);
+    fn sync_playback(&mut self, ctx: &Context<Self>) {
+        let plays = self.is_visible && self.run.as_ref().is_some_and(|run| run.should_play);
+        if let Some(run) = self.run.as_mut().filter(|run| run.playback.is_playing() != plays) {
+            run.playback.set_playing(plays);
             run.playback.refresh_after_change();
         }
-        if moves != self.frames.is_some() {
+        if plays != self.frames.is_some() {
             let link = ctx.link().clone();
             self.frames =
-                moves.then(|| FrameLoop::new(move |passed| link.send_message(Event::Frame(passed))));
+                plays.then(|| FrameLoop::new(move |seconds| link.send_message(Event::Frame(seconds))));
         }
     }
 
     /// Opens the lab at the current moment. If a modifier key is held, the browser handles the link as usual.
     fn open(&mut self, click: &MouseEvent) {
-        let Some(run) =
-            self.run.as_mut().filter(|_| !(click.ctrl_key() || click.meta_key() || click.shift_key()))
-        else {
+        let Some(run) = &mut self.run else { return };
+        if click.ctrl_key() || click.meta_key() || click.shift_key() {
             return;
-        };
+        }
         click.prevent_default();
-        run.wanted = false;
+        run.should_play = false;
         platform::go(&run.playback.url_fragment());
     }
 
@@ -232,32 +225,34 @@ impl HomePageDemo {
     }
 }
 
-fn play(wanted: bool, ctx: &Context<HomePageDemo>) -> Html {
-    let (name, path) = if wanted { (t!("Pause"), icons::PAUSE) } else { (t!("Play"), icons::PLAY) };
-    let onclick = ctx.link().callback(move |_: MouseEvent| Event::Play(!wanted));
+fn play_button(should_play: bool, ctx: &Context<HomePageDemo>) -> Html {
+    let (name, path) = if should_play { (t!("Pause"), icons::PAUSE) } else { (t!("Play"), icons::PLAY) };
+    let onclick = ctx.link().callback(move |_: MouseEvent| Event::Play(!should_play));
     html! { <button type="button" class="round play" aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
 }
 
 impl Run {
     /// Creates a new run, advanced to the demo's opening milestone.
-    fn begin(wanted: bool) -> Option<Run> {
-        let scenario = preset::from_scene(labs::find(demo_lab().id)?, SCENE.0).ok()?;
+    fn begin(should_play: bool) -> Option<Run> {
+        let scenario = preset::from_scene(labs::find(demo_lab().id)?, SCENE).ok()?;
         let (mut player, _) = resolve::player(&scenario).ok()?;
-        let there = |player: &Player| {
+        let has_arrived = |player: &Player| {
             queries::latest_story_line(&player.timeline)
-                .is_some_and(|line| line.line.has_id_or_milestone(SCENE.1))
+                .is_some_and(|line| line.line.has_id_or_milestone(OPENING_MILESTONE))
         };
-        while !there(&player) && player.step_forward(StepSize::Milestone) {}
+        while !has_arrived(&player) && player.step_forward(StepSize::Milestone) {}
         player.pace.set_cues(Cues::Pace);
         player.pace.set_follows_reader(true);
         player.timeline.start_work();
-        Some(Run { playback: Playback::from_player(player), wanted, touched: false })
+        Some(Run { playback: Playback::from_player(player), should_play, touched: false })
     }
 
-    /// Advances playback by `passed` seconds and returns whether it should continue.
-    fn frame(&mut self, passed: f64) -> bool {
-        match self.playback.play_for(passed, platform::now) {
-            AdvanceOutcome::Stopped(StopReason::RecordingFull | StopReason::Stuck) => self.wanted = false,
+    /// Advances playback by `seconds` and returns whether it should continue.
+    fn frame(&mut self, seconds: f64) -> bool {
+        match self.playback.play_for(seconds, platform::now) {
+            AdvanceOutcome::Stopped(StopReason::RecordingFull | StopReason::Stuck) => {
+                self.should_play = false;
+            }
             // The demo has no reason to pause, so resume playback.
             AdvanceOutcome::Stopped(_) => self.playback.set_playing(true),
             AdvanceOutcome::Unchanged
@@ -265,17 +260,17 @@ impl Run {
             | AdvanceOutcome::PanelsDue
             | AdvanceOutcome::Jumped => {}
         }
-        self.wanted
+        self.should_play
     }
 
     fn handle_event(&mut self, event: Event) {
         let input = match event {
-            Event::Play(wanted) => {
-                self.wanted = wanted;
+            Event::Play(should_play) => {
+                self.should_play = should_play;
                 self.touched = true;
                 return;
             }
-            Event::Do(Msg::Act(input)) => input,
+            Event::Stage(Msg::Act(input)) => input,
             _ => return,
         };
         self.touched = true;
@@ -285,16 +280,16 @@ impl Run {
 }
 
 fn sentence(player: &Player) -> Html {
-    let text = player.sentence().map(|told| told.line.plain_text(player.node_titles()));
+    let text = player.sentence().map(|record| record.line.plain_text(player.node_titles()));
     html! { <p class="hero-line">{ text }</p> }
 }
 
 /// Renders the link that opens the lab at the current moment.
-fn links(player: &PlayerHandle, open: &Callback<MouseEvent>) -> Html {
+fn lab_link_view(player: &PlayerHandle, open: &Callback<MouseEvent>) -> Html {
     let player = player.clone();
     let open = open.clone();
     memo_view_by_version((player.revision(), 1), move || {
-        let here = route::address(&queries::to_scenario(&player.get().timeline));
-        html! { <a class="btn" href={here} onclick={open.clone()}>{ t!("Open the lab") }</a> }
+        let address = route::address(&queries::to_scenario(&player.get().timeline));
+        html! { <a class="btn" href={address} onclick={open.clone()}>{ t!("Open the lab") }</a> }
     })
 }

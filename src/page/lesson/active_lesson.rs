@@ -37,14 +37,12 @@ pub trait ActiveLesson {
     fn stage_highlights(&self) -> Rc<Highlights>;
     /// Returns the CSS classes that determine which parts of the page are shown.
     fn css_classes(&self) -> String;
-    /// Returns whether the stage tools are shown.
     fn has_tools(&self) -> bool;
-    /// Returns whether the other controls are shown too. A task needs only the tools.
+    /// Returns whether more than the stage's tools are shown. A task needs only the tools.
     fn has_all_controls(&self) -> bool;
-    /// Returns whether the space-time diagram is shown.
     fn has_diagram(&self) -> bool;
     /// Handles the reader's action, such as continuing or choosing an answer.
-    fn handle_msg(&mut self, turn: LessonAction, player: &mut Player);
+    fn handle_msg(&mut self, action: LessonAction, player: &mut Player);
     /// Answers an open question that asks for a node, using the node that was clicked or the node where the
     /// clicked event happened. Returns whether the click was used.
     fn try_answer_question_with_node(&mut self, clicked: Selection, player: &mut Player) -> bool;
@@ -54,28 +52,24 @@ pub trait ActiveLesson {
     fn has_open_task(&self) -> bool;
     /// Updates the lesson after the run has changed.
     fn sync_with_run(&mut self, player: &mut Player);
-    /// Returns the lesson's status for the presenter's notes window.
     fn status_for_notes_window(&self, player: &Player) -> LessonStatus;
-    /// Renders the lesson card.
     fn card_view(&self, player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html;
 }
 
 /// A function that opens a lesson at the given step and returns the lesson and its player.
 type Open = fn(&LessonSource, usize) -> Result<(Box<dyn ActiveLesson>, Player), String>;
 
-/// The lazily loaded function that opens a lesson.
 pub static OPEN_LESSON: Lazy<Open> = lazy!(lessons: Open = open);
 
 struct GuidedLesson {
     /// Shared with the card's view, which is requested on every frame.
     guide: Rc<Guide>,
-    which: LessonSource,
+    source: LessonSource,
     /// The reason the lesson couldn't continue from the reader's position, if any.
     refused: Option<String>,
-    light: Rc<Highlights>,
-    /// Whether the reader has chosen to see all controls (`true`) or only those that the lesson needs
-    /// (`false`). `None` leaves the choice to the lesson.
-    controls: Option<bool>,
+    highlights: Rc<Highlights>,
+    /// The reader's choice. `None` leaves it to the lesson.
+    wants_all_controls: Option<bool>,
     /// The skip that didn't fit into its time slice, if any.
     skip: Option<Skip>,
     /// Incremented whenever the card's content might have changed.
@@ -91,11 +85,11 @@ enum Skip {
     ToWaitEnd,
 }
 
-fn open(which: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Player), String> {
-    let lesson = lessons::of(which).ok_or(t!("the lesson hasn't loaded. Reload the page"))?;
+fn open(source: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Player), String> {
+    let lesson = lessons::of(source).ok_or(t!("the lesson hasn't loaded. Reload the page"))?;
     let mut player = netsplit_lessons::player(&lesson).map_err(|why| why.to_string())?;
     // Our own lessons are known to be quick.
-    let is_sliced = !matches!(which, LessonSource::Ours(_));
+    let is_sliced = !matches!(source, LessonSource::Ours(_));
     let begin = if is_sliced { Guide::begin_in_slices } else { Guide::begin };
     let mut guide = begin(Rc::new(lesson), &mut player);
     let has_arrived = skip_to_step(&mut guide, &mut player, step, is_sliced);
@@ -105,14 +99,14 @@ fn open(which: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Pla
     }
     let mut active_lesson = GuidedLesson {
         guide: Rc::new(guide),
-        which: which.clone(),
+        source: source.clone(),
         refused: None,
-        light: Rc::default(),
-        controls: None,
+        highlights: Rc::default(),
+        wants_all_controls: None,
         skip: (!has_arrived).then_some(Skip::ToStep(step)),
         version: 0,
     };
-    active_lesson.look(&mut player);
+    active_lesson.refresh(&mut player);
     Ok((Box::new(active_lesson), player))
 }
 
@@ -131,7 +125,6 @@ fn skip_to_step(guide: &mut Guide, player: &mut Player, step: usize, is_sliced: 
     true
 }
 
-/// Returns the stage highlights for the guide's current step.
 pub(super) fn stage_highlights_for_guide(guide: &Guide) -> Highlights {
     Highlights {
         hidden: guide.hidden().to_vec(),
@@ -142,24 +135,24 @@ pub(super) fn stage_highlights_for_guide(guide: &Guide) -> Highlights {
 }
 
 impl GuidedLesson {
-    fn guide(&mut self) -> &mut Guide {
+    fn guide_mut(&mut self) -> &mut Guide {
         Rc::make_mut(&mut self.guide)
     }
 
     /// Returns the lesson's id, or its path if it was loaded from a file.
     fn id(&self) -> &str {
-        match &self.which {
+        match &self.source {
             LessonSource::Ours(id) => id,
             LessonSource::From { path, .. } => path,
         }
     }
 
     /// Refreshes the status and the stage highlights from the guide, and invalidates the card.
-    fn look(&mut self, player: &mut Player) {
+    fn refresh(&mut self, player: &mut Player) {
         player.narrator.set_status_hidden(self.guide.hides_status(player));
-        let light = stage_highlights_for_guide(&self.guide);
-        if *self.light != light {
-            self.light = Rc::new(light);
+        let highlights = stage_highlights_for_guide(&self.guide);
+        if *self.highlights != highlights {
+            self.highlights = Rc::new(highlights);
         }
         self.version += 1;
     }
@@ -172,12 +165,11 @@ impl GuidedLesson {
     /// Returns whether the page is laid out for a task.
     fn is_in_task(&self) -> bool {
         let ends_with_panels = *self.guide.state() == State::Over && self.guide.shows("panels");
-        self.guide.task_progress().is_some() && self.controls != Some(true) && !ends_with_panels
+        self.guide.task_progress().is_some() && self.wants_all_controls != Some(true) && !ends_with_panels
     }
 
-    /// Returns whether the named part of the page is shown.
     fn shows(&self, part: &str) -> bool {
-        match self.controls {
+        match self.wants_all_controls {
             _ if self.is_summing_up() => false,
             Some(true) => true,
             _ if self.is_in_task() => part == "tools",
@@ -190,14 +182,14 @@ impl GuidedLesson {
 
     /// Returns whether the open question is answered by clicking a node.
     fn asks_for_a_node(&self) -> bool {
-        let asked = self.guide.question().map(|question| &question.answers);
-        *self.guide.state() == State::Asking && matches!(asked, Some(Answers::Node { .. }))
+        let answers = self.guide.question().map(|question| &question.answers);
+        *self.guide.state() == State::Asking && matches!(answers, Some(Answers::Node { .. }))
     }
 
     /// Resumes the lesson from the reader's position if the remaining steps can run from there.
     fn continue_from_here(&mut self, player: &mut Player) {
         match self.guide.can_continue_from_here(player) {
-            Ok(()) => self.guide().continue_from_here(player),
+            Ok(()) => self.guide_mut().continue_from_here(player),
             Err(why) => {
                 let why = netsplit_lessons::plain(&why);
                 self.refused = Some(t!("The lesson can't continue from here: {why}", why));
@@ -216,12 +208,12 @@ impl ActiveLesson for GuidedLesson {
             Some(Skip::ToStep(step)) => step,
             _ => self.guide.step() + usize::from(self.is_summing_up()),
         };
-        route::lesson_source_address(&self.which, step)
+        route::lesson_source_address(&self.source, step)
     }
 
     fn topic_lessons(&self) -> Vec<LessonLink> {
         let ids = || lessons::teaching(&self.guide.lesson().lab);
-        let is_current = |id: &str| matches!(&self.which, LessonSource::Ours(own) if id == own);
+        let is_current = |id: &str| matches!(&self.source, LessonSource::Ours(own) if id == own);
         if !ids().any(is_current) {
             return Vec::new();
         }
@@ -233,7 +225,7 @@ impl ActiveLesson for GuidedLesson {
     }
 
     fn stage_highlights(&self) -> Rc<Highlights> {
-        self.light.clone()
+        self.highlights.clone()
     }
 
     fn css_classes(&self) -> String {
@@ -260,30 +252,30 @@ impl ActiveLesson for GuidedLesson {
         self.shows("diagram")
     }
 
-    fn handle_msg(&mut self, turn: LessonAction, player: &mut Player) {
+    fn handle_msg(&mut self, action: LessonAction, player: &mut Player) {
         self.refused = None;
         let was_skipping = self.skip.take().is_some();
-        match turn {
+        match action {
             // The button then says “Stop here”.
             LessonAction::Continue | LessonAction::ContinueByClicker if was_skipping => {}
             LessonAction::ContinueByClicker if self.guide.off_script(player).is_some() => {
-                self.guide().return_to_lesson(player);
+                self.guide_mut().return_to_lesson(player);
             }
             LessonAction::Continue | LessonAction::ContinueByClicker
                 if matches!(self.guide.state(), State::Moving(_)) =>
             {
-                self.skip = (!self.guide().skip_wait(player)).then_some(Skip::ToWaitEnd);
+                self.skip = (!self.guide_mut().skip_wait(player)).then_some(Skip::ToWaitEnd);
             }
-            LessonAction::Continue | LessonAction::ContinueByClicker => self.guide().press(player),
-            LessonAction::Back => self.guide().back(player),
-            LessonAction::Start => self.guide().go_to_step(0, player),
-            LessonAction::Choose(place) => self.guide().reply(Answer::Choice(place), player),
-            LessonAction::RestartTask => self.guide().restart_task(player),
-            LessonAction::ReturnToLesson => self.guide().return_to_lesson(player),
+            LessonAction::Continue | LessonAction::ContinueByClicker => self.guide_mut().press(player),
+            LessonAction::Back => self.guide_mut().back(player),
+            LessonAction::Start => self.guide_mut().go_to_step(0, player),
+            LessonAction::Choose(place) => self.guide_mut().reply(Answer::Choice(place), player),
+            LessonAction::RestartTask => self.guide_mut().restart_task(player),
+            LessonAction::ReturnToLesson => self.guide_mut().return_to_lesson(player),
             LessonAction::ContinueFromHere => self.continue_from_here(player),
             LessonAction::ToggleControls => {
-                self.controls = Some(!self.has_all_controls());
-                self.guide().close_summary(player);
+                self.wants_all_controls = Some(!self.has_all_controls());
+                self.guide_mut().close_summary(player);
             }
         }
     }
@@ -295,8 +287,11 @@ impl ActiveLesson for GuidedLesson {
             Selection::Event(n) if !self.has_tools() => player.trace().event(n).map(|event| event.node),
             _ => None,
         };
-        let Some(node) = node.filter(|_| self.asks_for_a_node()) else { return false };
-        self.guide().reply(Answer::Node(node), player);
+        let Some(node) = node else { return false };
+        if !self.asks_for_a_node() {
+            return false;
+        }
+        self.guide_mut().reply(Answer::Node(node), player);
         true
     }
 
@@ -310,29 +305,35 @@ impl ActiveLesson for GuidedLesson {
 
     fn sync_with_run(&mut self, player: &mut Player) {
         // The reader might have acted in the meantime.
-        self.skip.take_if(|_| self.guide.off_script(player).is_some());
+        if self.is_skipping() && self.guide.off_script(player).is_some() {
+            self.skip = None;
+        }
         let has_arrived = match self.skip {
-            Some(Skip::ToStep(step)) => skip_to_step(self.guide(), player, step, true),
-            Some(Skip::ToWaitEnd) => self.guide().skip_wait(player),
+            Some(Skip::ToStep(step)) => skip_to_step(self.guide_mut(), player, step, true),
+            Some(Skip::ToWaitEnd) => self.guide_mut().skip_wait(player),
             None => {
-                self.guide().follow(player);
+                self.guide_mut().follow(player);
                 true
             }
         };
-        self.skip.take_if(|_| has_arrived);
+        if has_arrived {
+            self.skip = None;
+        }
+
         // With all controls shown, the reader sets the speed.
         if self.has_all_controls() || self.is_skipping() {
             player.pace.set_haste(1.0);
         } else {
-            self.guide().fit_pace(player);
+            self.guide_mut().fit_pace(player);
         }
-        self.look(player);
-        let now = match self.guide.state() {
+        self.refresh(player);
+
+        let progress = match self.guide.state() {
             State::Over => Progress::Done,
             _ => Progress::Begun(self.guide.step() + 1),
         };
-        if let LessonSource::Ours(id) = &self.which {
-            save_progress(id, now);
+        if let LessonSource::Ours(id) = &self.source {
+            save_progress(id, progress);
         }
     }
 
@@ -346,16 +347,16 @@ impl ActiveLesson for GuidedLesson {
         let guide = self.guide.clone();
         let refused = self.refused.clone();
         let id = self.id().to_owned();
-        let print = route::handout_address(&self.which);
-        let strayed = guide.off_script(&player.get()).is_some();
+        let print = route::handout_address(&self.source);
+        let is_off_script = guide.off_script(&player.get()).is_some();
         let is_skipping = self.is_skipping();
         let view = move || {
             let player = player.get();
-            let next = if *guide.state() == State::Over { next(&id) } else { None };
+            let next = if *guide.state() == State::Over { next_lesson(&id) } else { None };
             let next = next.as_ref().map(|(id, title)| (*id, &**title));
             let refused = refused.as_deref();
             let print = print.clone();
-            let stands = LessonCardProps {
+            let props = LessonCardProps {
                 id: &id,
                 guide: &guide,
                 player: &player,
@@ -364,14 +365,14 @@ impl ActiveLesson for GuidedLesson {
                 next,
                 is_skipping,
             };
-            lesson_card_view(&stands, &dispatch)
+            lesson_card_view(&props, &dispatch)
         };
-        memo_view_by_version((self.version, strayed.into()), view)
+        memo_view_by_version((self.version, is_off_script.into()), view)
     }
 }
 
 /// Returns the id and title of the lesson that follows `id`.
-fn next(id: &str) -> Option<(&'static str, String)> {
-    let next = lessons::ids().skip_while(|known| *known != id).nth(1)?;
+fn next_lesson(id: &str) -> Option<(&'static str, String)> {
+    let next = lessons::ids().skip_while(|other| *other != id).nth(1)?;
     Some((next, lessons::find(next)?.title))
 }

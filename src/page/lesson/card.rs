@@ -186,10 +186,9 @@ fn option(i: usize, choice: &Choice, open: bool, lesson: &LessonCardProps, dispa
     }
 }
 
-/// Renders the feedback on the reader's answer.
 fn feedback(lesson: &LessonCardProps) -> Html {
     let Some((right, words)) = lesson.guide.feedback(lesson.player) else { return Html::default() };
-    let asked = lesson.guide.answer() == Some(&Answer::Shown);
+    let was_revealed = lesson.guide.answer() == Some(&Answer::Shown);
     // After a task, a bare verdict would seem to be about the reader's actions.
     let verdict = match (lesson.guide.task_progress(), right) {
         (None, true) => t!("Right."),
@@ -197,11 +196,11 @@ fn feedback(lesson: &LessonCardProps) -> Html {
         (Some(_), true) => t!("As you predicted."),
         (Some(_), false) => t!("Not what you predicted."),
     };
-    let class = class!("feedback", if asked { "shown" } else { mark_of(right) });
+    let class = class!("feedback", if was_revealed { "shown" } else { mark_of(right) });
     html! {
         <>
             <p {class} data-right={right.to_string()}>
-                if !asked { <strong>{ verdict }{ " " }</strong> }
+                if !was_revealed { <strong>{ verdict }{ " " }</strong> }
                 { inline_text_view(&words, lesson.glossary()) }
             </p>
             // After a wrong answer, also explain why the correct answer is right.

@@ -271,7 +271,7 @@ fn on_paper(&Numbered(number, ref sheet): &Numbered) -> Html {
         <section class="sheet" data-sheet={number.to_string()}>
             <div>
                 <h2>{ heading(number, sheet) }</h2>
-                { for sheet.said.iter().map(said) }
+                { for sheet.said.iter().map(block_view) }
                 { for sheet.asked.as_ref().map(question) }
             </div>
             { shown(&sheet.figure, caption(number, &sheet.figure)) }
@@ -296,7 +296,7 @@ fn section(section: &Section) -> Html {
 
 /// Renders the body of a summary section, without its heading.
 pub(super) fn section_prose(section: &Section) -> Html {
-    section_text(section).iter().map(said).collect()
+    section_text(section).iter().map(block_view).collect()
 }
 
 /// Renders each question's answer and what happens next in the run, followed by the model answer to the exam
@@ -328,7 +328,7 @@ fn answer(&Numbered(number, ref sheet): &Numbered) -> Html {
                 <p>{ line(&asked.text) }</p>
                 if let Some((letter, choice)) = right { <p><strong>{ format!("{letter}) ") }{ line(choice) }</strong></p> }
                 <p>{ line(told) }</p>
-                { for then.iter().map(said) }
+                { for then.iter().map(block_view) }
             </div>
             { shown(figure, caption(t!("{number} (answer)", number), figure)) }
         </section>
@@ -351,22 +351,22 @@ fn places(text: &str, glossary: Glossary) -> Vec<usize> {
 
 /// Returns all of a step's prose as plain strings.
 fn texts(sheet: &Sheet<Figure>) -> Vec<String> {
-    let said = |said: &Said| match said {
+    let prose = |block: &Said| match block {
         Said::Paragraph(words) => vec![netsplit_lessons::plain(words)],
         Said::List(items) => items.iter().map(|item| netsplit_lessons::plain(item)).collect(),
         Said::Code(_) => Vec::new(),
     };
-    let mut texts: Vec<String> = sheet.said.iter().flat_map(said).collect();
+    let mut texts: Vec<String> = sheet.said.iter().flat_map(prose).collect();
     if let Some(asked) = &sheet.asked {
-        texts.extend(asked.answer.said.iter().flat_map(said));
+        texts.extend(asked.answer.said.iter().flat_map(prose));
         let lines = [&asked.text, &asked.answer.told].into_iter().chain(&asked.choices);
         texts.extend(lines.map(|line| netsplit_lessons::plain(line)));
     }
     texts
 }
 
-fn said(said: &Said) -> Html {
-    match said {
+fn block_view(block: &Said) -> Html {
+    match block {
         Said::Paragraph(words) => html! { <p>{ line(words) }</p> },
         Said::List(items) => {
             html! { <ul>{ for items.iter().map(|item| html! { <li>{ line(item) }</li> }) }</ul> }
@@ -376,7 +376,7 @@ fn said(said: &Said) -> Html {
 }
 
 /// Renders a line of text for printing, without glossary tooltips.
-fn line(said: &[Speech]) -> Html {
+fn line(pieces: &[Speech]) -> Html {
     let piece = |(i, piece): (usize, &Speech)| match piece {
         Speech::Words(text) => html! { <span key={i}>{ text }</span> },
         Speech::Emphasis(text) => html! { <em key={i}>{ text }</em> },
@@ -386,5 +386,5 @@ fn line(said: &[Speech]) -> Html {
         Speech::Link(to, text) => html! { <a key={i} href={to.clone()}>{ text }</a> },
         Speech::Node(name) => html! { <b key={i}>{ name }</b> },
     };
-    html! { <>{ for said.iter().enumerate().map(piece) }</> }
+    html! { <>{ for pieces.iter().enumerate().map(piece) }</> }
 }

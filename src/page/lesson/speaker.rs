@@ -7,13 +7,13 @@ use netsplit_lesson_format::{Action, Answers, Block, Choice, Inline, Section, St
 use netsplit_lessons::{Guide, Said, plain, section_text};
 use netsplit_sim::NodeId;
 
-/// Collects the lesson's current status for the notes window.
 pub fn lesson_status_for_notes_window(guide: &Guide, player: &Player) -> LessonStatus {
     let lesson = guide.lesson();
     let step = guide.step();
     let question = guide.question().map(|question| &question.text);
     let (before, after) = guide.around_question();
-    let coming = guide.next_section().map(|section| (section.heading.clone(), lines(section).join(" ")));
+    let next_section =
+        guide.next_section().map(|section| (section.heading.clone(), lines(section).join(" ")));
     let status = LessonStatus {
         step: step as u32 + 1,
         steps: lesson.steps.len() as u32,
@@ -23,7 +23,7 @@ pub fn lesson_status_for_notes_window(guide: &Guide, player: &Player) -> LessonS
         question: question.map(|words| plain(&guide.asked(words, player))),
         answers: answers(guide, player),
         notes: guide.notes().map(|words| plain(&guide.line(words, player))).collect(),
-        next: lesson.steps.get(step + 1).map(|next| following(next, guide, player)).or(coming),
+        next: lesson.steps.get(step + 1).map(|next| step_preview(next, guide, player)).or(next_section),
         button: continue_button_label_and_disabled(guide).0.to_owned(),
         off_script: guide.off_script(player).is_some(),
     };
@@ -48,12 +48,12 @@ fn answers(guide: &Guide, player: &Player) -> Vec<QuizAnswerOption> {
     let words = |words: &Vec<Inline>| plain(&guide.asked(words, player));
     match guide.question().map(|question| &question.answers) {
         Some(Answers::Choose(choices)) => {
-            let stands = |choice: &Choice| QuizAnswerOption {
+            let option = |choice: &Choice| QuizAnswerOption {
                 right: choice.right,
                 text: words(&choice.text),
                 feedback: words(&choice.feedback),
             };
-            choices.iter().map(stands).collect()
+            choices.iter().map(option).collect()
         }
         Some(Answers::Node { .. }) => {
             let name = |node: &NodeId| player.node_titles()[node.index()].clone();
@@ -65,9 +65,9 @@ fn answers(guide: &Guide, player: &Player) -> Vec<QuizAnswerOption> {
 }
 
 /// Returns a step's heading and its first paragraph or question.
-fn following(step: &Step, guide: &Guide, player: &Player) -> (String, String) {
+fn step_preview(step: &Step, guide: &Guide, player: &Player) -> (String, String) {
     let words = |words: &Vec<Inline>| plain(&guide.line(words, player));
-    let first = step.moves.iter().find_map(|one| match &one.what {
+    let first = step.moves.iter().find_map(|step_move| match &step_move.what {
         Action::Say(Block::Paragraph(line)) => Some(words(line)),
         Action::Ask(question) => Some(words(&question.text)),
         _ => None,

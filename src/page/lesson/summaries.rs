@@ -11,7 +11,6 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A function that renders the summary sheet for a route.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
 /// The summary sheet, loaded lazily with the lessons.
@@ -20,7 +19,6 @@ pub static SUMMARIES: Lazy<Draw> = lazy!(lessons: Draw = |key, route| {
     html! { <Summaries {key} topics={topics.clone()} /> }
 });
 
-/// A topic and its lessons.
 struct Topic {
     /// The topic's name in URLs, which is the same in every language.
     id: String,
@@ -42,11 +40,11 @@ pub(super) fn address_for(lesson: &str) -> String {
 
 fn topics() -> Vec<Topic> {
     let mut topics: Vec<Topic> = Vec::new();
-    for (id, of) in topic_ids() {
+    for (id, slug) in topic_ids() {
         let Some(lesson) = lessons::find(id) else { continue };
-        match topics.iter_mut().find(|topic| topic.id == of) {
+        match topics.iter_mut().find(|topic| topic.id == slug) {
             Some(topic) => topic.lessons.push((id, lesson)),
-            None => topics.push(Topic { id: of, title: lesson.topic.clone(), lessons: vec![(id, lesson)] }),
+            None => topics.push(Topic { id: slug, title: lesson.topic.clone(), lessons: vec![(id, lesson)] }),
         }
     }
     topics
@@ -62,19 +60,19 @@ fn Summaries(props: &Props) -> Html {
     use_paper();
     use_effect_with((), |()| platform::set_title(&format!("{} · Netsplit", t!("Summaries"))));
     let all = use_memo((), |()| topics());
-    let wanted = use_state(|| props.topics.clone());
-    let is_chosen = |topic: &Topic| wanted.contains(&topic.id);
+    let chosen_ids = use_state(|| props.topics.clone());
+    let is_chosen = |topic: &Topic| chosen_ids.contains(&topic.id);
     let choice = |topic: &Topic| {
         let toggled = all.iter().filter(|other| is_chosen(other) != (other.id == topic.id));
         let toggled = toggled.map(|other| other.id.clone()).collect::<Vec<_>>();
-        let set = wanted.setter();
+        let set = chosen_ids.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
             platform::set_address(&route::summaries_address(&toggled));
             set.set(toggled.clone());
         });
         html! { <button type="button" class="btn" aria-pressed={is_chosen(topic).to_string()} {onclick}>{ &topic.title }</button> }
     };
-    let everything = !all.iter().any(is_chosen);
+    let shows_all = !all.iter().any(is_chosen);
     html! {
         <div class="handout" data-summaries="">
             { paper_header("#/lessons".to_owned(), t!("All lessons"), true) }
@@ -85,13 +83,13 @@ fn Summaries(props: &Props) -> Html {
                     <legend>{ t!("My exam is on …") }</legend>
                     <p class="buttons">{ for all.iter().map(choice) }</p>
                 </fieldset>
-                { for all.iter().filter(|topic| everything || is_chosen(topic)).map(on_paper) }
+                { for all.iter().filter(|topic| shows_all || is_chosen(topic)).map(topic_view) }
             </main>
         </div>
     }
 }
 
-fn on_paper(topic: &Topic) -> Html {
+fn topic_view(topic: &Topic) -> Html {
     let summary = |(id, lesson): &(&'static str, Lesson)| {
         let [points, question, answer] = lesson.summary.as_ref()?;
         Some(html! {

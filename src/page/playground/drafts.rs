@@ -73,21 +73,21 @@ impl Draft {
     pub fn of(program: &Program) -> Self {
         let exercise = program.exercise.map_or("", |exercise| exercise.id).to_owned();
         let open = platform::kept(OPEN).and_then(|number| read(number.parse().ok()?));
-        open.filter(|draft| draft.running == program.source && draft.exercise == exercise).unwrap_or_else(
-            || {
-                let running = program.source.to_owned();
-                let text = program.source.to_owned();
-                Draft {
-                    number: None,
-                    stored: None,
-                    date: String::new(),
-                    title: program.about.title.to_owned(),
-                    exercise,
-                    running,
-                    text,
-                }
-            },
-        )
+        if let Some(draft) = open
+            && draft.running == program.source
+            && draft.exercise == exercise
+        {
+            return draft;
+        }
+        Draft {
+            number: None,
+            stored: None,
+            date: String::new(),
+            title: program.about.title.to_owned(),
+            exercise,
+            running: program.source.to_owned(),
+            text: program.source.to_owned(),
+        }
     }
 
     /// Saves the draft. Returns `false` if the browser refuses to store it.
@@ -125,10 +125,8 @@ pub fn restore(query: &str) -> String {
         Some((key, id)) => key == "exercise" && id == draft.exercise,
     };
     let draft = all().into_iter().find(is_wanted);
-    platform::keep(
-        OPEN,
-        draft.as_ref().and_then(|draft| draft.number).map(|number| number.to_string()).as_deref(),
-    );
+    let number = draft.as_ref().and_then(|draft| draft.number);
+    platform::keep(OPEN, number.map(|number| number.to_string()).as_deref());
     match draft {
         Some(draft) => query_for(&draft.running, &draft.exercise),
         None if query.starts_with("draft=") => String::new(),

@@ -19,10 +19,9 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How long typing must pause before the code is run, in ms.
+/// How long typing must pause before the code is run.
 const TYPING_PAUSE_MS: u32 = 150;
 
-/// Properties of the workbench.
 #[derive(Clone, Properties, PartialEq)]
 pub struct WorkbenchProps {
     /// The player for the lab that runs the program.
@@ -58,13 +57,16 @@ pub struct Workbench {
     _closers: [Listener; 2],
 }
 
-/// The number of branches and the number of inputs in a run. These counts change when the reader performs an
-/// action or starts another run.
-type RunSize = (usize, usize);
+/// Changes when the reader performs an action or starts another run.
+#[derive(PartialEq)]
+struct RunSize {
+    branches: usize,
+    inputs: usize,
+}
 
 fn run_size(ctx: &Context<Workbench>) -> RunSize {
     let player = ctx.props().player.get();
-    (player.timeline.branches.all().len(), player.current_branch().inputs.len())
+    RunSize { branches: player.timeline.branches.all().len(), inputs: player.current_branch().inputs.len() }
 }
 
 fn program(ctx: &Context<Workbench>) -> &'static Program {
@@ -154,7 +156,9 @@ impl Component for Workbench {
             handler: handler.map_or((0, 0), |handler| (handler.line, handler.line_count)),
         };
         // Until the edit has run, the line numbers still refer to the old text.
-        if let (Some(editor), None) = (&mut self.editor, &self.pause) {
+        if self.pause.is_none()
+            && let Some(editor) = &mut self.editor
+        {
             editor.mark(marks, std::mem::take(&mut self.are_marks_stale));
         }
     }
@@ -218,10 +222,12 @@ impl Workbench {
         if self.load_mistake.is_some() {
             return;
         }
+
         self.draft.running.clone_from(&self.draft.text);
         lab.about.title.clone_into(&mut self.draft.title);
         self.is_saved = Some(self.draft.save());
         platform::set_title(&format!("{} · Netsplit", tr(lab.about.title)));
+
         start_slice(platform::now);
         let replayed = self.replayer.replay(&mut player.get_mut(), lab);
         self.replayed = replayed.is_ok().then(|| run_size(ctx));
@@ -244,8 +250,8 @@ impl Workbench {
         let title = self.draft.title.to_ascii_lowercase();
         let words: Vec<&str> =
             title.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
-        let stem = [self.draft.exercise.clone(), words.join("-")].into_iter().find(|stem| !stem.is_empty());
-        let name = format!("{}.js", stem.as_deref().unwrap_or("protocol"));
+        let stem = if self.draft.exercise.is_empty() { words.join("-") } else { self.draft.exercise.clone() };
+        let name = format!("{}.js", if stem.is_empty() { "protocol" } else { stem.as_str() });
         if platform::save_text(&name, "text/javascript", &self.draft.text).is_err() {
             ctx.props().dispatch.emit(Msg::ShowError(
                 t!("Your browser couldn't save the file. Copy the code instead.").into(),
@@ -273,10 +279,10 @@ impl Workbench {
         if player.timeline.is_catching_up() {
             return Some(t!("Computing the run…").to_owned());
         }
-        let outcome = self
-            .replayer
-            .outcome()
-            .filter(|_| self.replayed == Some(run_size(ctx)) && self.mistake(ctx).is_none())?;
+        let outcome = self.replayer.outcome()?;
+        if self.replayed != Some(run_size(ctx)) || self.mistake(ctx).is_some() {
+            return None;
+        }
         let time = clock(outcome.until as f64);
         Some(match outcome.violated {
             None => t!("Nothing is violated in the replay up to {time}.", time),

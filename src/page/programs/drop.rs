@@ -29,7 +29,7 @@ thread_local! {
     /// The player of the module's lab that is open.
     pub static ON_STAGE: RefCell<Option<PlayerHandle>> = const { RefCell::new(None) };
     /// The options of a failure that was dropped before its module.
-    static AWAITED: RefCell<Option<Options>> = const { RefCell::new(None) };
+    static PENDING_OPTIONS: RefCell<Option<Options>> = const { RefCell::new(None) };
     /// Counts the modules, so that a slow one can't replace a later one.
     static DROPS: Cell<u32> = const { Cell::new(0) };
 }
@@ -82,16 +82,15 @@ fn open_failure(text: &str) -> Result<(), String> {
     options.check_size_for_page()?;
     test::offer_failure(text);
     let workload = options.workload;
-    if ON_STAGE.with_borrow(Option::is_some)
-        && current_lab().is_some_and(|id| id.options.workload == workload)
-    {
+    let is_lab_open = ON_STAGE.with_borrow(Option::is_some);
+    if is_lab_open && current_lab().is_some_and(|id| id.options.workload == workload) {
         toast::hide();
     } else {
         toast::prompt(t!(
             "This failure comes from the workload {workload}. Now drop the .wasm file to try it on.",
             workload
         ));
-        AWAITED.set(Some(options));
+        PENDING_OPTIONS.set(Some(options));
     }
     Ok(())
 }
@@ -100,7 +99,8 @@ async fn open_module(name: &str, bytes: Rc<[u8]>) -> Result<(), String> {
     let number = DROPS.get() + 1;
     DROPS.set(number);
     let program = open::compile(&bytes).await?;
-    let expected = AWAITED.with_borrow(Clone::clone).or_else(|| Some(current_lab()?.options));
+
+    let expected = PENDING_OPTIONS.with_borrow(Clone::clone).or_else(|| Some(current_lab()?.options));
     let hints = [expected.map(|options| Preset::usual(options.workload)), Preset::in_file_name(name)];
     let hints: Vec<Preset> = hints.into_iter().flatten().collect();
     let probes = async {
@@ -108,12 +108,16 @@ async fn open_module(name: &str, bytes: Rc<[u8]>) -> Result<(), String> {
         detect(&program, &hints).await
     };
     let Some(detection) = in_slices(probes, || DROPS.get() == number).await else { return Ok(()) };
+
     let hash = open::install(name.to_owned(), bytes.clone(), program);
     // If the browser has no room, a reload asks for the file.
     file_store::write(&hash.to_string(), &bytes).await;
     let (address, note) = destination(name, &LabId::for_preset(hash, detection.preset), detection);
     platform::go_afresh(&address);
-    note.map_or_else(toast::hide, toast::note);
+    match note {
+        Some(note) => toast::note(note),
+        None => toast::hide(),
+    }
     Ok(())
 }
 
@@ -125,7 +129,7 @@ fn destination(name: &str, detected: &LabId, detection: Detection) -> (String, O
     if ON_STAGE.with_borrow(Option::is_none) && current_lab().is_some_and(|id| id.module == hash) {
         return (platform::hash(), None);
     }
-    if let Some(options) = AWAITED.take().filter(|options| options.workload == workload) {
+    if let Some(options) = PENDING_OPTIONS.take().filter(|options| options.workload == workload) {
         return (open::start_address(&LabId::new(hash, options)), None);
     }
     let Some(old) = current_lab().filter(|old| old.options.workload == workload) else {
@@ -137,7 +141,10 @@ fn destination(name: &str, detected: &LabId, detection: Detection) -> (String, O
     } else {
         t!("Netsplit replays this run on the new build, {name}, with the same requests and faults.", name)
     };
-    replay_address(&new).map_or_else(|| (open::start_address(&new), None), |address| (address, Some(note)))
+    match replay_address(&new) {
+        Some(address) => (address, Some(note)),
+        None => (open::start_address(&new), None),
+    }
 }
 
 /// Returns the module's lab that is open, or whose link is waiting for a module.

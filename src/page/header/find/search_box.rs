@@ -20,10 +20,12 @@ pub fn SearchBox() -> Html {
     let finder = use_state(|| None::<Result<Finder, LoadError>>);
     {
         let field = field.clone();
-        let asked = query.clone();
+        let query = query.clone();
         use_effect_with((), move |()| {
-            if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| !asked.is_empty()) {
-                field.set_value(&asked);
+            if !query.is_empty()
+                && let Some(field) = field.cast::<HtmlInputElement>()
+            {
+                field.set_value(&query);
                 let _ = field.focus();
             }
             let keys = platform::listen_keys(None, move |event| {
@@ -59,16 +61,16 @@ pub fn SearchBox() -> Html {
     let hrefs: Vec<String> = shown.iter().map(|entry| entry.href.clone()).collect();
     let onkeydown = {
         let query = query.setter();
-        let at = *chosen;
+        let index = *chosen;
         let chosen = chosen.setter();
         let field = field.clone();
         Callback::from(move |event: KeyboardEvent| {
             let last = hrefs.len().saturating_sub(1);
             match event.key().as_str() {
-                "ArrowDown" => chosen.set(if at < last { at + 1 } else { 0 }),
-                "ArrowUp" => chosen.set(if at > 0 { at - 1 } else { last }),
+                "ArrowDown" => chosen.set(if index < last { index + 1 } else { 0 }),
+                "ArrowUp" => chosen.set(if index > 0 { index - 1 } else { last }),
                 "Enter" => {
-                    if let Some(href) = hrefs.get(at) {
+                    if let Some(href) = hrefs.get(index) {
                         platform::follow_link(href);
                     }
                 }
@@ -94,17 +96,17 @@ pub fn SearchBox() -> Html {
             </li>
         }
     };
-    let asked = !query.trim().is_empty();
+    let has_query = !query.trim().is_empty();
     html! {
         <div class="find" role="search" aria-label={t!("Topics")}>
             <input ref={field} type="search" class="field" aria-label={t!("Find")} placeholder={t!("Find a topic")} title={t!("Try “leader”, “Kafka” or “stale read”")} autocomplete="off"
                 aria-controls="found" aria-activedescendant={(!shown.is_empty()).then(|| format!("found-{}", *chosen))}
                 {onfocus} {oninput} {onkeydown} />
             <kbd aria-hidden="true">{ "/" }</kbd>
-            <div class="found" hidden={!asked}>
+            <div class="found" hidden={!has_query}>
                 <ul id="found" role="listbox" aria-label={t!("Result")}>{ for shown.iter().enumerate().map(option) }</ul>
                 <p role="status">
-                    { for (asked && shown.is_empty()).then(|| none(finder.as_ref())) }
+                    { for (has_query && shown.is_empty()).then(|| no_results_text(finder.as_ref())) }
                     if count > shown.len() { { tn!((count - shown.len()) as u64, "and {n} more", "and {n} more") } }
                 </p>
             </div>
@@ -115,8 +117,8 @@ pub fn SearchBox() -> Html {
 /// Returns the query that a chapter's search field has handed over, as in `#/lessons?find=lease`.
 fn query_in_address() -> String {
     let hash = platform::hash();
-    let asked = hash.split_once('?').and_then(|(_, pairs)| query::value(pairs, "find"));
-    query::decoded(asked.unwrap_or_default()).into_owned()
+    let encoded = hash.split_once('?').and_then(|(_, pairs)| query::value(pairs, "find"));
+    query::decoded(encoded.unwrap_or_default()).into_owned()
 }
 
 async fn load(finder: UseStateSetter<Option<Result<Finder, LoadError>>>) {
@@ -128,8 +130,7 @@ async fn load(finder: UseStateSetter<Option<Result<Finder, LoadError>>>) {
     }
 }
 
-/// Returns the message to show when there are no results.
-fn none(finder: Option<&Result<Finder, LoadError>>) -> String {
+fn no_results_text(finder: Option<&Result<Finder, LoadError>>) -> String {
     match finder {
         None | Some(Ok(Finder { is_loading: true, .. })) => t!("Loading…").to_owned(),
         Some(Err(why)) => why.to_string(),

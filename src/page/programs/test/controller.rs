@@ -94,7 +94,10 @@ impl Tester for Controller {
                 self.search();
             }
             (Event::Cancel, _) => self.cancel(playback),
-            (Event::Close, _) => (self.runner, self.card.state) = (None, State::Idle),
+            (Event::Close, _) => {
+                self.runner = None;
+                self.card.state = State::Idle;
+            }
             (Event::Toggle(nemesis), _) => self.card.form.toggle(nemesis),
             (Event::Seed(seed), _) => self.card.form.seed = seed,
             (Event::TrySavedFailure, _) => self.try_saved_failure(),
@@ -169,14 +172,19 @@ impl Controller {
         for update in self.runner.as_deref().map(Runner::take_updates).unwrap_or_default() {
             match (update, &mut self.card.state) {
                 // The smallest run is played once more to record it, which the reader needn't know.
-                (Update::Progress(now), State::Shrinking(_, shown)) => {
-                    *shown = Some(now).filter(|now| now.phase == Phase::Shrinking).or(*shown);
+                (Update::Progress(progress), State::Shrinking(_, shown)) => {
+                    if progress.phase == Phase::Shrinking {
+                        *shown = Some(progress);
+                    }
                 }
-                (Update::Progress(now), state) => *state = State::Searching(Some(now)),
+                (Update::Progress(progress), state) => *state = State::Searching(Some(progress)),
                 (Update::Found(found), state) => *state = State::Shrinking(found, None),
                 (Update::Ended(Ok(outcome)), _) => self.finish(outcome, playback),
                 (Update::Ended(Err(_)), State::Shrinking(..)) => self.cancel(playback),
-                (Update::Ended(Err(why)), state) => (self.runner, *state) = (None, State::Refused(why)),
+                (Update::Ended(Err(why)), state) => {
+                    self.runner = None;
+                    *state = State::Refused(why);
+                }
             }
         }
     }
@@ -192,6 +200,7 @@ impl Controller {
             SavedFailure { file, standing }.store();
             self.card.has_saved_failure = true;
         }
+
         let headline = outcome::headline(&outcome.summary, is_saved);
         if self.is_automatic {
             // The card might be out of sight.

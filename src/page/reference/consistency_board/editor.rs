@@ -21,14 +21,14 @@ fn change(link: &Scope<BoardPage>, change: impl Fn(&mut Board) + 'static) -> Cal
 
 impl BoardPage {
     pub(super) fn toolbar_view(&self, link: &Scope<Self>) -> Html {
-        let draws = |writes: bool, label: &'static str| {
+        let mode_button = |writes: bool, label: &'static str| {
             let pressed = (self.draws_writes == writes).to_string();
-            html! { <button class="btn" aria-pressed={pressed} onclick={link.callback(move |_| Event::Draws(writes))}>{ label }</button> }
+            html! { <button class="btn" aria-pressed={pressed} onclick={link.callback(move |_| Event::DrawWrites(writes))}>{ label }</button> }
         };
-        let copied = link.clone();
+        let scope = link.clone();
         // The current URL already encodes the board.
         let copy = Callback::from(move |_: MouseEvent| {
-            let link = copied.clone();
+            let link = scope.clone();
             let address = platform::full_address(&platform::hash());
             platform::copy_then(&address, move || link.send_message(Event::Copied));
         });
@@ -49,7 +49,7 @@ impl BoardPage {
         html! {
             <div class="board-tools" role="group" aria-label={t!("Tools")}>
                 <span class="board-draws" role="group" aria-label={t!("Draw a read or a write")}>
-                    <span aria-hidden="true">{ t!("Draw") }</span>{ draws(false, t!("a read")) }{ draws(true, t!("a write")) }
+                    <span aria-hidden="true">{ t!("Draw") }</span>{ mode_button(false, t!("a read")) }{ mode_button(true, t!("a write")) }
                 </span>
                 <button id="board-add" class="btn" onclick={link.callback(|_| Event::Append)}>{ t!("Add an operation") }</button>
                 <select class="field" aria-label={t!("Examples")} onchange={examples}>
@@ -57,7 +57,7 @@ impl BoardPage {
                     { for EDGES.iter().enumerate().filter_map(example) }
                 </select>
                 <span class="grow"></span>
-                <button class="btn" disabled={self.before.is_empty()} onclick={link.callback(|_| Event::Undo)}>{ icon(icons::UNDO) }{ t!("Undo") }</button>
+                <button class="btn" disabled={self.undo_stack.is_empty()} onclick={link.callback(|_| Event::Undo)}>{ icon(icons::UNDO) }{ t!("Undo") }</button>
                 <label class="btn">
                     <input class="unseen" type="file" accept=".jsonl,.json,.txt,.ndjson" onchange={move |event| open_file(&event, opened.clone())} />
                     { t!("Open a history…") }
@@ -77,68 +77,68 @@ impl BoardPage {
                 </p>
             };
         };
-        let step = |(step, what): (usize, &Step)| self.step(link, place, step, what);
-        let more = change(link, move |board| {
+        let step = |(step, what): (usize, &Step)| self.step_view(link, place, step, what);
+        let add_step = change(link, move |board| {
             let key = if &**board.bars[place].steps[0].key() == "x" { "y" } else { "x" };
             board.bars[place].steps.push(Step::Read(key.into(), None));
         });
         let unanswered = bar.to.is_none();
-        let forget = change(link, move |board| board.forget_answer(place, !unanswered));
-        let gone = change(link, move |board| drop(board.bars.remove(place)));
+        let toggle_reply = change(link, move |board| board.forget_answer(place, !unanswered));
+        let delete = change(link, move |board| drop(board.bars.remove(place)));
         html! {
             <div class="board-editor" role="group" aria-label={t!("{client}'s operation", client = self.board.clients[bar.client])}>
                 { for bar.steps.iter().enumerate().map(step) }
                 <p class="buttons">
-                    <button class="btn" onclick={more}>{ t!("Add a transaction step") }</button>
+                    <button class="btn" onclick={add_step}>{ t!("Add a transaction step") }</button>
                     if bar.steps.iter().all(Step::writes) {
-                        <button class="btn" aria-pressed={unanswered.to_string()} onclick={forget}
+                        <button class="btn" aria-pressed={unanswered.to_string()} onclick={toggle_reply}
                             title={t!("With no reply, the write might or might not have taken effect.")}>{ t!("No reply") }</button>
                     }
-                    <button class="btn" onclick={gone}>{ t!("Delete") }</button>
+                    <button class="btn" onclick={delete}>{ t!("Delete") }</button>
                 </p>
             </div>
         }
     }
 
-    fn step(&self, link: &Scope<Self>, bar: usize, place: usize, step: &Step) -> Html {
+    fn step_view(&self, link: &Scope<Self>, bar: usize, place: usize, step: &Step) -> Html {
         let key = step.key().clone();
         let writes = step.writes();
-        let with = |to: Step| change(link, move |board| board.bars[bar].steps[place] = to.clone());
+        let replace_with = |to: Step| change(link, move |board| board.bars[bar].steps[place] = to.clone());
         let newest = self.board.written(&key).pop();
-        let turn = if writes {
+        let switched = if writes {
             Step::Read(key.clone(), newest)
         } else {
             Step::Write(key.clone(), self.board.fresh_value())
         };
-        let typed = |act: fn(&mut Board, (usize, usize), &Rc<str>)| {
+        let on_text = |act: fn(&mut Board, (usize, usize), &Rc<str>)| {
             link.batch_callback(move |event: web_sys::Event| {
                 let text: Rc<str> = event.target_unchecked_into::<HtmlInputElement>().value().trim().into();
                 (!text.is_empty())
                     .then(|| Event::Change(Rc::new(move |board| act(board, (bar, place), &text))))
             })
         };
-        let on_key = typed(|board, (bar, place), key| {
+        let on_key = on_text(|board, (bar, place), key| {
             let step = &mut board.bars[bar].steps[place];
             *step = match step {
                 Step::Read(..) => Step::Read(key.clone(), None),
                 Step::Write(_, value) => Step::Write(key.clone(), value.clone()),
             };
         });
-        let on_value = typed(Board::rewrite);
-        let found = |value: Option<Rc<str>>| {
+        let on_value = on_text(Board::rewrite);
+        let value_button = |value: Option<Rc<str>>| {
             let chosen = step.value() == value.as_ref();
             let name = value.as_ref().map_or(t!("null"), |value| value).to_owned();
             html! {
-                <button key={name.clone()} class="btn" aria-pressed={chosen.to_string()} onclick={with(Step::Read(key.clone(), value))}>{ name }</button>
+                <button key={name.clone()} class="btn" aria-pressed={chosen.to_string()} onclick={replace_with(Step::Read(key.clone(), value))}>{ name }</button>
             }
         };
         let written = self.board.written(&key);
         // The write that this step reads from may since have been deleted.
-        let lost = step.value().filter(|value| !written.contains(value)).cloned();
-        let values = std::iter::once(None).chain(written.into_iter().chain(lost).map(Some));
+        let deleted = step.value().filter(|value| !written.contains(value)).cloned();
+        let values = std::iter::once(None).chain(written.into_iter().chain(deleted).map(Some));
         html! {
             <p key={place} class="board-step">
-                <button class="btn" onclick={with(turn)} title={t!("Switch read/write")}>{ if writes { t!(verb: "writes") } else { t!(verb: "reads") } }</button>
+                <button class="btn" onclick={replace_with(switched)} title={t!("Switch read/write")}>{ if writes { t!(verb: "writes") } else { t!(verb: "reads") } }</button>
                 <input class="field" aria-label={t!("Key")} value={key.to_string()} maxlength={NAME_MAX.to_string()} onchange={on_key} />
                 if writes {
                     <span aria-hidden="true">{ "←" }</span>
@@ -146,7 +146,7 @@ impl BoardPage {
                         maxlength={NAME_MAX.to_string()} onchange={on_value} />
                 } else {
                     <span>{ t!("and gets") }</span>
-                    <span class="board-found" role="group" aria-label={t!("Value read")}>{ for values.map(found) }</span>
+                    <span class="board-found" role="group" aria-label={t!("Value read")}>{ for values.map(value_button) }</span>
                 }
                 if place > 0 {
                     <button class="btn ghost" aria-label={t!("Remove this step")} onclick={change(link, move |board| drop(board.bars[bar].steps.remove(place)))}>{ "✕" }</button>

@@ -87,7 +87,7 @@ impl BoardPage {
             let letters = letters(&self.board, part).into_iter().enumerate();
             return html! { <g class="bad" aria-hidden="true">{ for letters.map(|(place, (bar, letter))| mark(place, bar, 0.0, letter)) }</g> };
         }
-        let Judged::Allowed(order) = &judgements.asked else { return html! {} };
+        let Judged::Allowed(order) = &judgements.verdict else { return html! {} };
         let at = effects(&self.board, order, self.model.respects_real_time());
         let number = |(place, (spot, at)): (usize, (&Spot, f64))| {
             mark(place, spot.bar, chart.x(at), (place + 1).to_string())

@@ -24,28 +24,24 @@ use web_sys::Element;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The lazily loaded view of the consistency board.
 pub static BOARD: Lazy<fn(u32, &Rc<Route>) -> Html> =
     lazy!(board: fn(u32, &Rc<Route>) -> Html = |key, route| html! { <BoardPage {key} {route} /> });
 
 /// How much work the check for each model may do before it gives up (see [`consistency_board::judge`]).
-const LIMIT: u32 = 20_000;
+const CHECK_BUDGET: u32 = 20_000;
 /// Boards with more bars than this are checked only after a short pause in editing.
 const IMMEDIATE_CHECK_BARS_MAX: usize = 120;
-/// How long a large board must stay unchanged before it is checked, in milliseconds.
-const PAUSE: u32 = 120;
+/// How long a large board must stay unchanged before it is checked.
+const CHECK_DELAY_MS: u32 = 120;
 
-/// Properties of [`BoardPage`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     route: Rc<Route>,
 }
 
-/// An event handled by the board page.
 pub enum Event {
     /// The width available to the board changed. Holds the new width, in pixels.
     Width(f64),
-    /// Pointer events: press, move, release and cancel.
     Press(PointerEvent),
     Move(PointerEvent),
     Release(PointerEvent),
@@ -54,21 +50,17 @@ pub enum Event {
     Key(usize, KeyboardEvent),
     /// Appends an operation after all the others.
     Append,
-    /// Applies an edit to the board.
     Change(Rc<dyn Fn(&mut Board)>),
     /// Sets whether pressing on empty space draws a write (`true`) or a read (`false`).
-    Draws(bool),
-    /// Undoes the last change.
+    DrawWrites(bool),
     Undo,
     /// Selects the consistency model whose verdict is explained.
-    Ask(Consistency),
+    SelectModel(Consistency),
     /// Loads an example history that distinguishes two models. Holds the example's index in [`EDGES`].
     Example(usize),
-    /// A file was read.
     File(Result<Board, String>),
     /// The delay before checking a large board has elapsed.
     Judge,
-    /// The link was copied.
     Copied,
 }
 
@@ -76,14 +68,14 @@ pub enum Event {
 struct Judgements {
     all: [PropertyStatus; Consistency::ALL.len()],
     /// The verdict of the selected model.
-    asked: Judged,
+    verdict: Judged,
     /// The smallest part of the history that the selected model forbids, if any.
     part: Option<ForbiddenPart>,
 }
 
 pub struct BoardPage {
     board: Board,
-    before: Vec<Board>,
+    undo_stack: Vec<Board>,
     selected: Option<usize>,
     model: Consistency,
     draws_writes: bool,
@@ -91,7 +83,7 @@ pub struct BoardPage {
     width: f64,
     /// `None` while the check is still pending.
     judgements: Option<Judgements>,
-    wait: Option<Timeout>,
+    check_timer: Option<Timeout>,
     /// The error from loading a link or a file, if any.
     error: Option<String>,
     /// The exercise that the reader came from, if any.
@@ -107,27 +99,27 @@ impl Component for BoardPage {
 
     fn create(ctx: &Context<Self>) -> Self {
         platform::set_title(t!("Consistency · Netsplit"));
-        let Route::Board(asked) = &*ctx.props().route else {
+        let Route::Board(query) = &*ctx.props().route else {
             unreachable!("only its own address leads here")
         };
-        let named =
-            |wanted: &str| asked.iter().find(|(name, _)| name == wanted).map(|(_, value)| value.as_str());
-        let known = named("model").and_then(|id| Consistency::ALL.into_iter().find(|model| model.id() == id));
-        let (board, error) = match named("bars").map(consistency_board::read) {
+        let param =
+            |wanted: &str| query.iter().find(|(name, _)| name == wanted).map(|(_, value)| value.as_str());
+        let model = param("model").and_then(|id| Consistency::ALL.into_iter().find(|model| model.id() == id));
+        let (board, error) = match param("bars").map(consistency_board::read) {
             Some(Ok(board)) => (board, None),
             Some(Err(why)) => (example(0), Some(format!("{why}."))),
             None => (example(0), None),
         };
         let mut page = BoardPage {
             board,
-            before: Vec::new(),
+            undo_stack: Vec::new(),
             selected: None,
-            model: known.unwrap_or(Consistency::Linearizable),
+            model: model.unwrap_or(Consistency::Linearizable),
             draws_writes: false,
             drag: None,
             width: 640.0,
             judgements: None,
-            wait: None,
+            check_timer: None,
             error,
             visit: ExerciseVisit::of(&platform::hash()),
             copied: false,
@@ -139,7 +131,7 @@ impl Component for BoardPage {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        if let Some(element) = self.scroll.cast::<Element>().filter(|_| first) {
+        if first && let Some(element) = self.scroll.cast::<Element>() {
             let link = ctx.link().clone();
             self.observer =
                 SizeObserver::new(&element, move |width, _| link.send_message(Event::Width(width)));
@@ -157,28 +149,28 @@ impl Component for BoardPage {
             Event::Change(change) => {
                 let mut board = self.board.clone();
                 change(&mut board);
-                self.alter(ctx, board);
+                self.commit(ctx, board);
             }
             Event::Append => {
                 let mut board = self.board.clone();
                 board.add(self.new_operation_at_end());
-                self.alter(ctx, board);
+                self.commit(ctx, board);
             }
-            Event::Draws(writes) => self.draws_writes = writes,
+            Event::DrawWrites(writes) => self.draws_writes = writes,
             Event::Undo => {
-                let Some(before) = self.before.pop() else { return false };
+                let Some(before) = self.undo_stack.pop() else { return false };
                 self.board = before;
                 self.selected = None;
                 self.recheck_and_update_url(ctx);
             }
-            Event::Ask(model) => {
+            Event::SelectModel(model) => {
                 self.model = model;
                 self.recheck_and_update_url(ctx);
             }
             Event::Example(place) => {
                 self.model = EDGES[place].stronger;
                 self.selected = None;
-                self.alter(ctx, example(place));
+                self.commit(ctx, example(place));
                 // On a phone, the model hierarchy is far below the bars.
                 if platform::media("(max-width: 900px)") {
                     platform::show_element("board-lanes");
@@ -186,7 +178,7 @@ impl Component for BoardPage {
             }
             Event::File(Ok(board)) => {
                 self.selected = None;
-                self.alter(ctx, board);
+                self.commit(ctx, board);
             }
             Event::File(Err(why)) => self.error = Some(why),
             Event::Judge => self.judge(),
@@ -236,9 +228,9 @@ impl BoardPage {
     }
 
     /// Replaces the board, pushing the old one onto the undo stack if the two differ.
-    fn alter(&mut self, ctx: &Context<Self>, board: Board) {
+    fn commit(&mut self, ctx: &Context<Self>, board: Board) {
         if self.board != board {
-            self.before.push(self.board.clone());
+            self.undo_stack.push(self.board.clone());
             self.error = None;
         }
         self.board = board;
@@ -248,10 +240,10 @@ impl BoardPage {
     /// Checks the board again, after a short delay if it is large, and updates the URL.
     fn recheck_and_update_url(&mut self, ctx: &Context<Self>) {
         self.copied = false;
-        self.wait = None;
+        self.check_timer = None;
         // Always keep an empty lane to draw in.
-        let busy = |client: usize| self.board.bars.iter().any(|bar| bar.client == client);
-        if self.board.clients.len() < 2 || busy(self.board.clients.len() - 1) {
+        let has_bars = |client: usize| self.board.bars.iter().any(|bar| bar.client == client);
+        if self.board.clients.len() < 2 || has_bars(self.board.clients.len() - 1) {
             self.board.add_client();
         }
         if self.board.bars.len() <= IMMEDIATE_CHECK_BARS_MAX {
@@ -259,7 +251,7 @@ impl BoardPage {
         } else {
             self.judgements = None;
             let link = ctx.link().clone();
-            self.wait = Some(Timeout::new(PAUSE, move || link.send_message(Event::Judge)));
+            self.check_timer = Some(Timeout::new(CHECK_DELAY_MS, move || link.send_message(Event::Judge)));
         }
         if self.drag.is_none() {
             platform::set_address(&self.address());
@@ -267,14 +259,14 @@ impl BoardPage {
     }
 
     fn judge(&mut self) {
-        let asked = consistency_board::judge(&self.board, self.model, LIMIT);
-        let forbidden = matches!(asked, Judged::Forbidden(_));
+        let verdict = consistency_board::judge(&self.board, self.model, CHECK_BUDGET);
+        let forbidden = matches!(verdict, Judged::Forbidden(_));
         self.judgements = Some(Judgements {
-            all: consistency_board::judge_all(&self.board, LIMIT),
+            all: consistency_board::judge_all(&self.board, CHECK_BUDGET),
             part: forbidden
-                .then(|| consistency_board::smallest_forbidden_part(&self.board, self.model, LIMIT))
+                .then(|| consistency_board::smallest_forbidden_part(&self.board, self.model, CHECK_BUDGET))
                 .flatten(),
-            asked,
+            verdict,
         });
     }
 
@@ -296,9 +288,9 @@ impl BoardPage {
         BoardOperation { client, from, to: Some(to), steps: vec![step] }
     }
 
-    /// Hit-tests a point on the board, with a larger tolerance for touch.
     fn hit(&self, at: (f64, f64), touch: bool) -> Hit {
-        self.chart().hit(&self.board, at, if touch { 12.0 } else { 4.0 })
+        let tolerance_px = if touch { 12.0 } else { 4.0 };
+        self.chart().hit(&self.board, at, tolerance_px)
     }
 }
 

@@ -41,13 +41,13 @@ impl BoardPage {
         let lines = lines(&name, width);
         let top = y + 4.5 - 15.0 * (lines.len() - 1) as f64 / 2.0;
         let line = |(place, line): (usize, &String)| html! { <text key={place} x={px(x)} y={px(top + 15.0 * place as f64)}>{ line }{ " " }</text> };
-        let press = link.callback(move |_: MouseEvent| Event::Ask(model));
+        let press = link.callback(move |_: MouseEvent| Event::SelectModel(model));
         let key = link.batch_callback(move |event: KeyboardEvent| {
             let pressed = matches!(event.key().as_str(), "Enter" | " ");
             if pressed {
                 event.prevent_default();
             }
-            pressed.then_some(Event::Ask(model))
+            pressed.then_some(Event::SelectModel(model))
         });
         html! {
             <g key={model.id()} class={class!("board-model", says)} role="button" tabindex="0" data-model={model.id()} data-verdict={standing.map(PropertyStatus::as_str)}

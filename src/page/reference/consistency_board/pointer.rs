@@ -7,9 +7,7 @@ use netsplit_draw::consistency_board::chart::Hit;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The state of a press or drag in progress.
 pub struct DragState {
-    /// The part of the board that was pressed.
     hit: Hit,
     /// The position of the press, in fractional ticks. For a press inside a bar, this is relative to the
     /// bar's start.
@@ -70,6 +68,7 @@ impl BoardPage {
                 let _ = element.set_pointer_capture(drag.pointer);
             }
         }
+
         let tick = chart.tick_at(at.0);
         let hit = drag.hit;
         let from = drag.from;
@@ -87,11 +86,11 @@ impl BoardPage {
                 self.selected = board.add(bar).then(|| board.bars.len() - 1);
             }
         }
-        self.show(ctx, board)
+        self.preview(ctx, board)
     }
 
     /// Previews `board` without adding an undo step. Returns whether the board changed.
-    fn show(&mut self, ctx: &Context<Self>, board: Board) -> bool {
+    fn preview(&mut self, ctx: &Context<Self>, board: Board) -> bool {
         let changed = self.board != board;
         if changed {
             self.board = board;
@@ -103,19 +102,21 @@ impl BoardPage {
     pub(super) fn on_pointer_up(&mut self, ctx: &Context<Self>, event: &PointerEvent) {
         let at = self.point(event);
         let Some(drag) = self.drag.take() else { return };
-        if let (Hit::Lane(client), false) = (drag.hit, drag.moved) {
+        if !drag.moved
+            && let Hit::Lane(client) = drag.hit
+        {
             let from = libm::floor(self.chart().tick_at(at.0)) as u32;
-            let room = (1..=DEFAULT_TICKS)
+            let free_length = (1..=DEFAULT_TICKS)
                 .rev()
                 .find(|length| self.board.is_free(client, (from, from + length), None));
-            if let Some(length) = room {
+            if let Some(length) = free_length {
                 let bar = self.new_operation(&self.board, client, from, from + length);
                 self.board.add(bar);
                 self.selected = Some(self.board.bars.len() - 1);
             }
         }
         if self.board != drag.before {
-            self.before.push(drag.before);
+            self.undo_stack.push(drag.before);
         }
         self.recheck_and_update_url(ctx);
     }
@@ -134,14 +135,13 @@ impl BoardPage {
         let from = bar.from;
         let to = bar.end();
         let mut board = self.board.clone();
-        let left = event.key() == "ArrowLeft";
         let right = event.key() == "ArrowRight";
         match event.key().as_str() {
             "ArrowLeft" | "ArrowRight" if event.shift_key() => {
                 board.stretch(place, true, if right { to + 1 } else { to.saturating_sub(1) });
             }
             "ArrowLeft" | "ArrowRight" => {
-                let next = if left { from.saturating_sub(1) } else { from + 1 };
+                let next = if right { from + 1 } else { from.saturating_sub(1) };
                 if board.is_free(client, (next, next + to - from), Some(place)) {
                     board.shift(place, client, next);
                 }
@@ -162,7 +162,7 @@ impl BoardPage {
         }
         event.prevent_default();
         self.selected = (board.bars.len() == self.board.bars.len()).then_some(place);
-        self.alter(ctx, board);
+        self.commit(ctx, board);
         if self.selected.is_none() {
             platform::focus("board-add");
         }

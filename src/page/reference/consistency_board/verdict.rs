@@ -12,15 +12,15 @@ impl BoardPage {
     pub(super) fn verdict_view(&self) -> Html {
         let name = capital(tr(self.model.full_name()));
         let about = html! { <p class="hint">{ tr(self.model.about()) }</p> };
-        let Some(Judgements { asked, part, .. }) = &self.judgements else {
+        let Some(Judgements { verdict, part, .. }) = &self.judgements else {
             return html! { <section class="board-verdict"><h2>{ name }</h2>{ about }</section> };
         };
-        let (sign, says, head) = match asked {
+        let (sign, says, head) = match verdict {
             Judged::Allowed(_) => ("✔", "allows", t!("{name}: allowed", name)),
             Judged::Forbidden(_) => ("✖", "forbids", t!("{name}: forbidden", name)),
             Judged::Unknown(_) => ("?", "unsure", name),
         };
-        let why = match (asked, part) {
+        let why = match (verdict, part) {
             (Judged::Allowed(_), _) => html! { <p>{ allowed(self.model) }</p> },
             (Judged::Unknown(why), _) => html! { <p>{ doubt(*why) }</p> },
             (_, Some(part)) if !part.reasons.is_empty() => {
@@ -33,7 +33,7 @@ impl BoardPage {
             }
         };
         html! {
-            <section class={class!("board-verdict", says)} data-verdict={asked.standing().as_str()}>
+            <section class={class!("board-verdict", says)} data-verdict={verdict.standing().as_str()}>
                 <div role="status"><h2><span aria-hidden="true">{ sign }{ " " }</span>{ head }</h2></div>
                 { about }
                 { why }

@@ -80,41 +80,42 @@ fn CoursePage(Props { course, address }: &Props) -> Html {
     let contents = use_memo((), |()| Contents::load());
     let update = use_fresh_progress();
     let title = if course.title.is_empty() { t!("Course").to_owned() } else { course.title.clone() };
-    let this_week = course.starts.as_deref().and_then(|date| course.week_on_day(platform::days_since(date)));
-    use_effect_with((title.clone(), address.week.or(this_week)), |(title, week)| {
+    let starts = course.starts.as_deref();
+    let this_week = starts.and_then(|date| course.week_on_day(platform::days_since(date)));
+    let shown_week = address.week.or(this_week);
+    use_effect_with((title.clone(), shown_week), |(title, week)| {
         platform::set_title(&format!("{title} · Netsplit"));
         if let Some(index) = week {
             platform::show_element(&heading_id(*index));
         }
     });
-    let own = match &address.source {
+
+    let link_prefix = match &address.source {
         Source::Shipped(shipped) => format!("#/course/{}?", shipped.id),
         Source::File(path) => format!("#/course?from={path}&"),
         Source::Blank | Source::Link(_) => course.address() + "?",
     };
     let is_shipped = matches!(address.source, Source::Shipped(_));
-    use_effect_with((own.clone(), title.clone()), move |(own, title)| {
+    use_effect_with((link_prefix.clone(), title.clone()), move |(link_prefix, title)| {
         if !is_shipped {
-            recent::remember_opened(own.trim_end_matches(['?', '&']), title);
+            recent::remember_opened(link_prefix.trim_end_matches(['?', '&']), title);
         }
     });
+
     let on_tick = Callback::from(move |(address, is_ticked): (String, bool)| {
         set_ticked(&address, is_ticked);
         update.force_update();
     });
     let week_view = |(index, week): (usize, &Week)| {
         let number = index + 1;
-        let date = course
-            .starts
-            .as_deref()
-            .map(|date| platform::day_and_month(date, 7 * index as u32, spoken().code));
+        let date = starts.map(|date| platform::day_and_month(date, 7 * index as u32, spoken().code));
         let assignments = course.assignments(week);
         html! {
-            <section class={classes!("week", (address.week.or(this_week) == Some(index)).then_some("current"))}
+            <section class={classes!("week", (shown_week == Some(index)).then_some("current"))}
                 data-week={number.to_string()} aria-labelledby={heading_id(index)}>
                 <div class="week-words">
                     <p class="course-facts">
-                        <a href={format!("{own}week={number}")}>{ t!("Week {number}", number) }</a>
+                        <a href={format!("{link_prefix}week={number}")}>{ t!("Week {number}", number) }</a>
                         if let Some(date) = date { <span>{ date }</span> }
                         if this_week == Some(index) { <b>{ t!("This week") }</b> }
                     </p>
@@ -125,7 +126,7 @@ fn CoursePage(Props { course, address }: &Props) -> Html {
             </section>
         }
     };
-    let weeks = &course.weeks[address.week.or(this_week).unwrap_or(0)..];
+    let weeks = &course.weeks[shown_week.unwrap_or(0)..];
     let next = weeks.iter().flat_map(|week| course.assignments(week)).find(|assignment| !is_done(assignment));
     html! {
         <div class="catalogue courses one-course">

@@ -18,15 +18,15 @@ pub struct Props {
 pub fn ChallengeTask(Props { item, run, on_run, on_next }: &Props) -> Html {
     // The lab has already said whether the goal was reached, so this verdict gives nothing away.
     let verdict = use_memo((*item, run.clone()), |(item, run)| (!run.is_empty()).then(|| item.check(run)));
-    let (standing, said) = match &*verdict {
+    let (status, text) = match &*verdict {
         None => ("open", None),
         Some(Ok(actions)) => {
-            let said = tn!(
+            let text = tn!(
                 *actions as u64,
                 "This run solves the challenge in {n} action.",
                 "This run solves the challenge in {n} actions."
             );
-            ("solved", Some(said))
+            ("solved", Some(text))
         }
         Some(Err(why)) => ("wrong", Some(why.to_string())),
     };
@@ -37,11 +37,11 @@ pub fn ChallengeTask(Props { item, run, on_run, on_next }: &Props) -> Html {
         }
     };
     html! {
-        <section class={classes!("exercise-part", "homework-start", standing)} data-challenge={standing}>
+        <section class={classes!("exercise-part", "homework-start", status)} data-challenge={status}>
             <p>{ tr(item.challenge.caption) }</p>
             <p class="hint">{ t!("Reach the goal in the lab, then come back here. You can use as many actions and attempts as you like.") }</p>
             <RunField start={item.address()} link={run.clone()} {edit} />
-            <div role="status">{ for said.map(|said| html! { <p class="said">{ said }</p> }) }</div>
+            <div role="status">{ for text.map(|text| html! { <p class="said">{ text }</p> }) }</div>
             <p class="buttons"><button type="button" class="btn primary" onclick={on_next.reform(|_| ())}>{ t!("Continue") }</button></p>
         </section>
     }

@@ -67,8 +67,8 @@ impl Component for MarkingPage {
                 }
             }
             Event::Pasted => {
-                if let Some(area) =
-                    self.pasted.cast::<HtmlTextAreaElement>().filter(|area| !area.value().is_empty())
+                if let Some(area) = self.pasted.cast::<HtmlTextAreaElement>()
+                    && !area.value().is_empty()
                 {
                     self.marking.add(t!("Pasted text"), Ok(area.value().into_bytes()));
                     area.set_value("");
@@ -88,7 +88,7 @@ impl Component for MarkingPage {
                 let _ = platform::save_bytes(&name, "text/csv", write(&self.marking).as_bytes());
             }
         }
-        self.work(ctx);
+        self.mark_slice(ctx);
         true
     }
 
@@ -98,10 +98,11 @@ impl Component for MarkingPage {
         // Claiming the event keeps the window's own handler from opening the first file as a log.
         let ondrop = link.batch_callback(|event: DragEvent| {
             let files = files_in(event.data_transfer()?.files().as_ref());
-            (!files.is_empty()).then(|| {
-                event.prevent_default();
-                Event::Files(files)
-            })
+            if files.is_empty() {
+                return None;
+            }
+            event.prevent_default();
+            Some(Event::Files(files))
         });
         let onchange = link.callback(|event: web_sys::Event| {
             let field = event.target_unchecked_into::<HtmlInputElement>();
@@ -142,9 +143,9 @@ impl MarkingPage {
     }
 
     /// Marks for one slice of time, and arranges for the work to continue.
-    fn work(&mut self, ctx: &Context<Self>) {
-        let until = platform::now() + SLICE_MS;
-        while platform::now() < until && self.marking.step() {}
+    fn mark_slice(&mut self, ctx: &Context<Self>) {
+        let deadline = platform::now() + SLICE_MS;
+        while platform::now() < deadline && self.marking.step() {}
         let link = ctx.link().clone();
         self.next_slice =
             (self.marking.waiting() > 0).then(|| Timeout::new(0, move || link.send_message(Event::Continue)));
@@ -204,9 +205,8 @@ pub fn AskForLink() -> Html {
         let error = error.setter();
         move |event: SubmitEvent| {
             event.prevent_default();
-            match Homework::query_in(
-                &field.cast::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default(),
-            ) {
+            let link = field.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+            match Homework::query_in(&link) {
                 Ok(query) => platform::go(&format!("#/mark?{query}")),
                 Err(why) => error.set(capital(&why.to_string())),
             }

@@ -41,7 +41,10 @@ pub async fn prepare(query: String) -> Result<Option<String>, LoadError> {
 /// Like [`prepare`], for the marking page.
 pub async fn prepare_marking(query: String) -> Result<Option<String>, LoadError> {
     load(&query).await?;
-    Ok(Homework::parse(&query).err().filter(|_| !query.is_empty()).map(|why| why.to_string()))
+    if query.is_empty() {
+        return Ok(None);
+    }
+    Ok(Homework::parse(&query).err().map(|why| why.to_string()))
 }
 
 pub fn page(key: u32, query: &str) -> Option<Html> {

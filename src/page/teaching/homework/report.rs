@@ -6,7 +6,6 @@ use netsplit_practice::homework::{CommonMistake, Homework, Marked, Marking, Mark
 use netsplit_text::{marked, t, tn};
 use yew::prelude::*;
 
-/// The number of common mistakes to show.
 const MISTAKES_SHOWN: usize = 5;
 
 /// Renders the results. Links open in a new tab, because leaving the page would discard the marks.
@@ -51,16 +50,16 @@ pub fn view(marking: &Marking, on_choose: &Callback<String>) -> Html {
 
 fn conflict_view(homework: &Homework, conflict: &[&Marked], on_choose: &Callback<String>) -> Html {
     let id = conflict[0].hand_in.student.as_str();
-    let option = |it: &Marked| {
-        let source = it.sources[0].clone();
+    let option = |entry: &Marked| {
+        let source = entry.sources[0].clone();
         html! {
             <p>
                 <label>
-                    <input type="radio" name={format!("counts-{id}")} checked={it.status.counts()}
+                    <input type="radio" name={format!("counts-{id}")} checked={entry.status.counts()}
                         onchange={on_choose.reform(move |_| source.clone())} />
-                    { format!("{} · {}", it.sources.join(", "), it.marks.total()) }
+                    { format!("{} · {}", entry.sources.join(", "), entry.marks.total()) }
                 </label>
-                <a href={homework.hand_in_address(&it.hand_in)} target="_blank">{ t!("See the answers") }</a>
+                <a href={homework.hand_in_address(&entry.hand_in)} target="_blank">{ t!("See the answers") }</a>
             </p>
         }
     };
@@ -137,13 +136,13 @@ fn table_view(marking: &Marking) -> Html {
     let titles = homework.task_titles();
     let task = |(index, title): (usize, String)| html! { <th scope="col" class="num">{ format!("{}.\u{a0}{title}", index + 1) }</th> };
     let cell = |points: Points| html! { <td class="num">{ marked(points.number()) }</td> };
-    let row = |it: &Marked| {
+    let row = |entry: &Marked| {
         html! {
-            <tr class={classes!((!it.status.counts()).then_some("duplicate"))}>
-                <th scope="row"><a href={homework.hand_in_address(&it.hand_in)} target="_blank">{ it.hand_in.student.as_str() }</a></th>
-                { cell(it.marks.total()) }
-                { for it.marks.by_task().into_iter().map(cell) }
-                <td>{ it.sources.join(", ") }{ feedback_view(&it.marks, &titles) }</td>
+            <tr class={classes!((!entry.status.counts()).then_some("duplicate"))}>
+                <th scope="row"><a href={homework.hand_in_address(&entry.hand_in)} target="_blank">{ entry.hand_in.student.as_str() }</a></th>
+                { cell(entry.marks.total()) }
+                { for entry.marks.by_task().into_iter().map(cell) }
+                <td>{ entry.sources.join(", ") }{ feedback_view(&entry.marks, &titles) }</td>
             </tr>
         }
     };
@@ -161,7 +160,7 @@ fn table_view(marking: &Marking) -> Html {
                             <th scope="col">{ t!("File") }</th>
                         </tr>
                     </thead>
-                    <tbody>{ for marking.marked().iter().filter(|it| !it.status.is_superseded()).map(row) }</tbody>
+                    <tbody>{ for marking.marked().iter().filter(|entry| !entry.status.is_superseded()).map(row) }</tbody>
                 </table>
             </div>
         </section>

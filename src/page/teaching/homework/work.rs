@@ -11,8 +11,7 @@ use netsplit_practice::{Answer, Points};
 use netsplit_text::{marked, t, tn};
 use yew::prelude::*;
 
-/// The id of the heading of the current step.
-const STEP: &str = "homework-step";
+const STEP_HEADING_ID: &str = "homework-step";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -50,7 +49,7 @@ struct State {
     /// Whether some saved answers were dropped, because their tasks have changed.
     has_lost_answers: bool,
     step: usize,
-    has_moved: bool,
+    has_step_changed: bool,
 }
 
 impl Component for Work {
@@ -61,20 +60,23 @@ impl Component for Work {
         let Props { homework, student, saved, .. } = ctx.props();
         Work(Variant::new(homework, student).map(|variant| {
             let (hand_in, changed) =
-                saved.as_ref().map_or_else(|| (variant.blank(), Vec::new()), |it| variant.resume(it));
+                saved.as_ref().map_or_else(|| (variant.blank(), Vec::new()), |saved| variant.resume(saved));
             let tasks = homework.task_count();
             let first_open = (0..tasks).find(|task| !is_done(&hand_in, *task)).unwrap_or(tasks);
             let step =
                 platform::kept(&step_key(&variant)).and_then(|step| step.parse().ok()).unwrap_or(first_open);
-            State { variant, hand_in, has_lost_answers: !changed.is_empty(), step, has_moved: true }
+            State { variant, hand_in, has_lost_answers: !changed.is_empty(), step, has_step_changed: true }
         }))
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
-        let Ok(State { variant, hand_in, step, has_moved, .. }) = &mut self.0 else { return false };
+        let Ok(State { variant, hand_in, step, has_step_changed, .. }) = &mut self.0 else { return false };
         let before = hand_in.clone();
         match event {
-            Event::Show(index) => (*step, *has_moved) = (index, true),
+            Event::Show(index) => {
+                *step = index;
+                *has_step_changed = true;
+            }
             Event::Answer(task, part, answer) => hand_in.answers[task][part] = answer,
             Event::Run(index, link) => hand_in.runs[index] = link,
             Event::Finish => {
@@ -91,10 +93,10 @@ impl Component for Work {
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         if let Ok(state) = &mut self.0
-            && std::mem::take(&mut state.has_moved)
+            && std::mem::take(&mut state.has_step_changed)
         {
             platform::keep(&step_key(&state.variant), Some(&state.step.to_string()));
-            platform::focus(STEP);
+            platform::focus(STEP_HEADING_ID);
         }
     }
 
@@ -104,7 +106,7 @@ impl Component for Work {
             Err(why) => return html! { <p role="alert">{ why.to_string() }</p> },
         };
         let Props { homework, student, notice, on_other_id, is_finished, .. } = ctx.props();
-        let lost = state.has_lost_answers.then(|| {
+        let lost_answers_notice = state.has_lost_answers.then(|| {
             t!("Netsplit has been updated since these answers were saved, and some tasks have changed. The answers to those tasks were removed.")
         });
         html! {
@@ -121,7 +123,7 @@ impl Component for Work {
                     </div>
                     if !is_finished { { state.steps_view(ctx) } }
                 </div>
-                <div role="alert">{ for lost.into_iter().chain(*notice).map(|text| html! { <p class="homework-notice">{ text }</p> }) }</div>
+                <div role="alert">{ for lost_answers_notice.into_iter().chain(*notice).map(|text| html! { <p class="homework-notice">{ text }</p> }) }</div>
                 if state.step < homework.task_count() && !is_finished {
                     { state.task_view(ctx) }
                 } else {
@@ -184,7 +186,7 @@ impl State {
         };
         html! {
             <>
-                <h2 id={STEP} class="homework-step" tabindex="-1">
+                <h2 id={STEP_HEADING_ID} class="homework-step" tabindex="-1">
                     { format!("{}. {} ", task + 1, homework.task_titles()[task]) }<small>{ Points { halves: 2 * worth }.to_string() }</small>
                 </h2>
                 <div>{ body }</div>
@@ -204,7 +206,7 @@ impl State {
     fn last_step_view(&self, ctx: &Context<Work>) -> Html {
         let Props { homework, on_finish, is_finished, .. } = ctx.props();
         let progress = (0..homework.task_count()).map(|task| self.hand_in.progress(task));
-        let open: usize = progress.map(|(answered, questions)| questions - answered).sum();
+        let unanswered: usize = progress.map(|(answered, questions)| questions - answered).sum();
         let status = if *is_finished {
             let earned = marked(Marks::of(&self.variant, &self.hand_in).total().number());
             t!(
@@ -212,18 +214,18 @@ impl State {
                 earned,
                 worth = homework.worth().number()
             )
-        } else if open == 0 {
+        } else if unanswered == 0 {
             t!("You have answered every question.").to_owned()
         } else {
             tn!(
-                open as u64,
+                unanswered as u64,
                 "You haven't answered {n} question yet.",
                 "You haven't answered {n} questions yet."
             )
         };
         html! {
-            <section class="homework-card homework-start" data-open-questions={open.to_string()}>
-                <h2 id={STEP} tabindex="-1">{ t!("Hand in") }</h2>
+            <section class="homework-card homework-start" data-open-questions={unanswered.to_string()}>
+                <h2 id={STEP_HEADING_ID} tabindex="-1">{ t!("Hand in") }</h2>
                 <p role="status">{ status }</p>
                 { for self.failed_runs().map(|number| html! {
                     <p class="homework-notice">{ t!("Your run for task {number} doesn't solve the challenge, so it earns no points.", number) }</p>

@@ -28,8 +28,8 @@ impl Edit {
                 draft.toggle(form, option);
                 if let Form::Order(items) = form {
                     // The toggled item has moved, so focus the first item that hasn't been placed yet.
-                    let left = (0..items.len()).find(|item| !draft.answer.contains(&(*item as u32)));
-                    return Some(control_id(left.unwrap_or(option as usize)));
+                    let unplaced = (0..items.len()).find(|item| !draft.answer.contains(&(*item as u32)));
+                    return Some(control_id(unplaced.unwrap_or(option as usize)));
                 }
             }
             Edit::ToggleNone => draft.toggle_none(),
@@ -53,9 +53,8 @@ pub fn hint(form: &Form, level: Level, is_in_figure: bool) -> Option<String> {
         Form::Numbers { .. } | Form::Run { .. } => return None,
         Form::One(_) if !is_in_figure => return None,
         Form::One(_) => t!("Choose one, here or in the figure.").to_owned(),
-        Form::Many(_) if !level.allows_none() => {
-            is_in_figure.then(|| t!("You can choose here or in the figure."))?.to_owned()
-        }
+        Form::Many(_) if !level.allows_none() && !is_in_figure => return None,
+        Form::Many(_) if !level.allows_none() => t!("You can choose here or in the figure.").to_owned(),
         Form::Many(_) if is_in_figure => t!("Choose all that apply, here or in the figure.").to_owned(),
         Form::Many(_) => t!("Choose all that apply.").to_owned(),
         Form::Order(_) => t!("Pick the items in order. To undo a choice, pick that item again.").to_owned(),
@@ -142,7 +141,7 @@ fn choices(form: &Form, level: Level, draft: &Draft, edit: &Callback<Edit>) -> H
 
 /// Renders an ordering question. Items that have been placed appear first, in order, followed by the rest.
 fn order(items: &[String], draft: &Draft, edit: &Callback<Edit>) -> Html {
-    let waiting = (0..items.len() as u32).filter(|item| !draft.answer.contains(item));
+    let unplaced = (0..items.len() as u32).filter(|item| !draft.answer.contains(item));
     let item = |(place, item): (usize, u32)| {
         let is_placed = place < draft.answer.len();
         let onclick = edit.reform(move |_| Edit::Toggle(item));
@@ -153,5 +152,5 @@ fn order(items: &[String], draft: &Draft, edit: &Callback<Edit>) -> Html {
             </button>
         }
     };
-    draft.answer.iter().copied().chain(waiting).enumerate().map(item).collect()
+    draft.answer.iter().copied().chain(unplaced).enumerate().map(item).collect()
 }

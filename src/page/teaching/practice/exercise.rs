@@ -138,12 +138,12 @@ impl Component for ExercisePage {
             reveal: link.callback(|_| Event::Reveal),
         };
         let figure = |figure: ExerciseFigure| html! { <InteractiveFigure {figure} marks={marks.clone()} edit={editor.edit.clone()} /> };
-        let recent = self.attempt.reached().filter(|(_, state)| state.latest.is_some()).count();
+        let answered = self.attempt.reached().filter(|(_, state)| state.latest.is_some()).count();
         let parts = self
             .attempt
             .reached()
             .enumerate()
-            .map(|(i, (part, state))| part_view(i, part, state, i + 1 == recent, &editor));
+            .map(|(i, (part, state))| part_view(i, part, state, i + 1 == answered, &editor));
         html! {
             <div class="catalogue practice" data-exercise={kind.id} data-level={self.task.level.number().to_string()}>
                 { self.topic.map_or_else(page_header, practice_header) }
@@ -181,11 +181,11 @@ fn resumed_draft(attempt: &Attempt) -> Draft {
 }
 
 impl ExercisePage {
-    fn answer(&mut self, give: impl FnOnce(&mut Attempt)) {
+    fn answer(&mut self, respond: impl FnOnce(&mut Attempt)) {
         let finished =
             |attempt: &Attempt| attempt.reached().filter(|(_, state)| state.right_answer().is_some()).count();
         let before = finished(&self.attempt);
-        give(&mut self.attempt);
+        respond(&mut self.attempt);
         self.progress = storage::save_attempt(self.task, &self.attempt);
         if finished(&self.attempt) > before {
             self.draft = resumed_draft(&self.attempt);
@@ -245,6 +245,7 @@ impl ExercisePage {
             return html! { <p class="hint">{ t!("Part {number} of {parts}", number = self.attempt.reached().count(), parts) }</p> };
         }
         let flawless = self.attempt.reached().filter(|(_, state)| state.is_flawless()).count();
+        let is_solved = flawless == parts;
         let next = match sequence {
             Sequence::Adaptive(among) => suggestion_view(&self.progress, among, t!("Next exercise")),
             Sequence::Worksheet { plan, tasks, index } if index + 1 < tasks.len() => {
@@ -263,11 +264,11 @@ impl ExercisePage {
             _ => Html::default(),
         };
         let result = html! {
-            <section id={END} class="exercise-end" tabindex="-1" aria-labelledby="exercise-result" data-solved={(flawless == parts).to_string()}>
+            <section id={END} class="exercise-end" tabindex="-1" aria-labelledby="exercise-result" data-solved={is_solved.to_string()}>
                 <h2 id="exercise-result">
-                    { if flawless == parts { t!("Solved on the first try").to_owned() } else { t!("{flawless} of {parts} parts right on the first try", flawless, parts) } }
+                    { if is_solved { t!("Solved on the first try").to_owned() } else { t!("{flawless} of {parts} parts right on the first try", flawless, parts) } }
                 </h2>
-                if flawless == parts && self.progress.is_mastered(self.task.kind, self.task.level) {
+                if is_solved && self.progress.is_mastered(self.task.kind, self.task.level) {
                     <p class="mastered">{ t!("You've mastered this level.") }</p>
                 }
                 { next }
