@@ -1,13 +1,13 @@
 //! The card that tells the true story behind a scene and offers its remedy. It heads the *Break it* panel, and
 //! opens as a dialog where that panel is out of sight.
 
+use crate::page::run::scene_description::scene_description;
 use crate::page::widgets::lazy_view::{lazy_view, load_error_view};
 use netsplit_catalogue::incidents;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::{Dialog, Msg};
-use netsplit_engine::player::{Player, Setup, queries};
-use netsplit_engine::scenario::RoleBinding;
+use netsplit_engine::player::{Player, queries};
 use netsplit_kit::lab::{Incident, IncidentKind, RemedySource};
 use netsplit_text::{t, tr};
 use yew::platform::spawn_local;
@@ -80,9 +80,9 @@ pub fn dateline(incident: &Incident) -> String {
 }
 
 fn what_to_watch(player: &Player) -> Option<String> {
-    let Setup { lab, settings, seed, scene, .. } = &player.current_branch().setup;
-    let scene = lab.scene((*scene)?)?;
-    Some(player.names().with_titles(&RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about))))
+    let setup = &player.current_branch().setup;
+    let scene = setup.lab.scene(setup.scene?)?;
+    Some(player.names().with_titles(&scene_description(scene, setup)))
 }
 
 #[component]

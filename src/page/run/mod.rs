@@ -12,6 +12,7 @@ pub mod panels;
 pub mod playback_bar;
 pub mod presentation;
 pub mod run_header;
+pub mod scene_description;
 pub mod search;
 pub mod solved_challenges;
 pub mod stage;

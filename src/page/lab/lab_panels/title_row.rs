@@ -4,11 +4,11 @@ use crate::page::header::topic_bar::{TopicPage, topic_bar_view};
 use crate::page::lesson::{ActiveLesson, LessonLink};
 use crate::page::programs::TITLE_CONTROLS;
 use crate::page::run::incident::incident_button;
+use crate::page::run::scene_description::scene_description;
 use crate::page::widgets::menu::Menu;
 use netsplit_draw::icons::{self, icon};
 use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_engine::player::{Player, Setup};
-use netsplit_engine::scenario::RoleBinding;
 use netsplit_kit::lab::Scene;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
@@ -95,7 +95,7 @@ pub fn title_row_view(row: &TitleRow) -> Html {
 }
 
 fn scenario_menu(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let Setup { lab, settings, seed, scene, goal, .. } = &player.current_branch().setup;
+    let setup @ Setup { lab, scene, goal, .. } = &player.current_branch().setup;
     // Acting is the point of a challenge, but it makes a scene's title and description untrue.
     let is_own = goal.is_none() && player.current_branch().is_readers_own();
     let current = scene.filter(|_| !is_own);
@@ -111,9 +111,7 @@ fn scenario_menu(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let scene = |scene: &'static Scene| {
         let is_current = current == Some(scene.id);
         let about = if is_current {
-            player
-                .names()
-                .with_titles(&RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about)))
+            player.names().with_titles(&scene_description(scene, setup))
         } else {
             tr(scene.about).to_owned()
         };

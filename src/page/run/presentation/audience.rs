@@ -1,6 +1,7 @@
 //! The audience window's side of a talk. The audience window sends its status to the notes window and
 //! receives the speaker's actions in return.
 
+use crate::page::run::scene_description::scene_description;
 use crate::platform::{self, Channel, Listener};
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route;
@@ -11,9 +12,8 @@ use netsplit_engine::controls::presentation_messages::{
 };
 use netsplit_engine::controls::{LessonAction, Msg, caption_of_run};
 use netsplit_engine::player::{Player, Setup, StepSize};
-use netsplit_engine::scenario::RoleBinding;
 use netsplit_sim::{Frame, Health, Input, NodeId};
-use netsplit_text::{t, tr};
+use netsplit_text::t;
 use yew::Callback;
 
 /// The maximum number of nodes listed in a status message. Any further nodes are only counted.
@@ -101,7 +101,7 @@ impl Audience {
     /// Returns the run's caption, or the scene's description if there is no caption.
     fn about(&mut self, player: &Player) -> String {
         let own = caption_of_run(player);
-        let Setup { lab, settings, seed, scene, .. } = &player.current_branch().setup;
+        let setup @ Setup { lab, seed, scene, .. } = &player.current_branch().setup;
         if !own.is_empty() || player.current_branch().is_readers_own() {
             return own;
         }
@@ -109,7 +109,7 @@ impl Audience {
 
         let text = match self.scene.take() {
             Some((id, cached_seed, text)) if id == scene.id && cached_seed == *seed => text,
-            _ => RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about)),
+            _ => scene_description(scene, setup),
         };
         self.scene = Some((scene.id, *seed, text.clone()));
         player.names().with_titles(&text)
