@@ -9,6 +9,7 @@ use netsplit_engine::search::{Failure, SearchQuestion, Shrinker};
 use netsplit_kit::lab::{Aim, Challenge, GOAL_TIMEOUT};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_test_support::runs::player_of;
 use std::collections::BTreeSet;
 
 const N2: NodeId = NodeId(1);
@@ -26,7 +27,7 @@ fn time_out(server: NodeId) -> Input {
 /// Plays a challenge with the given actions. Returns the number of actions used if the goal was reached.
 pub fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)]) -> Option<usize> {
     let scenario = preset::from_challenge(lab, challenge.id).expect("the challenge exists");
-    let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
+    let mut player = player_of(&scenario);
     assert_eq!(
         queries::goal_progress(&player.timeline).map(|now| (now.actions, now.reached)),
         Some((0, None)),
@@ -109,7 +110,7 @@ fn playing_stops_where_the_goal_is_reached() {
     assert_eq!(raft().about.challenges.len(), 5);
     for challenge in raft().about.challenges {
         let scenario = preset::from_challenge(raft(), challenge.id).expect("the challenge exists");
-        let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
+        let mut player = player_of(&scenario);
         for (at, input) in preset::inputs(raft(), challenge.solution) {
             player.seek_time(at);
             player.act(&input).expect("a solution's actions are valid");
@@ -132,7 +133,7 @@ fn playing_stops_where_the_goal_is_reached() {
 fn the_action_count_follows_undo_seeking_and_branches() {
     let challenge = raft().challenge("same-term").expect("the challenge exists");
     let scenario = preset::from_challenge(raft(), challenge.id).expect("the challenge exists");
-    let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
+    let mut player = player_of(&scenario);
     let actions = |player: &Player| queries::goal_progress(&player.timeline).expect("it has a goal").actions;
     player.seek_time(500 * MS);
     player.act(&time_out(N2)).expect("it can be done");
@@ -153,7 +154,7 @@ fn the_action_count_follows_undo_seeking_and_branches() {
 fn acting_before_the_given_inputs_are_done_drops_the_goal() {
     let scenario = preset::from_challenge(raft(), "lost-write").expect("the challenge exists");
     assert_eq!(scenario.goal.as_ref().map(|goal| goal.given), Some(1));
-    let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
+    let mut player = player_of(&scenario);
     assert_eq!(player.current_instant().at, 100 * MS, "it begins when all that is given is done");
     player.seek_time(50 * MS);
     player.act(&time_out(N5)).expect("it can be done");
@@ -166,7 +167,7 @@ fn acting_before_the_given_inputs_are_done_drops_the_goal() {
 fn a_goal_is_preserved_in_links_and_files() {
     let challenge = raft().challenge("lost-write").expect("the challenge exists");
     let scenario = preset::from_challenge(raft(), challenge.id).expect("the challenge exists");
-    let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
+    let mut player = player_of(&scenario);
     for (at, input) in preset::inputs(raft(), challenge.solution) {
         player.seek_time(at);
         player.act(&input).expect("a solution's actions are valid");

@@ -1,7 +1,8 @@
 //! What all consensus labs must say about lost data and broken assumptions.
 
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_sim::{Cause, Input, MS, NodeId, Sim, Verdict};
+use netsplit_sim::{Cause, Input, MS, NodeId, Sim};
+use netsplit_test_support::inspect::verdict;
 use netsplit_test_support::runs::{Played, assert_says, lab, scripted};
 use std::ops::Range;
 
@@ -22,11 +23,6 @@ pub fn write(at_ms: u64, client: u16, value: &str) -> Vec<(u64, Input)> {
 
 pub fn play(id: &str, settings: &[(&str, i64)], inputs: &[Vec<(u64, Input)>], until_ms: u64) -> Played {
     scripted(lab(id), settings, 1, &inputs.concat(), until_ms)
-}
-
-pub fn verdict(world: &dyn Sim, property: &str) -> Verdict {
-    let verdict = world.verdicts().into_iter().find(|verdict| verdict.property.label.id() == property);
-    verdict.expect("the lab has this property")
 }
 
 pub fn lost_at_ms(world: &dyn Sim) -> Option<u64> {

@@ -1,7 +1,6 @@
 //! Checks that a lab answers people who leave its script.
 
 use crate::{frames, plan_of};
-use netsplit_catalogue::resolve;
 use netsplit_engine::controls::Question;
 use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::lab::Lab;
@@ -12,10 +11,11 @@ use netsplit_kit::script::{drift, kill};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{Health, Input, MS, Micros, NodeId, Sim};
 use netsplit_test_support::effort::effort;
+use netsplit_test_support::runs::player_of;
 
 /// Opens a scenario as the page does, with ongoing work after its script.
 fn open(scenario: &Scenario) -> Player {
-    let (mut player, _) = resolve::player(scenario).expect("the scenario is the lab's own");
+    let mut player = player_of(scenario);
     player.pace.set_cues(Cues::Pace);
     player.timeline.start_work();
     player
@@ -62,8 +62,7 @@ pub fn assert_answers(lab: &Lab, world: &dyn Sim) {
 
 pub fn the_lab_has_a_status_a_main_button_and_splits_in_every_scene(lab: &'static Lab) {
     for scene in lab.about.scenes {
-        let (player, _) =
-            resolve::player(&preset::from_scene(lab, scene.id).expect("it is listed")).expect("valid");
+        let player = player_of(&preset::from_scene(lab, scene.id).expect("it is listed"));
         let world = player.world();
         assert_answers(lab, world);
         let is_whole = player.frame().nodes.iter().all(|node| node.health == Health::Up);
@@ -107,8 +106,7 @@ pub fn left_alone_the_lab_stays_busy_or_says_why_it_does_not(lab: &'static Lab) 
     assert!(is_explained, "the opening falls silent: {}", player.status().text());
     let mut silent = Vec::new();
     for scene in lab.about.scenes {
-        let (start, _) =
-            resolve::player(&preset::from_scene(lab, scene.id).expect("it is listed")).expect("valid");
+        let start = player_of(&preset::from_scene(lab, scene.id).expect("it is listed"));
         if start.frame().is_swarm() {
             continue;
         }

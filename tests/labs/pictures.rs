@@ -10,6 +10,7 @@ use netsplit_engine::scenario::preset;
 use netsplit_lab_folders::{PICTURES, chapter_still};
 use netsplit_sim::{MS, When};
 use netsplit_test_support::golden_files;
+use netsplit_test_support::runs::player_of;
 
 const THEMES: [(&str, bool); 2] = [("light", false), ("dark", true)];
 
@@ -35,7 +36,7 @@ pub fn the_stills_of_the_chapter_are_up_to_date(lab: &'static Lab) {
             Ok(Route::Lab(scenario)) => scenario,
             other => panic!("{address}: {other:?}"),
         };
-        let (player, _) = resolve::player(&scenario).expect("the route has checked the scenario");
+        let player = player_of(&scenario);
         let still = stage(&player, (860.0, 480.0), false);
         differences.extend(golden_files::difference(chapter_still(lab.about.id, number), &still));
     }
@@ -48,7 +49,7 @@ pub fn the_embed_placeholders_are_up_to_date(lab: &'static Lab) {
     let Ok(Route::Lab(mut scenario)) = route::parse(&format!("#/{id}")) else { panic!("{id} doesn't open") };
     scenario.shown = When::after_all_events_at(1_000 * MS);
     scenario.digest = None;
-    let (player, _) = resolve::player(&scenario).expect("the route has checked the scenario");
+    let player = player_of(&scenario);
     let wide = differences_in_both_themes(&format!("figures/{id}"), &player, (720.0, 330.0));
     let narrow = differences_in_both_themes(&format!("figures/{id}-narrow"), &player, (360.0, 520.0));
     golden_files::assert_unchanged(&[wide, narrow].concat());
@@ -100,7 +101,7 @@ fn the_thumbnails_with_their_own_scenarios_are_up_to_date() {
     for (topic, written, at_ms) in OWN_THUMBNAILS {
         let mut scenario = file::read(written).expect("the scenario can be read");
         scenario.shown = When::after_all_events_at(at_ms * MS);
-        let (player, _) = resolve::player(&scenario).expect("it can be played");
+        let player = player_of(&scenario);
         differ.extend(thumbnail_differences(topic, &player));
     }
     golden_files::assert_unchanged(&differ);

@@ -3,7 +3,8 @@
 use netsplit_catalogue::file;
 use netsplit_engine::scenario::Scenario;
 use netsplit_lab_folders::LabFolder;
-use netsplit_sim::{Cause, MS, Trace, Verdict, When};
+use netsplit_sim::{Cause, MS, Trace, When};
+use netsplit_test_support::inspect::verdict;
 use netsplit_test_support::runs::{Played, lab};
 use serde_json::{Map, Value, json};
 
@@ -36,9 +37,7 @@ pub fn broken(played: &Played) -> Vec<&'static str> {
 
 /// Returns the kinds of cause that are given for the violation of a property.
 pub fn causes(played: &Played, property: &str) -> Vec<&'static str> {
-    let is_wanted = |verdict: &Verdict| verdict.property.label.id() == property;
-    let verdict = played.world.verdicts().into_iter().find(is_wanted).expect("the property is checked");
-    verdict.causes.iter().map(Cause::kind).collect()
+    verdict(&*played.world, property).causes.iter().map(Cause::kind).collect()
 }
 
 /// Like [`typed`], but every message takes 10 ms.
@@ -48,8 +47,7 @@ pub fn replay(lab: &str, settings: &str, inputs: &str, until_ms: u64) -> Played 
 
 /// Returns the time (ms) at which a safety property was violated.
 pub fn violated_at(played: &Played, property: &str) -> Option<u64> {
-    let verdict = played.world.verdicts().into_iter().find(|verdict| verdict.property.label.id() == property);
-    Some(verdict.expect("the lab has this property").violation?.when.at / 1000)
+    Some(verdict(&*played.world, property).violation?.when.at / 1000)
 }
 
 /// Plays a scenario up to `until` ms.

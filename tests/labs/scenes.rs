@@ -9,9 +9,10 @@ use netsplit_engine::scenario::preset;
 use netsplit_kit::experiment::Plan;
 use netsplit_kit::lab::{Aim, Participants, Scene};
 use netsplit_lab_folders::folder_of;
-use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus, RunOutcome, When};
+use netsplit_sim::{Input, MS, Micros, NodeId, RunOutcome, When};
 use netsplit_test_support::golden_files;
-use netsplit_test_support::runs::{Played, pairs, play, world};
+use netsplit_test_support::inspect::violated;
+use netsplit_test_support::runs::{Played, pairs, play, player_of, world};
 use netsplit_test_support::wordless::speak_without_words;
 
 pub fn every_scene_matches_its_golden_transcript_and_is_the_same_without_a_trace(lab: &'static Lab) {
@@ -116,11 +117,7 @@ fn seconds_to_key_moment(player: &mut Player, scene: &Scene) -> f64 {
                 .take(player.timeline.story_line_count_at_playhead() - first);
             told.map(|told| &told.line).any(|line| line.has_id_or_milestone(name))
         }
-        Aim::Violate(name) => {
-            let verdicts = player.world().verdicts();
-            let violated = verdicts.iter().filter(|verdict| verdict.standing == PropertyStatus::Violated);
-            violated.map(|verdict| verdict.property.label.id()).any(|property| property == name)
-        }
+        Aim::Violate(name) => violated(player.world()).contains(&name),
     };
     let watched = watch(player, scene.until, come);
     if come(player) { watched } else { f64::INFINITY }
@@ -130,7 +127,7 @@ pub fn every_scene_reaches_its_key_moment_within_ten_seconds(lab: &'static Lab) 
     let mut late = Vec::new();
     for scene in lab.about.scenes {
         let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
-        let (mut player, _) = resolve::player(&scenario).expect("a scene can be opened");
+        let mut player = player_of(&scenario);
         let plain = seconds_to_key_moment(&mut player, scene);
         let [unheld, held] = [false, true].map(|follows_reader| {
             let playback = resolve::playback(&scenario).expect("a scene can be opened");

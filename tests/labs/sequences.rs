@@ -14,6 +14,7 @@ use netsplit_engine::search::SearchQuestion;
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_sim::{Input, MS, NodeId, Param, RandomStream, Unit, When};
+use netsplit_test_support::runs::player_of;
 use proptest::prelude::*;
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
 use std::collections::BTreeMap;
@@ -308,7 +309,7 @@ impl Viewer {
         let start = route::start_address(&scenario).and_then(|address| route::parse(&address));
         let Ok(Route::Lab(start)) = start else { return Err(TestCaseError::fail(format!("{start:?}"))) };
         if inputs(&start) == inputs(&scenario) {
-            let (mut opened, _) = resolve::player(&start).expect("it was checked when it was parsed");
+            let mut opened = player_of(&start);
             opened.seek(when);
             prop_assert_eq!(
                 opened.timeline.playhead.digest(),

@@ -21,6 +21,7 @@ use netsplit_sim::{
     When,
 };
 use netsplit_test_support::effort::effort;
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{assert_says, lab, on_all_cores, pairs, scripted, world};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -281,11 +282,6 @@ pub fn sampled_settings_cause_no_violation_that_the_lab_does_not_announce(lab: &
         );
     }
     assert!(report.is_empty(), "{report}");
-}
-
-pub fn standing(world: &dyn Sim, property: &str) -> PropertyStatus {
-    let verdict = world.verdicts().into_iter().find(|verdict| verdict.property.label.id() == property);
-    verdict.expect("the lab has this property").standing
 }
 
 #[test]

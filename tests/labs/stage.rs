@@ -3,7 +3,7 @@
 use crate::live::{a_while, at_opening, wait};
 use crate::status::{Dice, random_fault};
 use crate::{frames, plan_of};
-use netsplit_catalogue::{labs, lessons, resolve};
+use netsplit_catalogue::{labs, lessons};
 use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::cut::Stroke;
 use netsplit_draw::stage::cut_line::CutLine;
@@ -23,6 +23,7 @@ use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Input, MS, NodeId, NodeSet, When};
 use netsplit_test_support::effort::{effort, first_seed};
+use netsplit_test_support::runs::player_of;
 use std::collections::BTreeSet;
 
 /// The stage's size in a laptop's window, on a projector and on a phone.
@@ -189,7 +190,7 @@ pub fn the_lab_opens_in_full_detail_at_every_size(lab: &'static Lab) {
 }
 
 fn opening(lab: &'static Lab) -> Player {
-    resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid").0
+    player_of(&preset::from_opening(lab).expect("it has one"))
 }
 
 fn count_clocks(drawing: &Drawing) -> usize {

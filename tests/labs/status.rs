@@ -6,10 +6,11 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::Settings;
 use netsplit_sim::{
-    Health, Input, Margin, Micros, NodeId, NodeSet, Outcome, RunOutcome, ServiceState, Setting, Sim, Status,
-    When, scramble_bits,
+    Health, Input, Margin, Micros, NodeId, NodeSet, RunOutcome, ServiceState, Setting, Sim, Status, When,
+    scramble_bits,
 };
 use netsplit_test_support::effort::effort;
+use netsplit_test_support::inspect::has_succeeded;
 use netsplit_test_support::runs::{self, schedules_or};
 
 /// What happened when a copy of the world was given work and left alone. A node that got only a part of the
@@ -20,6 +21,22 @@ pub struct Experience {
     pub unserved: NodeSet,
     /// Whether the protocol had already done its one job.
     pub was_finished: bool,
+}
+
+impl Experience {
+    /// Sorts `nodes` into the served and the unserved.
+    pub fn of(nodes: impl IntoIterator<Item = NodeId>, is_served: impl FnMut(&NodeId) -> bool) -> Self {
+        let (served, unserved): (Vec<_>, Vec<_>) = nodes.into_iter().partition(is_served);
+        Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    }
+
+    pub fn record(&mut self, node: NodeId, is_served: bool) {
+        if is_served {
+            self.served.insert(node);
+        } else {
+            self.unserved.insert(node);
+        }
+    }
 }
 
 pub struct StatusTrial {
@@ -221,21 +238,43 @@ pub fn work_for(world: &mut dyn Sim, time: Micros) {
     run_for(world, rest);
 }
 
+/// Lets the ongoing work go on for `looks` intervals, and asserts the status after each.
+#[track_caller]
+pub fn assert_status_lasts(
+    world: &mut dyn Sim,
+    state: ServiceState,
+    words: &str,
+    looks: u32,
+    interval: Micros,
+) {
+    for _ in 0..looks {
+        work_for(world, interval);
+        assert_status(world, state, words);
+    }
+}
+
+/// Returns the nodes of one kind that are neither crashed nor paused.
+pub fn running(world: &dyn Sim, kind: &str) -> Vec<NodeId> {
+    let nodes = world.frame().nodes.into_iter();
+    nodes.filter(|node| node.kind == kind && node.health == Health::Up).map(|node| node.id).collect()
+}
+
+/// Like [`running`], for nodes of any kind.
+pub fn all_running(world: &dyn Sim) -> Vec<NodeId> {
+    let nodes = world.frame().nodes.into_iter();
+    nodes.filter(|node| node.health == Health::Up).map(|node| node.id).collect()
+}
+
 /// Gives each running client a request, and sees whose latest operation has succeeded after `horizon` µs.
 pub fn ask_every_client(world: &mut dyn Sim, request: fn(NodeId) -> Input, horizon: Micros) -> Experience {
-    let running =
-        world.frame().nodes.into_iter().filter(|node| node.kind == "client" && node.health == Health::Up);
-    let clients: Vec<NodeId> = running.map(|node| node.id).collect();
+    let clients = running(world, "client");
     let since = world.when().at;
     for client in &clients {
         apply(world, &request(*client));
     }
     run_for(world, horizon);
-    let (served, unserved): (Vec<_>, Vec<_>) = clients.into_iter().partition(|client| {
+    Experience::of(clients, |client| {
         let latest = world.client_operations().iter().rev().find(|operation| operation.client == *client);
-        latest.is_some_and(|latest| {
-            latest.invoked >= since && matches!(latest.ended, Some((_, Outcome::Ok(_))))
-        })
-    });
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+        latest.is_some_and(|latest| latest.invoked >= since && has_succeeded(latest))
+    })
 }

@@ -2,14 +2,9 @@
 
 use crate::replay::case_text;
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_sim::{Input, MS, NodeId, Outcome, PropertyStatus, Sim, Trace};
+use netsplit_sim::{Input, MS, NodeId, Outcome, PropertyStatus, Trace};
+use netsplit_test_support::inspect::violated;
 use netsplit_test_support::runs::{lab, run, told_in_file, world};
-
-pub fn violated(world: &dyn Sim) -> Vec<&'static str> {
-    let violated =
-        world.verdicts().into_iter().filter(|verdict| verdict.standing == PropertyStatus::Violated);
-    violated.map(|verdict| verdict.property.label.id()).collect()
-}
 
 pub fn violated_without_inputs(
     id: &str,
@@ -17,9 +12,9 @@ pub fn violated_without_inputs(
     seed: u64,
     until_ms: u64,
 ) -> Vec<&'static str> {
-    let mut world = world(lab(id), settings, seed);
-    run(&mut *world, until_ms * MS, &mut Trace::default());
-    violated(&*world)
+    let world = &mut *world(lab(id), settings, seed);
+    run(world, until_ms * MS, &mut Trace::default());
+    violated(world)
 }
 
 /// Plays a file from a lab's `cases`. Returns the properties violated at the end, and the times (ms) of the
@@ -96,17 +91,17 @@ fn liveness_is_not_judged_while_the_network_is_too_poor_for_its_deadline() {
 
 #[test]
 fn pbft_survives_a_primary_crash_after_its_quorums_were_temporarily_small() {
-    let mut world = world(lab("pbft"), &[], 1);
+    let world = &mut *world(lab("pbft"), &[], 1);
     let mut trace = Trace::default();
     let quorums = |value| Input::Set { key: "quorums".to_owned(), value };
     let inputs =
         [(1_000, quorums(0)), (4_000, quorums(1)), (4_100, kill(NodeId(0))), (6_000, restart(NodeId(0)))];
     for (ms, input) in inputs {
-        run(&mut *world, ms * MS, &mut trace);
+        run(world, ms * MS, &mut trace);
         world.apply_input(&input, None).expect("the input is valid");
     }
-    run(&mut *world, 30_000 * MS, &mut trace);
-    assert_eq!(violated(&*world), NOTHING);
+    run(world, 30_000 * MS, &mut trace);
+    assert_eq!(violated(world), NOTHING);
     assert!(
         world
             .client_operations()

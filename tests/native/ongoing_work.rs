@@ -6,7 +6,7 @@ use netsplit_engine::player::{Player, queries};
 use netsplit_engine::scenario::Origin;
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_sim::{Input, MS, NodeId};
-use netsplit_test_support::runs::{lab, set};
+use netsplit_test_support::runs::{lab, player_of, set};
 
 fn open(scenario: &Scenario) -> Playback {
     resolve::playback(scenario).expect("the scenario is valid")
@@ -50,7 +50,7 @@ fn work_follows_the_scene_and_a_link_replays_it() {
 
 #[test]
 fn a_link_without_work_gets_none_before_its_moment() {
-    let (mut old, _) = resolve::player(&scene("replication")).expect("the scenario is valid");
+    let mut old = player_of(&scene("replication"));
     old.seek_time(3_000 * MS);
     let playback = open(&queries::to_scenario(&old.timeline));
     let mut player = playback.player_mut();

@@ -1,9 +1,10 @@
 //! Checks that exported figures are well formed, self-contained, structurally identical in both themes and
 //! within the page bounds.
 
-use netsplit_catalogue::{file, resolve};
+use netsplit_catalogue::file;
 use netsplit_draw::export::{FigureContent, FigureOptions, svg};
 use netsplit_test_support::golden_files;
+use netsplit_test_support::runs::player_of;
 use netsplit_test_support::wordless::speak_without_words;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -57,7 +58,7 @@ fn structure(svg: &str) -> String {
 fn the_figure_of_a_partition_matches_its_golden_structure() {
     speak_without_words();
     let scenario = file::read(SPLIT).expect("a scenario");
-    let (player, _) = resolve::player(&scenario).expect("it fits its lab");
+    let player = player_of(&scenario);
     let size = (960.0, 640.0);
     let how =
         FigureOptions { what: FigureContent::Stage, size, scale: 1.0, dark: false, big: false, span: None };

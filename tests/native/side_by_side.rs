@@ -10,6 +10,7 @@ use netsplit_engine::player::{
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::pair::{counterpart, restart_both};
 use netsplit_sim::*;
+use netsplit_test_support::runs::player_of;
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
@@ -130,7 +131,7 @@ fn each_side_matches_the_same_run_played_alone() {
     pair.seek_both_to_time(2_200 * MS);
     in_step(&pair);
     for (side, scenario) in Side::BOTH.into_iter().zip(&sides) {
-        let (mut alone, _) = resolve::player(scenario).expect("checked");
+        let mut alone = player_of(scenario);
         alone.seek_time(2_200 * MS);
         assert_eq!(pair.player(side).world().digest(), alone.world().digest());
     }
@@ -336,7 +337,7 @@ fn inputs_that_are_invalid_on_the_other_side_are_left_out() {
 fn dependent_setting_changes_carry_over_to_the_other_side_in_order() {
     let set = |key: &str, value| Input::Set { key: key.to_owned(), value };
     let Ok(Route::Lab(run)) = route::parse("#/raft?seed=3") else { panic!() };
-    let mut player = resolve::player(&run).expect("it fits its lab").0;
+    let mut player = player_of(&run);
     player.act(&set("delay_max", 100_000)).expect("the longest delay can be 100 ms");
     player.act(&set("delay_min", 50_000)).expect("then the shortest can be 50 ms");
     let lab = player.lab();
@@ -345,7 +346,7 @@ fn dependent_setting_changes_carry_over_to_the_other_side_in_order() {
     assert_eq!((left_out, made.inputs.len()), (0, 2));
     // 60 ms is valid with the current maximum delay, but not with the initial one.
     let (made, _) = counterpart(lab, &run, lab, &[("delay_min".into(), 60_000)]).expect("it can be");
-    let right = resolve::player(&made).expect("it fits its lab").0;
+    let right = player_of(&made);
     assert_eq!(
         ["delay_min", "delay_max"].map(|key| right.world().setting(key)),
         [Some(60_000), Some(100_000)]
@@ -361,7 +362,7 @@ fn a_new_seed_keeps_changed_settings_and_starting_over_resets_them() {
     pair.act(Side::Left, &Input::Set { key: "vote_once".into(), value: 0 })
         .expect("a rule can be switched off");
     let off = |runs: &[Scenario; 2]| {
-        let worlds = runs.each_ref().map(|run| resolve::player(run).expect("it fits its lab").0);
+        let worlds = runs.each_ref().map(|run| player_of(run));
         worlds.map(|player| player.world().setting("vote_once") == Some(0))
     };
     let over = restart_both(pair.labs(), &pair.scenarios(), None).expect("they can start over");

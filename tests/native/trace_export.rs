@@ -1,11 +1,12 @@
 //! Tests for text exports: the trace as JSON and as a ShiViz log.
 
 use netsplit_catalogue::labs::find_lab;
-use netsplit_catalogue::{file, resolve, route};
+use netsplit_catalogue::{file, route};
 use netsplit_draw::text_export::{self, NoVectorClocks};
 use netsplit_engine::player::{Player, queries};
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_test_support::golden_files;
+use netsplit_test_support::runs::player_of;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
@@ -19,7 +20,7 @@ const SPLIT: &str = r#"{ "version": 1, "lab": "raft", "config": { "servers": "5"
 /// Opens a scenario file at its saved instant, as the web page does.
 fn player(file: &str) -> Player {
     let scenario = file::read(file).expect("a scenario");
-    resolve::player(&scenario).expect("it fits its lab").0
+    player_of(&scenario)
 }
 
 /// Runs `netsplit run` with an option that names an output file, and returns the file's contents.
@@ -93,9 +94,7 @@ fn export_file_names_give_the_lab_the_seed_or_scene_and_the_time() {
     assert_eq!(text_export::stem(&player(SPLIT)), "raft-seed3-1.740s");
     let scene = route::parse("#/raft?scenario=figure-8").expect("a scene");
     let route::Route::Lab(scene) = scene else { panic!("a scene is of a lab") };
-    let (player, _) =
-        resolve::player(&Scenario { shown: netsplit_sim::When::after_all_events_at(40_250), ..*scene })
-            .expect("it fits its lab");
+    let player = player_of(&Scenario { shown: netsplit_sim::When::after_all_events_at(40_250), ..*scene });
     assert_eq!(text_export::stem(&player), "raft-figure-8-0.040s");
 }
 

@@ -2,6 +2,7 @@
 
 pub mod effort;
 pub mod golden_files;
+pub mod inspect;
 pub mod lab_text;
 pub mod runs;
 pub mod strings;

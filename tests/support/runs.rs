@@ -1,8 +1,11 @@
 //! Helpers for lab tests: playing scenes, running random schedules in parallel and running experiments.
 
+use crate::inspect::{field_value, violated};
 use netsplit_catalogue::labs::find;
+use netsplit_catalogue::resolve;
 use netsplit_engine::lab::{Lab, Settings};
-use netsplit_engine::scenario::preset;
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_engine::search::schedule::Plan as Schedule;
 use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
 use netsplit_kit::lab::Scene;
@@ -40,6 +43,12 @@ pub fn set(key: &str, value: i64) -> Input {
 pub fn world(lab: &Lab, settings: &[(&str, i64)], seed: u64) -> Box<dyn Sim> {
     let settings: Settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
     lab.build(&settings, seed).expect("the settings can be")
+}
+
+/// Opens a scenario in a player.
+#[track_caller]
+pub fn player_of(scenario: &Scenario) -> Player {
+    resolve::player(scenario).expect("the scenario fits its lab").0
 }
 
 /// A scene that has been played to its end.
@@ -94,9 +103,13 @@ impl Played {
     }
 
     pub fn violated(&self) -> Vec<&'static str> {
-        let verdicts = self.world.verdicts();
-        let violated = verdicts.iter().filter(|verdict| verdict.standing == PropertyStatus::Violated);
-        violated.map(|verdict| verdict.property.label.id()).collect()
+        violated(&*self.world)
+    }
+
+    #[track_caller]
+    pub fn assert_nothing_violated(&self) {
+        let violated = self.violated();
+        assert!(violated.is_empty(), "violated: {violated:?}");
     }
 
     /// Returns the completion time (ms) and value of each successful read by `client`, in order.
@@ -112,9 +125,8 @@ impl Played {
 
     /// Returns a node's inspector field as text.
     pub fn field(&self, node: u16, name: &str) -> String {
-        let view = self.world.inspect_node(NodeId(node));
-        let field = view.fields.into_iter().find(|field| field.name == name).expect("the field is shown");
-        field.value.display_text(self.world.node_names())
+        let value = field_value(&*self.world, NodeId(node), name).expect("the field is shown");
+        value.display_text(self.world.node_names())
     }
 
     pub fn role(&self, server: usize) -> &'static str {
@@ -280,6 +292,21 @@ pub struct Measured {
     pub label: String,
     pub published: Vec<Option<PublishedFigure>>,
     pub tallies: Vec<Tally>,
+}
+
+impl Measured {
+    /// Returns the mean of the first measure.
+    pub fn mean(&self) -> f64 {
+        self.tallies[0].mean().expect("it was measured")
+    }
+
+    /// Returns the mean that was published for the first measure.
+    pub fn published_mean(&self) -> f64 {
+        let Some(PublishedFigure::Mean(mean)) = self.published[0] else {
+            panic!("{}: no mean was published", self.label)
+        };
+        mean
+    }
 }
 
 /// Runs a lab's experiment with these parameters.

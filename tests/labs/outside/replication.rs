@@ -5,6 +5,7 @@ use super::schedule::Run;
 use netsplit_kit::lab::Participants;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, NodeId, Operation, Outcome, StoryRecord};
+use netsplit_test_support::inspect::has_succeeded;
 
 /// A key that is written only once.
 const CANARY: &str = "q";
@@ -25,10 +26,6 @@ fn every_client_reads(cast: &Participants) -> Vec<Input> {
     let clients = cast.with("client");
     let reads = |key| clients.iter().map(move |client| run_command(*client, "read", &[("key", key)]));
     ["x", "y", CANARY].into_iter().flat_map(reads).collect()
-}
-
-fn has_succeeded(operation: &Operation) -> bool {
-    matches!(operation.ended, Some((_, Outcome::Ok(_))))
 }
 
 pub fn result(operation: &Operation) -> Option<&str> {

@@ -1,6 +1,6 @@
 //! Tests the sentences that describe what a reader has achieved.
 
-use netsplit_catalogue::{labs, resolve};
+use netsplit_catalogue::labs;
 use netsplit_engine::controls::achievement::{
     describe_achievement, describe_action_count, describe_challenge_result,
 };
@@ -8,6 +8,7 @@ use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::preset;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, NodeId};
+use netsplit_test_support::runs::player_of;
 
 fn at_the_same_time(mut player: Player) -> Player {
     player.seek_time(500 * MS);
@@ -22,7 +23,7 @@ fn at_the_same_time(mut player: Player) -> Player {
 fn a_violation_is_described_with_the_rules_that_are_off() {
     let lab = labs::all()[0];
     let scenario = preset::from_challenge(lab, "same-term").expect("the challenge exists");
-    let (player, _) = resolve::player(&scenario).expect("it fits");
+    let player = player_of(&scenario);
     assert_eq!(describe_achievement(&player), None);
     let told = Some(format!("Broke {} in 2 actions, without “One vote per term”", lab.about.title));
     assert_eq!(describe_achievement(&at_the_same_time(player)), told);
@@ -34,7 +35,7 @@ fn a_violation_is_described_with_the_rules_that_are_off() {
 fn a_reached_milestone_is_described_with_its_action_count() {
     let lab = labs::all()[0];
     let scenario = preset::from_challenge(lab, "two-leaders").expect("the challenge exists");
-    let (mut player, _) = resolve::player(&scenario).expect("it fits");
+    let mut player = player_of(&scenario);
     player.seek_time(400 * MS);
     player
         .act(

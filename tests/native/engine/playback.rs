@@ -9,6 +9,7 @@ use netsplit_engine::scenario::preset;
 use netsplit_engine::why::explain;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, NodeId};
+use netsplit_test_support::runs::player_of;
 
 /// A frozen clock, so that no work appears to take any time.
 fn still() -> f64 {
@@ -21,7 +22,7 @@ fn player() -> Player {
 
 fn challenge() -> Playback {
     let scenario = preset::from_challenge(labs::all()[0], "same-term").expect("the challenge exists");
-    Playback::from_player(resolve::player(&scenario).expect("it fits").0)
+    Playback::from_player(player_of(&scenario))
 }
 
 /// Advances frame by frame until something happens other than the passing of time.
@@ -220,7 +221,7 @@ fn an_action_resumes_a_run_that_only_a_violation_has_paused() {
         (Msg::Back(StepSize::Event), false),
     ] {
         let scene = preset::from_scene(labs::all()[0], "figure-8-bug").expect("the scene exists");
-        let mut playback = Playback::from_player(resolve::player(&scene).expect("it fits").0);
+        let mut playback = Playback::from_player(player_of(&scene));
         playback.set_playing(true);
         assert_eq!(watch(&mut playback), AdvanceOutcome::Stopped(StopReason::Violation));
         playback.handle_msg(Side::Left, meanwhile);

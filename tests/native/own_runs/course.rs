@@ -1,10 +1,10 @@
 //! Tests for importing logs from course assignments.
 
 use super::{file, findings, read, run};
-use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_own_runs::{CheckStatus, Format, Pattern, Query, Run, TextFilter, counterpart};
 use netsplit_sim::Health;
+use netsplit_test_support::runs::player_of;
 
 /// Builds a log from `lines`, with timestamps 1 ms apart.
 fn log(lines: &[&str]) -> String {
@@ -217,7 +217,7 @@ fn a_log_event_links_to_a_matching_moment_in_the_raft_lab() {
     for (lines, wanted) in cases {
         let address = counterpart(&run(&log(lines)), lines.len() as u32 - 1).address;
         let Ok(Route::Lab(scenario)) = route::parse(&address) else { panic!("{address}") };
-        let (player, _) = resolve::player(&scenario).unwrap();
+        let player = player_of(&scenario);
         let now = player.current_instant();
         let mut just_told =
             player.trace().story.iter().filter(|line| line.when <= now && line.when.at + 1_000 > now.at);

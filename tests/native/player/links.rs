@@ -8,7 +8,7 @@ use netsplit_engine::player::{Player, queries};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::payload::LinkError;
 use netsplit_sim::*;
-use netsplit_test_support::runs::lab;
+use netsplit_test_support::runs::{lab, player_of};
 
 #[test]
 fn a_link_opens_to_the_same_world() {
@@ -150,7 +150,7 @@ fn old_links_stay_readable() {
 fn a_link_to_a_very_late_time_stops_at_the_event_limit() {
     let shown = When::after_all_events_at(u64::MAX / 2);
     let scenario = Scenario { lab: "raft".to_owned(), seed: 1, shown, ..Scenario::default() };
-    let (player, _) = resolve::player(&scenario).expect("it fits its lab");
+    let player = player_of(&scenario);
     assert_eq!(player.current_instant().events, netsplit_engine::scenario::EVENTS_MAX);
 }
 

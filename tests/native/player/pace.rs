@@ -1,18 +1,18 @@
 //! Tests the pace: where playback pauses, how fast it goes, and how soon it shows what an action has caused.
 
 use super::{FRAME, opened, player, says, setup, swarm, watch, with_role};
-use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::player::{Player, Setup, SpeedMode, WaitCondition, queries};
 use netsplit_kit::lab::Aim;
 use netsplit_kit::script::cut;
 use netsplit_sim::{Input, MS, NodeId, ServiceState};
+use netsplit_test_support::runs::player_of;
 
 #[test]
 fn a_violation_pauses_the_run_where_it_happens() {
     let route = route::parse("#/raft?scenario=figure-8-bug").expect("a scene");
     let Route::Lab(scenario) = route else { panic!("not a lab") };
-    let (mut player, _) = resolve::player(&scenario).expect("a scene");
+    let mut player = player_of(&scenario);
     player.pace.set_mode(SpeedMode::Fixed(0.0));
     player.pace.set_playing(true);
     for _ in 0..1_000 {

@@ -2,15 +2,16 @@
 
 use super::compare_and_set::REGISTER;
 use super::{command, scripted, search};
-use netsplit_catalogue::{link, resolve};
+use netsplit_catalogue::link;
 use netsplit_draw::causes::describe_causes;
 use netsplit_engine::player::queries;
 use netsplit_engine::scenario::Scenario;
 use netsplit_sim::Input;
+use netsplit_test_support::runs::player_of;
 
 /// Returns the sentence about a run's violation, and the list of its causes.
 fn explained(run: &Scenario) -> (String, Vec<String>) {
-    let (player, _) = resolve::player(run).expect("it fits");
+    let player = player_of(run);
     let violation =
         player.world().verdicts().into_iter().find_map(|verdict| verdict.violation).expect("it fails");
     let causes =

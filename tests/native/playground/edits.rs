@@ -6,6 +6,7 @@ use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::player::{EditReplayer, Player, queries};
 use netsplit_playground::Program;
 use netsplit_sim::{CommandCall, Input, MS, NodeId};
+use netsplit_test_support::runs::player_of;
 
 pub const COUNTER: &str = "export const nodes = 3;
 export function start(node) { node.count = 0; node.timer('tick', 10); }
@@ -16,7 +17,7 @@ export const commands = { reset(node) { node.count = 0; } };";
 
 /// Returns a run that is paused at 55 ms, after n3 crashed at 25 ms.
 pub fn paused_run() -> Player {
-    let (mut player, _) = resolve::player(&scenario(lab(COUNTER))).expect("it's a fresh run");
+    let mut player = player_of(&scenario(lab(COUNTER)));
     player.seek_time(25 * MS);
     player.act(&Input::Crash(NodeId(2))).expect("n3 exists");
     player.seek_time(55 * MS);

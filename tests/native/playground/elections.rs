@@ -1,13 +1,14 @@
 //! Tests that the search finds common student mistakes in leader election, and that the page explains them.
 
 use super::{first_failure, search};
-use netsplit_catalogue::{link, resolve};
+use netsplit_catalogue::link;
 use netsplit_draw::causes::describe_causes;
 use netsplit_engine::player::{describe_input, queries};
 use netsplit_engine::scenario::Scenario;
 use netsplit_playground::samples::exercise;
 use netsplit_sim::{EventKind, Input, NodeId, TimedInput};
 use netsplit_test_support::effort::effort;
+use netsplit_test_support::runs::player_of;
 
 const ELECTION: &str = include_str!("election.js");
 
@@ -49,7 +50,7 @@ fn the_search_finds_each_election_bug_within_200_runs() {
 fn the_causes_of_a_violation_include_both_elections() {
     let failure = first_failure(&search(&election(&[IN_MEMORY]), None), 200).expect("it forgets its term");
     let run = link::decode(&failure.link).expect("the search wrote it");
-    let (player, _) = resolve::player(&run).expect("it fits");
+    let player = player_of(&run);
     let violation = player.world().verdicts().remove(0).violation.expect("the link shows it");
     let frame = player.frame();
     let leaders: Vec<_> =
@@ -73,7 +74,7 @@ fn the_causes_of_a_violation_list_the_faults_before_it_but_not_one_after_it() {
     let failure = first_failure(&search(&election(&[IN_MEMORY]), None), 200).expect("it forgets its term");
     let mut run = link::decode(&failure.link).expect("the search wrote it");
     let faults = |run: &Scenario| {
-        let (player, _) = resolve::player(run).expect("it fits");
+        let player = player_of(run);
         let causes = describe_causes(&player, &[run.shown.events]);
         causes.into_iter().filter(|cause| cause.event.is_none()).collect::<Vec<_>>()
     };
@@ -89,7 +90,7 @@ fn the_causes_of_a_violation_show_the_vote_that_was_counted_twice() {
     let source = election(&[FIVE_NODES, COUNTS_DUPLICATES]);
     let failure = first_failure(&search(&source, None), 200).expect("it counts duplicates");
     let run = link::decode(&failure.link).expect("the search wrote it");
-    let (player, _) = resolve::player(&run).expect("it fits");
+    let player = player_of(&run);
     let trace = player.trace();
     let causes = queries::causes_to_replay(&player.timeline, run.shown.events, 7);
     let receipt = |event: &u64| {
@@ -107,7 +108,7 @@ fn the_causes_name_both_acknowledgements_and_the_request_behind_each() {
     let start = exercise("count-acks").expect("it exists").start;
     let failure = first_failure(&search(start, None), 200).expect("it counts one replica twice");
     let run = link::decode(&failure.link).expect("the search wrote it");
-    let (player, _) = resolve::player(&run).expect("it fits");
+    let player = player_of(&run);
     let events = queries::causes_to_replay(&player.timeline, run.shown.events, 7);
     let causes = describe_causes(&player, &events);
     let (last_receipt, _) =

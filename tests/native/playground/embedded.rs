@@ -2,11 +2,11 @@
 //! surrounding text.
 
 use super::{lab, scenario};
-use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::playground::code_parameter;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::controls::Msg;
 use netsplit_lessons::embed_command::{EmbedCommandAction, interpret_embed_command};
+use netsplit_test_support::runs::player_of;
 
 const CACHE: &str =
     "export const nodes = ['db', 'cacheB'], settings = { retryMs: { value: 100, unit: 'ms' } };
@@ -24,7 +24,7 @@ fn a_setting_name_is_accepted_in_camel_case_lower_case_or_snake_case() {
 
 #[test]
 fn a_misspelt_action_is_explained_with_the_protocols_own_names() {
-    let (mut player, _) = resolve::player(&scenario(lab(CACHE))).expect("it fits");
+    let mut player = player_of(&scenario(lab(CACHE)));
     player.seek_time(0);
     for (line, expected) in [
         ("db write price=5", "done"),

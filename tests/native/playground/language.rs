@@ -5,6 +5,7 @@ use netsplit_catalogue::{link, resolve};
 use netsplit_engine::search::SearchQuestion;
 use netsplit_playground::{Mistake, Program};
 use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, When};
+use netsplit_test_support::runs::player_of;
 
 /// Wraps `code` in the `start` function of a minimal program. `tests/browser/support/playground.mjs` uses the
 /// same wrapper.
@@ -231,7 +232,7 @@ fn reading_a_field_that_is_never_set_gets_a_hint() {
 fn a_message_label_shows_a_second_field_only_if_it_stays_short() {
     let source = "export const nodes = 2, on = { Reply() {} }, start = (node) => { if (node.id === 'n1') {
         node.send('n2', 'Reply', { number: 1, phase: 'Query' }); node.send('n2', 'Reply', { term: 1, ok: true }); } };";
-    let (player, _) = resolve::player(&scenario(lab(source))).expect("it's a fresh run");
+    let player = player_of(&scenario(lab(source)));
     let mut labels: Vec<String> =
         player.timeline.messages_in_flight(0).iter().map(|(_, message)| message.label.to_string()).collect();
     labels.sort();

@@ -7,6 +7,7 @@ use netsplit_engine::player::{queries, start_slice, stop_slicing};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::payload::{self, LinkError};
 use netsplit_sim::{Input, When};
+use netsplit_test_support::runs::player_of;
 
 const PAXOS: &str = include_str!("programs/paxos--counts-duplicates.js");
 
@@ -45,7 +46,7 @@ fn a_compressed_link_that_is_damaged_or_grows_too_large_is_refused() {
 #[test]
 fn a_link_to_a_failure_opens_with_its_violation() {
     let duplicate = Input::Set { key: "duplicate".to_owned(), value: 3_000 };
-    let (mut player, _) = resolve::player(&scripted(PAXOS, 50, &[(0, duplicate)], 150)).expect("it fits");
+    let mut player = player_of(&scripted(PAXOS, 50, &[(0, duplicate)], 150));
     let violation = player.current_branch().violations[0];
     let mut says_violation = |when| {
         player.seek(when);

@@ -8,6 +8,7 @@ use netsplit_engine::player::{EditReplayer, Side, SpeedMode, StepSize, queries, 
 use netsplit_engine::scenario::Scenario;
 use netsplit_playground::steps_so_far;
 use netsplit_sim::{CommandCall, Input, MS, NodeId, When};
+use netsplit_test_support::runs::player_of;
 
 /// A program in which every event takes about a million interpreter steps.
 const SLOW: &str = "const work = (node) => { for (let i = 0; i < 1e5; i++); node.count += 1; };
@@ -41,7 +42,7 @@ fn catch_up(playback: &mut Playback) {
 
 /// Returns a run of twenty ticks, with twenty commands at a single instant halfway through.
 fn slow_link() -> Scenario {
-    let (mut player, _) = resolve::player(&scenario(lab(SLOW))).expect("it's a fresh run");
+    let mut player = player_of(&scenario(lab(SLOW)));
     player.seek_time(10 * MS);
     for _ in 0..20 {
         let command = CommandCall::new("work", &[]);
@@ -133,7 +134,7 @@ fn edits_in_slices_keep_the_moment_even_if_one_interrupts_another() {
 #[test]
 fn a_seek_to_just_before_many_commands_does_not_run_them_again() {
     let link = slow_link();
-    let (mut player, _) = resolve::player(&link).expect("it fits");
+    let mut player = player_of(&link);
     in_a_slice(|| player.seek(link.inputs[0].when));
     let mut expected = lab(SLOW).build(&[], 1).expect("the default settings are valid");
     Scenario { shown: When::after_all_events_at(10 * MS), ..link }.play(&mut *expected, None);

@@ -51,10 +51,10 @@ fn the_adversary_keeps_every_bivalent_start_bivalent() {
         {
             let settings =
                 [("processes", n), ("faults", t), ("ones", ones), ("delay_min", min), ("delay_max", max)];
-            let mut world = world(lab("flp"), &settings, seed);
+            let world = &mut *world(lab("flp"), &settings, seed);
             let mut trace = Trace::default();
             let end = 60 * max as u64;
-            run(&mut *world, end, &mut trace);
+            run(world, end, &mut trace);
             let told = |id| trace.story.iter().filter(|told| told.line.has_id_or_milestone(id)).count();
             if told("flp.starts-univalent") == 1 {
                 assert_eq!(told("decided"), n as usize, "{settings:?}");
@@ -64,7 +64,7 @@ fn the_adversary_keeps_every_bivalent_start_bivalent() {
             bivalent.push((n, t, ones));
             assert_eq!((told("decided"), told("outcome certain")), (0, 0), "{settings:?}");
             assert!(told("still bivalent") >= 5, "{settings:?}");
-            assert_eq!(can_come_out(&*world), ["possible", "possible"], "{settings:?}");
+            assert_eq!(can_come_out(world), ["possible", "possible"], "{settings:?}");
             let mut old = trace.messages.iter().filter(|message| message.sent < end - 10 * max as u64);
             assert!(old.all(|message| matches!(message.fate, DeliveryStatus::Arrived(_))), "{settings:?}");
         }
@@ -197,11 +197,11 @@ fn valence_matches_brute_force_along_random_runs_of_four_processes() {
 #[test]
 fn with_premature_decisions_neither_value_is_called_impossible() {
     let scene = lab("flp").scene("too-early-bug").expect("the scene exists");
-    let mut world = world(lab("flp"), &pairs(scene.settings), scene.seed);
+    let world = &mut *world(lab("flp"), &pairs(scene.settings), scene.seed);
     let mut trace = Trace::default();
     for at in (0..scene.until).step_by(MS as usize) {
-        run(&mut *world, at, &mut trace);
-        assert!(can_come_out(&*world).iter().all(|word| word != "no longer possible"), "at {at}");
+        run(world, at, &mut trace);
+        assert!(can_come_out(world).iter().all(|word| word != "no longer possible"), "at {at}");
     }
 }
 
@@ -215,9 +215,9 @@ fn all_three_processes_decide_without_the_adversary() {
 #[test]
 fn a_random_coin_leads_to_a_decision_despite_the_adversary() {
     for seed in 1..=200 {
-        let mut world = world(lab("flp"), &[("adversary", 1), ("coin", 1)], seed);
-        run(&mut *world, 20_000 * MS, &mut Trace::default());
-        let settled = can_come_out(&*world);
+        let world = &mut *world(lab("flp"), &[("adversary", 1), ("coin", 1)], seed);
+        run(world, 20_000 * MS, &mut Trace::default());
+        let settled = can_come_out(world);
         assert!(settled.iter().any(|word| word == "decided"), "seed {seed}: {settled:?}");
     }
 }

@@ -35,7 +35,7 @@ fn four_generals_tolerate_one_traitor_as_in_figures_3_and_4() {
     let lieutenant = scene("traitor-lieutenant");
     let commander = scene("traitor-commander");
     assert_eq!((lieutenant.violated(), decisions(&lieutenant)), (vec![], (3, 0)));
-    assert_eq!(commander.violated(), Vec::<&str>::new());
+    commander.assert_nothing_violated();
     let (attack, retreat) = decisions(&commander);
     assert!(attack == 3 || retreat == 3, "{attack} attack, {retreat} retreat");
 }
@@ -49,7 +49,7 @@ fn three_generals_agree_with_signed_messages_as_in_figure_5() {
 #[test]
 fn seven_generals_tolerate_two_traitors_but_four_do_not() {
     assert_eq!(scene("two-of-four").violated(), ["IC1"]);
-    assert_eq!(scene("seven").violated(), Vec::<&str>::new());
+    scene("seven").assert_nothing_violated();
 }
 
 /// §4: even with signatures, tolerating m traitors takes m + 1 rounds.

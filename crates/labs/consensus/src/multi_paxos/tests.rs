@@ -38,7 +38,7 @@ fn a_new_leader_fills_gaps_with_no_ops_as_in_lamports_example() {
 fn slots_are_chosen_out_of_order_and_executed_in_order() {
     let played = scene("out-of-order");
     assert_eq!(chosen(&played), ["2: x←2", "1: x←1"]);
-    assert_eq!(played.violated(), Vec::<&str>::new());
+    played.assert_nothing_violated();
     assert_eq!(scene("out-of-order-bug").violated(), ["Same State"]);
 }
 
@@ -56,7 +56,7 @@ fn multi_paxos_can_violate_primary_order_where_zab_does_not() {
     assert_eq!(chosen(&paxos), ["1: x←9", "2: y←2"]);
     let zab = play(lab("zab"), paxos.scene);
     assert_eq!((zab.milestones("committed"), zab.milestones("given up")), (1, 1));
-    assert_eq!(zab.violated(), Vec::<&str>::new());
+    zab.assert_nothing_violated();
 }
 
 #[test]

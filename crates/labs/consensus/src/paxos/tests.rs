@@ -27,7 +27,7 @@ fn a_later_proposer_adopts_the_chosen_value() {
 fn a_proposer_adopts_a_value_that_only_one_acceptor_has_accepted() {
     let played = scene("halfway");
     assert_eq!((played.milestones("taken over"), played.milestones("chosen")), (1, 1));
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]

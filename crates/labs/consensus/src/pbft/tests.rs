@@ -3,7 +3,7 @@
 mod judge;
 mod status;
 
-use crate::consensus::{assumptions, each, liar, play, verdict, write};
+use crate::consensus::{assumptions, each, liar, play, write};
 use crate::every::TestPlan;
 use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, SLOW, TWO_REQUESTS};
 use netsplit_draw::stage::layout::Detail;
@@ -12,6 +12,7 @@ use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{byzantine, kill, restart};
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus, RandomStream, Sim, Trace};
+use netsplit_test_support::inspect::verdict;
 use netsplit_test_support::runs::{
     self, Measured, Played, assert_says, lab, measured, played, schedule, schedules_hold, told_in_file, world,
 };
@@ -44,7 +45,7 @@ fn executed(played: &Played) -> [String; 4] {
 #[test]
 fn a_request_takes_three_phases_and_29_messages() {
     let played = scene("one-request");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     assert_eq!((played.milestones("prepared"), played.milestones("executed")), (4, 4));
     assert_eq!(played.trace.messages.len(), 29);
     assert_eq!(executed(&played), ["x←1"; 4]);
@@ -53,7 +54,7 @@ fn a_request_takes_three_phases_and_29_messages() {
 #[test]
 fn a_view_change_replaces_a_silent_primary() {
     let played = scene("silent-primary");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     assert_eq!((played.milestones("view changed"), played.milestones("client answered")), (1, 2));
     assert_eq!(executed(&played)[1..], ["x←1 x←2"; 3]);
 }
@@ -61,7 +62,7 @@ fn a_view_change_replaces_a_silent_primary() {
 #[test]
 fn an_equivocating_primary_is_tolerated_with_quorums_of_three_not_two() {
     let borne = scene("two-faced");
-    assert!(borne.violated().is_empty());
+    borne.assert_nothing_violated();
     assert_eq!(borne.told("pbft.assigns-twice").len(), 1);
     assert_eq!(executed(&borne)[1..], ["x←1 x←2"; 3]);
     let two_of_four = scene("small-quorums-bug");
@@ -78,10 +79,10 @@ fn two_byzantine_replicas_of_four_make_the_honest_ones_diverge() {
 #[test]
 fn a_wrong_digest_or_forged_reply_from_one_replica_is_tolerated() {
     let other_digest = scene("other-digest");
-    assert!(other_digest.violated().is_empty());
+    other_digest.assert_nothing_violated();
     assert_eq!(executed(&other_digest), ["x←1"; 4]);
     let forged = scene("forged-reply");
-    assert!(forged.violated().is_empty());
+    forged.assert_nothing_violated();
     assert_eq!(forged.milestones("lie outvoted"), 1);
     assert_eq!(
         forged.reads(5).into_iter().map(|(_, found)| found).collect::<Vec<_>>(),
@@ -92,7 +93,7 @@ fn a_wrong_digest_or_forged_reply_from_one_replica_is_tolerated() {
 #[test]
 fn a_new_primary_cannot_hide_a_prepared_request() {
     let played = scene("hidden-votes");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     assert_eq!(played.milestones("new view refused"), 3);
     assert_eq!(executed(&played), ["x←1 x←2"; 4]);
 }
@@ -113,7 +114,7 @@ fn a_silent_replica_is_not_announced_as_the_new_primary() {
 #[test]
 fn all_replicas_skip_the_same_request_when_two_share_a_timestamp() {
     let played = scene("two-faced-client");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     let skipped = played.facts("pbft.skips");
     assert!(skipped.len() == 4 && skipped.iter().all(|facts| facts[1] == "x←1'"), "{skipped:?}");
     assert_eq!(played.reads(5).pop().map(|(_, found)| found), Some(Some("1".to_owned())));
@@ -135,24 +136,24 @@ fn a_slow_primary_is_never_suspected() {
     let factor = latency(&*played.world) as f64 / latency(&*scene("one-request").world) as f64;
     assert!((4.5..5.5).contains(&factor), "{factor}");
     for seed in 1..=8 {
-        let mut world = world(lab("pbft"), &[("clients", seed as i64)], seed);
+        let world = &mut *world(lab("pbft"), &[("clients", seed as i64)], seed);
         let mut trace = Trace::default();
         world
             .apply_input(&byzantine(NodeId(0), &SLOW, BYZANTINE_FAULTS), Some(&mut trace))
             .expect("r0 can stall");
-        runs::run(&mut *world, 20 * SECOND, &mut trace);
+        runs::run(world, 20 * SECOND, &mut trace);
         assert!(
             !trace.story.iter().any(|told| told.line.has_id_or_milestone("primary suspected")),
             "seed {seed}"
         );
-        assert!(world.violation_count() == 0 && latency(&*world) > 200 * MS, "seed {seed}");
+        assert!(world.violation_count() == 0 && latency(world) > 200 * MS, "seed {seed}");
     }
 }
 
 #[test]
 fn a_request_beyond_the_high_watermark_waits_for_a_stable_checkpoint() {
     let played = scene("checkpoints");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     let kept = played.told("pbft.buffers");
     let stable = played.told("pbft.stable");
     assert_eq!(kept.len(), 1);
@@ -167,7 +168,7 @@ fn executing_without_the_commit_phase_violates_safety() {
     assert_eq!(at_once.violated(), ["Safety"]);
     assert_eq!(executed(&at_once), ["x←1", "x←2", "x←2", "x←2"]);
     let with_commits = scene("commit");
-    assert!(with_commits.violated().is_empty());
+    with_commits.assert_nothing_violated();
     assert_eq!(executed(&with_commits), ["", "x←2", "x←2", "x←2"]);
 }
 

@@ -28,7 +28,7 @@ fn block_1_is_the_first_checkpoint_to_be_justified_and_finalized() {
     let first = |id| played.told(id).first().map(|(_, line)| line.clone()).unwrap_or_default();
     assert!(first("proof-of-stake.justifies").contains("block 1"));
     assert!(first("proof-of-stake.finalizes").contains("block 1"));
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn the_inactivity_leak_restores_finality() {
     let is_justified = |block: &String| justified.iter().any(|facts| facts[1] == *block);
     assert!(!is_justified(&leaks[0][1]) && is_justified(&leaks[2][1]));
     assert!(played.told("proof-of-stake.finalizes").iter().any(|(at, _)| *at > 3_000));
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 /// §4.2: no validator is slashed, and each keeps the checkpoint that it finalized first.

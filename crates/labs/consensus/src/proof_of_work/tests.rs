@@ -12,7 +12,7 @@ use crate::replay::{causes, typed, violated_at};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::sha256::Hash;
-use netsplit_sim::{Panel, Sim};
+use netsplit_test_support::inspect::table;
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
@@ -26,16 +26,6 @@ pub const PLAN: TestPlan = TestPlan {
 
 fn scene(id: &str) -> Played {
     played(lab("proof-of-work"), id)
-}
-
-/// Returns the rows of the table titled `wanted`.
-fn table(world: &dyn Sim, wanted: &str) -> Vec<Vec<String>> {
-    let rows = world.panels().into_iter().find_map(|panel| match panel {
-        Panel::Table { title, rows, .. } if title == wanted => Some(rows),
-        _ => None,
-    });
-    let rows = rows.expect("there is such a table");
-    rows.iter().map(|row| row.iter().map(|value| value.display_text(world.node_names())).collect()).collect()
 }
 
 /// Returns a scenario file in which m1 has 30% of the hash rate and `action` happens at time zero.
@@ -78,7 +68,7 @@ fn a_majority_miner_can_double_spend_but_cannot_steal_coins() {
     assert_eq!(scene("double-spend").milestones("coin spent twice"), 1);
     let thief = scene("majority");
     assert!(thief.milestones("refused") >= 5);
-    assert!(thief.violated().is_empty());
+    thief.assert_nothing_violated();
 }
 
 #[test]
@@ -364,7 +354,7 @@ fn a_partitioned_shop_loses_its_payment_only_if_its_branch_loses() {
     let after = |then: &str, ms| typed("proof-of-work", &format!("{SHOP_CUT_OFF}; {then}"), ms);
     assert_eq!(violated_at(&after("20000 heal", 25_000), "Persistence"), Some(24_003));
     let overtakes = format!("{}; 20000 heal; 30000 restart m2", each(9_000, "kill", "m2 m3 m4 m5"));
-    assert_eq!(after(&overtakes, 45_000).violated(), [""; 0]);
+    after(&overtakes, 45_000).assert_nothing_violated();
 }
 
 #[test]

@@ -5,11 +5,10 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
-use crate::settings::standing;
 use netsplit_engine::scenario::preset;
-use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill};
 use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{
     Played, lab, measured, pairs, play_on, played, run, scripted, set, told_in_file, world,
 };
@@ -23,10 +22,8 @@ fn scene(id: &str) -> Played {
 
 fn compare(id: &str, settings: &[(&str, &str)]) {
     for row in measured(lab("detectors"), id, settings) {
-        let Some(Some(PublishedFigure::Mean(published))) = row.published.first() else {
-            panic!("{}", row.label)
-        };
-        let mean = row.tallies[0].mean().expect("it was measured");
+        let published = row.published_mean();
+        let mean = row.mean();
         let allowed = 0.005 * published + 3.0 * row.tallies[0].error().unwrap_or(0.0);
         assert!((mean - published).abs() <= allowed, "{id}, {}: {mean}, not {published}", row.label);
     }
@@ -82,11 +79,11 @@ fn each_application_reacts_when_phi_reaches_its_threshold() {
         let mut told = played.told(id).into_iter().zip(played.facts(id));
         let reaction = told.find(|((at, _), facts)| *at > crash && facts[..2] == ["n1", "n3"]);
         let ((at, _), _) = reaction.expect("n1 reacts");
-        let mut world = world(lab("detectors"), &pairs(played.scene.settings), played.scene.seed);
-        play_on(&mut *world, &preset::inputs(lab("detectors"), played.scene.script)[..2]);
-        run(&mut *world, (at + 1) * MS, &mut Trace::default());
-        let threshold = plot(&*world).levels[2 - line].0;
-        let phi = level(&*world);
+        let world = &mut *world(lab("detectors"), &pairs(played.scene.settings), played.scene.seed);
+        play_on(world, &preset::inputs(lab("detectors"), played.scene.script)[..2]);
+        run(world, (at + 1) * MS, &mut Trace::default());
+        let threshold = plot(world).levels[2 - line].0;
+        let phi = level(world);
         assert!((threshold - [2.0, 5.0, 8.0][line]).abs() + (phi - threshold).abs() < 0.05, "{id}: {phi}");
     }
     assert_eq!(played.field(0, "scheduler avoids"), played.field(0, "suspects"), "n3 is back");
@@ -127,10 +124,10 @@ fn after_warm_up_phi_accrual_avoids_the_false_suspicions_of_a_timeout() {
     let uneven = lab("detectors").scene("uneven").expect("it exists");
     let mistakes = [0, 1].map(|method| {
         let settings = [pairs(uneven.settings), vec![("method", method)]].concat();
-        let mut world = world(lab("detectors"), &settings, uneven.seed);
+        let world = &mut *world(lab("detectors"), &settings, uneven.seed);
         let mut trace = Trace::default();
-        play_on(&mut *world, &preset::inputs(lab("detectors"), uneven.script));
-        run(&mut *world, uneven.until, &mut trace);
+        play_on(world, &preset::inputs(lab("detectors"), uneven.script));
+        run(world, uneven.until, &mut trace);
         assert_eq!(world.violation_count(), 0, "every suspicion ends");
         let shown = trace.story.iter().filter(|told| told.when.at > uneven.opens);
         shown.filter(|told| told.line.id == "detectors.wrongly").count()

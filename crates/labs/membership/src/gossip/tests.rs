@@ -8,8 +8,8 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
-use crate::settings::standing;
 use netsplit_sim::PropertyStatus;
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{assert_says, lab, scripted, set, world};
 
 pub const PLAN: TestPlan =
@@ -19,7 +19,7 @@ pub const PLAN: TestPlan =
 #[test]
 fn too_few_rounds_of_anti_entropy_cause_no_violation() {
     let settings = [("nodes", 1_000), ("dead", 5_000), ("spread", 2), ("feedback", 1)];
-    assert!(scripted(lab("gossip"), &settings, 1, &[], 30_200).violated().is_empty());
+    scripted(lab("gossip"), &settings, 1, &[], 30_200).assert_nothing_violated();
 }
 
 /// Rumour mongering can leave a residue, so it doesn't promise to reach every node. Anti-entropy has no
@@ -76,6 +76,6 @@ fn a_fast_clock_that_undoes_a_later_update_or_deletion_is_reported() {
             (far.violated(), broken(&far)),
             (vec!["Later Write Survives"], vec!["gossip.wrong-clock"])
         );
-        assert!(with_offset(1).violated().is_empty());
+        with_offset(1).assert_nothing_violated();
     }
 }

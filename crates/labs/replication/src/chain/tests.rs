@@ -8,6 +8,7 @@ use crate::replay::{broken, replay, replay_file, violated_at};
 use netsplit_kit::experiment::{Plan, Sample};
 use netsplit_kit::script::{cut, drift, heal, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus};
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{Played, lab, play_on, played, scripted, set, told_in_file, world};
 
 pub const PLAN: TestPlan =
@@ -56,7 +57,7 @@ fn a_server_rejoins_as_the_tail_with_every_update() {
 
 #[test]
 fn replacing_a_live_tail_is_safe_but_bug_scenes_violate_consistency() {
-    assert_eq!(scene("taken-for-dead").violated(), Vec::<&str>::new());
+    scene("taken-for-dead").assert_nothing_violated();
     let found = scene("taken-for-dead").reads(4).pop().and_then(|(_, value)| value);
     assert_eq!(found.as_deref(), Some("2"), "once n3 is let in again");
     for id in ["stale-tail-bug", "no-master-bug", "head-answers-bug"] {
@@ -109,9 +110,7 @@ fn lowering_the_timeout_does_not_cut_a_lease_short() {
 fn is_consistent(case: &str) -> bool {
     let (world, _) = told_in_file(case, 1_500, "chain.answers");
     assert!(world.client_operations().iter().all(|request| request.ended.is_some()));
-    let verdicts = world.verdicts();
-    let verdict = verdicts.iter().find(|verdict| verdict.property.label.id() == "Strong Consistency");
-    verdict.expect("the lab has this property").standing != PropertyStatus::Violated
+    standing(&*world, "Strong Consistency") != PropertyStatus::Violated
 }
 
 #[test]
@@ -135,12 +134,7 @@ fn a_failed_link_blocks_writes_and_the_story_says_why() {
         let (world, told) = told_in_file(case, until_ms, "chain.link-is-silent");
         assert_eq!(told.len(), 1);
         assert_eq!(told[0].1[..2], ["n1", "n2"]);
-        let verdicts = world.verdicts();
-        let verdict = verdicts.iter().find(|verdict| verdict.property.label.id() == "Liveness");
-        (
-            verdict.expect("the lab has this property").standing,
-            world.client_operations().iter().all(|write| write.ended.is_some()),
-        )
+        (standing(&*world, "Liveness"), world.client_operations().iter().all(|write| write.ended.is_some()))
     };
     assert_eq!(liveness(60_000), (PropertyStatus::Pending, false));
     assert_eq!(liveness(67_000), (PropertyStatus::Holds, true));
@@ -149,7 +143,7 @@ fn a_failed_link_blocks_writes_and_the_story_says_why() {
 #[test]
 fn a_lost_ack_is_repeated() {
     let played = replay_file(include_str!("cases/chain-client-waits-for-ever.json"));
-    assert_eq!(played.violated(), [""; 0]);
+    played.assert_nothing_violated();
     assert!(played.world.client_operations().iter().all(|it| it.ended.is_some() || it.invoked > 29_000 * MS));
 }
 
@@ -167,7 +161,7 @@ fn all_servers_but_one_can_lose_their_disks() {
         n3; 520 c2 read key=x";
     let played = replay("chain", "rate=0", inputs, 7_000);
     assert_eq!(played.reads(4)[0].1.as_deref(), Some("1"));
-    assert_eq!(played.violated(), [""; 0]);
+    played.assert_nothing_violated();
     assert_eq!(broken(&played), [""; 0]);
 }
 
@@ -188,10 +182,10 @@ fn drift_is_named_only_beyond_the_margin_of_the_lease() {
 
 #[test]
 fn a_waiting_predecessor_does_not_use_up_the_masters_reminders() {
-    assert_eq!(replay_file(include_str!("cases/chain-starved-reminder.json")).violated(), [""; 0]);
+    replay_file(include_str!("cases/chain-starved-reminder.json")).assert_nothing_violated();
 }
 
 #[test]
 fn a_restarted_server_ignores_a_lease_from_before_its_crash() {
-    assert_eq!(replay_file(include_str!("cases/chain-inherited-lease.json")).violated(), [""; 0]);
+    replay_file(include_str!("cases/chain-inherited-lease.json")).assert_nothing_violated();
 }

@@ -59,19 +59,19 @@ fn replicas_converge_on_an_overbooked_party_unless_seats_are_in_escrow() {
     assert_eq!(overbooked.violated(), ["No Overbooking"]);
     assert_eq!(guests(&escrow), ["3"; 3]);
     assert_eq!(escrow.facts("crdt.share-used"), [["laptop", "guests +1", "1", "3"]]);
-    assert!(escrow.violated().is_empty());
+    escrow.assert_nothing_violated();
 }
 
 #[test]
 fn concurrent_writes_of_the_same_title_are_not_reported_as_a_conflict() {
-    let mut world = world(lab("crdt"), &[("rate", 0)], 1);
+    let world = &mut *world(lab("crdt"), &[("rate", 0)], 1);
     let mut trace = Trace::default();
-    run(&mut *world, 10 * MS, &mut trace);
+    run(world, 10 * MS, &mut trace);
     for device in [NodeId(0), NodeId(1)] {
         let input = run_command(device, "title", &[("title", "Party")]);
         world.apply_input(&input, Some(&mut trace)).expect("a valid command");
     }
-    run(&mut *world, 100 * MS, &mut trace);
+    run(world, 100 * MS, &mut trace);
     let count = |id| trace.story.iter().filter(|told| told.line.id == id).count();
     assert_eq!((count("crdt.receives"), count("crdt.two-titles")), (4, 0));
 }
@@ -155,7 +155,7 @@ fn a_wiped_device_becomes_a_new_replica() {
         for device in 0..3 {
             assert_eq!([played.field(device, "text"), played.field(device, "guests")], ["ba", "3"]);
         }
-        assert_eq!(played.violated(), [""; 0]);
+        played.assert_nothing_violated();
     }
 }
 

@@ -6,14 +6,14 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay, replay_file, typed, violated_at};
 use crate::stage::{SIZES, draw, layout, texts};
-use netsplit_catalogue::{labs, resolve};
+use netsplit_catalogue::labs;
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::scenario::preset;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::{Bubble, CellState, Input, MS, Micros, NodeId, Part, Sim, Trace, Value, When};
 use netsplit_test_support::runs::{
-    self, Measured, Played, lab, measured, pairs, played, schedule, set, told_in_file, world,
+    self, Measured, Played, lab, measured, pairs, played, player_of, schedule, set, told_in_file, world,
 };
 
 pub const PLAN: TestPlan =
@@ -42,7 +42,7 @@ fn logs<const N: usize>(played: &Played) -> [String; N] {
 #[test]
 fn a_record_is_acknowledged_when_all_in_sync_replicas_have_it() {
     let played = scene("record");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     assert_eq!((played.milestones("acknowledged"), played.milestones("record read")), (3, 3));
     assert_eq!(logs(&played), ["x1 y1 z1"; 3]);
     assert_eq!(log(&played, 4), "x1 y1 z1", "the consumer has read them in this order");
@@ -85,7 +85,7 @@ fn a_producer_whose_acknowledged_record_is_lost_has_a_red_bubble() {
 #[test]
 fn a_slow_follower_delays_a_record_until_it_leaves_the_isr() {
     let played = scene("slow-follower");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     let at = |id: &str, nth: usize| played.told(id)[nth].0;
     assert_eq!((played.told("isr.shrinks").len(), played.told("isr.expands").len()), (1, 1));
     assert!(at("isr.shrinks", 0) < at("isr.acknowledged", 1), "y waits for that");
@@ -129,11 +129,11 @@ fn acks_all_can_lose_a_record_when_the_isr_shrinks_to_one() {
     let alone = scene("alone");
     assert_eq!((alone.violated(), log(&alone, 1).as_str()), (vec![LOST, ACKNOWLEDGED_LOST], "x1"));
     let two = scene("min-insync");
-    assert!(two.violated().is_empty());
+    two.assert_nothing_violated();
     assert!(two.milestones("write refused") >= 1);
     assert_eq!(log(&two, 1), "x1 y2", "it is written once there are two again");
     let waits = scene("last-replica");
-    assert!(waits.violated().is_empty());
+    waits.assert_nothing_violated();
     assert_eq!((waits.milestones("no leader"), logs(&waits)), (1, ["x1 y1 z2"; 3].map(str::to_owned)));
 }
 
@@ -177,7 +177,7 @@ fn leader_epochs_prevent_the_divergence_in_scenario_2_of_kip_101() {
 #[test]
 fn a_former_leader_is_fenced() {
     let played = scene("zombie");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     assert_eq!(played.told("isr.fences-leader").len(), 1);
     assert_eq!(logs(&played), ["x1 y2"; 3]);
 }
@@ -185,7 +185,7 @@ fn a_former_leader_is_fenced() {
 #[test]
 fn three_replicas_with_two_in_sync_survive_one_crash_at_a_time() {
     let played = scene("remedy");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     assert_eq!((played.milestones("acknowledged"), played.milestones("leader elected")), (3, 1));
     assert_eq!(logs(&played), ["u1 v1 w2"; 3]);
 }
@@ -404,7 +404,7 @@ fn a_wiped_leader_is_replaced_and_copies_its_records_back() {
     assert_eq!(played.facts("isr.elects"), [["ctrl", "b2", "2"]]);
     assert_eq!(log(&played, 0), log(&played, 1));
     assert_eq!(played.facts("isr.acknowledged"), [["p1", "x", "0"], ["p1", "y", "1"]]);
-    assert_eq!(played.violated(), [""; 0]);
+    played.assert_nothing_violated();
 }
 
 #[test]
@@ -435,7 +435,7 @@ fn a_crash_that_destroys_the_only_unflushed_copy_is_reported_immediately() {
 #[test]
 fn a_cut_says_which_side_can_commit() {
     let scene = preset::from_scene(labs::find("isr").expect("a lab"), "follower-cut-off").expect("it exists");
-    let (mut player, _) = resolve::player(&scene).expect("valid");
+    let mut player = player_of(&scene);
     player.seek_time(580 * MS);
     for size in SIZES {
         let texts = texts(&draw(&player, &layout(&player, size), &Highlights::default()));

@@ -141,7 +141,7 @@ fn the_writes_of_a_wiped_server_are_not_taken_for_duplicates() {
         value=2; 2000 c2 read to=n2 key=x";
     let played = replay("multi-leader", "rate=0", inputs, 8_000);
     assert_eq!(played.reads(4)[0].1.as_deref(), Some("2"));
-    assert_eq!(played.violated(), [""; 0]);
+    played.assert_nothing_violated();
 }
 
 #[test]
@@ -152,7 +152,7 @@ fn crashes_are_named_only_once_they_take_down_every_copy() {
     let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 510 kill n2; 520 kill n3";
     let played = replay("multi-leader", "rate=0", inputs, 530);
     assert_eq!(broken(&played), ["multi-leader.all-copies-down"]);
-    assert_eq!(played.violated(), [""; 0]);
+    played.assert_nothing_violated();
 }
 
 #[test]
@@ -183,7 +183,7 @@ fn last_write_wins_is_blamed_when_a_fast_clock_defeats_a_later_write() {
     let inputs = "50 cut n1 | n2 n3; 100 c1 write to=n1 key=x value=7; 1000 c2 write to=n2 key=x value=9; \
         2000 heal";
     let play = |inputs: &str| replay("multi-leader", "rate=0", inputs, 4_000);
-    assert_eq!(play(inputs).violated(), [""; 0]);
+    play(inputs).assert_nothing_violated();
     let skewed = play(&format!("1 skew n1 offset=5000; {inputs}"));
     assert_eq!(causes(&skewed, "Later Write Survives"), ["setting"]);
 }

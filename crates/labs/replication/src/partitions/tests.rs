@@ -8,6 +8,7 @@ use crate::replay::{broken, causes, replay, violated_at};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Trace};
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{Played, lab, measured, played, run, scripted, told_in_file, world};
 
 pub const PLAN: TestPlan =
@@ -60,7 +61,7 @@ fn every_strategy_is_judged_on_both_properties_and_fails_the_one_that_it_gives_u
 #[test]
 fn a_request_to_a_crashed_server_does_not_violate_availability() {
     let inputs = [(10, kill(NodeId(0))), (20, run_command(NodeId(3), "read", &[("to", "n1"), ("key", "x")]))];
-    assert!(scripted(lab("partitions"), &[("rate", 0)], 1, &inputs, 2_000).violated().is_empty());
+    scripted(lab("partitions"), &[("rate", 0)], 1, &inputs, 2_000).assert_nothing_violated();
 }
 
 /// Each strategy is available on exactly the sides that the theorem allows.
@@ -118,9 +119,8 @@ fn abandoned_writes_leave_linearizability_decided() {
         (include_str!("cases/cap-verdict-unknown.json"), 75_000),
     ];
     for (file, until_ms) in cases {
-        let verdicts = told_in_file(file, until_ms, "").0.verdicts();
-        let verdict = verdicts.iter().find(|verdict| verdict.property.label.id() == "Linearizability");
-        assert_eq!(verdict.map(|verdict| verdict.standing), Some(PropertyStatus::Holds));
+        let (world, _) = told_in_file(file, until_ms, "");
+        assert_eq!(standing(&*world, "Linearizability"), PropertyStatus::Holds);
     }
 }
 
@@ -152,7 +152,7 @@ fn a_write_that_loses_to_an_earlier_one_is_lost_in_a_cp_store() {
 #[test]
 fn the_write_of_a_crashed_client_does_not_count_as_acknowledged() {
     let inputs = "100 c1 write key=x value=1; 140 kill c1; 300 restart c1; 400 c1 read key=y";
-    assert_eq!(replay("partitions", "rate=0", inputs, 600).violated(), [""; 0]);
+    replay("partitions", "rate=0", inputs, 600).assert_nothing_violated();
 }
 
 #[test]
@@ -168,7 +168,7 @@ fn last_write_wins_is_blamed_when_a_fast_clock_defeats_a_later_write() {
     let inputs = "50 cut n1 | n2 n3; 100 c1 write to=n1 key=x value=7; 1000 c2 write to=n2 key=x value=9; \
         2000 heal";
     let play = |inputs: &str| replay("partitions", "rate=0 strategy=the-latest-wins", inputs, 4_000);
-    assert_eq!(play(inputs).violated(), [""; 0]);
+    play(inputs).assert_nothing_violated();
     let skewed = play(&format!("1 skew n1 offset=5000; {inputs}"));
     assert_eq!(causes(&skewed, "Later Write Survives"), ["setting"]);
 }

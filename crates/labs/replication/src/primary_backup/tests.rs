@@ -30,7 +30,7 @@ fn a_backup_has_each_write_before_it_is_acknowledged() {
 fn a_write_acknowledged_before_it_is_replicated_can_be_lost() {
     assert_eq!(scene("lost-bug").violated(), ["No Acknowledged Write Lost"]);
     let same_faults = scene("primary-dies");
-    assert_eq!(same_faults.violated(), Vec::<&str>::new());
+    same_faults.assert_nothing_violated();
     assert_eq!(same_faults.milestones("taken over"), 1);
 }
 
@@ -101,7 +101,7 @@ fn neither_an_equal_value_nor_a_later_read_hides_a_dirty_read() {
 fn a_new_primary_holds_reads_until_its_adopted_log_is_committed() {
     let [n1, n2, n3, c1, c2] = [0, 1, 2, 3, 4].map(NodeId);
     let settings = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
-    let mut world = world(lab("primary-backup"), &settings, 1);
+    let world = &mut *world(lab("primary-backup"), &settings, 1);
     let inputs = [
         (10, cut(&[&[n1, n3, c1, c2], &[n2]])),
         (20, run_command(c1, "write", &[("to", "n1"), ("key", "x"), ("value", "1")])),
@@ -110,8 +110,8 @@ fn a_new_primary_holds_reads_until_its_adopted_log_is_committed() {
         (130, run_command(n2, "take-over", &[])),
         (160, run_command(c2, "read", &[("to", "n2"), ("key", "x")])),
     ];
-    play_on(&mut *world, &inputs.map(|(ms, input)| (ms * MS, input)));
-    run(&mut *world, 300 * MS, &mut Trace::default());
+    play_on(world, &inputs.map(|(ms, input)| (ms * MS, input)));
+    run(world, 300 * MS, &mut Trace::default());
     let read = world.client_operations().last().and_then(|read| read.ended.clone());
     assert_eq!(read, Some((230 * MS, Outcome::Ok(Some("1".to_owned())))));
 }
@@ -155,7 +155,7 @@ fn a_primary_that_comes_back_empty_is_replaced() {
     let played = replay_file(include_str!("cases/redis-empty-primary.json"));
     assert_eq!(played.reads(4)[0].1.as_deref(), Some("1"));
     assert_eq!(played.reads(4)[1].1.as_deref(), Some("2"));
-    assert_eq!(played.violated(), [""; 0]);
+    played.assert_nothing_violated();
     assert_eq!(broken(&played), ["assumption.disk"]);
 }
 
@@ -179,7 +179,7 @@ fn a_wiped_backup_catches_up_without_a_further_write() {
 fn crashes_and_wiped_clients_break_no_assumption() {
     let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 510 kill n2; 520 kill n3; 520 wipe c1";
     let played = replay("primary-backup", "rate=0", inputs, 530);
-    assert_eq!(played.violated(), [""; 0]);
+    played.assert_nothing_violated();
     assert_eq!(broken(&played), [""; 0]);
 }
 

@@ -46,7 +46,7 @@ fn amounts(world: &dyn Sim) -> Vec<String> {
 #[test]
 fn the_lease_passes_safely_from_one_worker_to_another() {
     let played = scene("hand-over");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     assert_eq!((played.milestones("leader"), played.milestones("lease given back")), (2, 2));
     assert_eq!(played.told("split.refused").len(), 2, "while w1 has the lease, a majority refuses w2");
     assert_eq!(balance(&played), ["€60", "€60"]);
@@ -62,7 +62,7 @@ fn with_all_rules_off_a_partition_corrupts_the_balance() {
 #[test]
 fn with_majorities_only_one_side_has_a_leader() {
     let played = scene("split-majority");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     assert_eq!((played.milestones("leader"), played.milestones("no majority")), (2, 1));
     assert_eq!(amounts(&*played.world), ["60"]);
 }
@@ -81,7 +81,7 @@ fn a_late_write_is_accepted_without_a_token_and_rejected_with_one() {
     assert_eq!(without.violated(), [ONE_WRITER, BALANCE]);
     assert_eq!(without.milestones("late write"), 1);
     let with = scene("pause-fencing");
-    assert!(with.violated().is_empty());
+    with.assert_nothing_violated();
     assert_eq!((with.milestones("late write"), with.milestones("rejected")), (1, 1));
     assert_eq!(balance(&with)[0], balance(&with)[1]);
 }
@@ -89,7 +89,7 @@ fn a_late_write_is_accepted_without_a_token_and_rejected_with_one() {
 #[test]
 fn stonith_keeps_out_a_former_leaders_late_write() {
     let played = scene("pause-stonith");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     let of = |name| played.milestones(name);
     assert_eq!((of("STONITH"), of("late write"), of("kept out"), of("shot")), (1, 1, 1, 1));
     assert_eq!(played.field(3, "boots"), "2");
@@ -113,7 +113,7 @@ fn a_slow_clock_leads_to_two_lease_holders() {
 #[test]
 fn a_conditional_write_fails_if_the_balance_has_changed() {
     let played = scene("pause-conditional");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
     assert_eq!(played.facts("split.conflict"), [["bank", "w1", "1", "10"]]);
 }
 
@@ -242,7 +242,7 @@ fn a_worker_that_missed_its_power_cut_reboots_and_the_service_recovers() {
         let played = replay::scripted("split-brain", "", 1, &[&start, end].concat(), 8_000);
         assert_eq!(played.facts(how), [["w1"]]);
         assert_eq!(played.field(3, "boots"), "2");
-        assert!(played.violated().is_empty());
+        played.assert_nothing_violated();
         assert_eq!(stuck(&*played.world), None);
     }
 }
@@ -262,7 +262,7 @@ fn a_lost_duplicated_or_late_power_cut_reboots_the_worker_once() {
         ];
         let played = runs::scripted(lab("split-brain"), &[("asks", 0)], 1, &inputs, 6_000);
         assert_eq!((played.milestones("shot"), played.field(3, "boots").as_str()), (1, "2"));
-        assert!(played.violated().is_empty());
+        played.assert_nothing_violated();
     }
 }
 

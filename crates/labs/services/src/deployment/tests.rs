@@ -7,9 +7,9 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::{broken, causes, typed};
-use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{delay, kill, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Sim, Trace};
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{
     Played, lab, measured, pairs, plan, played, run, schedule, scripted, set, told_in_file, world,
 };
@@ -34,10 +34,8 @@ fn rolling_and_blue_green_fail_no_requests_but_restarting_all_does() {
 #[test]
 fn a_bad_canary_fails_requests_in_proportion_to_its_traffic() {
     for row in measured(lab("deployment"), "hurt", &[("servers", "2,5"), ("trials", "40")]) {
-        let Some(Some(PublishedFigure::Mean(published))) = row.published.first() else {
-            panic!("{}", row.label)
-        };
-        let mean = row.tallies[0].mean().expect("it was measured");
+        let published = row.published_mean();
+        let mean = row.mean();
         // Allow some slack: the canary doesn't serve while it starts, and the balancer checks it only ten
         // times a second.
         let allowed = 0.03 * published + 3.0 * row.tallies[0].error().unwrap_or(0.0);
@@ -116,7 +114,7 @@ fn a_feature_that_was_switched_off_can_be_released_again() {
     let settings = [("strategy", 4), ("bad", 10_000), ("rate", 6_000)];
     let played = scripted(lab("deployment"), &settings, 1, &inputs, 7_000);
     assert_eq!(["switched off", "does well"].map(|name| played.milestones(name)), [1, 1]);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 /// If 30% of requests fail anyway, a bug that affects 6% adds only 4.2 percentage points, which is within the
@@ -171,9 +169,8 @@ fn recreate_never_runs_both_versions() {
 fn a_slow_network_is_not_blamed_on_the_rollout() {
     let case = r#"{"version": 1, "lab": "deployment", "seed": 1, "inputs": [],
         "config": {"servers": "12", "delay_min": "1000", "delay_max": "1000"}}"#;
-    let verdicts = told_in_file(case, 31_000, "").0.verdicts();
-    let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "The Roll-out Ends");
-    assert_eq!(ends.map(|verdict| verdict.standing), Some(PropertyStatus::Unknown));
+    let (world, _) = told_in_file(case, 31_000, "");
+    assert_eq!(standing(&*world, "The Roll-out Ends"), PropertyStatus::Unknown);
 }
 
 #[test]

@@ -6,7 +6,6 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::{broken, typed};
-use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::{Input, NodeId, Outcome};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set};
@@ -33,11 +32,8 @@ fn equal_shares_overload_the_slower_server() {
 fn response_times_with_two_and_three_choices_match_mitzenmacher() {
     let settings = [("choices", "2,3"), ("servers", "200"), ("time", "200"), ("trials", "6")];
     for row in measured(lab("load-balancing"), "choices", &settings) {
-        let (Some(Some(PublishedFigure::Mean(published))), Some(mean)) =
-            (row.published.first(), row.tallies[0].mean())
-        else {
-            panic!("{}: nothing measured", row.label);
-        };
+        let published = row.published_mean();
+        let mean = row.mean();
         assert!(
             (mean - published).abs() < 0.02 * published + 3.0 * row.tallies[0].error().unwrap_or(0.0),
             "{}: {mean}",

@@ -4,10 +4,10 @@ mod durability;
 mod judge;
 mod status;
 
-use crate::consensus::verdict;
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, typed};
 use netsplit_sim::PropertyStatus;
+use netsplit_test_support::inspect::{standing, verdict};
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
 pub const PLAN: TestPlan =
@@ -30,7 +30,7 @@ fn late_acks_can_duplicate_an_order_and_early_acks_can_lose_it() {
 fn orders_arrive_in_order_although_one_was_lost() {
     let lost = scene("lost-order");
     assert_eq!((lost.milestones("too early"), lost.milestones("sent again")), (2, 1));
-    assert!(lost.violated().is_empty());
+    lost.assert_nothing_violated();
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn only_a_shared_list_of_ids_stops_a_redelivery_to_another_packer() {
     assert_eq!(scene("own-list").milestones("packed twice"), 1);
     let shared = scene("idempotent");
     assert_eq!(["given again", "shipped", "deduplicated"].map(|name| shared.milestones(name)), [1, 1, 1]);
-    assert!(shared.violated().is_empty());
+    shared.assert_nothing_violated();
     assert_eq!(scene("late-id-bug").violated(), ["Shipped Only Once"]);
 }
 
@@ -137,9 +137,8 @@ fn orders_that_are_stuck_behind_a_forgotten_one_never_end() {
         include_str!("cases/messaging-stuck-behind-forgotten-order.json"),
         include_str!("cases/messaging-queue-forgets-under-load.json"),
     ] {
-        let verdicts = told_in_file(file, 40_000, "").0.verdicts();
-        let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "Every Order Ends");
-        assert_eq!(ends.map(|verdict| verdict.standing), Some(PropertyStatus::Violated));
+        let (world, _) = told_in_file(file, 40_000, "");
+        assert_eq!(standing(&*world, "Every Order Ends"), PropertyStatus::Violated);
     }
 }
 
@@ -153,9 +152,8 @@ fn a_late_acknowledgement_does_not_hide_the_crash_of_another_packer() {
 fn every_order_ends_when_orders_are_partitioned_by_customer() {
     let case =
         r#"{"version": 1, "lab": "messaging", "seed": 1, "inputs": [], "config": {"by_customer": "on"}}"#;
-    let verdicts = told_in_file(case, 40_000, "").0.verdicts();
-    let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "Every Order Ends");
-    assert_eq!(ends.map(|verdict| verdict.standing), Some(PropertyStatus::Holds));
+    let (world, _) = told_in_file(case, 40_000, "");
+    assert_eq!(standing(&*world, "Every Order Ends"), PropertyStatus::Holds);
 }
 
 mod window {

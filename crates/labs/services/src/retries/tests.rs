@@ -5,8 +5,8 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
-use crate::settings::standing;
 use netsplit_sim::{Input, NodeId, Panel, PropertyStatus};
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set, told_in_file};
 
 pub const PLAN: TestPlan =

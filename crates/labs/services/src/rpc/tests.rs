@@ -33,7 +33,7 @@ fn a_retransmitted_call_is_charged_once_if_the_server_detects_duplicates() {
 #[test]
 fn a_repeated_order_is_charged_twice_unless_its_idempotency_key_is_known() {
     assert_eq!(["presses-again", "known-order", "late-key-bug"].map(taken), [2, 1, 2]);
-    assert!(scene("presses-again").violated().is_empty());
+    scene("presses-again").assert_nothing_violated();
 }
 
 /// Birrell and Nelson, §3: a retransmission doesn't delay the result of a procedure that is already running.
@@ -118,7 +118,7 @@ fn a_confirmed_payment_is_reported_lost_at_the_wipe() {
 #[test]
 fn a_payment_whose_caller_died_counts_once_a_lookup_has_shown_it() {
     let died = "100 ann pay; 101 kill ann; 200 restart ann";
-    assert!(typed("rpc rate=0", &format!("{died}; 500 wipe payment"), 501).violated().is_empty());
+    typed("rpc rate=0", &format!("{died}; 500 wipe payment"), 501).assert_nothing_violated();
     assert_eq!(
         typed("rpc rate=0", &format!("{died}; 300 ann paid; 500 wipe payment"), 501).violated(),
         ["Durability"]

@@ -82,7 +82,7 @@ fn a_token_does_not_survive_the_restart_of_the_cache() {
 fn a_lost_delete_is_repeated_but_a_crashed_writer_leaves_the_cache_stale() {
     let after_the_write =
         |at, fault| by_hand(Scheme::LookAside, &[(2, read(W1)), (100, write_12()), (at, fault)], 4_000);
-    assert_eq!(after_the_write(135, lose(W2, CACHE, 1)).violated(), [""; 0]);
+    after_the_write(135, lose(W2, CACHE, 1)).assert_nothing_violated();
     assert_eq!(after_the_write(105, kill(W2)).violated(), ["Cache Convergence"]);
 }
 
@@ -112,7 +112,7 @@ fn a_value_that_its_invalidation_has_overtaken_is_not_cached() {
 #[test]
 fn a_copy_is_not_stale_after_the_same_price_has_been_written_again() {
     let inputs = [(2, write_12()), (100, read(W1)), (200, write_12()), (300, read(W1))];
-    assert_eq!(by_hand(Scheme::Expiry, &inputs, 400).violated(), Vec::<&str>::new());
+    by_hand(Scheme::Expiry, &inputs, 400).assert_nothing_violated();
 }
 
 #[test]

@@ -8,7 +8,6 @@ use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay;
 use netsplit_engine::scenario::preset;
-use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, run_command};
 use netsplit_sim::{Figure, MS, NodeId, PropertyStatus, When};
 use netsplit_test_support::runs::{lab, measured, pairs, play_on, played, scripted, set, world};
@@ -103,10 +102,8 @@ fn timeouts_that_are_too_short_cause_a_warning_but_no_violation() {
 #[test]
 fn a_lookup_takes_half_of_log_n_hops_on_average() {
     for row in measured(lab("chord"), "steps", &[("nodes", "64,256,1024"), ("trials", "100")]) {
-        let (Some(PublishedFigure::Mean(published)), Some(mean)) = (row.published[0], row.tallies[0].mean())
-        else {
-            panic!("{}: nothing measured", row.label);
-        };
+        let published = row.published_mean();
+        let mean = row.mean();
         assert!((mean - published).abs() < 0.5, "{}: {mean}, published {published}", row.label);
     }
 }
@@ -116,7 +113,7 @@ fn timers_left_from_a_long_interval_cause_no_violation() {
     let inputs = [(100, run_command(NodeId(8), "join", &[])), (500, set("period", 200_000))];
     let played =
         scripted(lab("chord"), &[("rate", 0), ("outside", 1), ("period", 100_000_000)], 1, &inputs, 14_000);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]

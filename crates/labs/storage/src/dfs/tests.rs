@@ -11,10 +11,9 @@ use crate::replay::{causes, scripted, typed};
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_sim::{
-    CellState, Input, MS, NodeId, Outcome, Part, PropertyStatus, RandomStream, Tone, Trace, Value,
-};
+use netsplit_sim::{CellState, Input, MS, NodeId, Part, PropertyStatus, RandomStream, Tone, Trace, Value};
 use netsplit_test_support::effort::effort;
+use netsplit_test_support::inspect::{field_value, has_succeeded, standing};
 use netsplit_test_support::runs::{Played, lab, on_all_cores, play_on, played, run, told_in_file, world};
 
 pub const PLAN: TestPlan =
@@ -96,8 +95,8 @@ fn a_late_discard_spares_a_fresh_replica() {
     let (_, copied) = told_in_file(case, 4_100, "dfs.has-a-copy");
     assert!(copied.last().is_some_and(|(at, facts)| *at < 4_020 && facts[0] == "v1"), "{copied:?}");
     let (world, deleted) = told_in_file(case, 4_100, "dfs.discards");
-    let lines = world.inspect_node(NodeId(5)).fields.into_iter().find(|field| field.name == "lines");
-    assert!(matches!(lines.map(|field| field.value), Some(Value::List(lines)) if lines.len() == 1));
+    let lines = field_value(&*world, NodeId(5), "lines");
+    assert!(matches!(lines, Some(Value::List(lines)) if lines.len() == 1));
     assert_eq!(deleted.len(), 1);
 }
 
@@ -117,16 +116,16 @@ fn a_new_chunk_avoids_dead_servers() {
     let master = NodeId(0);
     let ann = NodeId(1);
     let v1 = NodeId(5);
-    let mut world = world(lab("dfs"), &[("rate", 0)], 1);
+    let world = &mut *world(lab("dfs"), &[("rate", 0)], 1);
     let mut trace = Trace::default();
     let append = run_command(ann, "append", &[]);
     for (at, input) in [(100, kill(master)), (200, kill(v1)), (300, restart(master)), (2_000, append)] {
-        run(&mut *world, at * MS, &mut trace);
+        run(world, at * MS, &mut trace);
         world.apply_input(&input, None).expect("the input is valid");
     }
-    run(&mut *world, 2_400 * MS, &mut trace);
+    run(world, 2_400 * MS, &mut trace);
     let mut operations = world.client_operations().iter();
-    assert!(operations.any(|append| matches!(append.ended, Some((_, Outcome::Ok(_))))));
+    assert!(operations.any(has_succeeded));
 }
 
 const NFS: &str = "rate=0 delay_min=10 delay_max=10 system=one-server";
@@ -152,9 +151,8 @@ fn with_slow_heartbeats_a_missing_replica_gives_an_unknown_verdict() {
     let inputs = [(50, "ann append"), (500, "kill v1"), (12_000, "restart v1")];
     for (repair, expected) in [("off", PropertyStatus::Unknown), ("on", PropertyStatus::Holds)] {
         let settings = format!("rate=0 every=2000 lease=6000 repair={repair}");
-        let verdicts = scripted("dfs", &settings, 1, &inputs, 40_000).world.verdicts();
-        let enough = verdicts.iter().find(|verdict| verdict.property.label.id() == "Enough Copies");
-        assert_eq!(enough.map(|verdict| verdict.standing), Some(expected), "{repair}");
+        let played = scripted("dfs", &settings, 1, &inputs, 40_000);
+        assert_eq!(standing(&*played.world, "Enough Copies"), expected, "{repair}");
     }
 }
 

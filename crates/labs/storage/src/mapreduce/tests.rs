@@ -28,7 +28,7 @@ fn the_top_word_count_is_right_despite_crashes_and_stragglers() {
 #[test]
 fn without_backup_tasks_a_job_takes_30_to_60_percent_longer() {
     let rows = measured(lab("mapreduce"), "backup", &[("trials", "6")]);
-    let mean = |place: usize| rows[place].tallies[0].mean().expect("it was measured");
+    let mean = |place: usize| rows[place].mean();
     let longer = mean(0) / mean(1) - 1.0;
     assert!((0.3..=0.6).contains(&longer), "{longer}");
 }
@@ -81,13 +81,13 @@ fn nothing_is_mapped_between_the_end_of_a_job_and_the_next_one() {
 #[test]
 fn the_last_worker_finishes_the_job_alone() {
     let settings = [("workers", 2), ("splits", 2), ("delay_min", 20_000), ("delay_max", 20_000), ("next", 0)];
-    let mut world = world(lab("mapreduce"), &settings, 1);
+    let world = &mut *world(lab("mapreduce"), &settings, 1);
     let mut trace = Trace::default();
-    run(&mut *world, 590 * MS, &mut trace);
+    run(world, 590 * MS, &mut trace);
     let told = |trace: &Trace, name| trace.story.iter().any(|told| told.line.has_id_or_milestone(name));
     assert!(told(&trace, "all mapped") && !told(&trace, "shuffled"));
     world.apply_input(&kill(NodeId(1)), None).expect("w1 is running");
-    run(&mut *world, 5_000 * MS, &mut trace);
+    run(world, 5_000 * MS, &mut trace);
     assert!(told(&trace, "counted") && world.violation_count() == 0);
 }
 
@@ -95,7 +95,7 @@ fn the_last_worker_finishes_the_job_alone() {
 fn tasks_begun_at_a_slower_setting_cause_no_violation() {
     let played =
         scripted(lab("mapreduce"), &[("word", 10_000_000)], 1, &[(500, set("word", 40_000))], 32_000);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 mod word_count {

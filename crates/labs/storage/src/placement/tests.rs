@@ -6,14 +6,15 @@ mod status;
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::scenes::opened;
-use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::controls::Msg;
 use netsplit_engine::player::Side;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Figure, MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
-use netsplit_test_support::runs::{Measured, lab, measured, play_on, played, scripted, set, world};
+use netsplit_test_support::runs::{
+    Measured, lab, measured, play_on, played, player_of, scripted, set, world,
+};
 
 pub const PLAN: TestPlan =
     TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
@@ -82,7 +83,7 @@ const OLD_LINK: &str = "#/m/AQlwbGFjZW1lbnQBBHJhdGUAAQACAAAKAAABBEdpdmUAwM8kwM8k
 #[test]
 fn an_old_link_still_delays_a_message_kind_that_was_renamed() {
     let Ok(Route::Lab(scenario)) = route::parse(OLD_LINK) else { panic!("it is of a lab") };
-    let (player, _) = resolve::player(&scenario).expect("it fits its lab");
+    let player = player_of(&scenario);
     let is_move = |message: &&MessageRecord| message.style.kind.text() == "Transfer keys";
     let delays: Vec<Micros> =
         player.trace().messages.iter().filter(is_move).map(|message| message.due - message.sent).collect();
@@ -124,7 +125,7 @@ fn load_imbalance_with_10_and_100_virtual_nodes_is_as_published() {
 fn timers_left_from_a_long_interval_cause_no_violation() {
     let inputs = [(50, run_command(NodeId(0), "take-in", &[("node", "n6")])), (100, set("look", 200_000))];
     let played = scripted(lab("placement"), &[("rate", 0), ("look", 10_000_000)], 1, &inputs, 6_200);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]

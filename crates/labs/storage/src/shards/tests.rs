@@ -3,7 +3,6 @@
 mod judge;
 mod status;
 
-use crate::consensus::verdict;
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay::{causes, replay, scripted, violated_at};
@@ -11,6 +10,7 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, NodeId, PropertyStatus};
 use netsplit_storage::shards::Config;
 use netsplit_storage::shards::map::{Configuration, Key};
+use netsplit_test_support::inspect::verdict;
 use netsplit_test_support::runs::{Played, lab, measured, played, world};
 
 pub const PLAN: TestPlan =

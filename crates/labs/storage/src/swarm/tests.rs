@@ -5,7 +5,6 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use netsplit_kit::experiment::PublishedFigure;
 use netsplit_sim::{NodeId, Panel, Value};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set};
 
@@ -31,14 +30,12 @@ fn peers_finish_without_the_seed_unless_it_had_the_only_copy_of_a_piece() {
 fn ten_times_as_many_peers_take_less_than_twice_as_long_in_a_swarm() {
     let alone = measured(lab("swarm"), "download", &[("peers", "2,8"), ("together", "off"), ("trials", "3")]);
     for row in &alone {
-        let Some(Some(PublishedFigure::Mean(published))) = row.published.first() else {
-            panic!("{}", row.label)
-        };
-        let mean = row.tallies[0].mean().expect("it was measured");
+        let published = row.published_mean();
+        let mean = row.mean();
         assert!((mean / published - 1.0).abs() < 0.1, "{}: {mean}, not {published}", row.label);
     }
     let together = measured(lab("swarm"), "download", &[("peers", "2,20"), ("trials", "6")]);
-    let mean = |place: usize| together[place].tallies[0].mean().expect("it was measured");
+    let mean = |place: usize| together[place].mean();
     assert!(mean(1) < 2.0 * mean(0), "{} and {}", mean(0), mean(1));
 }
 
@@ -72,7 +69,7 @@ fn the_seed_is_needed_while_no_peer_uploads() {
 fn shortening_the_choking_interval_during_a_run_violates_nothing() {
     let settings = [("together", 0), ("period", 60_000_000)];
     let played = scripted(lab("swarm"), &settings, 1, &[(6_100, set("period", 600_000))], 66_200);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]

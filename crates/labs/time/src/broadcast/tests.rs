@@ -55,7 +55,7 @@ fn only_a_total_order_settles_concurrent_messages() {
 fn a_total_order_can_reverse_one_senders_messages() {
     let run = scene("total-is-not-causal");
     assert_eq!(chats(&run), ["Noon Lunch?"; 3]);
-    assert!(run.violated().is_empty());
+    run.assert_nothing_violated();
 }
 
 #[test]

@@ -9,7 +9,6 @@ use crate::replay::scripted;
 use netsplit_catalogue::{link, resolve};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::SearchQuestion;
-use netsplit_kit::experiment::PublishedFigure;
 use netsplit_sim::{MS, Part};
 use netsplit_test_support::runs::{Played, lab, measured, play_until, played, told_in_file, world};
 
@@ -51,12 +50,10 @@ fn asymmetric_delays_offset_a_clock_by_half_their_difference() {
     let slow = scene("slow-back");
     let off = slow.facts("clock-sync.off-after-all");
     assert!(!off.is_empty() && off.iter().all(|facts| facts[2] == "20 ms"), "{off:?}");
-    assert!(slow.violated().is_empty());
+    slow.assert_nothing_violated();
     for row in measured(lab("clock-sync"), "asymmetry", &[]) {
-        let Some(Some(PublishedFigure::Mean(published))) = row.published.first() else {
-            panic!("{}", row.label)
-        };
-        let mean = row.tallies[0].mean().expect("it was measured");
+        let published = row.published_mean();
+        let mean = row.mean();
         assert!((mean - published).abs() < 0.01, "{}: {mean}, not {published}", row.label);
     }
 }
@@ -140,7 +137,7 @@ fn surviving_servers_set_the_clock_only_if_they_are_a_majority() {
         let played = scripted("clock-sync", &settings, 1, &three[..dead], 3_000);
         assert_eq!(played.milestones("clock set") > 0, is_set, "{dead} of {sources}");
         assert_eq!(played.milestones("no majority") == 0, is_set, "{dead} of {sources}");
-        assert!(played.violated().is_empty());
+        played.assert_nothing_violated();
     }
 }
 

@@ -8,10 +8,9 @@ use crate::challenges::play;
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use netsplit_catalogue::labs::find;
-use netsplit_catalogue::resolve;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
-use netsplit_test_support::runs::{self, Played, lab, plan, play_on, schedules_hold};
+use netsplit_test_support::runs::{self, Played, lab, plan, play_on, player_of, schedules_hold};
 use std::collections::BTreeSet;
 
 pub const PLAN: TestPlan =
@@ -280,7 +279,7 @@ fn starting_a_process_does_not_advance_its_clock() {
 fn delivering_a_held_message_is_immediate_and_can_be_undone() {
     let scenario =
         netsplit_engine::scenario::preset::from_scene(lab("clocks"), "by-hand").expect("the scene exists");
-    let (mut player, _) = resolve::player(&scenario).expect("a scene can be opened");
+    let mut player = player_of(&scenario);
     player.seek_time(100 * MS);
     let waits =
         |player: &netsplit_engine::player::Player, name| player.world().message_fields(name).is_some();

@@ -31,7 +31,7 @@ fn the_recorded_state_of_figure_8_never_occurred() {
     assert_eq!(run.facts("snapshots.first-marker"), [["b2", "b1", "€90"]]);
     assert_eq!(run.facts("snapshots.closes"), [["b1", "b2", "€10"]]);
     assert_eq!(run.milestones("state never occurred"), 1);
-    assert!(run.violated().is_empty());
+    run.assert_nothing_violated();
 }
 
 #[test]

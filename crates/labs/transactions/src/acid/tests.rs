@@ -9,7 +9,8 @@ use crate::replay::{all_causes, broken, scripted, typed};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
-use netsplit_sim::{MS, Micros, Panel, Sim};
+use netsplit_sim::{MS, Micros};
+use netsplit_test_support::inspect::{table, verdict};
 use netsplit_test_support::runs::{
     Measured, Played, lab, measured, on_all_cores, plan, play_on, played, schedule, schedules,
     schedules_hold, told_in_file, world,
@@ -62,7 +63,7 @@ fn crash_recovery_undoes_one_transaction_and_redoes_another() {
     let played = scene("crash");
     assert_eq!((played.milestones("undone"), played.milestones("redone")), (1, 1));
     assert_eq!((played.field(0, "alice"), played.field(0, "bob")), ("€100".to_owned(), "€120".to_owned()));
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]
@@ -173,16 +174,6 @@ fn a_read_waits_at_read_committed_but_not_with_snapshots() {
     assert_eq!(waits(include_str!("cases/acid-who-waits-snapshot.json")), 0);
 }
 
-/// Returns the rows of the table panel called `name`, as text.
-fn table(world: &dyn Sim, name: &str) -> Vec<Vec<String>> {
-    let rows = world.panels().into_iter().find_map(|panel| match panel {
-        Panel::Table { title, rows, .. } if title == name => Some(rows),
-        _ => None,
-    });
-    let rows = rows.expect("the lab has this panel").into_iter();
-    rows.map(|row| row.iter().map(|cell| cell.display_text(world.node_names())).collect()).collect()
-}
-
 #[test]
 fn the_read_only_anomaly_is_reported_and_counted() {
     let file = include_str!("cases/acid-read-only-anomaly.json");
@@ -190,9 +181,7 @@ fn the_read_only_anomaly_is_reported_and_counted() {
     assert!(matches!(&told[..], [(101, facts)] if facts[0] == "T3"), "{told:?}");
     let counted: Vec<_> = table(&*world, "Phenomena").into_iter().filter(|row| row[1] != "0").collect();
     assert!(matches!(&counted[..], [row] if row[..2] == ["read-only anomaly", "1"]), "{counted:?}");
-    let verdicts = world.verdicts();
-    let isolated = verdicts.iter().find(|verdict| verdict.property.label.id() == "Isolated");
-    assert!(isolated.is_some_and(|verdict| verdict.violation.is_none()), "snapshot isolation allows it");
+    assert!(verdict(&*world, "Isolated").violation.is_none(), "snapshot isolation allows it");
 }
 
 #[test]

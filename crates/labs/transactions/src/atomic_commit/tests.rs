@@ -13,6 +13,7 @@ use netsplit_kit::script::{delay, kill, restart, run_command};
 use netsplit_sim::{
     CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When,
 };
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{
     Played, assert_says, lab, log_cells, pairs, plan, play_on, played, schedule, schedules_hold, world,
 };
@@ -50,11 +51,6 @@ fn told_at(played: &Played, id: &str) -> Vec<u64> {
     played.told(id).into_iter().map(|(at, _)| at).collect()
 }
 
-fn standing(world: &dyn Sim, name: &str) -> PropertyStatus {
-    let verdicts = world.verdicts();
-    verdicts.iter().find(|verdict| verdict.property.label.id() == name).expect("it is promised").standing
-}
-
 #[test]
 fn a_transfer_commits_in_both_protocols() {
     for lab in [two(), three()] {
@@ -70,7 +66,7 @@ fn a_single_no_vote_aborts_the_transaction() {
         let played = played(lab, "one-no");
         assert_eq!(balances(&played, 1), ["€100", "€100"]);
         assert_eq!((played.milestones("a No"), played.milestones("aborted")), (1, 1));
-        assert!(played.violated().is_empty());
+        played.assert_nothing_violated();
     }
 }
 
@@ -108,7 +104,7 @@ fn two_phase_commit_blocks_when_the_coordinator_crashes() {
     let aborts = told_at(&played, "commit.aborts");
     assert!(aborts.len() >= 2 && aborts.iter().all(|at| *at >= 2_200), "{aborts:?}");
     assert_eq!(balances(&played, 2), ["€100", "€100"]);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 /// While the coordinator is down, Termination is pending rather than violated, and the picture shows how long
@@ -189,7 +185,7 @@ fn a_bank_that_recovers_in_doubt_still_commits() {
     let played = played(two(), "bank-recovers");
     assert_eq!(played.milestones("recovered in doubt"), 1);
     assert_eq!(balances(&played, 1), ["€70", "€130"]);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]
@@ -213,7 +209,7 @@ fn a_transaction_missing_from_the_log_is_presumed_aborted() {
     assert_eq!(played.milestones("presumed abort"), 2);
     assert_eq!(played.told("commit.forgets").len(), 1);
     assert_eq!(balances(&played, 1), ["€120", "€80"]);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]
@@ -258,7 +254,7 @@ fn a_replicated_coordinator_commits_without_its_leader() {
     assert!(commits.len() == 2 && commits.iter().all(|at| *at < 1_000), "{commits:?}");
     assert_eq!((played.milestones("new leader"), played.milestones("blocked")), (1, 0));
     assert_eq!(answers(&played)[0].2, "committed", "the old leader must not abort when it recovers");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]
@@ -307,7 +303,7 @@ fn three_phase_commit_does_not_block_when_the_coordinator_crashes() {
     let aborts = told_at(&played, "commit.aborts");
     assert!(aborts.len() == 2 && aborts.iter().all(|at| *at < 1_000), "{aborts:?}");
     assert_eq!(played.milestones("new coordinator"), 1);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]
@@ -315,14 +311,14 @@ fn a_new_coordinator_makes_uncertain_banks_committable_and_commits() {
     let played = played(three(), "crash-between");
     assert_eq!((played.told("commit.tr4").len(), played.told("commit.committable").len()), (1, 2));
     assert_eq!(balances(&played, 1), ["€70", "€130"]);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]
 fn a_recovered_bank_commits_in_three_phase_commit() {
     let played = played(three(), "bank-recovers");
     assert_eq!(balances(&played, 1), ["€70", "€130"]);
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 #[test]
@@ -330,7 +326,7 @@ fn after_a_total_failure_the_decision_waits_for_recovery() {
     let played = played(three(), "total-failure");
     let decided = told_at(&played, "commit.total-failure");
     assert!(decided.len() == 1 && decided[0] > 1_400, "{decided:?}");
-    assert!(played.violated().is_empty());
+    played.assert_nothing_violated();
 }
 
 /// With faults other than crashes, three-phase commit can commit at one bank and abort at another, and the

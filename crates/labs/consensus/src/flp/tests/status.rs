@@ -1,6 +1,8 @@
 //! Tests the status of asynchronous consensus, and the instances that follow a fault.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, all_running, apply, assert_status, run_for, work_for,
+};
 use netsplit_consensus::flp::param;
 use netsplit_kit::script::{cut, kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Unknown, Working};
@@ -9,8 +11,7 @@ use netsplit_sim::{Health, MS, NodeId, Sim, Tone};
 /// Divides the running processes by whether their cards show a decision.
 fn deciders(world: &dyn Sim) -> (Vec<NodeId>, Vec<NodeId>) {
     let picture = world.picture().expect("the lab has a picture");
-    let running = world.frame().nodes.into_iter().filter(|node| node.health == Health::Up);
-    running.map(|node| node.id).partition(|node| picture.cards[node.index()].tone == Some(Tone::Good))
+    all_running(world).into_iter().partition(|node| picture.cards[node.index()].tone == Some(Tone::Good))
 }
 
 fn judge(world: &mut dyn Sim) -> Experience {

@@ -1,21 +1,20 @@
 //! Tests the generals' status, and how they regroup.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, work_for};
+use crate::status::{Experience, StatusTrial, after_scene, all_running, apply, assert_status, work_for};
 use netsplit_consensus::generals::parameters::Order;
 use netsplit_consensus::generals::{Traitor, param};
 use netsplit_kit::script::{cut, drift, kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Health, MS, NodeId, Part, Sim};
+use netsplit_sim::{MS, NodeId, Part, Sim};
 
 /// Returns what the card of each running general says.
 fn cards(world: &dyn Sim) -> Vec<(NodeId, String)> {
     let picture = world.picture().expect("the generals have a picture");
-    let running = world.frame().nodes.into_iter().filter(|node| node.health == Health::Up);
     let text = |node: NodeId| match &picture.cards[node.index()].parts[0] {
         Part::Value(text, _) => (node, text.clone()),
         _ => panic!("a card begins with the general's plan"),
     };
-    running.map(|node| text(node.id)).collect()
+    all_running(world).into_iter().map(text).collect()
 }
 
 /// Lets two days pass, and compares the decisions with the order.
@@ -34,7 +33,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
             "traitor" => loyal.iter().all(|(_, other)| other == plan),
             _ => order.contains("attack") == plan.contains("attack"),
         });
-        if is_right { &mut experience.served } else { &mut experience.unserved }.insert(*node);
+        experience.record(*node, is_right);
     }
     experience
 }

@@ -1,6 +1,6 @@
 //! Tests the status of Multi-Paxos.
 
-use crate::status::{StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
+use crate::status::{StatusTrial, after_scene, apply, ask_every_client, assert_status, assert_status_lasts};
 use netsplit_consensus::multi_paxos::{param, parameters::Preset};
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -28,19 +28,16 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn the_status_stays_the_same_in_a_healthy_run_and_during_a_duel() {
     for (scene, state, words) in [("hole", Working, "3 of 3"), ("one-link", Partial, "Duelling")] {
         let mut world = after_scene("multi-paxos", scene);
-        for _ in 0..100 {
-            work_for(&mut *world, 30 * MS);
-            assert_status(&*world, state, words);
-        }
+        assert_status_lasts(&mut *world, state, words, 100, 30 * MS);
     }
 }
 
 #[test]
 fn only_the_current_members_count_towards_a_majority() {
-    let mut world = after_scene("multi-paxos", "members");
-    apply(&mut *world, &kill(NodeId(1)));
-    assert_status(&*world, Working, "3 of 3 acceptors. Server 2 is down.");
-    apply(&mut *world, &kill(NodeId(3)));
-    apply(&mut *world, &kill(NodeId(4)));
-    assert_status(&*world, Blocked, "Restart Server 4.");
+    let world = &mut *after_scene("multi-paxos", "members");
+    apply(world, &kill(NodeId(1)));
+    assert_status(world, Working, "3 of 3 acceptors. Server 2 is down.");
+    apply(world, &kill(NodeId(3)));
+    apply(world, &kill(NodeId(4)));
+    assert_status(world, Blocked, "Restart Server 4.");
 }

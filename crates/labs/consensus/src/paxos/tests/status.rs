@@ -104,14 +104,14 @@ fn a_duel_is_blocked_until_a_proposer_gives_way() {
 
 #[test]
 fn killing_the_proposers_does_not_end_an_outage() {
-    let mut world = (FACTORY.build)(&[], 1).expect("the settings are valid");
-    run_for(&mut *world, 2_000 * MS);
+    let world = &mut *(FACTORY.build)(&[], 1).expect("the settings are valid");
+    run_for(world, 2_000 * MS);
     let proposers = [0, 1].map(NodeId);
     let others = [2, 3, 4, 5, 6].map(NodeId);
-    apply(&mut *world, &cut(&[&proposers, &others]));
-    work_for(&mut *world, 2_000 * MS);
+    apply(world, &cut(&[&proposers, &others]));
+    work_for(world, 2_000 * MS);
     for proposer in proposers {
-        apply(&mut *world, &kill(proposer));
+        apply(world, &kill(proposer));
     }
-    assert_status(&*world, Blocked, "No proposer is working");
+    assert_status(world, Blocked, "No proposer is working");
 }

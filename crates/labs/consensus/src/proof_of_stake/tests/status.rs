@@ -6,10 +6,11 @@ use netsplit_consensus::proof_of_stake::param;
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, Sim, Value};
+use netsplit_test_support::inspect::field_value;
 
 fn has_finalized_beyond(world: &dyn Sim, node: NodeId, height: u64) -> bool {
-    let field = world.inspect_node(node).fields.into_iter().find(|field| field.name == "finalized up to");
-    matches!(field.map(|field| field.value), Some(Value::Int(finalized)) if finalized as u64 > height)
+    let field = field_value(world, node, "finalized up to");
+    matches!(field, Some(Value::Int(finalized)) if finalized as u64 > height)
 }
 
 /// A validator is served if it finalizes a block that doesn't exist yet.
@@ -23,9 +24,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
             run_for(world, 1_000 * MS);
         }
     }
-    let (served, unserved): (Vec<_>, Vec<_>) =
-        running().partition(|node| has_finalized_beyond(world, *node, height));
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    Experience::of(running(), |node| has_finalized_beyond(world, *node, height))
 }
 
 pub static TRIAL: StatusTrial = StatusTrial {

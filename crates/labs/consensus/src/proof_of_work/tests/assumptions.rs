@@ -1,9 +1,10 @@
 //! What the lab says about lost data and broken assumptions.
 
-use crate::consensus::{assumptions, each, liar, lost_at_ms, play, verdict};
+use crate::consensus::{assumptions, each, liar, lost_at_ms, play};
 use netsplit_engine::scenario::preset;
 use netsplit_kit::script::{cut, kill, restart};
 use netsplit_sim::{Cause, Input, MS, NodeId};
+use netsplit_test_support::inspect::verdict;
 use netsplit_test_support::runs::{assert_says, lab, pairs, played, scripted, told_in_file};
 
 #[test]

@@ -44,7 +44,7 @@ fn early_downgrades_keep_the_fork_short() {
         &inputs,
         14_000,
     );
-    assert_eq!(played.violated(), [""; 0]);
+    played.assert_nothing_violated();
     assert!((1..=5).all(|miner| played.field(miner, "block hash") == played.field(0, "block hash")));
 }
 

@@ -1,24 +1,25 @@
 //! Tests the status against the blocks that the shop goes on to accept.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use crate::status::{Experience, StatusTrial, after_scene, all_running, apply, assert_status, run_for};
 use netsplit_consensus::proof_of_work::{SHOP, param};
 use netsplit_kit::script::{cut, heal, kill};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Health, MS, NodeId, Setting, Sim, Value};
+use netsplit_sim::{MS, NodeId, Setting, Sim, Value};
+use netsplit_test_support::inspect::field_value;
 
 const CHEAP: Setting = param::rate.is(2);
 const THREE: Setting = param::miners.is(3);
 
 fn newest_block(world: &dyn Sim) -> String {
-    let field = world.inspect_node(SHOP).fields.into_iter().find(|field| field.name == "block text");
-    let Some(Value::Text(text)) = field.map(|field| field.value) else { panic!("the shop has a block") };
+    let Some(Value::Text(text)) = field_value(world, SHOP, "block text") else {
+        panic!("the shop has a block")
+    };
     text
 }
 
 /// The shop is served if its chain grows, and fully served if every running miner contributes.
 fn judge(world: &mut dyn Sim) -> Experience {
-    let running = world.frame().nodes.into_iter().filter(|node| node.health == Health::Up);
-    let (shop, mut unseen): (Vec<_>, Vec<_>) = running.map(|node| node.id).partition(|node| *node == SHOP);
+    let (shop, mut unseen): (Vec<_>, Vec<_>) = all_running(world).into_iter().partition(|node| *node == SHOP);
     run_for(world, 200 * MS);
     let old = newest_block(world);
     let miners = unseen.len();

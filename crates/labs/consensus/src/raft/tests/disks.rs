@@ -30,7 +30,7 @@ fn raft_replaces_a_leader_whose_disk_has_stalled_and_loses_nothing() {
     let blocked = played.told("world.blocked");
     assert!(matches!(blocked[..], [(at, _)] if at > 800), "{blocked:?}");
     assert_eq!((played.milestones("leader elected"), played.role(0)), (2, "follower"));
-    assert_eq!(played.violated(), [""; 0]);
+    played.assert_nothing_violated();
     assert!(played.world.client_operations().iter().all(|operation| operation.ended.is_some()));
 }
 

@@ -121,9 +121,9 @@ fn caught(rule: &str, extra: &[(&'static str, i64)], gap: Micros, seeds: u64) ->
         settings.extend(extra);
         let rule = [(rule, 0)];
         let settings: Vec<(&str, i64)> = settings.into_iter().chain(rule).collect();
-        let mut world = world(&settings, seed);
-        let inputs = schedule(&*world, seed, 20 * SECOND, gap);
-        play_until(&mut *world, &inputs, 20 * SECOND).map(|wrong| (seed, wrong))
+        let world = &mut *world(&settings, seed);
+        let inputs = schedule(world, seed, 20 * SECOND, gap);
+        play_until(world, &inputs, 20 * SECOND).map(|wrong| (seed, wrong))
     })
 }
 
@@ -187,9 +187,9 @@ fn every_safety_property_can_be_violated() {
         if violated == all {
             break;
         }
-        let mut world = world(&[("rate", 500), (rule, 0)], seed);
-        let inputs = schedule(&*world, seed, 20 * SECOND, 200 * MS);
-        violated.extend(play_on(&mut *world, &inputs));
+        let world = &mut *world(&[("rate", 500), (rule, 0)], seed);
+        let inputs = schedule(world, seed, 20 * SECOND, 200 * MS);
+        violated.extend(play_on(world, &inputs));
     }
     assert_eq!(violated, all);
 }

@@ -28,11 +28,11 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn a_failover_names_the_phases_in_order() {
-    let mut world = after_scene("zab", "new-epoch");
-    apply(&mut *world, &kill(NodeId(2)));
+    let world = &mut *after_scene("zab", "new-epoch");
+    apply(world, &kill(NodeId(2)));
     for words in ["will elect", "Discovery", "Synchronization", "leads epoch 3 and can reach 2 of 3"] {
         let is_said = (0..200).any(|_| {
-            run_for(&mut *world, 5 * MS);
+            run_for(world, 5 * MS);
             world.status().is_some_and(|status| status.detail.contains(words))
         });
         assert!(is_said, "{words}");

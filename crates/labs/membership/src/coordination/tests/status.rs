@@ -1,6 +1,8 @@
 //! Tests the status of ZooKeeper's recipes.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, work_for,
+};
 use netsplit_kit::script::{cut, kill};
 use netsplit_membership::coordination::{Recipe, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -42,19 +44,16 @@ fn judge(world: &mut dyn Sim) -> Experience {
 fn the_status_stays_the_same_in_a_healthy_run() {
     for scene in ["queue", "herd", "missed-change"] {
         let mut world = after_scene("coordination", scene);
-        for _ in 0..100 {
-            work_for(&mut *world, 13 * MS);
-            assert_status(&*world, Working, "3 of 3");
-        }
+        assert_status_lasts(&mut *world, Working, "3 of 3", 100, 13 * MS);
     }
 }
 
 #[test]
 fn a_restarted_holder_still_has_to_wait_for_its_old_session() {
-    let mut world = after_scene("coordination", "queue");
-    apply(&mut *world, &kill(NodeId(1)));
-    apply(&mut *world, &Input::Restart(NodeId(1)));
-    assert_status(&*world, Recovering, "C2's session");
+    let world = &mut *after_scene("coordination", "queue");
+    apply(world, &kill(NodeId(1)));
+    apply(world, &Input::Restart(NodeId(1)));
+    assert_status(world, Recovering, "C2's session");
 }
 
 #[test]
@@ -64,8 +63,8 @@ fn nothing_repairs_a_regular_znode_that_was_left_behind() {
 
 #[test]
 fn the_side_of_a_crashed_zookeeper_does_not_blame_the_cut() {
-    let mut world = after_scene("coordination", "queue");
-    apply(&mut *world, &kill(NodeId(3)));
-    apply(&mut *world, &cut(&[&[NodeId(1)], &[0, 2, 3].map(NodeId)]));
+    let world = &mut *after_scene("coordination", "queue");
+    apply(world, &kill(NodeId(3)));
+    apply(world, &cut(&[&[NodeId(1)], &[0, 2, 3].map(NodeId)]));
     assert!(world.status().unwrap().sides.iter().any(|side| side.text == "ZooKeeper isn't working"));
 }

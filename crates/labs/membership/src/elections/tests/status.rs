@@ -1,10 +1,10 @@
 //! Tests the status of an election.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, work_for};
+use crate::status::{Experience, StatusTrial, after_scene, all_running, apply, assert_status, work_for};
 use netsplit_kit::script::{cut, heal, kill};
 use netsplit_membership::elections::{Algorithm, param};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering};
-use netsplit_sim::{Health, MS, NodeId, Part, Setting, Sim};
+use netsplit_sim::{MS, NodeId, Part, Setting, Sim};
 
 const RING: Setting = param::algorithm.is(Algorithm::Ring);
 
@@ -12,8 +12,7 @@ const RING: Setting = param::algorithm.is(Algorithm::Ring);
 fn followers(world: &dyn Sim) -> (Vec<NodeId>, Vec<NodeId>) {
     let frame = world.frame();
     let picture = world.picture().expect("an election has a picture");
-    let running: Vec<_> =
-        frame.nodes.iter().filter(|node| node.health == Health::Up).map(|node| node.id).collect();
+    let running = all_running(world);
     running.iter().partition(|node| {
         let top = running[running.len() - 1];
         let Part::Note(note) = &picture.cards[node.index()].parts[0] else { panic!("a card has a note") };

@@ -2,6 +2,7 @@
 
 use netsplit_kit::script::{heal, kill, restart, run_command};
 use netsplit_sim::{LineChart, NodeId, Panel, RunOutcome, Trace, When};
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{Played, lab, pairs, played, run, world};
 
 fn scene(id: &str) -> Played {
@@ -108,9 +109,7 @@ fn bug_scenes_violate_the_expected_properties() {
     // In this scene, the rumour also never dies out.
     let mut endless = scene("endless-bug").world;
     while endless.run(When::after_all_events_at(30_100_000), None) == RunOutcome::Violated {}
-    let verdicts = endless.verdicts();
-    let rumours = verdicts.iter().find(|verdict| verdict.property.label.id() == "Rumours End");
-    assert_eq!(rumours.map(|verdict| verdict.standing.as_str()), Some("violated"));
+    assert_eq!(standing(&*endless, "Rumours End").as_str(), "violated");
 }
 
 #[test]

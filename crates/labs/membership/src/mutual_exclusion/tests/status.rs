@@ -1,10 +1,10 @@
 //! Tests the status of mutual exclusion.
 
 use super::print;
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, running};
 use netsplit_membership::mutual_exclusion::{Algorithm, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Health, Input, MS, NodeId, Sim, Tone};
+use netsplit_sim::{Input, MS, NodeId, Sim, Tone};
 
 pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
@@ -25,13 +25,9 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 /// Hands out jobs for a long time, and sees which processes are still seen printing in the second half.
 fn judge(world: &mut dyn Sim) -> Experience {
-    let nodes = world.frame().nodes.into_iter();
-    let running: Vec<NodeId> = nodes
-        .filter(|node| node.kind == "process" && node.health == Health::Up)
-        .map(|node| node.id)
-        .collect();
+    let processes = running(world, "process");
     let mut seen = Vec::new();
-    for (step, process) in (0..160).zip(running.iter().rev().cycle()) {
+    for (step, process) in (0..160).zip(processes.iter().rev().cycle()) {
         apply(world, &print(process.0));
         run_for(world, 50 * MS);
         if step >= 80 {
@@ -39,28 +35,27 @@ fn judge(world: &mut dyn Sim) -> Experience {
             seen.extend(nodes.filter(|node| node.glyph.tone == Tone::Good).map(|node| node.id));
         }
     }
-    let (served, unserved): (Vec<_>, Vec<_>) = running.into_iter().partition(|node| seen.contains(node));
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    Experience::of(processes, |node| seen.contains(node))
 }
 
 #[test]
 fn a_coordinator_survives_an_idle_crash_but_not_that_of_the_holder() {
-    let mut world = after_scene("mutual-exclusion", "coordinator");
-    apply(&mut *world, &Input::Crash(NodeId(1)));
-    assert_status(&*world, Working, "P2 is down.");
-    apply(&mut *world, &print(2));
-    run_for(&mut *world, 60 * MS);
-    apply(&mut *world, &Input::Crash(NodeId(2)));
-    assert_status(&*world, Blocked, "waits for P3's release");
+    let world = &mut *after_scene("mutual-exclusion", "coordinator");
+    apply(world, &Input::Crash(NodeId(1)));
+    assert_status(world, Working, "P2 is down.");
+    apply(world, &print(2));
+    run_for(world, 60 * MS);
+    apply(world, &Input::Crash(NodeId(2)));
+    assert_status(world, Blocked, "waits for P3's release");
 }
 
 #[test]
 fn damage_that_no_repair_undoes_is_named() {
     assert_status(&*after_scene("mutual-exclusion", "deadlock-bug"), Blocked, "deadlocked");
-    let mut world = after_scene("mutual-exclusion", "token-ring");
-    apply(&mut *world, &Input::Crash(NodeId(1)));
-    run_for(&mut *world, 500 * MS);
-    assert_status(&*world, Blocked, "A lost token is never replaced. Start a new run.");
+    let world = &mut *after_scene("mutual-exclusion", "token-ring");
+    apply(world, &Input::Crash(NodeId(1)));
+    run_for(world, 500 * MS);
+    assert_status(world, Blocked, "A lost token is never replaced. Start a new run.");
 }
 
 #[test]

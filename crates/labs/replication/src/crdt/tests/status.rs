@@ -1,6 +1,8 @@
 //! Tests the status and the ongoing work.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, work_for,
+};
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_replication::crdt::param;
 use netsplit_replication::crdt::parameters::ReplicationMethod;
@@ -71,8 +73,5 @@ fn one_device_is_enough_to_edit() {
 #[test]
 fn a_wrong_merge_is_reported_even_while_edits_are_in_flight() {
     let world = &mut *after_scene("crdt", "red-or-big-bug");
-    for _ in 0..40 {
-        work_for(world, 10 * MS);
-        assert_status(world, Partial, "Diverged");
-    }
+    assert_status_lasts(world, Partial, "Diverged", 40, 10 * MS);
 }

@@ -1,6 +1,8 @@
 //! Tests the status of the in-sync replicas.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, work_for,
+};
 use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_replication::isr::{Acks, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -46,51 +48,46 @@ fn judge(world: &mut dyn Sim) -> Experience {
         Some(latest) => latest.ended.is_some(),
         None => log_cells(world, *client).iter().any(|cell| cell.value == "kiwi"),
     };
-    let (served, unserved): (Vec<_>, Vec<_>) =
-        running("producer").chain(running("consumer")).partition(is_served);
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    Experience::of(running("producer").chain(running("consumer")), is_served)
 }
 
 #[test]
 fn a_healthy_run_keeps_its_status() {
     let mut world = after_scene("isr", "record");
-    for _ in 0..50 {
-        work_for(&mut *world, 37 * MS);
-        assert_status(&*world, Working, "can survive 2 replica crashes");
-    }
+    assert_status_lasts(&mut *world, Working, "can survive 2 replica crashes", 50, 37 * MS);
 }
 
 #[test]
 fn the_status_counts_the_replicas_in_sync() {
-    let mut world = after_scene("isr", "follower-cut-off");
-    apply(&mut *world, &kill(NodeId(2)));
-    assert_status(&*world, Recovering, "ISR without Broker 3");
-    work_for(&mut *world, 2_000 * MS);
-    assert_status(&*world, Working, "2 of 3 replicas are in sync");
-    apply(&mut *world, &kill(NodeId(1)));
-    assert_status(&*world, Blocked, "min.insync.replicas requires 2");
+    let world = &mut *after_scene("isr", "follower-cut-off");
+    apply(world, &kill(NodeId(2)));
+    assert_status(world, Recovering, "ISR without Broker 3");
+    work_for(world, 2_000 * MS);
+    assert_status(world, Working, "2 of 3 replicas are in sync");
+    apply(world, &kill(NodeId(1)));
+    assert_status(world, Blocked, "min.insync.replicas requires 2");
 }
 
 #[test]
 fn a_replaced_leader_that_acknowledges_records_is_named() {
-    let mut world = after_scene("isr", "record");
-    apply(&mut *world, &set(param::acks.is(Acks::One)));
-    apply(&mut *world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4, 5].map(NodeId)]));
-    work_for(&mut *world, 2_000 * MS);
-    assert_status(&*world, Partial, "Broker 2 has replaced Broker 1");
+    let world = &mut *after_scene("isr", "record");
+    apply(world, &set(param::acks.is(Acks::One)));
+    apply(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4, 5].map(NodeId)]));
+    work_for(world, 2_000 * MS);
+    assert_status(world, Partial, "Broker 2 has replaced Broker 1");
 }
 
 #[test]
 fn the_status_keeps_up_with_the_isr_in_the_picture() {
-    let mut world = after_scene("isr", "record");
-    apply(&mut *world, &kill(NodeId(2)));
-    run_for(&mut *world, 2_000 * MS);
-    apply(&mut *world, &restart(NodeId(2)));
+    let world = &mut *after_scene("isr", "record");
+    apply(world, &kill(NodeId(2)));
+    run_for(world, 2_000 * MS);
+    apply(world, &restart(NodeId(2)));
     for _ in 0..2_000 {
         if world.picture().unwrap().groups[0].members.as_ref().unwrap().len() == 3 {
             break;
         }
-        run_for(&mut *world, MS);
+        run_for(world, MS);
     }
-    assert_status(&*world, Working, "3 of 3 replicas are in sync");
+    assert_status(world, Working, "3 of 3 replicas are in sync");
 }

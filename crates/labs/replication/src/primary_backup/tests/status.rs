@@ -1,7 +1,8 @@
 //! Tests the status of primary-backup replication.
 
 use crate::status::{
-    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
+    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, assert_status_lasts,
+    run_for, work_for,
 };
 use netsplit_kit::script::{cut, kill, run_command, set};
 use netsplit_replication::primary_backup::param;
@@ -37,28 +38,25 @@ fn judge(world: &mut dyn Sim) -> Experience {
 #[test]
 fn a_healthy_run_keeps_its_status() {
     let mut world = after_scene("primary-backup", "copied");
-    for _ in 0..50 {
-        work_for(&mut *world, 37 * MS);
-        assert_status(&*world, Working, "can survive 1 replica crash");
-    }
+    assert_status_lasts(&mut *world, Working, "can survive 1 replica crash", 50, 37 * MS);
 }
 
 #[test]
 fn the_status_counts_the_backups_that_are_left() {
-    let mut world = after_scene("primary-backup", "copied");
-    apply(&mut *world, &kill(NodeId(2)));
-    assert_status(&*world, Working, "1 of 2 backups");
-    apply(&mut *world, &kill(NodeId(1)));
-    assert_status(&*world, Blocked, "no backup can be reached");
-    apply(&mut *world, &set(param::copies_first.off()));
-    assert_status(&*world, Partial, "Not replicated");
+    let world = &mut *after_scene("primary-backup", "copied");
+    apply(world, &kill(NodeId(2)));
+    assert_status(world, Working, "1 of 2 backups");
+    apply(world, &kill(NodeId(1)));
+    assert_status(world, Blocked, "no backup can be reached");
+    apply(world, &set(param::copies_first.off()));
+    assert_status(world, Partial, "Not replicated");
 }
 
 #[test]
 fn two_asynchronous_primaries_are_a_split_brain() {
-    let mut world = after_scene("primary-backup", "copied");
-    apply(&mut *world, &set(param::copies_first.off()));
-    apply(&mut *world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
-    work_for(&mut *world, 2_000 * MS);
-    assert_status(&*world, Partial, "Split brain");
+    let world = &mut *after_scene("primary-backup", "copied");
+    apply(world, &set(param::copies_first.off()));
+    apply(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
+    work_for(world, 2_000 * MS);
+    assert_status(world, Partial, "Split brain");
 }

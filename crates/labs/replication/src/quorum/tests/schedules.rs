@@ -3,6 +3,7 @@
 use super::{C1, C2, SECOND, quorum};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, Micros, Outcome, PropertyStatus, When};
+use netsplit_test_support::inspect::has_succeeded;
 use netsplit_test_support::runs::{self, on_all_cores, plan, schedule, schedules_hold, world};
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -83,9 +84,6 @@ fn one_client_at_a_time_is_linearizable_if_quorums_overlap() {
         let model = quorum().about.judged.expect("its clients are judged");
         let verdict = netsplit_checkers::clients::judge_operations(world.client_operations(), model, 100_000);
         assert_eq!(verdict.standing, PropertyStatus::Holds, "seed {seed}");
-        assert!(
-            world.client_operations().iter().all(|done| matches!(done.ended, Some((_, Outcome::Ok(_))))),
-            "seed {seed}"
-        );
+        assert!(world.client_operations().iter().all(has_succeeded), "seed {seed}");
     });
 }

@@ -5,6 +5,7 @@ use netsplit_kit::script::{cut, heal, kill, run_command, set};
 use netsplit_replication::quorum::param;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
+use netsplit_test_support::inspect::has_succeeded;
 
 const QUIET: Setting = param::rate.per_second(0);
 
@@ -17,14 +18,14 @@ fn judge(world: &mut dyn Sim) -> Experience {
     for client in clients.iter().filter(|client| client.health == Health::Up) {
         for command in ["read", "delete"] {
             let succeeds = servers.iter().any(|server| {
-                let mut copy = world.fork();
+                let copy = &mut *world.fork();
                 let to = &world.node_names()[server.id.index()];
-                apply(&mut *copy, &run_command(client.id, command, &[("to", to), ("key", "x")]));
-                run_for(&mut *copy, 600 * MS);
+                apply(copy, &run_command(client.id, command, &[("to", to), ("key", "x")]));
+                run_for(copy, 600 * MS);
                 let request = copy.client_operations().get(world.client_operations().len());
-                request.is_some_and(|it| matches!(it.ended, Some((_, Outcome::Ok(_)))))
+                request.is_some_and(has_succeeded)
             });
-            if succeeds { &mut experience.served } else { &mut experience.unserved }.insert(client.id);
+            experience.record(client.id, succeeds);
         }
     }
     experience

@@ -2,8 +2,8 @@
 
 use super::quorum;
 use crate::replay::{broken, replay, violated_at};
-use crate::settings::standing;
 use netsplit_sim::{PropertyStatus, When};
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{self, lab, scripted, world};
 use std::collections::BTreeSet;
 
@@ -44,7 +44,7 @@ fn the_writes_of_a_wiped_server_are_not_taken_for_duplicates() {
         value=2; 2000 c2 read to=n2 key=x";
     let played = replay("quorum", "rate=0", inputs, 3_000);
     assert_eq!(played.reads(6)[0].1.as_deref(), Some("2"));
-    assert_eq!(played.violated(), [""; 0]);
+    played.assert_nothing_violated();
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! Tests the status and the ongoing work of the split-brain lab.
 
-use crate::status::{Experience, StatusTrial, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, apply, assert_status, assert_status_lasts, run_for, running, work_for,
+};
 use netsplit_kit::lab::Settings;
 use netsplit_kit::script::{cut, kill, run_command, set};
 use netsplit_replication::split_brain::{lab::FACTORY, param};
@@ -30,8 +32,7 @@ fn depositors(world: &dyn Sim, since: Micros) -> NodeSet {
 /// Lets the running workers ask for the lease one after another, and sees whose deposits arrive in the long run.
 /// If none do, a worker that still finishes its last deposits has got a part of the service.
 fn watch_deposits(world: &mut dyn Sim) -> Experience {
-    let running = world.frame().nodes.into_iter().filter(|it| it.kind == "worker" && it.health == Health::Up);
-    let workers: Vec<_> = running.map(|it| it.id).collect();
+    let workers = running(world, "worker");
     let since = world.when().at + 12_000 * MS;
     let mut served = NodeSet::default();
     let mut left_alone = world.fork();
@@ -84,45 +85,42 @@ fn busy(time: Micros) -> Box<dyn Sim> {
 fn the_status_never_changes_in_an_undisturbed_run() {
     let mut world = busy(0);
     let first = world.status().unwrap().text();
-    for _ in 0..100 {
-        work_for(&mut *world, 37 * MS);
-        assert_status(&*world, Working, &first);
-    }
+    assert_status_lasts(&mut *world, Working, &first, 100, 37 * MS);
     assert_eq!(world.violation_count(), 0);
 }
 
 #[test]
 fn the_standby_takes_over_once_a_dead_leaders_lease_has_expired() {
-    let mut world = busy(MID_DEPOSIT);
-    apply(&mut *world, &kill(LEADER));
-    assert_status(&*world, Recovering, "Worker 1 crashed without releasing it.");
-    work_for(&mut *world, 1_400 * MS);
-    assert_status(&*world, Working, "Worker 2 can get the lease");
-    assert!(depositors(&*world, MID_DEPOSIT).contains(STANDBY));
+    let world = &mut *busy(MID_DEPOSIT);
+    apply(world, &kill(LEADER));
+    assert_status(world, Recovering, "Worker 1 crashed without releasing it.");
+    work_for(world, 1_400 * MS);
+    assert_status(world, Working, "Worker 2 can get the lease");
+    assert!(depositors(world, MID_DEPOSIT).contains(STANDBY));
 }
 
 #[test]
 fn a_paused_leader_is_named_with_what_stops_its_late_write() {
-    let mut world = busy(MID_DEPOSIT);
-    apply(&mut *world, &Input::Pause(LEADER));
-    work_for(&mut *world, 1_400 * MS);
-    assert_status(&*world, Working, "Worker 1 might still write. The bank rejects its fencing token");
+    let world = &mut *busy(MID_DEPOSIT);
+    apply(world, &Input::Pause(LEADER));
+    work_for(world, 1_400 * MS);
+    assert_status(world, Working, "Worker 1 might still write. The bank rejects its fencing token");
 }
 
 #[test]
 fn without_a_majority_deposits_stop_when_the_lease_ends() {
-    let mut world = busy(MID_DEPOSIT);
-    apply(&mut *world, &kill(REPLICAS[0]));
+    let world = &mut *busy(MID_DEPOSIT);
+    apply(world, &kill(REPLICAS[0]));
     assert_status(
-        &*world,
+        world,
         Working,
         "Replica 1 is down. The workers take turns to lead. The lock service has no",
     );
-    apply(&mut *world, &kill(REPLICAS[1]));
-    assert_status(&*world, Partial, "about to stop");
-    work_for(&mut *world, 1_000 * MS);
+    apply(world, &kill(REPLICAS[1]));
+    assert_status(world, Partial, "about to stop");
+    work_for(world, 1_000 * MS);
     assert_status(
-        &*world,
+        world,
         Blocked,
         "No deposits. 1 of the 3 replicas is working, but a new lease needs 2. Restart Replica 1.",
     );
@@ -130,18 +128,18 @@ fn without_a_majority_deposits_stop_when_the_lease_ends() {
 
 #[test]
 fn a_worker_that_cannot_reach_the_bank_does_not_keep_the_lease_to_itself() {
-    let mut world = busy(MID_DEPOSIT);
-    apply(&mut *world, &cut(&[&[LEADER], &[NodeId(5)]]));
-    work_for(&mut *world, 4_000 * MS);
-    assert_status(&*world, Partial, "can't reach the bank. Heal the network.");
-    assert!(depositors(&*world, MID_DEPOSIT).contains(STANDBY));
+    let world = &mut *busy(MID_DEPOSIT);
+    apply(world, &cut(&[&[LEADER], &[NodeId(5)]]));
+    work_for(world, 4_000 * MS);
+    assert_status(world, Partial, "can't reach the bank. Heal the network.");
+    assert!(depositors(world, MID_DEPOSIT).contains(STANDBY));
 }
 
 #[test]
 fn a_crashed_leader_cannot_be_replaced_without_the_power_switch() {
-    let mut world = busy(MID_DEPOSIT);
+    let world = &mut *busy(MID_DEPOSIT);
     for input in [set(param::stonith.on()), kill(NodeId(6)), kill(LEADER)] {
-        apply(&mut *world, &input);
+        apply(world, &input);
     }
-    assert_status(&*world, Blocked, "STONITH needs the power switch");
+    assert_status(world, Blocked, "STONITH needs the power switch");
 }

@@ -42,33 +42,33 @@ fn judge(world: &mut dyn Sim) -> Experience {
     let (succeeded, failed) = outcomes(world, 5_000 * MS);
     let mut experience =
         Experience { was_finished: failed == 0 && versions(world) == before, ..Experience::default() };
-    if succeeded > 0 { &mut experience.served } else { &mut experience.unserved }.insert(PEOPLE);
+    experience.record(PEOPLE, succeeded > 0);
     experience
 }
 
 #[test]
 fn the_stated_share_of_requests_fails() {
-    let mut world = after_scene("deployment", "one-by-one");
+    let world = &mut *after_scene("deployment", "one-by-one");
     for (input, share) in
         [(kill(FIRST_SERVER), 33), (set(param::bad.percent(25)), 50), (set(param::loss.percent(10)), 73)]
     {
-        apply(&mut *world, &input);
-        assert_status(&*world, Partial, &format!("About {share}%"));
-        let (succeeded, failed) = outcomes(&mut *world, 40_000 * MS);
+        apply(world, &input);
+        assert_status(world, Partial, &format!("About {share}%"));
+        let (succeeded, failed) = outcomes(world, 40_000 * MS);
         assert!((100 * failed / (succeeded + failed)).abs_diff(share) < 5, "{succeeded} and {failed}");
     }
 }
 
 #[test]
 fn a_rollback_starts_only_on_request_and_gets_stuck_at_a_crashed_server() {
-    let mut world = after_scene("deployment", "one-by-one");
-    apply(&mut *world, &kill(FIRST_SERVER));
-    work_for(&mut *world, 15_000 * MS);
-    assert_status(&*world, Partial, "About 33%");
+    let world = &mut *after_scene("deployment", "one-by-one");
+    apply(world, &kill(FIRST_SERVER));
+    work_for(world, 15_000 * MS);
+    assert_status(world, Partial, "About 33%");
     let rollback = world.work().expect("the balancer is up").input;
-    apply(&mut *world, &rollback);
-    run_for(&mut *world, 5_000 * MS);
+    apply(world, &rollback);
+    run_for(world, 5_000 * MS);
     assert_eq!(world.work(), None);
-    assert_status(&*world, Partial, "stuck, but new requests succeed");
-    assert_eq!(outcomes(&mut *world, 5_000 * MS).1, 0);
+    assert_status(world, Partial, "stuck, but new requests succeed");
+    assert_eq!(outcomes(world, 5_000 * MS).1, 0);
 }

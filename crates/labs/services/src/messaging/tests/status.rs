@@ -1,6 +1,8 @@
 //! Tests the status of the message queue.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for,
+};
 use netsplit_kit::script::{kill, restart, run_command, set};
 use netsplit_services::messaging::{Deduplication, QUEUE, SHOP, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -36,16 +38,16 @@ fn judge(world: &mut dyn Sim) -> Experience {
     let Panel::Table { rows, .. } = world.panels().remove(0) else { panic!("the panel is a table") };
     let is_served =
         rows[..4].iter().any(|row| matches!(&row[3], Value::Text(times) if !times.starts_with('0')));
-    if is_served { &mut experience.served } else { &mut experience.unserved }.insert(SHOP);
+    experience.record(SHOP, is_served);
     experience
 }
 
 #[test]
 fn an_order_stays_unacknowledged_although_its_packer_has_restarted() {
-    let mut world = after_scene("messaging", "burst");
+    let world = &mut *after_scene("messaging", "burst");
     for input in [kill(NodeId(3)), restart(NodeId(3))] {
-        apply(&mut *world, &input);
-        assert_status(&*world, Recovering, "is unacknowledged");
+        apply(world, &input);
+        assert_status(world, Recovering, "is unacknowledged");
     }
 }
 
@@ -53,10 +55,7 @@ fn an_order_stays_unacknowledged_although_its_packer_has_restarted() {
 fn a_healthy_run_never_looks_troubled() {
     for scene in ["burst", "idempotent"] {
         let mut world = after_scene("messaging", scene);
-        for _ in 0..1_000 {
-            work_for(&mut *world, 17 * MS);
-            assert_status(&*world, Working, "flowing");
-        }
+        assert_status_lasts(&mut *world, Working, "flowing", 1_000, 17 * MS);
     }
 }
 
@@ -68,9 +67,9 @@ fn overload_and_a_forgotten_order_are_named() {
 
 #[test]
 fn a_duplicate_is_announced_when_the_queue_has_missed_an_acknowledgement() {
-    let mut world = after_scene("messaging", "burst");
-    apply(&mut *world, &kill(QUEUE));
-    run_for(&mut *world, 1_000 * MS);
-    apply(&mut *world, &restart(QUEUE));
-    assert_status(&*world, Recovering, "will be packed again");
+    let world = &mut *after_scene("messaging", "burst");
+    apply(world, &kill(QUEUE));
+    run_for(world, 1_000 * MS);
+    apply(world, &restart(QUEUE));
+    assert_status(world, Recovering, "will be packed again");
 }

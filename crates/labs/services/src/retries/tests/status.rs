@@ -1,10 +1,11 @@
 //! Tests the status of the retries lab.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, running};
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_services::retries::param;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
-use netsplit_sim::{Figure, Health, MS, NodeId, Outcome, Sim, Tone};
+use netsplit_sim::{Figure, MS, NodeId, Sim, Tone};
+use netsplit_test_support::inspect::has_succeeded;
 
 pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
@@ -23,11 +24,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
     can_depend_on_luck: |_| false,
 };
 
-fn running(world: &dyn Sim, kind: &str) -> Vec<NodeId> {
-    let nodes = world.frame().nodes.into_iter();
-    nodes.filter(|node| node.kind == kind && node.health == Health::Up).map(|node| node.id).collect()
-}
-
 fn judge_orders(world: &mut dyn Sim) -> Experience {
     run_for(world, 12_000 * MS);
     let crowds = running(world, "crowd");
@@ -36,11 +32,10 @@ fn judge_orders(world: &mut dyn Sim) -> Experience {
         apply(world, &run_command(*crowd, "order", &[]));
     }
     run_for(world, 8_000 * MS);
-    let (served, unserved): (Vec<_>, Vec<_>) = crowds.into_iter().partition(|crowd| {
+    Experience::of(crowds, |crowd| {
         let mut orders = world.client_operations().iter_from(first);
-        orders.any(|order| order.client == *crowd && matches!(order.ended, Some((_, Outcome::Ok(_)))))
-    });
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+        orders.any(|order| order.client == *crowd && has_succeeded(order))
+    })
 }
 
 fn judge_updates(world: &mut dyn Sim) -> Experience {
@@ -59,42 +54,42 @@ fn judge_updates(world: &mut dyn Sim) -> Experience {
 
 #[test]
 fn a_storm_lasts_only_while_retries_exceed_the_capacity() {
-    let mut world = after_scene("retries", "slow-moment-bug");
-    assert_status(&*world, Blocked, "150% of capacity");
-    apply(&mut *world, &kill(NodeId(1)));
-    assert_status(&*world, Recovering, "Client 1 is down.");
+    let world = &mut *after_scene("retries", "slow-moment-bug");
+    assert_status(world, Blocked, "150% of capacity");
+    apply(world, &kill(NodeId(1)));
+    assert_status(world, Recovering, "Client 1 is down.");
 }
 
 #[test]
 fn recovery_lasts_while_the_plot_shows_the_retries() {
-    let mut world = after_scene("retries", "shedding");
-    apply(&mut *world, &cut(&[&[NodeId(0)], &[NodeId(1), NodeId(2)]]));
-    run_for(&mut *world, 700 * MS);
-    apply(&mut *world, &heal());
+    let world = &mut *after_scene("retries", "shedding");
+    apply(world, &cut(&[&[NodeId(0)], &[NodeId(1), NodeId(2)]]));
+    run_for(world, 700 * MS);
+    apply(world, &heal());
     for _ in 0..70 {
-        run_for(&mut *world, 10 * MS);
-        assert_status(&*world, Recovering, "retries");
+        run_for(world, 10 * MS);
+        assert_status(world, Recovering, "retries");
     }
-    run_for(&mut *world, 1_500 * MS);
-    assert_status(&*world, Working, "averages 50%");
+    run_for(world, 1_500 * MS);
+    assert_status(world, Working, "averages 50%");
 }
 
 #[test]
 fn attempts_multiply_up_to_the_broken_link() {
-    let mut world = after_scene("retries", "layers-bug");
-    assert_status(&*world, Blocked, "81 calls");
-    apply(&mut *world, &kill(NodeId(1)));
-    assert_status(&*world, Blocked, "9 calls");
+    let world = &mut *after_scene("retries", "layers-bug");
+    assert_status(world, Blocked, "81 calls");
+    apply(world, &kill(NodeId(1)));
+    assert_status(world, Blocked, "9 calls");
 }
 
 #[test]
 fn the_plot_falls_to_zero_without_clients() {
-    let mut world = after_scene("retries", "shedding");
-    assert_status(&*world, Working, "averages 50%");
-    for crowd in running(&*world, "crowd") {
-        apply(&mut *world, &kill(crowd));
+    let world = &mut *after_scene("retries", "shedding");
+    assert_status(world, Working, "averages 50%");
+    for crowd in running(world, "crowd") {
+        apply(world, &kill(crowd));
     }
-    run_for(&mut *world, 1_000 * MS);
+    run_for(world, 1_000 * MS);
     let picture = world.picture().expect("the lab has a picture");
     let Figure::Plot(plot) = &picture.figures[0] else { panic!("the figure is a plot") };
     for curve in &plot.curves {

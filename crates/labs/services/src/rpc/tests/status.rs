@@ -4,7 +4,8 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_services::rpc::{PAYMENT, Semantics, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Health, MS, NodeId, Outcome, Sim};
+use netsplit_sim::{Health, MS, NodeId, Sim};
+use netsplit_test_support::inspect::has_succeeded;
 
 pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
@@ -30,12 +31,12 @@ fn judge(world: &mut dyn Sim) -> Experience {
         apply(world, &run_command(customer, "paid", &[]));
     }
     run_for(world, 5_000 * MS);
-    let (served, unserved): (Vec<_>, Vec<_>) = customers.into_iter().partition(|customer| {
-        world.client_operations().iter().any(|call| {
-            call.client == *customer && call.f == "paid" && matches!(call.ended, Some((_, Outcome::Ok(_))))
-        })
-    });
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    Experience::of(customers, |customer| {
+        world
+            .client_operations()
+            .iter()
+            .any(|call| call.client == *customer && call.f == "paid" && has_succeeded(call))
+    })
 }
 
 #[test]
@@ -43,20 +44,20 @@ fn a_restart_breaks_bindings_only_with_at_most_once_semantics() {
     for (scene, state, words) in
         [("call", Recovering, "Ann and Ben must bind"), ("known-order", Working, "keys")]
     {
-        let mut world = after_scene("rpc", scene);
-        apply(&mut *world, &kill(PAYMENT));
-        apply(&mut *world, &restart(PAYMENT));
-        assert_status(&*world, state, words);
+        let world = &mut *after_scene("rpc", scene);
+        apply(world, &kill(PAYMENT));
+        apply(world, &restart(PAYMENT));
+        assert_status(world, state, words);
     }
 }
 
 #[test]
 fn the_crash_of_a_customer_is_acknowledged() {
-    let mut world = after_scene("rpc", "call");
-    apply(&mut *world, &kill(NodeId(1)));
-    assert_status(&*world, Working, "Ann is down.");
-    apply(&mut *world, &kill(NodeId(2)));
-    assert_status(&*world, Blocked, "No customer is online.");
+    let world = &mut *after_scene("rpc", "call");
+    apply(world, &kill(NodeId(1)));
+    assert_status(world, Working, "Ann is down.");
+    apply(world, &kill(NodeId(2)));
+    assert_status(world, Blocked, "No customer is online.");
 }
 
 #[test]

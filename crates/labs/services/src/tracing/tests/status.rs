@@ -4,7 +4,8 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{kill, run_command, set};
 use netsplit_services::tracing::{COLLECTOR, CUSTOMER, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Figure, Health, MS, NodeId, NodeSet, Outcome, Panel, Sim, Tone};
+use netsplit_sim::{Figure, Health, MS, NodeId, NodeSet, Panel, Sim, Tone};
+use netsplit_test_support::inspect::has_succeeded;
 
 pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
@@ -47,7 +48,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
     let collected = trace_an_order(world);
     let ann = vec![CUSTOMER].into();
     let order = world.client_operations().iter().next_back().expect("Ann has ordered");
-    if !matches!(order.ended, Some((_, Outcome::Ok(_)))) {
+    if !has_succeeded(order) {
         return Experience { unserved: ann, ..Experience::default() };
     }
     let services = nodes.iter().filter(|node| node.kind == "service" && node.health == Health::Up);
@@ -58,18 +59,18 @@ fn judge(world: &mut dyn Sim) -> Experience {
 #[test]
 fn the_status_counts_the_spans_that_a_crash_leaves() {
     for service in (2..=8).map(NodeId) {
-        let mut world = after_scene("tracing", "order");
-        apply(&mut *world, &kill(service));
-        let spans = trace_an_order(&mut *world).len();
-        assert_status(&*world, Blocked, &format!("{spans} of 8"));
+        let world = &mut *after_scene("tracing", "order");
+        apply(world, &kill(service));
+        let spans = trace_an_order(world).len();
+        assert_status(world, Blocked, &format!("{spans} of 8"));
     }
 }
 
 #[test]
 fn a_crashed_collector_shows_no_new_spans() {
-    let mut world = after_scene("tracing", "order");
-    apply(&mut *world, &kill(COLLECTOR));
-    trace_an_order(&mut *world);
+    let world = &mut *after_scene("tracing", "order");
+    apply(world, &kill(COLLECTOR));
+    trace_an_order(world);
     let picture = world.picture().expect("the lab has a picture");
     let [Figure::Waterfall(waterfall), Figure::Note(verdict)] = &picture.figures[..] else {
         panic!("the picture has a waterfall and a verdict")

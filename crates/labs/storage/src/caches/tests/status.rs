@@ -1,9 +1,9 @@
 //! Tests the lab's status.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, running};
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Health, MS, NodeId, Setting, Sim};
+use netsplit_sim::{MS, NodeId, Setting, Sim};
 use netsplit_storage::caches::{Scheme, param};
 
 const QUIET: Setting = param::pause.ms(0);
@@ -27,15 +27,13 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn judge(world: &mut dyn Sim) -> Experience {
     run_for(world, 2_000 * MS);
     let mut experience = Experience::default();
-    for node in
-        world.frame().nodes.iter().filter(|node| node.kind == "web server" && node.health == Health::Up)
-    {
-        for request in [run_command(node.id, "read", &[]), run_command(node.id, "write", &[("price", "7")])] {
-            let mut copy = world.fork();
-            apply(&mut *copy, &request);
-            run_for(&mut *copy, 2_000 * MS);
-            let succeeds = copy.frame().nodes[node.id.index()].glyph.role.id() == "idle";
-            if succeeds { &mut experience.served } else { &mut experience.unserved }.insert(node.id);
+    for client in running(world, "web server") {
+        for request in [run_command(client, "read", &[]), run_command(client, "write", &[("price", "7")])] {
+            let copy = &mut *world.fork();
+            apply(copy, &request);
+            run_for(copy, 2_000 * MS);
+            let succeeds = copy.frame().nodes[client.index()].glyph.role.id() == "idle";
+            experience.record(client, succeeds);
         }
     }
     experience

@@ -1,8 +1,8 @@
 //! Tests that Chord isn't blamed when a ring is only too large, or its clocks too slow, for the deadline.
 
 use crate::replay::{causes, typed};
-use crate::settings::standing;
 use netsplit_sim::PropertyStatus;
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::Played;
 
 const ONE_RING: &str = "One Ring";

@@ -46,7 +46,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
     let mut experience = Experience::default();
     for lookup in world.client_operations().iter_from(first) {
         let is_right = matches!(&lookup.ended, Some((_, Outcome::Ok(found))) if *found == owner(&lookup.key));
-        if is_right { &mut experience.served } else { &mut experience.unserved }.insert(lookup.client);
+        experience.record(lookup.client, is_right);
     }
     experience
 }

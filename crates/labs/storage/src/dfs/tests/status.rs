@@ -1,7 +1,8 @@
 //! Tests the file system's status.
 
 use crate::status::{
-    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
+    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, assert_status_lasts,
+    run_for,
 };
 use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -55,10 +56,7 @@ fn an_old_chunk_can_be_unavailable_while_appends_work() {
 #[test]
 fn new_chunks_do_not_make_the_status_flicker() {
     let world = &mut *after_scene("dfs", "three-chunks");
-    for _ in 0..500 {
-        work_for(world, 9 * MS);
-        assert_status(world, Working, "Every chunk has 3 replicas.");
-    }
+    assert_status_lasts(world, Working, "Every chunk has 3 replicas.", 500, 9 * MS);
 }
 
 #[test]

@@ -17,7 +17,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
     let mut experience = Experience { was_finished: shows_result(world), ..Experience::default() };
     apply(world, &set(ONE_JOB));
     run_for(world, 15_000 * MS);
-    if shows_result(world) { &mut experience.served } else { &mut experience.unserved }.insert(MASTER);
+    experience.record(MASTER, shows_result(world));
     experience
 }
 

@@ -1,10 +1,11 @@
 //! Tests the lab's status.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, running, work_for};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
+use netsplit_sim::{MS, NodeId, Outcome, Setting, Sim};
 use netsplit_storage::placement::{KEEPER, Scheme, param};
+use netsplit_test_support::inspect::has_succeeded;
 
 const QUIET: Setting = param::rate.per_second(0);
 
@@ -26,14 +27,14 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn judge(world: &mut dyn Sim) -> Experience {
     run_for(world, 1_000 * MS);
     let mut experience = Experience::default();
-    for node in world.frame().nodes.iter().filter(|node| node.kind == "client" && node.health == Health::Up) {
+    for client in running(world, "client") {
         for key in 1..=40 {
-            let mut copy = world.fork();
-            apply(&mut *copy, &run_command(node.id, "read", &[("key", &format!("k{key}"))]));
-            run_for(&mut *copy, 700 * MS);
+            let copy = &mut *world.fork();
+            apply(copy, &run_command(client, "read", &[("key", &format!("k{key}"))]));
+            run_for(copy, 700 * MS);
             let read = copy.client_operations().get(world.client_operations().len());
-            let succeeds = read.is_some_and(|it| matches!(it.ended, Some((_, Outcome::Ok(_)))));
-            if succeeds { &mut experience.served } else { &mut experience.unserved }.insert(node.id);
+            let succeeds = read.is_some_and(has_succeeded);
+            experience.record(client, succeeds);
         }
     }
     experience

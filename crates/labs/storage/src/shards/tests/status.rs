@@ -1,10 +1,11 @@
 //! Tests the lab's status.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, running};
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Health, Input, MS, NodeId, Outcome, Setting, Sim};
+use netsplit_sim::{Input, MS, NodeId, Setting, Sim};
 use netsplit_storage::shards::{CONTROLLER, param};
+use netsplit_test_support::inspect::has_succeeded;
 
 const QUIET: Setting = param::rate.per_second(0);
 const FIVE: Setting = param::shards.is(5);
@@ -26,18 +27,17 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn judge(world: &mut dyn Sim) -> Experience {
     run_for(world, 1_500 * MS);
     let mut experience = Experience::default();
-    for node in world.frame().nodes.iter().filter(|node| node.kind == "client" && node.health == Health::Up) {
+    for client in running(world, "client") {
         for key in ["E", "J", "O", "T", "Z"] {
-            let mut copy = world.fork();
-            for input in
-                [kill(node.id), Input::Restart(node.id), run_command(node.id, "read", &[("key", key)])]
+            let copy = &mut *world.fork();
+            for input in [kill(client), Input::Restart(client), run_command(client, "read", &[("key", key)])]
             {
-                apply(&mut *copy, &input);
+                apply(copy, &input);
             }
-            run_for(&mut *copy, 700 * MS);
+            run_for(copy, 700 * MS);
             let read = copy.client_operations().get(world.client_operations().len());
-            let succeeds = read.is_some_and(|it| matches!(it.ended, Some((_, Outcome::Ok(_)))));
-            if succeeds { &mut experience.served } else { &mut experience.unserved }.insert(node.id);
+            let succeeds = read.is_some_and(has_succeeded);
+            experience.record(client, succeeds);
         }
     }
     experience

@@ -1,13 +1,13 @@
 //! Tests the job's status, and the stream that follows the running example.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
-use crate::verdicts::violated;
 use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Input, MS, Part, Sim};
 use netsplit_storage::streams::lab::FACTORY;
 use netsplit_storage::streams::parameters::Order;
 use netsplit_storage::streams::{OPERATOR, SINK, SOURCES, param};
+use netsplit_test_support::inspect::violated;
 
 pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
@@ -42,48 +42,47 @@ fn judge(world: &mut dyn Sim) -> Experience {
         }
         published(world)
     });
-    let (served, unserved): (Vec<_>, Vec<_>) = SOURCES.into_iter().partition(|_| late > early);
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    Experience::of(SOURCES, |_| late > early)
 }
 
 #[test]
 fn a_silent_source_is_named_as_the_one_that_holds_the_watermark_back() {
-    let mut world = after_scene("streams", "windows");
-    apply(&mut *world, &Input::Crash(SOURCES[1]));
-    assert_status(&*world, Blocked, "Source 2 holds back the watermark");
-    apply(&mut *world, &Input::Restart(SOURCES[1]));
-    assert_status(&*world, Recovering, "roll back to checkpoint 1");
+    let world = &mut *after_scene("streams", "windows");
+    apply(world, &Input::Crash(SOURCES[1]));
+    assert_status(world, Blocked, "Source 2 holds back the watermark");
+    apply(world, &Input::Restart(SOURCES[1]));
+    assert_status(world, Recovering, "roll back to checkpoint 1");
 }
 
 #[test]
 fn the_endless_stream_survives_a_long_outage_of_each_task_at_any_lag() {
     for lag in [0, 3, 8] {
-        let mut world = (FACTORY.build)(&[("lag".to_owned(), lag)], 1).expect("the settings are valid");
-        work_for(&mut *world, 100 * MS);
+        let world = &mut *(FACTORY.build)(&[("lag".to_owned(), lag)], 1).expect("the settings are valid");
+        work_for(world, 100 * MS);
         for task in [SOURCES[0], OPERATOR, SINK, SOURCES[1]] {
-            let before = published(&*world);
+            let before = published(world);
             for input in [Input::Crash(task), Input::Restart(task)] {
-                apply(&mut *world, &input);
-                work_for(&mut *world, 4_000 * MS);
+                apply(world, &input);
+                work_for(world, 4_000 * MS);
             }
-            assert!(published(&*world) > before + 8 && violated(&*world).is_empty(), "{task:?}, lag {lag}");
+            assert!(published(world) > before + 8 && violated(world).is_empty(), "{task:?}, lag {lag}");
         }
     }
 }
 
 #[test]
 fn new_events_do_not_hide_a_dropped_one() {
-    let mut world = after_scene("streams", "dropped-bug");
-    work_for(&mut *world, 3_000 * MS);
-    assert_eq!(violated(&*world), ["Every Event Counts"]);
+    let world = &mut *after_scene("streams", "dropped-bug");
+    work_for(world, 3_000 * MS);
+    assert_eq!(violated(world), ["Every Event Counts"]);
 }
 
 #[test]
 fn a_job_whose_source_missed_its_start_can_be_restarted() {
-    let mut world = (FACTORY.build)(&[], 1).expect("the settings are valid");
+    let world = &mut *(FACTORY.build)(&[], 1).expect("the settings are valid");
     for input in [Input::Crash(SOURCES[0]), Input::Restart(SOURCES[0])] {
-        apply(&mut *world, &input);
-        run_for(&mut *world, 2_000 * MS);
+        apply(world, &input);
+        run_for(world, 2_000 * MS);
     }
-    assert_status(&*world, Blocked, "Restart the job.");
+    assert_status(world, Blocked, "Restart the job.");
 }

@@ -5,13 +5,13 @@ use netsplit_kit::script::kill;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, NodeSet, Setting, Sim};
 use netsplit_storage::swarm::{PieceOrder, SEED, param};
+use netsplit_test_support::inspect::field_value;
 
 const THREE: Setting = param::peers.is(3);
 
 /// Returns the running peers whose inspector shows the same text as the seed's, and the other running peers.
 fn census(world: &dyn Sim) -> (NodeSet, NodeSet) {
-    let text =
-        |node| world.inspect_node(node).fields.into_iter().find(|it| it.name == "text").map(|it| it.value);
+    let text = |node| field_value(world, node, "text");
     let running = world.frame().nodes.into_iter().skip(1).filter(|node| node.health == Health::Up);
     let (with, without): (Vec<_>, Vec<_>) =
         running.map(|node| node.id).partition(|node| text(*node) == text(SEED));

@@ -1,17 +1,16 @@
 //! Tests the status against what the members go on to deliver.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, running, work_for};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Health, Input, MS, NodeId, Setting, Sim};
+use netsplit_sim::{Input, MS, NodeId, Setting, Sim};
 use netsplit_time::broadcast::{Order, param};
 
 const QUIET: Setting = param::rate.per_second(0);
 
 /// Every running member posts twice, and the inspector shows where the second posts are delivered.
 fn judge(world: &mut dyn Sim) -> Experience {
-    let running = world.frame().nodes.into_iter().filter(|it| it.kind == "member" && it.health == Health::Up);
-    let members: Vec<NodeId> = running.map(|node| node.id).collect();
+    let members = running(world, "member");
     for round in ["first", "second"] {
         for member in &members {
             apply(world, &run_command(*member, "say", &[("text", &format!("{round}{}", member.0))]));

@@ -1,30 +1,21 @@
 //! Tests the status against the corrections that the computers go on to make.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, running};
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Figure, Health, MS, NodeId, Sim};
+use netsplit_sim::{Figure, MS, NodeId, Sim};
+use netsplit_test_support::inspect::field_value;
 use netsplit_time::clock_sync::{Adjustment, Method, param};
 
 /// Every clock drifts, so a computer is served if its correction keeps changing.
 fn judge(world: &mut dyn Sim) -> Experience {
-    let correction = |world: &dyn Sim, node| {
-        world
-            .inspect_node(node)
-            .fields
-            .into_iter()
-            .find(|field| field.name == "correction")
-            .map(|it| it.value)
-    };
+    let correction = |world: &dyn Sim, node| field_value(world, node, "correction");
     run_for(world, 3_000 * MS);
     let earlier = world.fork();
     run_for(world, 4_000 * MS);
-    let running =
-        world.frame().nodes.into_iter().filter(|it| it.kind == "computer" && it.health == Health::Up);
-    let (served, unserved): (Vec<_>, Vec<_>) = running
-        .map(|node| node.id)
-        .partition(|node| correction(world, *node) != correction(&*earlier, *node));
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    Experience::of(running(world, "computer"), |node| {
+        correction(world, *node) != correction(&*earlier, *node)
+    })
 }
 
 pub static TRIAL: StatusTrial = StatusTrial {

@@ -1,16 +1,17 @@
 //! Tests the status of the clocks and their ongoing work.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, all_running, apply, assert_status, run_for, work_for,
+};
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Health, Input, MS, NodeId, Sim};
+use netsplit_sim::{Input, MS, NodeId, Sim};
 use netsplit_time::clocks::lab::FACTORY;
 use netsplit_time::clocks::param;
 
 /// Every process keeps sending to every other. The simulator's own clocks then show who has heard of whom.
 fn judge(world: &mut dyn Sim) -> Experience {
-    let running: Vec<_> =
-        world.frame().nodes.iter().filter(|it| it.health == Health::Up).map(|it| it.id).collect();
+    let running = all_running(world);
     let before = world.fork();
     for from in running.repeat(running.len()) {
         for to in before.node_names() {

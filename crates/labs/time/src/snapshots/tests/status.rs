@@ -1,9 +1,11 @@
 //! Tests the status against the snapshots that the stage goes on to show.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, all_running, apply, assert_status, run_for, work_for,
+};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
-use netsplit_sim::{Health, MS, NodeId, NodeSet, Sim};
+use netsplit_sim::{MS, NodeId, NodeSet, Sim};
 use netsplit_time::snapshots::param;
 
 /// Returns the number on the snapshot's card, and whether the card has a verdict.
@@ -14,8 +16,7 @@ fn shown(world: &dyn Sim) -> (String, bool) {
 
 /// Tells the banks to record, one after another, until a new snapshot has been added up.
 fn judge(world: &mut dyn Sim) -> Experience {
-    let running: Vec<NodeId> =
-        world.frame().nodes.iter().filter(|node| node.health == Health::Up).map(|node| node.id).collect();
+    let running = all_running(world);
     let (old, was_finished) = shown(world);
     let is_served = running.iter().cycle().take(4 * running.len()).any(|bank| {
         apply(world, &run_command(*bank, "record", &[]));

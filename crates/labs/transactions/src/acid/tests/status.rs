@@ -1,9 +1,13 @@
 //! Tests the status against what becomes of new transactions.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, running,
+    work_for,
+};
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Health, Input, MS, NodeId, Outcome, Setting, Sim};
+use netsplit_sim::{Input, MS, NodeId, Setting, Sim};
+use netsplit_test_support::inspect::has_succeeded;
 use netsplit_transactions::acid::parameters::Dataset;
 use netsplit_transactions::acid::{Level, param};
 
@@ -20,17 +24,13 @@ fn is_served(world: &mut dyn Sim, client: NodeId) -> bool {
         apply(world, &run_command(client, "commit", &[]));
         run_for(world, 600 * MS);
         let own = world.client_operations().iter_from(first).filter(|it| it.client == client);
-        own.skip_while(|it| it.f != "write")
-            .any(|it| it.f == "commit" && matches!(it.ended, Some((_, Outcome::Ok(_)))))
+        own.skip_while(|it| it.f != "write").any(|it| it.f == "commit" && has_succeeded(it))
     })
 }
 
 fn judge(world: &mut dyn Sim) -> Experience {
     run_for(world, 500 * MS);
-    let clients = world.frame().nodes.into_iter().filter(|it| it.kind == "client" && it.health == Health::Up);
-    let (served, unserved): (Vec<_>, Vec<_>) =
-        clients.map(|it| it.id).partition(|client| is_served(&mut *world.fork(), *client));
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    Experience::of(running(world, "client"), |client| is_served(&mut *world.fork(), *client))
 }
 
 pub static TRIAL: StatusTrial = StatusTrial {
@@ -52,10 +52,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 #[test]
 fn ongoing_work_never_changes_the_state() {
     let world = &mut *after_scene("acid", "retry");
-    for _ in 0..500 {
-        work_for(world, 13 * MS);
-        assert_status(world, Working, "Available.");
-    }
+    assert_status_lasts(world, Working, "Available.", 500, 13 * MS);
     assert_eq!(world.violation_count(), 0);
 }
 

@@ -1,10 +1,11 @@
 //! Tests the status and the ongoing work of both commit labs.
 
-use crate::status::{Experience, StatusTrial, apply, assert_status, run_for, work_for};
+use crate::status::{Experience, StatusTrial, apply, assert_status, assert_status_lasts, run_for, work_for};
 use netsplit_kit::lab::Settings;
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, Micros, NodeId, NodeSet, Outcome, Setting, Sim};
+use netsplit_test_support::inspect::has_succeeded;
 use netsplit_transactions::atomic_commit::{lab::FACTORY, param, parameters::Phases};
 
 const OPENING: Settings = &[param::rate.per_second(0), param::delay_min.ms(20), param::delay_max.ms(20)];
@@ -23,13 +24,13 @@ fn try_every_transfer(world: &mut dyn Sim) -> Experience {
         |kind| nodes.iter().filter(move |it| it.kind == kind && it.health == Health::Up).map(|it| it.id);
     let pairs = running("participant").flat_map(|from| running("participant").map(move |to| (from, to)));
     let commits = |coordinator, (from, to): (NodeId, NodeId)| {
-        let mut copy = world.fork();
+        let copy = &mut *world.fork();
         let names = world.node_names();
         let args = [("from", &*names[from.index()]), ("to", &*names[to.index()]), ("amount", "3")];
-        apply(&mut *copy, &run_command(coordinator, "transfer", &args));
-        run_for(&mut *copy, 10_000 * MS);
+        apply(copy, &run_command(coordinator, "transfer", &args));
+        run_for(copy, 10_000 * MS);
         let mut new = copy.client_operations().iter_from(world.client_operations().len());
-        new.any(|operation| matches!(operation.ended, Some((_, Outcome::Ok(_)))))
+        new.any(has_succeeded)
     };
     let served: NodeSet = pairs
         .filter(|pair| pair.0 != pair.1 && running("coordinator").any(|node| commits(node, *pair)))
@@ -76,10 +77,7 @@ fn busy(time: Micros) -> Box<dyn Sim> {
 fn the_status_never_changes_in_an_undisturbed_run() {
     let mut world = busy(0);
     let first = world.status().unwrap().text();
-    for _ in 0..100 {
-        work_for(&mut *world, 37 * MS);
-        assert_status(&*world, Working, &first);
-    }
+    assert_status_lasts(&mut *world, Working, &first, 100, 37 * MS);
     assert_eq!(world.violation_count(), 0);
 }
 
@@ -96,46 +94,46 @@ fn a_coordinator_crash_blocks_the_banks_only_if_they_are_in_doubt() {
     for (time, words) in
         [(MID_VOTE, "they stay locked. Restart Coordinator."), (514 * MS, "No new transfer can start.")]
     {
-        let mut world = busy(time);
-        apply(&mut *world, &kill(COORDINATOR));
-        assert_status(&*world, Blocked, words);
-        apply(&mut *world, &restart(COORDINATOR));
-        run_for(&mut *world, 50 * MS);
-        assert_status(&*world, Working, "Transfers can commit.");
+        let world = &mut *busy(time);
+        apply(world, &kill(COORDINATOR));
+        assert_status(world, Blocked, words);
+        apply(world, &restart(COORDINATOR));
+        run_for(world, 50 * MS);
+        assert_status(world, Working, "Transfers can commit.");
     }
 }
 
 #[test]
 fn a_bank_crash_aborts_new_transfers() {
-    let mut world = busy(MID_VOTE);
-    apply(&mut *world, &kill(BANK_B));
+    let world = &mut *busy(MID_VOTE);
+    apply(world, &kill(BANK_B));
     for _ in 0..20 {
-        assert_status(&*world, Blocked, "New transfers abort. Bank B is down");
-        work_for(&mut *world, 70 * MS);
+        assert_status(world, Blocked, "New transfers abort. Bank B is down");
+        work_for(world, 70 * MS);
     }
 }
 
 #[test]
 fn a_bank_that_was_cut_off_in_doubt_recovers_after_the_heal() {
-    let mut world = busy(MID_VOTE);
-    apply(&mut *world, &cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]));
-    work_for(&mut *world, 700 * MS);
-    assert_status(&*world, Blocked, "it stays locked. Heal the network.");
-    apply(&mut *world, &heal());
-    assert_status(&*world, Recovering, "Bank B voted Yes");
-    work_for(&mut *world, 700 * MS);
-    assert_status(&*world, Working, "Transfers can commit.");
+    let world = &mut *busy(MID_VOTE);
+    apply(world, &cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]));
+    work_for(world, 700 * MS);
+    assert_status(world, Blocked, "it stays locked. Heal the network.");
+    apply(world, &heal());
+    assert_status(world, Recovering, "Bank B voted Yes");
+    work_for(world, 700 * MS);
+    assert_status(world, Working, "Transfers can commit.");
 }
 
 #[test]
 fn the_status_is_recovering_until_a_transfer_that_lost_a_vote_has_aborted() {
-    let mut world = busy(514 * MS);
-    apply(&mut *world, &kill(BANK_B));
-    work_for(&mut *world, 200 * MS);
-    apply(&mut *world, &restart(BANK_B));
-    assert_status(&*world, Recovering, "is missing a Yes vote");
-    work_for(&mut *world, 700 * MS);
-    assert_status(&*world, Working, "Transfers can commit.");
+    let world = &mut *busy(514 * MS);
+    apply(world, &kill(BANK_B));
+    work_for(world, 200 * MS);
+    apply(world, &restart(BANK_B));
+    assert_status(world, Recovering, "is missing a Yes vote");
+    work_for(world, 700 * MS);
+    assert_status(world, Working, "Transfers can commit.");
 }
 
 #[test]
@@ -148,12 +146,12 @@ fn three_phase_commit_foretells_what_the_banks_decide_on_their_own() {
         (50, cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]), "committed at Bank A but aborted at Bank B"),
         (50, cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]), "too late for T1"),
     ] {
-        let mut world = (FACTORY.build)(&settings, 1).unwrap();
-        run_for(&mut *world, MS);
+        let world = &mut *(FACTORY.build)(&settings, 1).unwrap();
+        run_for(world, MS);
         let transfer = world.work().unwrap().input;
-        apply(&mut *world, &transfer);
-        run_for(&mut *world, time * MS);
-        apply(&mut *world, &fault);
-        assert_status(&*world, Blocked, words);
+        apply(world, &transfer);
+        run_for(world, time * MS);
+        apply(world, &fault);
+        assert_status(world, Blocked, words);
     }
 }

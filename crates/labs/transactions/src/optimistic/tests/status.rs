@@ -1,9 +1,12 @@
 //! Tests the status against what becomes of new transactions.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, running,
+    work_for,
+};
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Health, MS, NodeId, Setting, Sim, Value};
+use netsplit_sim::{MS, NodeId, Setting, Sim, Value};
 use netsplit_transactions::optimistic::{JOE, ORACLE, client_id, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -29,10 +32,7 @@ fn is_served(world: &mut dyn Sim, client: NodeId) -> bool {
 
 fn judge(world: &mut dyn Sim) -> Experience {
     run_for(world, 3_000 * MS);
-    let clients = world.frame().nodes.into_iter().filter(|it| it.kind == "client" && it.health == Health::Up);
-    let (served, unserved): (Vec<_>, Vec<_>) =
-        clients.map(|it| it.id).partition(|client| is_served(&mut *world.fork(), *client));
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    Experience::of(running(world, "client"), |client| is_served(&mut *world.fork(), *client))
 }
 
 pub static TRIAL: StatusTrial = StatusTrial {
@@ -54,10 +54,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 #[test]
 fn ongoing_work_never_changes_the_state() {
     let world = &mut *after_scene("optimistic", "conflict");
-    for _ in 0..500 {
-        work_for(world, 13 * MS);
-        assert_status(world, Working, "Available.");
-    }
+    assert_status_lasts(world, Working, "Available.", 500, 13 * MS);
     assert_eq!(world.violation_count(), 0);
 }
 

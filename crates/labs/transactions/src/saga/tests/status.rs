@@ -1,9 +1,13 @@
 //! Tests the status and the ongoing work of the shop.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, running,
+    work_for,
+};
 use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
+use netsplit_sim::{MS, NodeId, Setting, Sim};
+use netsplit_test_support::inspect::has_succeeded;
 use netsplit_transactions::saga::{Coordination, ORDER_SERVICE, Step, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -13,18 +17,15 @@ fn try_every_customer(world: &mut dyn Sim) -> Experience {
     apply(world, &set(QUIET));
     run_for(world, 4_000 * MS);
     let gets_lamp = |customer: &NodeId| {
-        let mut copy = world.fork();
+        let copy = &mut *world.fork();
         for _ in 0..2 {
-            apply(&mut *copy, &run_command(*customer, "buy", &[]));
-            run_for(&mut *copy, 2_000 * MS);
+            apply(copy, &run_command(*customer, "buy", &[]));
+            run_for(copy, 2_000 * MS);
         }
         let mut new = copy.client_operations().iter_from(world.client_operations().len());
-        new.any(|order| order.client == *customer && matches!(order.ended, Some((_, Outcome::Ok(_)))))
+        new.any(|order| order.client == *customer && has_succeeded(order))
     };
-    let customers =
-        world.frame().nodes.into_iter().filter(|it| it.kind == "customer" && it.health == Health::Up);
-    let (served, unserved): (Vec<_>, Vec<_>) = customers.map(|it| it.id).partition(gets_lamp);
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    Experience::of(running(world, "customer"), gets_lamp)
 }
 
 pub static TRIAL: StatusTrial = StatusTrial {
@@ -54,45 +55,41 @@ fn after_payment(scene: &str) -> Box<dyn Sim> {
 fn an_undisturbed_shop_keeps_its_status_and_never_runs_out() {
     let mut world = after_scene("saga", "parcel-fails");
     let first = world.status().unwrap().text();
-    for _ in 0..200 {
-        work_for(&mut *world, 137 * MS);
-        assert_status(&*world, Working, &first);
-    }
-    let sold =
-        world.client_operations().iter().filter(|order| matches!(order.ended, Some((_, Outcome::Ok(_)))));
+    assert_status_lasts(&mut *world, Working, &first, 200, 137 * MS);
+    let sold = world.client_operations().iter().filter(|order| has_succeeded(order));
     assert!(sold.count() > 60 && world.violation_count() == 0);
 }
 
 #[test]
 fn a_refund_waits_for_the_compensation_of_a_later_step() {
-    let mut world = after_payment("lamp");
-    apply(&mut *world, &kill(Step::Shipping.service()));
-    assert_status(&*world, Blocked, "Ann has paid");
-    work_for(&mut *world, 1_500 * MS);
-    assert_status(&*world, Blocked, "Ann isn't refunded until Shipping cancels its step. Restart Shipping.");
-    apply(&mut *world, &restart(Step::Shipping.service()));
-    assert_status(&*world, Recovering, "Ann is still waiting");
+    let world = &mut *after_payment("lamp");
+    apply(world, &kill(Step::Shipping.service()));
+    assert_status(world, Blocked, "Ann has paid");
+    work_for(world, 1_500 * MS);
+    assert_status(world, Blocked, "Ann isn't refunded until Shipping cancels its step. Restart Shipping.");
+    apply(world, &restart(Step::Shipping.service()));
+    assert_status(world, Recovering, "Ann is still waiting");
 }
 
 #[test]
 fn two_phase_commit_leaves_a_lock_behind() {
-    let mut world = after_payment("one-transaction");
-    apply(&mut *world, &kill(ORDER_SERVICE));
-    assert_status(&*world, Blocked, "Payment is in doubt");
+    let world = &mut *after_payment("one-transaction");
+    apply(world, &kill(ORDER_SERVICE));
+    assert_status(world, Blocked, "Payment is in doubt");
 }
 
 #[test]
 fn without_an_outbox_a_crash_strands_one_customer() {
-    let mut world = after_payment("lamp");
+    let world = &mut *after_payment("lamp");
     for input in [set(param::outbox.off()), kill(ORDER_SERVICE), restart(ORDER_SERVICE)] {
-        apply(&mut *world, &input);
+        apply(world, &input);
     }
-    assert_status(&*world, Partial, "Only Ben is served. The next message for #2 was lost");
+    assert_status(world, Partial, "Only Ben is served. The next message for #2 was lost");
 }
 
 #[test]
 fn a_cut_from_every_step_is_not_blamed_on_the_first() {
-    let mut world = after_payment("lamp");
-    apply(&mut *world, &cut(&[&[ORDER_SERVICE], &Step::ALL.map(Step::service)]));
-    assert_status(&*world, Blocked, "Orders can't reach any service.");
+    let world = &mut *after_payment("lamp");
+    apply(world, &cut(&[&[ORDER_SERVICE], &Step::ALL.map(Step::service)]));
+    assert_status(world, Blocked, "Orders can't reach any service.");
 }

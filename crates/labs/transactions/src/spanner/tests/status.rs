@@ -1,19 +1,20 @@
 //! Tests the status against what becomes of new transactions.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, running,
+    work_for,
+};
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Health, MS, NodeId, Setting, Sim};
+use netsplit_sim::{MS, NodeId, Setting, Sim};
+use netsplit_test_support::inspect::field_value;
 use netsplit_transactions::spanner::{CLIENTS, SHARDS, param};
 
 const QUIET: Setting = param::rate.per_second(0);
 
 /// Whether a transfer gets a commit timestamp.
 fn is_served(world: &mut dyn Sim, client: NodeId) -> bool {
-    let timestamp = |world: &dyn Sim| {
-        let mut fields = world.inspect_node(client).fields.into_iter();
-        fields.find(|field| field.name == "last timestamp").map(|field| field.value)
-    };
+    let timestamp = |world: &dyn Sim| field_value(world, client, "last timestamp");
     let before = timestamp(world);
     apply(world, &run_command(client, "transfer", &[("account", "y"), ("amount", "1")]));
     run_for(world, 2_000 * MS);
@@ -22,10 +23,7 @@ fn is_served(world: &mut dyn Sim, client: NodeId) -> bool {
 
 fn judge(world: &mut dyn Sim) -> Experience {
     run_for(world, 3_000 * MS);
-    let clients = world.frame().nodes.into_iter().filter(|it| it.kind == "client" && it.health == Health::Up);
-    let (served, unserved): (Vec<_>, Vec<_>) =
-        clients.map(|it| it.id).partition(|client| is_served(&mut *world.fork(), *client));
-    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+    Experience::of(running(world, "client"), |client| is_served(&mut *world.fork(), *client))
 }
 
 pub static TRIAL: StatusTrial = StatusTrial {
@@ -46,10 +44,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 #[test]
 fn ongoing_work_never_changes_the_state() {
     let world = &mut *after_scene("spanner", "safe-time");
-    for _ in 0..500 {
-        work_for(world, 13 * MS);
-        assert_status(world, Working, "Available.");
-    }
+    assert_status_lasts(world, Working, "Available.", 500, 13 * MS);
     assert_eq!(world.violation_count(), 0);
 }
 
