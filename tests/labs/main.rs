@@ -11,7 +11,6 @@ mod consensus;
 mod demonstrations;
 mod disks;
 mod durability;
-mod fault_script;
 mod frames;
 mod glossary;
 mod languages;

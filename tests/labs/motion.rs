@@ -1,13 +1,13 @@
 //! Tests that the labels of messages move calmly from one frame to the next.
 
 use crate::stage::{SIZES, draw, layout};
-use netsplit_catalogue::labs;
 use netsplit_draw::stage::geometry::Point;
 use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::shape::Shape;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, NodeId};
+use netsplit_test_support::runs::lab;
 use std::collections::BTreeMap;
 
 /// A label jumps if it moves this much further than its message, in px.
@@ -76,7 +76,7 @@ fn measure(player: &mut Player, size: (f64, f64), (start, step, frames): (u64, u
 
 #[test]
 fn labels_move_calmly_through_an_election_and_three_writes() {
-    let setup = Setup::new(labs::find("raft").expect("a lab"), std::iter::empty().collect(), 42);
+    let setup = Setup::new(lab("raft"), std::iter::empty().collect(), 42);
     let mut player = Player::new(setup).expect("valid");
     for (ms, client) in [(300, 5), (380, 6), (460, 5)] {
         player.seek_time(ms * MS);

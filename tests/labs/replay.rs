@@ -77,3 +77,16 @@ pub fn case_text(name: &str) -> String {
     let read = |lab: &LabFolder| std::fs::read_to_string(lab.path.join(format!("cases/{name}.json"))).ok();
     netsplit_lab_folders::labs().iter().find_map(read).unwrap_or_else(|| panic!("no lab has the case {name}"))
 }
+
+/// Asserts which properties are violated and which assumptions are broken, and that only violations have causes.
+#[track_caller]
+pub fn assert_outcome(run: &Played, violated: &[&str], broken_assumptions: &[&str]) {
+    assert_eq!((&run.violated()[..], &broken(run)[..]), (violated, broken_assumptions));
+    for verdict in run.world.verdicts() {
+        assert_eq!(
+            violated.contains(&verdict.property.label.id()),
+            !verdict.causes.is_empty(),
+            "{verdict:?}"
+        );
+    }
+}

@@ -1,8 +1,8 @@
 //! Tests that `netsplit check` reports every error in every file with its location, and returns exit codes
 //! that a build can rely on.
 
+use crate::command_line::code_and_text;
 use std::path::PathBuf;
-use std::process::Command;
 
 /// Writes a file into this test's temporary folder and returns its path.
 fn written(name: &str, text: &str) -> String {
@@ -15,10 +15,7 @@ fn written(name: &str, text: &str) -> String {
 
 /// Runs `netsplit check` and returns its exit code, standard output and standard error.
 fn check(args: &[&str]) -> (Option<i32>, String, String) {
-    let run = Command::new(env!("CARGO_BIN_EXE_netsplit")).arg("check").args(args).output();
-    let run = run.expect("the command line runs");
-    let text = |bytes: Vec<u8>| String::from_utf8(bytes).expect("UTF-8");
-    (run.status.code(), text(run.stdout), text(run.stderr))
+    code_and_text(&[&["check"], args].concat())
 }
 
 const GOOD: &str = r#"{ "version": 1, "lab": "raft", "inputs": [ { "at_ms": 5, "do": "kill n1" } ], "show": { "at_ms": 9 } }"#;

@@ -5,9 +5,19 @@ use std::process::{Command, Output, Stdio};
 
 const NETSPLIT: &str = env!("CARGO_BIN_EXE_netsplit");
 
+pub fn netsplit(arguments: &[&str]) -> Output {
+    Command::new(NETSPLIT).args(arguments).output().expect("the program was built")
+}
+
+/// Runs `netsplit` and returns its exit code, stdout and stderr.
+pub fn code_and_text(arguments: &[&str]) -> (Option<i32>, String, String) {
+    let output = netsplit(arguments);
+    let text = |bytes: Vec<u8>| String::from_utf8(bytes).expect("it prints text");
+    (output.status.code(), text(output.stdout), text(output.stderr))
+}
+
 pub fn stdout(arguments: &[&str]) -> String {
-    let output = Command::new(NETSPLIT).args(arguments).output().expect("the program was built");
-    String::from_utf8(output.stdout).expect("it prints text")
+    String::from_utf8(netsplit(arguments).stdout).expect("it prints text")
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! `netsplit judge` on the command line: the documented examples, options, output and exit codes.
 
+use crate::command_line::netsplit;
 use crate::judge::{LIMIT, lines};
 use netsplit_checkers::consistency_board::Consistency;
 use netsplit_checkers::history::{History, Op};
@@ -7,17 +8,13 @@ use netsplit_checkers::linearizability::{self, Judged};
 use netsplit_kit::model::{Answer, Call, Datum, Model};
 use serde_json::{Value, json};
 use std::path::PathBuf;
-use std::process::{Command, Output};
+use std::process::Command;
 
 /// Writes `text` to a temporary file and returns its path.
 fn file(name: &str, text: &str) -> PathBuf {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, text).expect("the build directory can be written to");
     path
-}
-
-fn netsplit(args: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_netsplit")).args(args).output().expect("the program was built")
 }
 
 fn text(bytes: &[u8]) -> String {

@@ -1,6 +1,7 @@
 //! Checks that exported figures are well formed, self-contained, structurally identical in both themes and
 //! within the page bounds.
 
+use crate::command_line::netsplit;
 use netsplit_catalogue::file;
 use netsplit_draw::export::{FigureContent, FigureOptions, svg};
 use netsplit_test_support::golden_files;
@@ -8,12 +9,7 @@ use netsplit_test_support::runs::player_of;
 use netsplit_test_support::wordless::speak_without_words;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::process::{Command, Output};
 use std::sync::atomic::{AtomicU32, Ordering};
-
-fn netsplit(args: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_netsplit")).args(args).output().expect("the command line runs")
-}
 
 fn figure(args: &[&str]) -> String {
     let output = netsplit(&[&["render"], args].concat());

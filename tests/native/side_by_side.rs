@@ -362,7 +362,7 @@ fn a_new_seed_keeps_changed_settings_and_starting_over_resets_them() {
     pair.act(Side::Left, &Input::Set { key: "vote_once".into(), value: 0 })
         .expect("a rule can be switched off");
     let off = |runs: &[Scenario; 2]| {
-        let worlds = runs.each_ref().map(|run| player_of(run));
+        let worlds = runs.each_ref().map(player_of);
         worlds.map(|player| player.world().setting("vote_once") == Some(0))
     };
     let over = restart_both(pair.labs(), &pair.scenarios(), None).expect("they can start over");

@@ -1,6 +1,6 @@
 //! Tests that a link reproduces its run, and that a broken one is refused.
 
-use super::{N1, cut, opened, play, player, set, setup};
+use super::{N1, cut, opened, play, player, setup};
 use netsplit_catalogue::link::{decode, encode};
 use netsplit_catalogue::{labs, resolve, route};
 use netsplit_engine::controls::Playback;
@@ -8,7 +8,7 @@ use netsplit_engine::player::{Player, queries};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::payload::LinkError;
 use netsplit_sim::*;
-use netsplit_test_support::runs::{lab, player_of};
+use netsplit_test_support::runs::{lab, player_of, set};
 
 #[test]
 fn a_link_opens_to_the_same_world() {

@@ -48,10 +48,6 @@ fn cut() -> Input {
     Input::Cut { sides: vec![side(&[0, 1]), side(&[2, 3, 4])], one_way: false }
 }
 
-fn set(key: &str, value: i64) -> Input {
-    Input::Set { key: key.to_owned(), value }
-}
-
 fn opened(id: &str) -> Playback {
     let opening = preset::from_opening(lab(id)).expect("the lab has its opening scene");
     Playback::open(lab(id), &opening).expect("the opening is valid")

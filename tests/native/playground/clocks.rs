@@ -1,9 +1,10 @@
 //! Tests for the clocks that properties see, and for drift and jumps as faults.
 
-use super::{first_failure, lab, run_with, search, status};
+use super::{first_failure, lab, run_with, search};
 use netsplit_playground::Program;
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus};
 use netsplit_test_support::effort::effort;
+use netsplit_test_support::inspect::standing;
 
 const LEASE: &str = include_str!("programs/lease.js");
 
@@ -18,7 +19,7 @@ fn skew(node: u16, offset_ms: i64, drift: i32) -> Input {
 #[test]
 fn a_constant_offset_does_not_break_a_lease() {
     let world = run_with(LEASE, &[(0, skew(1, 300, 0)), (0, skew(2, 300, 0))], 3_000);
-    assert_eq!((world.when().at, status(&*world, "One holder")), (3_000 * MS, PropertyStatus::Holds));
+    assert_eq!((world.when().at, standing(&*world, "One holder")), (3_000 * MS, PropertyStatus::Holds));
 }
 
 #[test]
@@ -32,7 +33,7 @@ fn a_property_reads_the_same_clock_as_the_handler_and_the_true_time_too() {
             Exact: (all, notes, run) => all[2].now === run.now,
         };";
     let world = run_with(source, &[(3, skew(0, -40, -123_457)), (90, skew(2, 17, 33_333))], 400);
-    let verdicts = ["Same", "True", "Exact"].map(|property| status(&*world, property));
+    let verdicts = ["Same", "True", "Exact"].map(|property| standing(&*world, property));
     assert_eq!(verdicts, [PropertyStatus::Holds, PropertyStatus::Holds, PropertyStatus::Violated]);
 }
 

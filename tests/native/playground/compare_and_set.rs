@@ -1,10 +1,11 @@
 //! Tests for compare-and-set in the linearizability check.
 
-use super::{command, first_failure, run_with, search, status};
+use super::{command, first_failure, run_with, search};
 use netsplit_checkers::events::{self, FailedCas};
 use netsplit_kit::model::{Answer, Call, Datum, Model};
 use netsplit_sim::PropertyStatus;
 use netsplit_test_support::effort::effort;
+use netsplit_test_support::inspect::standing;
 
 /// A register on one server. A client tries to replace the last value that it has seen.
 pub const REGISTER: &str = "export const nodes = ['s', { name: 'c1', kind: 'client' }, { name: 'c2', kind: 'client' }];
@@ -30,7 +31,7 @@ fn the_search_accepts_a_correct_register_and_rejects_wrong_successes_and_refusal
 fn an_exported_history_keeps_both_values_and_the_refusal() {
     let inputs = [(1, command(1, "swap", &[("value", "5")])), (60, command(2, "swap", &[("value", "6")]))];
     let world = run_with(REGISTER, &inputs, 200);
-    assert_eq!(status(&*world, "Linearizability"), PropertyStatus::Holds);
+    assert_eq!(standing(&*world, "Linearizability"), PropertyStatus::Holds);
     let text = events::write(world.client_operations(), world.node_names());
     let file = events::read_with(text.as_bytes(), Model::KeyValue, FailedCas::Compared).expect("we wrote it");
     let read: Vec<_> = file.history.operations.into_iter().map(|op| (op.call, op.answer)).collect();

@@ -1,10 +1,11 @@
 //! Tests for what the playground's JavaScript accepts and rejects.
 
-use super::{field, first_failure, lab, run, scenario, search, status};
+use super::{field, first_failure, lab, run, scenario, search};
 use netsplit_catalogue::{link, resolve};
 use netsplit_engine::search::SearchQuestion;
 use netsplit_playground::{Mistake, Program};
 use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, When};
+use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::player_of;
 
 /// Wraps `code` in the `start` function of a minimal program. `tests/browser/support/playground.mjs` uses the
@@ -132,15 +133,15 @@ fn properties_keep_notes_and_liveness_waits_for_its_deadline() {
         export const properties = { Rises: (all, notes) => (notes.most = Math.max(notes.most ?? 0, all[0].level)) <= all[0].level || 'It fell.' };
         export const eventually = { Never: () => false, Always: () => true };";
     let mut world = run(source, 5);
-    assert_eq!(status(&*world, "Rises"), PropertyStatus::Holds);
+    assert_eq!(standing(&*world, "Rises"), PropertyStatus::Holds);
     world.apply_input(&Input::Crash(NodeId(2)), None).expect("it's running");
     world.run(When::after_all_events_at(100 * MS), None);
     let violation = world.verdicts().remove(0).violation.expect("the level has fallen");
     assert_eq!((violation.when.at, violation.line.plain_text(&[])), (10 * MS, "It fell.".to_owned()));
-    assert_eq!(status(&*world, "Never"), PropertyStatus::Pending);
+    assert_eq!(standing(&*world, "Never"), PropertyStatus::Pending);
     world.run(When::after_all_events_at(2_100 * MS), None);
     assert_eq!(
-        ["Never", "Always"].map(|name| status(&*world, name)),
+        ["Never", "Always"].map(|name| standing(&*world, name)),
         [PropertyStatus::Violated, PropertyStatus::Holds]
     );
 }
@@ -196,14 +197,14 @@ fn too_many_open_operations_make_linearizability_unknown() {
     let source = "export const nodes = 16; export function start(node) { for (let key = 0; key < 40; key++) {
         for (let i = 0; i < 10; i++) node.invoke('read', node.id + key);
         node.respond(node.invoke('read', node.id + key), null); } }";
-    assert_eq!(status(&*run(source, 10), "Linearizability"), PropertyStatus::Unknown);
+    assert_eq!(standing(&*run(source, 10), "Linearizability"), PropertyStatus::Unknown);
 }
 
 #[test]
 fn a_node_cannot_change_the_id_that_properties_see() {
     let source = "export const nodes = 2, properties = { Honest: (all) => all[1].id === 'n2' };
         export const start = (node) => Object.defineProperty(node, 'id', { value: 'n1', enumerable: true });";
-    assert_eq!(status(&*run(source, 10), "Honest"), PropertyStatus::Holds);
+    assert_eq!(standing(&*run(source, 10), "Honest"), PropertyStatus::Holds);
 }
 
 #[test]

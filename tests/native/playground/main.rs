@@ -32,7 +32,7 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::{Failure, Search, SearchQuestion};
 use netsplit_playground::program_id;
-use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, Sim, TimedInput, When};
+use netsplit_sim::{CommandCall, Input, MS, NodeId, Sim, TimedInput, When};
 
 fn lab(source: &str) -> &'static Lab {
     lab_for(source, None)
@@ -79,10 +79,6 @@ fn command(node: u16, name: &str, args: &[(&str, &str)]) -> Input {
 fn field(world: &dyn Sim, node: usize, name: &str) -> Option<String> {
     let fields = world.inspect_node(NodeId::from(node)).fields;
     fields.iter().find(|field| field.name == name).map(|field| field.value.display_text(&[]))
-}
-
-fn status(world: &dyn Sim, property: &str) -> PropertyStatus {
-    world.verdicts().iter().find(|verdict| verdict.property.label.id() == property).expect(property).standing
 }
 
 fn search(source: &str, exercise: Option<&str>) -> Search {

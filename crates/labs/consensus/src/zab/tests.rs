@@ -6,7 +6,7 @@ mod status;
 
 use crate::consensus::lost_at_ms;
 use crate::every::TestPlan;
-use crate::replay::{causes, typed};
+use crate::replay::{causes, replay, typed};
 use crate::verdicts::case;
 use netsplit_sim::Outcome;
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
@@ -90,6 +90,6 @@ fn zab_says_that_the_write_is_lost_when_all_servers_are_wiped() {
 fn a_write_is_lost_once_a_leader_is_established_without_it() {
     let inputs = "100 c1 write to=n1 key=x value=7; 1500 kill n3; 2000 wipe n1; 2000 wipe n2; 2001 restart \
         n1; 2001 restart n2";
-    let played = typed("zab servers=3 rate=0 delay_min=10 delay_max=10", inputs, 5_000);
+    let played = replay("zab", "servers=3 rate=0", inputs, 5_000);
     assert!(causes(&played, "Durability").contains(&"assumption"));
 }

@@ -4,7 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, causes, replay, replay_file, typed, violated_at};
+use crate::replay::{broken, causes, replay, replay_file, violated_at};
 use crate::stage::{SIZES, draw, layout, texts};
 use netsplit_catalogue::labs;
 use netsplit_draw::stage::look::Highlights;
@@ -102,25 +102,21 @@ fn acks_1_loses_a_record_that_only_the_leader_had() {
 
 #[test]
 fn the_story_names_a_record_that_is_lost_with_acks_0() {
-    let file = r#"{"version": 1, "lab": "isr", "seed": 1,
-        "config": {"rate": "0", "acks": "0", "delay_min": "10", "delay_max": "10"},
-        "inputs": [{"at_ms": 190, "do": "cut b1 | b2 b3"}, {"at_ms": 200, "do": "p1 produce value=x"},
-            {"at_ms": 215, "do": "kill b1"}, {"at_ms": 300, "do": "heal"}, {"at_ms": 900, "do": "restart b1"}]}"#;
-    let (world, told) = told_in_file(file, 2_000, "isr.lost-silently");
-    assert_eq!(world.violation_count(), 0);
-    assert_eq!(told, [(940, vec!["b1".to_owned(), "x".to_owned()])]);
+    let inputs = "190 cut b1 | b2 b3; 200 p1 produce value=x; 215 kill b1; 300 heal; 900 restart b1";
+    let played = replay("isr", "rate=0 acks=0", inputs, 2_000);
+    assert_eq!(played.world.violation_count(), 0);
+    assert_eq!(played.facts("isr.lost-silently"), [["b1", "x"]]);
+    assert_eq!(played.told("isr.lost-silently")[0].0, 940);
 }
 
 #[test]
 fn a_restarted_follower_is_not_elected_as_in_the_first_scenario_of_kip_101() {
-    let file = r#"{"version": 1, "lab": "isr", "seed": 1,
-        "config": {"rate": "0", "brokers": "2", "producers": "1", "truncate_by_epoch": "off",
-            "eligible_leaders": "off", "delay_min": "10", "delay_max": "10"},
-        "inputs": [{"at_ms": 200, "do": "p1 produce value=x"}, {"at_ms": 245, "do": "kill b2"},
-            {"at_ms": 246, "do": "restart b2"}, {"at_ms": 250, "do": "kill b1"}, {"at_ms": 900, "do": "restart b1"}]}"#;
-    let (world, elections) = told_in_file(file, 2_000, "isr.elects");
-    assert_eq!(world.violation_count(), 0);
-    assert!(elections.iter().all(|(_, election)| election[1] != "b2"), "{elections:?}");
+    let settings = "rate=0 brokers=2 producers=1 truncate_by_epoch=off eligible_leaders=off";
+    let inputs = "200 p1 produce value=x; 245 kill b2; 246 restart b2; 250 kill b1; 900 restart b1";
+    let played = replay("isr", settings, inputs, 2_000);
+    assert_eq!(played.world.violation_count(), 0);
+    let elections = played.facts("isr.elects");
+    assert!(elections.iter().all(|election| election[1] != "b2"), "{elections:?}");
     assert!(lab("isr").about.simplifications.iter().any(|text| text.contains("first scenario of KIP-101")));
 }
 
@@ -447,7 +443,7 @@ fn a_cut_says_which_side_can_commit() {
 fn delayed_flushing_is_blamed_for_the_loss_of_a_committed_record() {
     let inputs = "500 p1 produce value=x; 1500 kill b1; 1500 kill b2; 1500 kill b3; 1501 restart b1; \
         1501 restart b2; 1501 restart b3";
-    let played = typed("isr acks=0 flush_interval=5000 rate=0 delay_min=10 delay_max=10", inputs, 1_600);
+    let played = replay("isr", "acks=0 flush_interval=5000 rate=0", inputs, 1_600);
     assert_eq!(violated_at(&played, "No Committed Record Lost"), Some(1_521));
     assert!(causes(&played, "No Committed Record Lost").contains(&"setting"));
 }

@@ -4,7 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, replay, replay_file, violated_at};
+use crate::replay::{broken, replay, replay_file, typed, violated_at};
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{MS, NodeId, Outcome, Trace};
 use netsplit_test_support::runs::{Played, lab, play_on, played, run, told_in_file, world};
@@ -126,11 +126,10 @@ fn after_the_timeout_a_write_is_acknowledged_without_a_backup() {
 
 #[test]
 fn the_fallback_ends_when_a_backup_has_caught_up() {
-    let case = r#"{"version": 1, "lab": "primary-backup", "config": {"rate": "0", "fallback": "100"}, "seed": 1,
-        "inputs": [{"at_ms": 10, "do": "cut n1 c1 | n2 n3 c2"}, {"at_ms": 20, "do": "c1 write to=n1 key=x value=1"},
-        {"at_ms": 250, "do": "heal"}, {"at_ms": 500, "do": "c1 write to=n1 key=x value=2"}]}"#;
-    let (_, answers) = told_in_file(case, 700, "primary-backup.answers");
-    assert_eq!(answers.iter().map(|(_, facts)| &facts[3]).collect::<Vec<_>>(), ["1", "2"], "copies of each");
+    let inputs = "10 cut n1 c1 | n2 n3 c2; 20 c1 write to=n1 key=x value=1; 250 heal; \
+        500 c1 write to=n1 key=x value=2";
+    let answers = typed("primary-backup rate=0 fallback=100", inputs, 700).facts("primary-backup.answers");
+    assert_eq!(answers.iter().map(|facts| &facts[3]).collect::<Vec<_>>(), ["1", "2"], "copies of each");
 }
 
 #[test]
@@ -142,11 +141,10 @@ fn losing_an_acknowledged_write_from_an_earlier_view_is_a_violation() {
 
 #[test]
 fn a_write_is_lost_if_all_servers_forget_it_along_with_their_view() {
-    let case = r#"{"version": 1, "lab": "primary-backup", "config": {"rate": "0", "stable": "off"}, "seed": 1,
-        "inputs": [{"at_ms": 10, "do": "n2 take-over"}, {"at_ms": 200, "do": "c1 write to=n2 key=x value=1"},
-        {"at_ms": 500, "do": "kill n1"}, {"at_ms": 500, "do": "kill n2"}, {"at_ms": 500, "do": "kill n3"},
-        {"at_ms": 600, "do": "restart n1"}, {"at_ms": 600, "do": "restart n2"}, {"at_ms": 600, "do": "restart n3"}]}"#;
-    let violated = Vec::from_iter(play_on(&mut *told_in_file(case, 1_000, "").0, &[]));
+    let inputs = "10 n2 take-over; 200 c1 write to=n2 key=x value=1; 500 kill n1; 500 kill n2; 500 kill n3; \
+        600 restart n1; 600 restart n2; 600 restart n3";
+    let mut played = typed("primary-backup rate=0 stable=off", inputs, 1_000);
+    let violated = Vec::from_iter(play_on(&mut *played.world, &[]));
     assert_eq!(violated, ["No Acknowledged Write Lost"]);
 }
 

@@ -167,10 +167,8 @@ fn recreate_never_runs_both_versions() {
 
 #[test]
 fn a_slow_network_is_not_blamed_on_the_rollout() {
-    let case = r#"{"version": 1, "lab": "deployment", "seed": 1, "inputs": [],
-        "config": {"servers": "12", "delay_min": "1000", "delay_max": "1000"}}"#;
-    let (world, _) = told_in_file(case, 31_000, "");
-    assert_eq!(standing(&*world, "The Roll-out Ends"), PropertyStatus::Unknown);
+    let played = typed("deployment servers=12 delay_min=1000 delay_max=1000", "", 31_000);
+    assert_eq!(standing(&*played.world, "The Roll-out Ends"), PropertyStatus::Unknown);
 }
 
 #[test]
@@ -190,9 +188,8 @@ fn rolling_back_with_a_feature_flag_reinstalls_no_old_version() {
 
 #[test]
 fn a_promotion_without_a_control_group_mentions_no_comparison() {
-    let file = r#"{"version": 1, "lab": "deployment", "seed": 1, "inputs": [],
-        "config": {"strategy": "a-feature-flag", "first": "100"}}"#;
-    let told = |id| told_in_file(file, 8_000, id).1.len();
+    let played = typed("deployment strategy=a-feature-flag first=100", "", 8_000);
+    let told = |id| played.told(id).len();
     assert_eq!(["deployment.within-tolerance", "deployment.does-well"].map(told), [1, 0]);
 }
 

@@ -150,10 +150,8 @@ fn a_late_acknowledgement_does_not_hide_the_crash_of_another_packer() {
 
 #[test]
 fn every_order_ends_when_orders_are_partitioned_by_customer() {
-    let case =
-        r#"{"version": 1, "lab": "messaging", "seed": 1, "inputs": [], "config": {"by_customer": "on"}}"#;
-    let (world, _) = told_in_file(case, 40_000, "");
-    assert_eq!(standing(&*world, "Every Order Ends"), PropertyStatus::Holds);
+    let played = typed("messaging by_customer=on", "", 40_000);
+    assert_eq!(standing(&*played.world, "Every Order Ends"), PropertyStatus::Holds);
 }
 
 mod window {

@@ -167,10 +167,9 @@ fn a_reply_during_the_backoff_does_not_count_as_goodput() {
 /// Twenty clients need at most 20 + 19 + … + 1 attempts, and each updates the row once.
 #[test]
 fn duplicated_messages_do_not_multiply_attempts_to_update_the_row() {
-    let file = r#"{ "version": 1, "lab": "retries", "seed": 1, "inputs": [],
-        "config": { "contend": "on", "wait": "try-at-once", "duplicate": "50" } }"#;
-    let (_, finished) = told_in_file(file, 5_000, "retries.everybody");
-    assert!(finished[0].1[1].parse::<u32>().is_ok_and(|attempts| attempts <= 210), "{finished:?}");
+    let played = typed("retries contend=on wait=try-at-once duplicate=50", "", 5_000);
+    let finished = played.facts("retries.everybody");
+    assert!(finished[0][1].parse::<u32>().is_ok_and(|attempts| attempts <= 210), "{finished:?}");
     assert_eq!(told_in_file(file, 5_000, "retries.changes").1.len(), 20);
 }
 

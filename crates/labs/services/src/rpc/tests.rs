@@ -4,7 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, causes, replay_file, typed};
+use crate::replay::{broken, causes, replay, replay_file, typed};
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
 pub const PLAN: TestPlan =
@@ -79,13 +79,9 @@ fn a_retransmission_carries_only_the_time_that_is_left() {
 #[test]
 fn a_retransmission_expires_sooner_than_the_first_copy() {
     let violations = |propagate: &str| {
-        let file = r#"{ "version": 1, "lab": "rpc", "seed": 1,
-            "config": { "rate": "0", "delay_min": "10", "delay_max": "10", "deadline": "250", "queueing": "200",
-                        "propagate": "RULE" },
-            "inputs": [ { "at_ms": 50, "do": "cut ann | payment" }, { "at_ms": 50, "do": "ann pay" },
-                        { "at_ms": 200, "do": "heal" } ] }"#;
-        let (world, taken) = told_in_file(&file.replace("RULE", propagate), 1_000, "rpc.takes-money");
-        (taken.len(), world.violation_count())
+        let settings = format!("rate=0 deadline=250 queueing=200 propagate={propagate}");
+        let played = replay("rpc", &settings, "50 cut ann | payment; 50 ann pay; 200 heal", 1_000);
+        (played.told("rpc.takes-money").len(), played.world.violation_count())
     };
     assert_eq!(["on", "off"].map(violations), [(0, 0), (1, 1)]);
 }

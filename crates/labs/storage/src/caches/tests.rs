@@ -5,7 +5,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::{assert_outcome, replay};
 use netsplit_kit::script::{cut, delay, kill, lose, restart, run_command};
 use netsplit_sim::{Figure, Input, MS, NodeId};
 use netsplit_storage::caches::Scheme;
@@ -127,37 +127,38 @@ fn the_arrows_are_numbered_in_the_order_in_which_the_calls_took_effect() {
 
 #[test]
 fn a_lost_price_is_reported_when_it_is_lost() {
-    let script = "1 W1 write price=12; 100 wipe DB; 100";
-    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10", script);
+    let script = "1 W1 write price=12; 100 wipe DB";
+    let run = replay("caches", "pause=0", script, 100);
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let script = "1 W1 write price=12; 100 wipe cache; 100 wipe W1; 100 kill DB; 100";
-    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10", script);
+    let script = "1 W1 write price=12; 100 wipe cache; 100 wipe W1; 100 kill DB";
+    let run = replay("caches", "pause=0", script, 100);
     assert_outcome(&run, &[], &[]);
 }
 
 #[test]
 fn a_write_after_a_wipe_is_newer_than_the_copies_from_before() {
-    let script = "1 W1 write price=12; 50 W2 read; 100 wipe DB; 100 restart DB; 110 W1 write price=13; 150 W2 read; 200";
-    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10 scheme=leases", script);
+    let script =
+        "1 W1 write price=12; 50 W2 read; 100 wipe DB; 100 restart DB; 110 W1 write price=13; 150 W2 read";
+    let run = replay("caches", "pause=0 scheme=leases", script, 200);
     assert_outcome(&run, &["No Stale Read", "Durability"], &["assumption.disk"]);
 }
 
 #[test]
 fn each_scheme_names_its_own_assumption() {
-    let script = "1 W2 read; 100 W1 write price=12; 115 kill W1; 4000";
-    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10", script);
+    let script = "1 W2 read; 100 W1 write price=12; 115 kill W1";
+    let run = replay("caches", "pause=0", script, 4_000);
     assert_outcome(&run, &["Cache Convergence"], &["caches.writer-crashed"]);
-    let script = "0 skew W1 offset=0 drift=-10000; 10";
-    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10 scheme=leases", script);
+    let script = "0 skew W1 offset=0 drift=-10000";
+    let run = replay("caches", "pause=0 scheme=leases", script, 10);
     assert_outcome(&run, &[], &[]);
-    let script = "0 skew W1 offset=0 drift=-10001; 10";
-    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10 scheme=leases", script);
+    let script = "0 skew W1 offset=0 drift=-10001";
+    let run = replay("caches", "pause=0 scheme=leases", script, 10);
     assert_outcome(&run, &[], &["assumption.clock-drift"]);
 }
 
 #[test]
 fn one_web_server_that_misses_twice_is_no_herd() {
-    let script = "1 W1 read; 15 kill W1; 16 restart W1; 17 W1 read; 200";
-    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10 ration=off", script);
+    let script = "1 W1 read; 15 kill W1; 16 restart W1; 17 W1 read";
+    let run = replay("caches", "pause=0 ration=off", script, 200);
     assert_outcome(&run, &[], &[]);
 }

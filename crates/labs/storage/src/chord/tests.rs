@@ -5,8 +5,8 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
 use crate::replay;
+use crate::replay::{assert_outcome, typed};
 use netsplit_engine::scenario::preset;
 use netsplit_kit::script::{heal, kill, run_command};
 use netsplit_sim::{Figure, MS, NodeId, PropertyStatus, When};
@@ -148,17 +148,17 @@ mod ring {
 
 #[test]
 fn a_wiped_node_joins_again_unless_no_ring_is_left() {
-    let script = "10 n9 join; 2000 wipe n9; 2000 wipe n2; 2010 restart n9; 2010 restart n2; 15000";
-    let run = play_script("chord", "outside=1", script);
+    let script = "10 n9 join; 2000 wipe n9; 2000 wipe n2; 2010 restart n9; 2010 restart n2";
+    let run = typed("chord outside=1", script, 15_000);
     assert_outcome(&run, &[], &[]);
     assert!(run.told("chord.joins").len() >= 3);
-    let script = "100 wipe n1; 100 wipe n2; 110 restart n1; 110 restart n2; 15000";
-    let run = play_script("chord", "nodes=2", script);
+    let script = "100 wipe n1; 100 wipe n2; 110 restart n1; 110 restart n2";
+    let run = typed("chord nodes=2", script, 15_000);
     assert_outcome(&run, &["One Ring"], &["chord.forgotten"]);
 }
 
 #[test]
 fn lookups_go_round_a_wiped_node_that_has_yet_to_join_again() {
-    let run = play_script("chord", "rate=20", "10 kill n5; 10 wipe n6; 10 restart n6; 1000");
+    let run = typed("chord rate=20", "10 kill n5; 10 wipe n6; 10 restart n6", 1_000);
     assert!(run.facts("chord.goes-round").iter().any(|facts| facts[1] == "n6"));
 }

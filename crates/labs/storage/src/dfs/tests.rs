@@ -6,8 +6,7 @@ mod status;
 use crate::disks::N1;
 use crate::durability::each;
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::{causes, scripted, typed};
+use crate::replay::{assert_outcome, causes, replay, scripted, typed};
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{kill, restart, run_command};
@@ -205,36 +204,36 @@ mod recent_interval {
 
 #[test]
 fn a_line_is_reported_lost_with_its_last_replica_or_with_the_masters_table() {
-    let script = "60 ann append; 900 wipe u1; 900 wipe v1; 900";
-    let run = play_script("dfs", "rate=0 delay_min=10 delay_max=10", script);
+    let script = "60 ann append; 900 wipe u1; 900 wipe v1";
+    let run = replay("dfs", "rate=0", script, 900);
     assert_outcome(&run, &[], &[]);
-    let script = "60 ann append; 900 wipe u1; 900 wipe v1; 900 wipe v2; 900";
-    let run = play_script("dfs", "rate=0 delay_min=10 delay_max=10", script);
+    let script = "60 ann append; 900 wipe u1; 900 wipe v1; 900 wipe v2";
+    let run = replay("dfs", "rate=0", script, 900);
     assert_outcome(&run, &["No Acknowledged Append Is Lost"], &["dfs.last-replica"]);
-    let run = play_script("dfs", "rate=0 delay_min=10 delay_max=10", "60 ann append; 900 wipe master; 900");
+    let run = replay("dfs", "rate=0", "60 ann append; 900 wipe master", 900);
     assert_outcome(&run, &["No Acknowledged Append Is Lost"], &["assumption.disk"]);
 }
 
 #[test]
 fn nfs_gives_up_acknowledged_appends_openly() {
     assert_outcome(&scene("one-server"), &["No Acknowledged Append Is Lost"], &[]);
-    let script = "60 ann append; 900 wipe server; 900";
-    let run = play_script("dfs", "rate=0 delay_min=10 delay_max=10 system=one-server", script);
+    let script = "60 ann append; 900 wipe server";
+    let run = replay("dfs", "rate=0 system=one-server", script, 900);
     assert_outcome(&run, &["No Acknowledged Append Is Lost"], &["assumption.disk"]);
 }
 
 #[test]
 fn a_wiped_clients_new_line_is_not_dropped_as_a_duplicate() {
-    let script = "60 ann append; 900 wipe ann; 910 restart ann; 920 ann append; 1500 ben read; 2000";
-    let run = play_script("dfs", "rate=0 delay_min=10 delay_max=10", script);
+    let script = "60 ann append; 900 wipe ann; 910 restart ann; 920 ann append; 1500 ben read";
+    let run = replay("dfs", "rate=0", script, 2_000);
     assert_outcome(&run, &[], &[]);
     assert_eq!(run.facts("dfs.reads"), [["ben", "ann 1, ann 2"]]);
 }
 
 #[test]
 fn a_heartbeat_from_before_a_wipe_does_not_stop_the_repair() {
-    let script = "60 ann append; 890 slow from=v1 to=master min=60 max=60; 905 usual-delays; 910 wipe v1; 910 restart v1; 15000";
-    let run = play_script("dfs", "rate=0 delay_min=10 delay_max=10", script);
+    let script = "60 ann append; 890 slow from=v1 to=master min=60 max=60; 905 usual-delays; 910 wipe v1; 910 restart v1";
+    let run = replay("dfs", "rate=0", script, 15_000);
     assert_outcome(&run, &[], &[]);
 }
 
@@ -242,8 +241,7 @@ fn a_heartbeat_from_before_a_wipe_does_not_stop_the_repair() {
 fn a_late_request_to_create_a_chunk_leaves_no_empty_replica_on_a_new_disk() {
     let late = "60 ann append; 65 slow from=master to=v1 min=1935 max=1935; 75 usual-delays; 2000 wipe v1; 2000 restart v1";
     let reads: Vec<_> = (30..45).map(|nth| format!("{nth}00 ben read")).collect();
-    let run =
-        play_script("dfs", "rate=0 delay_min=10 delay_max=10", &[late, &reads.join("; "), "5000"].join("; "));
+    let run = replay("dfs", "rate=0", &format!("{late}; {}", reads.join("; ")), 5_000);
     assert_outcome(&run, &[], &[]);
     assert_eq!(run.facts("dfs.reads"), [["ben", "ann 1"]; 15]);
 }

@@ -4,7 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::{assert_outcome, typed};
 use netsplit_kit::script::kill;
 use netsplit_sim::{CellState, MS, NodeId, Panel, Part, Trace, Value};
 use netsplit_test_support::runs::{lab, measured, played, run, scripted, set, told_in_file, world};
@@ -111,15 +111,15 @@ mod word_count {
 
 #[test]
 fn the_master_notices_that_a_wiped_worker_has_lost_its_files() {
-    let run = play_script("mapreduce", "workers=1 next=0", "600 wipe w1; 601 restart w1; 31000");
+    let run = typed("mapreduce workers=1 next=0", "600 wipe w1; 601 restart w1", 31_000);
     assert_outcome(&run, &[], &[]);
 }
 
 #[test]
 fn a_job_whose_text_is_wiped_is_reported_lost() {
-    let run = play_script("mapreduce", "", "10 master count text=la; 20 wipe master; 20");
+    let run = typed("mapreduce", "10 master count text=la; 20 wipe master", 20);
     assert_outcome(&run, &["Every Job Ends"], &["assumption.disk"]);
-    let script = "10 master count text=la; 20 kill master; 30 restart master; 31000";
-    let run = play_script("mapreduce", "", script);
+    let script = "10 master count text=la; 20 kill master; 30 restart master";
+    let run = typed("mapreduce", script, 31_000);
     assert_outcome(&run, &[], &[]);
 }

@@ -4,7 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::{assert_outcome, typed};
 use crate::scenes::opened;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::controls::Msg;
@@ -130,20 +130,16 @@ fn timers_left_from_a_long_interval_cause_no_violation() {
 
 #[test]
 fn a_wipe_loses_keys_immediately_unless_other_replicas_can_refill_the_node() {
-    let run = play_script("placement", "rate=0", "100 wipe n1; 100");
+    let run = typed("placement rate=0", "100 wipe n1", 100);
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let script = "100 wipe n1; 110 restart n1; 2000 wipe n2; 2010 restart n2; 9000";
-    let run = play_script("placement", "replicas=2", script);
+    let script = "100 wipe n1; 110 restart n1; 2000 wipe n2; 2010 restart n2";
+    let run = typed("placement replicas=2", script, 9_000);
     assert_outcome(&run, &[], &[]);
 }
 
 #[test]
 fn a_wiped_keeper_loses_its_map_but_does_not_use_an_epoch_twice() {
-    let run = play_script(
-        "placement",
-        "",
-        "10 keeper take-in node=n6; 1000 wipe keeper; 1010 restart keeper; 8000",
-    );
+    let run = typed("placement", "10 keeper take-in node=n6; 1000 wipe keeper; 1010 restart keeper", 8_000);
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
 }
 

@@ -4,8 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::{causes, replay, scripted, violated_at};
+use crate::replay::{assert_outcome, causes, replay, scripted, violated_at};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, NodeId, PropertyStatus};
 use netsplit_storage::shards::Config;
@@ -117,24 +116,25 @@ fn impossible_changes_make_no_configuration() {
 
 #[test]
 fn a_lost_value_is_reported_when_it_is_lost_even_if_its_client_has_died() {
-    let script = "1 c1 write key=K value=5; 100 wipe g1; 100";
-    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", script);
+    let script = "1 c1 write key=K value=5; 100 wipe g1";
+    let run = replay("shards", "rate=0", script, 100);
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let script = "1 c1 write key=K value=5; 5 kill c1; 100 wipe g1; 100";
-    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", script);
+    let script = "1 c1 write key=K value=5; 5 kill c1; 100 wipe g1";
+    let run = replay("shards", "rate=0", script, 100);
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let script = "1 c1 write key=K value=5; 50 ctl move key=K group=g3; 900 wipe g1; 900";
-    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", script);
+    let script = "1 c1 write key=K value=5; 50 ctl move key=K group=g3; 900 wipe g1";
+    let run = replay("shards", "rate=0", script, 900);
     assert_outcome(&run, &[], &["assumption.disk"]);
-    let script = "1 c1 write key=K value=5; 100 kill g1; 100";
-    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", script);
+    let script = "1 c1 write key=K value=5; 100 kill g1";
+    let run = replay("shards", "rate=0", script, 100);
     assert_outcome(&run, &[], &[]);
 }
 
 #[test]
 fn a_wiped_clients_new_write_is_not_taken_for_a_duplicate() {
-    let script = "1 c1 write key=K value=5; 50 wipe c1; 60 restart c1; 70 c1 write key=K value=6; 150 c1 read key=K; 300";
-    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", script);
+    let script =
+        "1 c1 write key=K value=5; 50 wipe c1; 60 restart c1; 70 c1 write key=K value=6; 150 c1 read key=K";
+    let run = replay("shards", "rate=0", script, 300);
     assert_outcome(&run, &[], &[]);
     assert_eq!(values(&run), [Some("6".to_owned())]);
 }
@@ -145,9 +145,9 @@ fn a_second_execution_is_noticed_however_many_updates_lie_between() {
     let script = [
         "1 c1 write key=K value=5; 15 cut c1 | g1",
         &busy.join("; "),
-        "3000 wipe g1; 3000 restart g1; 3000 heal; 4000",
+        "3000 wipe g1; 3000 restart g1; 3000 heal",
     ];
-    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", &script.join("; "));
+    let run = replay("shards", "rate=0", &script.join("; "), 4_000);
     assert_outcome(&run, &["No Update Executed Twice", "Durability"], &["assumption.disk"]);
 }
 

@@ -4,8 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::scripted;
+use crate::replay::{assert_outcome, scripted, typed};
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
 use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file, world};
@@ -94,44 +93,40 @@ fn a_wiped_source_stops_the_job_instead_of_counting_events_again() {
     let case = include_str!("cases/streams-wiped-source.json");
     assert_eq!(told_in_file(case, 6_000, "streams.cannot-restore").1.len(), 1);
     assert!(told_in_file(case, 6_000, "streams.publishes").1.iter().all(|(at, _)| *at < 500));
-    let run = play_script("streams", "", "450 wipe s1; 470 restart s1; 6000");
+    let run = typed("streams", "450 wipe s1; 470 restart s1", 6_000);
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
 }
 
 #[test]
 fn a_lost_checkpoint_is_reported_when_it_is_lost() {
-    let run = play_script("streams", "", "450 wipe s1; 450");
+    let run = typed("streams", "450 wipe s1", 450);
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let run = play_script("streams", "", "450 wipe op; 450");
+    let run = typed("streams", "450 wipe op", 450);
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let run = play_script("streams", "", "450 wipe out; 450");
+    let run = typed("streams", "450 wipe out", 450);
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let run = play_script("streams", "", "450 kill op; 470 restart op; 6000");
+    let run = typed("streams", "450 kill op; 470 restart op", 6_000);
     assert_outcome(&run, &[], &[]);
 }
 
 #[test]
 fn a_wipe_before_the_first_checkpoint_rolls_the_job_back() {
-    let script = "10 s1 add value=6 time=12:01; 60 wipe s1; 60 wipe op; 70 restart s1; 70 restart op; 6000";
-    let run = play_script("streams", "", script);
+    let script = "10 s1 add value=6 time=12:01; 60 wipe s1; 60 wipe op; 70 restart s1; 70 restart op";
+    let run = typed("streams", script, 6_000);
     assert_outcome(&run, &[], &["assumption.disks"]);
     assert_eq!(final_sums(&run), ["20", "22", "3", "12"]);
 }
 
 #[test]
 fn a_wiped_sink_is_caught_publishing_its_results_again() {
-    let run = play_script("streams", "", "1000 wipe out; 1010 restart out; 6000");
+    let run = typed("streams", "1000 wipe out; 1010 restart out", 6_000);
     assert_outcome(&run, &["No Output Twice", "Durability"], &["assumption.disk"]);
 }
 
 #[test]
 fn a_lost_checkpoint_stops_a_job_that_had_published_everything() {
     let after = |fault| {
-        play_script(
-            "streams",
-            "",
-            &format!("5000 {fault} s1; 5001 restart s1; 6000 s2 add value=6 time=12:01; 9000"),
-        )
+        typed("streams", &format!("5000 {fault} s1; 5001 restart s1; 6000 s2 add value=6 time=12:01"), 9_000)
     };
     assert_outcome(&after("wipe"), &["Every Event Counts", "Durability"], &["assumption.disk"]);
     assert_outcome(&after("kill"), &[], &[]);

@@ -4,7 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::{assert_outcome, typed};
 use netsplit_sim::{NodeId, Panel, Value};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set};
 
@@ -120,21 +120,21 @@ mod torrent {
 
 #[test]
 fn a_lost_piece_is_reported_when_it_is_lost() {
-    let run = play_script("swarm", "", "100 wipe seed; 100");
+    let run = typed("swarm", "100 wipe seed", 100);
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
 }
 
 #[test]
 fn a_wiped_peer_downloads_the_file_again() {
-    let script = "9000 wipe seed; 9000 wipe p1; 9010 restart seed; 9010 restart p1; 70000";
-    let run = play_script("swarm", "", script);
+    let script = "9000 wipe seed; 9000 wipe p1; 9010 restart seed; 9010 restart p1";
+    let run = typed("swarm", script, 70_000);
     assert_outcome(&run, &[], &[]);
 }
 
 #[test]
 fn a_wiped_seeds_new_file_is_not_taken_for_its_old_one() {
-    let script = "1 seed share text=a; 9000 wipe seed; 9000 restart seed; 9000 seed share text=b; 20000";
-    let run = play_script("swarm", "peers=1", script);
+    let script = "1 seed share text=a; 9000 wipe seed; 9000 restart seed; 9000 seed share text=b";
+    let run = typed("swarm peers=1", script, 20_000);
     assert_outcome(&run, &[], &[]);
     assert_eq!(run.told("swarm.has-all").len(), 2);
 }

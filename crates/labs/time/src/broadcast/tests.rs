@@ -4,8 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::scripted;
+use crate::replay::{assert_outcome, replay, scripted};
 use crate::stage::{PHONE_EMBED, SIZES, count, words};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
@@ -109,38 +108,38 @@ fn the_total_orders_relay_the_message_of_a_crashed_sender() {
     let (_, delivered) = told_in_file(case, 10_000, "broadcast.delivers-in-place");
     let at_cat: Vec<_> = delivered.iter().filter(|(_, it)| it[0] == "Cat").map(|(_, it)| &it[1]).collect();
     assert_eq!(at_cat, ["“Lunch?”", "“Sure”"]);
-    let script = "5 cut Ann | Cat; 10 Ann say text=hi; 15 kill Ann; 100";
-    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=total-by-agreement", script);
+    let script = "5 cut Ann | Cat; 10 Ann say text=hi; 15 kill Ann";
+    let run = replay("broadcast", "rate=0 order=total-by-agreement", script, 100);
     assert_outcome(&run, &[], &[]);
     assert_eq!(run.facts("broadcast.proposes").len(), 3);
 }
 
 #[test]
 fn the_sequencer_takes_part_in_relaying() {
-    let script = "5 cut Ann | Cat; 5 cut Ann | Ben; 10 Ann say text=hi; 15 kill Ann; 5000";
-    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=total-by-sequencer", script);
+    let script = "5 cut Ann | Cat; 5 cut Ann | Ben; 10 Ann say text=hi; 15 kill Ann";
+    let run = replay("broadcast", "rate=0 order=total-by-sequencer", script, 5_000);
     assert_outcome(&run, &[], &[]);
     assert_eq!(chats(&run), ["", "hi", "hi"]);
-    let script = "5 cut Ann | Cat; 5 cut Ann | seq; 10 Ann say text=hi; 15 kill Ann; 5000";
-    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=total-by-sequencer", script);
+    let script = "5 cut Ann | Cat; 5 cut Ann | seq; 10 Ann say text=hi; 15 kill Ann";
+    let run = replay("broadcast", "rate=0 order=total-by-sequencer", script, 5_000);
     assert_outcome(&run, &[], &[]);
     assert_eq!(chats(&run), ["", "hi", "hi"]);
 }
 
 #[test]
 fn a_missing_sequencer_is_named_until_it_restarts() {
-    let script = "1 kill seq; 2 Ann say text=hi; 5000";
-    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=total-by-sequencer", script);
+    let script = "1 kill seq; 2 Ann say text=hi";
+    let run = replay("broadcast", "rate=0 order=total-by-sequencer", script, 5_000);
     assert_outcome(&run, &["Validity"], &["broadcast.no-sequencer"]);
-    let script = "1 kill seq; 2 Ann say text=hi; 900 restart seq; 5000";
-    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=total-by-sequencer", script);
+    let script = "1 kill seq; 2 Ann say text=hi; 900 restart seq";
+    let run = replay("broadcast", "rate=0 order=total-by-sequencer", script, 5_000);
     assert_outcome(&run, &[], &[]);
 }
 
 #[test]
 fn a_wiped_members_new_message_is_not_taken_for_an_old_one() {
-    let script = "1 Ann say text=a; 100 wipe Ann; 110 restart Ann; 120 Ann say text=b; 5000";
-    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=unordered", script);
+    let script = "1 Ann say text=a; 100 wipe Ann; 110 restart Ann; 120 Ann say text=b";
+    let run = replay("broadcast", "rate=0 order=unordered", script, 5_000);
     assert_outcome(&run, &[], &["assumption.disk"]);
     assert_eq!(chats(&run), ["b", "a b", "a b"]);
 }

@@ -4,8 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::scripted;
+use crate::replay::{assert_outcome, scripted, typed};
 use netsplit_catalogue::{link, resolve};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::SearchQuestion;
@@ -247,30 +246,30 @@ mod software_clock {
 
 #[test]
 fn a_clock_that_is_set_back_between_two_events_is_noticed() {
-    let run = play_script("clock-sync", "", "500 skew n1 offset=-20 drift=0; 1500");
+    let run = typed("clock-sync", "500 skew n1 offset=-20 drift=0", 1_500);
     assert_outcome(&run, &["Time Goes Forward"], &["assumption.clock-jump"]);
 }
 
 #[test]
 fn wrong_time_servers_are_named_once_they_are_half_of_all() {
-    let run = play_script("clock-sync", "method=NTP", "0 skew time1 offset=400 drift=0; 10");
+    let run = typed("clock-sync method=NTP", "0 skew time1 offset=400 drift=0", 10);
     assert_outcome(&run, &[], &[]);
-    let script = "0 skew time1 offset=400 drift=0; 0 skew time2 offset=400 drift=0; 10";
-    let run = play_script("clock-sync", "method=NTP", script);
+    let script = "0 skew time1 offset=400 drift=0; 0 skew time2 offset=400 drift=0";
+    let run = typed("clock-sync method=NTP", script, 10);
     assert_outcome(&run, &[], &["clock-sync.wrong-servers"]);
-    let run = play_script("clock-sync", "", "0 skew time offset=400 drift=0; 500");
+    let run = typed("clock-sync", "0 skew time offset=400 drift=0", 500);
     assert_outcome(&run, &["Within Its Bound"], &["clock-sync.wrong-server"]);
 }
 
 #[test]
 fn a_message_that_beats_the_minimum_delay_is_named() {
-    let run = play_script("clock-sync", "", "1 slow from=time to=n1 min=1 max=1; 500");
+    let run = typed("clock-sync", "1 slow from=time to=n1 min=1 max=1", 500);
     assert_outcome(&run, &["Within Its Bound"], &["clock-sync.too-fast"]);
 }
 
 #[test]
 fn the_corrections_of_a_wiped_berkeley_master_are_not_ignored() {
-    let run = play_script("clock-sync", "method=Berkeley", "5500 wipe n1; 5510 restart n1; 6000");
+    let run = typed("clock-sync method=Berkeley", "5500 wipe n1; 5510 restart n1", 6_000);
     assert_outcome(&run, &[], &[]);
     assert!(
         run.trace.story.iter().any(|told| told.when.at > 5_510 * MS && told.node.is_some_and(|it| it.0 == 1))

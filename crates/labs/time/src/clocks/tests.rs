@@ -6,7 +6,7 @@ mod status;
 
 use crate::challenges::play;
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::{assert_outcome, replay};
 use netsplit_catalogue::labs::find;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
@@ -371,13 +371,13 @@ fn each_card_shows_its_vector_and_what_the_latest_event_changed() {
 
 #[test]
 fn a_wipe_loses_the_cart_immediately_and_the_next_event_is_checked() {
-    let run = play_script("clocks", "rate=0 delay_min=10 delay_max=10", "1 A add item=tea; 10 wipe A; 10");
+    let run = replay("clocks", "rate=0", "1 A add item=tea; 10 wipe A", 10);
     assert_outcome(&run, &["No Write Lost"], &["assumption.disk"]);
-    let script = "1 A local; 10 wipe A; 11 restart A; 12 A local; 20";
-    let run = play_script("clocks", "rate=0 delay_min=10 delay_max=10", script);
+    let script = "1 A local; 10 wipe A; 11 restart A; 12 A local";
+    let run = replay("clocks", "rate=0", script, 20);
     assert_outcome(&run, &["Clock Condition", "Strong Clock Condition"], &["assumption.disk"]);
-    let script = "1 A add item=tea; 10 kill A; 11 restart A; 12 A local; 20";
-    let run = play_script("clocks", "rate=0 delay_min=10 delay_max=10", script);
+    let script = "1 A add item=tea; 10 kill A; 11 restart A; 12 A local";
+    let run = replay("clocks", "rate=0", script, 20);
     assert_outcome(&run, &[], &[]);
 }
 

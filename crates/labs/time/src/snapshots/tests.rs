@@ -4,8 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::{broken, replay, scripted, typed, violated_at};
+use crate::replay::{assert_outcome, broken, replay, scripted, typed, violated_at};
 use crate::stage::{LOW_EMBEDS, PHONE_EMBED, SIZES, count, words};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::run_command;
@@ -109,20 +108,20 @@ fn a_bank_pays_only_what_it_has_and_only_to_another_bank() {
 
 #[test]
 fn a_wiped_bank_loses_its_money_and_its_next_snapshot_shows_that() {
-    let run = play_script("snapshots", "rate=0 delay_min=10 delay_max=10 every=0", "10 wipe b1; 10");
+    let run = replay("snapshots", "rate=0 every=0", "10 wipe b1", 10);
     assert_outcome(&run, &["Durability"], &["assumption.disk", "assumption.crash"]);
-    let script = "1 b1 record; 100 wipe b1; 110 restart b1; 120 b1 record; 3000";
-    let run = play_script("snapshots", "rate=0 delay_min=10 delay_max=10 every=0", script);
+    let script = "1 b1 record; 100 wipe b1; 110 restart b1; 120 b1 record";
+    let run = replay("snapshots", "rate=0 every=0", script, 3_000);
     assert_outcome(&run, &["Money Adds Up", "Durability"], &["assumption.disk", "assumption.crash"]);
 }
 
 #[test]
 fn a_crash_breaks_an_assumption_but_a_pause_does_not() {
-    let script = "1 kill b2; 2 b1 record; 100 restart b2; 3000";
-    let run = play_script("snapshots", "rate=0 delay_min=10 delay_max=10 every=0", script);
+    let script = "1 kill b2; 2 b1 record; 100 restart b2";
+    let run = replay("snapshots", "rate=0 every=0", script, 3_000);
     assert_outcome(&run, &["Termination"], &["assumption.crash"]);
-    let script = "1 pause b2; 2 b1 record; 100 resume b2; 3000";
-    let run = play_script("snapshots", "rate=0 delay_min=10 delay_max=10 every=0", script);
+    let script = "1 pause b2; 2 b1 record; 100 resume b2";
+    let run = replay("snapshots", "rate=0 every=0", script, 3_000);
     assert_outcome(&run, &[], &[]);
 }
 

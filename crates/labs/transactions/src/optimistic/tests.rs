@@ -7,7 +7,6 @@ use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::broken;
 use crate::stage::{LOW_EMBEDS, PHONE_EMBED, count, words};
-use netsplit_catalogue::labs;
 use netsplit_kit::experiment::Tally;
 use netsplit_kit::script::{delay, duplicate, kill, run_command};
 use netsplit_sim::{Input, MS, MessageId};
@@ -214,7 +213,7 @@ fn a_commit_that_repeats_the_timestamps_of_a_wiped_one_is_a_lost_update() {
 
 #[test]
 fn a_lock_names_its_primary_in_full_in_an_embed() {
-    let scene = labs::find("optimistic").expect("a lab").about.scenes.first().expect("a scene");
+    let scene = lab("optimistic").about.scenes.first().expect("a scene");
     for size in LOW_EMBEDS.into_iter().chain([PHONE_EMBED]) {
         let mut times = (0..scene.until / MS).step_by(10);
         assert!(

@@ -151,6 +151,6 @@ fn a_lost_saga_log_is_reported_although_the_customer_is_down() {
 #[test]
 fn a_choreographed_saga_that_is_under_way_does_not_need_the_log() {
     let inputs = "100 ann buy; 135 wipe orders; 136 restart orders";
-    let played = typed("saga way=choreography rate=0 delay_min=10 delay_max=10", inputs, 2_000);
+    let played = replay("saga", "way=choreography rate=0", inputs, 2_000);
     assert_eq!(violated_at(&played, "Durability"), None);
 }
