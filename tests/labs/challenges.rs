@@ -1,6 +1,5 @@
 //! Tests that every challenge can be solved exactly at par, and that no step of a solution can be left out.
 
-use netsplit_catalogue::labs::find;
 use netsplit_catalogue::{file, link, resolve, route};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, StopReason, queries};
@@ -9,7 +8,7 @@ use netsplit_engine::search::{Failure, SearchQuestion, Shrinker};
 use netsplit_kit::lab::{Aim, Challenge, GOAL_TIMEOUT};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, Micros, NodeId};
-use netsplit_test_support::runs::player_of;
+use netsplit_test_support::runs::{lab, player_of};
 use std::collections::BTreeSet;
 
 const N2: NodeId = NodeId(1);
@@ -17,7 +16,7 @@ const N4: NodeId = NodeId(3);
 const N5: NodeId = NodeId(4);
 
 fn raft() -> &'static Lab {
-    find("raft").expect("the lab is registered")
+    lab("raft")
 }
 
 fn time_out(server: NodeId) -> Input {

@@ -23,7 +23,7 @@ use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Input, MS, NodeId, NodeSet, When};
 use netsplit_test_support::effort::{effort, first_seed};
-use netsplit_test_support::runs::player_of;
+use netsplit_test_support::runs::{lab, player_of};
 use std::collections::BTreeSet;
 
 /// The stage's size in a laptop's window, on a projector and on a phone.
@@ -92,8 +92,7 @@ fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, Play
 
 fn raft(settings: &[(&str, i64)]) -> Player {
     let settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
-    let mut player =
-        Player::new(Setup::new(labs::find("raft").expect("a lab"), settings, 42)).expect("valid");
+    let mut player = Player::new(Setup::new(lab("raft"), settings, 42)).expect("valid");
     player.seek_time(500 * MS);
     player
 }
@@ -245,7 +244,7 @@ fn every_server_shows_its_clock_at_every_size() {
 
 #[test]
 fn in_a_crowd_only_the_named_nodes_show_their_clocks() {
-    let player = opening(labs::find("gossip").expect("a lab"));
+    let player = opening(lab("gossip"));
     let layout = layout(&player, SIZES[0]);
     for node in (0..player.node_names().len()).map(NodeId::from) {
         let light = Highlights { vector_clocks: true, named: vec![node], ..Highlights::default() };
@@ -255,14 +254,14 @@ fn in_a_crowd_only_the_named_nodes_show_their_clocks() {
 
 #[test]
 fn a_crowd_shows_one_clock_even_if_no_node_is_named() {
-    let player = opening(labs::find("gossip").expect("a lab"));
+    let player = opening(lab("gossip"));
     let light = Highlights { vector_clocks: true, ..Highlights::default() };
     assert_eq!(count_clocks(&draw(&player, &layout(&player, SIZES[0]), &light).0), 1);
 }
 
 #[test]
 fn the_button_that_heals_a_cut_between_lanes_is_on_the_cut() {
-    let mut player = opening(labs::find("pbft").expect("a lab"));
+    let mut player = opening(lab("pbft"));
     let sides = [0..1, 1..player.node_names().len()].map(|side| side.map(NodeId::from).collect::<NodeSet>());
     player.act(&Input::Cut { sides: sides.to_vec(), one_way: false }).expect("a cut");
     let (_, cuts) = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
@@ -271,7 +270,7 @@ fn the_button_that_heals_a_cut_between_lanes_is_on_the_cut() {
 
 #[test]
 fn lanes_are_divided_where_the_stroke_is() {
-    let player = opening(labs::find("pbft").expect("a lab"));
+    let player = opening(lab("pbft"));
     let layout = layout(&player, SIZES[0]);
     let nodes = player.node_names().len();
     let [first, second] = [0, 1].map(|node| Point::new(layout.size.0 * 0.7, layout.spots[node].middle().y));

@@ -6,7 +6,7 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::Settings;
 use netsplit_sim::{
-    Health, Input, Margin, Micros, NodeId, NodeSet, RunOutcome, ServiceState, Setting, Sim, Status, When,
+    Health, Input, MS, Margin, Micros, NodeId, NodeSet, RunOutcome, ServiceState, Setting, Sim, Status, When,
     scramble_bits,
 };
 use netsplit_test_support::effort::effort;
@@ -251,6 +251,18 @@ pub fn assert_status_lasts(
         work_for(world, interval);
         assert_status(world, state, words);
     }
+}
+
+/// Asserts that the status reports diverging replicas during `cut`, and their convergence once it has healed.
+pub fn assert_diverges_and_converges(world: &mut dyn Sim, cut: &Input) {
+    apply(world, cut);
+    work_for(world, 1_500 * MS);
+    assert_status(world, ServiceState::Partial, "diverging");
+
+    apply(world, &Input::HealAll);
+    assert_status(world, ServiceState::Recovering, "Converging");
+    work_for(world, 1_500 * MS);
+    assert_status(world, ServiceState::Working, "Available");
 }
 
 /// Returns the nodes of one kind that are neither crashed nor paused.

@@ -1,7 +1,7 @@
 //! Tests that `netsplit check` reports every error in every file with its location, and returns exit codes
 //! that a build can rely on.
 
-use crate::command_line::code_and_text;
+use crate::command_line::run_cli;
 use std::path::PathBuf;
 
 /// Writes a file into this test's temporary folder and returns its path.
@@ -15,7 +15,7 @@ fn written(name: &str, text: &str) -> String {
 
 /// Runs `netsplit check` and returns its exit code, standard output and standard error.
 fn check(args: &[&str]) -> (Option<i32>, String, String) {
-    code_and_text(&[&["check"], args].concat())
+    run_cli(&[&["check"], args].concat())
 }
 
 const GOOD: &str = r#"{ "version": 1, "lab": "raft", "inputs": [ { "at_ms": 5, "do": "kill n1" } ], "show": { "at_ms": 9 } }"#;

@@ -10,7 +10,7 @@ pub fn netsplit(arguments: &[&str]) -> Output {
 }
 
 /// Runs `netsplit` and returns its exit code, stdout and stderr.
-pub fn code_and_text(arguments: &[&str]) -> (Option<i32>, String, String) {
+pub fn run_cli(arguments: &[&str]) -> (Option<i32>, String, String) {
     let output = netsplit(arguments);
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).expect("it prints text");
     (output.status.code(), text(output.stdout), text(output.stderr))

@@ -1,9 +1,9 @@
 //! Tests how lessons cope with unexpected actions by the reader.
 
-use crate::long_runs::hasty;
 use netsplit_engine::player::{Player, SpeedMode, StopReason, start_slice, stop_slicing};
 use netsplit_lessons::{Answer, Guide, OffScript, Preview, State, check, handout, transcript};
 use netsplit_sim::{Health, Input, NodeId};
+use netsplit_test_support::runs::hasty;
 use std::rc::Rc;
 
 const LESSON: &str = "---\nlab: raft\ntopic: T\nabout: A.\nsettings: clients=0\n---\n# T\n\

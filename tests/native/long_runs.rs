@@ -9,6 +9,7 @@ use netsplit_engine::player::{
 };
 use netsplit_engine::scenario::{EVENTS_MAX, Scenario};
 use netsplit_sim::*;
+use netsplit_test_support::runs::{hasty, lab};
 
 const SECOND: Micros = 1_000 * MS;
 /// The number of events that the player keeps in full, in addition to those around the current instant.
@@ -198,7 +199,7 @@ fn the_trace_of_a_long_run_stays_bounded_and_keeps_its_faults() {
 /// With zero message delay, processes that disagree exchange messages for ever without time advancing.
 #[test]
 fn a_stuck_run_shows_a_notice_and_resumes_once_messages_have_a_delay() {
-    let flp = labs::find("flp").expect("the lab is in the catalogue");
+    let flp = lab("flp");
     let at_once = ["delay_min", "delay_max"].map(|key| (key.to_owned(), 0)).to_vec();
     let player = Player::new(Setup::new(flp, at_once, 1)).expect("valid settings");
     let mut playback = Playback::from_player(player);
@@ -305,15 +306,9 @@ fn replaying_a_long_recording_reaches_its_target_in_5_to_11_seconds() {
     assert!((250..550).contains(&frames), "{frames} frames of 20 ms");
 }
 
-/// A clock on which every slice is over as soon as it has begun.
-pub fn hasty() -> f64 {
-    thread_local!(static NOW: std::cell::Cell<f64> = const { std::cell::Cell::new(0.0) });
-    NOW.replace(NOW.get() + 1_000.0)
-}
-
 #[test]
 fn a_late_link_to_a_built_in_lab_opens_in_slices_with_the_same_result() {
-    let raft = labs::find("raft").expect("a lab");
+    let raft = lab("raft");
     let mut player = Player::new(Setup::new(raft, Vec::new(), 3)).expect("valid");
     player.seek_time(20 * SECOND);
     player.act(&Input::Crash(NodeId(0))).expect("it is up");

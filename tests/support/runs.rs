@@ -10,8 +10,8 @@ use netsplit_engine::search::schedule::Plan as Schedule;
 use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{
-    Input, LogCell, Micros, NodeId, Outcome, Panel, PropertyStatus, RandomStream, RunOutcome, Setting, Sim,
-    Trace, When,
+    Input, LogCell, Micros, NodeId, Outcome, Panel, Picture, PropertyStatus, RandomStream, RunOutcome,
+    Setting, Sim, Trace, When,
 };
 use std::collections::BTreeSet;
 use std::sync::Mutex;
@@ -49,6 +49,12 @@ pub fn world(lab: &Lab, settings: &[(&str, i64)], seed: u64) -> Box<dyn Sim> {
 #[track_caller]
 pub fn player_of(scenario: &Scenario) -> Player {
     resolve::player(scenario).expect("the scenario fits its lab").0
+}
+
+/// A clock on which every slice is over as soon as it has begun.
+pub fn hasty() -> f64 {
+    thread_local!(static NOW: std::cell::Cell<f64> = const { std::cell::Cell::new(0.0) });
+    NOW.replace(NOW.get() + 1_000.0)
 }
 
 /// A scene that has been played to its end.
@@ -127,6 +133,10 @@ impl Played {
     pub fn field(&self, node: u16, name: &str) -> String {
         let value = field_value(&*self.world, NodeId(node), name).expect("the field is shown");
         value.display_text(self.world.node_names())
+    }
+
+    pub fn picture(&self) -> Picture {
+        self.world.picture().expect("the lab has a picture")
     }
 
     pub fn role(&self, server: usize) -> &'static str {

@@ -8,10 +8,11 @@ use netsplit_engine::controls::{Msg, Notice, Playback, next_by_hand};
 use netsplit_engine::player::{Player, Setup, Side, StepSize, queries};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, NodeId};
+use netsplit_test_support::runs::lab;
 
 fn open(id: &str, settings: &[(&str, i64)]) -> Playback {
     let settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
-    let mut player = Player::new(Setup::new(labs::find(id).unwrap(), settings, 42)).unwrap();
+    let mut player = Player::new(Setup::new(lab(id), settings, 42)).unwrap();
     player.seek_time(500 * MS);
     Playback::from_player(player)
 }

@@ -1,7 +1,7 @@
 //! Tests for `netsplit open`, for `netsplit render` with a log, and for the examples in `docs/own-runs.md`.
 
 use super::{path, read};
-use crate::command_line::code_and_text;
+use crate::command_line::run_cli;
 use netsplit_own_runs::EXAMPLES;
 
 fn temporary(name: &str) -> String {
@@ -17,7 +17,7 @@ fn the_documented_example_logs_print_the_documented_output() {
         let (log, rest) = example.split_once("```").unwrap();
         let wanted = rest.split_once("```text\n").unwrap().1.split_once("```").unwrap().0;
         std::fs::write(temporary("example.log"), log).unwrap();
-        let (_, printed, _) = code_and_text(&["open", &temporary("example.log")]);
+        let (_, printed, _) = run_cli(&["open", &temporary("example.log")]);
         assert!(printed.contains(wanted), "{printed}");
     }
 }
@@ -25,12 +25,12 @@ fn the_documented_example_logs_print_the_documented_output() {
 #[test]
 fn every_example_is_recognised_and_drawn() {
     for (format, _, name) in EXAMPLES {
-        let (code, printed, _) = code_and_text(&["open", &path(name), "--json"]);
+        let (code, printed, _) = run_cli(&["open", &path(name), "--json"]);
         assert_eq!(
             (code, &serde_json::from_str::<serde_json::Value>(&printed).unwrap()["format"]),
             (Some(0), &format.id().into())
         );
-        let (_, svg, errors) = code_and_text(&["render", &path(name), "--show", "diagram"]);
+        let (_, svg, errors) = run_cli(&["render", &path(name), "--show", "diagram"]);
         let picture = roxmltree::Document::parse(&svg).unwrap_or_else(|_| panic!("{errors}"));
         let texts: Vec<_> = picture.descendants().filter_map(|node| node.text()).collect();
         // Netsplit's own export is replayed in its lab, where the nodes have readable names.
@@ -47,28 +47,17 @@ fn every_example_is_recognised_and_drawn() {
 fn an_exported_trace_gives_the_same_picture_again() {
     let trace = temporary("own-trace.json");
     let run = ["raft", "--scenario", "leader-dies"];
-    code_and_text(&[&["run", "--until", "900ms", "--trace", &trace], &run[..]].concat());
-    let (_, original, _) =
-        code_and_text(&[&["render", "--at", "900ms", "--show", "both"], &run[..]].concat());
+    run_cli(&[&["run", "--until", "900ms", "--trace", &trace], &run[..]].concat());
+    let (_, original, _) = run_cli(&[&["render", "--at", "900ms", "--show", "both"], &run[..]].concat());
     assert!(original.starts_with("<svg"));
-    assert_eq!(code_and_text(&["render", &trace, "--show", "both"]).1, original);
+    assert_eq!(run_cli(&["render", &trace, "--show", "both"]).1, original);
 }
 
 #[test]
 fn lines_can_be_searched_and_mistakes_are_explained() {
     let log = path("course.log");
-    let (_, lines, _) = code_and_text(&[
-        "open",
-        &log,
-        "--node",
-        "S2",
-        "--topic",
-        "LEAD",
-        "--from",
-        "4s",
-        "--find",
-        "now leader",
-    ]);
+    let (_, lines, _) =
+        run_cli(&["open", &log, "--node", "S2", "--topic", "LEAD", "--from", "4s", "--find", "now leader"]);
     assert!(lines.lines().count() == 1 && lines.contains("line 282"), "{lines}");
     let readme = concat!(env!("CARGO_MANIFEST_DIR"), "/LICENSE-MIT");
     for (args, wanted) in [
@@ -78,7 +67,7 @@ fn lines_can_be_searched_and_mistakes_are_explained() {
         (&["open", readme], ":process 0"),
         (&["render", &path("otlp.json"), "--show", "stage"], "diagram"),
     ] {
-        let (code, _, errors) = code_and_text(args);
+        let (code, _, errors) = run_cli(args);
         assert!(code == Some(2) && errors.contains(wanted), "{args:?}: {errors}");
     }
 }

@@ -1,13 +1,13 @@
 //! Tests the timeline: seeking, branching and undoing must all reproduce the same worlds.
 
 use super::{N1, N2, cut, play, player, swarm};
-use crate::long_runs::hasty;
 use netsplit_catalogue::labs;
 use netsplit_engine::player::{
     ActOutcome, Player, Setup, StepSize, in_slices, queries, start_slice, stop_slicing,
 };
 use netsplit_engine::scenario::Scenario;
 use netsplit_sim::*;
+use netsplit_test_support::runs::hasty;
 
 #[test]
 fn seeking_to_an_earlier_instant_restores_its_exact_state() {

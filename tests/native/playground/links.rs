@@ -7,7 +7,7 @@ use netsplit_engine::player::{queries, start_slice, stop_slicing};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::payload::{self, LinkError};
 use netsplit_sim::{Input, When};
-use netsplit_test_support::runs::player_of;
+use netsplit_test_support::runs::{hasty, player_of};
 
 const PAXOS: &str = include_str!("programs/paxos--counts-duplicates.js");
 
@@ -65,10 +65,4 @@ fn a_link_to_a_failure_opens_with_its_violation() {
     };
     assert_eq!(says_violation(violation), [true; 2]);
     assert_eq!(says_violation(When::after_all_events_at(violation.at / 2)), [false; 2]);
-}
-
-/// A clock on which every slice is over as soon as it has begun.
-fn hasty() -> f64 {
-    thread_local!(static NOW: std::cell::Cell<f64> = const { std::cell::Cell::new(0.0) });
-    NOW.replace(NOW.get() + 1_000.0)
 }

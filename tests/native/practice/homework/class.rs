@@ -1,17 +1,16 @@
 //! Imaginary students, for the tests and the benchmark.
 
-use netsplit_catalogue::route;
+use netsplit_catalogue::{resolve, route};
 use netsplit_engine::player::queries;
 use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::GOAL_TIMEOUT;
 use netsplit_practice::homework::{ChallengeItem, HandIn, Homework, Marking, StudentId, Variant};
 use netsplit_sim::{Input, Micros};
-use netsplit_test_support::runs::player_of;
 
 /// Plays a challenge as a person would, and returns the link that *Share* offers afterwards.
 pub fn shared_run(item: &ChallengeItem, actions: &[(Micros, Input)]) -> String {
     let start = preset::from_challenge(item.lab, item.challenge.id).unwrap();
-    let mut player = player_of(&start);
+    let (mut player, _) = resolve::player(&start).unwrap();
     for (at, input) in actions {
         player.seek_time(*at);
         player.act(input).unwrap();

@@ -81,7 +81,7 @@ fn choosing_a_value_takes_six_messages_per_acceptor() {
 
 #[test]
 fn the_picture_shows_that_a_proposer_has_adopted_another_value() {
-    let picture = scene("debit").world.picture().expect("the lab has a picture");
+    let picture = scene("debit").picture();
     let [Part::Row(proposal), Part::Row(wish), _] = &picture.cards[1].parts[..] else {
         panic!("a proposer's card starts with two rows")
     };

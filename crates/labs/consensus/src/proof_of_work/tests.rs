@@ -246,7 +246,7 @@ mod odds {
 
 #[test]
 fn the_picture_shows_that_the_payment_to_the_shop_was_on_the_abandoned_branch() {
-    let picture = scene("double-spend").world.picture().expect("the lab has a picture");
+    let picture = scene("double-spend").picture();
     let netsplit_sim::Figure::BlockTree { tree, contents, remarks, .. } = &picture.figures[0] else {
         panic!("the first figure is the block tree");
     };

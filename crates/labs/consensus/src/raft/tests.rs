@@ -12,10 +12,10 @@ mod verdicts;
 use crate::consensus::{assumptions, play};
 use crate::every::TestPlan;
 use crate::rules::without;
-use netsplit_catalogue::{labs, link};
+use netsplit_catalogue::link;
 use netsplit_kit::script::drift;
 use netsplit_sim::{Input, NodeId};
-use netsplit_test_support::runs::assert_says;
+use netsplit_test_support::runs::{assert_says, lab};
 
 pub const PLAN: TestPlan =
     TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
@@ -59,7 +59,7 @@ mod split_vote_formula {
 
 #[test]
 fn a_vote_for_a_stale_log_is_shown_with_three_servers_and_no_membership_change() {
-    let found = without(labs::find("raft").expect("there is such a lab"), "vote_log_check");
+    let found = without(lab("raft"), "vote_log_check");
     let payload = found.trim_end().rsplit_once("#/m/").expect("the line ends in a link").1;
     let run = link::decode(payload).expect("the link can be read");
     assert!(run.settings.contains(&("servers".to_owned(), 3)), "{:?}", run.settings);

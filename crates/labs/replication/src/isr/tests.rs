@@ -6,7 +6,6 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay, replay_file, violated_at};
 use crate::stage::{SIZES, draw, layout, texts};
-use netsplit_catalogue::labs;
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::scenario::preset;
 use netsplit_kit::experiment::PublishedFigure;
@@ -78,7 +77,7 @@ fn the_picture_shows_a_record_that_waits_for_a_crashed_replica() {
 
 #[test]
 fn a_producer_whose_acknowledged_record_is_lost_has_a_red_bubble() {
-    let picture = scene("acks-1").world.picture().expect("the lab has a picture");
+    let picture = scene("acks-1").picture();
     assert_eq!(picture.cards[4].bubble, Some(Bubble::bad("y acked, but lost")));
 }
 
@@ -430,7 +429,7 @@ fn a_crash_that_destroys_the_only_unflushed_copy_is_reported_immediately() {
 
 #[test]
 fn a_cut_says_which_side_can_commit() {
-    let scene = preset::from_scene(labs::find("isr").expect("a lab"), "follower-cut-off").expect("it exists");
+    let scene = preset::from_scene(lab("isr"), "follower-cut-off").expect("it exists");
     let mut player = player_of(&scene);
     player.seek_time(580 * MS);
     for size in SIZES {

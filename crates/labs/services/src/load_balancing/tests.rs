@@ -102,7 +102,7 @@ fn a_reply_from_before_a_restart_answers_no_new_request() {
 #[test]
 fn the_picture_shows_every_request_in_the_slow_servers_queue() {
     let played = scene("slow-server");
-    let picture = played.world.picture().expect("the lab has a picture");
+    let picture = played.picture();
     let arrivals = &picture.cards[1].queue.as_ref().expect("a server has a queue").arrivals;
     assert!(arrivals.len() >= 10 && arrivals.is_sorted(), "{arrivals:?}");
     assert_eq!(arrivals.len().to_string(), played.field(1, "queue"));

@@ -119,7 +119,7 @@ fn a_copy_is_not_stale_after_the_same_price_has_been_written_again() {
 fn the_arrows_are_numbered_in_the_order_in_which_the_calls_took_effect() {
     // W1 gets the result of its query only after W2's whole write.
     let inputs = [(2, read(W1)), (48, delay(DATABASE, W1, 1, 100 * MS)), (50, write_12())];
-    let picture = by_hand(Scheme::LookAside, &inputs, 220).world.picture().expect("the lab has a picture");
+    let picture = by_hand(Scheme::LookAside, &inputs, 220).picture();
     let [Figure::Arrows(arrows)] = &picture.figures[..] else { panic!("the arrows are the only figure") };
     let labels: Vec<_> = arrows.iter().map(|arrow| arrow.label.text.as_str()).collect();
     assert_eq!(labels, ["1. miss", "2. SELECT: €10", "3. UPDATE", "4. delete", "5. refused"]);

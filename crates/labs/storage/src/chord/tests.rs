@@ -58,7 +58,7 @@ fn a_join_that_meets_a_crashed_successor_is_repeated() {
 #[test]
 fn the_picture_shows_the_finger_table_and_the_path_in_whole_numbers() {
     let played = replay::scripted("chord", "rate=0 nodes=10", 1, &[(50, "n1 look-up key=lamp")], 300);
-    let picture = played.world.picture().expect("it has one");
+    let picture = played.picture();
     let [Figure::HashRing(ring), Figure::FingerTable(table)] = &picture.figures[..] else {
         panic!("two figures")
     };

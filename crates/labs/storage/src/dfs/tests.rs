@@ -42,7 +42,7 @@ fn the_picture_shows_a_failed_rack_and_the_replicas_that_are_missing() {
     let append = run_command(NodeId(1), "append", &[]);
     let inputs = [(60, append), (400, kill(NodeId(5))), (400, kill(NodeId(6)))];
     let played = netsplit_test_support::runs::scripted(lab("dfs"), &settings, 1, &inputs, 1_505);
-    let picture = played.world.picture().expect("the lab has a picture");
+    let picture = played.picture();
     let tones: Vec<_> = picture.groups.iter().map(|rack| rack.tone).collect();
     assert_eq!(tones, [None, Some(Tone::Bad), None]);
     let chunk = |card: usize| match &picture.cards[card].parts[0] {
@@ -66,7 +66,7 @@ fn nfs_overwrites_a_concurrent_append_and_reads_from_a_stale_cache() {
 #[test]
 fn replicas_differ_after_a_retry_but_reads_do_not() {
     let played = scene("reader-filters");
-    let picture = played.world.picture().expect("the lab has a picture");
+    let picture = played.picture();
     let replica = |server: usize| {
         let Part::Tags { tags, .. } = &picture.cards[server].parts[1] else { panic!("it shows its lines") };
         tags.iter().map(|tag| tag.text.as_str()).collect::<Vec<_>>().join(", ")

@@ -38,7 +38,7 @@ fn the_picture_strikes_out_lost_pairs_and_then_shows_the_totals() {
     let at = |ms| {
         let settings = [("delay_min", 20_000), ("delay_max", 20_000), ("ping", 60_000)];
         let played = scripted(lab("mapreduce"), &settings, 1, &[(360, kill(NodeId(1)))], ms);
-        played.world.picture().expect("the lab has a picture")
+        played.picture()
     };
     let crashed = at(400);
     let Part::Cells { cells, .. } = &crashed.cards[1].parts[0] else { panic!("a worker shows its pairs") };

@@ -67,7 +67,7 @@ fn every_scheme_restores_all_replicas() {
 /// The drawing must match the protocol: a key's dot has the colour of the arc that it lies on.
 #[test]
 fn every_key_is_drawn_on_an_arc_of_its_node() {
-    let picture = played(lab("placement"), "ring").world.picture().expect("it has one");
+    let picture = played(lab("placement"), "ring").picture();
     let Figure::HashRing(ring) = &picture.figures[0] else { panic!("it is a ring") };
     assert_eq!((ring.points.len(), ring.stored_keys.len()), (60, 40));
     for key in &ring.stored_keys {

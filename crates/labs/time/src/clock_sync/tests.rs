@@ -35,7 +35,7 @@ fn the_search_adds_no_drift_of_its_own() {
 
 #[test]
 fn a_clock_face_shows_the_drift_of_its_computer() {
-    let picture = scene("drift").world.picture().expect("the lab has one");
+    let picture = scene("drift").picture();
     let errors = picture.cards.iter().map(|card| match card.parts[0] {
         Part::ClockFace(Some(dial)) => (dial.reading_at(3_000 * MS) - 3_000_000 + 500).div_euclid(1_000),
         _ => panic!("{} has no clock", card.title),

@@ -358,7 +358,7 @@ mod lamport_clock {
 
 #[test]
 fn each_card_shows_its_vector_and_what_the_latest_event_changed() {
-    let picture = played("worked-example").world.picture().expect("the lab has a picture");
+    let picture = played("worked-example").picture();
     assert_eq!(picture.figures, [netsplit_sim::Figure::CausalOrder { has_names: false }]);
     let clock = |entries: [u32; 3], changed: [bool; 3]| netsplit_sim::Part::VectorClock {
         names: Vec::new(),

@@ -151,7 +151,7 @@ fn the_picture_shows_the_replies_that_led_to_the_decision() {
     assert_eq!(card(two(), "one-no"), (vec![(1, 1)], "abort T1".to_owned()));
     assert_eq!(card(two(), "cooperative"), (vec![(2, 0)], "commit T1".to_owned()), "after a crash");
     let rows = |scene| -> Vec<String> {
-        let picture = played(three(), scene).world.picture().expect("the lab has a picture");
+        let picture = played(three(), scene).picture();
         let value = |part: &Part| if let Part::Row(row) = part { Some(row.value.clone()) } else { None };
         picture.cards[0].parts.iter().filter_map(value).collect()
     };

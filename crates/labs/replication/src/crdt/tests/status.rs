@@ -1,12 +1,13 @@
 //! Tests the status and the ongoing work.
 
 use crate::status::{
-    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, work_for,
+    Experience, StatusTrial, after_scene, apply, assert_diverges_and_converges, assert_status,
+    assert_status_lasts, run_for,
 };
-use netsplit_kit::script::{cut, heal, kill, run_command};
+use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_replication::crdt::param;
 use netsplit_replication::crdt::parameters::ReplicationMethod;
-use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, Setting, Sim};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -51,13 +52,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 #[test]
 fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
     let world = &mut *after_scene("crdt", "same-place");
-    apply(world, &cut(&[&[1].map(NodeId), &[0, 2].map(NodeId)]));
-    work_for(world, 1_500 * MS);
-    assert_status(world, Partial, "diverging");
-    apply(world, &heal());
-    assert_status(world, Recovering, "Converging");
-    work_for(world, 1_500 * MS);
-    assert_status(world, Working, "Available");
+    assert_diverges_and_converges(world, &cut(&[&[1].map(NodeId), &[0, 2].map(NodeId)]));
 }
 
 #[test]

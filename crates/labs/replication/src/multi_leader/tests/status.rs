@@ -1,8 +1,11 @@
 //! Tests the status and the ongoing work.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_diverges_and_converges,
+    assert_status, work_for,
+};
 use netsplit_kit::conflicts::Conflicts;
-use netsplit_kit::script::{cut, heal, kill, run_command};
+use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_replication::multi_leader::{Topology, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{MS, NodeId, Setting, Sim};
@@ -34,13 +37,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 #[test]
 fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
     let world = &mut *after_scene("multi-leader", "near");
-    apply(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
-    work_for(world, 1_500 * MS);
-    assert_status(world, Partial, "diverging");
-    apply(world, &heal());
-    assert_status(world, Recovering, "Converging");
-    work_for(world, 1_500 * MS);
-    assert_status(world, Working, "Available");
+    assert_diverges_and_converges(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
 }
 
 #[test]

@@ -202,7 +202,7 @@ fn the_picture_shows_a_stale_replica_and_the_client_that_has_read_it() {
         preset::inputs(quorum(), scene.script).into_iter().map(|(at, input)| (at / MS, input)).collect();
     // The script's last input is a second read.
     let played = runs::scripted(quorum(), &pairs(scene.settings), scene.seed, &inputs[..4], 800);
-    let picture = played.world.picture().expect("the lab has a picture");
+    let picture = played.picture();
     assert_eq!(picture.cards[0].parts[0], Part::Value("x = 2".to_owned(), None));
     assert_eq!(picture.cards[2].parts[0], Part::Value("x = 1".to_owned(), Some(Tone::Bad)));
     let reader = &picture.cards[C2.index()];
