@@ -209,7 +209,8 @@ fn the_cause_names_the_write_that_was_lost() {
         );
         let played = replay("multi-leader", "rate=0 delay_min=10 delay_max=10", &inputs, 900);
         assert_eq!(violated_at(&played, DURABILITY), Some(240));
-        let causes = format!("{:?}", crate::consensus::verdict(&*played.world, DURABILITY).causes);
+        let causes =
+            format!("{:?}", netsplit_test_support::inspect::verdict(&*played.world, DURABILITY).causes);
         assert!(causes.contains(lost), "{causes}");
     }
 }

@@ -170,7 +170,7 @@ fn duplicated_messages_do_not_multiply_attempts_to_update_the_row() {
     let played = typed("retries contend=on wait=try-at-once duplicate=50", "", 5_000);
     let finished = played.facts("retries.everybody");
     assert!(finished[0][1].parse::<u32>().is_ok_and(|attempts| attempts <= 210), "{finished:?}");
-    assert_eq!(told_in_file(file, 5_000, "retries.changes").1.len(), 20);
+    assert_eq!(played.facts("retries.changes").len(), 20);
 }
 
 #[test]
