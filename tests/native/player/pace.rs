@@ -217,7 +217,8 @@ fn playing_and_skipping_end_a_wait_at_the_same_event() {
     assert!(watch(&mut played, 30.0, |player| !player.pace.is_playing()));
     assert!(skipped.skip_to_wait_end(false));
     assert_eq!(played.current_instant(), skipped.current_instant());
-    assert!(wait.is_met(&skipped.timeline) && says(&skipped, "leader elected"));
+    assert!(wait.is_met(&skipped.timeline));
+    assert_eq!(with_role(&skipped, "leader").len(), 1);
 }
 
 #[test]
