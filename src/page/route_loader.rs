@@ -10,7 +10,6 @@ use netsplit_catalogue::route::{self, Route, playground};
 use netsplit_catalogue::{labs, languages, lessons};
 use netsplit_engine::lab::MODULE_PREFIX;
 
-/// The result of resolving an address.
 pub enum RouteLoadResult {
     /// The address is valid, and the route's resources are loaded.
     Route(Route),

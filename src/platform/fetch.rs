@@ -9,7 +9,6 @@ use web_sys::Response;
 /// The maximum length of a fetched file, in bytes.
 const LENGTH_MAX: usize = 300_000;
 
-/// The reason why a file couldn't be fetched.
 #[derive(Clone, Debug, thiserror::Error)]
 pub enum FetchError {
     /// The connection failed, or the page's security policy blocked the request.

@@ -249,7 +249,6 @@ pub fn keep(key: &str, value: Option<&str>) {
     }
 }
 
-/// Returns the document's root element.
 fn root() -> Option<web_sys::Element> {
     window().document().and_then(|document| document.document_element())
 }
@@ -274,7 +273,6 @@ pub fn set_root_attribute(name: &str, value: &str) {
     }
 }
 
-/// Opens the browser's print dialog.
 pub fn print() {
     let _ = window().print();
 }
@@ -335,7 +333,6 @@ pub fn reveal(id: &str) -> bool {
     focus(id)
 }
 
-/// Returns whether an element matches `selector`.
 pub fn exists(selector: &str) -> bool {
     window().document().and_then(|document| document.query_selector(selector).ok()?).is_some()
 }

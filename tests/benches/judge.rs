@@ -14,7 +14,6 @@ use random_histories::transactions::Isolation;
 use random_histories::{Shape, spoilt};
 
 const LIMIT: u64 = 100_000_000;
-/// The names of the clients.
 const NAMES: [&str; 10] = ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9"];
 /// The search limit that the page uses for the consistency board.
 const TRIES: u32 = 20_000;

@@ -36,7 +36,6 @@ pub fn link(data: &[u8]) {
     }
 }
 
-/// Fuzzes the parser for scenario files.
 pub fn scenario(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     let found = problems(text);

@@ -353,7 +353,6 @@ fn the_sequential_checker_can_postpone_a_redundant_write() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 4_000, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Checks longer, randomly generated histories.
     #[test]
     fn checkers_match_brute_force_on_random_histories(
         model in prop::sample::select(vec![

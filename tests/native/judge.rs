@@ -388,7 +388,6 @@ proptest! {
         prop_assert_eq!(set.iter().fold(Items::default(), |items, item| items.with(*item)), items);
     }
 
-    /// Arbitrary bytes are either parsed or rejected.
     #[test]
     fn arbitrary_bytes_cause_no_panic(bytes in prop::collection::vec(any::<u8>(), 0..300), which in 0_usize..7) {
         let _ = events::read(&bytes, Model::ALL[which]);

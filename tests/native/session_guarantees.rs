@@ -208,7 +208,6 @@ fn the_session_checker_agrees_with_brute_force_on_every_small_history() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 4_000, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Checks longer, randomly generated sessions.
     #[test]
     fn the_session_checker_agrees_with_brute_force_on_random_histories(
         drawn in prop::collection::vec((0_u32..3, 0_usize..3, 0_usize..2, any::<prop::sample::Index>()), 4..11),

@@ -6,7 +6,6 @@ use netsplit_sim::{config, story};
 use serde::Serialize;
 
 config! {
-    /// The toy protocol's settings.
     pub struct ToyConfig {
         nodes: u64 = 3, 2..=50, Unit::Count, restart, "Nodes", "Number of participants.";
         period: u64 = 100_000, 1_000..=1_000_000, Unit::Ms, live, "Period", "Between two rounds of pings.";

@@ -535,7 +535,6 @@ proptest! {
         prop_assert!(judged.anomalies.is_empty());
     }
 
-    /// A corrupted file is either rejected or checked without a panic.
     #[test]
     fn randomly_corrupted_files_cause_no_panic(edits in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 0..6)) {
         let mut bytes = together(&["ok append x 1, r y 1+", "fail append x 2, append y 1", "info r x 1+2"]).into_bytes();

@@ -17,7 +17,6 @@ use std::collections::BTreeSet;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Looks up a lab by ID.
 pub fn lab(id: &str) -> &'static Lab {
     find(id).expect("the lab is registered")
 }
@@ -39,7 +38,6 @@ pub fn set(key: &str, value: i64) -> Input {
     Input::Set { key: key.to_owned(), value }
 }
 
-/// Builds a world for `lab` with the given settings and seed.
 pub fn world(lab: &Lab, settings: &[(&str, i64)], seed: u64) -> Box<dyn Sim> {
     let settings: Settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
     lab.build(&settings, seed).expect("the settings can be")

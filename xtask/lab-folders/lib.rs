@@ -16,7 +16,6 @@ pub const LESSON_ORDER: &str = "crates/labs/lessons.txt";
 /// The folder that `cargo xtask pictures` fills.
 pub const PICTURES: &str = "static/generated";
 
-/// Returns the workspace's root folder.
 pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("this crate is inside the workspace")
 }
@@ -85,7 +84,6 @@ pub fn labs() -> Vec<LabFolder> {
     registered(&read(REGISTRY)).into_iter().map(lab).collect()
 }
 
-/// Returns the folder of the lab with this id.
 pub fn folder_of(id: &str) -> &'static LabFolder {
     static LABS: LazyLock<Vec<LabFolder>> = LazyLock::new(labs);
     LABS.iter().find(|lab| lab.id == id).unwrap_or_else(|| panic!("{REGISTRY} has no lab `{id}`"))

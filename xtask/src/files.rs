@@ -3,17 +3,14 @@
 use crate::{Failure, Outcome};
 use std::path::{Path, PathBuf};
 
-/// Reads a file's bytes.
 pub fn read(file: &Path) -> Outcome<Vec<u8>> {
     std::fs::read(file).map_err(|error| cannot("read", file, &error))
 }
 
-/// Reads a file as text.
 pub fn read_text(file: &Path) -> Outcome<String> {
     std::fs::read_to_string(file).map_err(|error| cannot("read", file, &error))
 }
 
-/// Writes a file, replacing any existing contents.
 pub fn write(file: &Path, text: impl AsRef<[u8]>) -> Outcome {
     std::fs::write(file, text).map_err(|error| cannot("write", file, &error))
 }

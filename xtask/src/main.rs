@@ -61,7 +61,6 @@ fn main() -> ExitCode {
     }
 }
 
-/// Why a command stopped.
 pub enum Failure {
     /// The command line itself was wrong.
     Usage(String),

@@ -8,7 +8,6 @@ use crate::site_files::{self, Hashed, integrity};
 use sha2::{Digest, Sha256};
 use std::path::Path;
 
-/// The service worker's file name.
 pub const WORKER: &str = "sw.js";
 /// The page's file name and the URL to fetch it from. Some hosts redirect the former to the latter.
 const PAGE: (&str, &str) = ("index.html", "./");

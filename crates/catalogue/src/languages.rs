@@ -29,7 +29,6 @@ macro_rules! languages {
     };
 }
 
-/// Declares `LANGUAGES`.
 macro_rules! declare {
     ($($code:ident $name:literal $form:expr, $marks:expr;)*) => {
         const COUNT: usize = [$(stringify!($code)),*].len();
@@ -95,10 +94,8 @@ pub static ALGORITHM: Texts = texts!(algorithm);
 /// Translations of the accounts of real incidents.
 pub static INCIDENTS: Texts = texts!(incidents);
 
-/// Translations for courses.
 pub static COURSES: Texts = texts!(courses);
 
-/// Translations for the playground.
 pub static PLAYGROUND: Texts = texts!(playground);
 
 /// Translations for the pages that show a user's own logs.

@@ -13,7 +13,6 @@ pub use imp::{Lazy, lazy};
 #[error("{}", t!("A part of Netsplit could not be loaded. Check the connection and try again."))]
 pub struct LoadError;
 
-/// A future that resolves to the loaded value.
 pub type LoadFuture<T> = Pin<Box<dyn Future<Output = Result<T, LoadError>>>>;
 
 /// The implementation for builds in which everything is in one file.
@@ -31,7 +30,6 @@ mod imp {
             Lazy(value)
         }
 
-        /// Returns the value.
         pub fn get(&self) -> Option<T> {
             Some(self.0)
         }

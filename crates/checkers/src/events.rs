@@ -8,7 +8,6 @@ use netsplit_kit::model::{Answer, Call, Datum, Model};
 use netsplit_sim::{Micros, Operation, Outcome, SharedVec};
 use serde_json::{Map, Value, json};
 
-/// A parsed history, with the process names used in its file.
 #[derive(Debug)]
 pub struct File {
     /// The history. Each operation's number is the line number of its invocation.

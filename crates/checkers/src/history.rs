@@ -14,7 +14,6 @@ pub struct Op {
     pub process: u32,
     /// The index of the key in the history's list of keys.
     pub key: usize,
-    /// The function that was called, with its arguments.
     pub call: Call,
     /// The result. `None` means the outcome is unknown: the operation might take effect at any time after its
     /// call, or never.

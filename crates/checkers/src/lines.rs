@@ -5,7 +5,6 @@ use netsplit_kit::model::Datum;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// An error from parsing a history file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}: {why}")]
 pub struct Unreadable {
@@ -128,7 +127,6 @@ pub enum EventType {
     Info,
 }
 
-/// A parsed line of a history file.
 pub enum Line {
     Blank,
     /// An event from the nemesis (the fault injector), which isn't a client.

@@ -31,7 +31,6 @@ use netsplit_sim::SortedMap;
 use netsplit_text::{msg, t, tr};
 use std::collections::BTreeMap;
 
-/// One of the four session guarantees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guarantee {
     /// Reads see the session's writes.
@@ -109,14 +108,12 @@ impl Guarantee {
     }
 }
 
-/// The result of checking a guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum GuaranteeVerdict {
     /// Some order of the writes explains the history.
     Holds,
     /// No write order explains the history. Contains the history indices of the conflicting operations.
     Violated(Vec<usize>),
-    /// The checker could not decide, for the given reason.
     Unknown(UnknownReason),
 }
 
@@ -246,7 +243,6 @@ struct Reads {
     from: Vec<Source>,
 }
 
-/// The origin of the value that an operation returned.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
     /// The operation isn't a read.

@@ -9,9 +9,7 @@ use std::borrow::Cow;
 
 /// The duration of each frame, in hundredths of a second (12.5 frames per second).
 const DELAY: u16 = 8;
-/// The maximum length of a film.
 pub const SECONDS_MAX: f64 = 24.0;
-/// The minimum length of a film.
 pub const SECONDS_MIN: f64 = 1.0;
 /// The number of colours in a palette. One more index is reserved for unchanged pixels.
 const COLOURS: usize = 255;

@@ -7,7 +7,6 @@ pub fn icon(path: &'static str) -> Html {
     html! { <svg viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
 }
 
-/// Renders the Netsplit logo.
 pub fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 24 24" aria-hidden="true">

@@ -8,7 +8,6 @@ pub fn default_height(pseudocode: &str) -> u32 {
     if pseudocode == "on" { 684 } else { 452 }
 }
 
-/// The way a lab is embedded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
     /// As a `<netsplit-lab>` element, with its script.

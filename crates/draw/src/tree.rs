@@ -25,9 +25,7 @@ const LEGIBLE: f64 = 0.7;
 
 /// The options for drawing a block tree.
 pub struct View<'a> {
-    /// The nodes' names.
     pub names: &'a [String],
-    /// The zoom factor.
     pub scale: f64,
     /// The index of the selected block.
     pub picked: Option<usize>,
@@ -49,7 +47,6 @@ fn ends(tree: &BlockTree) -> (u64, u64) {
     (levels().min().unwrap_or(0), levels().max().unwrap_or(0))
 }
 
-/// Draws the tree.
 pub fn tree(tree: &BlockTree, view: &View) -> Html {
     let (first, last) = ends(tree);
     let rows = rows(&tree.nodes);

@@ -8,7 +8,6 @@ pub type Glossary = &'static [(&'static str, &'static str)];
 /// A span of text: either plain text or a glossary term.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Piece<'a> {
-    /// Text that contains no glossary term.
     Plain(&'a str),
     /// A glossary term as written in the text, and its index in the glossary.
     Word(&'a str, usize),

@@ -8,7 +8,6 @@ use netsplit_text::t;
 use serde::{Serialize, Serializer};
 use std::rc::Rc;
 
-/// A block that can be stored in a chain.
 pub trait Block: Clone + std::fmt::Debug {
     /// Returns the hash of the block's entire contents.
     fn hash(&self) -> Hash;
@@ -78,7 +77,6 @@ impl<B: Block> Chain<B> {
         }
     }
 
-    /// Returns the number of blocks.
     pub fn len(&self) -> usize {
         self.entries.len()
     }
@@ -93,12 +91,10 @@ impl<B: Block> Chain<B> {
         self.places.get(&hash).copied()
     }
 
-    /// Returns the entry at the given index.
     pub fn entry(&self, place: u32) -> &Entry<B> {
         self.entries.get(place as usize).expect("places are of blocks that are known")
     }
 
-    /// Returns the entry for the block with the given hash.
     pub fn get(&self, hash: Hash) -> Option<&Entry<B>> {
         self.place(hash).map(|place| self.entry(place))
     }

@@ -12,7 +12,6 @@ netsplit_sim::story! {
 }
 
 netsplit_sim::choices! {
-    /// How conflicting writes are resolved.
     pub enum Conflicts {
         /// The write with the later timestamp wins.
         LastWins "the latest wins" => "last write wins",

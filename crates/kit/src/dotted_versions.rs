@@ -161,7 +161,6 @@ impl Version {
 pub struct Siblings(Vec<Rc<Version>>);
 
 impl Siblings {
-    /// Creates a set that holds a single version.
     pub fn one(version: Rc<Version>) -> Self {
         Siblings(vec![version])
     }

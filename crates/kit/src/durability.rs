@@ -101,7 +101,6 @@ impl<T: Durable> DurabilityMonitor<T> {
         self.items.iter()
     }
 
-    /// Whether a loss has been reported.
     pub fn has_lost(&self) -> bool {
         self.has_lost
     }

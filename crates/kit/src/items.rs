@@ -62,7 +62,6 @@ impl<T: Clone + Ord + Hash> Items<T> {
         }
     }
 
-    /// Returns a copy of the set with `item` added.
     #[must_use]
     pub fn with(&self, item: T) -> Self {
         let mut hasher = twox_hash::XxHash64::with_seed(0);
@@ -72,7 +71,6 @@ impl<T: Clone + Ord + Hash> Items<T> {
         less.join(&single).join(&greater)
     }
 
-    /// Returns a copy of the set with `item` removed.
     #[must_use]
     pub fn without(&self, item: &T) -> Self {
         let (less, greater) = self.split(item);

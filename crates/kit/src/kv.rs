@@ -22,7 +22,6 @@ pub const KEY: ArgumentSpec =
 pub const VALUE: ArgumentSpec =
     ArgumentSpec { name: msg!("value"), default: "1", kind: ArgumentKind::Text(TEXT_MAX) };
 
-/// The command that makes a client write a value.
 pub const WRITE: CommandSpec = CommandSpec {
     name: "write",
     label: msg!("Write"),
@@ -31,7 +30,6 @@ pub const WRITE: CommandSpec = CommandSpec {
     issuer: CommandIssuer::Client,
     arguments: &[KEY, VALUE],
 };
-/// The command that makes a client read a key.
 pub const READ: CommandSpec = CommandSpec {
     name: "read",
     label: msg!("Read"),
@@ -41,22 +39,18 @@ pub const READ: CommandSpec = CommandSpec {
     arguments: &[KEY],
 };
 
-/// An operation on the store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Op {
-    /// The key to read or write.
     pub key: Rc<str>,
     /// The value to write, or `None` for a read.
     pub value: Option<Rc<str>>,
 }
 
 impl Op {
-    /// Creates an operation that writes `value` to `key`.
     pub fn write(key: &str, value: &str) -> Self {
         Op { key: key.into(), value: Some(value.into()) }
     }
 
-    /// Creates an operation that reads `key`.
     pub fn read(key: &str) -> Self {
         Op { key: key.into(), value: None }
     }
@@ -93,7 +87,6 @@ impl fmt::Display for Op {
 /// Uniquely identifies a request by its client, session and serial number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct RequestId {
-    /// The client that sent the request.
     pub client: NodeId,
     /// The client's session. A client that restarts has forgotten its serial numbers, so it starts a new
     /// session.
@@ -160,7 +153,6 @@ impl Store {
         response
     }
 
-    /// Returns the value stored under `key`.
     pub fn read(&self, key: &str) -> Response {
         self.data.get(key).cloned()
     }

@@ -93,7 +93,6 @@ impl<C: Clone + Serialize> Log<C> {
         past
     }
 
-    /// Appends an entry.
     pub fn push(&mut self, entry: Entry<C>) {
         let bytes =
             postcard::to_allocvec(&entry).expect("an entry is plain data, which postcard can always write");

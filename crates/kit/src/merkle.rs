@@ -28,7 +28,6 @@ pub fn is_leaf(place: TreeIndex) -> bool {
     usize::from(place) >= LEAVES
 }
 
-/// Returns the two children of an inner node.
 pub fn children(place: TreeIndex) -> [TreeIndex; 2] {
     [2 * place, 2 * place + 1]
 }

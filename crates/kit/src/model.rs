@@ -45,19 +45,16 @@ impl fmt::Display for Datum {
 pub enum Call {
     /// Reads the value of a register or counter, or all members of a set.
     Read,
-    /// Writes a value to a register.
     Write(Datum),
     /// Compare-and-set: writes the second value if the register holds the first.
     Cas(Datum, Datum),
     /// Appends to the string in a register. An unwritten register counts as the empty string.
     Append(Rc<str>),
-    /// Adds to a counter.
     Add(i64),
     /// Adds a value to the back of a queue.
     Enqueue(Datum),
     /// Removes and returns the value at the front of a queue, or returns null if the queue is empty.
     Dequeue,
-    /// Inserts a value into a set.
     Insert(Datum),
     /// Removes a value from a set. Succeeds even if the value is absent.
     Remove(Datum),
@@ -80,7 +77,6 @@ pub enum Answer {
     Members(Rc<[Datum]>),
 }
 
-/// The state of one object.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum State {
     /// The value of a register or counter, or whether a lock is held.
@@ -89,16 +85,13 @@ pub enum State {
     Pieces(Items<(u64, Rc<str>)>),
     /// The elements of a queue, numbered from front to back.
     Queue(Items<(u64, Datum)>),
-    /// The members of a set.
     Set(Items<Datum>),
 }
 
 /// A sequential specification. If operations have keys, each key is an independent object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Model {
-    /// A register that supports read and write.
     Register,
-    /// A register with compare-and-set.
     CasRegister,
     /// One register per key, supporting read, write, compare-and-set and append.
     KeyValue,
@@ -149,7 +142,6 @@ impl Model {
         }
     }
 
-    /// Returns the state of an object before any operation.
     pub fn initial(self) -> State {
         match self {
             Model::Register | Model::CasRegister | Model::KeyValue => State::One(Datum::Null),

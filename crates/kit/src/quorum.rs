@@ -66,14 +66,12 @@ impl Tally {
         Tally(if count < 64 { (1 << count) - 1 } else { u64::MAX })
     }
 
-    /// Returns the set with `node` added.
     #[must_use]
     pub fn with(mut self, node: NodeId) -> Self {
         self.add(node);
         self
     }
 
-    /// Returns the set with `node` removed.
     #[must_use]
     pub fn without(self, node: NodeId) -> Self {
         self.except(Tally::default().with(node))
@@ -100,7 +98,6 @@ impl Tally {
         Tally::default().with(node).0 & self.0 != 0
     }
 
-    /// Returns the number of nodes in the set.
     pub fn count(self) -> u64 {
         self.0.count_ones().into()
     }

@@ -60,7 +60,6 @@ pub fn set(setting: Setting) -> Input {
     Input::Set { key: setting.key.to_owned(), value: setting.value }
 }
 
-/// Runs a command on a node.
 pub fn run_command(node: NodeId, command: &str, args: &[(&str, &str)]) -> Input {
     Input::Command { node, command: CommandCall::new(command, args) }
 }

@@ -5,7 +5,6 @@ use super::log::{Entry, Log};
 use netsplit_sim::{Cell, CellState, LogCell, LogGridRow, LogIndexMarker, NodeId, Panel, Part};
 use netsplit_text::msg;
 
-/// The maximum number of columns in the panel.
 const COLUMNS: u64 = 60;
 
 /// A server's log, with the details needed to display it.

@@ -24,7 +24,6 @@ impl VersionVector {
         &self.0
     }
 
-    /// Increments the counter for `replica`.
     pub fn tick(&mut self, replica: NodeId) {
         let entries = self.0.len().max(replica.index() + 1);
         self.0.resize(entries, 0);

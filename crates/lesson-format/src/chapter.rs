@@ -41,7 +41,6 @@ pub enum Element {
 /// A scenario of the chapter's lab. It plays on the screen, and is a still on paper.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Figure {
-    /// The id of the scenario.
     pub scenario: String,
     /// The simulated time of the still, in µs.
     pub at: u64,

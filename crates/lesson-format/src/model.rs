@@ -107,7 +107,6 @@ pub enum Action {
         /// The text to show if the milestone isn't reached in time.
         otherwise: Option<Vec<Inline>>,
     },
-    /// Asks the reader to predict what will happen.
     Ask(Question),
     /// Reveals nodes or parts of the page.
     Show(Vec<Part>),
@@ -131,7 +130,6 @@ pub enum Action {
 /// Something that the reader does to the run. Any actions that reach the goal count.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Task {
-    /// The instruction.
     pub text: Vec<Inline>,
     /// Reaching any one of these completes the task.
     pub goals: Vec<Goal>,
@@ -141,7 +139,6 @@ pub struct Task {
     pub solution: Vec<Phrase>,
 }
 
-/// What a task asks for.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Goal {
     /// The status is in the state with this name, such as `blocked`.
@@ -191,7 +188,6 @@ pub enum Answers {
     },
 }
 
-/// One option in a multiple-choice question.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Choice {
     pub right: bool,
@@ -206,7 +202,6 @@ pub enum Block {
     Paragraph(Vec<Inline>),
     /// A list, with one line of prose per item.
     List(Vec<Vec<Inline>>),
-    /// Preformatted text.
     Code(String),
 }
 

@@ -11,7 +11,6 @@ pub struct Problem {
     pub wrong: ProblemKind,
 }
 
-/// The kinds of error that a lesson's source text can contain.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum ProblemKind {
     #[error(

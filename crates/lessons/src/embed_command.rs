@@ -9,7 +9,6 @@ use netsplit_lesson_format::Role;
 use netsplit_sim::{CommandCall, CommandSpec, Input, parse_fixed_point};
 use netsplit_text::t;
 
-/// An error from parsing a command line.
 #[derive(Debug, thiserror::Error)]
 pub enum ParseError {
     /// The line isn't a valid input.

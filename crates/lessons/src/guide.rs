@@ -26,7 +26,6 @@ pub enum State {
     Over,
 }
 
-/// The reader's answer to a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
     /// The choice with this zero-based index.

@@ -14,7 +14,6 @@ use netsplit_sim::{Input, NodeId, SettingError, When};
 /// The prefix that marks a wait for a property violation rather than for a milestone.
 const VIOLATION: &str = "violation of ";
 
-/// An error from executing a move.
 #[derive(Debug, thiserror::Error)]
 pub enum ActionError {
     #[error(transparent)]

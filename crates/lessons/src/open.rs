@@ -8,7 +8,6 @@ use netsplit_lesson_format::{Lesson, SourcePos};
 use netsplit_sim::{SettingError, When};
 use netsplit_text::t;
 
-/// An error from setting up a lesson's initial run.
 #[derive(Debug, thiserror::Error)]
 #[error("{why}")]
 pub struct OpenError {

@@ -3,7 +3,6 @@
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// The lesson has never been opened.
     New,
     /// The reader has started this many steps.
     Begun(usize),

@@ -7,7 +7,6 @@ use netsplit_text::{t, tr};
 /// Names that a lesson has given to nodes.
 pub type NamedNodes = [(String, NodeId)];
 
-/// The error returned when no node holds a role.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{}", t!("there is no {role} right now", role = word(.0)))]
 pub struct RoleNotHeld(pub Role);

@@ -24,7 +24,6 @@ pub enum Speech {
 pub enum Said {
     Paragraph(Vec<Speech>),
     List(Vec<Vec<Speech>>),
-    /// Preformatted text.
     Code(String),
 }
 

@@ -86,7 +86,6 @@ impl Stretch {
 pub struct Geometry {
     /// The time axis, to the right of the gutter.
     pub window: Window,
-    /// The vertical positions of the lanes.
     pub lanes: Lanes,
     /// The width reserved for lane names, in px.
     pub gutter: f64,
@@ -124,7 +123,6 @@ impl Geometry {
 pub struct Diagram<'a> {
     pub run: &'a Run,
     pub geometry: &'a Geometry,
-    /// The visibility of each event.
     pub visibility: &'a [Visibility],
     pub selected: Option<u32>,
     /// The causal past and future to highlight.

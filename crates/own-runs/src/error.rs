@@ -4,7 +4,6 @@ use super::builder::LANES_MAX;
 use super::{BYTES_MAX, Format, LINES_MAX, RUNS_MAX};
 use netsplit_text::{t, thousands};
 
-/// An error from importing a file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ImportError {
     /// The file contains no text.

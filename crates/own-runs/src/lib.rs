@@ -39,7 +39,6 @@ use std::borrow::Cow;
 pub const BYTES_MAX: usize = 100_000_000;
 /// The maximum number of lines in a file. Browsers can't scroll through a longer list.
 pub const LINES_MAX: usize = 800_000;
-/// The maximum number of runs in a file.
 const RUNS_MAX: usize = 5_000;
 
 /// Decodes a file as UTF-8 or as UTF-16, which PowerShell's `>` writes. Invalid bytes become U+FFFD.

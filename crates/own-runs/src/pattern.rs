@@ -12,7 +12,6 @@ const COMPILED_MAX: usize = 16_000;
 /// The maximum number of bytes of each line that are searched for a match.
 const LINE_MAX: usize = 4_000;
 
-/// An error from compiling a regular expression.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PatternError {
     /// The syntax is invalid. Holds the regex library's message, which is always in English.

@@ -7,7 +7,6 @@ use std::ops::Range;
 /// How many lines are read between two pauses.
 const SLICE: u32 = 500;
 
-/// How far the reading of a file has come.
 #[derive(Default)]
 pub struct Progress {
     pub(crate) lines: Cell<u32>,

@@ -4,7 +4,6 @@ use netsplit_sim::{Glyph, GlyphShape, Health, Label, MS, Micros, Tone, format_de
 use netsplit_text::{marked, msg, t};
 use std::ops::Range;
 
-/// A supported file format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// One line per event, with a time, a topic and a node, as in the debug logs of MIT's 6.5840.
@@ -278,7 +277,6 @@ pub struct Span {
     pub event: u32,
     /// The end time, in µs.
     pub until: Micros,
-    /// The text shown on the bar.
     pub label: Box<str>,
     /// The bar's row within its lane, chosen so that bars don't overlap.
     pub row: u8,
@@ -289,7 +287,6 @@ pub struct Span {
     pub trace: u32,
 }
 
-/// How a [`Span`] ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
     Ok,
@@ -308,7 +305,6 @@ pub enum Outcome {
 pub struct NodeState {
     /// The node's role and term.
     pub glyph: Glyph,
-    /// Whether the node is running.
     pub health: Health,
     /// Whether the test has disconnected the node from the others.
     pub is_disconnected: bool,
@@ -340,7 +336,6 @@ pub struct Check {
     pub detail: String,
 }
 
-/// The result of a [`Check`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CheckStatus {
     /// The file records everything that the property depends on, and shows no violation.

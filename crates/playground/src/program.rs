@@ -45,9 +45,7 @@ pub fn program_id(source: &str, exercise: Option<&str>) -> String {
 
 /// A protocol in JavaScript.
 pub struct Program {
-    /// The metadata of the program's lab.
     pub about: About,
-    /// The JavaScript source code.
     pub source: &'static str,
     /// The exercise that the program is meant to solve, if any.
     pub exercise: Option<&'static Exercise>,
@@ -57,7 +55,6 @@ pub struct Program {
     /// `load_mistake` as a preformatted message. The page's main module needs this because it doesn't include
     /// the explanations.
     load_error: Option<StoryLine>,
-    /// The program's settings.
     pub params: &'static [Param],
     /// The faults that the program claims to tolerate.
     pub faults: Faults,

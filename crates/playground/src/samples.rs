@@ -2,7 +2,6 @@
 
 use netsplit_text::msg;
 
-/// An example protocol to start from.
 #[derive(Debug, PartialEq)]
 pub struct Example {
     /// The example's name in URLs and on the command line.

@@ -9,7 +9,6 @@ use netsplit_engine::scenario::query;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use std::fmt;
 
-/// The level of an item that doesn't specify one.
 pub const DEFAULT_LEVEL: Level = Level::Apply;
 
 /// The kinds of exercise that the reader wants to practise. An empty list means all kinds.
@@ -25,9 +24,7 @@ pub enum Address {
     Topic(&'static str),
     /// A single exercise, such as `#/practice/elections?level=2&seed=7`.
     Exercise {
-        /// The kind of exercise.
         kind: &'static Kind,
-        /// The difficulty level.
         level: Level,
         /// The seed that generates the exercise, or `None` for a new exercise.
         seed: Option<u64>,
@@ -40,7 +37,6 @@ pub enum Address {
     Worksheet {
         /// The kind and level of each exercise.
         items: Vec<Item>,
-        /// The seed that generates the exercises.
         seed: u64,
         /// The index of the exercise to show.
         index: usize,

@@ -18,7 +18,6 @@ pub struct Attempt {
 pub struct PartState {
     /// The latest answer and its verdict. After *Show solution*, this holds the model answer.
     pub latest: Option<(Answer, Verdict)>,
-    /// The number of wrong answers given.
     pub mistakes: u32,
     /// Whether the reader asked for the solution.
     pub is_revealed: bool,
@@ -84,7 +83,6 @@ impl Attempt {
         (0..self.exercise.parts.len()).map(first).collect()
     }
 
-    /// Returns the exercise being attempted.
     pub fn exercise(&self) -> &Exercise {
         &self.exercise
     }

@@ -64,7 +64,6 @@ impl Claim {
         }
     }
 
-    /// Encodes the claim as an answer.
     pub fn answer(&self) -> Answer {
         match self {
             Claim::Safe => vec![0],

@@ -13,7 +13,6 @@ impl Dice {
         Dice(RandomStream::new(seed, NodeId(0)))
     }
 
-    /// Returns a random number in `range`.
     pub fn number(&mut self, range: RangeInclusive<u32>) -> u32 {
         self.0.random_in_range((*range.start()).into(), (*range.end()).into()) as u32
     }
@@ -33,7 +32,6 @@ impl Dice {
         (!items.is_empty()).then(|| items[self.index(items.len())].clone())
     }
 
-    /// Returns the items in random order.
     pub fn shuffled<T>(&mut self, items: impl IntoIterator<Item = T>) -> Vec<T> {
         let mut items: Vec<T> = items.into_iter().collect();
         for last in (1..items.len()).rev() {

@@ -12,7 +12,6 @@ const REDRAWS_MAX: usize = 20;
 
 /// An exam with all its variants.
 pub struct Exam {
-    /// The heading of each sheet.
     pub title: String,
     /// The instructions for students, printed below the heading.
     pub instructions: String,
@@ -26,7 +25,6 @@ pub struct Exam {
 pub struct Problem {
     /// The kind, level and seed that determine the exercise.
     pub task: Task,
-    /// The exercise generated from `task`.
     pub exercise: Exercise,
     /// The points for each part in this exam.
     pub points: Vec<Points>,
@@ -35,12 +33,10 @@ pub struct Problem {
 /// A score, counted in half points.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Points {
-    /// The number of half points.
     pub halves: u32,
 }
 
 impl Points {
-    /// Returns the sum of the given scores.
     pub fn total<'a>(points: impl IntoIterator<Item = &'a Points>) -> Points {
         Points { halves: points.into_iter().map(|points| points.halves).sum() }
     }
@@ -71,7 +67,6 @@ impl Exam {
         Some(exam)
     }
 
-    /// Creates the exam that `plan` describes, with no variants yet.
     pub fn without_variants(plan: &Plan) -> Exam {
         let text_or = |text: &str, default: &str| if text.is_empty() { default } else { text }.to_owned();
         let marking = t!(

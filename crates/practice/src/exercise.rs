@@ -22,7 +22,6 @@ pub struct Exercise {
 /// must [fit](Form::fits) its form.
 pub type Judge = Rc<dyn Fn(&Answer) -> Verdict>;
 
-/// One question.
 #[derive(Clone)]
 pub struct Part {
     /// The question, worded so that it works on paper as well as on a screen.
@@ -43,10 +42,8 @@ pub struct Part {
     pub judge: Judge,
 }
 
-/// The result of marking an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// Whether the answer is correct.
     pub is_right: bool,
     /// Why this particular answer is right or wrong.
     pub explanation: String,

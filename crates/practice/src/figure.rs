@@ -20,7 +20,6 @@ pub enum ExerciseFigure {
     Graph(Graph),
 }
 
-/// A table. Rows and columns are named by their headings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
     /// A description of the table's contents.
@@ -31,7 +30,6 @@ pub struct Table {
     pub rows: Vec<(String, Vec<Cell>)>,
 }
 
-/// A cell of a table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
     /// The cell's text, which is empty for a blank cell.
@@ -58,7 +56,6 @@ pub struct SpaceTime {
     pub messages: Vec<(usize, usize)>,
 }
 
-/// An event in a space-time diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     /// The event's name, one to three characters long.
@@ -78,7 +75,6 @@ pub struct Event {
 pub struct History {
     /// A heading that tells several histories apart, or an empty string.
     pub caption: String,
-    /// The names of the clients.
     pub clients: Vec<String>,
     /// The length of the time axis, in ticks.
     pub ticks: u32,
@@ -115,14 +111,12 @@ pub struct Ring {
 /// A directed graph with up to five nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Graph {
-    /// The names of the nodes.
     pub nodes: Vec<String>,
     /// The indices of each arrow's tail and head.
     pub arrows: Vec<(usize, usize)>,
 }
 
 impl ExerciseFigure {
-    /// Returns the names of the figure's elements.
     pub fn names(&self) -> Vec<&String> {
         match self {
             ExerciseFigure::Table(table) => {

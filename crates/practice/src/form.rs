@@ -39,7 +39,6 @@ pub enum Form {
     },
 }
 
-/// A bar that can be dragged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drag {
     /// The bar's name in the figure.
@@ -128,7 +127,6 @@ impl Form {
         }
     }
 
-    /// Returns the number of [answers](Form::answers).
     pub fn answer_count(&self) -> u64 {
         let count = self.options().len() as u64;
         match self {

@@ -62,7 +62,6 @@ impl Level {
 pub struct Kind {
     /// The identifier used in links and on the command line.
     pub id: &'static str,
-    /// The heading shown to the reader.
     pub title: &'static str,
     /// A one-sentence description of the task at each level.
     pub levels: [&'static str; 3],
@@ -112,11 +111,8 @@ impl Kind {
 /// Everything that determines an exercise.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Task {
-    /// The kind of exercise.
     pub kind: &'static Kind,
-    /// The difficulty level.
     pub level: Level,
-    /// The seed for the generator's random choices.
     pub seed: u64,
 }
 

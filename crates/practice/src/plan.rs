@@ -6,9 +6,7 @@ use netsplit_text::t;
 use std::fmt;
 use std::ops::RangeInclusive;
 
-/// The allowed range for the number of exercises in an exam.
 pub const ITEMS: RangeInclusive<u32> = 1..=100;
-/// The allowed range for the number of variants of an exam.
 pub const VARIANTS: RangeInclusive<u32> = 1..=300;
 /// The allowed range of points for an exercise. The minimum leaves at least half a point for each part.
 pub const POINTS: RangeInclusive<u32> = 3..=100;
@@ -40,15 +38,12 @@ pub struct Plan {
 /// One exercise of a plan, written `KIND`, `KIND:LEVEL` or `KIND:LEVEL:POINTS`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Item {
-    /// The kind of exercise.
     pub kind: &'static Kind,
-    /// The difficulty level.
     pub level: Level,
     /// The points for the exercise, or `None` for the level's default.
     pub points: Option<u32>,
 }
 
-/// An error from parsing a plan or a URL.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PlanError {
     /// An unknown kind of exercise.

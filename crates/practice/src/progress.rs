@@ -18,15 +18,11 @@ pub struct Progress(Vec<(Task, bool)>);
 /// A suggested next exercise, with the reason for suggesting it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Suggestion {
-    /// The kind of exercise.
     pub kind: &'static Kind,
-    /// The difficulty level.
     pub level: Level,
-    /// Why this exercise is suggested.
     pub reason: Reason,
 }
 
-/// Why an exercise is suggested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
     /// The reader hasn't tried this level yet.
@@ -80,7 +76,6 @@ impl Progress {
         self.0.iter().map(line).collect()
     }
 
-    /// Returns whether the reader has no results yet.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

@@ -26,7 +26,6 @@ impl Clone for Run {
 }
 
 impl Run {
-    /// Starts a run of `lab`.
     pub fn new(lab: &Lab, settings: &[Setting], seed: u64) -> Self {
         let settings: Vec<_> = settings.iter().map(Setting::to_pair).collect();
         let world = lab.build(&settings, seed).expect("a generator chooses valid settings");
@@ -41,7 +40,6 @@ impl Run {
         &*self.world
     }
 
-    /// Returns the trace of everything that has happened so far.
     pub fn trace(&self) -> &Trace {
         &self.trace
     }

@@ -18,12 +18,10 @@ impl Default for Zip {
 }
 
 impl Zip {
-    /// Adds a file.
     pub fn add(&mut self, path: &str, bytes: &[u8]) {
         self.write(path, bytes).expect("writing to memory can't fail");
     }
 
-    /// Returns the archive's bytes.
     pub fn finish(self) -> Vec<u8> {
         self.0.finish().expect("writing to memory can't fail")
     }

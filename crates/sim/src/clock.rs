@@ -25,9 +25,7 @@ impl Clone for LogicalClock {
 /// Which logical clock is shown beside each event, in a lab whose nodes keep their own clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum LogicalClockDisplay {
-    /// The Lamport clock.
     Lamport,
-    /// The vector clock.
     Vector,
     /// The Lamport clock and the vector clock.
     Both,
@@ -35,7 +33,6 @@ pub enum LogicalClockDisplay {
     Hidden,
 }
 
-/// The causal order of two events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Causality {
     /// The first event happened before the second.

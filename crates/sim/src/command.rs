@@ -73,7 +73,6 @@ pub enum CommandIssuer {
     ImplicitClient,
 }
 
-/// An argument of a command.
 #[derive(Debug)]
 pub struct ArgumentSpec {
     /// The argument's name, e.g. `key`.
@@ -93,7 +92,6 @@ impl ArgumentSpec {
     }
 }
 
-/// The type of value that an argument accepts.
 #[derive(Clone, Copy, Debug)]
 pub enum ArgumentKind {
     /// Text of at most this many characters.
@@ -106,18 +104,14 @@ pub enum ArgumentKind {
     NodeOfRole(&'static str),
 }
 
-/// The reason a command was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CommandError {
-    /// No such command.
     #[error("{}", t!("`{name}` isn't a command here. Check its name and arguments", name = .0))]
     Unknown(String),
     /// An argument is missing or can't be parsed.
     #[error("{}", t!("`{command}` needs `{argument}`: {wanted}", command, argument, wanted))]
     Argument {
-        /// The command's name.
         command: String,
-        /// The argument's name.
         argument: &'static str,
         /// A description of the valid values.
         wanted: String,

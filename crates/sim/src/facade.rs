@@ -20,10 +20,8 @@ use super::view::CommandGestures;
 use netsplit_text::t;
 use serde::Serialize;
 
-/// Why a run stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunOutcome {
-    /// The run reached the requested instant.
     ReachedTarget,
     /// A property was violated by the last event.
     Violated,
@@ -48,9 +46,7 @@ pub struct NodeFrame {
     /// The kind of node, e.g. `server` or `client`.
     pub kind: &'static str,
     pub place: StagePosition,
-    /// Whether the node is up, crashed or paused.
     pub health: Health,
-    /// The node's Byzantine fault, if any.
     pub fault: Option<&'static ByzantineFault>,
     pub glyph: Glyph,
     pub is_disk_stalled: bool,
@@ -110,7 +106,6 @@ impl dyn Sim + '_ {
 /// Methods that take a `trace` record what happens in that trace. If a trace is given, it must match this run
 /// exactly up to the current instant.
 pub trait Sim {
-    /// Returns the current instant.
     fn when(&self) -> When;
     /// Returns the time of the next event, or `None` if there are no events or the run is stuck.
     fn next_event_time(&mut self) -> Option<Micros>;
@@ -155,7 +150,6 @@ pub trait Sim {
     fn node_titles(&self) -> Vec<String>;
     /// Returns the number of messages sent so far, including duplicates.
     fn message_count(&self) -> u64;
-    /// Returns the number of messages in flight.
     fn flight_count(&self) -> usize;
     /// Returns the node names, indexed by id.
     fn node_names(&self) -> &[String];
@@ -163,7 +157,6 @@ pub trait Sim {
     fn inspect_node(&self, node: NodeId) -> NodeView;
     /// The fields of a message in flight.
     fn message_fields(&self, name: MessageId) -> Option<Vec<InspectorField>>;
-    /// Returns the current verdict on each property.
     fn verdicts(&self) -> Vec<Verdict>;
     /// Returns a sentence for each of the protocol's assumptions that this run has broken.
     fn broken_assumptions(&self) -> Vec<StoryLine>;
@@ -172,16 +165,13 @@ pub trait Sim {
     fn violation_count(&self) -> usize;
     /// Returns the lab's extra panels.
     fn panels(&self) -> Vec<Panel>;
-    /// Returns the history of client operations.
     fn client_operations(&self) -> &SharedVec<Operation>;
-    /// Returns the operations that have been pruned from the history.
     fn pruned_operations(&self) -> &PrunedOperations;
     /// Prunes the history to the newest `kept` operations once it holds twice that many. This affects neither
     /// the run nor the property checks.
     fn prune_operations(&mut self, kept: usize);
     /// Returns the commands that the user can give.
     fn commands(&self) -> Vec<&'static CommandSpec>;
-    /// Returns the Byzantine faults that the protocol supports.
     fn byzantine_faults(&self) -> &'static [ByzantineFault];
     /// Returns the commands that are bound to a gesture.
     fn command_gestures(&self) -> CommandGestures;
@@ -192,7 +182,6 @@ pub trait Sim {
     /// Returns the value of a protocol or network parameter.
     fn setting(&self, key: &str) -> Option<i64>;
     fn network_config(&self) -> &NetworkConfig;
-    /// Returns warnings about questionable settings.
     fn setting_warnings(&self) -> Vec<String>;
 
     /// Returns the messages that wait to be delivered by hand, oldest first.

@@ -15,10 +15,8 @@ pub enum Outcome {
     Unknown,
 }
 
-/// A single client operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Operation {
-    /// The client that invoked the operation.
     pub client: NodeId,
     /// The kind of operation, e.g. `read` or `write`.
     pub f: &'static str,
@@ -139,7 +137,6 @@ impl OperationUpdates<'_> {
         self.history.get(number as usize).or_else(|| forgotten().map(|(_, operation)| operation))
     }
 
-    /// Whether no operation began or ended in this event.
     pub fn is_empty(&self) -> bool {
         self.ended.is_empty() && self.first_new_operation as usize == self.history.len()
     }

@@ -8,7 +8,6 @@ use std::fmt;
 /// Simulated time in microseconds since the start of the run.
 pub type Micros = u64;
 
-/// Microseconds in a millisecond.
 pub const MS: Micros = 1_000;
 
 /// A node's zero-based index in the roster. The display name (`n1`) is in the node's

@@ -129,7 +129,6 @@ pub enum Input {
     },
     /// Removes one cut.
     Heal(CutId),
-    /// Removes all cuts.
     HealAll,
     /// Sets the offset and drift of a node's clock relative to true time.
     Skew {
@@ -147,12 +146,10 @@ pub enum Input {
     },
     /// Changes a live protocol or network parameter.
     Set {
-        /// The parameter's name.
         key: String,
         /// The new value, in its stored form (see [`super::Param`]).
         value: i64,
     },
-    /// Adds a delay rule.
     Rule(DelayRule),
     /// Removes all added delay rules.
     ClearRules,
@@ -179,7 +176,10 @@ pub enum Input {
     /// Ends the stall of a node's disk.
     Unstall(NodeId),
     /// A command that is part of the lab's [ongoing work](crate::Live::ongoing_work), and so isn't anybody's action.
-    Work { node: NodeId, command: CommandCall },
+    Work {
+        node: NodeId,
+        command: CommandCall,
+    },
 }
 
 impl Input {
@@ -197,7 +197,6 @@ impl Input {
     }
 }
 
-/// An input and the instant at which it is applied.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct TimedInput {
     #[serde(flatten)]
@@ -217,10 +216,8 @@ pub enum InputError {
     /// A node that is on two sides of a cut.
     #[error("{}", t!("a node can't be on two sides of a partition. Choose one"))]
     NodeOnTwoSides,
-    /// An invalid setting.
     #[error(transparent)]
     Setting(#[from] super::param::SettingError),
-    /// An invalid command.
     #[error(transparent)]
     Command(#[from] CommandError),
     /// A Byzantine fault that this node's role doesn't support.

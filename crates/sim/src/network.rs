@@ -54,12 +54,10 @@ pub struct DelayRule {
     pub to: NodeSet,
     /// The message kind to match. `None` matches every kind.
     pub kind: Option<String>,
-    /// The delay to use for matching messages.
     pub delay: DelayDistribution,
 }
 
 impl DelayRule {
-    /// Creates a rule that sets the delay of all messages of one kind.
     pub fn for_message_kind(kind: &str, delay: DelayDistribution) -> Self {
         DelayRule { from: NodeSet::default(), to: NodeSet::default(), kind: Some(kind.to_owned()), delay }
     }
@@ -84,7 +82,6 @@ pub struct Cut {
 }
 
 impl Cut {
-    /// Whether this cut blocks messages from `from` to `to`.
     pub fn blocks(&self, from: NodeId, to: NodeId) -> bool {
         let side = |node| self.sides.iter().position(|side| side.contains(node));
         match (side(from), side(to)) {
@@ -156,12 +153,10 @@ impl Network {
         rule.map_or(dial, |rule| rule.delay).sample(draw)
     }
 
-    /// The probability that a message is lost.
     pub fn loss_chance(&self) -> Probability {
         Probability(self.config.loss as u32 * 100)
     }
 
-    /// The probability that a message is duplicated.
     pub fn duplication_chance(&self) -> Probability {
         Probability(self.config.duplicate as u32 * 100)
     }

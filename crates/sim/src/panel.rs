@@ -39,7 +39,6 @@ pub enum Panel {
         /// One row per node.
         rows: Vec<LogGridRow>,
     },
-    /// A plain table.
     Table {
         /// The tab's name.
         title: &'static str,
@@ -86,13 +85,11 @@ pub struct WaterfallBar {
     pub tone: Tone,
 }
 
-/// A file that can be saved.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DownloadableFile {
     pub name: String,
     /// The media type.
     pub kind: &'static str,
-    /// The file's contents.
     pub text: String,
     /// The label of the save button, e.g. `Save for Jaeger`.
     pub button: &'static str,
@@ -115,7 +112,6 @@ pub struct DocumentReplica {
     pub entries: Vec<DocumentField>,
 }
 
-/// A character in a document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct DocumentCharacter {
     /// A permanent identifier, the same on every replica.
@@ -145,7 +141,6 @@ pub struct BlockTree {
     pub nodes: Vec<BlockTreeNode>,
 }
 
-/// A block in the tree.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct BlockTreeNode {
     /// The parent's index in [`BlockTree::nodes`], if the parent is shown.
@@ -168,7 +163,6 @@ pub struct BlockTreeNode {
     pub limit: Option<u32>,
 }
 
-/// The kind of branch that a block is on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum BlockBranchStatus {
     /// The canonical chain.
@@ -210,7 +204,6 @@ pub struct DependencyGraph {
     pub caption: Option<String>,
 }
 
-/// A directed edge in a graph.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct GraphEdge {
     /// The source and target, as indices into [`DependencyGraph::nodes`].
@@ -238,7 +231,6 @@ pub struct LineChart {
     pub measures: Vec<(&'static str, Value)>,
 }
 
-/// One curve in a line chart.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Curve {
     /// The name of the plotted quantity.
@@ -249,7 +241,6 @@ pub struct Curve {
 }
 
 impl Panel {
-    /// The tab's name.
     pub fn title(&self) -> &'static str {
         match self {
             Panel::Grid { title, .. } | Panel::Table { title, .. } => title,

@@ -42,7 +42,6 @@ impl Unit {
     }
 }
 
-/// A parameter's name, description, range and default.
 #[derive(Clone, Debug)]
 pub struct Param {
     /// The name used in links, files and `--set`, e.g. `timeout_min`.
@@ -61,13 +60,10 @@ pub struct Param {
     pub rule: bool,
 }
 
-/// Why a parameter could not be set.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SettingError {
-    /// No such parameter.
     #[error("{}", t!("there is no setting called `{key}`. Available settings: {known}", key, known))]
     Unknown {
-        /// The requested key.
         key: String,
         /// The valid keys, separated by commas.
         known: String,
@@ -84,7 +80,6 @@ pub enum SettingError {
         /// A description of the valid values.
         wanted: String,
     },
-    /// The value is out of range.
     #[error("{}", t!("`{key}` is {found}, but should be {wanted}", key, found, wanted))]
     OutOfRange {
         key: &'static str,
@@ -209,7 +204,6 @@ pub trait Config: Clone + Default + 'static {
     /// Every parameter, in the order in which the page shows them.
     const PARAMS: &'static [Param] = &[];
 
-    /// Returns [`Config::PARAMS`].
     fn params() -> &'static [Param] {
         Self::PARAMS
     }
@@ -218,7 +212,6 @@ pub trait Config: Clone + Default + 'static {
     fn own_params(&self) -> &'static [Param] {
         Self::params()
     }
-    /// The value of `key`.
     fn get(&self, key: &str) -> Option<i64>;
     /// Sets `key` to `value`, which must be within range. Returns `false` if there is no such key.
     fn set(&mut self, key: &str, value: i64) -> bool;

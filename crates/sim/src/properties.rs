@@ -22,7 +22,6 @@ pub enum PropertyKind {
     Eventually(u64),
 }
 
-/// The name, description and kind of a property.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct PropertyDescription {
     /// The published name, e.g. `Election Safety`, and the id that links and lessons use.
@@ -33,7 +32,6 @@ pub struct PropertyDescription {
     pub kind: PropertyKind,
 }
 
-/// The current status of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum PropertyStatus {
@@ -65,7 +63,6 @@ pub struct Violation {
     pub property: usize,
     /// The instant just after the violating event.
     pub when: When,
-    /// The nodes involved.
     pub nodes: Vec<NodeId>,
     /// A description of the violation, including the offending values.
     pub line: StoryLine,

@@ -19,7 +19,6 @@ use super::value::{StagePosition, Value};
 use super::view::Message;
 use serde::Serialize;
 
-/// Describes one node in the roster.
 #[derive(Clone, Debug)]
 pub struct NodeSpec<P: Protocol> {
     /// The display name, e.g. `n1`.
@@ -67,14 +66,12 @@ pub struct NodeState<P: Protocol> {
     pub state: Option<P>,
     /// Persistent state.
     pub disk: P::Disk,
-    /// Whether the node is up, crashed or paused.
     pub health: super::value::Health,
     /// The node's fault, as a 1-based index into [`Protocol::BYZANTINE_FAULTS`], or 0 if the node is honest.
     pub fault: u8,
 }
 
 impl<P: Protocol> NodeState<P> {
-    /// Returns the node's Byzantine fault, if any.
     pub(super) fn byzantine_fault(&self) -> Option<&'static ByzantineFault> {
         P::BYZANTINE_FAULTS.get(usize::from(self.fault).checked_sub(1)?)
     }
@@ -94,16 +91,13 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     /// The state that survives a crash.
     type Disk: Clone + Serialize + std::fmt::Debug;
 
-    /// The kind of channel that connects the nodes.
     const LINK_KIND: LinkKind = LinkKind::Datagram;
-    /// The Byzantine faults that this protocol's nodes can have, if any.
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = &[];
 
     /// Returns the participating nodes, in id order.
     fn roster(config: &Self::Config) -> Vec<NodeSpec<Self>>;
     /// Creates a node's volatile state at boot or on restart. Only `cx.disk` survives a restart.
     fn start(kind: Self::Kind, cx: &mut Context<Self>) -> Self;
-    /// Handles an incoming message.
     fn on_message(&mut self, from: NodeId, message: Self::Message, cx: &mut Context<Self>);
     /// Handles an expired timer. By this point, the timer is no longer set.
     fn on_timer(&mut self, timer: Self::Timer, cx: &mut Context<Self>);
@@ -164,7 +158,6 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
 /// A handler's interface to the simulator. Effects are applied in order after the handler returns.
 #[derive(Debug)]
 pub struct Context<'a, P: Protocol> {
-    /// This node.
     pub me: NodeId,
     /// The time on this node's own clock, in µs. The clock might be skewed.
     pub now: Micros,
@@ -173,13 +166,11 @@ pub struct Context<'a, P: Protocol> {
     pub config: &'a P::Config,
     /// The persistent state, which survives a crash.
     pub disk: &'a mut P::Disk,
-    /// This node's Byzantine fault, if any.
     pub fault: Option<&'static ByzantineFault>,
     pub(super) rng: &'a mut RandomStream,
     pub(super) out: &'a mut HandlerEffects<P>,
 }
 
-/// The effects queued by a handler.
 #[derive(Debug)]
 pub(super) struct HandlerEffects<P: Protocol> {
     /// Outgoing messages. Each becomes `None` once the world has taken it.
@@ -202,7 +193,6 @@ pub(super) struct UntypedEffects {
     pub answered: Vec<(u32, Outcome)>,
     /// The operations that ended in this event.
     pub ended: Vec<u32>,
-    /// The id of the next operation.
     pub next_operation: u32,
     /// Whether the story is being recorded.
     pub listening: bool,
@@ -222,7 +212,6 @@ impl<P: Protocol> Default for HandlerEffects<P> {
 }
 
 impl<P: Protocol> Context<'_, P> {
-    /// Sends a message.
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         self.out.outbox.receivers.push(to);
         self.out.sends.push(Some(message));
@@ -259,12 +248,10 @@ impl<P: Protocol> Context<'_, P> {
         NodeId((drawn + u64::from(drawn >= but)) as u16)
     }
 
-    /// Whether this node has the given Byzantine fault.
     pub fn has_byzantine_fault(&self, fault: &ByzantineFault) -> bool {
         self.fault.is_some_and(|mine| mine.id == fault.id)
     }
 
-    /// Returns `true` with the given probability.
     pub fn random_bool(&mut self, chance: Probability) -> bool {
         self.rng.random_bool(chance)
     }

@@ -65,12 +65,10 @@ impl Queue {
         self.heap.push(Reverse(QueueEntry { at, seq, due }));
     }
 
-    /// Returns the earliest entry without removing it.
     pub fn peek(&self) -> Option<QueueEntry> {
         self.heap.peek().map(|key| key.0)
     }
 
-    /// Removes and returns the earliest entry.
     pub fn pop(&mut self) -> Option<QueueEntry> {
         self.heap.pop().map(|key| key.0)
     }

@@ -43,7 +43,6 @@ impl RandomStream {
         if low >= high { low } else { self.0.random_range(low..=high) }
     }
 
-    /// Returns `true` with the given probability.
     pub fn random_bool(&mut self, chance: Probability) -> bool {
         chance.is_hit_by_draw(self.0.next_u32())
     }

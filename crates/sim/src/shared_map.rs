@@ -47,7 +47,6 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
         Some(&mut Rc::make_mut(&mut self.chunks[chunk])[place].1)
     }
 
-    /// Inserts `value` for `key`, replacing any existing value.
     pub fn insert(&mut self, key: K, value: V) {
         match self.place(&key) {
             (chunk, Ok(place)) => Rc::make_mut(&mut self.chunks[chunk])[place].1 = value,

@@ -70,7 +70,6 @@ impl<T: Clone> SharedVec<T> {
         self.get(self.len.checked_sub(1)?)
     }
 
-    /// Appends an entry.
     pub fn push(&mut self, entry: T) {
         if (self.len - self.first).is_multiple_of(CHUNK) {
             self.chunks.push(Rc::new(Vec::with_capacity(CHUNK)));
@@ -89,7 +88,6 @@ impl<T: Clone> SharedVec<T> {
         self.push(point);
     }
 
-    /// Keeps the first `len` entries.
     pub fn truncate(&mut self, len: usize) {
         if len >= self.len {
             return;

@@ -11,7 +11,6 @@ use std::borrow::Borrow;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SortedMap<K, V>(Vec<(K, V)>);
 
-/// A set backed by a sorted vector.
 pub type SortedSet<K> = SortedMap<K, ()>;
 
 impl<K, V> Default for SortedMap<K, V> {
@@ -45,7 +44,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.place(key).is_ok()
     }
 
-    /// Inserts `value` for `key`, replacing any existing value.
     pub fn insert(&mut self, key: K, value: V) {
         match self.place(&key) {
             Ok(place) => self.0[place].1 = value,
@@ -53,7 +51,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    /// Removes `key` and returns its value, if any.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,

@@ -8,12 +8,10 @@ use super::protocol::{Context, HandlerEffects, NodeState, Protocol};
 use super::rng::RandomStream;
 use super::value::Health;
 
-/// An event for a node to handle.
 #[derive(Debug)]
 pub enum NodeEvent<P: Protocol> {
     /// The node boots or restarts. Only its disk survives a restart.
     Start(P::Kind),
-    /// A message arrives.
     Message(NodeId, P::Message),
     /// A timer fires and is no longer set.
     Timer(P::Timer),

@@ -101,9 +101,7 @@ macro_rules! narrate {
 /// A sentence of the story.
 #[derive(Clone, Debug, Serialize)]
 pub struct StoryLine {
-    /// The template's id.
     pub id: &'static str,
-    /// The template's text.
     #[serde(skip)]
     pub text: &'static str,
     /// The milestone that this line marks, if any.

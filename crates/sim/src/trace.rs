@@ -19,16 +19,13 @@ use netsplit_text::Label;
 use serde::Serialize;
 use std::ops::Range;
 
-/// The kind of a recorded event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum EventKind {
     /// The node booted.
     Start,
     /// The message with this number arrived.
     Deliver(u64),
-    /// A timer fired.
     Timer(&'static str),
-    /// The node received a command.
     Command,
     /// A stream link broke.
     Disconnect(NodeId),
@@ -61,7 +58,6 @@ impl EventRecord {
     }
 }
 
-/// Why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum LossReason {
     /// The network lost the message at random.
@@ -74,7 +70,6 @@ pub enum LossReason {
     Dropped,
 }
 
-/// The fate of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum DeliveryStatus {
     /// In flight or held.
@@ -84,7 +79,6 @@ pub enum DeliveryStatus {
     Lost(LossReason),
 }
 
-/// A recorded message.
 #[derive(Clone, Debug, Serialize)]
 pub struct MessageRecord {
     pub name: MessageId,
@@ -110,7 +104,6 @@ impl MessageRecord {
     }
 }
 
-/// A recorded input.
 #[derive(Clone, Debug, Serialize)]
 pub struct InputRecord {
     /// The instant at which the input was applied.
@@ -151,9 +144,7 @@ pub struct AppearanceChange {
     /// The number of inputs applied so far.
     pub inputs: u64,
     pub node: NodeId,
-    /// The node's new appearance.
     pub glyph: Glyph,
-    /// Whether the node is up, crashed or paused.
     pub health: Health,
 }
 
@@ -182,7 +173,6 @@ pub struct Traffic {
     pub messages: u64,
     /// The total size of the messages sent.
     pub bytes: u64,
-    /// The number of messages lost.
     pub lost: u64,
 }
 
@@ -321,7 +311,6 @@ impl Trace {
         self.forgotten.traffic.lost += (late - losses.len()) as u64;
     }
 
-    /// Returns the total size of all messages.
     pub fn total_message_bytes(&self) -> u64 {
         self.forgotten.traffic.bytes + self.blocks.iter().map(|block| block.bytes).sum::<u64>()
     }

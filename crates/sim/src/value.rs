@@ -67,10 +67,8 @@ pub enum Tone {
     Byzantine,
 }
 
-/// Whether a node is up, crashed or paused.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Health {
-    /// Running.
     #[default]
     Up,
     /// Crashed. The node has lost its memory but keeps its disk.

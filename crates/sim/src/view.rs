@@ -18,12 +18,10 @@ use serde::Serialize;
 use std::fmt::Debug;
 use std::sync::{Mutex, PoisonError};
 
-/// The appearance of a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct MessageStyle {
     /// The message type, named as in the paper where possible, e.g. `AppendEntries`.
     pub kind: Label,
-    /// Request, reply or rejection.
     pub form: MessageRole,
     pub tone: Tone,
     /// Whether this is routine traffic, such as an empty heartbeat. Routine messages pass quickly and are
@@ -65,7 +63,6 @@ impl MessageStyle {
     }
 }
 
-/// Whether a message is a request, a reply or a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum MessageRole {
     /// Drawn as a filled dot.
@@ -78,7 +75,6 @@ pub enum MessageRole {
 
 /// A protocol's messages. By default, they are shown as `Debug` prints them. For an enum, see `messages!`.
 pub trait Message: Clone + Debug + Serialize + 'static {
-    /// Returns the message's appearance.
     fn style(&self) -> MessageStyle {
         MessageStyle::request(variant_name(self).unwrap_or("message"), Tone::Follow)
     }
@@ -185,7 +181,6 @@ pub struct NodeContext<'a, P: Protocol> {
     /// Persistent state.
     pub disk: &'a P::Disk,
     pub config: &'a P::Config,
-    /// The node's Byzantine fault, if any.
     pub fault: Option<&'static ByzantineFault>,
 }
 

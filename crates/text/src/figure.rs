@@ -2,7 +2,6 @@
 
 use super::spoken;
 
-/// Returns the decimal separator of the current language.
 pub fn decimal_mark() -> char {
     spoken().marks.0
 }

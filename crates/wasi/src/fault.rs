@@ -9,20 +9,24 @@ const BUILD: &str = "GOOS=wasip1 GOARCH=wasm go build -o node.wasm";
 /// Why a program can't run. The caller adds the node and its last input to the message.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Fault {
-    /// The file is something other than WebAssembly.
     NotWebAssembly,
-    /// The module is invalid.
-    Broken { why: String },
+    Broken {
+        why: String,
+    },
     /// The module or its table is over the limit.
     TooLarge,
     /// The module was built with `GOOS=js`.
     BuiltForJavaScript,
     /// The module imports something that isn't in WASI preview 1.
-    UnknownImport { name: String },
+    UnknownImport {
+        name: String,
+    },
     /// The module doesn't look like Go's, so we can't suspend it.
     OtherShape,
     /// The engine couldn't compile or instantiate a valid module.
-    Engine { why: String },
+    Engine {
+        why: String,
+    },
     /// A step used up its fuel.
     EndlessLoop,
     /// A step blocked the page for too long. This depends on the machine.
@@ -33,18 +37,20 @@ pub enum Fault {
     Flood,
     /// Too much input is waiting to be read.
     UnreadInput,
-    /// The memory couldn't grow.
     OutOfMemory,
-    /// Calls were nested too deeply.
     StackOverflow,
     /// The files are too large or too many.
     DiskFull,
     /// An instruction trapped. Engines describe traps differently, so there are no details.
     Trap,
     /// The program panicked, or Go's runtime reported a fatal error.
-    Panic { message: String },
-    /// The program exited.
-    Exit { status: u32, last_log_line: String },
+    Panic {
+        message: String,
+    },
+    Exit {
+        status: u32,
+        last_log_line: String,
+    },
 }
 
 impl Fault {

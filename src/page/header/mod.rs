@@ -17,7 +17,6 @@ use yew::prelude::*;
 /// What a page adds to the common header.
 #[derive(Default)]
 pub struct HeaderExtras {
-    /// The link that skips to the page's content.
     pub skip_link: Html,
     /// Replaces the site's name on small screens and in presenter mode.
     pub title: Option<String>,

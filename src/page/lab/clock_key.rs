@@ -6,7 +6,6 @@ use netsplit_engine::controls::Playback;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// With more nodes than this, the key names only the first and the last.
 const NAMED_ENTRIES_MAX: usize = 9;
 
 /// Renders the nodes' names in the order of their entries, while the reader has vector clocks switched on.

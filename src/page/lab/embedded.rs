@@ -31,7 +31,6 @@ impl LabPage {
         }
     }
 
-    /// Renders the lab in its embedded layout.
     pub(super) fn embedded_view(
         &self,
         ctx: &Context<Self>,

@@ -15,7 +15,6 @@ pub enum HostMode {
     Page,
     /// Rendered only for benchmarking, without touching the URL or handling keys.
     Measured,
-    /// Embedded in a host page.
     Embedded(Rc<EmbedOptions>),
 }
 
@@ -84,7 +83,6 @@ impl EmbedControls {
     }
 }
 
-/// The host page's options and callbacks for an embedded lab.
 pub struct EmbedOptions {
     pub controls: EmbedControls,
     pub shows_pseudocode: bool,

@@ -39,7 +39,6 @@ use pending_commands::CommandWaitingForRole;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Properties of [`LabPage`].
 #[derive(Properties)]
 pub struct Props {
     /// The route that opened the page.
@@ -54,23 +53,18 @@ impl PartialEq for Props {
     }
 }
 
-/// An event handled by the lab page.
 pub enum Event {
     /// A message from a child component.
     Do(Msg),
     /// An animation frame, with the seconds elapsed since the previous one.
     Frame(f64),
-    /// The stage was resized.
     Size(f64, f64),
     /// The page is in the document, and its stage has been measured.
     Mounted,
     /// The stage has been painted for the first time.
     Painted,
-    /// A key was pressed.
     Key(KeyboardEvent),
-    /// The banner was dismissed.
     CloseNotice,
-    /// The caption was dismissed.
     CloseCaption,
     /// The panels finished loading, or failed to load.
     Loaded(Result<lab_panels::CreateLabPanels, LoadError>),
@@ -78,9 +72,7 @@ pub enum Event {
     ControlsLoaded(Result<(), LoadError>),
     /// Tries to load the panels or controls again.
     Again,
-    /// An event for the panels around the stage.
     Panels(lab_panels::Event),
-    /// A command from the host page.
     HostCommand(HostCommand),
     /// Resumes catching up, and continues to run the host page's queued commands.
     ResumeHostCommands,
@@ -298,7 +290,6 @@ impl LabPage {
         self.playback.player()
     }
 
-    /// Returns whether the panels are still loading.
     fn is_loading(&self) -> bool {
         self.panels.is_none() && self.unloaded.is_none() && !self.place.is_embedded()
     }

@@ -18,7 +18,6 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A link to one of the lessons on a topic.
 #[derive(PartialEq)]
 pub struct LessonLink {
     pub address: String,

@@ -14,7 +14,6 @@ use netsplit_lessons::{Answer, Guide, OffScript, Preview, State, TaskProgress, s
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// The lesson state needed to render the card.
 pub struct LessonCardProps<'a> {
     pub id: &'a str,
     /// Tracks the reader's progress through the lesson.

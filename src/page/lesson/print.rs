@@ -289,7 +289,6 @@ fn question(asked: &Asked<Figure>) -> Html {
     }
 }
 
-/// Renders a section of the summary.
 fn section(section: &Section) -> Html {
     html! { <section class="recap"><h2>{ &section.heading }</h2>{ section_prose(section) }</section> }
 }

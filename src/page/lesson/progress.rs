@@ -6,7 +6,6 @@ use netsplit_lessons::progress::{Progress, of, with};
 /// The storage key for lesson progress.
 const STORED: &str = "netsplit.lessons";
 
-/// Returns the reader's stored progress in a lesson.
 pub fn load_progress(id: &str) -> Progress {
     of(&platform::stored(STORED).unwrap_or_default(), id)
 }

@@ -90,7 +90,6 @@ pub enum Form {
 }
 
 pub enum Event {
-    /// A file was chosen or dropped.
     Chosen(File),
     /// The file's text finished loading, or failed to load.
     Loaded(Result<Source, String>),
@@ -113,7 +112,6 @@ pub struct OwnRunsPage {
     is_overview: bool,
     pattern: String,
     reading: Option<Rc<Reading>>,
-    /// The error from loading the last file, if any.
     error: Option<String>,
     is_loading: bool,
     /// The hints with which a file is being parsed. That task goes on only while they exist.

@@ -27,7 +27,6 @@ pub struct Props {
 #[derive(Clone, Copy, PartialEq)]
 pub struct SelectedLine(pub u32);
 
-/// The properties shared by every part of the viewer.
 #[derive(Clone, Properties, PartialEq)]
 pub struct PartProps {
     pub opened: Rc<Opened>,

@@ -27,7 +27,6 @@ pub struct WorkbenchProps {
     /// The player for the lab that runs the program.
     pub player: PlayerHandle,
     pub selection: Option<Selection>,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 

@@ -34,14 +34,12 @@ const SPAN: f64 = 400.0;
 /// How long the search measurement runs, in ms.
 const SEARCH_MEASUREMENT_MS: f64 = 3_000.0;
 
-/// A single benchmark result.
 #[derive(Clone, PartialEq)]
 pub struct Measurement {
     what: String,
     value: String,
 }
 
-/// The benchmark page.
 pub struct BenchmarkPage {
     figures: Vec<Measurement>,
     /// The frame-time measurement in progress, if any.
@@ -71,7 +69,6 @@ struct SearchMeasurement {
     first: Option<(f64, SearchProgress)>,
 }
 
-/// An event handled by the benchmark page.
 pub enum Event {
     /// *Measure* was pressed.
     Start,
@@ -83,7 +80,6 @@ pub enum Event {
     Told(WorkerUpdate),
     /// Ends the previous frame-time trial and starts the trial at this index.
     Frames(usize),
-    /// *Copy* was pressed.
     Copy,
 }
 

@@ -16,7 +16,6 @@ use yew::prelude::*;
 /// A function that renders the glossary. The terms must already be loaded.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// The lazily loaded glossary page.
 pub static GLOSSARY: Lazy<Draw> = lazy!(glossary: Draw = |key, _| html! { <Glossary {key} /> });
 
 /// A term, its definition and the labs that use it.

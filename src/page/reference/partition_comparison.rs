@@ -16,11 +16,9 @@ use yew::prelude::*;
 
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// The lazily loaded comparison page.
 pub static SPLIT: Lazy<Draw> =
     lazy!(split: Draw = |key, route| html! { <PartitionComparisonPage {key} {route} /> });
 
-/// Properties of [`PartitionComparisonPage`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     route: Rc<Route>,
@@ -37,7 +35,6 @@ pub struct PartitionComparisonPage {
 
 /// The outcome of loading a lab.
 pub enum Event {
-    /// A lab has finished loading.
     Loaded,
     /// A lab failed to load, for the given reason.
     Unloaded(String),
@@ -110,7 +107,6 @@ impl Component for PartitionComparisonPage {
     }
 }
 
-/// Returns the column headings.
 fn heads() -> [String; 6] {
     [
         t!("Strategy").to_owned(),

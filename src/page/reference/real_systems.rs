@@ -23,7 +23,6 @@ pub static SYSTEMS: Lazy<Draw> = lazy!(systems: Draw = |key, route| {
     html! { <Systems {key} {id} /> }
 });
 
-/// Properties of [`Systems`].
 #[derive(Properties, PartialEq)]
 struct Props {
     /// The id of the system to show, or `None` to show every system.

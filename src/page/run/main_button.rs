@@ -11,7 +11,6 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct MainButtonProps {
     pub player: PlayerHandle,
-    /// The selected node.
     #[prop_or_default]
     pub node: Option<NodeId>,
     #[prop_or_default]

@@ -117,7 +117,6 @@ fn leave() -> Callback<MouseEvent> {
     })
 }
 
-/// Properties of [`TimeSlider`].
 #[derive(Properties, PartialEq)]
 struct RailProps {
     /// The slider's maximum value, in ms. The `ms` field holds the time shown.

@@ -21,7 +21,6 @@ pub fn is_solved(solved: &str, lab: &str, id: &str) -> bool {
     solved.split(' ').any(|known| known == word(lab, id))
 }
 
-/// Marks this run's challenge as solved.
 pub fn mark_current_challenge_solved(player: &Player) {
     if let Some(challenge) = current_challenge(player) {
         mark_solved(player.lab().about.id, challenge.id);

@@ -43,7 +43,6 @@ impl<P: PartialEq> Part for Drawn<P> {
     }
 }
 
-/// Properties of [`LazyView`].
 #[derive(Properties)]
 pub struct Props {
     part: Rc<dyn Part>,
@@ -55,11 +54,9 @@ impl PartialEq for Props {
     }
 }
 
-/// An event handled by [`LazyView`].
 pub enum Event {
     /// The code finished loading, or failed to load.
     Loaded(Result<(), LoadError>),
-    /// *Try again* was pressed.
     Again,
 }
 
@@ -96,7 +93,6 @@ impl Component for LazyView {
     }
 }
 
-/// Renders a load error with a button to try again.
 pub fn load_error_view(why: &LoadError, again: Callback<MouseEvent>) -> Html {
     html! {
         <div class="card missing" role="alert">

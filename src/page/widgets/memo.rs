@@ -33,7 +33,6 @@ impl<P: PartialEq + 'static> Part for Drawn<P> {
     }
 }
 
-/// Properties of [`Memo`].
 #[derive(Properties)]
 pub struct Props {
     part: Rc<dyn Part>,

@@ -5,7 +5,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-/// Properties of [`Menu`].
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {
     pub class: &'static str,

@@ -21,7 +21,6 @@ pub fn is_dark() -> bool {
     }
 }
 
-/// Applies the current theme to the page.
 pub fn apply_current_theme() {
     platform::set_root_attribute("data-theme", if is_dark() { "dark" } else { "light" });
 }

@@ -14,7 +14,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-/// A Rust source file.
 pub struct Source {
     /// The path relative to the project root, such as `crates/sim/src/rng.rs`.
     pub path: String,

@@ -7,7 +7,6 @@ use std::ops::Range;
 /// The most characters in a line of prose.
 const WIDTH: usize = 110;
 
-/// A mistake in a text file.
 #[derive(Debug, PartialEq)]
 pub struct Problem {
     place: String,

@@ -12,7 +12,6 @@ pub(crate) const SHARED_GLOSSARY: &str = "crates/labs/glossary.md";
 /// The file that lists the incidents in the order of the home page, each as its lab and its scene.
 pub const INCIDENT_ORDER: &str = "crates/labs/incidents.txt";
 
-/// The kinds of text file.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum FileKind {
     About,

@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct Change {
     /// The text as it currently appears in the source.
     pub old: String,
-    /// The replacement text.
     pub new: String,
 }
 

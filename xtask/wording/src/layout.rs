@@ -58,7 +58,6 @@ fn last_space(text: &str, letters: usize) -> Option<usize> {
     text[..end].rfind(' ').map(|space| space + 1)
 }
 
-/// Escapes `text` for use in a string literal.
 pub fn escape(text: &str) -> String {
     text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n")
 }

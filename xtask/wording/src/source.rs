@@ -11,12 +11,10 @@ use std::path::{Path, PathBuf};
 const SPEAKING: &[&str] = &["crates", "src"];
 const SILENT: &[&str] = &["crates/harness", "crates/text", "crates/catalogue/build.rs"];
 
-/// A source file.
 #[derive(Debug)]
 pub struct Source {
     /// The file's path, relative to the workspace root.
     pub path: String,
-    /// The file's contents.
     pub code: String,
     /// The file's tokens, excluding test code. A lab's text file has none.
     pub tokens: Vec<TokenTree>,

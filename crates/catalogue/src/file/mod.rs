@@ -30,7 +30,6 @@ use std::collections::BTreeMap;
 
 pub use crate::file::print::write;
 
-/// An error from reading a scenario file.
 #[derive(Debug, thiserror::Error)]
 pub enum FileError {
     /// The file isn't valid JSON or doesn't match the schema.
@@ -39,7 +38,6 @@ pub enum FileError {
     /// The file has an unsupported format version.
     #[error("it says version {0}; this program reads version {VERSION}")]
     Version(u32),
-    /// A setting is invalid.
     #[error("in `config`: {0}")]
     Setting(#[from] SettingError),
     /// An input could not be parsed.
@@ -54,7 +52,6 @@ pub enum FileError {
     /// The time in `show` is out of range.
     #[error("in `show`: `at_ms` is {0}, but should be a number of milliseconds from 0")]
     Show(f64),
-    /// The scenario is not valid for its lab.
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
 }

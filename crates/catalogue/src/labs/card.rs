@@ -4,13 +4,11 @@
 
 use netsplit_kit::lab::About;
 
-/// The basic metadata that identifies a lab.
 pub struct Card {
     /// The lab's id in links, such as `raft`.
     pub id: &'static str,
     /// Another name that links accept.
     pub standard_name: Option<&'static str>,
-    /// The lab's display name.
     pub title: &'static str,
     /// The lab's family. Labs in the same family can be compared side by side.
     pub family: Option<&'static str>,
@@ -36,7 +34,6 @@ pub struct Summary {
     pub hook: &'static str,
 }
 
-/// The searchable contents of a lab.
 pub struct Contents {
     /// Alternative search terms for the lab.
     pub also: &'static str,
@@ -46,7 +43,6 @@ pub struct Contents {
     pub pars: Vec<u16>,
 }
 
-/// The id and title of a scene, comparison or challenge.
 pub struct Title {
     /// The id used in links, such as `leader-dies`.
     pub id: &'static str,

@@ -6,7 +6,6 @@ use std::cmp::Reverse;
 /// The number of words that a snippet has before the match, and in total.
 const SNIPPET_WORDS: (usize, usize) = (4, 24);
 
-/// A section of a chapter.
 pub struct Section {
     /// The address, relative to Netsplit's page.
     pub address: String,

@@ -35,7 +35,6 @@ use netsplit_storage::{caches, chord, dfs, mapreduce, placement, shards, streams
 use netsplit_time::{broadcast, clock_sync, clocks, snapshots};
 use netsplit_transactions::{acid, atomic_commit, optimistic, saga, spanner};
 
-/// A lab's entry in the registry.
 struct Entry {
     card: Card,
     lab: Lazy<&'static Lab>,
@@ -153,7 +152,6 @@ labs! {
     broadcast, broadcast: CODE;
 }
 
-/// Returns the cards of all labs.
 pub fn cards() -> impl Iterator<Item = &'static Card> {
     LABS.iter().map(|entry| &entry.card)
 }

@@ -14,7 +14,6 @@ use std::sync::{Mutex, PoisonError};
 pub static PLAYGROUND: Card =
     Card { id: PLAYGROUND_ID, standard_name: None, title: msg!("Playground"), family: None };
 
-/// The entry point to the playground's lazily loaded code.
 pub struct Playground {
     pub examples: &'static [Example],
     pub exercises: &'static [Exercise],

@@ -25,7 +25,6 @@ use serde::Serialize;
 #[derive(Debug, PartialEq, Eq)]
 pub struct Strategy {
     pub lab: &'static str,
-    /// A short display name.
     pub name: &'static str,
     /// The lab settings that select this strategy.
     settings: &'static [Setting],
@@ -77,7 +76,6 @@ pub const STRATEGIES: [Strategy; 11] = [
 /// The search budget of the linearizability checker. A history here has at most ten operations.
 const LIMIT: u64 = 100_000;
 
-/// The outcome of a write, as seen by its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Answer {
@@ -149,7 +147,6 @@ impl WritesOutcome {
     }
 }
 
-/// The result of running a strategy through the partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionResult {
     /// The outcome of the write made before the partition.

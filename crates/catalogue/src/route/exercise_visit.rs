@@ -20,7 +20,6 @@ pub enum Evidence {
 pub struct ExerciseVisit {
     /// The URL of the exercise to return to.
     pub exercise: String,
-    /// The part of the page to open.
     pub evidence: Evidence,
 }
 

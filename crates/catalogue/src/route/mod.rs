@@ -72,14 +72,12 @@ pub enum Route {
     Notes(String),
     /// A lesson at a given step. The router doesn't check that the lesson exists.
     Lesson {
-        /// The lesson to open.
         which: LessonSource,
         /// The zero-based index of the step.
         step: usize,
     },
 }
 
-/// Where a lesson comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonSource {
     /// A built-in lesson, by id.
@@ -93,16 +91,12 @@ pub enum LessonSource {
     },
 }
 
-/// An error from parsing a route.
 #[derive(Debug, PartialEq, thiserror::Error)]
 pub enum RouteError {
-    /// The link payload could not be decoded.
     #[error(transparent)]
     Link(#[from] LinkError),
-    /// The scenario that the URL describes is invalid.
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
-    /// A setting in the URL is invalid.
     #[error("{}", t!("a setting is wrong: {why}", why = .0))]
     Setting(#[from] SettingError),
     /// The playground has no such example or exercise.

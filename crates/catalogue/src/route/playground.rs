@@ -10,7 +10,6 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 /// The query parameters that select the source code.
 const SOURCE_KEYS: [&str; 3] = ["example", "exercise", "code"];
 
-/// The error returned for an unknown example or exercise.
 #[derive(Debug, PartialEq, thiserror::Error)]
 #[error("{}", t!("the playground has no example or exercise called `{id}`. Choose one of these: {known}", id, known))]
 pub struct UnknownSample {

@@ -18,7 +18,6 @@ const NAME_MAX: usize = 40;
 /// The highest tick allowed.
 const TICK_MAX: u32 = 1_000_000;
 
-/// An error from parsing a board.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AddressError {
     /// A bar doesn't consist of a client, a time span and steps.

@@ -11,7 +11,6 @@ use std::rc::Rc;
 /// URL.
 const RUN_MAX: usize = 100;
 
-/// An error from converting a history into a board.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NotOnBoard {
     /// An operation can't be shown as reads and writes.

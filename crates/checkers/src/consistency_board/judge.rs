@@ -7,7 +7,6 @@ use super::{Board, Spot};
 use crate::sessions::Guarantee;
 use netsplit_sim::PropertyStatus;
 
-/// A consistency model's verdict on a board.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Judged {
     /// The model allows the history, and this order explains every read. For models that only order writes,
@@ -21,7 +20,6 @@ pub enum Judged {
     Unknown(UnknownReason),
 }
 
-/// The reason why the checker could not reach a verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UnknownReason {
     /// The guarantee can't be judged, because it is checked together with the given companion guarantee,

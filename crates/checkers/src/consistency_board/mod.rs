@@ -35,7 +35,6 @@ pub use part::{ForbiddenPart, smallest_forbidden_part};
 
 use std::rc::Rc;
 
-/// The maximum number of bars on a board.
 pub const BARS_MAX: usize = 1_000;
 
 /// A single read or write on the key-value store.
@@ -93,9 +92,7 @@ impl BoardOperation {
 /// A history of client operations. Each client runs one operation at a time, so its bars never overlap.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Board {
-    /// The names of the clients.
     pub clients: Vec<Rc<str>>,
-    /// The operations of all clients.
     pub bars: Vec<BoardOperation>,
 }
 

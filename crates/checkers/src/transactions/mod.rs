@@ -34,7 +34,6 @@ pub enum Objects {
     Registers,
 }
 
-/// How a transaction ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
     /// The transaction took effect.

@@ -10,7 +10,6 @@ use crate::slices::{pause_if, pause_sometimes};
 use crate::visited::Bits;
 use std::collections::BTreeSet;
 
-/// The result of the search.
 pub enum Outcome {
     /// The events in an order that explains every read.
     Found(Vec<usize>),

@@ -70,7 +70,6 @@ struct Search<'a> {
     after: &'a [Vec<&'a Edge>],
     earliest: &'a [u64],
     start: usize,
-    /// The maximum number of edges in the path.
     edges_max: usize,
 }
 

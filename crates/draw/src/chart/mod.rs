@@ -6,7 +6,6 @@ mod view;
 
 pub use view::{chart, swatch};
 
-/// The title and range of an axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
     /// The axis title, including the unit, such as `Time without a leader, ms`.
@@ -21,15 +20,11 @@ pub struct Axis {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
     pub x: f64,
-    /// The measured value.
     pub y: f64,
-    /// The interval's lower end.
     pub low: f64,
-    /// The interval's upper end.
     pub high: f64,
 }
 
-/// The geometry of a chart item.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
     /// A cumulative distribution, as ascending (x, percentage) pairs. Its marker is drawn at the median.
@@ -61,12 +56,9 @@ pub struct Item {
     pub shape: Shape,
 }
 
-/// A chart's axes and the items to plot.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
-    /// The horizontal axis.
     pub x: Axis,
-    /// The vertical axis.
     pub y: Axis,
     /// The items, in back-to-front order.
     pub items: Vec<Item>,

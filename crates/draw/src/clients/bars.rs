@@ -14,7 +14,6 @@ pub const ROW: f64 = 26.0;
 /// The height of a client's heading, in px.
 pub const HEAD: f64 = 6.0;
 
-/// One operation's bar.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PlacedBar {
     /// The operation's index in the history.

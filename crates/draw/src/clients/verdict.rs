@@ -16,7 +16,6 @@ pub const JUDGED_MAX: usize = 400;
 /// The number of configurations to explore before the search gives up.
 const LIMIT: u64 = 20_000;
 
-/// The result of checking a history.
 #[derive(Debug, PartialEq)]
 pub struct Judgement {
     /// The linearizability verdict, with the linearization points.

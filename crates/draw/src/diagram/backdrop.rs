@@ -103,7 +103,6 @@ pub fn patterns(id: &str) -> Html {
     html! { <>{ for hatchings.into_iter().map(pattern) }</> }
 }
 
-/// Draws the ticks of the time axis.
 pub fn ticks(area: &Area) -> Html {
     let step = tick_step(area.scale);
     let (from, until) = area.span();

@@ -113,13 +113,11 @@ pub struct Mark {
     /// The time of the input, in µs.
     pub at: Micros,
     pub sign: MarkSymbol,
-    /// The mark's label.
     pub words: String,
     /// Whether there is room to show the label.
     pub shown: bool,
 }
 
-/// The maximum number of marks drawn.
 const MARKS_MAX: usize = 150;
 /// The approximate width of a character in a mark's label, in px.
 const LETTER: f64 = 6.6;

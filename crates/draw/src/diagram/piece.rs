@@ -73,7 +73,6 @@ pub fn dot(dot: &Dot) -> Html {
     html! { <circle key={n.clone()} class={class} data-event={n} cx={px(dot.x)} cy={px(dot.y)} r={radius} /> }
 }
 
-/// Returns the CSS class for an emphasis.
 pub fn light_class(light: Emphasis) -> Option<&'static str> {
     match light {
         Emphasis::Plain => None,

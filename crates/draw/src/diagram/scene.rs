@@ -32,7 +32,6 @@ const BESIDE: [f64; 2] = [-9.0, 18.0];
 /// labels.
 const GAP_NEEDED: [f64; 2] = [19.0, 41.0];
 
-/// The level of detail at which events are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {
     /// One dot per event.
@@ -43,7 +42,6 @@ pub enum Detail {
     Density,
 }
 
-/// The size of an event's dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Size {
     /// A routine event.
@@ -56,10 +54,8 @@ pub enum Size {
     Milestone,
 }
 
-/// The dot that represents an event.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
-    /// The event's number.
     pub n: u64,
     /// The offset from the chunk's left edge, in px.
     pub x: f64,
@@ -71,7 +67,6 @@ pub struct Dot {
     pub found: bool,
 }
 
-/// The line style of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stroke {
     /// Routine messages are faint.

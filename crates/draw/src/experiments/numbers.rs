@@ -13,7 +13,6 @@ const Z95: f64 = 1.96;
 /// The results at one point of an experiment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The point's label.
     pub label: String,
     /// The number of trials run at this point.
     pub trials: u64,
@@ -30,7 +29,6 @@ pub struct Row {
 /// The chart data for one measure at one point.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawn {
-    /// The published result, if there is one.
     pub published: Option<PublishedFigure>,
     /// If the measure is a time, its cumulative distribution, in per cent.
     pub steps: Vec<(f64, f64)>,

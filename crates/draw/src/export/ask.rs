@@ -9,15 +9,12 @@ pub const SIZE: (f64, f64) = (960.0, 640.0);
 /// The height of a diagram exported without the stage, in px.
 const DIAGRAM: f64 = 320.0;
 
-/// The raw values of the export form.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FigureForm {
     pub what: FigureContent,
     /// Whether to export PNG rather than SVG.
     pub png: bool,
-    /// The scale factor, as typed.
     pub scale: String,
-    /// Whether to use the dark theme.
     pub dark: bool,
     /// The diagram's start time in ms. If both times are empty, the diagram shows the period leading up to
     /// the playhead.
@@ -27,7 +24,6 @@ pub struct FigureForm {
 }
 
 impl FigureForm {
-    /// Creates a form with the default values.
     pub fn new(dark: bool) -> Self {
         let from = String::new();
         let until = String::new();

@@ -26,12 +26,9 @@ use style::{Element, Pairs, Sheet, get};
 use write::Writer;
 use yew::Html;
 
-/// What a figure shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FigureContent {
-    /// Only the stage.
     Stage,
-    /// Only the space-time diagram.
     Diagram,
     /// The stage, and the diagram below it.
     Both,
@@ -40,7 +37,6 @@ pub enum FigureContent {
 /// The minimum and maximum scale of a figure.
 pub const SCALE: (f64, f64) = (0.5, 8.0);
 
-/// Options for rendering a figure.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct FigureOptions {
     pub what: FigureContent,
@@ -48,7 +44,6 @@ pub struct FigureOptions {
     pub size: (f64, f64),
     /// The factor by which `size` is scaled in the output.
     pub scale: f64,
-    /// Whether to use the dark theme.
     pub dark: bool,
     /// Whether to use larger text and strokes on the stage, for slides.
     pub big: bool,
@@ -57,7 +52,6 @@ pub struct FigureOptions {
     pub span: Option<(Micros, Micros)>,
 }
 
-/// An error from rendering a figure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FigureError {
     /// The run has too many nodes to give each one a lane.
@@ -85,7 +79,6 @@ pub enum FigureError {
 /// A finished figure.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SvgFile {
-    /// The SVG source.
     pub svg: String,
     /// The width and height after scaling, in px.
     pub size: (f64, f64),

@@ -42,7 +42,6 @@ const FONTS: [(&str, &str); 2] =
 /// Name-value pairs with unique names.
 pub type Pairs = Vec<(String, String)>;
 
-/// Sets the value of `name`, replacing any previous value.
 pub fn set(pairs: &mut Pairs, name: &str, value: String) {
     match pairs.iter_mut().find(|(known, _)| known == name) {
         Some((_, old)) => *old = value,
@@ -50,7 +49,6 @@ pub fn set(pairs: &mut Pairs, name: &str, value: String) {
     }
 }
 
-/// Returns the value of `name`, if it is set.
 pub fn get<'p>(pairs: &'p Pairs, name: &str) -> Option<&'p str> {
     pairs.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
 }

@@ -39,7 +39,6 @@ const KEPT: [&str; 26] = [
 /// Serialises drawings with the styles from a sheet inlined.
 pub struct Writer<'s> {
     pub sheet: &'s Sheet<'s>,
-    /// The SVG written so far.
     pub out: String,
 }
 

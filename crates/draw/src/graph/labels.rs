@@ -19,7 +19,6 @@ const PLACES: [f64; 9] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82];
 /// Candidate distances between a label and its arrow, in px. Each is tried on both sides.
 const ROOM: [f64; 2] = [4.0, 14.0];
 
-/// A positioned label.
 pub struct Label {
     pub text: String,
     pub middle: Point,

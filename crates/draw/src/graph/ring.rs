@@ -4,7 +4,6 @@
 use crate::stage::geometry::{Point, Rect};
 use netsplit_sim::DependencyGraph;
 
-/// The maximum number of nodes shown.
 const SHOWN: usize = 12;
 /// The height of a node, in px.
 pub const HEIGHT: f64 = 26.0;

@@ -104,7 +104,6 @@ pub fn drawing(moment: &Moment, size: (f64, f64), insets: (f64, f64), big: bool,
     }
 }
 
-/// Draws a card in its place.
 pub fn card(card: &CardDrawing, health: Health) -> Html {
     html! {
         <g class={class!("seat", card.tone, health.as_str())} transform={translate(card.body.at.x, card.body.at.y)}>

@@ -9,7 +9,6 @@ pub const LINGER: f64 = 0.3;
 /// A flight that lasts less than this many seconds on screen is not animated.
 pub const QUICK: f64 = 0.25;
 
-/// The dot that represents a message on the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageDot {
     pub at: Point,

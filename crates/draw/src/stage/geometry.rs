@@ -288,7 +288,6 @@ pub fn inside_polygon(point: Point, polygon: &[Point]) -> bool {
     inside
 }
 
-/// Returns the length of a polyline.
 pub fn length(points: &[Point]) -> f64 {
     points.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
 }

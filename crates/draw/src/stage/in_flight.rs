@@ -12,7 +12,6 @@ use netsplit_sim::{
 /// The room that messages leave for the arrowhead at the end of their line, in px.
 pub const ARROWHEAD: f64 = 12.0;
 
-/// A message in flight on the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
     /// The message's number in the trace.
@@ -41,7 +40,6 @@ pub struct Flight {
 }
 
 impl Flight {
-    /// Returns whether the message has been or will be lost.
     pub fn is_lost(&self) -> bool {
         matches!(self.fate, DeliveryStatus::Lost(_))
     }

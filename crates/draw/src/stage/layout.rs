@@ -9,7 +9,6 @@ use netsplit_sim::{Axis, CardId, SortedMap};
 /// The padding of a group at its sides and bottom, and the height of its label, in px.
 pub const GROUP_PADDING: (f64, f64) = (8.0, 26.0);
 
-/// How much of each card is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Detail {
     #[default]
@@ -36,7 +35,6 @@ impl Extent {
     }
 }
 
-/// Where one card is.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Spot {
     /// All the room that the card has, including its bubble, queue and footer.
@@ -64,7 +62,6 @@ impl Spot {
     }
 }
 
-/// The positions of everything in a picture.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Layout {
     /// The size of the stage, in picture pixels.

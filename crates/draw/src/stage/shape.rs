@@ -237,7 +237,6 @@ fn element(
     element
 }
 
-/// Returns the CSS class for a tone.
 pub fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Lead => "tone-lead",
@@ -250,7 +249,6 @@ pub fn tone_class(tone: Tone) -> &'static str {
     }
 }
 
-/// Returns the CSS class for a tone, or for grey.
 pub fn tone_or_grey(tone: Option<Tone>) -> &'static str {
     tone.map_or("tone-idle", tone_class)
 }

@@ -5,7 +5,6 @@ use super::screen_reader::{describe_current_moment, describe_events_since};
 use crate::player::Side;
 use netsplit_text::{capital, tr};
 
-/// The shortest time between two announcements.
 const ANNOUNCEMENT_INTERVAL_SECONDS: f64 = 1.0;
 
 /// Prefixes a sentence with the side's name if there are two runs.

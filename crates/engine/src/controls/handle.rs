@@ -24,7 +24,6 @@ impl PlayerHandle {
         PlayerHandle { player: Rc::new(RefCell::new(player)), revision }
     }
 
-    /// Creates a handle to a player that is already shared.
     pub fn from_shared(player: Rc<RefCell<Player>>) -> Self {
         let revision = player.borrow().change_counter();
         PlayerHandle { player, revision }
@@ -47,12 +46,10 @@ impl PlayerHandle {
         PlayerHandle { player: self.player.clone(), revision: 0 }
     }
 
-    /// Borrows the player.
     pub fn get(&self) -> Ref<'_, Player> {
         self.player.borrow()
     }
 
-    /// Borrows the player mutably.
     pub fn get_mut(&self) -> RefMut<'_, Player> {
         self.player.borrow_mut()
     }

@@ -36,7 +36,6 @@ pub struct EmbedHostReporter {
     running: bool,
     /// The state, the text and the broken assumptions of the last status reported.
     status: Option<(ServiceState, String, Vec<String>)>,
-    /// The last error reported.
     error: Option<String>,
 }
 

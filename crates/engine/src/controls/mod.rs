@@ -57,7 +57,6 @@ const URL_SLOWDOWN_EVENTS: u64 = 200_000;
 /// What needs redrawing after time has advanced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AdvanceOutcome {
-    /// Nothing needs redrawing.
     Unchanged,
     /// Time has passed, so the parts that update on every frame need redrawing.
     TimePassed,
@@ -99,7 +98,6 @@ pub struct Playback {
     pub selection: Option<Selection>,
     /// The selection whose action bar has closed because the reader turned to something else.
     dismissed: Option<Selection>,
-    /// The active tool.
     pub tool: Tool,
     /// The tool that becomes active again once the reader has drawn a cut or pressed Escape.
     pub default_tool: Tool,
@@ -107,11 +105,8 @@ pub struct Playback {
     is_tool_unused: bool,
     /// Whether the reader has picked the speed *By hand* in this run, even if they have left it since.
     has_chosen_by_hand: bool,
-    /// Whether nodes, messages and events show their vector clocks.
     pub shows_vector_clocks: bool,
-    /// The notice in the banner, if any.
     pub notice: Option<Notice>,
-    /// Whether the user has dismissed the caption.
     pub is_caption_hidden: bool,
     highlight: Rc<SortedSet<u64>>,
     question: Option<OpenQuestion>,
@@ -131,7 +126,6 @@ pub struct Playback {
 }
 
 impl Playback {
-    /// Creates a playback of `runs` in their current state.
     pub fn new(runs: Box<dyn RunController>) -> Self {
         let now = runs.player_handles();
         let first = now[0].clone();
@@ -169,7 +163,6 @@ impl Playback {
         }
     }
 
-    /// Creates a playback of a single run.
     pub fn from_player(player: Player) -> Self {
         Playback::new(Box::new(SingleRun::new(player)))
     }
@@ -253,7 +246,6 @@ impl Playback {
         self.player().pace.is_playing()
     }
 
-    /// Starts or pauses playback.
     pub fn set_playing(&mut self, running: bool) {
         self.cancel_resuming();
         self.for_each_player(|player| player.pace.set_playing(running));
@@ -275,12 +267,10 @@ impl Playback {
         &self.highlight
     }
 
-    /// Returns the current screen reader announcement.
     pub fn screen_reader_text(&self) -> &str {
         &self.announcer.text
     }
 
-    /// Announces `words` to screen readers immediately.
     pub fn announce_to_screen_reader(&mut self, words: String) {
         self.announcer.announce(&self.current_players, words);
     }

@@ -13,7 +13,6 @@ pub enum Selection {
     Message(u64),
     /// An event, counted from 1.
     Event(u64),
-    /// A network cut.
     Cut(CutId),
     /// Two events that are being compared. Events are numbered from 1.
     Pair(u64, u64),
@@ -32,7 +31,6 @@ pub enum Tool {
     Links,
 }
 
-/// The dialogs that the page can open.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Dialog {
     /// Assign nodes to groups and cut the network between the groups.
@@ -57,7 +55,6 @@ pub enum Dialog {
     Help,
 }
 
-/// An action that the reader can take in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LessonAction {
     /// Press the lesson's main button. Depending on the step, it continues, gives a demonstration or skips
@@ -68,11 +65,9 @@ pub enum LessonAction {
     ContinueByClicker,
     /// Go back one step.
     Back,
-    /// Go to the first step.
     Start,
     /// Pick the answer with this zero-based index.
     Choose(usize),
-    /// Return to where the lesson left off.
     ReturnToLesson,
     /// Continue the lesson from the run's current state.
     ContinueFromHere,
@@ -102,19 +97,14 @@ pub enum Question {
 /// A request from a part of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
-    /// Play or pause.
     SetRunning(bool),
-    /// Play when paused, pause when playing.
     TogglePlay,
     /// Show an instant and pause.
     Seek(When),
     /// Seek to just after all events at this time, and pause. Sent by the scrubber.
     SeekTime(Micros),
-    /// Seek to the end of the recording.
     SeekToEnd,
-    /// Step forward.
     Forward(StepSize),
-    /// Step back.
     Back(StepSize),
     /// Change the playback speed.
     Pace(SpeedMode),
@@ -124,7 +114,6 @@ pub enum Msg {
     Act(Input),
     /// Apply several inputs in order, as one action.
     ActAll(Vec<Input>),
-    /// Undo the last action.
     Undo,
     /// Restart the same run with its initial settings.
     StartOver,
@@ -143,25 +132,20 @@ pub enum Msg {
     Branch(usize),
     /// Compare the run with another run.
     Compare(ComparisonTarget),
-    /// Set or clear the selection.
     Select(Option<Selection>),
     /// Take the selected node's action bar off the stage. The inspector still shows the node.
     CloseActionBar,
-    /// Switch to another tool.
     Tool(Tool),
     /// Show or hide the vector clocks of nodes, messages and events.
     ToggleVectorClocks,
-    /// Open or close a dialog.
     Dialog(Option<Dialog>),
     /// Show this panel.
     Tab(usize),
-    /// Show the settings.
     ShowSettings,
     /// The player's run has been replayed with edited code.
     CodeChanged,
     /// An action on the search card, where the reader searches for a violation.
     Search(SearchCardAction),
-    /// An action in the lesson.
     Lesson(LessonAction),
     /// Ask why an event happened, and replay the steps of the answer one by one.
     ReplayCauses(u64),

@@ -26,7 +26,6 @@ pub enum Notice {
     Error(String),
     /// The run can't go on, and the lab explains why. This notice lasts until the reader leaves that instant.
     Halted(String),
-    /// A property was violated.
     Violation {
         /// The id of the violated property.
         property: &'static str,
@@ -43,7 +42,6 @@ pub enum Notice {
     ActionEffect(String),
     /// How to read something that has just been switched on.
     Explanation(String),
-    /// The goal has been reached.
     GoalReached {
         /// The score, such as `Done in 6 actions (par 5).`
         text: String,
@@ -54,11 +52,9 @@ pub enum Notice {
     },
     /// The run went on without reaching the goal. The text explains what is missing.
     GoalMissed(String),
-    /// The scene is over, but the run can continue.
     SceneEnd,
     /// The ongoing work has run out. This notice stays, because the reader is probably away.
     WorkStopped(&'static str),
-    /// A challenge is waiting for the reader to act.
     ReadersTurn,
     /// The link was created with a different version of Netsplit.
     OtherVersion,

@@ -22,16 +22,13 @@ impl WindowMessage for MessageFromSpeakerWindow {
     const BY: u8 = 1;
 }
 
-/// A message from the audience's window to the speaker's.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum MessageFromAudienceWindow {
-    /// The current state of the presentation.
     Status(Box<PresentationStatus>),
     /// The audience's window has closed or navigated away.
     Gone,
 }
 
-/// A message from the speaker's window to the audience's.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum MessageFromSpeakerWindow {
     /// The speaker's window has opened and is asking for the current status.
@@ -50,9 +47,7 @@ pub enum SpeakerAction {
     Continue,
     /// Go back in the lesson, or to the previous milestone.
     Back,
-    /// Return to where the lesson left off.
     ReturnToLesson,
-    /// Play or pause.
     Toggle,
     NextStoryLine,
     PreviousStoryLine,
@@ -60,13 +55,10 @@ pub enum SpeakerAction {
     PreviousMilestone,
     /// Black the screen out, or show it again.
     Black,
-    /// Toggle the spotlight on a node.
     Spotlight(u16),
-    /// Kill a node, or restart it.
     KillOrRestart(u16),
     /// Cut these nodes off from all others.
     Split(Vec<u16>),
-    /// Heal the network.
     Heal,
 }
 
@@ -77,7 +69,6 @@ pub struct PresentationStatus {
     pub title: String,
     /// A description of what to watch for, or empty if there is none.
     pub about: String,
-    /// The lesson in progress, if any.
     pub lesson: Option<LessonStatus>,
     /// The time shown, in µs.
     pub at: u64,
@@ -97,33 +88,27 @@ pub struct PresentationStatus {
     pub cut: bool,
 }
 
-/// The current state of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeStatus {
     /// The node's index.
     pub node: u16,
-    /// The node's display name.
     pub name: String,
     /// A description of the node, such as `n3, leader, term 4, up`.
     pub spoken: String,
     pub crashed: bool,
 }
 
-/// The current state of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonStatus {
     /// The number of the current step, starting at 1.
     pub step: u32,
-    /// The total number of steps.
     pub steps: u32,
-    /// The current step's heading.
     pub heading: String,
     /// The part of the step's text that has been shown so far. If the step has a question, this only covers
     /// the text before it.
     pub said: Vec<String>,
     /// The step's question, once it has been asked.
     pub question: Option<String>,
-    /// The possible answers to the question.
     pub answers: Vec<QuizAnswerOption>,
     /// The part of the step's text that is shown after the question.
     pub then: Vec<String>,
@@ -137,10 +122,8 @@ pub struct LessonStatus {
     pub off_script: bool,
 }
 
-/// One option of a multiple-choice question.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuizAnswerOption {
-    /// Whether this answer is correct.
     pub right: bool,
     pub text: String,
     /// The feedback shown to a reader who picks this answer.

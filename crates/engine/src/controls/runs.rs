@@ -18,7 +18,6 @@ pub trait RunController {
     fn seek(&self, side: Side, when: When);
     /// Seeks to just after all events at time `at`.
     fn seek_time(&self, at: Micros);
-    /// Seeks to the end of the recording.
     fn seek_to_end(&self);
     /// Moves forward by one step of this size. Returns `false` if there is no next step within reach.
     fn step_to_next(&self, step: StepSize) -> bool;
@@ -29,7 +28,6 @@ pub trait RunController {
     /// # Errors
     /// Returns an explanation if the input can't be applied.
     fn act(&self, side: Side, input: &Input) -> Result<Option<Notice>, String>;
-    /// Undoes the last action.
     fn undo(&self);
     fn switch_branch(&self, branch: usize);
     /// Starts the new run requested by `asked`, or explains why the run can't be started. Returns `None` if
@@ -39,7 +37,6 @@ pub trait RunController {
     fn url_fragment(&self) -> String;
 }
 
-/// The controller for a single run.
 pub struct SingleRun(PlayerHandle);
 
 impl SingleRun {

@@ -8,7 +8,6 @@ fn shown(letters: &[DocumentCharacter]) -> impl Iterator<Item = &DocumentCharact
     letters.iter().filter(|letter| letter.shown)
 }
 
-/// Returns the document's text without deleted characters.
 pub fn visible_text(letters: &[DocumentCharacter]) -> String {
     shown(letters).map(|letter| letter.letter).collect()
 }

@@ -16,7 +16,6 @@ pub trait Backend: Any + Sync {
     /// Fails if the settings are invalid.
     fn build(&self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError>;
 
-    /// Returns the protocol's settings.
     fn params(&self) -> &'static [Param];
 
     /// Returns the network's settings, unless [`Backend::params`] has its own selection of them.
@@ -133,7 +132,6 @@ pub struct Playhead<'a> {
     pub recorded_until: Micros,
 }
 
-/// The functions that compress and decompress the content of a link.
 #[derive(Clone, Copy)]
 pub struct Compression {
     pub compress: fn(&[u8]) -> Vec<u8>,

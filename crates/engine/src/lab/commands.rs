@@ -35,7 +35,6 @@ impl RejectedInput {
 
 /// How a command is given in a particular world.
 pub struct CommandUsage {
-    /// The command.
     pub spec: &'static CommandSpec,
     /// The names of the nodes that take the command.
     pub nodes: Vec<String>,
@@ -43,7 +42,6 @@ pub struct CommandUsage {
     pub arguments: Vec<(&'static str, String)>,
 }
 
-/// Returns the usage of each of the world's commands.
 pub fn command_usages(world: &dyn Sim) -> Vec<CommandUsage> {
     let frame = world.frame();
     let name = |node: &NodeFrame| world.node_names()[node.id.index()].clone();

@@ -104,7 +104,6 @@ impl Lab {
         self.backend().claimed_faults().unwrap_or_else(|| (self.about.fault_model.tolerated)(world))
     }
 
-    /// Returns the Byzantine faults that the lab's nodes support.
     pub fn byzantine_faults(&self) -> &'static [ByzantineFault] {
         self.backend().byzantine_faults()
     }
@@ -124,12 +123,10 @@ impl Lab {
         self.params().find(|param| param.key == key).ok_or_else(|| SettingError::unknown(key, self.params()))
     }
 
-    /// Looks up a scene by id.
     pub fn scene(&self, id: &str) -> Option<&'static Scene> {
         self.about.scenes.iter().find(|scene| scene.id == id)
     }
 
-    /// Looks up a challenge by id.
     pub fn challenge(&self, id: &str) -> Option<&'static Challenge> {
         self.about.challenges.iter().find(|challenge| challenge.id == id)
     }

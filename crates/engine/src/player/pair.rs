@@ -20,7 +20,6 @@ use netsplit_text::msg;
 use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
 
-/// Identifies one run of a pair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
     Left,
@@ -31,22 +30,18 @@ impl Side {
     /// Both sides, left first.
     pub const BOTH: [Side; 2] = [Side::Left, Side::Right];
 
-    /// Returns the opposite side.
     #[must_use]
     pub fn other(self) -> Self {
         if self == Side::Left { Side::Right } else { Side::Left }
     }
 
-    /// Returns `left` or `right`.
     pub fn as_str(self) -> &'static str {
         if self == Side::Left { msg!("left") } else { msg!("right") }
     }
 }
 
-/// The result of applying an input to one side.
 #[derive(Clone, Debug, PartialEq)]
 pub enum InputOutcome {
-    /// The input took effect.
     Applied,
     /// The input was recorded but changed nothing, for example because it killed a node that was already
     /// down.
@@ -55,7 +50,6 @@ pub enum InputOutcome {
     Refused(TranslateError),
 }
 
-/// A player that is shared with the views that display it.
 pub type SharedPlayer = Rc<RefCell<Player>>;
 
 /// Two players that are kept in lockstep.
@@ -85,7 +79,6 @@ impl PlayerPair {
         Ok((pair, faithful))
     }
 
-    /// Returns the labs of both sides.
     pub fn labs(&self) -> [&'static Lab; 2] {
         Side::BOTH.map(|side| self.player(side).lab())
     }
@@ -95,7 +88,6 @@ impl PlayerPair {
         self.sides[side as usize].clone()
     }
 
-    /// Borrows one side's player.
     pub fn player(&self, side: Side) -> Ref<'_, Player> {
         self.sides[side as usize].borrow()
     }
@@ -104,7 +96,6 @@ impl PlayerPair {
         self.sides[side as usize].borrow_mut()
     }
 
-    /// Calls `act` on each player.
     pub fn for_both(&self, act: impl Fn(&mut Player)) {
         for side in Side::BOTH {
             act(&mut self.player_mut(side));

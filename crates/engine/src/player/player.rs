@@ -17,15 +17,12 @@ use std::rc::Rc;
 
 /// How much of a recording is played before its key moment, in seconds of playback.
 const LEAD_IN_SECONDS: f64 = 8.0;
-/// The number of cut strokes that are remembered.
 const STROKES_MAX: usize = 8;
 /// After this many waits for a module's process, the reader would notice that playback stands still.
 const NOTICEABLE_WAITS: u32 = 20;
 
-/// How an action affected the branches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ActOutcome {
-    /// The action was added to the current branch.
     AppliedToCurrentBranch,
     /// The action forked a new branch, and the original was kept.
     Branched,
@@ -268,7 +265,6 @@ impl Player {
         self.seek(steps::reachable_instant_at(&self.timeline, at));
     }
 
-    /// Moves the playhead to the end of the recording.
     pub fn seek_to_end(&mut self) {
         self.seek(self.timeline.recording_end());
     }

@@ -35,7 +35,6 @@ pub fn stop_slicing() {
     SLICE.set(None);
 }
 
-/// Returns whether the current slice has been used up.
 pub fn is_slice_over() -> bool {
     SLICE.get().is_some_and(|(end, clock)| clock() >= end)
 }

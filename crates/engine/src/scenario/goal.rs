@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 
 /// The maximum length of a caption in characters, enough for a few lines above the stage.
 pub const CAPTION_MAX: usize = 280;
-/// The maximum par, in actions.
 pub const PAR_MAX: u16 = 999;
 
 /// The objective of a challenge.

@@ -2,7 +2,6 @@
 
 use netsplit_sim::{Input, TimedInput};
 
-/// Where an input came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
     /// The script of a scene or a challenge.

@@ -5,7 +5,6 @@ use crate::lab::{Lab, RejectedInput, Settings};
 use crate::scenario::{DryRun, Scenario, ScenarioError, preset};
 use netsplit_sim::{Input, TimedInput, When};
 
-/// An error from translating an input from one run to another.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum TranslateError {
     /// The input names something that the other run doesn't have.

@@ -24,10 +24,8 @@ const PLAIN: u8 = 1;
 /// The maximum length of a link, in characters.
 const LENGTH_MAX: usize = 200_000;
 
-/// An error from decoding a link.
 #[derive(Debug, PartialEq, thiserror::Error)]
 pub enum LinkError {
-    /// The payload is empty.
     #[error("{}", t!("the link contains no run. Copy the whole link again"))]
     Empty,
     /// The payload is longer than any link that Netsplit writes.

@@ -24,7 +24,6 @@ pub fn from_scene(lab: &Lab, id: &str) -> Result<Scenario, ScenarioError> {
     Ok(scripted(lab, scene.id, scene.seed, scene.script))
 }
 
-/// Returns the error for a scene that `lab` doesn't have.
 pub fn unknown_scene(lab: &Lab, id: &str) -> ScenarioError {
     let known = lab.about.scenes.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ");
     ScenarioError::Scene(id.chars().take(40).collect(), known)
@@ -109,7 +108,6 @@ fn scripted(lab: &Lab, id: &str, seed: u64, script: Script) -> Scenario {
     }
 }
 
-/// Sets `key` to `value`, replacing any existing value.
 pub fn set(settings: &mut Vec<(String, i64)>, key: &str, value: i64) {
     match settings.iter_mut().find(|(name, _)| name == key) {
         Some((_, old)) => *old = value,

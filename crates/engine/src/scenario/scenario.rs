@@ -17,7 +17,6 @@ pub const EVENTS_MAX: u64 = 1_000_000;
 /// A reproducible run and the instant to show.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scenario {
-    /// The lab's id.
     pub lab: String,
     /// The settings that differ from the lab's defaults, as raw values.
     pub settings: Settings,
@@ -27,7 +26,6 @@ pub struct Scenario {
     /// All inputs, past and future. An input that hasn't been reached yet is stamped with
     /// [`When::after_all_events_at`].
     pub inputs: Vec<TimedInput>,
-    /// The instant to show.
     pub shown: When,
     /// The low half of the world's digest at the instant shown, used to detect a replay that differs from the
     /// recording.
@@ -41,13 +39,10 @@ pub struct Scenario {
     pub is_opening: bool,
 }
 
-/// An error that prevents a scenario from being played.
 #[derive(Debug, PartialEq, thiserror::Error)]
 pub enum ScenarioError {
-    /// The lab doesn't exist.
     #[error("{}", t!("there is no lab called `{id}`. Available labs: {known}", id = .0, known = .1))]
     NoLab(String, String),
-    /// The lab has no such scene.
     #[error("{}", t!("this lab has no scenario `{id}`. Available scenarios: {known}", id = .0, known = .1))]
     Scene(String, String),
     /// The lab has no such challenge.
@@ -56,7 +51,6 @@ pub enum ScenarioError {
         t!("this lab has no challenge `{id}`. Available challenges: {known}", id = .0, known = .1)
     )]
     Challenge(String, String),
-    /// A setting is invalid.
     #[error("{}", t!("a setting is wrong: {why}", why = .0))]
     Setting(#[from] SettingError),
     /// The input with this one-based number is invalid.
@@ -118,7 +112,6 @@ pub enum ScenarioError {
         )
     )]
     Milestone(String, String),
-    /// The par is out of range.
     #[error("{}", t!("the par is {par}, but it must be from 1 to {most} actions", par = .0, most = PAR_MAX))]
     Par(u16),
     /// The goal's `given` count exceeds the number of inputs.

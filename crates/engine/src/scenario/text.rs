@@ -18,13 +18,10 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t, tr};
 
-/// An error from parsing an input line.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum TextError {
-    /// The line is empty.
     #[error("{}", t!("this line is empty. Write an action, such as `kill n1`"))]
     Empty,
-    /// The line names an unknown node.
     #[error("{}", t!("there is no node called `{name}`. This run has {known}", name = .0, known = .1))]
     NoNode(String, String),
     /// The first word looks like a misspelt action. The second field is the suggested spelling.
@@ -44,7 +41,6 @@ pub enum TextError {
     /// The line names a Byzantine fault that this lab doesn't have.
     #[error("{}", t!("`{line}` doesn't name a Byzantine fault of this lab. Available faults: {ways}", line = .0, ways = .1))]
     ByzantineFault(String, String),
-    /// A setting is invalid.
     #[error(transparent)]
     Setting(#[from] SettingError),
 }
@@ -124,7 +120,6 @@ impl InputFormat<'_> {
         })
     }
 
-    /// Formats an input as a line of text.
     pub fn print(&self, input: &Input) -> String {
         let node = |word: &str, node: &NodeId| format!("{word} {}", self.name(*node));
         match input {

@@ -25,7 +25,6 @@ pub struct SearchBase {
 /// A snapshot of a run from which trials begin.
 #[derive(Clone)]
 pub struct Moment {
-    /// The state of the simulation at this moment.
     pub world: Rc<dyn Sim>,
     /// The inputs applied before this moment.
     pub inputs: Vec<TimedInput>,
@@ -90,13 +89,11 @@ impl Trial {
     }
 }
 
-/// The result of a trial.
 pub struct Outcome {
     /// The final state of the simulation. If there is a violation, the simulation stops there.
     pub world: Box<dyn Sim>,
     /// The violation found, if any.
     pub broken: Option<Broken>,
-    /// The number of events processed during the trial.
     pub events: u64,
     /// The instant at which each input was applied. Inputs that the trial never reached have no entry.
     pub applied: Vec<When>,
@@ -108,7 +105,6 @@ pub struct Outcome {
 /// A property violation found by a trial.
 #[derive(Clone, Debug)]
 pub struct Broken {
-    /// The property's name.
     pub property: &'static str,
     /// A one-sentence description of the violation.
     pub text: String,

@@ -43,10 +43,8 @@ pub struct SearchQuestion {
 /// An error that prevents a search from starting.
 #[derive(Debug, PartialEq, thiserror::Error)]
 pub enum SearchError {
-    /// The run's link could not be decoded.
     #[error(transparent)]
     Link(#[from] LinkError),
-    /// The run's scenario is invalid.
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
     /// The playground program has an error that prevents it from loading.
@@ -73,9 +71,7 @@ pub struct Search {
 /// The result of a single run.
 #[derive(Debug)]
 pub struct Attempt {
-    /// The number of events in the run.
     pub events: u64,
-    /// The violation that the run found, if any.
     pub failure: Option<Failure>,
     /// Whether the run got stuck. See [`netsplit_sim::RunOutcome::Stuck`].
     pub stuck: bool,
@@ -86,7 +82,6 @@ pub struct Attempt {
 pub struct Failure {
     /// The run's number within the search.
     pub run: u64,
-    /// The name of the violated property.
     pub property: String,
     /// Whether the violated property is a safety property rather than a liveness property.
     pub is_safety: bool,
@@ -202,7 +197,6 @@ impl Search {
         self.ground.lab
     }
 
-    /// Returns the kinds of fault that the search injects.
     pub fn faults(&self) -> Faults {
         self.casts[0].0.faults
     }

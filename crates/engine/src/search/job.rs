@@ -8,7 +8,6 @@ use super::shrink::Shrinker;
 use crate::lab::Lab;
 use serde::{Deserialize, Serialize};
 
-/// A search or shrinking task that can be sent to a worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Job {
     /// Tries the schedules of one [`Shard`] that are below `runs`, until one violates a property.
@@ -17,7 +16,6 @@ pub enum Job {
         question: SearchQuestion,
         /// The zero-based index of this shard.
         shard: u64,
-        /// The total number of shards.
         of: u64,
         /// The total number of schedules across all shards.
         runs: u64,
@@ -26,20 +24,17 @@ pub enum Job {
     Shrink {
         /// The search that found the failure.
         question: SearchQuestion,
-        /// The failure to shrink.
         failure: Failure,
     },
 }
 
 impl Job {
-    /// Returns the search that the job belongs to.
     pub fn question(&self) -> &SearchQuestion {
         let (Job::Search { question, .. } | Job::Shrink { question, .. }) = self;
         question
     }
 }
 
-/// The progress of a job.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum JobProgress {
     SearchProgress(SearchProgress),
@@ -87,7 +82,6 @@ trait Task {
     fn reply(&self) -> JobProgress;
 }
 
-/// A job that has been started.
 pub struct RunningJob {
     task: Box<dyn Task>,
     over: bool,

@@ -89,7 +89,6 @@ pub struct Shrinker {
 }
 
 impl Shrinker {
-    /// Creates a shrinker for a failure found by `search`.
     pub fn new(search: &Search, found: &Failure) -> Self {
         let mut shrinker = Shrinker {
             search: search.clone(),
@@ -125,7 +124,6 @@ impl Shrinker {
         self.first
     }
 
-    /// Returns the number of candidates tried so far.
     pub fn tried(&self) -> u64 {
         self.tried
     }

@@ -26,7 +26,6 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
 
-/// The answer to a [`Question`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Answer {
     /// Each set is enough for the outcome, and needs all of its actions. There is no set if the outcome would have

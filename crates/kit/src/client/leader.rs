@@ -18,7 +18,6 @@ pub struct KnownLeader(pub Option<NodeId>);
 /// A server's reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Answer {
-    /// The request succeeded with this response.
     Done(Response),
     /// The server isn't the leader. Includes the leader's id, if the server knows it.
     NotLeader(Option<NodeId>),
@@ -38,7 +37,6 @@ impl<P: ClientBehaviour<Memory: BorrowMut<KnownLeader>>> Client<P> {
         *self.memory.borrow_mut() = KnownLeader(leader);
     }
 
-    /// Handles a server's reply.
     pub fn on_answer(&mut self, from: NodeId, origin: RequestId, answer: Answer, cx: &mut Context<P>) {
         if self.outstanding_for(origin).is_none() {
             return;

@@ -48,7 +48,6 @@ pub struct Workload {
     pub reads: u64,
 }
 
-/// The protocol-specific behaviour of a client.
 pub trait ClientBehaviour: Protocol {
     /// Extra state for each client: `()` if none is needed, or [`KnownLeader`] for a leader-based protocol.
     type Memory: Clone + Debug + Default + Serialize;
@@ -59,7 +58,6 @@ pub trait ClientBehaviour: Protocol {
     /// The timer that wakes a client to generate its own requests.
     const WORKLOAD: Self::Timer;
 
-    /// Returns the clients' workload for the given configuration.
     fn workload(config: &Self::Config) -> Workload;
     /// Builds the message for the outstanding request, or returns `None` if there is no such request.
     fn question(
@@ -140,7 +138,6 @@ pub struct Client<P: ClientBehaviour> {
 }
 
 impl<P: ClientBehaviour> Client<P> {
-    /// Starts the client with a new session.
     pub fn start(cx: &mut Context<P>) -> Self {
         let session = cx.random(1, u32::MAX.into()) as u32;
         set_wake_timer(P::workload(cx.config).rate, P::WORKLOAD, cx);

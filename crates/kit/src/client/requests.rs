@@ -10,7 +10,6 @@ pub struct Outstanding<T> {
     pub serial: u32,
     /// The operation's index in the history.
     pub operation: u32,
-    /// The request itself.
     pub what: T,
 }
 
@@ -90,7 +89,6 @@ impl<T: Clone> Requests<T> {
         self.outstanding.take()
     }
 
-    /// Returns the number of queued requests.
     pub fn queued(&self) -> usize {
         self.queue.len()
     }

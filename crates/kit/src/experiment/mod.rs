@@ -23,7 +23,6 @@ pub enum Sample {
     After(Micros),
     /// The event hadn't happened by the time the trial gave up.
     Never,
-    /// Whether the event happened.
     Happened(bool),
     /// A measured quantity, in millionths.
     Counted(u64),
@@ -92,7 +91,6 @@ impl Kind {
     }
 }
 
-/// A quantity that an experiment measures.
 #[derive(Debug)]
 pub struct Measure {
     /// The name used in files and on the command line, such as `residue`.
@@ -117,7 +115,6 @@ pub enum PublishedFigure {
     Can(Possibility),
 }
 
-/// The static description of an experiment.
 pub struct About {
     /// The name used on the command line, such as `split-vote`.
     pub id: &'static str,
@@ -142,7 +139,6 @@ pub struct About {
 
 /// A kind of trial, implemented by the type that holds its parameters.
 pub trait Trial: Config {
-    /// The description of the experiment.
     const ABOUT: About;
 
     /// Runs one trial and returns a sample for each measure, in order. The same parameters and seed always
@@ -158,7 +154,6 @@ pub trait Trial: Config {
 
 /// An experiment with its trial type erased.
 pub struct Experiment {
-    /// The description of the experiment.
     pub about: &'static About,
     /// Returns the experiment's own parameters, including the axis.
     pub params: fn() -> &'static [Param],
@@ -209,7 +204,6 @@ impl<T: Trial> Calls for Of<T> {
     }
 }
 
-/// Creates the experiment for the trial type `T`.
 pub const fn experiment<T: Trial>() -> Experiment {
     Experiment { about: &T::ABOUT, params: T::params, calls: &Of::<T>(std::marker::PhantomData) }
 }

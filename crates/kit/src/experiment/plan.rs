@@ -33,16 +33,13 @@ pub static SEED: Param = Param {
 /// The maximum number of points in an experiment. A chart with more would be unreadable.
 const POINTS_MAX: usize = 12;
 
-/// An error from configuring a plan.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PlanError {
-    /// A value is invalid or conflicts with another.
     #[error(transparent)]
     Setting(#[from] SettingError),
     /// The experiment has no such parameter.
     #[error("{}", t!("`{experiment}` has no setting called `{key}`. Available settings: {known}", key, experiment, known))]
     Unknown {
-        /// The requested key.
         key: String,
         /// The experiment's id.
         experiment: &'static str,
@@ -88,7 +85,6 @@ impl PartialEq for Plan {
 }
 
 impl Plan {
-    /// Creates a plan with the experiment's default values.
     pub fn new(experiment: &'static Experiment) -> Self {
         Plan {
             values: (experiment.params)().iter().map(|param| param.default).collect(),
@@ -165,7 +161,6 @@ impl Plan {
         self.points.len() as u64 * self.trials
     }
 
-    /// Returns the experiment's measures.
     pub fn measures(&self) -> &'static [Measure] {
         self.experiment.about.measures
     }

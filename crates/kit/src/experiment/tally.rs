@@ -10,9 +10,7 @@ const Z95: f64 = 1.959_963_984_540_054;
 /// A 95% confidence interval.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Interval {
-    /// The lower bound.
     pub low: f64,
-    /// The upper bound.
     pub high: f64,
 }
 
@@ -36,13 +34,11 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Creates an empty tally for a measure of the given kind.
     pub fn of(kind: Kind) -> Self {
         let scale = kind.scale();
         Tally { count: 0, happened: 0, seen: 0, values: Vec::new(), scale, ordered: 0, sum: 0, squares: 0 }
     }
 
-    /// Adds a sample.
     pub fn add(&mut self, sample: Sample) {
         self.count += 1;
         match sample {
@@ -61,7 +57,6 @@ impl Tally {
         }
     }
 
-    /// Adds the samples of another tally.
     pub fn merge(&mut self, other: &Tally) {
         self.count += other.count;
         self.happened += other.happened;

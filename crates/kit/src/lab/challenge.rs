@@ -19,14 +19,12 @@ pub enum Aim<Name> {
 }
 
 impl<Name> Aim<Name> {
-    /// Returns the name of the property or milestone.
     pub fn name(&self) -> &Name {
         match self {
             Aim::Violate(name) | Aim::Reach(name) => name,
         }
     }
 
-    /// Maps the name with `by`, keeping the same variant.
     pub fn map<Other>(&self, by: impl FnOnce(&Name) -> Other) -> Aim<Other> {
         match self {
             Aim::Violate(name) => Aim::Violate(by(name)),

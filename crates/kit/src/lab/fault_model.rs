@@ -85,7 +85,6 @@ pub struct Participants {
 }
 
 impl Participants {
-    /// Collects the participants of `world`.
     pub fn of(world: &dyn Sim) -> Self {
         let roles = world.frame().nodes.into_iter().map(|node| node.kind).collect();
         Participants {
@@ -96,7 +95,6 @@ impl Participants {
         }
     }
 
-    /// Iterates over the ids of all nodes.
     pub fn all(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.roles.len()).map(NodeId::from)
     }

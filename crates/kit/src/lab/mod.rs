@@ -85,13 +85,11 @@ impl About {
     }
 }
 
-/// The description of a lab.
 pub struct About {
     /// The identifier used in links, such as `raft`.
     pub id: &'static str,
     /// The subject's usual name if it differs from the id, such as `kafka` for `isr`. Links accept both.
     pub standard_name: Option<&'static str>,
-    /// The title shown on the page.
     pub title: &'static str,
     /// The heading under which the home page lists the lab. Must be a heading from
     /// `src/page/home/catalogue/mod.rs`.
@@ -106,7 +104,6 @@ pub struct About {
     pub source: &'static str,
     /// The parts of its source that the lab omits or departs from, each described in a sentence or two.
     pub simplifications: &'static [&'static str],
-    /// The run that is shown when the lab is opened.
     pub opening: Opening,
     /// One-click scenarios.
     pub scenes: &'static [Scene],

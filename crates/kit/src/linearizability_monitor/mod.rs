@@ -121,7 +121,6 @@ impl LinearizabilityMonitor {
         }
     }
 
-    /// Records the invocation of an operation on `key`.
     pub fn invoke(&mut self, model: Model, key: &str, number: u32, client: NodeId, call: Call) {
         let objects = Rc::make_mut(&mut self.objects);
         if !objects.contains(key) {
@@ -160,7 +159,6 @@ impl LinearizabilityMonitor {
         self.change(key, Step::Answer(number, answer.clone()))
     }
 
-    /// Records that an operation on `key` had no effect.
     pub fn on_no_effect(&mut self, key: &str, number: u32) -> Finding {
         self.change(key, Step::NoEffect(number))
     }

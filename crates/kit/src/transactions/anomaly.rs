@@ -6,7 +6,6 @@ use netsplit_text::t;
 /// An occurrence of a phenomenon, with the dependencies that exhibit it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Anomaly {
-    /// The kind of anomaly.
     pub phenomenon: Phenomenon,
     /// The edges of the cycle, in order: each starts where the previous edge ends. A phenomenon that isn't a
     /// cycle has a single edge, from the writer to the transaction that read or built on its write.

@@ -51,7 +51,6 @@ impl Graph {
         self.places.get(&transaction).copied()
     }
 
-    /// Iterates over all edges in the graph.
     pub fn edges(&self) -> impl Iterator<Item = &Edge> {
         self.arrows.iter().flat_map(|arrows| arrows.iter()).map(|arrow| &arrow.edge)
     }

@@ -22,7 +22,6 @@ pub struct Client {
     consumer: Consumer,
 }
 
-/// A request and its reply.
 #[derive(Clone, Debug)]
 pub struct Exchange {
     /// The index in the simulator's history of client operations.

@@ -8,7 +8,6 @@ use netsplit_text::t;
 /// A moment in the lab that students can compare with their own run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counterpart {
-    /// The text of the link.
     pub label: &'static str,
     /// A description of what the lab shows at that moment.
     pub description: &'static str,

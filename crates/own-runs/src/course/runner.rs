@@ -1,6 +1,5 @@
 //! Parses the lines that `go test` and the course's tester print among a student's output.
 
-/// A line printed by the test runner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunnerLine<'a> {
     /// `=== RUN`, with the test's name.

@@ -193,7 +193,6 @@ pub fn one_line(text: &str, chars_max: usize) -> String {
     shortened(text, chars_max).replace(|c: char| c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}'), " ")
 }
 
-/// Returns the last `count` items.
 pub fn last<T>(mut items: Vec<T>, count: usize) -> Vec<T> {
     items.split_off(items.len().saturating_sub(count))
 }

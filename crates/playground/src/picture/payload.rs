@@ -9,7 +9,6 @@ use crate::node::Message;
 use netsplit_sim::{Payload, PayloadContent};
 
 const FIELDS: [&str; 7] = ["text", "cells", "vectorClock", "dot", "minor", "hidden", "route"];
-/// The most cells that a message shows.
 const CELLS_MAX: usize = 3;
 
 pub fn payload(message: &Message, world: &World) -> Option<Payload> {

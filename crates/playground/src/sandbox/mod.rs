@@ -51,7 +51,6 @@ pub struct Environment {
     pub seed: u32,
 }
 
-/// The result of a call into the sandbox.
 #[derive(Debug)]
 pub struct Reply {
     /// The JSON that `runtime.js` returned, or the mistake that stopped the call.

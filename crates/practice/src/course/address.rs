@@ -81,7 +81,6 @@ impl Course {
         format!("#/course/{}", self.payload())
     }
 
-    /// Returns the link that opens the course in the editor.
     pub fn editor_address(&self) -> String {
         format!("#/course-editor/{}", self.payload())
     }

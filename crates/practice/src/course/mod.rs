@@ -17,12 +17,10 @@ use crate::{DEFAULT_LEVEL, Level};
 use netsplit_catalogue::route::chapter_address;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
-/// The maximum number of weeks in a course.
 pub const WEEKS_MAX: usize = 52;
 /// The maximum number of entries in a week.
 pub const ENTRIES_MAX: usize = 40;
 
-/// A course, as a teacher puts it together.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Course {
     pub title: String,

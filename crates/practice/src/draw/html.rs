@@ -25,7 +25,6 @@ pub fn html(exam: &Exam, sheets: &[Sheets], site: &str) -> String {
     )
 }
 
-/// Serialises elements and text to HTML.
 pub fn markup(node: &Html) -> String {
     match node {
         VNode::VTag(tag) => {

@@ -27,10 +27,8 @@ pub enum HomeworkAddress {
     Scorm(Homework),
 }
 
-/// An error from parsing a homework's URL.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HomeworkError {
-    /// An exercise or a setting is invalid.
     #[error(transparent)]
     Plan(#[from] PlanError),
     /// A challenge isn't written as `LAB/ID`.
@@ -45,7 +43,6 @@ pub enum HomeworkError {
     /// There are too many challenges.
     #[error("{}", t!("a homework can have at most {most} challenges", most = CHALLENGES_MAX))]
     Challenges,
-    /// There are no tasks.
     #[error("{}", t!("the link lists no exercises and no challenges. Add `kinds`, `challenges` or both"))]
     Empty,
     /// The link leads to some other page.
@@ -171,7 +168,6 @@ impl Homework {
         self.address() + "&edit=on"
     }
 
-    /// Returns the URL at which the teacher marks this homework.
     pub fn mark_address(&self) -> String {
         format!("#/mark?{}", self.query())
     }

@@ -13,17 +13,13 @@ use netsplit_kit::lab::Challenge;
 use netsplit_sim::Input;
 use std::fmt;
 
-/// The maximum number of challenges in a homework.
 pub const CHALLENGES_MAX: usize = 20;
-/// The points for a challenge that doesn't specify any.
 const DEFAULT_POINTS: u32 = 6;
 
 /// One challenge of a homework, written `LAB/ID` or `LAB/ID:POINTS`.
 #[derive(Clone, Copy)]
 pub struct ChallengeItem {
-    /// The challenge's lab.
     pub lab: &'static Lab,
-    /// The challenge.
     pub challenge: &'static Challenge,
     /// The points for solving the challenge, or `None` for the default.
     pub points: Option<u32>,
@@ -58,7 +54,6 @@ impl ChallengeItem {
         self.points.unwrap_or(DEFAULT_POINTS)
     }
 
-    /// Returns the URL that opens the challenge.
     pub fn address(&self) -> String {
         route::address(&self.start())
     }

@@ -74,7 +74,6 @@ pub enum Refusal {
     /// The file holds more than this number of hand-ins.
     #[error("{}", t!("The file contains more than {most} hand-ins, so none of them were marked.", most = .0))]
     TooMany(usize),
-    /// The file can't be read.
     #[error("{}", t!("The file couldn't be read. If it's a folder, add the files inside it instead."))]
     Unreadable,
     /// The archive or one of its entries can't be unpacked.

@@ -25,13 +25,11 @@ struct InProgress {
     variant: Variant,
 }
 
-/// A hand-in with its marks.
 pub struct Marked {
     /// The files in which this hand-in was found. Identical copies are marked only once.
     pub sources: Vec<String>,
     /// The student's ID and answers.
     pub hand_in: HandIn,
-    /// The marks.
     pub marks: Marks,
     /// Whether the hand-in counts.
     pub status: Status,
@@ -44,7 +42,6 @@ pub struct Refused {
     pub source: String,
     /// The student's ID, if the hand-in could be read.
     pub student: Option<StudentId>,
-    /// The reason.
     pub why: Refusal,
 }
 
@@ -78,7 +75,6 @@ impl Marking {
         }
     }
 
-    /// Returns the homework that is being marked.
     pub fn homework(&self) -> &Homework {
         &self.homework
     }

@@ -15,18 +15,13 @@ pub struct Marks(pub Vec<Vec<PartMark>>);
 pub struct PartMark {
     /// The points for a right answer.
     pub worth: Points,
-    /// How the student did.
     pub outcome: Outcome,
 }
 
-/// How a student did on one part.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Outcome {
-    /// The answer is right.
     Right,
-    /// The answer is wrong.
     Wrong(Mistake),
-    /// There is no answer.
     Unanswered,
 }
 
@@ -37,14 +32,12 @@ pub struct Mistake {
     pub question: String,
     /// The student's answer in words, unless the answer is a run.
     pub answer: Option<String>,
-    /// Why the answer is wrong.
     pub explanation: String,
     /// A link to the run that shows why, if there is such a run.
     pub link: Option<String>,
 }
 
 impl PartMark {
-    /// Returns the points that the student gets.
     pub fn earned(&self) -> Points {
         if self.outcome == Outcome::Right { self.worth } else { Points { halves: 0 } }
     }
@@ -68,7 +61,6 @@ impl Marks {
         self.0.iter().map(sum).collect()
     }
 
-    /// Returns the points earned for the whole homework.
     pub fn total(&self) -> Points {
         Points::total(&self.by_task())
     }

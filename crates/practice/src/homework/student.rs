@@ -13,13 +13,11 @@ const LENGTH_MAX: usize = 255;
 #[serde(try_from = "String")]
 pub struct StudentId(String);
 
-/// The reason why a text isn't a student ID.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum IdError {
     /// The text is blank.
     #[error("{}", t!("Enter your student ID first."))]
     Empty,
-    /// The text is too long.
     #[error("{}", t!("A student ID can have at most {most} characters.", most = LENGTH_MAX))]
     TooLong,
 }

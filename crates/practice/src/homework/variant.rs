@@ -13,9 +13,7 @@ use netsplit_engine::scenario::Scenario;
 pub struct Variant {
     /// The homework, which holds the challenges. They are the same for every student.
     pub homework: Homework,
-    /// The student whose variant this is.
     pub student: StudentId,
-    /// The student's exercises.
     pub problems: Vec<Problem>,
 }
 

@@ -69,7 +69,6 @@ pub fn every() -> impl Iterator<Item = &'static Kind> {
     ALL.iter().copied().chain(safety::kinds())
 }
 
-/// Looks up a kind by its id.
 pub fn find(id: &str) -> Option<&'static Kind> {
     every().find(|kind| kind.id == id)
 }

@@ -3,7 +3,6 @@
 use crate::dice::Dice;
 use crate::{Answer, Verdict};
 
-/// Returns the display name of each item.
 pub fn names(items: impl IntoIterator<Item = impl ToString>) -> Vec<String> {
     items.into_iter().map(|item| item.to_string()).collect()
 }

@@ -51,7 +51,6 @@ pub struct Work {
     pub input: Input,
 }
 
-/// A partition that a lab suggests.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Split {
     /// What the partition does, such as `Isolate the leader`.

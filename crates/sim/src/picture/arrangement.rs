@@ -21,14 +21,12 @@ pub enum Block {
     },
 }
 
-/// The direction of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Axis {
     Row,
     Column,
 }
 
-/// The size of the gaps in a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Spacing {
     /// Wide enough for messages to travel through, and wider if there is room.

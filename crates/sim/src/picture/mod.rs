@@ -126,7 +126,6 @@ impl Group {
     }
 }
 
-/// A line between two cards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Link {
     pub ends: (CardId, CardId),

@@ -179,7 +179,6 @@ pub struct Votes {
     pub label: String,
 }
 
-/// A voter's answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Vote {
     Yes,

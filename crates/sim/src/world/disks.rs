@@ -19,7 +19,6 @@ templates! {
     UNSTALLED "world.unstalled" "{0}'s disk works again.";
 }
 
-/// The state of a disk that has stalled.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DiskStall {
     /// Whether the node is paused because it waits for a write, rather than by an input.

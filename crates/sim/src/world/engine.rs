@@ -20,7 +20,6 @@ use crate::trace::{DeliveryStatus, EventKind, LossReason, Trace};
 use crate::value::{Health, StagePosition};
 use std::rc::Rc;
 
-/// The trace to record into, if any.
 pub(super) type OptionalTrace<'a> = Option<&'a mut Trace>;
 
 /// The metadata of a message in flight. The protocol stores the payload under the same slot number.
@@ -179,7 +178,6 @@ impl<T> Engine<T> {
 }
 
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
-    /// Returns the current instant.
     pub fn when(&self) -> When {
         When { at: self.now, events: self.events }
     }
@@ -223,7 +221,6 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.loop_guard.endless || self.halt_reason.is_some()
     }
 
-    /// Returns the number of messages in flight.
     pub fn flight_count(&self) -> usize {
         self.flights.len() - self.free_flight_slots.len()
     }
@@ -299,7 +296,6 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         })
     }
 
-    /// Processes one queue entry.
     fn process(&mut self, key: QueueEntry, trace: &mut OptionalTrace) {
         match key.due {
             QueuedEvent::Flight(slot) if self.is_held_back(slot) => self.hold_back(slot, trace),

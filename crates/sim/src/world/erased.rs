@@ -20,7 +20,6 @@ use crate::view::MessageStyle;
 /// Selects the handler to call on a node.
 #[derive(Clone, Copy, Debug)]
 pub enum HandlerCall {
-    /// The node boots.
     Start,
     /// A message arrives from the given node. The message is taken out of the given slot.
     Message(NodeId, u32),
@@ -38,7 +37,6 @@ pub struct HandlerCallContext<'a> {
     pub now: Micros,
     /// The longest usual message delay, in µs.
     pub delay_max: Micros,
-    /// The node's random stream.
     pub stream: &'a mut RandomStream,
     /// The number of the next operation.
     pub next_operation: u32,
@@ -62,7 +60,6 @@ pub enum Occasion {
 pub struct MonitoredEvent<'a> {
     /// The instant just after the event.
     pub when: When,
-    /// The node where the event happened.
     pub node: NodeId,
     /// The time on the node's own clock, in µs.
     pub own: Micros,
@@ -75,7 +72,6 @@ pub struct MonitoredEvent<'a> {
     pub(super) runtimes: &'a [super::NodeRuntime],
 }
 
-/// Where a message's payload is stored.
 #[derive(Clone, Copy, Debug)]
 pub enum MessageLocation {
     /// Among the messages sent by the latest handler call.
@@ -103,7 +99,6 @@ pub enum DigestPart {
 /// The protocol-specific part of a world: node states, message payloads, timer names, monitors and
 /// configuration.
 pub trait ErasedProtocol {
-    /// Returns the kind of channel that connects the nodes.
     fn link_kind(&self) -> LinkKind;
     /// The protocol's own delay rules.
     fn delay_rules(&self) -> Vec<DelayRule>;
@@ -117,16 +112,12 @@ pub trait ErasedProtocol {
     fn protocol_logical_clock(&self, node: NodeId) -> Option<LogicalClock>;
     fn node_count(&self) -> usize;
 
-    /// Returns whether the node is up, crashed or paused.
     fn health(&self, node: NodeId) -> Health;
     /// Sets a node's health. A crash discards its volatile state.
     fn set_health(&mut self, node: NodeId, health: Health);
     fn has_booted(&self, node: NodeId) -> bool;
-    /// Whether the node is down when the run begins.
     fn is_initially_down(&self, node: NodeId) -> bool;
-    /// Returns the Byzantine faults that the protocol supports.
     fn byzantine_faults(&self) -> &'static [ByzantineFault];
-    /// Returns the node's Byzantine fault, if any.
     fn byzantine_fault(&self, node: NodeId) -> Option<&'static ByzantineFault>;
     /// Gives the node a Byzantine fault; 0 makes it honest.
     fn set_byzantine_fault(&mut self, node: NodeId, fault: u8);
@@ -135,7 +126,6 @@ pub trait ErasedProtocol {
     fn call_handler(&mut self, node: NodeId, call: HandlerCall, local: HandlerCallContext);
     /// Tries a handler on a copy of the node, and returns whether it changed the disk. Uses up a stored command.
     fn would_write(&mut self, node: NodeId, call: HandlerCall, local: HandlerCallContext) -> bool;
-    /// Replaces a node's disk with an empty one.
     fn wipe_disk(&mut self, node: NodeId);
     /// Returns the effects queued by the latest handler call.
     fn pending_effects(&mut self) -> &mut UntypedEffects;
@@ -184,7 +174,6 @@ pub trait ErasedProtocol {
     /// Describes the condition that the property is waiting for, if the protocol provides a description.
     fn describe_wait(&self, property: usize) -> Option<crate::StoryLine>;
 
-    /// The protocol's parameters.
     fn params(&self) -> &'static [Param];
     /// Returns the value of a protocol parameter.
     fn setting(&self, key: &str) -> Option<i64>;
@@ -192,10 +181,8 @@ pub trait ErasedProtocol {
     fn set_setting(&mut self, key: &str, value: i64) -> bool;
     /// Describes the conflict that setting `key` to `value` would cause, if any.
     fn describe_setting_conflict(&self, key: &str, value: i64) -> Option<String>;
-    /// Returns warnings about questionable settings.
     fn setting_warnings(&self, network: &NetworkConfig) -> Vec<String>;
 
-    /// Returns a node's appearance.
     fn glyph(&self, node: NodeId) -> Glyph;
     /// Fills `out` with the node's state for the inspector.
     fn fill_node_view(&self, node: NodeId, out: &mut NodeView);

@@ -91,12 +91,10 @@ impl<P: ProtocolView> World<P> {
         &self.0.protocol.slots
     }
 
-    /// Returns the current configuration.
     pub fn config(&self) -> &P::Config {
         &self.0.protocol.config
     }
 
-    /// Returns the current instant.
     pub fn when(&self) -> When {
         self.0.when()
     }

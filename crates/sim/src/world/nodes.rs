@@ -39,7 +39,6 @@ pub struct ProtocolState<P: ProtocolView> {
 }
 
 impl<P: ProtocolView> ProtocolState<P> {
-    /// Creates the state for a roster of nodes that have not yet booted.
     pub fn new(config: P::Config, kinds: Rc<[P::Kind]>, disks: Vec<P::Disk>) -> Self {
         let slot = |(i, disk)| {
             let down = P::is_initially_down(NodeId::from(i), &config);

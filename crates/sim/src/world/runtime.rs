@@ -32,7 +32,6 @@ pub(crate) struct OutgoingLink {
     pub last_due: Micros,
 }
 
-/// The state of one of a node's timers.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct TimerSlot {
     /// The timer's deadline, if it is set.

@@ -27,7 +27,6 @@ use netsplit_text::msg;
 const DEADLINE_DRIFT_PPM_MAX: u32 = 200_000;
 
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
-    /// Builds a node's inspector view.
     fn node_view(&self, node: NodeId) -> NodeView {
         let runtime = &self.nodes[node.index()];
         let mut view = NodeView::default();

@@ -7,14 +7,12 @@ use netsplit_catalogue::{incidents, lessons, route};
 use netsplit_draw::words::head;
 use netsplit_text::{t, tr};
 
-/// A search result that the reader can open.
 #[derive(Clone)]
 pub struct SearchResult {
     pub title: String,
     /// A short description, such as the kind of result, the lab that a scenario belongs to, or the definition
     /// of a term.
     pub about: String,
-    /// The URL that the result opens.
     pub href: String,
 }
 

@@ -57,7 +57,6 @@ pub fn all_topics() -> Vec<Topic> {
     topics
 }
 
-/// Renders a topic's card.
 pub fn topic_card_view(topic: &Topic) -> Html {
     let next =
         topic.lessons.iter().enumerate().find(|(_, lesson)| load_progress(&lesson.id) != Progress::Done);

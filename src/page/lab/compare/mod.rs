@@ -16,7 +16,6 @@ use netsplit_engine::scenario::Scenario;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Properties of [`ComparePage`].
 #[derive(Properties)]
 pub struct Props {
     /// The route that opened the page.
@@ -29,7 +28,6 @@ impl PartialEq for Props {
     }
 }
 
-/// An event handled by the comparison page.
 pub enum Event {
     /// A child component sent a message for the given side.
     Do(Side, Msg),
@@ -37,19 +35,15 @@ pub enum Event {
     Frame(f64),
     /// A stage was resized.
     Size(Side, f64, f64),
-    /// A key was pressed.
     Key(KeyboardEvent),
-    /// The reader dismissed the notice.
     CloseNotice,
     /// The reader asked to open one side's run on its own.
     Alone(Side),
-    /// An event from the presenter's notes window.
     Notes(NotesEvent),
     /// The code that connects to the notes window finished loading, or failed to load.
     Talk(Result<ConnectToNotesWindow, LoadError>),
 }
 
-/// The page that compares two runs.
 pub struct ComparePage {
     playback: Playback,
     /// One callback per side, shared by all child components. Creating a new callback on every frame would

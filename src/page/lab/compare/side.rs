@@ -124,7 +124,6 @@ fn facts(own: &PlayerHandle, other: &PlayerHandle, dispatch: &Callback<Msg>) -> 
     }
 }
 
-/// A row of the statistics table.
 struct Row {
     id: &'static str,
     label: &'static str,

@@ -12,7 +12,6 @@ use yew::prelude::*;
 /// The number of rows for challenges. If there are more challenges, the last row unfolds the rest.
 const ROWS: usize = 2;
 
-/// Renders the list of challenges, if the lab has any.
 pub fn challenge_list_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let about = player.lab().about;
     let solved = load_solved_challenges();

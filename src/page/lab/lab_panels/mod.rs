@@ -46,7 +46,6 @@ pub trait LabPanels {
     /// Advances by `seconds` of real time and returns whether the page needs to re-render.
     fn on_animation_frame(&mut self, seconds: f64, lesson: bool, playback: &mut Playback) -> bool;
     fn send_status_to_notes_window(&mut self, playback: &Playback, lesson: Option<&dyn ActiveLesson>);
-    /// Called after each render of the page.
     fn after_render(&mut self);
 }
 
@@ -64,7 +63,6 @@ pub struct LayoutSlots {
     pub blackout: Html,
 }
 
-/// An event handled by the panels.
 pub enum Event {
     /// The reader pulled the diagram up (`true`) or put it back.
     Diagram(bool),
@@ -76,14 +74,12 @@ pub enum Event {
     Test(test::Event),
     /// The code that connects to the notes window finished loading, or failed to load.
     Talk(Result<ConnectToNotesWindow, LoadError>),
-    /// An event from the notes window.
     Notes(NotesEvent),
 }
 
 /// Creates the panels from the page's callbacks for messages and for panel events.
 pub type CreateLabPanels = fn(Callback<Msg>, Callback<Event>) -> Box<dyn LabPanels>;
 
-/// The lazily loaded constructor of the panels.
 pub static LAB_PANELS: Lazy<CreateLabPanels> =
     lazy!(desk: CreateLabPanels = |dispatch, happens| Box::new(LoadedLabPanels::new(dispatch, happens)));
 

@@ -12,7 +12,6 @@ use netsplit_sim::{LogicalClockDisplay, SortedMap};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Properties of `VisibleDiagramChunks`.
 #[derive(Properties, PartialEq)]
 pub struct ChunksProps {
     pub player: PlayerHandle,
@@ -38,7 +37,6 @@ struct Kept {
     scenes: SortedMap<i64, ((u64, u64), Rc<Scene>)>,
 }
 
-/// Renders the chunks that are in the viewport.
 #[component]
 pub fn VisibleDiagramChunks(props: &ChunksProps) -> Html {
     let kept = use_mut_ref(Kept::default);

@@ -6,7 +6,6 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The state and callbacks of the diagram's toolbar.
 #[derive(PartialEq)]
 pub struct ControlsProps {
     pub player: PlayerHandle,
@@ -28,9 +27,7 @@ pub struct ControlsProps {
     pub zoom: Callback<f64>,
     /// Hides or shows a node's lane.
     pub toggle: Callback<u16>,
-    /// Sets the search query.
     pub find: Callback<AttrValue>,
-    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 

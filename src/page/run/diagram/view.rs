@@ -39,7 +39,6 @@ const PINNED_MAX: usize = 8;
 /// The height of the toolbar's row, in pixels.
 const ROW: f64 = 44.0;
 
-/// Properties of `SpaceTimeDiagram`.
 #[derive(Clone, Properties, PartialEq)]
 pub struct DiagramProps {
     pub player: PlayerHandle,
@@ -53,7 +52,6 @@ pub struct DiagramProps {
     /// Whether to show the full toolbar. Lessons need only the button that returns to the playhead.
     pub tools: bool,
     pub shows_vector_clocks: bool,
-    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 

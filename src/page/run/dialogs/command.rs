@@ -9,14 +9,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Properties of [`CommandForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub player: PlayerHandle,
     pub name: &'static str,
     /// The node that was selected when the dialog opened, if any.
     pub node: Option<NodeId>,
-    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 

@@ -13,12 +13,10 @@ use web_sys::HtmlSelectElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Properties of [`ComparisonForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// The player of the run on the left.
     pub player: PlayerHandle,
-    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 

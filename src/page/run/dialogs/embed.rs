@@ -9,7 +9,6 @@ use netsplit_text::{msg, spoken, t, tr};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// Properties of [`EmbedCodeForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub player: PlayerHandle,

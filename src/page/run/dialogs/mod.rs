@@ -23,10 +23,8 @@ use netsplit_text::{t, tr};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-/// Properties of [`active_dialog_view`].
 #[derive(Clone, PartialEq)]
 pub struct Props {
-    /// The open dialog, if any.
     pub open: Option<Dialog>,
     /// The error message to show below the dialog's form, if any.
     pub problem: Option<String>,
@@ -35,11 +33,9 @@ pub struct Props {
     pub beside: Option<PlayerHandle>,
     /// The URL of the active lesson, if any.
     pub lesson: Option<String>,
-    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// Renders the open dialog, if any.
 pub fn active_dialog_view(props: &Props) -> Html {
     let open = props.open.is_some().then(|| lazy_view("dialog", props.clone(), &OPEN));
     html! { <div class="dialogs">{ for open }</div> }

@@ -12,11 +12,9 @@ use yew::prelude::*;
 /// The names of the available groups.
 const GROUPS: [&str; 4] = ["A", "B", "C", "D"];
 
-/// Properties of [`PartitionForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub player: PlayerHandle,
-    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 

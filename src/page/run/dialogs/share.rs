@@ -14,7 +14,6 @@ use netsplit_text::{t, tn};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Properties of [`ShareLinkForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub player: PlayerHandle,
@@ -22,7 +21,6 @@ pub struct Props {
     pub beside: Option<PlayerHandle>,
     /// The URL of the active lesson, if any.
     pub lesson: Option<String>,
-    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 

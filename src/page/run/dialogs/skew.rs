@@ -6,13 +6,10 @@ use netsplit_text::{marked, t, unmarked};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Properties of [`ClockSkewForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub player: PlayerHandle,
-    /// The node whose clock is being set.
     pub node: NodeId,
-    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 

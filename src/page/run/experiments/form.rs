@@ -8,7 +8,6 @@ use netsplit_text::{t, tr};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Properties of `experiment_form_view`.
 #[derive(PartialEq)]
 pub struct ExperimentFormProps {
     /// All of the lab's experiments.

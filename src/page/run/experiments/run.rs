@@ -13,7 +13,6 @@ const FRAME_BUDGET_MS: f64 = 6.0;
 const REDRAW_GROWTH_DIVISOR: u64 = 12;
 const REDRAW_INTERVAL_MS: f64 = 200.0;
 
-/// The progress and results of one run of an experiment.
 pub struct ExperimentRun {
     pub plan: Rc<Plan>,
     /// The number of completed trials.
@@ -30,7 +29,6 @@ pub struct ExperimentRun {
 }
 
 impl ExperimentRun {
-    /// Starts a run of `plan`, with no trials completed yet.
     pub fn new(plan: Plan) -> Self {
         let tallies = plan.tallies();
         let now = platform::now();
@@ -87,7 +85,6 @@ impl ExperimentRun {
         self.rows = Rc::new(numbers::rows(&self.plan, &self.tallies));
     }
 
-    /// Returns the percentage of trials completed.
     pub fn progress_percent(&self) -> u64 {
         self.done * 100 / self.plan.total()
     }

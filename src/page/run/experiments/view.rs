@@ -17,7 +17,6 @@ use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Properties of [`ExperimentsDialog`].
 #[derive(Properties)]
 pub struct Props {
     /// The lab, which has at least one experiment.
@@ -30,15 +29,12 @@ impl PartialEq for Props {
     }
 }
 
-/// An event handled by the experiments dialog.
 pub enum Event {
     /// Selects the experiment with this index.
     Choose(usize),
     /// Sets a parameter from the text in its field.
     Set(&'static Param, String),
-    /// Starts the experiment.
     Run,
-    /// Cancels the running experiment.
     Cancel,
     /// Plots the measure with this index.
     Show(usize),
@@ -50,7 +46,6 @@ pub enum Event {
     Copy,
 }
 
-/// The dialog for configuring and running a lab's experiments.
 pub struct ExperimentsDialog {
     plan: Plan,
     problem: Option<String>,
@@ -233,7 +228,6 @@ impl ExperimentsDialog {
     }
 }
 
-/// Describes the progress of a run.
 fn progress(run: &ExperimentRun) -> String {
     let total = run.plan.total();
     let done = thousands(run.done);

@@ -23,13 +23,11 @@ use yew::prelude::*;
 /// tombstones.
 const STORED_MAX: usize = 200;
 
-/// Properties of [`DocumentEditor`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub player: PlayerHandle,
     /// The replica to edit.
     pub sheet: DocumentReplica,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
@@ -46,7 +44,6 @@ struct Field {
     composing: bool,
 }
 
-/// An editor for one node's replica of the document.
 #[component]
 pub fn DocumentEditor(props: &Props) -> Html {
     let area = use_node_ref();

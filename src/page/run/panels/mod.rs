@@ -24,12 +24,10 @@ pub use tabs::{ALGORITHM, BREAK_IT, SETTINGS, TabbedPanels, prefetch_panels};
 
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
 
-/// The properties shared by the panels.
 #[derive(Clone, yew::Properties, PartialEq)]
 pub struct PanelProps {
     pub player: PlayerHandle,
     #[prop_or_default]
     pub selection: Option<Selection>,
-    /// Sends messages to the page.
     pub dispatch: yew::Callback<Msg>,
 }

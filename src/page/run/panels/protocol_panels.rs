@@ -29,16 +29,13 @@ const GAP: f64 = 10.0;
 /// The width of one character in a mark's label, in pixels.
 const LETTER: f64 = 6.4;
 
-/// The properties of a lab-specific panel.
 #[derive(PartialEq)]
 pub struct ProtocolPanelProps {
     pub player: PlayerHandle,
     pub panel: Panel,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// Renders a lab-specific panel.
 pub fn protocol_panel_view(props: &ProtocolPanelProps) -> Html {
     let player = props.player.get();
     let names = player.node_titles();
@@ -193,7 +190,6 @@ fn column_head(index: u64, first: u64) -> Html {
     html! { <text key={index.to_string()} class="logs-head" x={px(x)} y="13">{ index }</text> }
 }
 
-/// Returns the CSS class that gives an epoch its colour.
 pub fn epoch_colour_css_class(epoch: u64) -> String {
     format!("e{}", epoch.saturating_sub(1) % 8 + 1)
 }

@@ -23,7 +23,6 @@ pub struct PanelsProps {
     pub selection: Option<Selection>,
     /// Whether the answer to *Why?* is open.
     pub has_answer: bool,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
     /// The tab that the reader has opened, or `None` for the lab's default tab.
     pub tab: Option<usize>,
@@ -73,7 +72,6 @@ fn own_id() -> AttrValue {
     format!("panels{}", NEXT.with(|next| next.replace(next.get() + 1))).into()
 }
 
-/// A row of tabs.
 struct TabList<'a> {
     /// The number and title of each tab.
     tabs: Vec<(usize, &'static str)>,
@@ -115,7 +113,6 @@ impl TabList<'_> {
     }
 }
 
-/// Shows the tabs and the contents of the active panel.
 #[component]
 pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let id = use_memo((), |()| own_id());

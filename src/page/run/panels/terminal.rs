@@ -7,13 +7,10 @@ use netsplit_text::t;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Properties of [`Terminal`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub player: PlayerHandle,
-    /// The contents of the terminal.
     pub screen: TerminalScreen,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 

@@ -14,7 +14,6 @@ use yew::prelude::*;
 /// The minimum and maximum zoom factors.
 const SCALES: (f64, f64) = (0.04, 1.6);
 
-/// Properties of [`BlockTreePanel`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub tree: BlockTree,

@@ -11,7 +11,6 @@ use yew::prelude::*;
 
 /// The chart's nominal width inside its tab, in pixels.
 const WIDTH: f64 = 380.0;
-/// The approximate width of one character in a node name, in pixels.
 const LETTER: f64 = 7.1;
 /// The minimum width of the name column, in pixels.
 const NAMES: f64 = 108.0;
@@ -26,7 +25,6 @@ const TIME: f64 = 52.0;
 pub struct WaterfallProps {
     pub waterfall: SpanWaterfall,
     pub names: Vec<String>,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 

@@ -19,13 +19,10 @@ use yew::Callback;
 /// The maximum number of nodes listed in a status message. Any further nodes are only counted.
 const NODES_MAX: usize = 40;
 
-/// An event received from the notes window.
 pub enum NotesEvent {
-    /// The notes window is open.
     Open,
     /// The speaker has requested an action.
     Do(SpeakerAction),
-    /// The notes window was closed.
     Closed,
 }
 
@@ -33,7 +30,6 @@ pub enum NotesEvent {
 pub struct AudienceWindowState<'a> {
     /// The title shown above the run.
     pub title: &'a str,
-    /// Whether the screen is blacked out.
     pub black: bool,
     /// The node in the spotlight.
     pub spot: Option<NodeId>,
@@ -116,7 +112,6 @@ impl Audience {
     }
 }
 
-/// Returns the name of a talk's broadcast channel.
 pub(super) fn broadcast_channel_name(name: &str) -> String {
     format!("netsplit-talk-{name}")
 }

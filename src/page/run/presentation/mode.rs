@@ -13,7 +13,6 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// The page's display mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Mode {
     /// The normal view, for a single reader.
@@ -24,7 +23,6 @@ enum Mode {
     Black,
 }
 
-/// A page's presentation state.
 pub struct Presentation {
     mode: Mode,
     talk: Option<Box<dyn NotesWindowConnection>>,
@@ -94,7 +92,6 @@ impl Presentation {
         yew::platform::spawn_local(async move { loaded.emit(TALK.load().await) });
     }
 
-    /// Returns whether the page is in presenter mode.
     pub fn is_presenting(&self) -> bool {
         self.mode != Mode::Desk
     }
@@ -214,7 +211,6 @@ impl Presentation {
         None
     }
 
-    /// Sends the current status and `title` to the notes window.
     pub fn send_status_to_notes_window(
         &mut self,
         title: &str,

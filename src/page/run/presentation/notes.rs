@@ -32,14 +32,12 @@ const SILENT: u32 = 3;
 /// Seconds of silence after which the audience window is presumed closed.
 const LOST: u32 = 8;
 
-/// Properties of [`SpeakerNotesWindow`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// The name of the talk.
     pub name: AttrValue,
 }
 
-/// An event handled by the notes window.
 pub enum Event {
     /// A message arrived from the audience window.
     Heard(Vec<u8>),
@@ -47,7 +45,6 @@ pub enum Event {
     Second,
     /// The speaker requested an action in the audience window.
     Ask(SpeakerAction),
-    /// A key was pressed.
     Key(KeyboardEvent),
     /// The speaker restarted the timer.
     Begin,

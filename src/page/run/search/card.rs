@@ -16,7 +16,6 @@ use std::ops::RangeInclusive;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Renders the button that starts a search.
 pub fn search_button(lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     let disabled = lab.backend().load_error().is_some();
     let title = t!("Tries thousands of fault schedules to find a violation.");
@@ -194,7 +193,6 @@ impl Form {
     }
 }
 
-/// Renders the form for the search parameters.
 fn form(from: &Form) -> Html {
     let Form { wish, busy, found, faults, dispatch } = from;
     let busy = *busy;

@@ -13,7 +13,6 @@ use yew::platform::spawn_local;
 /// total stays within 6 ms.
 const SLICE: f64 = 4.0;
 
-/// A progress report from a worker.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WorkerUpdate {
     round: u32,
@@ -82,7 +81,6 @@ impl SearchWorkers {
         self.round += 1;
     }
 
-    /// Returns whether an update belongs to the current search.
     pub fn is_from_current_search(&self, told: &WorkerUpdate) -> bool {
         told.round == self.round
     }

@@ -95,7 +95,6 @@ pub struct NodeActionBarProps {
     pub dispatch: Callback<Msg>,
 }
 
-/// A toolbar of actions for the selected node.
 #[component]
 pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     let bar = use_node_ref();
@@ -251,7 +250,6 @@ pub struct MessageActionBarProps {
     pub dispatch: Callback<Msg>,
 }
 
-/// A toolbar of actions for the selected message.
 #[component]
 pub fn MessageActionBar(props: &MessageActionBarProps) -> Html {
     let bar = use_node_ref();

@@ -9,7 +9,6 @@ use netsplit_engine::controls::Msg;
 use netsplit_sim::{Cut, CutId, Input};
 use yew::prelude::*;
 
-/// A button that heals a cut.
 #[derive(Clone, PartialEq)]
 pub struct HealButton {
     id: CutId,

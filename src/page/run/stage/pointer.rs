@@ -28,7 +28,6 @@ type ClickableFlights = Rc<RefCell<Vec<(Flight, Rect)>>>;
 
 /// The stage state needed for hit testing and for handling pointer events.
 pub struct PointerContext {
-    /// The stage's SVG element.
     pub svg: NodeRef,
     /// The positions of all nodes on the stage.
     pub layout: Rc<Layout>,
@@ -38,7 +37,6 @@ pub struct PointerContext {
     /// The active tool, which determines the effect of a click or drag.
     pub tool: Tool,
     pub player: PlayerHandle,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
@@ -73,7 +71,6 @@ pub struct MessageDrag {
     pub to: Option<usize>,
 }
 
-/// The pointer interaction in progress.
 #[derive(Default)]
 enum PointerAction {
     #[default]

@@ -7,7 +7,6 @@ use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The properties shared by the SVG and canvas stages.
 #[derive(Clone, Properties, PartialEq)]
 pub struct StageProps {
     pub player: PlayerHandle,
@@ -30,7 +29,6 @@ pub struct StageProps {
     /// The nodes that are highlighted or hidden by a lesson or by the spotlight.
     #[prop_or_default]
     pub light: Rc<Highlights>,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 

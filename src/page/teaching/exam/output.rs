@@ -8,7 +8,6 @@ use netsplit_practice::{Address, Exam};
 use netsplit_text::{t, tn};
 use yew::prelude::*;
 
-/// A file format in which an exam can be downloaded.
 #[derive(Clone, Copy)]
 pub enum Download {
     Markdown,

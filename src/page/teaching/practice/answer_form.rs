@@ -9,7 +9,6 @@ use netsplit_text::t;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A change to the answer.
 pub enum Edit {
     Toggle(u32),
     ToggleNone,

@@ -21,7 +21,6 @@ pub struct IdProps {
     pub on_id: Callback<StudentId>,
 }
 
-/// A form that asks for the student's ID.
 #[component]
 pub fn IdForm(props: &IdProps) -> Html {
     let typed = use_state(|| remembered_id().map(|id| id.to_string()).unwrap_or_default());

@@ -18,7 +18,6 @@ const NARROW_CARD: f64 = 120.0;
 /// The width of the last of three rows, as a share of the middle one.
 const BASE: f64 = 0.82;
 
-/// The outline along which a ring's cards are spread.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum RingShape {
     /// An ellipse with this ratio of width to height.

@@ -12,7 +12,6 @@ const GAP: f64 = 3.0;
 /// The room that an entry of a vector clock needs in a card: enough for four digits.
 const CLOCK_ENTRY: f64 = 29.0;
 
-/// Returns the width that a cell needs for its text.
 pub fn cell_width(cell: &Cell) -> f64 {
     (Font::SmallBold.width(&cell.text).max(Font::Small.width(&cell.above)) + 7.0).max(CELL_HEIGHT)
 }

@@ -10,7 +10,6 @@ const ROW: f64 = 0.866;
 /// A node's radius as a fraction of the step, and the maximum radius in px.
 const RADIUS: (f64, f64) = (0.34, 13.0);
 
-/// The positions of a swarm's nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Grid {
     area: Rect,
@@ -43,7 +42,6 @@ impl Grid {
         self.count
     }
 
-    /// Returns a node's position.
     pub fn at(&self, node: usize) -> Point {
         let row = node / self.columns;
         let column = node % self.columns;
@@ -57,7 +55,6 @@ impl Grid {
         (0..self.count).map(|node| self.at(node)).collect()
     }
 
-    /// Returns the radius at which nodes are drawn.
     pub fn radius(&self) -> f64 {
         (self.step.0.min(self.step.1 / ROW) * RADIUS.0).min(RADIUS.1)
     }

@@ -12,14 +12,11 @@ use netsplit_sim::{
 };
 use netsplit_text::{t, tn, tr};
 
-/// The appearance of a node in a swarm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SwarmNodeLook {
-    /// Whether the node is up, paused or crashed.
     pub health: Health,
     pub shape: GlyphShape,
     pub tone: Tone,
-    /// Whether the node has a Byzantine fault.
     pub byzantine: bool,
     /// Which side of the latest cut the node is on, if any.
     pub side: Option<u8>,
@@ -57,7 +54,6 @@ pub struct SwarmMessages {
     pub wanted: Option<MessageDot>,
 }
 
-/// The maximum number of streaks painted.
 const STREAKS: usize = 600;
 /// How long a streak stays visible, in seconds of real time.
 const SEEN: f64 = 0.25;

@@ -10,9 +10,7 @@ pub const HALO: f64 = 1.25;
 
 /// A drawing target for outlines.
 pub trait Pen {
-    /// Draws a circle.
     fn circle(&mut self, at: Point, radius: f64);
-    /// Draws a polyline, optionally closing it.
     fn line(&mut self, points: &[Point], close: bool);
 }
 

@@ -11,7 +11,6 @@ use crate::stage::route::APPROACH;
 use crate::stage::shape::{Shapes, tone_class};
 use netsplit_sim::Cell;
 
-/// The most cells that one message shows.
 const CELLS_MAX: usize = 3;
 /// The height of a cell with two lines, in px.
 const TALL_CELL: f64 = 36.0;

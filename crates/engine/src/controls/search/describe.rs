@@ -101,7 +101,6 @@ pub fn describe_setting_overrides(lab: &Lab, settings: &[(String, i64)]) -> Opti
     })
 }
 
-/// Describes a failing schedule in one sentence.
 pub fn describe_failure(lab: &Lab, failure: &Failure) -> String {
     let property = lab.property_in_sentence(&failure.property);
     let what = &failure.text;
@@ -117,7 +116,6 @@ pub fn describe_failure(lab: &Lab, failure: &Failure) -> String {
     )
 }
 
-/// Returns the name of the branch that replays a failure.
 pub fn failure_branch_name(failure: &Failure) -> String {
     t!("{property} broken (actions: {inputs})", property = &failure.property, inputs = failure.inputs)
 }

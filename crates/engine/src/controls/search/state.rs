@@ -15,20 +15,16 @@ pub const SCHEDULES_TO_PASS: u64 = 1_000;
 /// The default number of schedules to try in a lab whose events are slow.
 const SLOW_LAB_RUNS: u64 = 10_000;
 
-/// An action that the reader can take on the search card.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SearchCardAction {
     /// Show the card and start a search, unless one is already running.
     OpenAndStart,
     /// Search again with the form's current values.
     Restart,
-    /// Continue searching with the next seed.
     ContinueWithNextSeed,
     /// Stop immediately. If a schedule was being shrunk, the shortest version so far is kept.
     Cancel,
-    /// Close the card.
     Close,
-    /// The form was edited.
     EditRequest(SearchRequest),
     /// Play the failing schedule, and keep the card open.
     PlayBesideCard,
@@ -51,7 +47,6 @@ pub struct SearchRequest {
     pub runs: u64,
     /// The time limit, in seconds.
     pub seconds: u64,
-    /// The search's seed.
     pub seed: u64,
 }
 
@@ -122,7 +117,6 @@ impl SearchPhase {
 /// What the search workers should do next.
 #[derive(Clone, Debug, PartialEq)]
 pub enum WorkerInstruction {
-    /// Continue with the current job.
     Continue,
     /// Abandon the current jobs and run this job to shrink the failing schedule.
     Shrink(Box<Job>),
@@ -135,7 +129,6 @@ pub enum WorkerInstruction {
 pub struct SearchState {
     /// Whether the search card is shown.
     pub open: bool,
-    /// The form's current values.
     pub form: SearchRequest,
     pub phase: SearchPhase,
     /// The elapsed time of the search, in seconds.
@@ -208,12 +201,10 @@ impl SearchState {
         self.begun.as_ref().map_or(&self.form, |(_, wish)| wish)
     }
 
-    /// Returns the lab being searched.
     pub fn searched_lab(&self) -> Option<&'static Lab> {
         self.lab
     }
 
-    /// Returns the run being searched.
     pub fn searched_scenario(&self) -> Option<Scenario> {
         payload::decode(&self.begun.as_ref()?.0.run, self.lab?.compression()).ok()
     }
@@ -303,7 +294,6 @@ impl SearchState {
         };
     }
 
-    /// Ends the search with an error.
     pub fn fail_with_reason(&mut self, why: String) -> WorkerInstruction {
         self.phase = SearchPhase::Refused(why);
         WorkerInstruction::Stop

@@ -83,7 +83,6 @@ impl Pace {
         self.is_playing
     }
 
-    /// Starts or pauses playback.
     pub fn set_playing(&mut self, is_playing: bool) {
         self.is_playing = is_playing;
         self.revision += 1;
@@ -132,7 +131,6 @@ impl Pace {
         self.wait.as_ref()
     }
 
-    /// Sets the condition that pauses playback. `None` clears it.
     pub fn set_pause_condition(&mut self, wait: Option<WaitCondition>) {
         self.wait = wait;
         self.revision += 1;

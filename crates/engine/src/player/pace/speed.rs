@@ -3,7 +3,6 @@
 
 use netsplit_sim::{DeliveryStatus, MessageRecord, Micros, Sim, Trace};
 
-/// How the playback speed is chosen.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum SpeedMode {
     /// The speed adapts to the messages in flight.

@@ -6,7 +6,6 @@ use netsplit_sim::{Micros, Traffic};
 /// The traffic and latency statistics of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RunStats {
-    /// Network traffic totals.
     pub traffic: Traffic,
     /// The number of client operations that got a reply, whether they succeeded or failed.
     pub answered: u64,

@@ -243,7 +243,6 @@ impl Branch {
         self.snapshots.are_sparse() && !self.has_slow_events()
     }
 
-    /// Whether a single event can take a noticeable amount of time.
     pub(crate) fn has_slow_events(&self) -> bool {
         self.head.world.steps_taken().is_some()
     }

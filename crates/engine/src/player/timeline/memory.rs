@@ -17,7 +17,6 @@ const NODE_BYTES: usize = 500;
 const MESSAGE_BYTES: usize = 150;
 const INPUT_BYTES: usize = 300;
 
-/// Estimates the size of `world` in bytes.
 pub fn bytes_of(world: &dyn Sim) -> usize {
     // About every second message has a vector clock of its own, with four bytes per node.
     let message = MESSAGE_BYTES + 2 * world.vector_clock(NodeId(0)).len();

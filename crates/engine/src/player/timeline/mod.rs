@@ -68,7 +68,6 @@ pub struct Timeline {
     pub playhead: Playhead,
     pub history: UndoHistory,
     pub(crate) injected: InjectedInputs,
-    /// The seek in progress, if any.
     pub(super) catch_up: Option<CatchUp>,
     pub(super) partner: Option<Partner>,
     /// Whether new runs get ongoing work even if they have no script. After a link with only a seed and settings
@@ -165,7 +164,6 @@ impl Timeline {
         messages_in_flight(self.trace(), self.current_instant(), linger)
     }
 
-    /// The instant just after event `n`.
     pub fn instant_after_event(&self, n: u64) -> Option<When> {
         self.trace().event(n).map(|event| When { at: event.at, events: n })
     }

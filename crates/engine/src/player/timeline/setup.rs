@@ -18,7 +18,6 @@ pub struct Setup {
     pub scene: Option<&'static str>,
     /// The text shown beside the run.
     pub caption: String,
-    /// The goal that the reader is trying to reach, if any.
     pub goal: Option<Goal>,
     /// See [`Scenario::is_opening`].
     pub is_opening: bool,
@@ -30,7 +29,6 @@ impl Setup {
         Setup { lab, settings, seed, scene: None, caption: String::new(), goal: None, is_opening: false }
     }
 
-    /// Extracts the setup from a scenario.
     pub fn from_scenario(lab: &'static Lab, scenario: &Scenario) -> Self {
         Setup {
             lab,

@@ -5,7 +5,6 @@ use super::work::WorkSchedule;
 use netsplit_sim::{Sim, TimedInput, When};
 use std::rc::Rc;
 
-/// The maximum number of undo steps.
 const UNDO_MAX: usize = 100;
 
 /// A saved state of a run that can be restored later.
@@ -17,7 +16,6 @@ pub struct Checkpoint {
     pub(super) work: Option<WorkSchedule>,
 }
 
-/// An entry in the undo history.
 pub(super) struct Undo {
     pub branch: usize,
     /// The state of the run just before the action, if the action modified this branch instead of forking it.
@@ -25,7 +23,6 @@ pub(super) struct Undo {
     pub cursor: When,
     /// The number of branches before the action.
     pub branches: usize,
-    /// A description of the action.
     pub action: String,
 }
 

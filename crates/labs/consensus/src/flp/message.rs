@@ -14,7 +14,6 @@ pub type Vote = Option<Value>;
 pub struct Message {
     /// The step number, counted from 0 across all rounds. Each round has two steps.
     pub step: u64,
-    /// The sender's vote in this step.
     pub vote: Vote,
     /// Whether this is a retransmission, which asks the receiver to resend its own vote for the step.
     pub again: bool,

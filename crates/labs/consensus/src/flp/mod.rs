@@ -38,14 +38,12 @@ use netsplit_sim::{NodeId, NodeSpec, NodeState, Protocol, StagePosition};
 use netsplit_text::noun;
 use serde::Serialize;
 
-/// A process's only timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// Fires when the process should resend its latest vote.
     Again,
 }
 
-/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Process>;
 
 impl Protocol for Process {

@@ -4,7 +4,6 @@ use netsplit_sim::Unit;
 use netsplit_text::t;
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         processes: u64 = 3, 3..=5, Unit::Count, restart, "Processes (N)",
             "Number of processes.";

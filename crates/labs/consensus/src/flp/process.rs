@@ -31,7 +31,6 @@ pub struct Disk {
 }
 
 impl Disk {
-    /// Creates the state of a process with initial value `x`.
     pub fn new(x: Value) -> Self {
         Disk {
             x,
@@ -54,7 +53,6 @@ impl Disk {
         self.step() / 2 + 1
     }
 
-    /// Returns whether the process has decided `value`.
     pub fn has_decided(&self, value: Value) -> bool {
         self.decided.is_some_and(|(decided, _)| decided == value)
     }
@@ -78,7 +76,6 @@ impl Config {
         self.processes - self.faults
     }
 
-    /// Returns the initial state of each process.
     pub fn initial_disks(&self) -> impl Iterator<Item = Disk> {
         (0..self.processes as usize).map(|place| Disk::new(self.initial_value(place)))
     }

@@ -43,7 +43,6 @@ pub const AS_TOLD: ByzantineFault = ByzantineFault {
     at: GENERALS,
 };
 
-/// Every strategy that a traitor can follow.
 pub const BYZANTINE_FAULTS: &[ByzantineFault] = &[TWO_FACED, OPPOSITE, SILENT, AS_TOLD];
 
 /// Returns the order that this general actually sends to `to` when a loyal general would send `plan`, or

@@ -11,7 +11,6 @@ pub enum Plan {
     /// Retreat. This is also the default when no order arrives.
     #[default]
     Retreat,
-    /// Attack the city.
     Attack,
 }
 
@@ -25,7 +24,6 @@ impl Plan {
         }
     }
 
-    /// Returns the plan's name for display.
     pub fn word(self) -> &'static str {
         match self {
             Plan::Retreat => msg!("retreat"),

@@ -34,7 +34,6 @@ use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
-/// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Gives the order.
@@ -43,14 +42,12 @@ pub enum Kind {
     Lieutenant,
 }
 
-/// A general's only timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// Fires at the end of each round and at the start of each day.
     Round,
 }
 
-/// A command that the user can give a general.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Start or stop lying to the given general.
@@ -59,10 +56,8 @@ pub enum Command {
     Regroup,
 }
 
-/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, General>;
 
-/// The commander's node ID.
 pub const COMMANDER: NodeId = NodeId(0);
 
 impl Protocol for General {

@@ -21,7 +21,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         generals: u64 = 4, 3..=7, Unit::Count, restart, "Generals",
             "Number of generals, including the commander.";

@@ -9,7 +9,6 @@ use serde::Serialize;
 pub enum Message {
     /// Phase 1a: asks for a promise that covers `slot` and all later slots.
     Prepare {
-        /// The proposal number.
         n: u64,
         /// The first slot whose chosen command the sender hasn't learned.
         slot: u64,
@@ -18,7 +17,6 @@ pub enum Message {
     Promise(Promise),
     /// Phase 2a: asks the receiver to accept a proposal for one slot.
     Accept {
-        /// The slot that the proposal is for.
         slot: u64,
         /// The command and its proposal number.
         entry: Entry,
@@ -27,7 +25,6 @@ pub enum Message {
     Accepted {
         /// The number of the accepted proposal.
         n: u64,
-        /// The slot that the proposal is for.
         slot: u64,
     },
     /// Rejects a request because the sender has promised a higher number.
@@ -56,14 +53,11 @@ pub enum Message {
         /// The first slot that the sender is missing.
         slot: u64,
     },
-    /// A client's request.
     ClientRequest {
         /// Identifies the client and its request.
         origin: RequestId,
-        /// The operation to execute.
         op: Op,
     },
-    /// A server's reply to a client's request.
     ClientReply {
         /// The request that this reply answers.
         origin: RequestId,

@@ -51,7 +51,6 @@ pub enum MultiPaxos {
     Client(Client),
 }
 
-/// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Keeps the log.
@@ -60,7 +59,6 @@ pub enum Kind {
     Client,
 }
 
-/// Timers of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A server's timeout while it waits for a leader or for promises.
@@ -73,7 +71,6 @@ pub enum Timer {
     Workload,
 }
 
-/// A command that the user can give a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UserCommand {
     /// Makes a client request an operation.
@@ -88,7 +85,6 @@ pub enum UserCommand {
     Reconfigure(Tally),
 }
 
-/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, MultiPaxos>;
 
 impl Protocol for MultiPaxos {

@@ -14,7 +14,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         servers: u64 = 5, 1..=31, Unit::Count, restart, "Servers",
             "Number of members at the start. Without a majority, nothing is committed.";

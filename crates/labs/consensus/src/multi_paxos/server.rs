@@ -14,7 +14,6 @@ use serde::Serialize;
 /// A server's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
-    /// The server's own ID.
     #[serde(skip)]
     pub me: NodeId,
     /// Whether the server is a follower, or is leading or trying to lead.
@@ -73,7 +72,6 @@ impl Server {
         cx.set_timer(Timer::Patience, self.patience);
     }
 
-    /// Dispatches a message to its handler.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
             Message::Prepare { n, slot } => self.on_prepare(from, n, slot, cx),
@@ -101,7 +99,6 @@ impl Server {
         }
     }
 
-    /// Dispatches a timer to its handler.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Patience => self.on_patience(cx),

@@ -46,7 +46,6 @@ pub enum Paxos {
     Learner(Learner),
 }
 
-/// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Tries to get a value chosen.
@@ -57,7 +56,6 @@ pub enum Kind {
     Learner,
 }
 
-/// Timers of proposers and learners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// Fires when a proposer should start its next attempt.
@@ -68,16 +66,13 @@ pub enum Timer {
     Query,
 }
 
-/// A command that the user can give a proposer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Propose this value.
     Propose(Rc<str>),
     /// Stop proposing, so that another proposer can finish.
     GiveWay,
 }
 
-/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Paxos>;
 
 /// Each proposer's initial value: competing entries for the same line of an account's ledger.
@@ -144,12 +139,10 @@ impl Config {
         ids(0, self.proposers)
     }
 
-    /// Returns the IDs of the acceptors.
     pub fn acceptors(&self) -> impl Iterator<Item = NodeId> + use<> {
         ids(self.proposers, self.acceptors)
     }
 
-    /// Returns the IDs of the learners.
     pub fn learners(&self) -> impl Iterator<Item = NodeId> + use<> {
         ids(self.proposers + self.acceptors, self.learners)
     }

@@ -3,7 +3,6 @@
 use netsplit_sim::Unit;
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         proposers: u64 = 2, 1..=5, Unit::Count, restart, "Proposers",
             "Number of nodes that propose values.";

@@ -74,7 +74,6 @@ impl Proposer {
         self.step = Step::Prepares { n, promises: Tally::default(), highest: None };
     }
 
-    /// Handles a message from an acceptor or a learner.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
             Message::Promise { n, accepted } => self.on_promise(from, n, accepted, cx),
@@ -199,7 +198,6 @@ impl Proposer {
         self.prepare(cx);
     }
 
-    /// Handles a command from the user.
     pub fn on_command(&mut self, order: Command, cx: &mut Context) {
         cx.cancel_timer(Timer::Patience);
         cx.cancel_timer(Timer::Propose);

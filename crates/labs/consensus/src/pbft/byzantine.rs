@@ -87,7 +87,6 @@ pub const TWO_REQUESTS: ByzantineFault = ByzantineFault {
     at: &["client"],
 };
 
-/// Every Byzantine strategy of replicas and clients.
 pub const BYZANTINE_FAULTS: &[ByzantineFault] =
     &[SILENT, TWO_FACED, OTHER_DIGEST, FORGED_REPLY, HIDES, SLOW, TWO_REQUESTS];
 

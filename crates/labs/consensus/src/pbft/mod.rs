@@ -64,7 +64,6 @@ pub enum Pbft {
     Client(Client),
 }
 
-/// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Runs a copy of the service.
@@ -73,7 +72,6 @@ pub enum Kind {
     Client,
 }
 
-/// Timers of replicas and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A replica's view-change timeout, which runs while it waits for a request to be executed or for a new
@@ -89,7 +87,6 @@ pub enum Timer {
     Stall,
 }
 
-/// A command that the user can give a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Makes a client request an operation.
@@ -102,7 +99,6 @@ pub enum Command {
     TimeOutNow,
 }
 
-/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Pbft>;
 
 impl Protocol for Pbft {

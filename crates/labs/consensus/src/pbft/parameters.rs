@@ -3,7 +3,6 @@
 use netsplit_sim::Unit;
 
 netsplit_sim::config! {
-    /// PBFT's parameters and bug switches.
     pub struct Config {
         f: u64 = 1, 1..=3, Unit::Count, restart, "Tolerated faults (f)",
             "Number of Byzantine replicas that PBFT tolerates. It needs 3f + 1 replicas.";

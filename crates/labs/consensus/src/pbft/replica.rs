@@ -94,7 +94,6 @@ impl Replica {
         self.update_view_timer(cx);
     }
 
-    /// Dispatches a timer to its handler.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::View => self.on_view_timeout(cx),
@@ -117,7 +116,6 @@ impl Replica {
         !cx.disk.changing && cx.config.primary(cx.disk.view) == cx.me
     }
 
-    /// Returns the IDs of the other replicas.
     pub(super) fn others(cx: &Context) -> impl Iterator<Item = NodeId> + use<> {
         let me = cx.me;
         (0..cx.config.replicas()).map(|place| NodeId(place as u16)).filter(move |other| *other != me)
@@ -130,7 +128,6 @@ impl Replica {
         }
     }
 
-    /// Sends `message` to all other replicas.
     pub(super) fn multicast(message: &Message, cx: &mut Context) {
         for other in Replica::others(cx) {
             Replica::send(other, message.clone(), cx);

@@ -34,7 +34,6 @@ impl<T> Signed<T> {
         Signed { by: cx.me, what, lie: true }
     }
 
-    /// Returns the node that signed the statement.
     pub fn author(&self) -> NodeId {
         self.by
     }
@@ -81,7 +80,6 @@ impl Digest {
         Digest { hash: !self.hash, about: None }
     }
 
-    /// Returns whether this is the digest of the null request.
     pub fn is_null(&self) -> bool {
         self.hash == 0
     }

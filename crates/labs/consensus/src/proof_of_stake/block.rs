@@ -47,9 +47,7 @@ pub struct Block {
     pub prev: Hash,
     /// The number of blocks before this one in its chain.
     pub height: u64,
-    /// The slot in which the block was proposed.
     pub slot: u64,
-    /// The validator that proposed the block.
     pub proposer: NodeId,
     /// The block's audience: 0 for all validators, or 1 or 2 if an equivocating proposer made the block for
     /// that half of the others.
@@ -62,7 +60,6 @@ pub struct Block {
     /// The stake that each validator has lost in this block and its ancestors, in millionths of a coin.
     #[serde(skip_serializing_if = "SortedMap::is_empty")]
     pub penalties: SortedMap<NodeId, u64>,
-    /// The payments that the block includes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub payments: Vec<u64>,
     /// The SHA-256 hash of the block's text.

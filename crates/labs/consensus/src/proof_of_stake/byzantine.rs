@@ -39,7 +39,6 @@ pub const SURROUND: ByzantineFault = ByzantineFault {
     at: VALIDATORS,
 };
 
-/// Every strategy that a Byzantine validator can follow.
 pub const BYZANTINE_FAULTS: &[ByzantineFault] = &[TWO_FACED, BOTH, SURROUND];
 
 /// Returns the source for a surround vote: a justified checkpoint before the source of the validator's last

@@ -57,12 +57,10 @@ impl Default for Disk {
 }
 
 impl Disk {
-    /// Returns the block at the tip of the validator's chain.
     pub fn head_block(&self) -> &Block {
         &self.chain.get(self.head).expect("a validator goes on from a block that it knows").block
     }
 
-    /// Returns the height of the validator's chain.
     pub fn height(&self) -> u64 {
         self.head_block().height
     }

@@ -7,7 +7,6 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
-    /// A new block.
     Block(Rc<Block>),
     /// Requests the block with this hash.
     Request(Hash),

@@ -42,14 +42,12 @@ use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
-/// A validator's only timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// Fires at the start of each slot.
     Slot,
 }
 
-/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Validator>;
 
 impl Protocol for Validator {

@@ -3,7 +3,6 @@
 use netsplit_sim::Unit;
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         validators: u64 = 4, 1..=50, Unit::Count, restart, "Validators",
             "Number of nodes that propose blocks and vote.";

@@ -19,7 +19,6 @@ pub struct Coin {
 /// A transfer of one coin, in which the current owner signs it over to the next (§2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Payment {
-    /// The coin that is transferred.
     pub coin: Coin,
     /// How many times the coin has changed hands before. The signature covers this number, so an old payment
     /// can't be replayed.

@@ -52,7 +52,6 @@ pub const BACKDATES: ByzantineFault = ByzantineFault {
     at: MINERS,
 };
 
-/// Every strategy that a Byzantine miner can follow.
 pub const BYZANTINE_FAULTS: &[ByzantineFault] = &[TWICE, SELFISH, THIEF, IDLE, BACKDATES];
 
 /// If this miner is a thief, returns a payment that transfers one of the next miner's coins to the thief. The

@@ -14,7 +14,6 @@ use serde::Serialize;
 /// The attacker gives up when the public chain is this many blocks ahead.
 const HOPELESS: u64 = 20;
 
-/// The stage that a double-spending attack has reached.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum DoubleSpend {
     /// The attacker is mining its first secret block, in which it pays the coin to itself.

@@ -193,7 +193,6 @@ fn can_outrun_the_others(peer: &Peer, cx: &Context) -> bool {
     cx.disk.is_alteration_missing_from(peer.public) && cx.config.hash_share(cx.me) > 5_000
 }
 
-/// Sends `message` to all other nodes.
 pub fn tell_everybody(message: &Message, cx: &mut Context) {
     let me = cx.me;
     for to in (0..=cx.config.miners).map(|place| NodeId(place as u16)).filter(|to| *to != me) {

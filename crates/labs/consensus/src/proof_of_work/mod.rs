@@ -52,12 +52,10 @@ use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol, StagePosition, ra
 use netsplit_text::noun;
 use serde::Serialize;
 
-/// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Accepts payments and delivers goods.
     Shop,
-    /// Mines blocks.
     Miner,
 }
 
@@ -70,14 +68,12 @@ pub enum Node {
     Miner(Peer, Miner),
 }
 
-/// A miner's only timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// Fires when the miner has found a block or finished a batch of hashes.
     Search,
 }
 
-/// A command that the user can give a miner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Pay a coin to the given node.
@@ -96,10 +92,8 @@ enum News {
     LongerChain,
 }
 
-/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Node>;
 
-/// The shop's node ID.
 pub const SHOP: NodeId = NodeId(0);
 
 impl Node {

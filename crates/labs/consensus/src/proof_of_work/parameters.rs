@@ -3,7 +3,6 @@
 use netsplit_sim::Unit;
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         miners: u64 = 5, 1..=200, Unit::Count, restart, "Miners",
             "Number of competing miners.";

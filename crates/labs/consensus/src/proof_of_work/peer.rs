@@ -49,7 +49,6 @@ impl Disk {
         &self.chain.get(self.head).expect("a node works on a block that it knows").block
     }
 
-    /// Returns the height of the node's chain.
     pub fn height(&self) -> u64 {
         self.last().height
     }

@@ -8,7 +8,6 @@ use netsplit_sim::{NodeId, SortedMap};
 /// One coin, or a share of 100%. Amounts and shares are counted in ten-thousandths.
 const WHOLE: u64 = 10_000;
 
-/// One miner's earnings in a chain.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Earnings {
     /// How many of the chain's blocks the miner found.
@@ -40,7 +39,6 @@ impl Revenue {
         Revenue { miners, total }
     }
 
-    /// Returns the earnings of `miner`.
     pub fn earnings(&self, miner: NodeId) -> Earnings {
         self.miners.get(&miner).copied().unwrap_or_default()
     }

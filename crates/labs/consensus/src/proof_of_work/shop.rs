@@ -6,12 +6,10 @@ use super::{Coin, Context, Message, Payment, Peer, SHOP, story};
 use netsplit_sim::{SortedMap, narrate, ran};
 use serde::Serialize;
 
-/// The status of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum OrderStatus {
     /// The payment doesn't have enough confirmations yet.
     Waits,
-    /// The goods have been delivered.
     Delivered,
     /// The goods have been delivered, but the payment has dropped out of the chain. It might still be
     /// included in a later block.
@@ -23,7 +21,6 @@ pub enum OrderStatus {
 /// A purchase from the shop.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Order {
-    /// The buyer's payment.
     pub payment: Payment,
     /// The payment's number of confirmations, counting the block that contains it.
     pub depth: u64,

@@ -16,7 +16,6 @@ pub struct Configuration {
 }
 
 impl Configuration {
-    /// Creates a configuration with a single set of members.
     pub fn from_members(members: Tally) -> Self {
         Configuration { members, next: None }
     }

@@ -15,10 +15,8 @@ use std::rc::Rc;
 /// A log entry: a command and the term in which it was created.
 pub type Entry = log::Entry<LogCommand>;
 
-/// A server's log of commands.
 pub type Log = log::Log<LogCommand>;
 
-/// The command in a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum LogCommand {
     /// A no-op, which a new leader commits to find out which earlier entries are committed (§8).

@@ -14,7 +14,6 @@ use netsplit_sim::{Micros, Value, narrate, ran};
 /// A clock drift bound of 100%, in hundredths of a per cent.
 pub const HUNDRED_PERCENT: u64 = 10_000;
 
-/// Returns whether reads are answered under leases.
 pub fn uses_leases(config: &Config) -> bool {
     config.reads == ReadMode::Lease
 }

@@ -12,12 +12,9 @@ use serde::Serialize;
 /// The number of rounds used to bring a new server up to date.
 const ROUNDS: u64 = 10;
 
-/// A membership change that the user requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MembershipRequest {
-    /// Add this server (`AddServer`).
     Add(NodeId),
-    /// Remove this server (`RemoveServer`).
     Remove(NodeId),
     /// Replace the members with exactly this set.
     Members(Tally),

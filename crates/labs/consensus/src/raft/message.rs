@@ -15,17 +15,14 @@ use std::rc::Rc;
 pub enum Message {
     /// Asks for a vote (§5.2, §5.4.1).
     RequestVote(VoteRequest),
-    /// The reply to `RequestVote`.
     RequestVoteReply {
         /// The voter's current term. A candidate with a lower term reverts to follower.
         term: u64,
-        /// Whether the candidate has received the vote.
         vote_granted: bool,
     },
     /// Asks whether the receiver would grant a vote (dissertation, §9.6). `term` is the term in which the
     /// sender would be a candidate.
     PreVote(VoteRequest),
-    /// The reply to `PreVote`.
     PreVoteReply {
         /// The voter's current term. A candidate with a lower term reverts to follower.
         term: u64,
@@ -36,16 +33,13 @@ pub enum Message {
     },
     /// Replicates log entries (§5.3), and doubles as the heartbeat (§5.2).
     AppendEntries(AppendEntriesRequest),
-    /// The reply to `AppendEntries`.
     AppendEntriesReply(AppendEntriesResponse),
     /// A client's request (§8).
     ClientRequest {
         /// Identifies the client and its request.
         origin: RequestId,
-        /// The operation to execute.
         op: Op,
     },
-    /// A server's reply to a client's request.
     ClientReply {
         /// The request that this reply answers.
         origin: RequestId,
@@ -62,7 +56,6 @@ pub enum Message {
     /// Sends a snapshot to a follower when the leader has already discarded entries that the follower needs
     /// (dissertation, Figure 5.3).
     InstallSnapshot(InstallSnapshot),
-    /// The reply to `InstallSnapshot`.
     InstallSnapshotReply {
         /// The follower's current term. A leader with a lower term steps down.
         term: u64,
@@ -73,12 +66,10 @@ pub enum Message {
     },
 }
 
-/// The arguments of `RequestVote`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct VoteRequest {
     /// The term that the candidate wants to lead.
     pub term: u64,
-    /// The candidate that is requesting the vote.
     pub candidate_id: NodeId,
     /// The index of the candidate's last log entry (§5.4.1).
     pub last_log_index: u64,
@@ -90,7 +81,6 @@ pub struct VoteRequest {
     pub transfer: bool,
 }
 
-/// The arguments of `AppendEntries`.
 #[derive(Clone, Debug, Serialize)]
 pub struct AppendEntriesRequest {
     /// The leader's term.
@@ -99,11 +89,9 @@ pub struct AppendEntriesRequest {
     pub leader_id: NodeId,
     /// The index of the entry just before the new entries. The two logs must match at this index.
     pub prev_log_index: u64,
-    /// The term of the entry at `prev_log_index`.
     pub prev_log_term: u64,
     /// The entries to append. Empty in a heartbeat.
     pub entries: Vec<Entry>,
-    /// The leader's commit index.
     pub leader_commit: u64,
     /// The heartbeat round that this request belongs to, or 0 if there is none. Rounds are used for reads
     /// (dissertation, §6.4).
@@ -118,7 +106,6 @@ impl AppendEntriesRequest {
     }
 }
 
-/// The results of `AppendEntries`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct AppendEntriesResponse {
     /// The follower's current term. A leader with a lower term steps down.
@@ -138,7 +125,6 @@ pub struct AppendEntriesResponse {
     pub round: u64,
 }
 
-/// The arguments of `InstallSnapshot`.
 #[derive(Clone, Debug, Serialize)]
 pub struct InstallSnapshot {
     /// The leader's term.

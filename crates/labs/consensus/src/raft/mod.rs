@@ -57,7 +57,6 @@ pub enum Raft {
     Client(Client),
 }
 
-/// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeKind {
     /// Keeps the log.
@@ -66,7 +65,6 @@ pub enum NodeKind {
     Client,
 }
 
-/// Timers of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// The election timeout of a follower or candidate.
@@ -81,7 +79,6 @@ pub enum Timer {
     Transfer,
 }
 
-/// A command that the user can give a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UserCommand {
     /// Requests an operation on the store.
@@ -98,7 +95,6 @@ pub enum UserCommand {
     Reconfigure(MembershipRequest),
 }
 
-/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Raft>;
 
 impl Protocol for Raft {

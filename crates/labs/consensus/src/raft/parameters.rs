@@ -5,7 +5,6 @@ use netsplit_sim::Unit;
 use netsplit_text::t;
 
 netsplit_sim::choices! {
-    /// The initial contents of the servers' logs.
     pub enum InitialLogsPreset {
         Empty "empty",
         /// The logs of the paper's Figure 7.
@@ -26,7 +25,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// Raft's parameters and bug switches.
     pub struct Config {
         servers: u64 = 5, 1..=31, Unit::Count, restart, "Servers",
             "Number of members at the start. Without a majority, nothing is committed.";

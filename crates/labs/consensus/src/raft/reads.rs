@@ -16,7 +16,6 @@ use serde::Serialize;
 use std::collections::VecDeque;
 
 netsplit_sim::choices! {
-    /// How a leader answers reads.
     pub enum ReadMode {
         /// By appending each read to the log.
         Log "log",

@@ -102,7 +102,6 @@ impl Server {
         self.reset_election_timer(cx);
     }
 
-    /// Handles a follower's reply to `AppendEntries`.
     pub(super) fn on_append_reply(&mut self, from: NodeId, reply: AppendEntriesResponse, cx: &mut Context) {
         if reply.term < cx.disk.current_term {
             return; // An answer to a leader that this server was in an earlier term.
@@ -279,7 +278,6 @@ fn deleted(log: &Log, index: u64) -> String {
     }
 }
 
-/// Replies to an `AppendEntries` request.
 fn reply(append: &AppendEntriesRequest, success: bool, cx: &mut Context) {
     let reply = AppendEntriesResponse {
         term: cx.disk.current_term,

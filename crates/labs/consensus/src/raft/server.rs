@@ -17,10 +17,8 @@ use serde::Serialize;
 /// The volatile state of a server.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
-    /// This server's id.
     #[serde(skip)]
     pub me: NodeId,
-    /// The current role, with any state specific to that role.
     pub role: Role,
     /// The highest index known to be committed. It is lost in a crash and learnt again from the leader.
     pub commit_index: u64,
@@ -69,10 +67,8 @@ pub struct LeaderState {
     /// State for serving reads that bypass the log.
     #[serde(skip_serializing_if = "LeaderReadState::is_unused")]
     pub reads: LeaderReadState,
-    /// The leadership transfer in progress, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub transfer: Option<LeadershipTransfer>,
-    /// The pending membership change, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub change: Option<PendingMembershipChange>,
 }
@@ -151,7 +147,6 @@ impl Server {
         Server::configuration(cx).all_members().without(cx.me).iter()
     }
 
-    /// Handles an incoming message.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         if self.should_ignore_vote_request(&message, cx) {
             return;

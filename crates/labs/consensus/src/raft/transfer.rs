@@ -6,7 +6,6 @@ use super::{Context, Timer, story};
 use netsplit_sim::{NodeId, narrate, ran};
 use serde::Serialize;
 
-/// A leadership transfer in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct LeadershipTransfer {
     /// The server that should become leader.

@@ -12,7 +12,6 @@ use std::borrow::{Borrow, BorrowMut};
 
 pub type Client = client::Client<Zab>;
 
-/// A client's session state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Session {
     /// The server that replied most recently.

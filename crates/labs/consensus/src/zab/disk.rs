@@ -47,7 +47,6 @@ pub type Transaction = log::Entry<Change>;
 /// Transactions in the order in which they were accepted.
 pub type History = log::Log<Change>;
 
-/// Returns the zxid of `transaction`.
 pub fn zxid(transaction: &Transaction) -> Zxid {
     Zxid { epoch: transaction.term, counter: transaction.command.counter }
 }

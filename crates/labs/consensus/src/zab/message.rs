@@ -91,7 +91,6 @@ pub enum Message {
     Forward {
         /// The id of the client's request.
         origin: RequestId,
-        /// The requested operation.
         op: Op,
     },
     /// A follower asks the leader how far it must catch up before answering a read.
@@ -106,16 +105,13 @@ pub enum Message {
         /// The index up to which the follower must deliver the history before answering.
         index: u64,
     },
-    /// A client's request.
     ClientRequest {
         /// The id of the request.
         origin: RequestId,
-        /// The requested operation.
         op: Op,
         /// The last transaction that the client has seen.
         last_zxid: Zxid,
     },
-    /// A server's reply to a client.
     ClientReply {
         /// The id of the request being answered.
         origin: RequestId,

@@ -48,20 +48,16 @@ use serde::Serialize;
 pub enum Zab {
     /// A server, which holds a replica of the data.
     Server(Server),
-    /// A client, which sends requests.
     Client(Client),
 }
 
-/// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A server, which holds a replica of the data.
     Server,
-    /// A client, which sends requests.
     Client,
 }
 
-/// Timers of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A server's timeout while waiting for its leader, for its followers or for votes.
@@ -76,7 +72,6 @@ pub enum Timer {
     Workload,
 }
 
-/// A command that the user can give to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Makes a client send a request.
@@ -89,7 +84,6 @@ pub enum Command {
     TimeOutNow,
 }
 
-/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Zab>;
 
 impl Protocol for Zab {

@@ -4,7 +4,6 @@ use netsplit_sim::Unit;
 use netsplit_text::t;
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         servers: u64 = 5, 1..=31, Unit::Count, restart, "Servers",
             "Number of servers. Every change must be accepted by a majority of them (a quorum).";

@@ -13,7 +13,6 @@ use serde::Serialize;
 /// A server's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
-    /// This server's id.
     #[serde(skip)]
     pub me: NodeId,
     /// The current election round.
@@ -39,7 +38,6 @@ pub enum Phase {
     Election(Election),
     /// Following a leader or a prospective leader.
     Following {
-        /// The server being followed.
         leader: NodeId,
         /// The protocol phase that this follower has reached.
         step: Step,
@@ -104,7 +102,6 @@ impl LeaderState {
 }
 
 impl Config {
-    /// Returns all servers except `me`.
     pub fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.servers).map(|place| NodeId(place as u16)).filter(move |server| *server != me)
     }
@@ -136,7 +133,6 @@ impl Server {
         cx.set_timer(Timer::Patience, self.patience);
     }
 
-    /// Handles an incoming message.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         // A vote means that the sender is looking for a leader, so it doesn't show that the sender still
         // leads or follows.

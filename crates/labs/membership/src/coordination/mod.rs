@@ -82,7 +82,6 @@ pub enum Command {
     Read,
 }
 
-/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Node>;
 
 impl Protocol for Node {

@@ -12,7 +12,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         recipe: Recipe = Recipe::QueuedLock, restart, "Recipe",
             "What the clients use ZooKeeper for. They can build a lock with one sequential znode per client, \

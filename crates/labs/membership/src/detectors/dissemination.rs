@@ -9,13 +9,11 @@ use super::{Context, Member, Opinion, Timer, story};
 use netsplit_sim::{NodeId, narrate, ran};
 use serde::Serialize;
 
-/// The maximum number of updates in one message.
 const PIGGYBACKED_MAX: usize = 6;
 
 /// A claim about a member's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Update {
-    /// The member that the update is about.
     pub member: NodeId,
     /// The member's claimed state.
     pub opinion: Opinion,

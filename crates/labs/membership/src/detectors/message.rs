@@ -24,7 +24,6 @@ pub enum Message {
     PingReq {
         /// The probe's sequence number.
         serial: u32,
-        /// The member to ping.
         target: NodeId,
         /// Piggybacked updates.
         news: Vec<Update>,

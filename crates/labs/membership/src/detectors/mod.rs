@@ -109,7 +109,6 @@ pub struct Disk {
     pub heartbeats: u32,
 }
 
-/// A member's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// The next heartbeat or probe is due.
@@ -124,7 +123,6 @@ pub enum Timer {
     Threshold(NodeId, Application),
 }
 
-/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Member>;
 
 impl Protocol for Member {

@@ -16,7 +16,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         method: Method = Method::Timeout, restart, "Detection method",
             "How members detect crashes. They can wait for heartbeats, either with a fixed timeout or with \

@@ -11,13 +11,10 @@ use serde::Serialize;
 /// A ping that is waiting for its ack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Probe {
-    /// The member that was pinged.
     pub target: NodeId,
-    /// The probe's sequence number.
     pub serial: u32,
 }
 
-/// The state of a member's probing.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Prober {
     /// The remaining targets of this round, in reverse order.

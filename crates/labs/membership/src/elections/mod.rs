@@ -38,7 +38,6 @@ pub enum Process {
     Leader,
 }
 
-/// A process's persistent state.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Disk {
     /// Whether the process has run before, so that it can tell a restart from the start of the run.
@@ -65,7 +64,6 @@ pub enum Command {
     Suspect,
 }
 
-/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Process>;
 
 impl Protocol for Process {

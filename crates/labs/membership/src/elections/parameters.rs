@@ -20,7 +20,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         algorithm: Algorithm = Algorithm::Bully, restart, "Algorithm",
             "In the Bully algorithm, a process asks all higher-numbered processes whether they are running. \
@@ -72,7 +71,6 @@ impl Config {
         }
     }
 
-    /// Returns the process that comes after `process` on the ring.
     pub fn successor(&self, process: NodeId) -> NodeId {
         let ring = self.ring();
         ring.iter().copied().skip_while(|other| *other != process).nth(1).unwrap_or(ring[0])

@@ -69,7 +69,6 @@ pub struct Seen {
 }
 
 impl Seen {
-    /// Captures a node's current state.
     pub fn of(slot: &NodeState<Gossip>) -> Self {
         // A paused node still counts, because it will resume.
         let node = slot.state.as_ref().filter(|_| slot.health != Health::Crashed);

@@ -86,7 +86,6 @@ pub struct Gossip {
     pub informant: Option<NodeId>,
 }
 
-/// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A cycle begins.
@@ -106,7 +105,6 @@ pub enum Command {
     Delete,
 }
 
-/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Gossip>;
 
 /// The node that makes the first update.

@@ -39,7 +39,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// Gossip's parameters and bug switches.
     pub struct Config {
         nodes: u64 = 50, 10..=10_000, Unit::Count, restart, "Nodes",
             "Number of nodes. n1 makes the first update.";

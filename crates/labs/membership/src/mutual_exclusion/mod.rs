@@ -64,7 +64,6 @@ pub struct Process {
     to_self: Vec<Body>,
 }
 
-/// A process's persistent state.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Disk {
     /// Whether the process has run before. A restart must not create a second token.
@@ -86,7 +85,6 @@ pub enum Command {
     Delegate(NodeId),
 }
 
-/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Process>;
 
 impl Protocol for Process {

@@ -4,7 +4,6 @@ use super::voting_set;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, Unit};
 
-/// The upper limit of the setting `processes`.
 pub const PROCESSES_MAX: usize = 13;
 
 netsplit_sim::choices! {
@@ -19,7 +18,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         algorithm: Algorithm = Algorithm::RicartAgrawala, restart, "Algorithm",
             "How a process gets permission to enter the critical section. The process can ask a coordinator, \
@@ -57,12 +55,10 @@ impl Config {
         Tally::first(self.processes)
     }
 
-    /// Returns the coordinator, if the algorithm has one.
     pub fn coordinator(&self) -> Option<NodeId> {
         (self.algorithm == Algorithm::Coordinator).then_some(NodeId(self.processes as u16))
     }
 
-    /// Returns the next process on the ring.
     pub fn successor(&self, process: NodeId) -> NodeId {
         NodeId((process.0 + 1) % self.processes as u16)
     }

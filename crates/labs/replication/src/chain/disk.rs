@@ -8,7 +8,6 @@ use serde::Serialize;
 /// The updates that a server has processed, in order: the paper's Hist.
 pub type Log = log::Log<Update>;
 
-/// A node's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     /// How many times this server has started.

@@ -11,11 +11,9 @@ use super::{Context, Timer, story};
 use netsplit_sim::{Micros, NodeId, narrate, ran};
 use serde::Serialize;
 
-/// A member of the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Member {
     pub node: NodeId,
-    /// The server's incarnation.
     pub incarnation: u64,
     /// The number of the link from the server's predecessor.
     pub link: u64,
@@ -26,7 +24,6 @@ pub struct Member {
     pub current: bool,
 }
 
-/// The configuration of the chain.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Chain {
     /// The number of the newest link.

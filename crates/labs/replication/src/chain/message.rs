@@ -64,18 +64,14 @@ pub enum Message {
     Where,
     /// The master tells a client the current head and tail.
     Ends(ChainEnds),
-    /// A client's request.
     ClientRequest {
-        /// The id of the request.
         origin: RequestId,
         op: Op,
         /// How many times the request has been forwarded. Without a limit, servers that disagree about the
         /// chain could forward it for ever.
         passed: u64,
     },
-    /// The reply to a client's request.
     ClientReply {
-        /// The id of the request being answered.
         origin: RequestId,
         /// The value that was read, if any.
         response: Response,
@@ -87,7 +83,6 @@ pub enum Message {
 pub struct Status {
     /// When the heartbeat was sent, by the server's clock.
     pub at: Micros,
-    /// The server's incarnation.
     pub incarnation: u64,
     /// The number of the link from the server's predecessor, or 0 if the server isn't in the chain.
     pub before: u64,

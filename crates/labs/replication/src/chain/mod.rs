@@ -47,24 +47,20 @@ use serde::Serialize;
 pub enum ChainReplication {
     /// Stores a replica of the data.
     Server(Server),
-    /// Sends requests.
     Client(Client),
     /// Configures the chain.
     Master(Master),
 }
 
-/// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Stores a replica of the data.
     Server,
-    /// Sends requests.
     Client,
     /// Configures the chain.
     Master,
 }
 
-/// Timers of all nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A server sends a heartbeat and resends unconfirmed updates.
@@ -79,7 +75,6 @@ pub enum Timer {
     Work,
 }
 
-/// A command that the user can give to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Makes a client send a request.
@@ -90,7 +85,6 @@ pub enum Command {
     },
 }
 
-/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, ChainReplication>;
 
 /// Returns the master's id, which comes after all servers and clients.

@@ -4,7 +4,6 @@ use netsplit_sim::Unit;
 use netsplit_text::t;
 
 netsplit_sim::config! {
-    /// The settings and rules.
     pub struct Config {
         servers: u64 = 3, 2..=7, Unit::Count, restart, "Servers",
             "Number of servers in the chain. At first, n1 is the head.";

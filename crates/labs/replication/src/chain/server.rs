@@ -40,7 +40,6 @@ pub struct Server {
 pub struct Successor {
     /// The successor, or `None` for the tail.
     pub node: Option<NodeId>,
-    /// The number of the link.
     pub link: u64,
     /// The index of the last update that the successor has confirmed.
     pub has: u64,

@@ -13,7 +13,6 @@ use netsplit_kit::log::Entry;
 use netsplit_sim::{narrate, ran};
 
 impl Server {
-    /// Handles a client's update at the head.
     pub(super) fn on_update(&mut self, update: Update, cx: &mut Context) {
         let origin = update.origin;
         if self.store.answered(origin).is_some() {

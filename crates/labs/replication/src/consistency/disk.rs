@@ -6,7 +6,6 @@ use netsplit_sim::{Micros, NodeId, SharedVec, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// Persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     /// The updates, in the order in which they were applied here.

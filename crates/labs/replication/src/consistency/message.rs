@@ -10,7 +10,6 @@ use std::rc::Rc;
 pub enum Message {
     /// Asks the sequencer to number an operation.
     Order {
-        /// The id of the client's request.
         origin: RequestId,
         op: Op,
     },
@@ -18,7 +17,6 @@ pub enum Message {
     Updates(Vec<Rc<Update>>),
     /// Lists the updates that the sender has, and requests any that are missing.
     Have(VersionSet),
-    /// A client's read or write.
     ClientRequest {
         /// The id of the request, which stays the same across retries.
         origin: RequestId,
@@ -26,16 +24,12 @@ pub enum Message {
         /// The updates that the server must apply first, if the client uses causal tokens.
         token: Option<VersionSet>,
     },
-    /// The server's reply.
     ClientReply(Reply),
 }
 
-/// A server's reply to a client.
 #[derive(Clone, Debug, Serialize)]
 pub struct Reply {
-    /// The id of the request being answered.
     pub origin: RequestId,
-    /// Whether the request was a read.
     pub is_read: bool,
     /// For a read, the write whose value is returned.
     pub found: Option<Rc<Update>>,

@@ -45,20 +45,16 @@ use serde::Serialize;
 pub enum SharedMemory {
     /// Stores a replica.
     Server(Server),
-    /// Sends requests.
     Client(Client),
 }
 
-/// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Stores a replica.
     Server,
-    /// Sends requests.
     Client,
 }
 
-/// Timers of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A server asks the others for updates that it has missed.
@@ -69,7 +65,6 @@ pub enum Timer {
     Workload,
 }
 
-/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, SharedMemory>;
 
 impl Protocol for SharedMemory {

@@ -50,7 +50,6 @@ pub struct Monitors {
     sessions: Sessions,
     durability: Durability,
     delivery: DeliveryMonitor<Rc<Update>>,
-    /// The servers that each client has used since it last started.
     servers_used: SortedMap<NodeId, Tally>,
     /// The first client that was told to change servers without a causal token.
     strayed: Option<NodeId>,

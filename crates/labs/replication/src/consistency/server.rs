@@ -165,7 +165,6 @@ pub fn is_written(RequestId { client, session, serial }: RequestId, cx: &Context
     cx.disk.written.get(&(client, session)).is_some_and(|last| serial <= *last)
 }
 
-/// Sends an update to all other servers.
 pub fn broadcast(update: &Rc<Update>, cx: &mut Context) {
     ran!(cx, "broadcast");
     for other in others(cx).iter() {

@@ -14,7 +14,6 @@ use serde::Serialize;
 /// A request whose token is ahead of the server.
 #[derive(Clone, Debug, Serialize)]
 pub struct Deferred {
-    /// The id of the client's request.
     pub origin: RequestId,
     pub op: Op,
     /// The updates that the request is waiting for.

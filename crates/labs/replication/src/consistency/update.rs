@@ -10,7 +10,6 @@ use std::fmt;
 /// read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Update {
-    /// The id of the client's request.
     pub origin: RequestId,
     pub op: Op,
     /// The server that created the update, and the update's sequence number on that server.

@@ -7,7 +7,6 @@ use netsplit_sim::SharedVec;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// Persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     /// The device's replica of the note.

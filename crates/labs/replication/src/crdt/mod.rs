@@ -49,10 +49,8 @@ use netsplit_sim::{NodeId, NodeSpec, Protocol};
 use netsplit_text::noun;
 use serde::Serialize;
 
-/// The devices' names.
 const NAMES: [&str; 4] = ["laptop", "phone", "tablet", "desktop"];
 
-/// A device's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// The device starts a round of anti-entropy.
@@ -61,7 +59,6 @@ pub enum Timer {
     Work,
 }
 
-/// The context of this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Replica>;
 
 impl Protocol for Replica {

@@ -12,7 +12,6 @@ pub struct Note {
     pub text: Text,
     /// The number of guests.
     pub guests: Counter,
-    /// The title.
     pub title: Register,
     /// The list of things to bring.
     pub list: Set,
@@ -21,7 +20,6 @@ pub struct Note {
 }
 
 impl Note {
-    /// Applies an operation.
     pub fn apply(&mut self, operation: &Operation, config: &Config) {
         let Operation { dot, stamp, update, .. } = operation;
         self.latest = (stamp.count + update.length() - 1).max(self.latest);

@@ -26,14 +26,11 @@ pub struct Operation {
 /// An edit in a form that has the same meaning on every replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Update {
-    /// Inserts letters.
     Insert {
         /// The letter to insert after, or `None` to insert at the start of the text.
         after: Option<Stamp>,
-        /// The text to insert.
         text: Rc<str>,
     },
-    /// Deletes letters.
     Delete {
         /// The ids of the letters to delete.
         letters: Vec<Run>,

@@ -13,7 +13,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The settings and rules.
     pub struct Config {
         devices: u64 = 3, 2..=4, Unit::Count, restart, "Devices",
             "Number of devices that share the note.";

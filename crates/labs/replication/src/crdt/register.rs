@@ -9,12 +9,10 @@ use std::rc::Rc;
 pub struct Register(Option<(Stamp, Rc<str>)>);
 
 impl Register {
-    /// The current value.
     pub fn value(&self) -> Option<&str> {
         self.0.as_ref().map(|(_, value)| &**value)
     }
 
-    /// The current value's timestamp.
     pub fn stamp(&self) -> Option<Stamp> {
         self.0.as_ref().map(|(stamp, _)| *stamp)
     }
@@ -27,7 +25,6 @@ impl Register {
         }
     }
 
-    /// Merges another replica.
     pub fn merge(&mut self, theirs: &Register, by_stamp: bool) {
         if let Some((stamp, value)) = &theirs.0 {
             self.assign(*stamp, value, by_stamp);

@@ -13,12 +13,10 @@ use std::rc::Rc;
 pub struct Set(SortedMap<Rc<str>, Vec<Dot>>);
 
 impl Set {
-    /// Iterates over the elements.
     pub fn elements(&self) -> impl Iterator<Item = &str> {
         self.0.iter().map(|(element, _)| &**element)
     }
 
-    /// Whether the element is in the set.
     pub fn contains(&self, element: &str) -> bool {
         self.0.contains(element)
     }
@@ -28,7 +26,6 @@ impl Set {
         self.0.get(element).cloned().unwrap_or_default()
     }
 
-    /// Adds an element with a tag.
     pub fn add(&mut self, element: &Rc<str>, tag: Dot) {
         let tags = self.0.get_or_insert_default(element.clone());
         let place = tags.partition_point(|other| *other < tag);

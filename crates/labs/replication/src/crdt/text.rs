@@ -26,12 +26,10 @@ pub struct Stamp {
 pub struct Run {
     /// The first letter's id.
     pub first: Stamp,
-    /// The number of letters.
     pub length: u32,
 }
 
 impl Run {
-    /// Whether the run includes the letter with this id.
     pub fn contains(self, stamp: Stamp) -> bool {
         let after = stamp.count.checked_sub(self.first.count);
         stamp.node == self.first.node && after.is_some_and(|after| after < self.length)

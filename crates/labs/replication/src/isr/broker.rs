@@ -18,19 +18,16 @@ pub struct Broker {
     pub role: Role,
 }
 
-/// A broker's role.
 #[derive(Clone, Debug, Serialize)]
 pub enum Role {
     /// The broker knows of no leader.
     Waits,
-    /// The broker leads the partition.
     Leader(Leader),
     /// The broker replicates the leader's log.
     Follower(Fetcher),
 }
 
 impl Broker {
-    /// Starts a broker from the state on its disk.
     pub fn start(cx: &mut Context) -> Self {
         cx.disk.boots += 1;
         if cx.config.flush_interval > 0 {

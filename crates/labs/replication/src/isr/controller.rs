@@ -11,11 +11,9 @@ use serde::Serialize;
 /// The controller's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Cluster {
-    /// The state of the partition.
     pub partition: Partition,
     /// The latest known incarnation of each broker.
     pub incarnations: Vec<u32>,
-    /// The most recently elected leader.
     pub last_leader: Option<NodeId>,
 }
 

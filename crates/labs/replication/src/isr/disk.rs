@@ -16,13 +16,11 @@ pub type Log = log::Log<Record>;
 /// A record sent by a producer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Record {
-    /// The producer that sent the record.
     pub producer: NodeId,
     /// The producer's session, which changes with each restart.
     pub session: u32,
     /// The record's sequence number among its producer's records, starting at 1.
     pub sequence: u32,
-    /// The record's payload.
     pub value: Rc<str>,
 }
 
@@ -44,7 +42,6 @@ impl fmt::Display for Record {
     }
 }
 
-/// The persistent state of any kind of node.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     /// A broker's log, or the records that a consumer has read, starting at offset 0.

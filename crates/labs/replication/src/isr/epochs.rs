@@ -6,7 +6,6 @@
 use super::disk::Log;
 use serde::Serialize;
 
-/// Where an epoch ends in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct EpochEnd {
     /// The leader epoch, or 0 if there is none.

@@ -10,13 +10,11 @@ use std::rc::Rc;
 /// Fetches from a leader, one request at a time.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Fetcher {
-    /// The broker to fetch from.
     pub leader: NodeId,
     /// The epoch in which `leader` is believed to be the leader.
     pub leader_epoch: u64,
     /// The id of the most recent request.
     pub correlation_id: u32,
-    /// The current phase.
     pub step: Step,
 }
 
@@ -26,12 +24,10 @@ pub enum Step {
     /// Looking for the offset at which the local log diverges from the leader's. No records are fetched in
     /// this phase (KIP-320).
     Truncating,
-    /// Fetching records.
     Fetching,
 }
 
 impl Fetcher {
-    /// Starts fetching from a leader.
     pub fn begin(leader: NodeId, leader_epoch: u64, step: Step, cx: &mut Context) -> Self {
         // Start at a random id, so that responses to requests from before a restart don't match.
         let correlation_id = cx.random(0, u32::MAX.into()) as u32;

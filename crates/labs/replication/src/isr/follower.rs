@@ -30,7 +30,6 @@ impl Broker {
         self.role = Role::Follower(Fetcher::begin(leader, epoch, step, cx));
     }
 
-    /// Handles the leader's response to `OffsetsForLeaderEpoch`.
     pub(super) fn on_epoch_end(&mut self, number: u32, result: Result<EpochEnd, Refusal>, cx: &mut Context) {
         let Some(fetcher) = self.awaits(number) else { return };
         let leader = fetcher.leader;
@@ -46,7 +45,6 @@ impl Broker {
         }
     }
 
-    /// Handles the leader's response to a fetch.
     pub(super) fn on_fetch_response(
         &mut self,
         number: u32,

@@ -46,7 +46,6 @@ pub struct Replica {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Pending {
     pub record: Record,
-    /// The record's offset in the log.
     pub offset: u64,
 }
 
@@ -98,7 +97,6 @@ impl Broker {
         }
     }
 
-    /// Handles a produce request.
     pub(super) fn on_produce(&mut self, acks: Acks, record: Record, cx: &mut Context) {
         ran!(cx, "on-produce", &*record.value);
         let stored = match &self.role {

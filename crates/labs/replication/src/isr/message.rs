@@ -51,7 +51,6 @@ pub struct Fetch {
     pub confirms: Option<Rc<str>>,
 }
 
-/// The contents of a fetch response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Batch {
     /// The leader's high watermark.
@@ -62,9 +61,7 @@ pub struct Batch {
 
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
-    /// A broker's heartbeat to the controller.
     BrokerHeartbeat {
-        /// The broker's incarnation.
         incarnation: u32,
         /// The latest partition epoch that the broker has seen since it started.
         partition_epoch: u64,
@@ -73,7 +70,6 @@ pub enum Message {
     LeaderAndIsr {
         /// The incarnation of the broker that this message is meant for.
         incarnation: u32,
-        /// The state of the partition.
         partition: Partition,
         /// Whether the leader has changed. This only affects how the message is drawn.
         #[serde(skip)]
@@ -96,7 +92,6 @@ pub enum Message {
         refusal: Option<Refusal>,
         /// The incarnation of the broker that this message is meant for.
         incarnation: u32,
-        /// The state of the partition.
         partition: Partition,
     },
     /// A producer's request to append a record.
@@ -105,18 +100,14 @@ pub enum Message {
         acks: Acks,
         record: Record,
     },
-    /// The response to a produce request.
     ProduceResponse {
         /// The record that this response is for. Kafka's response carries the request's id instead.
         record: Record,
         /// The record's offset, or the reason for refusing it.
         result: Result<u64, Refusal>,
     },
-    /// A request for records.
     Fetch(Fetch),
-    /// The response to a fetch request.
     FetchResponse {
-        /// The id of the request being answered.
         correlation_id: u32,
         /// The fetched records, or the reason for refusing the request.
         result: Result<Batch, Refusal>,
@@ -130,9 +121,7 @@ pub enum Message {
         /// The last epoch in the sender's log.
         leader_epoch: u64,
     },
-    /// The response to `OffsetsForLeaderEpoch`.
     OffsetsForLeaderEpochResponse {
-        /// The id of the request being answered.
         correlation_id: u32,
         /// Where the epoch ends, or the reason for refusing the request.
         result: Result<EpochEnd, Refusal>,
@@ -143,7 +132,6 @@ pub enum Message {
     MetadataResponse {
         /// The leader, if the broker knows of one.
         leader: Option<NodeId>,
-        /// The leader's epoch.
         leader_epoch: u64,
     },
 }

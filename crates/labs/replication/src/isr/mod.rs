@@ -65,28 +65,22 @@ use std::rc::Rc;
 pub enum Isr {
     /// Stores a replica of the log.
     Broker(Broker),
-    /// Writes records.
     Producer(Producer),
-    /// Reads records.
     Consumer(Consumer),
     /// Elects the leader.
     Controller(Controller),
 }
 
-/// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Stores a replica of the log.
     Broker,
-    /// Writes records.
     Producer,
-    /// Reads records.
     Consumer,
     /// Elects the leader.
     Controller,
 }
 
-/// Timers of all nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A broker's next heartbeat is due.
@@ -109,7 +103,6 @@ pub enum Timer {
     Workload,
 }
 
-/// A command that the user can give to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Write a record with this value.
@@ -120,7 +113,6 @@ pub enum Command {
     Elect(NodeId),
 }
 
-/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Isr>;
 
 impl Protocol for Isr {

@@ -16,7 +16,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The settings and rules.
     pub struct Config {
         brokers: u64 = 3, 1..=5, Unit::Count, restart, "Brokers",
             "Number of Kafka servers. Each of them stores a replica of the partition.";
@@ -85,12 +84,10 @@ impl Config {
         self.eligible_leaders.then(|| self.effective_min_isr())
     }
 
-    /// Returns the ids of all brokers.
     pub fn broker_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.brokers).map(|nth| NodeId(nth as u16))
     }
 
-    /// Whether a node is a broker.
     pub fn is_broker(&self, node: NodeId) -> bool {
         u64::from(node.0) < self.brokers
     }

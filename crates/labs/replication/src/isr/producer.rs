@@ -31,7 +31,6 @@ pub struct Producer {
     pub acknowledged: Option<Acknowledged>,
 }
 
-/// A record that was acknowledged.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Acknowledged {
     /// The offset given in the acknowledgement.
@@ -49,7 +48,6 @@ impl Producer {
         Producer { session, requests: Requests::default(), metadata, made: 0, acknowledged: None }
     }
 
-    /// Queues a record.
     pub fn enqueue(&mut self, value: Rc<str>, cx: &mut Context) {
         self.requests.push(value);
         if self.requests.outstanding().is_none() {
@@ -116,7 +114,6 @@ impl Producer {
         Some(Record { producer: cx.me, session, sequence, value })
     }
 
-    /// Handles the leader's response to a record.
     fn on_response(&mut self, about: &Record, result: Result<u64, Refusal>, cx: &mut Context) {
         let Some(record) = self.record(cx).filter(|record| record.is(about)) else { return };
         match result {

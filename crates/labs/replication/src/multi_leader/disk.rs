@@ -6,7 +6,6 @@ use netsplit_sim::{Micros, NodeId, SharedVec, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A leader's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     /// Every write that this leader has applied, in the order applied.

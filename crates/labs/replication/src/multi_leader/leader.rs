@@ -32,7 +32,6 @@ impl Leader {
         Leader { held_back: Vec::new(), last_catch_up: cx.now }
     }
 
-    /// Handles a message from a client or another leader.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
             Message::ClientRequest { origin, op } => on_request(origin, op, cx),

@@ -13,15 +13,12 @@ pub enum Message {
     Writes(Vec<Rc<Write>>),
     /// An anti-entropy request: asks for any writes that the sender's version vector doesn't cover.
     Have(VersionSet),
-    /// A client's read or write.
     ClientRequest {
         /// Identifies the request across retries.
         origin: RequestId,
         op: Op,
     },
-    /// The leader's reply.
     ClientReply {
-        /// The ID of the request being answered.
         origin: RequestId,
         answer: Answer,
     },

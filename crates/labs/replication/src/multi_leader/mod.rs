@@ -41,13 +41,11 @@ use serde::Serialize;
 pub enum MultiLeader {
     /// A leader, which accepts writes in its data centre.
     Leader(Leader),
-    /// A client, which sends reads and writes.
     Client(Client),
     /// A data centre that has been permanently destroyed.
     Destroyed,
 }
 
-/// A command that the user can give to a node.
 #[derive(Clone, Debug)]
 pub enum Command {
     /// Makes a client send an operation to the given leader or, if none is given, to its usual leader.
@@ -56,16 +54,13 @@ pub enum Command {
     Destroy,
 }
 
-/// The kind of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A data centre's leader, which accepts writes.
     Leader,
-    /// A client, which sends reads and writes.
     Client,
 }
 
-/// The timers that leaders and clients set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A leader starts a round of anti-entropy.
@@ -76,7 +71,6 @@ pub enum Timer {
     Workload,
 }
 
-/// The context passed to this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, MultiLeader>;
 
 impl Protocol for MultiLeader {

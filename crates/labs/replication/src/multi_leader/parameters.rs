@@ -13,7 +13,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The settings and rules of multi-leader replication.
     pub struct Config {
         servers: u64 = 3, 2..=5, Unit::Count, restart, "Data centres",
             "Number of data centres, each with its own leader.";

@@ -19,7 +19,6 @@ use serde::Serialize;
 pub struct Round {
     /// Identifies the round in messages and timers.
     pub number: u32,
-    /// The ID of the client's request.
     pub origin: RequestId,
     pub op: Op,
     /// The number of servers needed in each phase, including this one.

@@ -6,7 +6,6 @@ use netsplit_sim::{Micros, NodeId, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A server's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     /// The current versions of each key.

@@ -25,7 +25,6 @@ pub enum Message {
         /// The sender's round number.
         round: u32,
         key: Rc<str>,
-        /// The version to store.
         stored: Siblings,
     },
     /// Acknowledges a `Store`.
@@ -37,17 +36,13 @@ pub enum Message {
     New(Rc<str>, Siblings),
     /// Anti-entropy: all of the sender's data.
     Spread(Vec<(Rc<str>, Siblings)>),
-    /// A client's read or write.
     ClientRequest {
-        /// Identifies the request.
         origin: RequestId,
         op: Op,
         /// The guarantee that the client asks for.
         level: Level,
     },
-    /// The server's reply.
     ClientReply {
-        /// The ID of the request being answered.
         origin: RequestId,
         answer: Answer,
     },
@@ -64,10 +59,8 @@ pub enum Level {
     Local,
 }
 
-/// The result of a request.
 #[derive(Clone, Debug, Serialize)]
 pub enum Answer {
-    /// The request succeeded with this response.
     Done(Response),
     /// The server couldn't reach a quorum.
     Refused {

@@ -43,20 +43,16 @@ use serde::Serialize;
 pub enum Register {
     /// A server, which holds a replica of the data.
     Server(Server),
-    /// A client, which sends reads and writes.
     Client(Client),
 }
 
-/// The kind of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A server, which holds a replica of the data.
     Server,
-    /// A client, which sends reads and writes.
     Client,
 }
 
-/// The timers that servers and clients set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// The round with this number times out.
@@ -69,7 +65,6 @@ pub enum Timer {
     Workload,
 }
 
-/// The context passed to this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Register>;
 
 impl Protocol for Register {

@@ -27,7 +27,6 @@ pub enum Coordination {
 }
 
 netsplit_sim::config! {
-    /// The settings and rules of the CAP lab.
     pub struct Config {
         strategy: Strategy = Strategy::AskMajority, restart, "Strategy",
             "The first two strategies are consistent (CP): a server waits for all replicas, or for a \

@@ -36,12 +36,10 @@ impl Server {
         Server { rounds: Vec::new(), last_sync: cx.now, last: cx.me, refused: None, created: None }
     }
 
-    /// Returns all servers except this one.
     pub fn others(cx: &Context) -> impl Iterator<Item = NodeId> + use<> {
         Tally::first(cx.config.servers).without(cx.me).iter()
     }
 
-    /// Handles a message from a client or another server.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         self.refused = None;
         match message {

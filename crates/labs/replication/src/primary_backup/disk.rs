@@ -14,7 +14,6 @@ pub fn view(number: u64) -> Epoch {
     Epoch { word: msg!("view"), mark: "V", number }
 }
 
-/// A server's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     /// The highest view that this server has seen. The server takes no part in earlier views.

@@ -45,15 +45,12 @@ pub enum Message {
         /// The sender's view number, which is higher than that of the rejected message.
         view: u64,
     },
-    /// A client's request.
     ClientRequest {
         /// Identifies the request across retries.
         origin: RequestId,
         op: Op,
     },
-    /// The reply to a client's request.
     ClientReply {
-        /// The ID of the request being answered.
         origin: RequestId,
         /// The result, or a redirect to the primary.
         answer: Answer,

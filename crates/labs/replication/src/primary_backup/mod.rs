@@ -51,16 +51,13 @@ pub enum PrimaryBackup {
     Client(Client, #[serde(skip)] Option<(NodeId, RequestId)>),
 }
 
-/// The kind of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A server, which stores a replica of the data.
     Server,
-    /// A client, which sends reads and writes.
     Client,
 }
 
-/// The timers that servers and clients set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A backup has had no heartbeat for too long, or a view change has stalled.
@@ -77,10 +74,8 @@ pub enum Timer {
     Work,
 }
 
-/// A command that the user can give to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Makes a client send a request.
     Request {
         /// The server to send the request to, or `None` to let the client choose.
         to: Option<NodeId>,
@@ -90,7 +85,6 @@ pub enum Command {
     TakeOver,
 }
 
-/// The context passed to this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, PrimaryBackup>;
 
 impl Protocol for PrimaryBackup {

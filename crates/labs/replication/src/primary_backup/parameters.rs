@@ -22,7 +22,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The settings and rules of primary-backup replication.
     pub struct Config {
         servers: u64 = 3, 2..=9, Unit::Count, restart, "Servers",
             "Number of servers. One is the primary, the others are backups.";

@@ -53,7 +53,6 @@ pub struct Monitors {
     exposures: SharedVec<Exposure>,
     /// The longest log of each view that a server is still in.
     longest: Vec<Snapshot>,
-    /// The servers that are down.
     crashed: Tally,
 }
 

@@ -25,7 +25,6 @@ pub struct Server {
     pub work: VecDeque<(NodeId, Message)>,
 }
 
-/// A server's role.
 #[derive(Clone, Debug, Serialize)]
 pub enum Role {
     /// A backup, which copies the primary's updates.
@@ -67,7 +66,6 @@ impl Server {
         server
     }
 
-    /// Returns all servers except this one.
     pub fn others(cx: &Context) -> impl Iterator<Item = NodeId> + use<> {
         let me = cx.me;
         (0..cx.config.servers).map(|place| NodeId(place as u16)).filter(move |other| *other != me)

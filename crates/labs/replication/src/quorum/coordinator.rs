@@ -18,7 +18,6 @@ use std::rc::Rc;
 pub struct ActiveRequest {
     /// The operation number that this coordinator has assigned to the request.
     pub op: u64,
-    /// The ID of the client's request.
     pub origin: RequestId,
     pub key: Rc<str>,
     /// The nodes that the request has been sent to.
@@ -37,7 +36,6 @@ pub struct ActiveRequest {
     pub work: RequestKind,
 }
 
-/// The kind of request that a coordinator is executing.
 #[derive(Clone, Debug, Serialize)]
 pub enum RequestKind {
     /// A `put()`, which stores this version.

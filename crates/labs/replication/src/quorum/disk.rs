@@ -8,7 +8,6 @@ use netsplit_sim::{NodeId, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A node's persistent state, which survives a crash.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     /// The stored versions of each key.

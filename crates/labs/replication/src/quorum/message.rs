@@ -16,7 +16,6 @@ pub type Entry = (Rc<str>, Siblings);
 pub enum Message {
     /// A client reads a key: `get(key)` (§4.1).
     Get {
-        /// The ID of the client's request.
         origin: RequestId,
         key: Rc<str>,
         /// The client's own writes, if the result must include them.
@@ -24,7 +23,6 @@ pub enum Message {
     },
     /// A client writes a value: `put(key, context, object)` (§4.1).
     Put {
-        /// The ID of the client's request.
         origin: RequestId,
         key: Rc<str>,
         value: Rc<str>,
@@ -32,11 +30,7 @@ pub enum Message {
         context: VersionSet,
     },
     /// The coordinator's reply to a client.
-    Answer {
-        /// The ID of the request being answered.
-        origin: RequestId,
-        result: Answer,
-    },
+    Answer { origin: RequestId, result: Answer },
     /// A coordinator asks a node to store versions.
     Write {
         /// The coordinator's number for this operation.
@@ -46,7 +40,6 @@ pub enum Message {
         /// Whether this is an ordinary write, a hinted write or a read repair.
         purpose: Purpose,
     },
-    /// Acknowledges a `Write`.
     Ack {
         /// The operation number from the `Write`.
         op: u64,
@@ -57,7 +50,6 @@ pub enum Message {
         op: u64,
         key: Rc<str>,
     },
-    /// The reply to a `Read`.
     Response {
         /// The operation number from the `Read`.
         op: u64,

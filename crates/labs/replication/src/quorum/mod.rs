@@ -60,20 +60,16 @@ use serde::Serialize;
 pub enum Quorum {
     /// A storage node, which holds data and coordinates requests.
     Replica(Replica),
-    /// A client, which sends requests.
     Client(Box<Client>),
 }
 
-/// The kind of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A storage node, which holds data and coordinates requests.
     Replica,
-    /// A client, which sends requests.
     Client,
 }
 
-/// The timers that storage nodes and clients set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A request times out at its coordinator.
@@ -96,7 +92,6 @@ pub struct Command {
     op: Op,
 }
 
-/// The context passed to this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Quorum>;
 
 impl Protocol for Quorum {

@@ -5,7 +5,6 @@ use netsplit_sim::Unit;
 use netsplit_text::t;
 
 netsplit_sim::config! {
-    /// The store's settings and rules.
     pub struct Config {
         n: u64 = 3, 1..=8, Unit::Count, live, "N: replicas per key",
             "Number of replicas of each key.";

@@ -10,10 +10,8 @@ use netsplit_kit::dotted_versions::{Siblings, Version};
 use netsplit_sim::ran;
 use std::rc::Rc;
 
-/// The value of a tombstone.
 pub const TOMBSTONE: &str = "†";
 
-/// Whether a version marks a delete.
 pub fn is_tombstone(version: &Version) -> bool {
     *version.value == *TOMBSTONE
 }

@@ -16,7 +16,6 @@ use serde::Serialize;
 pub struct FencingToken {
     /// The token's number, which increases with each lease.
     pub token: u64,
-    /// The worker that holds the lease.
     pub holder: NodeId,
 }
 

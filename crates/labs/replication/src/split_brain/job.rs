@@ -18,7 +18,6 @@ pub struct Job {
     pub step: JobStep,
 }
 
-/// A job's progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum JobStep {
     /// The worker has requested the balance.

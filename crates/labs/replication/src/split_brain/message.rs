@@ -33,7 +33,6 @@ pub enum Message {
         /// if the setting changes.
         length: Micros,
     },
-    /// The replica grants the lease.
     Grant {
         /// The boot number from the request.
         boot: u32,
@@ -102,7 +101,6 @@ pub enum Message {
     Shot(WorkerLife),
 }
 
-/// A request to the storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Request {
     /// The worker's boot number.
@@ -111,11 +109,9 @@ pub struct Request {
     pub nth: u32,
     /// The fencing token of the worker's lease.
     pub token: u64,
-    /// The requested operation.
     pub ask: StorageOperation,
 }
 
-/// An operation that a worker can request from the storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum StorageOperation {
     /// Reads the balance.
@@ -131,7 +127,6 @@ pub enum StorageOperation {
     },
 }
 
-/// The storage's response to a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Answer {
     /// The current balance, in euros.

@@ -61,7 +61,6 @@ pub enum SplitBrain {
     Power(PowerSwitch),
 }
 
-/// The kind of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A replica of the lock service.
@@ -74,17 +73,14 @@ pub enum Kind {
     Power,
 }
 
-/// A node's persistent state, which survives a crash.
 #[derive(Clone, Debug, Serialize)]
 pub enum Disk {
-    /// A replica's grants.
     Replica(Grants),
     /// A worker's boot counter.
     Worker {
         /// The number of times that the worker has booted.
         boots: u32,
     },
-    /// The storage's account.
     Storage(Account),
     /// The power switch has no disk.
     Power,
@@ -107,7 +103,6 @@ pub enum Timer {
     Boot,
 }
 
-/// The context passed to this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, SplitBrain>;
 
 impl Protocol for SplitBrain {

@@ -4,7 +4,6 @@ use netsplit_sim::{NodeId, Unit};
 use netsplit_text::t;
 
 netsplit_sim::config! {
-    /// The lab's settings and rules.
     pub struct Config {
         replicas: u64 = 3, 3..=5, Unit::Count, restart, "Replicas",
             "Number of replicas of the lock service.";
@@ -58,12 +57,10 @@ impl Config {
         (0..self.replicas as u16).map(NodeId)
     }
 
-    /// Returns the node ID of the storage.
     pub fn storage(&self) -> NodeId {
         NodeId((self.replicas + self.workers) as u16)
     }
 
-    /// Returns the node ID of the power switch.
     pub fn power(&self) -> NodeId {
         NodeId((self.replicas + self.workers) as u16 + 1)
     }

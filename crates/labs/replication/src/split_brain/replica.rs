@@ -8,7 +8,6 @@ use serde::Serialize;
 /// A replica's record of a lease that it has granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Granted {
-    /// The worker that holds the lease.
     pub holder: WorkerLife,
     /// The lease's fencing token.
     pub token: u64,

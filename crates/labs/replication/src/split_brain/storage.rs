@@ -43,7 +43,6 @@ pub struct Entry {
     pub at: Micros,
     /// The lease under which the request was sent.
     pub right: FencingToken,
-    /// The requested operation.
     pub ask: StorageOperation,
     /// The balance before the request, in euros.
     pub before: u64,

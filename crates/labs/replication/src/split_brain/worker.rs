@@ -15,7 +15,6 @@ use serde::Serialize;
 pub struct Worker {
     /// The number of times that the worker has booted.
     pub boot: u32,
-    /// Whether the worker is powered off.
     pub off: bool,
     /// The highest token that the worker has seen.
     pub highest: u64,
@@ -25,7 +24,6 @@ pub struct Worker {
     pub clean: bool,
     /// The worker's pending request for the lease, if any.
     pub asking: Option<LeaseRequest>,
-    /// The lease that the worker holds, if any.
     pub lease: Option<Lease>,
     /// The job in progress, which can outlast the lease.
     pub job: Option<Job>,
@@ -82,7 +80,6 @@ impl Worker {
         }
     }
 
-    /// Handles the user's command to request the lease.
     pub(super) fn on_ask_command(&mut self, cx: &mut Context) {
         self.expire(false, cx);
         self.ask(cx);

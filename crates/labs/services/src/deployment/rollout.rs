@@ -17,7 +17,6 @@ pub struct ServerVersion {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Stage {
-    /// No rollout is in progress.
     #[default]
     Idle,
     /// Servers are being replaced.

@@ -85,7 +85,6 @@ pub enum Command {
 
 pub type Context<'a> = netsplit_sim::Context<'a, Messaging>;
 
-/// The shop's node ID.
 pub const SHOP: NodeId = NodeId(0);
 /// The queue's node ID. The packers come next, and then the database, if there is one.
 pub const QUEUE: NodeId = NodeId(1);

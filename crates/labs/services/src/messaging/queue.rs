@@ -18,7 +18,6 @@ pub struct Queue {
     pub early: ReorderBuffer,
     /// The serial number that the queue expects next.
     pub next: u32,
-    /// Idle packers.
     pub ready: SortedSet<NodeId>,
     /// The known packers, which determine the assignment of customers to packers.
     pub members: Members,

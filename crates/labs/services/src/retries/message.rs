@@ -3,7 +3,6 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Message {
     Call {
-        /// The call number, assigned by the caller.
         call: u32,
         /// The attempt number, starting at 1.
         attempt: u32,

@@ -19,7 +19,6 @@ const AMPLIFICATION: u32 = 10;
 pub struct Sample {
     /// When the sample was taken, in µs.
     pub at: Micros,
-    /// The number of user requests.
     pub requests: u32,
     /// The number of calls sent to the service that does the work, including retries.
     pub calls: u32,

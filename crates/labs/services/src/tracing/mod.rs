@@ -100,7 +100,6 @@ pub const CUSTOMER: NodeId = NodeId(0);
 /// The first service, which receives the customers' requests.
 pub const WEB: NodeId = NodeId(1);
 
-/// A service of the shop.
 pub struct ServiceSpec {
     pub name: &'static str,
     /// The services that this service calls, in order, as indices into `SERVICES`.

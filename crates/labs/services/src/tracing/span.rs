@@ -10,7 +10,6 @@ use serde::Serialize;
 pub struct Context {
     /// The trace ID, shared by all spans of an order.
     pub trace: u64,
-    /// The span ID of this call.
     pub span: u64,
     /// The ID of the parent span, or `None` for a root span.
     pub parent: Option<u64>,

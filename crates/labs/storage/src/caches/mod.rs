@@ -53,7 +53,6 @@ pub enum Node {
     Database,
 }
 
-/// A node's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     /// The number of a web server's latest call, or the cache's latest token. Neither may repeat after a restart.
@@ -83,7 +82,6 @@ pub enum Command {
     QueueWrite(Price),
 }
 
-/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Node>;
 
 impl Protocol for Node {

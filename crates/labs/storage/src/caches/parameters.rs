@@ -14,7 +14,6 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The parameters and bug switches.
     pub struct Config {
         scheme: Scheme = Scheme::LookAside, restart, "Invalidation",
             "How stale copies are removed. In a shared cache, either the copies expire or the writer deletes \

@@ -12,7 +12,6 @@ use serde::Serialize;
 /// A lookup is abandoned after this many hops.
 const MAX_HOPS: u32 = 64;
 
-/// The reason a lookup was started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Purpose {
     /// Finds the node responsible for a user's key. Holds the operation's number in the history.

@@ -24,7 +24,6 @@ pub struct Map {
 }
 
 impl Map {
-    /// Returns the initial map.
     pub fn first(config: &Config) -> Self {
         let member = |nth| Member { node: NodeId(nth as u16), weight: 1 };
         Map { epoch: 1, members: (1..=config.nodes).map(member).collect(), new_disks: Vec::new() }

@@ -25,7 +25,6 @@ pub enum Message {
         /// The epoch of the map that makes the receiver the owner.
         epoch: u32,
     },
-    /// Reads a key.
     Get {
         key: u16,
         /// The epoch of the map that the client used.

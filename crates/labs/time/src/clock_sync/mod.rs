@@ -54,7 +54,6 @@ pub enum Node {
     Computer(Computer),
 }
 
-/// The state that survives a crash.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Disk {
     /// Berkeley only: the master's latest round. If rounds restarted at 1 after a crash, the other computers

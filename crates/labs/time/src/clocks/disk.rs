@@ -32,7 +32,6 @@ pub struct Event {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum EventKind {
-    /// An internal event.
     Local,
     /// A message was sent to the given process.
     Send(NodeId),

@@ -9,7 +9,6 @@ pub struct Message {
     pub hybrid: HybridClock,
     /// The number of the send event within the sender, starting at 1.
     pub event: u32,
-    /// The sender's copy of the cart.
     pub cart: Cart,
     /// The clock that the message's label shows.
     pub shown: ShownClock,

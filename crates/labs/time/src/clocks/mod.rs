@@ -55,7 +55,6 @@ pub enum Command {
     /// Sends a message to the given process. If the process names itself, this counts as an internal event
     /// instead.
     Send(NodeId),
-    /// An internal event.
     Local,
     /// A client changes this process's cart.
     Write(Change),

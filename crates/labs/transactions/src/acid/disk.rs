@@ -27,7 +27,6 @@ pub struct Page {
 pub struct Disk {
     /// The rows as last written to disk. They might lack committed changes, or contain uncommitted ones.
     pub pages: Vec<Page>,
-    /// The write-ahead log.
     pub log: Wal<Record>,
     /// The number of transactions begun so far. Stored on disk so that no transaction ID is reused.
     pub begun: u32,

@@ -31,7 +31,6 @@ pub enum Action {
         over: Option<Tx>,
         /// The previous value.
         before: Option<Datum>,
-        /// The new value.
         value: Datum,
         /// The number of times the transaction's cursor had moved before the write.
         cursor: u32,

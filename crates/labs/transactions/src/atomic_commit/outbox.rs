@@ -12,7 +12,6 @@ pub fn send(to: NodeId, tx: Tx, body: Body, cx: &mut Context) {
     cx.send(to, Message { tx, body });
 }
 
-/// Messages that are still to be sent.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Outbox {
     waiting: VecDeque<(NodeId, Message)>,

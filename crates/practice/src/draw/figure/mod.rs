@@ -108,7 +108,6 @@ fn label(out: &mut Shapes, class: &'static str, at: Point, below: f64, text: &st
     out.label(text, (Point::new(at.x, at.y + below + 4.5), Align::Middle), (class, ""));
 }
 
-/// Returns a circle with a name inside.
 fn disc(name: &str, at: Point, radius: f64) -> Shapes {
     let mut out = Shapes::default();
     out.circle(at, radius, ("shape", ""));

@@ -61,7 +61,6 @@ impl ToLms {
         ToLms::Finish { saved: hand_in.encode(), score }
     }
 
-    /// Returns the message as JSON.
     pub fn json(&self) -> String {
         serde_json::to_string(self).expect("a message is plain data")
     }

@@ -43,7 +43,6 @@ impl fmt::Display for Operation {
     }
 }
 
-/// Returns the indices of the reads.
 pub fn reads(history: &[Operation]) -> Vec<usize> {
     (0..history.len()).filter(|index| !history[*index].is_write).collect()
 }

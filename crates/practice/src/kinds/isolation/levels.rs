@@ -48,7 +48,6 @@ pub fn execute(steps: &[Step], level: Isolation, balance: u32) -> Execution {
     Execution { effects, is_deadlocked: !pending.is_empty() }
 }
 
-/// Returns the index of the first step that has to wait.
 pub fn first_blocked(effects: &[Effect]) -> Option<usize> {
     effects.iter().position(|effect| effect.blocked_by.is_some())
 }

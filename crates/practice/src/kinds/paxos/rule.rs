@@ -36,7 +36,6 @@ pub struct Acceptor {
     pub accepted: Option<Proposal>,
 }
 
-/// The result of a schedule.
 #[derive(Default)]
 pub struct Outcome {
     pub acceptors: [Acceptor; 5],

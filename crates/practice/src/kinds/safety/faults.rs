@@ -10,7 +10,6 @@ use netsplit_sim::{Input, NodeId, Param, TimedInput};
 use netsplit_text::{t, tr};
 use std::collections::BTreeSet;
 
-/// The maximum number of actions in a run.
 const ACTIONS_MAX: usize = 500;
 
 impl Variant {

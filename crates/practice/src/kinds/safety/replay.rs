@@ -11,12 +11,10 @@ use netsplit_text::t;
 /// How long a run continues after its last action and the moment shown. The address of a run that is playing
 /// lags behind, and a reader might also have stopped just before the violation.
 const GRACE: Micros = 5_000 * MS;
-/// The maximum number of milestones in a story.
 const MILESTONES_MAX: usize = 6;
 /// The number of lines that a story keeps from just before the violation, whether or not they are milestones.
 const LAST_LINES: usize = 3;
 
-/// A violation of a variant's property.
 pub struct Violation {
     /// The run, ending at the violation.
     pub run: Scenario,

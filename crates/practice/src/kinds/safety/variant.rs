@@ -11,7 +11,6 @@ use std::rc::Rc;
 /// A lab with a rule switched off or with other settings, and a property to ask about.
 #[derive(Clone)]
 pub struct Variant {
-    /// The lab that the variant changes.
     pub lab: &'static Lab,
     /// The run that the reader starts from. It has the variant's settings and no inputs.
     pub start: Scenario,

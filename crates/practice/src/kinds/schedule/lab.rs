@@ -12,7 +12,6 @@ use netsplit_transactions::acid::{Level, param};
 /// The delay of every message.
 const DELAY: Micros = 20 * MS;
 
-/// The database that a schedule runs on.
 #[derive(Clone, Copy)]
 pub struct Setup {
     pub lab: &'static Lab,
@@ -21,7 +20,6 @@ pub struct Setup {
     pub balance: u32,
 }
 
-/// The outcome of a step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Effect {
     /// The value that a read or a sum returned.
@@ -32,7 +30,6 @@ pub struct Effect {
     pub loses_to: Option<Tx>,
 }
 
-/// A schedule that the lab has played.
 pub struct Played {
     run: Run,
     pub steps: Vec<Step>,

@@ -20,7 +20,6 @@ const SUGGESTED: Micros = 1_000_000;
 /// The largest scale allowed. Larger frames produce files of tens of megabytes.
 const SCALE_MAX: f64 = 2.0;
 
-/// Properties of `GifExportForm`.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub player: PlayerHandle,

@@ -18,7 +18,6 @@ const SHIVIZ: [&str; 2] = ["ShiViz", "https://bestchai.bitbucket.io/shiviz/"];
 /// The shell command that writes the same files.
 const COMMAND: &str = "netsplit run LINK --shiviz FILE --trace FILE";
 
-/// Renders the log export buttons and their description.
 pub fn log_export_view(player: &PlayerHandle, say: &Callback<ExportStatus>) -> Html {
     let save = |write: fn(&PlayerHandle) -> ExportStatus| {
         let player = player.clone();

@@ -14,19 +14,15 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Properties of the export dialog.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub player: PlayerHandle,
-    /// Whether the page uses the dark theme.
     pub dark: bool,
 }
 
-/// The lazily loaded export dialog.
 pub static EXPORT: Lazy<fn(&Props) -> Html> =
     lazy!(export: fn(&Props) -> Html = |props| html! { <Export ..props.clone() /> });
 
-/// The status of the most recent export.
 #[derive(Clone, Debug, PartialEq)]
 enum ExportStatus {
     /// The export is in progress or has finished.

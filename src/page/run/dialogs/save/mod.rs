@@ -32,7 +32,6 @@ enum Status {
     Failed(CollectError),
 }
 
-/// Properties of [`SaveButton`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub download: Download,

@@ -10,7 +10,6 @@ use netsplit_sim::{EventRecord, Value};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// Renders the inspector section for event `n`.
 pub fn event_details_view(player: &Player, n: u64, dispatch: &Callback<Msg>) -> Html {
     let trace = player.trace();
     let names = player.node_titles();

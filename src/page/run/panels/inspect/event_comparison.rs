@@ -13,7 +13,6 @@ use yew::prelude::*;
 /// The number of events on each side of the selected event that are offered for comparison.
 const OFFERED: u64 = 40;
 
-/// Renders the inspector section that compares events `a` and `b`.
 pub fn event_comparison_view(player: &Player, a: u64, b: u64, dispatch: &Callback<Msg>) -> Html {
     let trace = player.trace();
     let names = player.node_titles();

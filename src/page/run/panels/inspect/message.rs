@@ -15,7 +15,6 @@ pub const DELAY_MS: f64 = 10.0;
 /// The longest that *Delay* can postpone a message, in ms.
 const DELAY_MS_MAX: f64 = 60_000.0;
 
-/// Renders the inspector section for the selected message.
 pub fn message_details_view(handle: &PlayerHandle, number: u64, dispatch: &Callback<Msg>) -> Html {
     let player = handle.get();
     let names = player.node_titles();

@@ -21,7 +21,6 @@ use yew::prelude::*;
 /// The number of lines of the story shown under *What just happened*.
 const LATEST: usize = 6;
 
-/// Renders the inspector panel.
 pub fn inspector_view(props: &PanelProps) -> Html {
     let player = props.player.get();
     let dispatch = &props.dispatch;

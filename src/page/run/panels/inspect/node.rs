@@ -9,7 +9,6 @@ use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, NodeF
 use netsplit_text::{marked, t, tr};
 use yew::prelude::*;
 
-/// Renders the inspector section for the selected node.
 pub fn node_details_view(player: &Player, id: NodeId, dispatch: &Callback<Msg>) -> Html {
     let frame = player.frame();
     let names = player.node_titles();

@@ -23,7 +23,6 @@ pub struct HighlightReason {
 pub struct HighlightedNode<'a> {
     pub node: &'a NodeFrame,
     pub name: &'a str,
-    /// The node's position on the stage.
     pub at: Point,
     /// The radius of the node's dot.
     pub radius: f64,
@@ -54,7 +53,6 @@ impl HighlightedNode<'_> {
 
 /// The event handlers for the focusable node.
 pub struct NodeListeners {
-    /// Called when a key is pressed.
     pub key: Callback<KeyboardEvent>,
     /// Called with `true` when the node gains focus and `false` when it loses focus.
     pub focus: Callback<bool>,

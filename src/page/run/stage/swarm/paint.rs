@@ -135,7 +135,6 @@ fn paint(brush: &Brush, ground: &PaintContext, face: SwarmNodeLook, nodes: &[usi
     }
 }
 
-/// Paints the messages in flight.
 pub fn paint_messages(canvas: &HtmlCanvasElement, ground: &PaintContext, air: &SwarmMessages) {
     let Some(brush) = brush(canvas, ground, true) else { return };
     brush.set_line_width(1.0);

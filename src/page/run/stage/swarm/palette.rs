@@ -12,7 +12,6 @@ pub struct StrongAndSoftColour {
     pub soft: String,
 }
 
-/// The colours of the current theme.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Palette {
     tones: [StrongAndSoftColour; 7],
@@ -20,7 +19,6 @@ pub struct Palette {
     pub down: StrongAndSoftColour,
     /// The colour of paused nodes.
     pub accent: String,
-    /// The colour of Byzantine nodes.
     pub byzantine: String,
     /// The colour of cuts and lost messages.
     pub cut: String,
@@ -32,7 +30,6 @@ pub struct Palette {
 }
 
 impl Palette {
-    /// Reads the palette from an element's computed style.
     pub fn from_computed_style(element: &Element) -> Self {
         let style = web_sys::window().and_then(|window| window.get_computed_style(element).ok()?);
         style.as_ref().map(Palette::read).unwrap_or_default()
@@ -74,7 +71,6 @@ impl Palette {
         &self.tones[place]
     }
 
-    /// Returns the colour for one side of a partition.
     pub fn partition_side_colour(&self, side: u8) -> &str {
         &self.sides[usize::from(side % 4)]
     }

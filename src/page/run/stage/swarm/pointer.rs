@@ -12,7 +12,6 @@ use yew::prelude::*;
 
 /// The state that the swarm stage needs for hit testing and for handling pointer events.
 pub struct SwarmPointerContext {
-    /// The stage's SVG element.
     pub svg: NodeRef,
     /// The positions of the nodes.
     pub grid: Rc<Grid>,
@@ -22,19 +21,14 @@ pub struct SwarmPointerContext {
     pub tool: Tool,
     /// Called when a node is clicked.
     pub on_press: Callback<NodeId>,
-    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
 /// The stage's pointer event handlers, and the state of the current gesture.
 pub struct PointerHandlers {
-    /// Handles `pointerdown`.
     pub down: Callback<PointerEvent>,
-    /// Handles `pointermove`.
     pub moved: Callback<PointerEvent>,
-    /// Handles `pointerup`.
     pub up: Callback<PointerEvent>,
-    /// Handles `pointerleave`.
     pub leave: Callback<PointerEvent>,
     pub click: Callback<MouseEvent>,
     /// The node under the pointer.
@@ -100,7 +94,6 @@ fn on_pill(event: &MouseEvent) -> bool {
     target.and_then(|element| element.closest(".pill").ok().flatten()).is_some()
 }
 
-/// Returns the swarm stage's pointer handlers.
 #[hook]
 pub fn use_pointer_handlers(hit_test: SwarmPointerContext) -> PointerHandlers {
     let gesture = use_mut_ref(Gesture::default);

@@ -23,7 +23,6 @@ const STEPS_ACROSS: (f64, f64) = (26.0, 60.0);
 const STEPS_DOWN: (f64, f64) = (12.0, 28.0);
 pub const LABEL_HEIGHT: f64 = 21.0;
 
-/// An event and its place.
 pub struct Placed<'a> {
     pub number: u64,
     pub event: &'a EventRecord,

@@ -9,7 +9,6 @@ use netsplit_kit::ballot::number;
 use netsplit_sim::LogIndexMarker;
 use netsplit_sim::prelude::*;
 
-/// The number of columns in the panel of slots.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for MultiPaxos {

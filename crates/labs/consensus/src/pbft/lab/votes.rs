@@ -6,7 +6,6 @@ use crate::pbft::{Config, Pbft, Phase};
 use netsplit_sim::{LogGridRow, LogIndexMarker, NodeId, NodeState, Panel, Value};
 use netsplit_text::{msg, t};
 
-/// The number of columns in the log panel.
 const COLUMNS: u64 = 60;
 /// The number of recent sequence numbers shown in the table of votes.
 const NUMBERS: usize = 3;

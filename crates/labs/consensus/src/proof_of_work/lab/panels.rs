@@ -13,7 +13,6 @@ use netsplit_text::marked;
 /// The highest number of confirmations in the table of odds.
 const DEPTHS: u64 = 10;
 
-/// Builds all of the lab's panels.
 pub fn all(slots: &[NodeState<Node>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
     let (tree, longest) = tree(slots, monitors, |block| BlockTreeNode {
         label: if block.height == 0 { "0".to_owned() } else { format!("m{}", block.miner.0) },

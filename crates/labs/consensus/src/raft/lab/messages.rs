@@ -91,7 +91,6 @@ messages! {
         ];
 }
 
-/// Converts a term to an `Epoch` for display.
 pub fn term_epoch(term: u64) -> Epoch {
     Epoch { word: msg!("term"), mark: "T", number: term }
 }

@@ -17,7 +17,6 @@ use netsplit_sim::prelude::*;
 /// The number of log entries that the inspector lists.
 const LISTED: u64 = 5;
 
-/// The number of columns in the panel of logs.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Raft {

@@ -10,7 +10,6 @@ use crate::zab::{
 use netsplit_sim::LogIndexMarker;
 use netsplit_sim::prelude::*;
 
-/// The number of columns in the histories panel.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Zab {

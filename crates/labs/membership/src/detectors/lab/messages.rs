@@ -26,7 +26,6 @@ fn updates(news: &[Update]) -> Value {
     Value::map(news.iter().map(|update| (update.member, describe(update))))
 }
 
-/// Returns a member's display name.
 pub fn name(member: NodeId) -> String {
     format!("n{}", member.0 + 1)
 }

@@ -88,7 +88,6 @@ messages! {
         fields: ["leader" => leader, "leaderEpoch" => leader_epoch(*epoch)];
 }
 
-/// Wraps a leader epoch number for display.
 pub fn leader_epoch(number: u64) -> Epoch {
     Epoch { word: msg!("leader epoch"), mark: "E", number }
 }

@@ -60,7 +60,6 @@ fn tone(statement: Statement) -> Tone {
     }
 }
 
-/// Formats a reply as a short label.
 pub fn answer_text(answer: Answer) -> String {
     match answer {
         Answer::Begun(tx) => t!("{tx} begins", tx),

@@ -30,7 +30,6 @@ netsplit_sim::config! {
     pub mod trial;
 }
 
-/// Returns the number of nodes in the given phase.
 fn count_in_phase(slots: &[NodeState<Gossip>], phase: Phase) -> u64 {
     let at = |slot: &&NodeState<Gossip>| slot.state.as_ref().is_some_and(|node| node.phase == phase);
     slots.iter().filter(at).count() as u64

@@ -24,7 +24,6 @@ fn world(config: Config, seed: u64) -> World<Gossip> {
     World::new(config, NetworkConfig::default(), seed).without_monitors()
 }
 
-/// Runs one cycle at a time until `done` returns true.
 fn run_until(world: &mut World<Gossip>, done: impl Fn(&[NodeState<Gossip>]) -> bool) {
     // The update is made at the start of the first cycle and spreads from the second cycle on.
     for cycle in 1..=CYCLES_MAX {
