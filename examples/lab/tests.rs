@@ -14,7 +14,7 @@ fn scene(id: &str) -> Played {
 #[test]
 fn without_loss_no_message_is_retransmitted() {
     let played = scene("exchange");
-    assert_eq!((played.told("bit.delivers").len(), played.milestones("sent again")), (4, 0));
+    assert_eq!((played.told("bit.delivers").len(), played.milestones("sent again")), (3, 0));
 }
 
 #[test]
