@@ -23,7 +23,8 @@ pub fn on_prepare(proposer: NodeId, n: u64, cx: &mut Context) {
 
 /// Phase 2b (§2.2): accepts the proposal unless a higher number has been promised in the meantime.
 ///
-/// Accepting also counts as a promise: it raises `maxBal`, as in the TLA+ specification.
+/// Accepting also counts as a promise: it raises `maxBal`, as in the TLA+ specification. With the rule
+/// `promise` off, the acceptor breaks its promises.
 pub fn on_accept(proposer: NodeId, proposal: &Proposal, cx: &mut Context) {
     let can_accept = proposal.n >= cx.disk.max_bal || !cx.config.promise;
     report_accept(proposal, can_accept, cx);
@@ -50,8 +51,8 @@ fn refuse(proposer: NodeId, n: u64, cx: &mut Context) {
     cx.send(proposer, Message::Refusal { n, promised: cx.disk.max_bal });
 }
 
-/// A restarted acceptor keeps its promise and its accepted proposal (§2.2). If it forgot them, a second value
-/// could be chosen.
+/// A restarted acceptor keeps its promise and its accepted proposal (§2.2), because they are on its disk.
+/// With the rule `stable` off, it forgets them, and a second value can be chosen.
 pub fn start(cx: &mut Context) {
     if !cx.config.stable && cx.disk.max_bal > 0 {
         cx.disk.max_bal = 0;

@@ -1,5 +1,5 @@
 //! Leader election (§5.2 and §5.4.1). In Figure 2, this is the `RequestVote` RPC and the rules for
-//! candidates.
+//! candidates. A candidate that hears from a leader steps down in `follow_leader` (`replication.rs`).
 //!
 //! Two additions from the dissertation come last: pre-vote (§9.6) and ignoring disruptive candidates
 //! (§4.2.3).
@@ -103,7 +103,7 @@ enum Refusal {
     LogBehind,
 }
 
-/// Checks the three conditions for a vote in Figure 2.
+/// Checks the three conditions for a vote in Figure 2. Readers can switch the last two off in `cx.config`.
 fn reason_to_refuse(candidacy: &VoteRequest, cx: &Context) -> Option<Refusal> {
     if candidacy.term < cx.disk.current_term {
         Some(Refusal::StaleTerm)
