@@ -10,9 +10,9 @@ netsplit_sim::config! {
         pause: u64 = 50_000, 0..=1_000_000, Unit::Ms, live, "Pause",
             "How long the sender has nothing to send after an acknowledgement, on average.";
         alternate: bool = true, rule, "The receiver looks at the bit",
-            "A message with the bit of the last one is not delivered, because it is the same one, sent again.";
+            "A message with the same bit as the last one is a duplicate, so it isn't delivered.";
         check_ack: bool = true, rule, "The sender looks at the bit",
-            "An acknowledgement with another bit does not count, because it is of the message before.";
+            "An acknowledgement with the wrong bit is for the previous message, so it doesn't count.";
     }
     pub mod param;
 }
