@@ -1,10 +1,9 @@
 //! The status of a service that can fail in parts, such as keys or shards, and differently for each client.
 
-use netsplit_kit::status_words::outages;
+use netsplit_kit::status_words::{outages, partition};
 use netsplit_sim::{
     Description, LiveContext, Need, NodeId, NodeSet, Observation, ProtocolView, SideNote, sentences,
 };
-use netsplit_text::t;
 
 /// Lets every client ask for every part.
 pub fn needs_of(clients: impl Iterator<Item = NodeId>, parts: &[u32]) -> Vec<Need> {
@@ -18,8 +17,7 @@ pub fn parts_of(needs: &[Need], client: NodeId) -> Vec<u32> {
 
 /// Names the outages and the partition. The text is empty if there are none.
 pub fn faults<P: ProtocolView>(world: &LiveContext<P>) -> String {
-    let partition = if world.network.cuts.is_empty() { "" } else { t!("The network is partitioned.") };
-    sentences(&[&outages(world, world.ids()), partition])
+    sentences(&[&outages(world, world.ids()), &partition(world)])
 }
 
 /// Names the faults, and then `why`. Without that, the general sentence takes over.

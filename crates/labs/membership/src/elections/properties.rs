@@ -1,6 +1,6 @@
 //! The two requirements of an election, which textbooks number E1 and E2.
 
-use super::{Algorithm, Config, Process, param, story};
+use super::{Algorithm, Config, Message, Process, param, story};
 use netsplit_sim::prelude::*;
 
 /// How long the processes can take to agree once all faults have ended, in µs.
@@ -19,8 +19,11 @@ pub struct Monitors {
     leaders: Vec<NodeId>,
     /// Whether an election has begun since the processes last agreed.
     is_open: bool,
-    /// When the latest election began, a process declared itself its winner or gave way, or a leader crashed, in µs.
+    /// The picture keeps the arrows of the messages since this time, in µs. It moves on when an election begins, a
+    /// process wins or gives way, or a crash makes the arrows out of date.
     pub phase_began: Micros,
+    /// Whether processes have gone on challenging a winner that has already announced itself.
+    is_repeating: bool,
     /// Whether the highest running process was waiting for a crashed one after the previous event.
     was_waiting_in_vain: bool,
     /// Each process's state after its latest event, and when it last restarted, in µs.
@@ -52,7 +55,8 @@ impl Properties for Process {
         let is_deposed =
             state != Some(Process::Leader) && matches!(monitors.leaders[..], [_, .., last] if last == me);
         let has_leader_crashed = state.is_none() && monitors.leaders.contains(&me);
-        if is_deposed || has_leader_crashed {
+        let is_crash_after_election = state.is_none() && !monitors.is_open;
+        if is_deposed || has_leader_crashed || is_crash_after_election {
             monitors.phase_began = seen.when.at;
         }
         if state != Some(Process::Leader) {
@@ -83,10 +87,10 @@ impl Properties for Process {
         }
 
         monitors.is_open |= state.is_some_and(Process::is_in_election);
-        if monitors.is_open && !was_open {
-            monitors.phase_began = seen.when.at;
-        }
-        if monitors.is_open && dissenter.is_none() {
+        monitors.note_phase(was_open, top, seen);
+        // A message that is still on its way would draw its receiver back into the election.
+        let is_pending = |message: &Message| matches!(message, Message::Election | Message::Candidate(_));
+        if monitors.is_open && dissenter.is_none() && !seen.in_flight().any(is_pending) {
             monitors.is_open = false;
             report.add_story_line(sentence!(story::AGREED, highest));
         }
@@ -165,6 +169,21 @@ impl Monitors {
             *restarted = Some(seen.when.at);
         }
         std::mem::replace(state, seen.nodes[seen.node.index()].state)
+    }
+
+    /// Clears the arrows when an election begins. Once the winner keeps being challenged, the same messages take the
+    /// same paths several times. Their arrows would pile up and be renumbered, so only those in flight are shown.
+    fn note_phase(&mut self, was_open: bool, top: Process, seen: &MonitorContext<Process>) {
+        let has_opened = self.is_open && !was_open;
+        let was_repeating = self.is_repeating && !has_opened;
+        let begins_to_repeat = || {
+            seen.in_flight().any(|message| matches!(message, Message::Election))
+                && seen.in_flight().any(|message| matches!(message, Message::Coordinator))
+        };
+        self.is_repeating = top == Process::Leader && (was_repeating || self.is_open && begins_to_repeat());
+        if has_opened || self.is_repeating {
+            self.phase_began = seen.when.at;
+        }
     }
 
     fn explain_oversight(

@@ -167,7 +167,7 @@ impl Protocol for Isr {
 
     fn on_command(&mut self, command: Command, cx: &mut Context) {
         match (self, command) {
-            (Isr::Producer(producer), Command::Produce(value)) => producer.enqueue(value, cx),
+            (Isr::Producer(producer), Command::Produce(value)) => producer.on_command(value, cx),
             (Isr::Consumer(consumer), Command::Seek(offset)) => consumer.on_seek(offset, cx),
             (Isr::Controller(controller), Command::Elect(broker)) => controller.on_elect(broker, cx),
             _ => {}

@@ -48,7 +48,14 @@ impl Producer {
         Producer { session, requests: Requests::default(), metadata, made: 0, acknowledged: None }
     }
 
-    pub fn enqueue(&mut self, value: Rc<str>, cx: &mut Context) {
+    pub fn on_command(&mut self, value: Rc<str>, cx: &mut Context) {
+        if self.requests.outstanding().is_some() {
+            narrate!(cx, story::QUEUES, &*value);
+        }
+        self.enqueue(value, cx);
+    }
+
+    fn enqueue(&mut self, value: Rc<str>, cx: &mut Context) {
         self.requests.push(value);
         if self.requests.outstanding().is_none() {
             self.send_next(cx);

@@ -3,6 +3,7 @@
 netsplit_sim::story! {
     all STORY;
     PRODUCES "isr.produces" "{0} sends record {1} to {2}.";
+    QUEUES "isr.queues" "{0} sends one record at a time, so record {1} is queued.";
     APPENDS "isr.appends" "{0} appends {1} at offset {2}.";
     STORES "isr.stores" "{0} has fetched {1} from {2} and now has a log end offset of {3}.";
     COMMITS "isr.commits" "{0} moves the high watermark to {1}: all in-sync replicas ({2}) have every record before that offset." => "committed";

@@ -34,9 +34,11 @@ impl Master {
     }
 
     pub fn begin(&mut self, cx: &mut Context) {
+        let has_begun = self.job.maps.iter().any(|map| map.status != Status::Idle);
+        let sentence = if has_begun && self.job.took.is_none() { &story::REPLACES } else { &story::SPLITS };
         cx.disk.jobs += 1;
         self.job = Job::new(cx.disk.jobs, cx.disk.input(), cx.config.splits, cx.config.parts, cx.now);
-        ran!(cx, "begin", self.job.splits.len(), cx.config.parts => story::SPLITS, self.job.splits.len());
+        ran!(cx, "begin", self.job.splits.len(), cx.config.parts => sentence, self.job.splits.len());
         self.assign(cx);
     }
 
@@ -76,18 +78,24 @@ impl Master {
         if self.job.took.is_some() {
             return;
         }
+        // A worker that has restarted is visibly running, so the story mustn't call it failed.
+        let (lost_files, lost_task) = if self.workers.contains(&worker) {
+            (&story::RESTART_LOST_FILES, &story::RESTART_LOST_TASK)
+        } else {
+            (&story::LOST_FILES, &story::LOST_WORKER)
+        };
         for (map, number) in self.job.maps.iter_mut().zip(1_u32..) {
             if cx.config.again && map.is_completed() && map.worker == Some(worker) {
                 *map = Task::default();
                 ran!(cx, "lost", worker);
-                ran!(cx, "redo", number => story::LOST_FILES, worker, number);
+                ran!(cx, "redo", number => lost_files, worker, number);
             }
         }
 
         for task in self.job.maps.iter_mut().chain(&mut self.job.reduces) {
             if task.running_since(worker).is_some() && task.backup.is_none() {
                 ran!(cx, "lost", worker);
-                ran!(cx, "release" => story::LOST_WORKER, worker);
+                ran!(cx, "release" => lost_task, worker);
             }
             task.take_from(worker);
         }

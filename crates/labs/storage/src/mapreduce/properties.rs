@@ -50,6 +50,11 @@ impl Monitors {
         if self.latest_job == job { self.mappers.get(task)?.former } else { None }
     }
 
+    /// Whether a job before this one has finished.
+    pub(super) fn has_earlier_result(&self, job: u32) -> bool {
+        self.judged.is_some_and(|(id, _)| id < job)
+    }
+
     fn remember_mappers(&mut self, job: &super::Job) {
         if self.latest_job != job.id || self.mappers.len() != job.maps.len() {
             self.latest_job = job.id;

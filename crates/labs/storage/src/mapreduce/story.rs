@@ -1,6 +1,7 @@
 netsplit_sim::story! {
     all STORY;
     SPLITS "mapreduce.splits" "The {0} starts a new job. It cuts the text into splits and creates a map task for each, {1} in all." => "split up" => "job started";
+    REPLACES "mapreduce.replaces" "The {0} abandons the unfinished job and starts a new one. It creates a map task for each split, {1} in all." => "split up" => "job started";
     MAPPED "mapreduce.mapped" "{0} has mapped split {1} and stores the pairs on its own disk: {2}" => "mapped";
     ALL_MAPPED "mapreduce.all-mapped" "The {0} now knows where the output of every map task is, so the reducers can fetch it." => "all mapped";
     FETCHES "mapreduce.fetches" "{0} fetches the pairs of its partition from {1}: {2}" => "pairs fetched";
@@ -12,6 +13,8 @@ netsplit_sim::story! {
     CANCELS "mapreduce.cancels" "{0} abandons its task, because that job is over." => "task cancelled";
     LOST_FILES "mapreduce.lost-files" "The {0} treats {1} as failed. The output of map task {2} was on that worker's disk, so the task has to be executed again." => "mapped again" => "re-execution";
     LOST_WORKER "mapreduce.lost-worker" "The {0} treats {1} as failed, so the task that it was working on has to be reassigned." => "given to another" => "task reassigned";
+    RESTART_LOST_FILES "mapreduce.restart-lost-files" "The {0} learns that {1} has restarted and lost the output of map task {2}, so the task has to be executed again." => "mapped again" => "re-execution";
+    RESTART_LOST_TASK "mapreduce.restart-lost-task" "The {0} learns that {1} has restarted and forgotten its task, so that task has to be assigned again." => "given to another" => "task reassigned";
     BACKUP "mapreduce.backup" "{2} is taking unusually long, so the {0} gives {1} the same task as a backup." => "backup task";
 }
 

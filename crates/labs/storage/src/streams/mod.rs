@@ -169,7 +169,7 @@ impl Protocol for Task {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match (&mut self.role, timer) {
-            (Role::Source(source), Timer::Event) => source.read(self.attempt, cx),
+            (Role::Source(source), Timer::Event) => source.on_event_due(self.attempt, cx),
             (Role::Source(source), _) => source.announce_watermark(self.attempt, cx),
             (Role::Sink(sink), _) => sink.trigger(cx),
             (Role::Operator(_), _) => {}

@@ -24,7 +24,17 @@ pub fn schedule_first(cx: &mut Context) {
 }
 
 impl Source {
-    pub fn read(&mut self, attempt: u32, cx: &mut Context) {
+    /// Reads the next event at the usual pace. One that was [appended](Source::append) has had to wait for that.
+    pub fn on_event_due(&mut self, attempt: u32, cx: &mut Context) {
+        let first_appended = (cx.disk.log.len() as u32).saturating_sub(cx.disk.appended);
+        let has_waited = self.offset >= first_appended.max(cx.disk.frontier);
+        if has_waited && let Some(event) = cx.disk.log.get(self.offset as usize).copied() {
+            narrate!(cx, story::REACHES, clock(event.time), event.value);
+        }
+        self.read(attempt, cx);
+    }
+
+    fn read(&mut self, attempt: u32, cx: &mut Context) {
         cx.set_timer(Timer::Watermark, cx.config.pace / 4);
         let Some(mut event) = cx.disk.log.get(self.offset as usize).copied() else { return };
         ran!(cx, "read", self.offset);
@@ -99,6 +109,8 @@ impl Source {
         cx.disk.log.push(Event { value, time, id: (cx.me, index) });
         if attempt > 0 && self.offset == index {
             self.read(attempt, cx);
+        } else {
+            narrate!(cx, story::QUEUES, clock(time), value);
         }
     }
 

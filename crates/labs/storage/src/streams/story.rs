@@ -3,6 +3,8 @@ netsplit_sim::story! {
     READS "streams.reads" "{0} reads an event with value {1} and event time {2}.";
     REPLAYS "streams.replays" "{0} replays the event with value {1} and event time {2}." => "event replayed";
     STAMPS "streams.stamps" "{0} reads an event with value {1} and event time {2}, but stamps it with the processing time, {3}.";
+    QUEUES "streams.queues" "{0} hasn't caught up with its log, so the new event, with value {2} and event time {1}, has to wait there.";
+    REACHES "streams.reaches" "{0} reaches the event that was waiting in its log, with value {2} and event time {1}, and sends it on.";
     ANNOUNCES "streams.announces" "{0} sends the watermark {1}, because it expects no more events from before that time.";
     LOG_FULL "streams.log-full" "{0} has no room for more events. Start a new run.";
     ADDS "streams.adds" "{0} adds {1} to the {2} window, bringing that window's total to {3}.";

@@ -72,7 +72,7 @@ fn condition(world: &World) -> Condition {
 fn describe(world: &World, observation: &Observation) -> Description {
     let words = match observation.state {
         Blocked => blocked(world, observation),
-        Partial => stale_holder(world).unwrap_or_default(),
+        Partial => stale_holder(world).or_else(|| needless_expiry(world, observation)).unwrap_or_default(),
         Recovering => session_trouble(world).unwrap_or_default(),
         _ => working(world),
     };
@@ -114,8 +114,8 @@ fn blocked(world: &World, observation: &Observation) -> Description {
             t!("ZooKeeper isn't working, so no znode can change and no session can expire."),
         );
     }
-    if observation.causes.iter().any(|fault| is_too_slow(world, *fault)) {
-        return Description::new("", t!("The sessions of healthy clients expire."));
+    if let Some(words) = needless_expiry(world, observation) {
+        return words;
     }
     if world.config.recipe != Recipe::Configuration {
         return Description::new(t!("The lock is stuck."), jam(world).unwrap_or_default());
@@ -125,6 +125,12 @@ fn blocked(world: &World, observation: &Observation) -> Description {
         t!("{publisher} can't finish its change, so readers wait for the znode named “ready”.", publisher);
     let is_ready = tree(world).znodes.contains(&Path::Ready);
     Description::new(t!("The configuration is frozen."), if is_ready { String::new() } else { why })
+}
+
+/// Blames a slow network without naming a client, because luck decides which of them gets through.
+fn needless_expiry(world: &World, observation: &Observation) -> Option<Description> {
+    let is_slow = observation.causes.iter().any(|fault| is_too_slow(world, *fault));
+    is_slow.then(|| Description::new("", t!("The sessions of healthy clients expire.")))
 }
 
 /// Whether a fault can make a heartbeat late by a large part of the session timeout.

@@ -59,10 +59,17 @@ fn describe(world: &World, observation: &Observation) -> Description {
                 why.unwrap_or_default(),
             )
         }
-        Recovering => passing_trouble(world).unwrap_or_default(),
-        Working => accurate(world),
+        Recovering => with_rule(passing_trouble(world).unwrap_or_default()),
+        Working => with_rule(accurate(world)),
         _ => Description::default(),
     }
+}
+
+fn with_rule(words: Description) -> Description {
+    let evidence = t!(
+        "A running member keeps giving signs of life, whereas a crashed one stays silent and is suspected."
+    );
+    Description { evidence: evidence.to_owned(), ..words }
 }
 
 /// Goes by what the members believe now.

@@ -102,7 +102,14 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Partial | Blocked => bully_trouble(world, top),
         _ => Description::new(outcome(world, top), census(world, top)),
     };
-    let evidence = if observation.unmet.is_empty() { String::new() } else { words.reason.clone() };
+    let evidence = match observation.state {
+        Partial | Blocked if observation.unmet.is_empty() => String::new(),
+        Partial | Blocked => words.reason.clone(),
+        _ => t!(
+            "No running process has a higher number than {node}, so none can outrank it.",
+            node = world.title(top)
+        ),
+    };
     let sides = world.sides().into_iter().map(|side| side_note(world, observation, side)).collect();
     Description { evidence, sides, ..words }
 }

@@ -1,12 +1,12 @@
 //! Tests the status of an election.
 
 use crate::status::{
-    Experience, StatusTrial, after_scene, all_running, apply, assert_status, wait_until, work_for,
+    Experience, StatusTrial, after_scene, all_running, apply, assert_status, run_for, wait_until, work_for,
 };
-use netsplit_kit::script::{cut, heal, kill};
+use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_membership::elections::{Algorithm, param};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering};
-use netsplit_sim::{MS, Micros, NodeId, NodeSet, Part, Setting, Sim};
+use netsplit_sim::{Figure, MS, Micros, NodeId, NodeSet, Part, Setting, Sim};
 
 const RING: Setting = param::algorithm.is(Algorithm::Ring);
 /// A Bully process that follows the leader for this long has had more than one heartbeat from it.
@@ -97,5 +97,18 @@ fn a_followers_crash_blocks_the_ring_but_not_the_bully_algorithm() {
         let world = &mut *after_scene("elections", scene);
         apply(world, &kill(NodeId(1)));
         assert_status(world, state, words);
+    }
+}
+
+#[test]
+fn a_crash_or_an_election_that_only_confirms_the_leader_leaves_no_arrows() {
+    for input in [kill(NodeId(1)), run_command(NodeId(0), "elect", &[])] {
+        let world = &mut *after_scene("elections", "next-in-line");
+        let start = world.when().at;
+        apply(world, &input);
+        run_for(world, 300 * MS);
+        let earliest = if input.command().is_some() { start + 20 * MS } else { start };
+        let picture = world.picture().unwrap();
+        assert!(matches!(picture.figures[0], Figure::Stairs { since } if since >= earliest), "{input:?}");
     }
 }

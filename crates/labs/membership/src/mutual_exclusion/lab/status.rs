@@ -3,7 +3,7 @@
 use super::inputs::print;
 use super::live::{World, running};
 use crate::mutual_exclusion::{Algorithm, Config, Process};
-use netsplit_kit::status_words::{names, outages};
+use netsplit_kit::status_words::{names, outages, partition};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{
     Attempt, Description, Need, NodeId, NodeSet, Observation, Progress, Request, Service, SideNote, Timing,
@@ -75,11 +75,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
     };
     let obstacle = obstacle(world).filter(|_| !unserved.is_empty());
     let why = obstacle.unwrap_or_else(|| requirement(world).to_owned());
-    let cut = if world.network.cuts.is_empty() { "" } else { t!("The network is partitioned.") };
     Description {
         evidence: requirement(world).to_owned(),
         sides: world.sides().into_iter().map(|side| side_note(world, observation, side)).collect(),
-        ..Description::new(headline, sentences(&[&outages(world, world.ids()), cut, &why]))
+        ..Description::new(headline, sentences(&[&outages(world, world.ids()), &partition(world), &why]))
     }
 }
 

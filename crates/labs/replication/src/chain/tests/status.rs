@@ -116,7 +116,7 @@ fn a_replaced_tail_serves_nobody_and_rejoins_empty() {
     let world = &mut *after_scene("chain", "down-the-chain");
     apply(world, &cut(&[&[2, 3].map(NodeId), &[0, 1, 4, 5].map(NodeId)]));
     work_for(world, 2_000 * MS);
-    assert_status(world, Partial, "Ann is affected");
+    assert_status(world, Partial, "Ann gets");
     apply(world, &heal());
     assert_status(world, Recovering, "Server 3 discards its old history");
 }
@@ -126,5 +126,5 @@ fn a_master_that_is_cut_off_is_not_called_absent() {
     let world = &mut *after_scene("chain", "down-the-chain");
     apply(world, &set(param::leased.off()));
     apply(world, &cut(&[&[0, 1, 2].map(NodeId), &[NodeId(5)]]));
-    assert_status(world, Working, "The network is partitioned");
+    assert_status(world, Working, "partition");
 }

@@ -13,7 +13,9 @@ use crate::local_status::{
 use crate::observed::{impaired_if, is_in_reach, needs_of, users};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::status_words::names;
-use netsplit_sim::{Description, Need, NodeId, NodeSet, Observation, Request, Service, SideNote, Timing};
+use netsplit_sim::{
+    Description, Need, NodeId, NodeSet, Observation, Request, Service, SideNote, Timing, sentences,
+};
 use netsplit_text::t;
 
 pub const SERVICE: Service<SharedMemory> = Service {
@@ -81,7 +83,8 @@ fn unlucky_balancer(world: &World, client: NodeId) -> Option<Description> {
 
 fn obstructed(world: &World, observation: &Observation, refused: &NodeSet) -> Description {
     let readers = users(&observation.met, READ);
-    let headline = if !refused.iter().any(|client| readers.contains(client)) {
+    let are_reads_stuck = !refused.iter().any(|client| readers.contains(client));
+    let headline = if are_reads_stuck {
         availability(world, observation)
     } else if users(&observation.met, WRITE).is_empty() {
         t!("Read-only.").to_owned()
@@ -98,7 +101,11 @@ fn obstructed(world: &World, observation: &Observation, refused: &NodeSet) -> De
         "Only {sequencer} assigns sequence numbers, and no other server takes over.",
         sequencer = world.title(SEQUENCER)
     );
-    Description { evidence, ..Description::new(headline, without_sequencer(world)) }
+    // A client sends one request at a time, so even its local reads stop.
+    let is_queueing = are_reads_stuck && can_reads_outlast_writes(world.config);
+    let reads = if is_queueing { t!("Reads queue up behind them.") } else { "" };
+    let reason = sentences(&[&without_sequencer(world), reads]);
+    Description { evidence, ..Description::new(headline, reason) }
 }
 
 fn without_sequencer(world: &World) -> String {

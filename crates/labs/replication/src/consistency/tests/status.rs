@@ -3,7 +3,7 @@
 use crate::outside::replication::{ask_for_replication, is_site_deserted, stay_apart};
 use crate::status::{
     Experience, StatusTrial, after_scene, apply, ask_every_client, assert_diverges_and_converges,
-    assert_status, work_for,
+    assert_status, running, work_for,
 };
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_replication::consistency::{Promise, param};
@@ -68,4 +68,15 @@ fn the_remedy_serves_every_client() {
         apply(world, &kill(NodeId(server)));
     }
     assert_status(world, Blocked, "Restart London, Paris and Sydney.");
+}
+
+#[test]
+fn a_waiting_write_is_named_as_the_reason_why_local_reads_stop() {
+    let world = &mut *after_scene("consistency", "old-answer");
+    apply(world, &kill(NodeId(0)));
+    for client in running(world, "client") {
+        apply(world, &run_command(client, "write", &[("key", "x"), ("value", "9")]));
+    }
+    let status = world.status().unwrap();
+    assert!(status.text().contains("Reads queue up behind them."), "{status:?}");
 }

@@ -9,10 +9,14 @@ pub fn producer_bubble(world: &World, node: NodeId) -> Option<Bubble> {
     let Some(Isr::Producer(producer)) = world.node(node).state else { return None };
     if let Some(request) = producer.requests.outstanding() {
         let value = &request.what;
-        return Some(match producer.metadata.leader {
-            None => Bubble::new(t!("Who is the leader?")),
-            Some(_) if is_backing_off(world, node) => Bubble::bad(t!("{value} was refused", value)),
-            Some(_) => Bubble::new(t!("Sent {value}, waiting…", value)),
+        let count = producer.requests.queued();
+        return Some(match (producer.metadata.leader, is_backing_off(world, node), count) {
+            (None, _, 0) => Bubble::new(t!("Who is the leader?")),
+            (None, ..) => Bubble::new(t!("{count} records need a leader", count = count + 1)),
+            (Some(_), true, 0) => Bubble::bad(t!("{value} was refused", value)),
+            (Some(_), true, _) => Bubble::bad(t!("{value} refused, {count} queued", value, count)),
+            (Some(_), false, 0) => Bubble::new(t!("Sent {value}, waiting…", value)),
+            (Some(_), false, _) => Bubble::new(t!("Sent {value}, {count} queued", value, count)),
         });
     }
     if world.config.acks == Acks::Zero {

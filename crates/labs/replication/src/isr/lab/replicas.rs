@@ -1,9 +1,10 @@
 //! Which broker leads, and what keeps it from committing records.
 
 use super::live::World;
+use super::picture::partition;
 use crate::isr::{Acks, Broker, Isr, Role};
 use netsplit_kit::quorum::Tally;
-use netsplit_kit::reach::is_responsive;
+use netsplit_kit::reach::{delivers, is_responsive};
 use netsplit_kit::status_words::names;
 use netsplit_sim::{NodeId, NodeSet};
 use netsplit_text::{t, tn};
@@ -51,6 +52,18 @@ impl Leadership {
         world.config.broker_ids().filter_map(|broker| Self::of(world, broker)).max_by_key(|it| it.epoch)
     }
 
+    /// Whether the controller has taken the partition away from this leader.
+    pub fn is_deposed(self, world: &World) -> bool {
+        partition(world).leader != Some(self.leader)
+    }
+
+    /// Whether the controller has left this leader in place, and won't miss its heartbeats.
+    pub fn stays(self, world: &World) -> bool {
+        let controller = world.config.controller();
+        let keeps_session = delivers(world, self.leader, controller) || !is_responsive(world, controller);
+        keeps_session && !self.is_deposed(world)
+    }
+
     /// Returns the members of the ISR that can't fetch from the leader.
     pub fn silent(self, world: &World) -> NodeSet {
         self.isr.except(reached_by(world, self.leader)).iter().collect()
@@ -66,19 +79,11 @@ impl Leadership {
         let config = world.config;
         let silent = self.silent(world);
         let leader = world.title(self.leader);
-        let needed = replicas_needed(world);
         if has_controller(world, self.leader) {
             let count = reached_by(world, self.leader)
                 .among(reached_by(world, config.controller()).union(self.isr))
                 .count();
-            (count < needed).then(|| {
-                tn!(
-                    count,
-                    "Only {n} replica can stay in sync, but min.insync.replicas requires {needed}.",
-                    "Only {n} replicas can stay in sync, but min.insync.replicas requires {needed}.",
-                    needed
-                )
-            })
+            shortage(world, count)
         } else if !silent.is_empty() && config.wait_for_isr {
             Some(t!(
                 "{leader} is waiting for {followers} and can't shrink the ISR without the controller.",
@@ -91,20 +96,37 @@ impl Leadership {
     }
 }
 
-/// Explains why no leader can be elected.
+/// Explains why `count` replicas are too few to commit a record, if they are.
+fn shortage(world: &World, count: u64) -> Option<String> {
+    let needed = replicas_needed(world);
+    (count < needed).then(|| {
+        tn!(
+            count,
+            "Only {n} replica can stay in sync, but min.insync.replicas requires {needed}.",
+            "Only {n} replicas can stay in sync, but min.insync.replicas requires {needed}.",
+            needed
+        )
+    })
+}
+
+/// Explains why no leader can be elected, or why a new one couldn't commit anything.
 pub fn election_obstacle(world: &World) -> Option<String> {
     let controller = world.config.controller();
     if !is_responsive(world, controller) {
         return Some(t!("There is no leader, and none can be elected without the controller.").to_owned());
     }
     let reached = reached_by(world, controller);
+    if reached.count() == 0 {
+        return None;
+    }
+
     let candidates = world.node(controller).disk.cluster.candidates().0;
-    let has_only_others =
-        reached.count() > 0 && candidates.count() > 0 && candidates.among(reached).count() == 0;
-    (world.config.clean_election && has_only_others).then(|| {
-        t!(
+    let has_only_others = candidates.count() > 0 && candidates.among(reached).count() == 0;
+    if world.config.clean_election && has_only_others {
+        return Some(t!(
             "Only {brokers} can be elected leader. Any other broker might lack committed records.",
             brokers = names(world, candidates.iter())
-        )
-    })
+        ));
+    }
+    shortage(world, reached.count())
 }

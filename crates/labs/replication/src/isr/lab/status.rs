@@ -6,7 +6,7 @@ use crate::isr::{Acks, Isr, Kind};
 use crate::log_clients::{ReplicatedLog, waiting_time};
 use crate::log_status::{available, side_notes, with_stopped_clients};
 use crate::observed::impaired_if;
-use netsplit_kit::reach::{delivers, is_responsive};
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::status_words::names;
 use netsplit_sim::{
     Attempt, Condition, Description, Margin, Need, NodeId, NodeSet, Observation, Progress, Request, Service,
@@ -94,7 +94,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
             Some(Description::new(t!("No requests."), t!("No producer is running.")))
         }
         ServiceState::Working => Leadership::newest(world).map(|current| serving(world, current)),
-        ServiceState::Recovering => recovering(world),
+        ServiceState::Recovering => recovering(world, observation),
         ServiceState::Blocked => {
             Some(Description::new(t!("No writes."), obstacle(world).unwrap_or_default()))
         }
@@ -110,12 +110,21 @@ fn uncommitted(world: &World) -> Option<Description> {
     Some(Description::new(t!("Sent, but not committed."), obstacle(world)?))
 }
 
-/// Explains why nothing is committed.
+/// Explains why nothing is committed. A leader that is on its way out has a stale view, so its successor's counts.
 fn obstacle(world: &World) -> Option<String> {
-    match Leadership::newest(world) {
-        Some(current) => current.obstacle(world),
-        None => election_obstacle(world),
+    let Some(current) = Leadership::newest(world) else { return election_obstacle(world) };
+    let own_obstacle = current.obstacle(world)?;
+    if current.stays(world) {
+        return Some(own_obstacle);
     }
+    let leader = world.title(current.leader);
+    Some(match election_obstacle(world) {
+        Some(obstacle) => obstacle,
+        None if current.is_deposed(world) => {
+            t!("The controller has deposed {leader}, which can't commit any more records.", leader)
+        }
+        None => own_obstacle,
+    })
 }
 
 /// Describes a replaced leader whose producers don't notice anything, because it doesn't wait for its followers.
@@ -137,10 +146,8 @@ fn two_leaders(world: &World) -> Option<Description> {
     Some(Description::new(t!("Two leaders."), reason))
 }
 
-fn recovering(world: &World) -> Option<Description> {
-    let controller = world.config.controller();
-    let stays = |it: &Leadership| delivers(world, it.leader, controller) || !is_responsive(world, controller);
-    let Some(current) = Leadership::newest(world).filter(stays) else {
+fn recovering(world: &World, observation: &Observation) -> Option<Description> {
+    let Some(current) = Leadership::newest(world).filter(|it| it.stays(world)) else {
         let reason = t!("Records have to wait until the controller has put a new leader in place.");
         return Some(Description::new(t!("Electing a leader."), reason));
     };
@@ -150,9 +157,16 @@ fn recovering(world: &World) -> Option<Description> {
     } else if current.is_under_min_isr(world) {
         format!("{} {}", summary(world, current), remark(world, current)?)
     } else {
-        return None;
+        return two_leaders(world).or_else(|| Some(resuming(world, observation, current)));
     };
     Some(Description::new(t!("Commits are on hold."), reason))
+}
+
+/// Describes a leader that can commit, although some clients have yet to find it or catch up with it.
+fn resuming(world: &World, observation: &Observation, current: Leadership) -> Description {
+    let is_producer_late = observation.delayed.iter().any(|client| is_producer(world, client));
+    let headline = if is_producer_late { t!("Writes are resuming.") } else { t!("Reads are resuming.") };
+    Description::new(headline, summary(world, current))
 }
 
 /// The picture shows the controller's ISR, which changes before the leader's does.

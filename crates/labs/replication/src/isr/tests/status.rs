@@ -121,3 +121,32 @@ fn the_status_keeps_up_with_the_isr_in_the_picture() {
     }
     assert_status(world, Working, "3 of 3 replicas are in sync");
 }
+
+#[test]
+fn too_few_replicas_are_the_reason_throughout_a_change_of_leader() {
+    let lost_brokers = [kill(NodeId(0)), kill(NodeId(2))];
+    let partition = [cut(&[&[0, 2, 3].map(NodeId), &[1, 4, 5].map(NodeId)])];
+    // In the partition, the old leader keeps one follower, and waits for the other.
+    for faults in [&lost_brokers[..], &partition[..]] {
+        let world = &mut *after_scene("isr", "follower-cut-off");
+        for fault in faults {
+            apply(world, fault);
+        }
+        for _ in 0..10 {
+            work_for(world, 100 * MS);
+            assert_status(world, Blocked, "min.insync.replicas requires 2");
+        }
+    }
+}
+
+#[test]
+fn a_producer_shows_the_records_that_it_has_queued() {
+    let world = &mut *after_scene("isr", "record");
+    let producer = NodeId(3);
+    for value in ["A", "B"] {
+        apply(world, &run_command(producer, "produce", &[("value", value)]));
+    }
+    let picture = world.picture().unwrap();
+    let bubble = picture.cards[producer.index()].bubble.as_ref().unwrap();
+    assert!(bubble.text.ends_with("queued"), "{bubble:?}");
+}

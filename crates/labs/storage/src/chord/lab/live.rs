@@ -28,6 +28,7 @@ pub const LIVE: Live<Chord> = Live {
         let spare = world.running(()).find(|node| !world.node(*node).disk.is_member());
         Some(Resizing {
             join: spare.map(|node| run_command(node, "join", &[])),
+            spares: Some(param::outside.key),
             ..Resizing::by_new_run(param::nodes.key)
         })
     },

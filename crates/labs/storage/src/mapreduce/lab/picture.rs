@@ -191,6 +191,16 @@ fn job_status(world: &World, job: &Job) -> String {
     if let Some(took) = job.took {
         return t!("job done in {time}", time = Value::Time(took / MS * MS).display_text(&[]));
     }
+    let progress = progress(world, job);
+    // Otherwise, a fault that is followed by a new job would seem to have undone the finished one.
+    if world.monitors.has_earlier_result(job.id) {
+        format!("{} · {progress}", t!("new job"))
+    } else {
+        progress
+    }
+}
+
+fn progress(world: &World, job: &Job) -> String {
     let completed = |tasks: &[Task]| tasks.iter().filter(|task| task.is_completed()).count();
     let done = completed(&job.maps);
     let all = job.maps.len();

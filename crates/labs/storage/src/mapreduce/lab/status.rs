@@ -1,7 +1,7 @@
 //! MapReduce's status: whether the job will finish, and what work has to be done again.
 
 use super::live::{World, count, needs_rerun};
-use super::picture::{job, redoing, worker, workers};
+use super::picture::{is_trusted, job, redoing, worker, workers};
 use crate::coverage::{because, faults};
 use crate::mapreduce::{Job, MASTER, MapReduce, Task};
 use netsplit_kit::status_words::names;
@@ -82,9 +82,15 @@ fn describe(world: &World, observation: &Observation) -> Description {
         "The master can reach {count} of {n} workers.",
         count = usable_workers(world).count()
     );
+    let rule = match observation.state {
+        Working | Recovering | Partial => {
+            t!("It gives a failed worker's tasks to the others, and one worker is enough.")
+        }
+        _ => "",
+    };
     let is_stuck = observation.state == Blocked;
     Description {
-        evidence: if world.is_up(MASTER) { reach } else { String::new() },
+        evidence: if world.is_up(MASTER) { sentences(&[&reach, rule]) } else { String::new() },
         sides: world.sides().into_iter().map(|side| side_note(world, side, is_stuck)).collect(),
         ..description
     }
@@ -97,8 +103,15 @@ fn usable_workers(world: &World) -> impl Iterator<Item = NodeId> {
 /// Says who does the work.
 fn division(world: &World, job: &Job) -> String {
     let last = NodeId(world.config.workers as u16);
+    // Before the first fault, the master hasn't given up on any worker, even if it has yet to hear from them.
+    let has_had_fault = world.last_change_at.is_some();
+    let unheard: NodeSet =
+        usable_workers(world).filter(|node| has_had_fault && !is_trusted(world, *node)).collect();
     match usable_workers(world).count() as u64 {
         0 => String::new(),
+        _ if !unheard.is_empty() => {
+            t!("The master is waiting to hear from {workers}.", workers = names(world, unheard.iter()))
+        }
         _ if world.config.straggler > 1 && job.is_busy(last) => {
             t!("{worker} is a straggler.", worker = world.title(last))
         }

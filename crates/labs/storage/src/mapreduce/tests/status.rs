@@ -1,7 +1,9 @@
 //! Tests MapReduce's status, and the job that follows a fault.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, wait_until, work_for};
-use netsplit_kit::script::kill;
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until, work_for,
+};
+use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Finished, Recovering, Working};
 use netsplit_sim::{Health, MS, Micros, NodeId, Setting, Sim};
 use netsplit_storage::mapreduce::{MASTER, param};
@@ -59,4 +61,14 @@ fn the_job_runs_once_more_after_a_late_fault() {
 #[test]
 fn no_repair_brings_back_map_output_without_re_execution() {
     assert_status(&*after_scene("mapreduce", "not-again-bug"), Blocked, "is off. Start a new job.");
+}
+
+#[test]
+fn a_worker_that_was_declared_dead_is_not_counted_until_the_master_hears_from_it() {
+    let world = &mut *after_scene("mapreduce", "three-lines");
+    apply(world, &kill(NodeId(3)));
+    run_for(world, 2_000 * MS);
+    apply(world, &restart(NodeId(3)));
+    apply(world, &run_command(MASTER, "count", &[("text", "a b c")]));
+    assert_status(world, Working, "waiting to hear from Worker 3");
 }

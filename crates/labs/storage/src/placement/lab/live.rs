@@ -84,6 +84,7 @@ fn resizing(world: &World) -> Resizing {
     let leaver = map.members.iter().map(|member| member.node).max_by_key(|node| !world.is_up(*node));
     Resizing {
         setting: param::nodes.key,
+        spares: Some(param::outside.key),
         join: change("take-in", spare),
         leave: change("take-out", leaver.filter(|_| map.members.len() > 1)),
     }

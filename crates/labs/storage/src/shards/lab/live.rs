@@ -111,6 +111,7 @@ fn resizing(world: &World) -> Resizing {
     };
     Resizing {
         setting: param::groups.key,
+        spares: None,
         join: change("join", world.running(Kind::Group).find(|group| !members.contains(group))),
         leave: change("leave", members[1..].last().copied()),
     }

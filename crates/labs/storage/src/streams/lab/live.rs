@@ -5,7 +5,7 @@ use super::status::SERVICE;
 use crate::streams::input::{END, LENGTH, Minute};
 use crate::streams::{SINK, SOURCES, Task};
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Input, Live, LiveContext, NodeId, Work};
+use netsplit_sim::{Ending, Input, Live, LiveContext, NodeId, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Task>;
@@ -13,6 +13,8 @@ pub type World<'a> = LiveContext<'a, Task>;
 pub const LIVE: Live<Task> = Live {
     service: Some(SERVICE),
     work,
+    // An event that a source reads immediately needs no ending, because its message leads to the outcome.
+    endings: &[Ending::new(&["streams.queues"], &["streams.reaches"]).naming(&[0, 1])],
     work_interval: |world| Some(world.config.pace * 3 / 4),
     ongoing_work,
     times_each_request: true,

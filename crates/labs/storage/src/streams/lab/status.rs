@@ -97,7 +97,18 @@ fn describe(world: &World, observation: &Observation) -> Description {
     };
     let is_flowing = observation.state != Blocked;
     let sides = world.sides().into_iter().map(|side| side_note(world, is_flowing, side)).collect();
-    Description { sides, ..description }
+    let evidence = match observation.state {
+        Recovering if is_recovering(world) => {
+            t!(
+                "The sources keep their logs, so they can replay every event since the last complete checkpoint."
+            )
+        }
+        Working | Blocked => t!(
+            "A checkpoint is complete once both sources' barriers have passed through the operator to the sink."
+        ),
+        _ => "",
+    };
+    Description { evidence: evidence.to_owned(), sides, ..description }
 }
 
 fn rollback(world: &World) -> String {
