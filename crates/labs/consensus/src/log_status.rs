@@ -173,9 +173,18 @@ fn shortage<P: LogStatus>(world: &LiveContext<P>) -> String {
         t!("No side of the partition has the {needed} working servers a majority needs.", needed)
     } else if needs(world).is_empty() {
         t!("No client is running.").to_owned()
+    } else if needs(world).iter().all(|need| is_cut_off(world, need.user)) {
+        t!("No running client can reach the side that has a majority.").to_owned()
     } else {
         String::new()
     }
+}
+
+/// Whether there is a majority, and no message gets from `client` to any of its servers, or back.
+fn is_cut_off<P: LogStatus>(world: &LiveContext<P>, client: NodeId) -> bool {
+    let majority = electable(world);
+    let is_separated = |server| world.network.blocks(client, server) && world.network.blocks(server, client);
+    majority.count() > 0 && majority.iter().all(is_separated)
 }
 
 fn side_note<P: LogStatus>(world: &LiveContext<P>, observation: &Observation, nodes: NodeSet) -> SideNote {

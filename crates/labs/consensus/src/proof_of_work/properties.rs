@@ -29,9 +29,10 @@ netsplit_sim::properties! {
         "Honest nodes reject blocks with implausible timestamps. A timestamp must not be far behind the \
          blocks before it or far ahead of the node's own clock.";
     PERSISTENCE "Persistence":
-        "A confirmed payment is never reversed. After delivering the goods, the shop never switches to a \
-         longer chain without the payment. Nor does an honest miner once a payment between miners is \
-         confirmed. Each extra confirmation makes a reversal less likely.";
+        "A confirmed payment is never reversed, provided that enough confirmations are required. After \
+         delivering the goods, the shop never switches to a longer chain without the payment. Nor does an \
+         honest miner once a payment between miners is confirmed. Each extra confirmation makes a reversal \
+         less likely.";
     DURABILITY "Durability":
         "A confirmed block or payment is never lost. Once it has enough confirmations, at least one node \
          stores it.";

@@ -23,7 +23,8 @@ netsplit_sim::properties! {
         "Each customer's orders are packed in sequence. Dead-lettered orders are skipped, and a redelivered \
          order can still be packed again after a later one.";
     ENDS "Every Order Ends": "Every order is eventually packed or dead-lettered.", eventually WITHIN;
-    ONE_SHIPMENT "Shipped Only Once": "No order is shipped twice, however often it is delivered to a packer.";
+    ONE_SHIPMENT "Shipped Only Once":
+        "No order is shipped twice, but only if handled orders are remembered in a shared database.";
     DURABILITY "Durability":
         "The shop keeps every order until the queue has stored it. After that, “No Order Is Lost” applies \
          instead. A shared database never loses a shipment it has confirmed.";

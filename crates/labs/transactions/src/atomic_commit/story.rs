@@ -27,7 +27,7 @@ netsplit_sim::story! {
     STILL_WAITS "commit.still-waits" "{0} is still waiting for the decision on {1}, so it asks again.";
     BLOCKED "commit.blocked" "{0} is blocked: with no decision on {1}, it keeps its lock and asks again." => "blocked";
     ABORTS_ALONE "commit.aborts-alone" "{0} has waited {1} for the decision on {2}, so it aborts on its own.";
-    HELPS "commit.helps" "{0} knows the decision and tells {3} to {1} {2}." => "helped" => "decision forwarded";
+    HELPS "commit.helps" "{0} knows the decision on {2} and tells {3} to {1} it." => "helped" => "decision forwarded";
     IN_DOUBT_AGAIN "commit.in-doubt-again" "{0} finds its Yes on {1} in the log, so it locks its account and asks for the decision." => "recovered in doubt" => "recovers in doubt";
     COORDINATOR_RECOVERS "commit.coordinator-recovers" "{0} finds {1} in its log without a decision, so it's safe to abort." => "coordinator recovers";
     COORDINATOR_ASKS "commit.coordinator-asks" "{0} finds {1} in its log without a decision. The banks might have decided while it was down, so it asks them." => "coordinator recovers";

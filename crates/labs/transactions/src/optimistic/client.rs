@@ -5,6 +5,7 @@ use super::story::{self, euros};
 use super::{
     BOB, Context, JOE, Job, Lock, Message, ROWS, Reply, Request, Step, Timer, Transaction, account, other_row,
 };
+use crate::jobs;
 use netsplit_sim::{MS, Micros, NodeId, narrate, ran};
 
 /// How long a client waits for a reply before it repeats its request, in µs.
@@ -203,9 +204,5 @@ pub fn begin_at_random(open: &mut Option<Transaction>, cx: &mut Context) {
 
 /// Schedules the next random transaction, unless the rate is 0.
 pub fn schedule(cx: &mut Context) {
-    // The rate is in hundredths of a transaction per second.
-    if let Some(mean) = 100_000_000_u64.checked_div(cx.config.rate) {
-        let after = cx.random(mean / 2, mean + mean / 2);
-        cx.set_timer(Timer::NextTransaction, after);
-    }
+    jobs::schedule(cx.config.rate, Timer::NextTransaction, cx);
 }

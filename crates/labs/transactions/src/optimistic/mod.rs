@@ -30,7 +30,8 @@ pub use properties::Monitors;
 pub use row::{Lock, Row, Version, WriteRecord};
 pub use transaction::{Job, Step, Transaction};
 
-use netsplit_sim::{MS, NodeId, NodeSpec, Protocol, StagePosition, narrate, ran};
+use crate::jobs::{self, Queued};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition, narrate, ran};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -56,9 +57,8 @@ pub enum Kind {
 pub struct Node {
     /// A client's open transaction. No other node knows how far it has got.
     pub open: Option<Transaction>,
-    /// The job that follows the open transaction.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    queued: Option<Job>,
+    #[serde(skip_serializing_if = "Queued::is_empty")]
+    queued: Queued<Job>,
     /// How many requests a client had made when it last started. Only the picture uses this.
     #[serde(skip)]
     pub earlier_requests: u32,
@@ -82,13 +82,7 @@ pub enum Timer {
     Retry,
 }
 
-#[derive(Clone, Copy, Debug)]
-pub enum Command {
-    /// A busy client drops the job.
-    Begin(Job),
-    /// A busy client keeps the job for later, unless it has kept one already.
-    Queue(Job),
-}
+pub type Command = jobs::Command<Job>;
 
 pub type Context<'a> = netsplit_sim::Context<'a, Node>;
 
@@ -132,7 +126,7 @@ impl Protocol for Node {
         if kind == Kind::Client {
             client::schedule(cx);
         }
-        Node { open: None, queued: None, earlier_requests: cx.disk.requests }
+        Node { open: None, queued: Queued::NONE, earlier_requests: cx.disk.requests }
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
@@ -148,14 +142,12 @@ impl Protocol for Node {
             }
             Message::Reply(..) => {}
         }
-        if self.queued.is_some() && self.open.is_none() {
-            cx.set_timer(Timer::NextTransaction, MS);
-        }
+        self.queued.wake_if_due(self.open.is_some(), Timer::NextTransaction, cx);
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
-            Timer::NextTransaction => match self.queued.take_if(|_| self.open.is_none()) {
+            Timer::NextTransaction => match self.queued.take_if_due(self.open.is_some()) {
                 Some(job) => {
                     client::schedule(cx);
                     client::begin(&mut self.open, job, cx);
@@ -170,13 +162,10 @@ impl Protocol for Node {
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Context) {
-        match command {
-            Command::Queue(job) if self.open.is_some() && self.queued.is_none() => {
-                self.queued = Some(job);
-                narrate!(cx, story::QUEUES_TRANSFER);
-            }
-            Command::Begin(job) | Command::Queue(job) => client::begin(&mut self.open, job, cx),
-        }
+        let Some(job) = self.queued.keep_or_return(command, self.open.is_some()) else {
+            return narrate!(cx, story::QUEUES_TRANSFER);
+        };
+        client::begin(&mut self.open, job, cx);
     }
 }
 

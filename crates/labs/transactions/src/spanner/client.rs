@@ -5,6 +5,7 @@ use super::{
     Context, Interval, Message, RESEND, SHARDS, Timer, Timestamp, Txn, Version, Write, account, other_shard,
     true_time,
 };
+use crate::jobs;
 use netsplit_sim::{NodeId, narrate, ran};
 use serde::Serialize;
 
@@ -190,9 +191,5 @@ pub fn begin_at_random(running: &mut Option<Running>, cx: &mut Context) {
 
 /// Schedules the next random transaction, unless the rate is 0.
 pub fn schedule(cx: &mut Context) {
-    // The rate is in hundredths of a transaction per second.
-    if let Some(mean) = 100_000_000_u64.checked_div(cx.config.rate) {
-        let after = cx.random(mean / 2, mean + mean / 2);
-        cx.set_timer(Timer::NextTransaction, after);
-    }
+    jobs::schedule(cx.config.rate, Timer::NextTransaction, cx);
 }

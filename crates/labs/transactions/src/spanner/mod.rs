@@ -32,6 +32,7 @@ pub use properties::Monitors;
 pub use shard::{CommitWait, Entry, Shard, Stage};
 pub use true_time::{Daemon, Interval, Timestamp};
 
+use crate::jobs::{self, Queued};
 use netsplit_sim::{
     DelayDistribution, DelayRule, MS, Micros, NodeId, NodeSpec, Protocol, StagePosition, narrate, ran,
 };
@@ -58,9 +59,8 @@ pub struct Node {
     kind: Kind,
     /// A client's open transaction.
     pub running: Option<Running>,
-    /// The job that follows the open transaction.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    queued: Option<Job>,
+    #[serde(skip_serializing_if = "Queued::is_empty")]
+    queued: Queued<Job>,
     /// The last transaction that a client finished before it restarted. Only the picture uses this.
     #[serde(skip)]
     earlier: Option<Txn>,
@@ -85,13 +85,7 @@ pub enum Timer {
     CommitWait,
 }
 
-#[derive(Clone, Copy, Debug)]
-pub enum Command {
-    /// A busy client drops the job.
-    Begin(Job),
-    /// A busy client keeps the job for later, unless it has kept one already.
-    Queue(Job),
-}
+pub type Command = jobs::Command<Job>;
 
 pub type Context<'a> = netsplit_sim::Context<'a, Node>;
 
@@ -139,7 +133,7 @@ impl Protocol for Node {
             Kind::Client => client::schedule(cx),
             Kind::Shard | Kind::TimeMaster => {}
         }
-        Node { kind, running: None, queued: None, earlier: cx.disk.finished.map(|last| last.txn) }
+        Node { kind, running: None, queued: Queued::NONE, earlier: cx.disk.finished.map(|last| last.txn) }
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
@@ -160,16 +154,14 @@ impl Protocol for Node {
             Message::Prepared { txn, at } => commit::on_prepared(txn, at, cx),
             Message::Wound { txn } => locks::on_wound(txn, cx),
         }
-        if self.queued.is_some() && self.running.is_none() {
-            cx.set_timer(Timer::NextTransaction, MS);
-        }
+        self.queued.wake_if_due(self.running.is_some(), Timer::NextTransaction, cx);
         self.serve_waiting_requests(cx);
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Poll => true_time::poll(cx),
-            Timer::NextTransaction => match self.queued.take_if(|_| self.running.is_none()) {
+            Timer::NextTransaction => match self.queued.take_if_due(self.running.is_some()) {
                 Some(job) => {
                     client::schedule(cx);
                     client::begin(&mut self.running, job, cx);
@@ -184,13 +176,10 @@ impl Protocol for Node {
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Context) {
-        match command {
-            Command::Queue(job) if self.running.is_some() && self.queued.is_none() => {
-                self.queued = Some(job);
-                narrate!(cx, story::QUEUES_TRANSFER);
-            }
-            Command::Begin(job) | Command::Queue(job) => client::begin(&mut self.running, job, cx),
-        }
+        let Some(job) = self.queued.keep_or_return(command, self.running.is_some()) else {
+            return narrate!(cx, story::QUEUES_TRANSFER);
+        };
+        client::begin(&mut self.running, job, cx);
     }
 
     /// A time master is in the same data centre, which accounts for 1 ms of uncertainty (§3).

@@ -1,7 +1,7 @@
 //! What Multi-Paxos adds to the status of a replicated log: phase 1, gaps and duelling proposers.
 
 use super::picture::server;
-use crate::log_service::{LogService, leader, servers};
+use crate::log_service::{LogService, leader, newest_leader, servers};
 use crate::log_status::{LogStatus, electable};
 use crate::multi_paxos::server::Role;
 use crate::multi_paxos::{Client, Command, Config, Disk, Leader, MultiPaxos, Server};
@@ -98,6 +98,14 @@ impl LogStatus for MultiPaxos {
 
     fn describe_failover(world: &World) -> Description {
         let majority = electable(world);
+        if let Some(leader) = newest_leader(world, majority.iter()) {
+            let reason = t!(
+                "{leader} still leads, but another server has promised a higher number, which forces a new \
+                 phase 1.",
+                leader = world.title(leader)
+            );
+            return Description::new(t!("The leader is being challenged."), reason);
+        }
         let preparing = majority
             .iter()
             .filter(|node| world.node(*node).state.and_then(proposer).is_some_and(|it| !it.leads));

@@ -69,13 +69,18 @@ fn credit(number: u64) -> String {
     format!("credit {}", FIRST_AMOUNT + number)
 }
 
-/// Whether one of the latest commands gave this value. Ongoing work gives up to two at the same time.
-pub fn is_fresh(world: &World, value: &str) -> bool {
-    (world.commands_given.saturating_sub(2)..world.commands_given).any(|number| credit(number) == value)
+/// Ongoing work proposes fees, so that the reader can't mistake its values for the credits on their button.
+fn fee(number: u64) -> String {
+    format!("fee {}", number + 1)
 }
 
-pub fn propose(world: &World, proposer: NodeId, nth: u64) -> Work {
-    let value = credit(world.commands_given + nth);
+/// Whether ongoing work gave this value with one of the latest commands. It gives up to two at the same time.
+pub fn is_fresh_test(world: &World, value: &str) -> bool {
+    (world.commands_given.saturating_sub(2)..world.commands_given).any(|number| fee(number) == value)
+}
+
+pub fn propose(world: &World, proposer: NodeId) -> Work {
+    let value = credit(world.commands_given);
     Work {
         input: run_command(proposer, "propose", &[("value", &value)]),
         label: t!("Propose {value}", value),
@@ -90,7 +95,7 @@ pub fn is_busy(world: &World, proposer: NodeId) -> bool {
 fn work(world: &World) -> Option<Work> {
     let running = world.running(Kind::Proposer);
     let next = running.min_by_key(|node| (is_busy(world, *node), world.node(*node).disk.highest))?;
-    Some(propose(world, next, 0))
+    Some(propose(world, next))
 }
 
 /// After a fault, asks for one proposal that can finish and one that can't, unless such a proposal is under way.
@@ -110,7 +115,7 @@ pub fn ongoing_work(world: &World) -> Vec<Input> {
         .into_iter()
         .chain(next(false))
         .zip(0..)
-        .map(|(node, nth)| propose(world, node, nth).input)
+        .map(|(node, nth)| run_command(node, "propose", &[("value", &fee(world.commands_given + nth))]))
         .collect()
 }
 

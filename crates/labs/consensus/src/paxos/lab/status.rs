@@ -1,11 +1,12 @@
 //! Paxos's status: what has become of the value, and which proposals are still possible.
 
 use super::live::{
-    World, has_quorum, is_busy, is_done, is_fresh, ongoing_work, propose, proposers, reached_by,
+    World, has_quorum, is_busy, is_done, is_fresh_test, ongoing_work, propose, proposers, reached_by,
     working_acceptors,
 };
 use crate::paxos::{Kind, Paxos};
 use netsplit_kit::quorum::majority;
+use netsplit_kit::status_words::outages;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
 use netsplit_sim::{
     Condition, Description, Margin, Need, NodeId, NodeSet, Observation, Progress, Request, Service, SideNote,
@@ -52,7 +53,7 @@ fn request(world: &World, need: Need) -> Request {
     } else if is_busy(world, need.user) {
         Request::default()
     } else {
-        propose(world, need.user, 0).input.into()
+        propose(world, need.user).input.into()
     }
 }
 
@@ -75,7 +76,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Blocked | Partial => (obstacle(world, &observation.unserved()), None),
         _ => (String::new(), None),
     };
-    let test = test_proposal(world).filter(|_| observation.state == Finished && !reason.is_empty());
+    let test = test_proposal(world).filter(|_| observation.state == Finished);
+    // Announcing the test replaces the general sentence about the nodes that are down.
+    let reason = if reason.is_empty() && test.is_some() { outages(world, world.ids()) } else { reason };
     Description {
         headline: headline(world, observation),
         reason: sentences(&[&test.unwrap_or_default(), &reason]),
@@ -123,8 +126,8 @@ fn test_proposal(world: &World) -> Option<String> {
     world.last_change_at?;
     let node = proposers(world).find(|node| is_busy(world, *node))?;
     let value = &*world.node(node).disk.wish;
-    let is_rival = *world.monitors.chosen.as_ref()?.v != *value && is_fresh(world, value);
-    is_rival.then(|| t!("{proposer} is trying {value}.", proposer = world.title(node), value))
+    let is_rival = *world.monitors.chosen.as_ref()?.v != *value && is_fresh_test(world, value);
+    is_rival.then(|| t!("As a test, {proposer} tries {value}.", proposer = world.title(node), value))
 }
 
 /// Says why proposals succeed, and how many acceptors they can do without.

@@ -72,7 +72,7 @@ fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
     work_for(world, 100 * MS);
     assert_status(world, Blocked, "P1 and P2 can't reach a majority of the acceptors. Heal the network.");
     apply(world, &heal());
-    assert_status(world, Finished, "P1 is trying credit 401.");
+    assert_status(world, Finished, "As a test, P1 tries fee 1.");
     work_for(world, 20_000 * MS);
     assert_status(world, Finished, "debit 500 stays chosen: new proposals adopt it.");
     assert_eq!((world.next_event_time(), world.violation_count()), (None, 0));
@@ -85,7 +85,7 @@ fn a_proposal_that_was_abandoned_in_a_run_by_hand_is_not_called_a_test() {
     apply(world, &run_command(NodeId(0), "propose", &[("value", "D")]));
     apply(world, &kill(NodeId(4)));
     let status = world.status().expect("Paxos has a status");
-    assert!(status.state == Finished && !status.text().contains("is trying"), "{status:?}");
+    assert!(status.state == Finished && !status.text().contains("As a test"), "{status:?}");
 }
 
 #[test]

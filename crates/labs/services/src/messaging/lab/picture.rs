@@ -78,11 +78,13 @@ fn cells_row(name: &str, cells: Vec<Cell>) -> Part {
 
 fn shop_card(world: &World) -> Card {
     let disk = world.node(SHOP).disk;
-    let open = disk.last_serial() - disk.acknowledged;
+    let first = disk.acknowledged + 1;
+    let last = disk.last_serial();
     let remark = match world.monitors.lost.iter().next_back() {
         Some((serial, ())) => Note::toned(t!("order {serial} is lost", serial), Tone::Bad),
-        None if open > 0 => Note::new(t!("{open} unacknowledged", open)),
-        None => Note::new(tn!(u64::from(disk.last_serial()), "{n} order placed", "{n} orders placed")),
+        None if first < last => Note::new(t!("outbox: {first}–{last}", first, last)),
+        None if first == last => Note::new(t!("outbox: order {serial}", serial = last)),
+        None => Note::new(tn!(u64::from(last), "{n} order placed", "{n} orders placed")),
     };
     Card {
         icon: Icon::Bank,

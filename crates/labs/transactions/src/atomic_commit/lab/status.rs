@@ -7,9 +7,10 @@ mod three_phase;
 use self::fate::Fate;
 use super::processes::{
     World, active, banks, coordinators, doubt, has_majority, reached_banks, reaches, round_trip, transfer,
+    undecided,
 };
 use crate::atomic_commit::{Commit, Tx, param};
-use crate::status::{because, separate_needs};
+use crate::status::{because, is_held_up, separate_needs};
 use netsplit_kit::quorum::majority;
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::set;
@@ -30,10 +31,14 @@ pub const SERVICE: Service<Commit> = Service {
     ..Service::new(|world| separate_needs(world, banks(world)), request, timing)
 };
 
+/// A transaction that isn't among this many of the newest is taken to be old.
+const OPERATIONS_SEARCHED: usize = 200;
+
 /// Two transfers that begin together can deadlock. So random ones stop, and one that has just begun stands in for
 /// a new one. The mark is the number of its operation.
 fn request(world: &World, Need { user, .. }: Need) -> Request {
-    let mut inputs = vec![set(param::rate.per_second(0))];
+    // Setting the rate again would count as a new change, which every open transfer would seem to date from.
+    let mut inputs = Vec::from_iter((world.config.rate > 0).then(|| set(param::rate.per_second(0))));
     if let Some(operation) = fresh_transfer(world, user) {
         return Request { inputs, mark: operation.into() };
     }
@@ -93,11 +98,40 @@ fn timing(world: &World) -> Timing {
     }
 }
 
-/// Some transfers abort unless one coordinator reliably reaches all banks.
+/// Some transfers abort unless one coordinator reliably reaches all banks. A disruption also lasts for as long as a
+/// transaction that it has held up, even if the next transfer won't have to wait long.
 fn condition(world: &World) -> Condition {
     let is_whole =
         coordinator_of_all(world).is_some() && !is_impatient(world) && world.network.config.loss == 0;
-    if is_whole { Condition::Normal } else { Condition::Impaired }
+    if is_whole && leftover(world).is_none() { Condition::Normal } else { Condition::Impaired }
+}
+
+/// Returns a transaction that a fault has held up, and a process that hasn't finished it. Banks come first.
+fn leftover(world: &World) -> Option<(NodeId, Tx)> {
+    let Timing { hops, work, .. } = timing(world);
+    let usual = hops * world.slowest_delay() + work;
+    let doubts = banks(world).filter_map(|bank| Some((bank, doubt(world, bank)?.tx)));
+    let coordinator = coordinator_of_all(world).into_iter();
+    let open = coordinator.flat_map(|node| undecided(world, node).map(move |tx| (node, tx)));
+    doubts.chain(open).find(|(_, tx)| is_held_up(world, began(world, *tx), usual))
+}
+
+/// Returns the true time at which a transaction began, in µs.
+fn began(world: &World, tx: Tx) -> Micros {
+    let name = tx.to_string();
+    let mut newest = world.operations().iter().rev().take(OPERATIONS_SEARCHED);
+    newest.find(|operation| operation.key == name).map_or(0, |operation| operation.invoked)
+}
+
+fn describe_leftover(world: &World) -> String {
+    let Some((node, tx)) = leftover(world) else { return String::new() };
+    let is_bank = doubt(world, node).is_some();
+    let node = world.title(node);
+    if is_bank {
+        t!("{node} is still waiting for the decision on {tx}.", node, tx)
+    } else {
+        t!("{node} doesn't know the outcome of {tx} yet.", node, tx)
+    }
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
@@ -107,7 +141,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let description = match (observation.state, coordinator_of_all(world)) {
         _ if let Some(warning) = three_phase::disagreement(world, &fate) => warning,
         (Working, Some(coordinator)) => available(world, coordinator),
-        (Recovering, _) if fate.late.is_empty() => Description::default(),
+        (Recovering, _) if fate.late.is_empty() => Description::new("", describe_leftover(world)),
         (Recovering, _) => Description::new(t!("In doubt."), late(world, &fate)),
         (state, _) if !fate.stuck.is_empty() => in_doubt(world, &fate, state == Blocked),
         (_, Some(_)) if is_impatient(world) => {

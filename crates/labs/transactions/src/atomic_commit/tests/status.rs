@@ -6,7 +6,7 @@ use crate::status::{
 use netsplit_kit::lab::Settings;
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{MS, Micros, NodeId, NodeSet, Outcome, Setting, Sim};
+use netsplit_sim::{MS, Micros, NodeId, NodeSet, Outcome, Setting, Sim, Value};
 use netsplit_test_support::inspect::responsive;
 use netsplit_transactions::atomic_commit::{lab::FACTORY, param, parameters::Phases};
 use std::cell::Cell;
@@ -33,6 +33,17 @@ fn commits(world: &mut dyn Sim, coordinator: NodeId, pair: [NodeId; 2], time: Mi
     ask(world, &[coordinator], transfer, time).unserved.is_empty()
 }
 
+/// Whether the inspector shows one of `nodes` working on a transaction that began more than `time` µs ago.
+fn has_overdue_transaction(world: &dyn Sim, nodes: &[NodeId], time: Micros) -> bool {
+    let is_overdue = |text: &str| {
+        let name = text.split([':', ' ']).next();
+        let mut operations = world.client_operations().iter();
+        operations.any(|it| Some(&*it.key) == name && it.invoked + time < world.when().at)
+    };
+    let mut fields = nodes.iter().flat_map(|node| world.inspect_node(*node).fields);
+    fields.any(|it| it.name == "transaction" && matches!(&it.value, Value::Text(text) if is_overdue(text)))
+}
+
 /// Asks every coordinator for a transfer between every two banks, and goes by what the clients are told.
 fn try_every_transfer(world: &mut dyn Sim, time: Micros) -> Experience {
     apply(world, &set(param::rate.per_second(0)));
@@ -40,7 +51,9 @@ fn try_every_transfer(world: &mut dyn Sim, time: Micros) -> Experience {
     let running = responsive(world, "participant");
     let nodes = world.frame().nodes;
     let banks: Vec<NodeId> = nodes.iter().filter(|it| it.kind == "participant").map(|it| it.id).collect();
-    let mut was_impaired = running.len() < banks.len();
+    let mut was_impaired = running.len() < banks.len()
+        || has_overdue_transaction(world, &running, time)
+        || has_overdue_transaction(world, &coordinators, time);
     let mut served = NodeSet::default();
     for (place, first) in banks.iter().enumerate() {
         for second in &banks[place + 1..] {
@@ -150,6 +163,19 @@ fn the_status_is_recovering_until_a_transfer_that_lost_a_vote_has_aborted() {
     apply(world, &restart(BANK_B));
     assert_status(world, Recovering, "Recovering.");
     work_for(world, 700 * MS);
+    assert_status(world, Working, "Transfers can commit.");
+}
+
+#[test]
+fn the_status_is_not_green_while_a_bank_holds_a_lock_from_the_outage() {
+    let world = &mut *busy(MID_VOTE);
+    apply(world, &cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]));
+    run_for(world, 700 * MS);
+    apply(world, &heal());
+    while has_overdue_transaction(world, &[BANK_A, BANK_B], 700 * MS) {
+        assert_status(world, Recovering, "Bank B");
+        run_for(world, 10 * MS);
+    }
     assert_status(world, Working, "Transfers can commit.");
 }
 

@@ -56,7 +56,8 @@ fn work(world: &World) -> Option<Work> {
     if let Some(client) = idle_client(world) {
         return Some(payment(world, client, OWN_AMOUNT));
     }
-    let client = world.running(Kind::Client).min_by_key(|client| !reaches_servers(world, *client))?;
+    let is_full = |client| world.node(client).state.is_some_and(|state| !state.queued.is_empty());
+    let client = world.running(Kind::Client).min_by_key(|it| (is_full(*it), !reaches_servers(world, *it)))?;
     Some(Work {
         label: t!("Transfer {amount}", amount = euros(OWN_AMOUNT as i64)),
         input: order(client, "queue-transfer", richer_row(world), OWN_AMOUNT),

@@ -118,6 +118,10 @@ fn table(me: NodeId, row: &optimistic::Row) -> Table {
 
 fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
     let node = world.node(client);
+    // Only the reader queues a transfer, and it would be nowhere on the stage otherwise.
+    if let Some(Job::Transfer { amount, .. }) = node.state?.queued.job() {
+        return Some(Bubble::new(t!("Busy. Next: transfer {amount}", amount = euros(amount))));
+    }
     if let Some(txn) = node.state?.open {
         return Some(Bubble::new(activity(world, &txn)));
     }

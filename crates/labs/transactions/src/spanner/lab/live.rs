@@ -54,7 +54,8 @@ fn work(world: &World) -> Option<Work> {
     if let Some(client) = idle_client(world) {
         return Some(transfer(world, client, OWN_AMOUNT));
     }
-    let client = world.running(Kind::Client).min_by_key(|client| !reaches_shards(world, *client))?;
+    let is_full = |client| world.node(client).state.is_some_and(|state| !state.queued.is_empty());
+    let client = world.running(Kind::Client).min_by_key(|it| (is_full(*it), !reaches_shards(world, *it)))?;
     Some(order(world, client, "queue-transfer", OWN_AMOUNT))
 }
 

@@ -48,12 +48,16 @@ fn timing(world: &World) -> Timing {
     Timing { hops: HOPS, work: 3 * (commit_wait_ms(world) + 1) * MS, timeout: 3 * RESEND }
 }
 
+/// Returns the longest time that a transfer takes while nothing is wrong, in µs.
+fn usual_time(world: &World) -> Micros {
+    HOPS * world.slowest_delay() + timing(world).work
+}
+
 fn condition(world: &World) -> Condition {
-    let usual = HOPS * world.slowest_delay() + timing(world).work;
     let is_impaired = is_uncertainty_growing(world)
-        || awaits_correction(world)
+        || lagging_shard(world).is_some()
         || absent_holder(world).is_some()
-        || is_any_held_up(world, usual, &|client| world.monitors.open_since(client));
+        || is_any_held_up(world, usual_time(world), &|client| world.monitors.open_since(client));
     if is_impaired { Condition::Impaired } else { Condition::Normal }
 }
 
@@ -64,11 +68,16 @@ fn absent_holder(world: &World) -> Option<NodeId> {
     waiting.map(|entry| entry.txn.client).find(|client| !world.is_up(*client))
 }
 
-/// Whether the shards' clocks are far apart until the next poll. The one that is behind has a long commit wait, but a
-/// forecast's transfer might go the other way.
-fn awaits_correction(world: &World) -> bool {
-    let [a, b] = SHARDS.map(|shard| reading_at(world, shard, world.now).latest);
-    world.config.commit_wait && world.config.poll < RARE_POLL && a.abs_diff(b) > 3 * RESEND
+/// Returns a shard whose clock is far behind another clock, or behind a timestamp that has been used. Its commit wait
+/// has to make up the difference, but a forecast's transfer might have the other shard as its coordinator.
+fn lagging_shard(world: &World) -> Option<NodeId> {
+    let clock = |node| reading_at(world, node, world.now).earliest;
+    let slowest = SHARDS.into_iter().min_by_key(|shard| clock(*shard))?;
+    let readers = CLIENTS.into_iter().filter(|client| reaches_shards(world, *client));
+    let used = SHARDS.map(|shard| world.node(shard).disk.shard.s_max);
+    let newest = SHARDS.into_iter().chain(readers).map(clock).chain(used).max()?;
+    let harmless = usual_time(world) + 2 * world.config.epsilon;
+    (world.config.commit_wait && newest.abs_diff(clock(slowest)) > harmless).then_some(slowest)
 }
 
 fn is_uncertainty_growing(world: &World) -> bool {
@@ -81,6 +90,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let mut description = match observation.state {
         Working => because(world, "", &guarantee(world)),
         _ if !observation.unmet.is_empty() => stuck(world, observation),
+        Partial | Recovering if let Some(shard) = lagging_shard(world) => held_up(world, shard),
         Partial if is_uncertainty_growing(world) => slowing_down(world),
         Recovering if let Some(client) = absent_holder(world) => {
             let client = world.title(client);
@@ -135,6 +145,14 @@ fn stuck(world: &World, observation: &Observation) -> Description {
         t!("A transfer needs both shards. In the real Spanner, each is a Paxos group that survives a crash.");
     let headline = headline(world, observation, t!("Transfers are blocked."));
     Description { evidence: evidence.to_owned(), ..because(world, &headline, &why) }
+}
+
+fn held_up(world: &World, shard: NodeId) -> Description {
+    let why = t!(
+        "Timestamps can be far ahead of {shard}'s clock, so its commit wait has to make up the difference.",
+        shard = world.title(shard)
+    );
+    Description::new(t!("Some transfers are held up."), why)
 }
 
 fn slowing_down(world: &World) -> Description {

@@ -6,7 +6,7 @@ use crate::status::{
 };
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Cut, Health, MS, Micros, NodeId, Setting, Sim, Value};
+use netsplit_sim::{Cut, Health, Input, MS, Micros, NodeId, Setting, Sim, Value};
 use netsplit_test_support::inspect::{field_value, responsive};
 use netsplit_transactions::spanner::{CLIENTS, SHARDS, TIME_MASTER, param};
 
@@ -16,8 +16,12 @@ fn is_busy(world: &dyn Sim, client: NodeId) -> bool {
     field_value(world, client, "TT.now() at the start") != Some(Value::None)
 }
 
-/// Whether a client finishes its open transaction, and then gets a commit timestamp for a transfer.
-fn is_served(world: &mut dyn Sim, client: NodeId, time: Micros) -> bool {
+fn transfer(client: NodeId, account: &str) -> Input {
+    run_command(client, "transfer", &[("account", account), ("amount", "1")])
+}
+
+/// Whether a client finishes its open transaction, and then gets a timestamp for its `request`.
+fn is_served(world: &mut dyn Sim, client: NodeId, request: &Input, time: Micros) -> bool {
     let end = world.when().at + time;
     // The judge must not cause a deadlock itself.
     if world.setting("wound_wait") == Some(0) {
@@ -32,7 +36,7 @@ fn is_served(world: &mut dyn Sim, client: NodeId, time: Micros) -> bool {
     wait_until(world, left, |world| {
         finished += u32::from(timestamp(world) != latest);
         latest = timestamp(world);
-        apply(world, &run_command(client, "transfer", &[("account", "y"), ("amount", "1")]));
+        apply(world, request);
         finished > earlier
     })
 }
@@ -56,10 +60,21 @@ fn lacks_time_master(world: &dyn Sim) -> bool {
         && (frame.nodes[TIME_MASTER.index()].health != Health::Up || frame.cuts.iter().any(separates))
 }
 
+/// A wrong clock can hold up only the transfers in one direction, or only those after a read.
+fn is_any_request_late(world: &dyn Sim, client: NodeId, time: Micros) -> bool {
+    let mut future = world.fork();
+    let requests = [run_command(client, "read", &[]), transfer(client, "x"), transfer(client, "y")];
+    !requests.iter().all(|request| is_served(&mut *future, client, request, time))
+}
+
 fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
     let clients = responsive(world, "client");
-    let experience = Experience::of(clients, |client| is_served(&mut *world.fork(), *client, time));
-    Experience { was_impaired: lacks_time_master(world) || has_abandoned_lock(world), ..experience }
+    let experience =
+        Experience::of(clients, |it| is_served(&mut *world.fork(), *it, &transfer(*it, "y"), time));
+    let was_impaired = lacks_time_master(world)
+        || has_abandoned_lock(world)
+        || experience.served.iter().any(|client| is_any_request_late(world, client, time));
+    Experience { was_impaired, ..experience }
 }
 
 pub static TRIAL: StatusTrial = StatusTrial {
@@ -74,7 +89,8 @@ pub static TRIAL: StatusTrial = StatusTrial {
     gap: 450 * MS,
     judge,
     prompt: 200 * MS,
-    patience: 8_000 * MS,
+    // Half of this has to be enough for the first poll, which corrects a clock that has jumped.
+    patience: 40_000 * MS,
     states: &[Working, Partial, Blocked],
 };
 
@@ -91,6 +107,18 @@ fn the_commit_wait_grows_without_the_time_master() {
     assert_status(world, Partial, "24 ms");
     work_for(world, 10_000 * MS);
     assert_status(world, Partial, "28 ms");
+}
+
+#[test]
+fn a_clock_jump_holds_up_transfers_until_the_next_poll() {
+    for node in [SHARDS[0], SHARDS[1], CLIENTS[0]] {
+        let world = &mut *after_scene("spanner", "safe-time");
+        apply(world, &Input::Skew { node, offset: 5_000_000, drift: 0 });
+        let status = world.status().expect("the lab has a status");
+        assert_eq!(status.headline, "Some transfers are held up.", "{status:?}");
+        work_for(world, 40_000 * MS);
+        assert_status(world, Working, "Available.");
+    }
 }
 
 #[test]

@@ -65,7 +65,7 @@ fn termination(world: &World, bank: NodeId, voted: Option<&Participation>) -> Op
         let coordinator = world.node(tx.coordinator);
         let is_undecided = matches!(coordinator.disk.latest(tx), Some(Event::Start(_) | Event::Ready(_)));
         return (coordinator.state.is_none() && is_undecided && me.disk.decision(tx).is_some())
-            .then(|| Note::new(t!("Decided by the banks.")));
+            .then(|| Note::new(t!("The coordinator doesn't know.")));
     };
     let coordinator = part.tx.coordinator;
     let is_silent = world.node(coordinator).state.is_none() || world.network.blocks(coordinator, bank);
@@ -104,14 +104,17 @@ fn waiting(part: &Participation) -> Note {
 /// Says where a bank stands after its Yes vote in three-phase commit.
 fn knowledge(part: &Participation, config: &Config) -> Note {
     let bad = |text: &str| Note::toned(text, Tone::Bad);
+    let tx = part.tx;
     match (part.leading, part.stage) {
         _ if !part.locked => bad(t!("Voted Yes, but holds no lock.")),
-        (Some(leading), _) if leading.blocked => bad(t!("Can't form a quorum.")),
-        (Some(_), _) => Note::toned(t!("Takes over the decision."), Tone::Lead),
-        _ if part.rounds > 0 && !(config.elect && part.operational) => bad(t!("Can't decide alone.")),
-        (None, Stage::Committable) => Note::new(t!("Knows that all voted Yes.")),
+        (Some(leading), _) if leading.blocked => bad(&t!("Has no quorum for {tx}.", tx)),
+        (Some(_), _) => Note::toned(t!("Takes over {tx}.", tx), Tone::Lead),
+        _ if part.rounds > 0 && !(config.elect && part.operational) => {
+            bad(&t!("Can't decide {tx} alone.", tx))
+        }
+        (None, Stage::Committable) => Note::new(t!("Knows all voted Yes on {tx}.", tx)),
         (None, Stage::Abortable) => Note::new(t!("Ignores any PRE-COMMIT.")),
-        (None, _) => Note::new(t!("Knows only its own Yes.")),
+        (None, _) => Note::new(t!("Knows only its Yes on {tx}.", tx)),
     }
 }
 

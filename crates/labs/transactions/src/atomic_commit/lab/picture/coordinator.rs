@@ -19,8 +19,11 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let newest = newest(me.disk, node, config);
     let tx = if me.state.is_none() && !config.replicated {
         awaited(world, node)
-    } else if config.is_three_phase() || config.replicated {
+    } else if config.replicated {
         unfinished.first().map(|run| run.tx)
+    } else if config.is_three_phase() {
+        // An older transaction can be stuck, and would hide the one that the reader has just begun.
+        unfinished.last().map(|run| run.tx)
     } else {
         // The story tells of whichever transaction has just begun or been decided. A crash can erase the newest.
         let is_logged = newest.is_some_and(|tx| me.disk.latest(tx).is_some());
@@ -110,9 +113,11 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     if config.is_three_phase() {
         let votes = t!("{count} of {all} Yes", count = replies.yes.count(), all = voters);
         let acks = t!("{count} of {all} ACKs", count = replies.acks.count(), all = voters);
-        let row =
-            |name, count| Part::Row(Row::new(name, if has_forgotten { t!("forgotten") } else { count }));
-        return vec![row(t!("1. vote"), &votes), row(t!("2. pre-commit"), &acks)];
+        let row = |name: &str, count: &str| {
+            Part::Row(Row::new(name, if has_forgotten { t!("forgotten") } else { count }))
+        };
+        let vote = tx.map_or_else(|| t!("1. vote").to_owned(), |tx| t!("1. vote on {tx}", tx));
+        return vec![row(&vote, &votes), row(t!("2. pre-commit"), &acks)];
     }
     let tally = |yes: Tally, no: Tally, needed, label: &str| {
         Part::Tally(Votes { yes: yes.count(), no: no.count(), voters, needed, label: label.to_owned() })
@@ -120,9 +125,9 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     // The dots only count, so the label says whose vote stands out.
     let label = match (replies.no.iter().next(), replies.yes.iter().next(), tx) {
         _ if has_forgotten => t!("votes forgotten").to_owned(),
-        (Some(bank), ..) => format!("{}: {}", world.title(bank), t!(vote: "No")),
-        (_, Some(bank), _) if replies.yes.count() == 1 => {
-            format!("{}: {}", world.title(bank), t!(vote: "Yes"))
+        (Some(bank), _, Some(tx)) => t!("{bank}: No on {tx}", bank = world.title(bank), tx),
+        (_, Some(bank), Some(tx)) if replies.yes.count() == 1 => {
+            t!("{bank}: Yes on {tx}", bank = world.title(bank), tx)
         }
         (.., Some(tx)) => t!("votes on {tx}", tx),
         _ => t!("votes received").to_owned(),
