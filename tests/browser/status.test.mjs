@@ -72,7 +72,7 @@ pageTest("your request is followed, and its outcome stays until your next action
   await seek(page, 1_002);
   await stage(page).locator("[data-message].yours").first().waitFor({ state: "attached" });
   await seek(page, 1_950);
-  await page.locator('[data-yours="succeeded"]').getByText("Your request succeeded.").waitFor();
+  await page.locator('[data-yours="succeeded"]').getByText(/Your request “Write x←\d+” succeeded\./).waitFor();
   assert.deepEqual(await boxOf(stage(page)), before);
   assert.deepEqual(await axe(page, { within: [".narration"] }), []);
   await button(await select(page, "n1"), "Kill").click();
@@ -90,7 +90,7 @@ pageTest("while the run plays, the outcome of your request is announced only onc
   // News is announced once a second, which is ten frames.
   await frames(page, 20);
   assert.equal(await yours.getAttribute("title"), outcome);
-  const sentence = outcome.replace("Your request succeeded. ", "").replace(/\.$/, "");
+  const sentence = outcome.replace(/^Your request “.*?” succeeded\. /, "").replace(/\.$/, "");
   const announcements = await page.evaluate(() => [...globalThis.announcements]);
   assert.deepEqual(
     announcements.filter((text) => text.includes(sentence)),

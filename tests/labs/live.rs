@@ -130,6 +130,7 @@ pub fn the_main_buttons_request_is_followed_to_an_outcome_that_stays(lab: &'stat
         Fate::UnderWay | Fate::Unknown => false,
     };
     assert!(has_ended, "{}: {own:?}", work.label);
+    assert!(own.headline.contains(&work.label.replace(['“', '”'], "")), "{}: {own:?}", work.label);
     wait(&mut player, 2 * time);
     assert_eq!(outcome(&player), first, "the outcome stays");
     assert_eq!(outcome(&player_of(&queries::to_scenario(&player.timeline))), first, "a link agrees");

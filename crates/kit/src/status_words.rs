@@ -1,8 +1,8 @@
 //! The sentences that most statuses need.
 
 use crate::reach::is_responsive;
-use netsplit_sim::{Health, LiveContext, NodeId, ProtocolView, sentences};
-use netsplit_text::{t, tn};
+use netsplit_sim::{Fault, Health, LiveContext, NodeId, ProtocolView, describe_faults, describe_partition};
+use netsplit_text::t;
 
 const NAMES_MAX: usize = 3;
 
@@ -17,19 +17,17 @@ pub fn names<P: ProtocolView>(world: &LiveContext<P>, nodes: impl IntoIterator<I
 
 /// Says which of `nodes` are crashed, paused or stalled, as in `n1 is down.` The text is empty if none is.
 pub fn outages<P: ProtocolView>(world: &LiveContext<P>, nodes: impl IntoIterator<Item = NodeId>) -> String {
-    let out: Vec<NodeId> = nodes.into_iter().filter(|node| !is_responsive(world, *node)).collect();
-    let (crashed, up): (Vec<NodeId>, Vec<NodeId>) =
-        out.into_iter().partition(|node| world.nodes[node.index()].health == Health::Crashed);
-    let (stalled, paused): (Vec<NodeId>, Vec<NodeId>) =
-        up.into_iter().partition(|node| world.is_disk_stalled(*node));
-    let say = |nodes: Vec<NodeId>, sentence: fn(u64, &str) -> String| {
-        if nodes.is_empty() { String::new() } else { sentence(nodes.len() as u64, &names(world, nodes)) }
+    let fault = |node: NodeId| match world.nodes[node.index()].health {
+        Health::Crashed => Fault::Crash(node),
+        _ if world.is_disk_stalled(node) => Fault::Stall(node),
+        _ => Fault::Pause(node),
     };
-    sentences(&[
-        &say(crashed, |count, nodes| tn!(count, "{nodes} is down.", "{nodes} are down.", nodes)),
-        &say(paused, |count, nodes| tn!(count, "{nodes} is paused.", "{nodes} are paused.", nodes)),
-        &say(stalled, |count, nodes| {
-            tn!(count, "{nodes} has a stalled disk.", "{nodes} have stalled disks.", nodes)
-        }),
-    ])
+    let faults: Vec<Fault> =
+        nodes.into_iter().filter(|node| !is_responsive(world, *node)).map(fault).collect();
+    describe_faults(&faults, &|node| world.title(node))
+}
+
+/// Says who is cut off, as in `A partition cuts off n1.` The text is empty if there is no partition.
+pub fn partition<P: ProtocolView>(world: &LiveContext<P>) -> String {
+    describe_partition(&world.network.cuts, world.nodes.len(), &|node| world.title(node))
 }

@@ -17,7 +17,7 @@ crate::story! {
     CRASHED "assumption.crash" "{0} crashed in this run, which the protocol doesn't allow for.";
     RESTARTED "assumption.restart" "{0} restarted, but the protocol assumes that crashes are final.";
     PAUSED "assumption.pause" "{0} was paused in this run, which the protocol doesn't allow for.";
-    PARTITIONED "assumption.partition" "This run includes a partition, which the protocol doesn't allow for.";
+    PARTITIONED "assumption.partition" "The network was partitioned in this run, which the protocol doesn't allow for.";
     LOST "assumption.loss" "A message was lost, but the protocol assumes that every message arrives.";
     DUPLICATED "assumption.duplicate" "A message was duplicated, but the protocol assumes that no message arrives twice.";
     LATE "assumption.delay" "A message took longer than {0}, but the protocol assumes that every message arrives within that time.";

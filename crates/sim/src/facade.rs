@@ -78,6 +78,11 @@ impl Frame {
 }
 
 impl dyn Sim + '_ {
+    /// Like [`Sim::status`], but skips the search for a remedy, which takes a forecast for each fault.
+    pub fn status_without_remedy(&self) -> Option<Status> {
+        self.status_with_remedy_if(&mut |_| false)
+    }
+
     /// If the run is stuck, returns a message that explains why and suggests a fix.
     pub fn stuck_explanation(&self) -> Option<String> {
         let time = || FormattedMs(self.when().at);
@@ -190,8 +195,9 @@ pub trait Sim {
     fn future(&self) -> Box<dyn Sim>;
     /// Returns the status, if the lab has a [service](crate::Live::service) or a [status](crate::Live::status).
     fn status(&self) -> Option<Status>;
-    /// Like [`Sim::status`], but skips the search for a remedy, which takes a forecast for each fault.
-    fn status_without_remedy(&self) -> Option<Status>;
+    /// Like [`Sim::status`], but in an outage it asks `is_wanted` about the status without a remedy before it
+    /// searches for one.
+    fn status_with_remedy_if(&self, is_wanted: &mut dyn FnMut(&Status) -> bool) -> Option<Status>;
     /// See [`Live::work`](crate::Live::work).
     fn work(&self) -> Option<Work>;
     /// See [`Live::endings`](crate::Live::endings).

@@ -49,7 +49,7 @@ pub use input::{CommandCall, Input, InputError, MessageId, TimedInput, find_node
 pub use live::{
     Attempt, Condition, Description, Ending, FORECAST_EVENTS, Fault, Live, LiveContext, Margin, Need,
     Observation, Progress, Repair, Request, Resizing, Service, ServiceState, SideNote, Split, Status, Timing,
-    Work, sentences,
+    Titles, Work, describe_faults, describe_partition, sentences,
 };
 pub use netsplit_text::{Label, label};
 pub use network::{Cut, CutId, DelayRule, LinkKind, Network, NetworkConfig, network_param};

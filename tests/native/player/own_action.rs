@@ -48,7 +48,9 @@ fn a_request_is_followed_while_work_waits_and_its_outcome_stays_until_the_next_a
     let playback = opened("raft");
     let mut player = playback.player_mut();
     player.seek_time(2_000 * MS);
+    let label = player.world().work().expect("the lab has a main button").label;
     let client = press_main_button(&mut player);
+    assert_eq!(text(&player), format!("Your request “{label}” is under way."));
     let start = player.current_instant();
     let own = player.own_action().expect("the request is the reader's");
     assert_eq!((own.fate, own.requester), (Fate::UnderWay, Some(client)));
@@ -60,7 +62,10 @@ fn a_request_is_followed_while_work_waits_and_its_outcome_stays_until_the_next_a
         assert!(fate(&player) != Some(Fate::UnderWay) || work_count(&player) == work);
     }
     let outcome = text(&player);
-    assert!(outcome.starts_with("Your request succeeded.") && outcome.ends_with("is done."), "{outcome}");
+    assert!(
+        outcome.starts_with(&format!("Your request “{label}” succeeded.")) && outcome.ends_with("is done."),
+        "{outcome}"
+    );
     wait(&mut player, 3_000);
     assert!(work_count(&player) > work && text(&player) == outcome);
 
@@ -85,7 +90,7 @@ fn a_stuck_request_outlasts_faults_but_does_not_stop_the_work_for_ever() {
     assert!(fate(&player) == Some(Fate::UnderWay) && work_count(&player) > work);
     act(&mut player, &Input::HealAll);
     wait(&mut player, 3_000);
-    assert!(text(&player).starts_with("Your request succeeded."), "{}", text(&player));
+    assert!(text(&player).contains("” succeeded."), "{}", text(&player));
 }
 
 #[test]
@@ -98,9 +103,9 @@ fn a_queued_request_is_told_from_the_one_before_it_and_a_crash_ends_it() {
     for value in ["71", "72", "73"] {
         act(&mut player, &write(value));
     }
-    assert_eq!(fate(&player), Some(Fate::UnderWay));
+    assert_eq!(text(&player), "Your request “Write (x, 73)” is waiting for its turn at Ann.");
     wait(&mut player, 2_000);
-    assert!(fate(&player) == Some(Fate::Succeeded) && text(&player).contains("73"), "{}", text(&player));
+    assert!(fate(&player) == Some(Fate::Succeeded) && text(&player).contains("x←73"), "{}", text(&player));
 
     act(&mut player, &write("74"));
     act(&mut player, &Input::Crash(client));
@@ -115,13 +120,34 @@ fn a_request_without_an_operation_is_under_way_until_its_ending_or_a_crash() {
     let playback = opened("mutual-exclusion");
     let mut player = playback.player_mut();
     player.seek_time(5_000 * MS);
+    let label = player.world().work().expect("the lab has a main button").label;
     let process = press_main_button(&mut player);
     assert_eq!(fate(&player), Some(Fate::UnderWay));
     act(&mut player, &Input::Crash(process));
-    assert_eq!(text(&player), "A crash has interrupted your request.");
+    assert_eq!(text(&player), format!("A crash has interrupted your request “{label}”."));
     act(&mut player, &Input::Restart(process));
     wait(&mut player, 5_000);
     assert!(!text(&player).starts_with("Your request"), "the lab's own work isn't the reader's");
+}
+
+#[test]
+fn an_election_has_no_outcome_while_its_messages_can_still_start_another() {
+    let playback = opened("elections");
+    let mut player = playback.player_mut();
+    player.seek_time(5_000 * MS);
+    press_main_button(&mut player);
+    let mut outcome = None;
+    for _ in 0..1_000 {
+        wait(&mut player, 2);
+        if fate(&player) == Some(Fate::Told) {
+            let first = outcome.get_or_insert_with(|| text(&player));
+            assert_eq!(*first, text(&player));
+            assert!(player.frame().nodes.iter().all(|node| node.glyph.role.id() != "candidate"));
+        } else {
+            assert_eq!(outcome, None, "the outcome was taken back");
+        }
+    }
+    assert!(outcome.is_some());
 }
 
 #[test]

@@ -9,8 +9,6 @@ use crate::scenario::{Origin, Scenario, preset};
 use netsplit_sim::{Input, Resizing, RunOutcome, Sim, TimedInput, Unit, When};
 use netsplit_text::{t, tn, tr};
 
-/// The settings that count the nodes that are ready to join.
-const SPARE_SETTINGS: [&str; 2] = ["spares", "outside"];
 /// A longer run would take too long to replay with a spare node.
 const REPLAYED_EVENTS_MAX: u64 = 100_000;
 
@@ -49,8 +47,8 @@ pub fn resizing(player: &Player) -> Option<Resizing> {
 
 /// Returns the offers to add and to remove a node. This builds the new runs to try them, so don't call it on every frame.
 pub fn size_changes(player: &Player) -> Option<[SizeChange; 2]> {
-    let Resizing { setting, join, leave } = resizing(player)?;
-    let spare = if join.is_none() { one_more_spare(player) } else { None };
+    let Resizing { setting, spares, join, leave } = resizing(player)?;
+    let spare = spares.filter(|_| join.is_none()).and_then(|key| one_more_spare(player, key));
     let mut larger = size_change(player, setting, 1, join)?;
     if spare.is_some() && larger.msg.is_some() {
         larger.spare = spare;
@@ -60,8 +58,8 @@ pub fn size_changes(player: &Player) -> Option<[SizeChange; 2]> {
     Some([larger, size_change(player, setting, -1, leave)?])
 }
 
-fn one_more_spare(player: &Player) -> Option<(&'static str, i64)> {
-    let param = player.lab().params().find(|param| SPARE_SETTINGS.contains(&param.key))?;
+fn one_more_spare(player: &Player, key: &str) -> Option<(&'static str, i64)> {
+    let param = player.lab().param(key).ok()?;
     let value = player.world().setting(param.key)? + 1;
     let is_short = player.current_instant().events <= REPLAYED_EVENTS_MAX;
     (is_short && param.check_range(value).is_ok()).then_some((param.key, value))

@@ -1,17 +1,21 @@
 //! The status of a program that has none of its own. It claims only what can be seen without knowing the protocol.
 
 use super::sentences;
-use netsplit_sim::{Frame, Health, NodeFrame, Outcome, ServiceState, Sim, Status, names_in_words};
-use netsplit_text::{t, tn};
+use netsplit_sim::{
+    Fault, Frame, Health, NodeFrame, NodeId, Outcome, ServiceState, Sim, Status, describe_faults,
+    describe_partition,
+};
+use netsplit_text::t;
 
 /// A few operations can fail for ordinary reasons, such as conflicts. This many in a row are worth reporting.
 const FAILURES_IN_A_ROW: usize = 8;
 
 pub fn status(world: &dyn Sim) -> Status {
     let frame = world.frame();
-    let faults = describe_faults(world, &frame);
+    let faults = faults_in_words(world, &frame);
     if frame.nodes.iter().all(|node| node.health != Health::Up) {
-        return Status::new(ServiceState::Blocked, t!("No node is running."), faults);
+        let status = Status::new(ServiceState::Blocked, t!("No node is running."), faults);
+        return Status { lacks_users: true, ..status };
     }
     if let Some(late) = world.verdicts().iter().find(|verdict| verdict.missed_deadline.is_some()) {
         let missed =
@@ -38,31 +42,22 @@ fn without_faults(world: &dyn Sim) -> Status {
 }
 
 /// Returns a sentence for each kind of fault that is in place.
-fn describe_faults(world: &dyn Sim, frame: &Frame) -> String {
+fn faults_in_words(world: &dyn Sim, frame: &Frame) -> String {
     let titles = world.node_titles();
-    let on_nodes = |has_fault: fn(&NodeFrame) -> bool, words: fn(u64, &str) -> String| {
-        let faulty = frame.nodes.iter().filter(|node| has_fault(node));
-        let names: Vec<String> = faulty.map(|node| titles[node.id.index()].clone()).collect();
-        if names.is_empty() { String::new() } else { words(names.len() as u64, &names_in_words(&names)) }
-    };
+    let title = |node: NodeId| titles[node.index()].clone();
+    let mut faults = Vec::new();
+    for &NodeFrame { id, health, is_blocked, is_disk_stalled, fault, .. } in &frame.nodes {
+        let all = [
+            (health == Health::Crashed, Fault::Crash(id)),
+            (health == Health::Paused && !is_blocked, Fault::Pause(id)),
+            (is_disk_stalled, Fault::Stall(id)),
+            (fault.is_some(), Fault::Byzantine(id)),
+        ];
+        faults.extend(all.into_iter().filter_map(|(is_in_place, fault)| is_in_place.then_some(fault)));
+    }
     sentences(&[
-        &on_nodes(
-            |node| node.health == Health::Crashed,
-            |count, nodes| tn!(count, "{nodes} is down.", "{nodes} are down.", nodes),
-        ),
-        if frame.cuts.is_empty() { "" } else { t!("The network is partitioned.") },
-        &on_nodes(
-            |node| node.is_disk_stalled,
-            |count, nodes| tn!(count, "{nodes} has a stalled disk.", "{nodes} have stalled disks.", nodes),
-        ),
-        &on_nodes(
-            |node| node.health == Health::Paused && !node.is_blocked,
-            |count, nodes| tn!(count, "{nodes} is paused.", "{nodes} are paused.", nodes),
-        ),
-        &on_nodes(
-            |node| node.fault.is_some(),
-            |count, nodes| tn!(count, "{nodes} is Byzantine.", "{nodes} are Byzantine.", nodes),
-        ),
+        &describe_faults(&faults, &title),
+        &describe_partition(&frame.cuts, titles.len(), &title),
         if world.network_config().loss == 0 { "" } else { t!("Message loss is switched on.") },
     ])
 }

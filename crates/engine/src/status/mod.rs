@@ -54,7 +54,13 @@ pub fn service_status(world: &dyn Sim) -> Status {
 
 /// Like [`service_status`], but several times as fast during an outage.
 pub fn service_status_without_remedy(world: &dyn Sim) -> Status {
-    stuck_status(world).or_else(|| world.status_without_remedy()).unwrap_or_else(|| general::status(world))
+    service_status_with_remedy_if(world, &mut |_| false)
+}
+
+/// See [`Sim::status_with_remedy_if`].
+pub fn service_status_with_remedy_if(world: &dyn Sim, is_wanted: &mut dyn FnMut(&Status) -> bool) -> Status {
+    let own = stuck_status(world).or_else(|| world.status_with_remedy_if(is_wanted));
+    own.unwrap_or_else(|| general::status(world))
 }
 
 fn stuck_status(world: &dyn Sim) -> Option<Status> {

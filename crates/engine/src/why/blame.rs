@@ -92,7 +92,8 @@ async fn add_enabling_repairs(case: &Case, set: &mut Vec<usize>, repairs: &[usiz
 /// question, returns all repairs.
 async fn repairs_in_latest_outage(case: &Case) -> Vec<usize> {
     let mut repairs = Vec::new();
-    for (index, action) in case.actions.iter().enumerate().rev() {
+    let earliest = case.actions.iter().position(|action| action.is_repair).unwrap_or(0);
+    for (index, action) in case.actions.iter().enumerate().skip(earliest).rev() {
         let outcome = &case.subject.outcome;
         let had_status = matches!(outcome, Outcome::State(..))
             && replay::status_before(case, index).await.is_some_and(|status| outcome.matches(&status));

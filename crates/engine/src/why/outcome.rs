@@ -117,13 +117,11 @@ impl Subject {
         }
     }
 
-    /// Whether a replay's `status` is the one in question. If no user is left waiting, only the headline tells one
-    /// blockage from another.
+    /// Whether a replay's `status` is the one in question. A system that has lost its users isn't blocked in the same
+    /// way as one that keeps them waiting.
     pub fn matches(&self, status: &Status) -> bool {
-        let words = |status: &Status| status.headline.replace(|it: char| it.is_ascii_digit(), "");
-        let blockage =
-            self.outage.as_ref().filter(|it| it.state == ServiceState::Blocked && it.unserved.is_empty());
-        self.outcome.matches(status) && blockage.is_none_or(|it| words(it) == words(status))
+        self.outcome.matches(status)
+            && self.outage.as_ref().is_none_or(|it| it.lacks_users == status.lacks_users)
     }
 
     fn at_playhead(player: &Player, outcome: Outcome, title: String, conclusion: String) -> Self {
@@ -153,7 +151,7 @@ impl Subject {
     }
 
     fn service(player: &Player) -> Self {
-        let status = service_status(player.world());
+        let status = status_at_playhead(player);
         let title = t!("Why is the status “{status}”?", status = status.headline.trim_end_matches('.'));
         let conclusion = if status.evidence.is_empty() { status.text() } else { status.evidence.clone() };
         let outcome = Outcome::State(status.state, status.unserved.clone());
@@ -171,7 +169,7 @@ impl Subject {
     fn waiting(player: &Player, client: NodeId) -> Option<Self> {
         let since = queries::waiting_since(&player.timeline, client)?;
         let name = &player.node_titles()[client.index()];
-        let status = service_status(player.world());
+        let status = status_at_playhead(player);
         let outcome = Outcome::Waiting { client, since, is_stranded: status.unserved.contains(client) };
         let title = t!("Why is {client} still waiting?", client = name);
         let wait = t!("{client} still has no answer.", client = name);
@@ -248,6 +246,13 @@ impl Subject {
         let own = lines.take_while(|it| it.when.events == event).filter(|it| it.event == Some(event));
         Some(Subject::sentence(player, own.min_by_key(|record| record.line.milestone.is_none())?))
     }
+}
+
+/// While the run is paused, the status on the screen is exact, which saves another search for a remedy.
+fn status_at_playhead(player: &Player) -> Status {
+    let is_exact = !player.pace.is_playing() && !player.timeline.is_catching_up();
+    let shown = if is_exact { player.status_report() } else { None };
+    shown.map_or_else(|| service_status(player.world()), |report| Status::clone(&report.service))
 }
 
 /// Returns `nodes` and the nodes that share a side of a partition with one of them.

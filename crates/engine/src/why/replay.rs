@@ -169,8 +169,9 @@ impl<'a> Replay<'a> {
         // With random loss, an outage comes and goes, and any action changes when it does.
         let is_down_to_luck = subject.outcome.is_outage() && self.world.network_config().loss > 0;
         for _ in 0..STATUS_CHECKS {
+            // A forecast that ends in a recovery has already ruled an outage out.
             let can_change = is_down_to_luck
-                || status.state == ServiceState::Recovering
+                || status.state == ServiceState::Recovering && !wanted.is_outage()
                 || (status.state, wanted) == (ServiceState::Working, ServiceState::Finished);
             if subject.matches(&status) || !can_change {
                 break;

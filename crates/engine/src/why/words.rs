@@ -23,6 +23,10 @@ pub fn headline(case: &Case, blame: &Blame) -> String {
         (_, 0) if case.is_working() => case.subject.conclusion.clone(),
         (_, 0) if blame.left_out.is_empty() => t!("This happens without faults.").to_owned(),
         (_, 0) => t!("This would have happened anyway.").to_owned(),
+        // The question can quote good news, such as that a job will still finish, and no fault is the reason for that.
+        (Outcome::State(ServiceState::Recovering, _), 1..=CLAUSES_MAX) => {
+            t!("The system is recovering because {causes}.", causes = names_in_words(&clauses))
+        }
         (_, 1..=CLAUSES_MAX) => t!("Because {causes}.", causes = names_in_words(&clauses)),
         _ => summary(case, &all),
     }
@@ -46,7 +50,7 @@ fn summary(case: &Case, causes: &[usize]) -> String {
 }
 
 pub fn detail(case: &Case, blame: &Blame) -> String {
-    let mut sentences = vec![relation(case, blame)];
+    let mut sentences = vec![outlook(case), relation(case, blame)];
     sentences.extend(otherwise(case, blame));
     if !blame.aggravating.is_empty() {
         let causes = names_in_words(&clauses(case, &blame.aggravating));
@@ -55,6 +59,13 @@ pub fn detail(case: &Case, blame: &Blame) -> String {
     sentences.extend(case.weak_defaults.as_ref().map(|settings| settings.plain_text(&case.names)));
     sentences.retain(|sentence| !sentence.is_empty());
     sentences.join(" ")
+}
+
+/// Returns the lab's evidence about a recovery, which says why the faults don't stop the system for good.
+fn outlook(case: &Case) -> String {
+    let subject = &case.subject;
+    let is_recovering = matches!(subject.outcome, Outcome::State(ServiceState::Recovering, _));
+    if is_recovering && subject.headline.is_some() { subject.conclusion.clone() } else { String::new() }
 }
 
 /// Says whether the causes act together, or each on its own.

@@ -1,13 +1,18 @@
 //! The faults that are in force, and the sentences that name them.
 
 use crate::ids::FormattedRoundedMs;
-use crate::{MS, Micros, NodeId, NodeSet, Param, names_in_words, network_param};
+use crate::{Cut, MS, Micros, NodeId, NodeSet, Param, names_in_words, network_param};
 use netsplit_text::{t, tn, tr};
 
 /// People notice delays from this length on.
 const SLOW_DELAY: Micros = 500 * MS;
 const SECOND: Micros = 1_000 * MS;
 const NAMES_MAX: usize = 3;
+/// With more letters in its names, a sentence about a partition would crowd out the rest of the status.
+const PARTITION_LETTERS_MAX: usize = 30;
+
+/// Returns a node's title. A swarm has too many nodes to list all their titles for one sentence.
+pub type Titles<'a> = &'a dyn Fn(NodeId) -> String;
 
 /// One thing that differs from a healthy run with the default settings, and can be undone.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -30,6 +35,17 @@ pub enum Fault {
 }
 
 impl Fault {
+    fn node(self) -> Option<NodeId> {
+        match self {
+            Fault::Crash(node)
+            | Fault::Pause(node)
+            | Fault::Stall(node)
+            | Fault::Byzantine(node)
+            | Fault::Skew(node) => Some(node),
+            _ => None,
+        }
+    }
+
     /// Whether the network loses or delays messages. Such a fault can stop any protocol, whatever its nodes do.
     pub fn is_poor_network(self) -> bool {
         matches!(self, Fault::Loss(_) | Fault::SlowLinks(_) | Fault::Delays(_))
@@ -48,6 +64,7 @@ impl Fault {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Faults {
     pub in_force: Vec<Fault>,
+    pub cuts: Vec<Cut>,
     /// The nodes whose disks have been wiped, which can't be undone.
     pub wiped: NodeSet,
     /// When a fault last began or ended, in µs.
@@ -78,10 +95,10 @@ impl Faults {
     }
 }
 
-/// Returns a sentence for each kind of fault in `faults`.
-pub(super) fn describe(faults: &[Fault], titles: &[String]) -> String {
+/// Returns a sentence for each kind of fault in `faults`, apart from a [partition](describe_partition).
+pub fn describe_faults(faults: &[Fault], titles: Titles) -> String {
     let on_nodes = |kind: fn(NodeId) -> Fault, sentence: fn(u64, &str) -> String| {
-        sentence_about(&nodes_with(faults, kind, titles), titles, sentence)
+        sentence_about(&nodes_with(faults, kind), titles, sentence)
     };
     let mut all = vec![
         on_nodes(Fault::Crash, |count, nodes| tn!(count, "{nodes} is down.", "{nodes} are down.", nodes)),
@@ -100,13 +117,31 @@ pub(super) fn describe(faults: &[Fault], titles: &[String]) -> String {
     sentences(&all.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
+/// Says who is cut off from whom, if that takes only a few words. The text is empty if there is no cut.
+pub fn describe_partition(cuts: &[Cut], node_count: usize, titles: Titles) -> String {
+    if let [Cut { sides, one_way: false, .. }] = cuts
+        && let [one, other] = &sides[..]
+    {
+        let (small, large) = if other.len() < one.len() { (other, one) } else { (one, other) };
+        let nodes = few_names(small, titles);
+        let letters = nodes.chars().count();
+        let count = small.len() + large.len();
+        if count <= NAMES_MAX {
+            let others = few_names(large, titles);
+            if letters + others.chars().count() <= PARTITION_LETTERS_MAX {
+                return t!("A partition separates {nodes} from {others}.", nodes, others);
+            }
+        }
+        if count == node_count && small.len() <= NAMES_MAX && letters <= PARTITION_LETTERS_MAX {
+            return t!("A partition cuts off {nodes}.", nodes);
+        }
+    }
+    if cuts.is_empty() { "" } else { t!("The network is partitioned.") }.to_owned()
+}
+
 /// Describes a fault that belongs to no node.
 fn describe_one(fault: Fault) -> Option<String> {
     Some(match fault {
-        Fault::Crash(_) | Fault::Pause(_) | Fault::Stall(_) | Fault::Byzantine(_) | Fault::Skew(_) => {
-            return None;
-        }
-        Fault::Partition => t!("The network is partitioned.").to_owned(),
         Fault::Loss(share) => t!("{share} of all messages are lost.", share = percentage(share)),
         Fault::Duplication => t!("Some messages are duplicated.").to_owned(),
         Fault::SlowLinks(delay) => t!("Some messages take up to {time}.", time = duration(delay)),
@@ -118,6 +153,7 @@ fn describe_one(fault: Fault) -> Option<String> {
                 value = param.format_with_unit(value)
             )
         }
+        _ => return None,
     })
 }
 
@@ -137,24 +173,22 @@ fn duration(time: Micros) -> String {
 }
 
 /// Returns the nodes that have this kind of fault.
-pub(super) fn nodes_with(faults: &[Fault], kind: fn(NodeId) -> Fault, titles: &[String]) -> NodeSet {
-    (0..titles.len()).map(NodeId::from).filter(|node| faults.contains(&kind(*node))).collect()
+pub(super) fn nodes_with(faults: &[Fault], kind: fn(NodeId) -> Fault) -> NodeSet {
+    faults.iter().filter_map(|fault| fault.node().filter(|node| kind(*node) == *fault)).collect()
 }
 
 /// Fills in a sentence with the number and the names of `nodes`. The text is empty if there are none.
-pub(super) fn sentence_about(
-    nodes: &NodeSet,
-    titles: &[String],
-    sentence: fn(u64, &str) -> String,
-) -> String {
-    let names: Vec<String> = nodes.iter().map(|node| titles[node.index()].clone()).collect();
-    match &names[..] {
-        [] => String::new(),
-        [first, others @ ..] if names.len() > NAMES_MAX => {
-            sentence(names.len() as u64, &t!("{first} and {count} others", first, count = others.len()))
-        }
-        _ => sentence(names.len() as u64, &names_in_words(&names)),
+pub(super) fn sentence_about(nodes: &NodeSet, titles: Titles, sentence: fn(u64, &str) -> String) -> String {
+    if nodes.is_empty() { String::new() } else { sentence(nodes.len() as u64, &few_names(nodes, titles)) }
+}
+
+/// Names up to three nodes, and counts beyond that: `n1 and 4 others`.
+fn few_names(nodes: &NodeSet, titles: Titles) -> String {
+    let names: Vec<String> = nodes.iter().take(NAMES_MAX).map(titles).collect();
+    if nodes.len() <= NAMES_MAX {
+        return names_in_words(&names);
     }
+    t!("{first} and {count} others", first = names[0], count = nodes.len() - 1)
 }
 
 /// Joins the sentences that aren't empty.

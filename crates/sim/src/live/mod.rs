@@ -14,7 +14,7 @@ mod status;
 mod system;
 
 pub use context::LiveContext;
-pub use faults::{Fault, sentences};
+pub use faults::{Fault, Titles, describe_faults, describe_partition, sentences};
 pub use observe::Observation;
 pub use service::{
     Attempt, Condition, Description, FORECAST_EVENTS, Need, Progress, Repair, Request, Service, Timing,
@@ -23,7 +23,7 @@ pub use status::{Margin, ServiceState, SideNote, Status};
 
 pub(crate) use faults::Faults;
 pub(crate) use observe::observe;
-pub(crate) use report::{status, status_without_remedy};
+pub(crate) use report::{status, status_with_remedy_if};
 pub(crate) use system::System;
 
 use crate::{Config, Input, Micros, NetworkConfig, NodeId, NodeSet, Param, ProtocolView, StoryLine, Value};
@@ -122,6 +122,16 @@ impl Ending {
         matches!(self.subject, [0])
     }
 
+    /// See [`Ending::new`].
+    pub fn is_one_at_a_time(&self) -> bool {
+        self.subject.is_empty()
+    }
+
+    /// Whether any node that hears of the request can open it again, as in an election.
+    pub fn spreads(&self) -> bool {
+        self.is_one_at_a_time() && self.openings.iter().any(|id| self.closings.contains(id))
+    }
+
     pub fn is_opening(&self, line: &StoryLine) -> bool {
         self.openings.iter().any(|id| line.has_id_or_milestone(id))
             && self.addressee.is_none_or(|node| line.args.contains(&Value::Node(node)))
@@ -157,6 +167,8 @@ impl Split {
 pub struct Resizing {
     /// The setting that counts the nodes. Changing it starts a new run.
     pub setting: &'static str,
+    /// The setting that counts the spare nodes, which are ready to join.
+    pub spares: Option<&'static str>,
     /// The input with which a node joins the current run, if one can.
     pub join: Option<Input>,
     /// The input with which a node leaves the current run, if one can.
@@ -166,6 +178,6 @@ pub struct Resizing {
 impl Resizing {
     /// For a protocol that nodes can't join or leave.
     pub fn by_new_run(setting: &'static str) -> Self {
-        Resizing { setting, join: None, leave: None }
+        Resizing { setting, spares: None, join: None, leave: None }
     }
 }

@@ -1,6 +1,6 @@
 //! Finds a small change that improves the service, by trying it on copies of the world.
 
-use super::faults::{nodes_with, sentence_about, sentences};
+use super::faults::{Titles, nodes_with, sentence_about, sentences};
 use super::{Fault, Need, Observation, Repair, System, network_setting, observe};
 use crate::{Input, NodeId, Param, ServiceState, Unit, network_param};
 use netsplit_text::{t, tn, tr};
@@ -186,9 +186,9 @@ impl Remedy {
     }
 
     /// Returns the instructions, such as `Heal the network. Restart n1.`
-    pub fn text(&self, titles: &[String]) -> String {
+    pub fn text(&self, titles: Titles) -> String {
         let on_nodes = |kind: fn(NodeId) -> Fault, sentence: fn(u64, &str) -> String| {
-            sentence_about(&nodes_with(&self.undone, kind, titles), titles, sentence)
+            sentence_about(&nodes_with(&self.undone, kind), titles, sentence)
         };
         let mut all: Vec<String> = self.undone.iter().filter_map(|fault| instruction(*fault)).collect();
         all.extend([

@@ -1,17 +1,31 @@
 //! Turns an observation into a status. The lab supplies the words that it has, and general ones fill the gaps.
 
-use super::faults::{describe, sentence_about, sentences};
+use super::faults::{Titles, describe_faults, describe_partition, sentence_about, sentences};
 use super::remedy::Advice;
 use super::{
     Description, Fault, Observation, ServiceState, Status, System, default_delay_max, observe, remedy,
 };
+use crate::{NodeId, NodeSet};
 use netsplit_text::{t, tn};
 
 /// From this share of lost messages on, in hundredths of a per cent, no other reason matters.
 const OVERWHELMING_LOSS: i64 = 9_900;
 
 pub(crate) fn status(world: &dyn System) -> Status {
-    let mut observation = observe(world);
+    with_remedy(world, observe(world))
+}
+
+/// See [`Sim::status_with_remedy_if`](crate::Sim::status_with_remedy_if).
+pub(crate) fn status_with_remedy_if(
+    world: &dyn System,
+    is_wanted: &mut dyn FnMut(&Status) -> bool,
+) -> Status {
+    let observation = observe(world);
+    let status = put_into_words(world, &observation, None);
+    if status.state.is_outage() && is_wanted(&status) { with_remedy(world, observation) } else { status }
+}
+
+fn with_remedy(world: &dyn System, mut observation: Observation) -> Status {
     if !observation.state.is_outage() {
         return put_into_words(world, &observation, None);
     }
@@ -23,24 +37,21 @@ pub(crate) fn status(world: &dyn System) -> Status {
     put_into_words(world, &observation, Some(&advice))
 }
 
-pub(crate) fn status_without_remedy(world: &dyn System) -> Status {
-    put_into_words(world, &observe(world), None)
-}
-
 fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<&Advice>) -> Status {
-    let titles = world.node_titles();
+    let all_titles = world.node_titles();
+    let titles: Titles = &|node: NodeId| all_titles[node.index()].clone();
     let words = own_words(world, observation);
     let reason = if words.reason.is_empty() {
         let effect =
-            if words.headline.is_empty() { general_effect(observation, &titles) } else { String::new() };
-        sentences(&[&general_cause(world, observation, advice, &titles), &effect])
+            if words.headline.is_empty() { general_effect(observation, titles) } else { String::new() };
+        sentences(&[&general_cause(world, observation, advice, titles), &effect])
     } else {
         let mut poor_network = observation.causes.clone();
         poor_network.retain(|fault| fault.is_poor_network() && fault.is_noticeable());
-        sentences(&[&describe(&poor_network, &titles), &words.reason])
+        sentences(&[&describe_faults(&poor_network, titles), &words.reason])
     };
     let (instructions, remedy) = match advice {
-        Some(Advice::Remedy(remedy)) => (remedy.text(&titles), remedy.inputs(world)),
+        Some(Advice::Remedy(remedy)) => (remedy.text(titles), remedy.inputs(world)),
         Some(Advice::StartAgain) if !observation.unmet.is_empty() => {
             (t!("No repair helps. Start a new run.").to_owned(), Vec::new())
         }
@@ -56,6 +67,7 @@ fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<
         detail: sentences(&[&reason, &instructions]),
         evidence: words.evidence,
         unserved: observation.unserved(),
+        lacks_users: !observation.has_users(),
         remedy,
         margin: words.margin,
         sides: words.sides,
@@ -82,7 +94,7 @@ fn general_cause(
     world: &dyn System,
     observation: &Observation,
     advice: Option<&Advice>,
-    titles: &[String],
+    titles: Titles,
 ) -> String {
     let faults = world.faults();
     if matches!(advice, Some(Advice::StartAgain)) && !faults.wiped.is_empty() {
@@ -90,10 +102,16 @@ fn general_cause(
             tn!(count, "{nodes} has lost its disk.", "{nodes} have lost their disks.", nodes)
         });
     }
-    // A poor network can be why a fault that is usually tolerated isn't.
-    let mut poor_network = faults.noticeable();
-    poor_network.retain(|fault| fault.is_poor_network() && !observation.causes.contains(fault));
-    describe(&[&observation.causes[..], &poor_network[..]].concat(), titles)
+    // A poor network can be why a fault that is usually tolerated isn't, and the reader can see every crash.
+    let mut named = faults.noticeable();
+    named.retain(|fault| fault.is_poor_network() || matches!(fault, Fault::Crash(_)));
+    named.retain(|fault| !observation.causes.contains(fault));
+    named.extend(&observation.causes);
+    let cuts = if named.contains(&Fault::Partition) { &faults.cuts[..] } else { &[] };
+    sentences(&[
+        &describe_faults(&named, titles),
+        &describe_partition(cuts, world.node_names().len(), titles),
+    ])
 }
 
 /// Whether users wait for longer than the default delays can explain.
@@ -117,7 +135,7 @@ fn general_headline(observation: &Observation) -> &'static str {
 }
 
 /// Says what the users notice, unless the headline does.
-fn general_effect(observation: &Observation, titles: &[String]) -> String {
+fn general_effect(observation: &Observation, titles: Titles) -> String {
     match observation.state {
         ServiceState::Blocked => observation
             .looked_ahead
@@ -127,9 +145,7 @@ fn general_effect(observation: &Observation, titles: &[String]) -> String {
                 t!("Service is slow or unreliable for {nodes}.", nodes)
             })
         }
-        ServiceState::Partial => sentence_about(&observation.unserved(), titles, |count, nodes| {
-            tn!(count, "{nodes} is affected.", "{nodes} are affected.", nodes)
-        }),
+        ServiceState::Partial => missing_service(observation, titles),
         ServiceState::Recovering if observation.delayed.is_empty() => {
             t!("The system will get back to normal without help.").to_owned()
         }
@@ -144,4 +160,24 @@ fn general_effect(observation: &Observation, titles: &[String]) -> String {
         ServiceState::Unknown => t!("Watch the stage to see what still works.").to_owned(),
         ServiceState::Working | ServiceState::Finished | ServiceState::Violated => String::new(),
     }
+}
+
+/// Names the users that get nothing, or else those that get less than they need.
+fn missing_service(observation: &Observation, titles: Titles) -> String {
+    let served = observation.served();
+    let unserved = observation.unserved();
+    let left_out: NodeSet = unserved.iter().filter(|node| !served.contains(*node)).collect();
+    if left_out.is_empty() {
+        return sentence_about(&unserved, titles, |count, nodes| {
+            tn!(
+                count,
+                "{nodes} gets only part of the service.",
+                "{nodes} get only part of the service.",
+                nodes
+            )
+        });
+    }
+    sentence_about(&left_out, titles, |count, nodes| {
+        tn!(count, "{nodes} gets no service.", "{nodes} get no service.", nodes)
+    })
 }

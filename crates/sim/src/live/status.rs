@@ -57,6 +57,8 @@ pub struct Status {
     pub evidence: String,
     /// The running nodes that won't be served, or won't learn the result, until a fault ends.
     pub unserved: NodeSet,
+    /// Whether no running node wants anything, as when every client is down.
+    pub lacks_users: bool,
     /// The inputs that carry out the remedy in `detail`.
     pub remedy: Vec<Input>,
     /// The margin that `detail` names, if any.
@@ -73,6 +75,7 @@ impl Status {
             detail: detail.into(),
             evidence: String::new(),
             unserved: NodeSet::default(),
+            lacks_users: false,
             remedy: Vec::new(),
             margin: None,
             sides: Vec::new(),

@@ -50,6 +50,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         let flight_times = moving.map(|flight| flight.due.saturating_sub(self.now));
         Faults {
             in_force: self.faults_in_force(system, first),
+            cuts: self.network.cuts.clone(),
             wiped: self.faults.wiped.clone(),
             changed_at: self.input_times.last_change_at,
             slowest_delay: self.slowest_delay(),

@@ -322,9 +322,9 @@ impl<P: ProtocolView> Sim for World<P> {
         own.or_else(|| P::LIVE.service.is_some().then(|| crate::live::status(self)))
     }
 
-    fn status_without_remedy(&self) -> Option<Status> {
+    fn status_with_remedy_if(&self, is_wanted: &mut dyn FnMut(&Status) -> bool) -> Option<Status> {
         let own = (P::LIVE.status)(&self.live_context());
-        own.or_else(|| P::LIVE.service.is_some().then(|| crate::live::status_without_remedy(self)))
+        own.or_else(|| P::LIVE.service.is_some().then(|| crate::live::status_with_remedy_if(self, is_wanted)))
     }
 
     fn work(&self) -> Option<Work> {

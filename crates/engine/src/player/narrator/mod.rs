@@ -4,13 +4,15 @@
 mod course;
 mod outage;
 mod own_action;
+mod own_action_cache;
+mod request_name;
 mod sampling;
 mod sentence;
 mod status;
 mod trail;
 
 pub use outage::{OutageCost, rough_duration};
-pub use own_action::{Fate, OwnAction};
+pub use own_action::{Fate, Followed, OwnAction};
 pub(crate) use sampling::is_status_log_behind;
 pub use status::StatusReport;
 
@@ -18,6 +20,7 @@ use super::pace::Pace;
 use super::timeline::{Stretch, Timeline};
 use crate::moment::NodeNames;
 use netsplit_sim::{NodeId, ServiceState, Status, StoryRecord};
+use own_action_cache::OwnActionCache;
 use sentence::Narration;
 use status::StatusCache;
 use std::rc::Rc;
@@ -26,6 +29,7 @@ use std::rc::Rc;
 pub struct Narrator {
     narration: Narration,
     status: StatusCache,
+    own_action: OwnActionCache,
     is_status_hidden: bool,
     /// Friendly names that a lesson has given to nodes.
     labels: Vec<(NodeId, String)>,
@@ -69,7 +73,7 @@ impl Narrator {
             return None;
         }
         let report = self.status_report(timeline, pace)?;
-        own_action::find(timeline, self.sentence(timeline), &report.service)
+        self.own_action.find(timeline, self.sentence(timeline), &report.service)
     }
 
     /// Returns how far towards the time `target` (µs) a tick of `seconds` can go without rushing the reader.

@@ -4,15 +4,16 @@
 //! nothing is foretold. Only a client's operation can succeed or fail. Without one, a line of the story tells the
 //! outcome: the one that the lab names as the request's end, or else the last that its messages led to.
 
-use super::course::{follow, is_conclusion};
+use super::course::{Course, follow, follow_command, is_conclusion};
+use super::request_name::RequestNames;
 use super::sentence::{is_still_true, items, share_an_item};
 use super::trail::{EVENTS_MAX, Trail, lines_of_events};
 use crate::player::input_kinds::{is_repair, is_work};
 use crate::player::queries::USUAL_DELAYS;
 use crate::player::timeline::Timeline;
 use netsplit_sim::{
-    CommandCall, EventKind, Input, NodeId, Operation, Outcome, ServiceState, Status, StoryRecord, TimedInput,
-    When,
+    CommandCall, EventKind, Health, Input, NodeId, Operation, Outcome, ServiceState, Status, StoryRecord,
+    TimedInput, When,
 };
 use netsplit_text::t;
 
@@ -28,7 +29,7 @@ pub enum Fate {
     Failed,
     /// The client gave up or crashed.
     Unknown,
-    /// There is no operation to judge by, so [`OwnAction::outcome`] is all that is known.
+    /// There is no operation to judge by, so [`Followed::outcome`] is all that is known.
     Told,
 }
 
@@ -54,14 +55,17 @@ impl Fate {
     }
 }
 
+pub type OwnAction<'a> = Followed<&'a StoryRecord>;
+
+/// What has become of an action. A `Line` stands for a line of the story.
 #[derive(Debug)]
-pub struct OwnAction<'a> {
+pub struct Followed<Line> {
     pub fate: Fate,
     pub headline: String,
     /// The line of the story that tells how it ended.
-    pub outcome: Option<&'a StoryRecord>,
+    pub outcome: Option<Line>,
     /// While a request is under way, the sentence about it, if there is one that is still true.
-    pub step: Option<&'a StoryRecord>,
+    pub step: Option<Line>,
     /// While a request is under way, the node that made it.
     pub requester: Option<NodeId>,
     /// The numbers of the request's messages in flight.
@@ -70,18 +74,32 @@ pub struct OwnAction<'a> {
     ended_by: u64,
 }
 
+impl<Line: Copy> Followed<Line> {
+    /// Returns a copy that refers to its lines in another way.
+    pub(super) fn with_lines<Other>(&self, convert: impl Fn(Line) -> Option<Other>) -> Followed<Other> {
+        Followed {
+            fate: self.fate,
+            headline: self.headline.clone(),
+            outcome: self.outcome.and_then(&convert),
+            step: self.step.and_then(convert),
+            requester: self.requester,
+            messages: self.messages.clone(),
+            ended_by: self.ended_by,
+        }
+    }
+}
+
 impl<'a> OwnAction<'a> {
-    fn ended(fate: Fate, headline: &'static str, outcome: Option<&'a StoryRecord>, ended_by: u64) -> Self {
-        let headline = headline.to_owned();
-        OwnAction { fate, headline, outcome, step: None, requester: None, messages: Vec::new(), ended_by }
+    fn new(fate: Fate, headline: String, outcome: Option<&'a StoryRecord>, ended_by: u64) -> Self {
+        Followed { fate, headline, outcome, step: None, requester: None, messages: Vec::new(), ended_by }
     }
 
-    fn told(headline: &'static str, outcome: &'a StoryRecord) -> Self {
-        OwnAction::ended(Fate::Told, headline, Some(outcome), outcome.when.events)
+    fn under_way(headline: String) -> Self {
+        OwnAction::new(Fate::UnderWay, headline, None, u64::MAX)
     }
 
-    fn unknown(ended_by: u64) -> Self {
-        OwnAction::ended(Fate::Unknown, t!("The outcome of your request is unknown."), None, ended_by)
+    fn told(headline: String, outcome: &'a StoryRecord) -> Self {
+        OwnAction::new(Fate::Told, headline, Some(outcome), outcome.when.events)
     }
 
     /// Returns the headline and the outcome as one line.
@@ -98,6 +116,7 @@ pub fn find<'a>(
     timeline: &'a Timeline,
     sentence: Option<&'a StoryRecord>,
     service: &Status,
+    names: &RequestNames,
 ) -> Option<OwnAction<'a>> {
     let is_action =
         |timed: &TimedInput| !is_work(timed) && !matches!(timed.input, Input::Deliver(_) | Input::Hold(_));
@@ -108,130 +127,183 @@ pub fn find<'a>(
     let &(latest_place, latest) = actions.first()?;
 
     // Whoever causes a fault in the middle of their request wants to know what that does to it.
-    if let Some(&(place, timed)) = actions.iter().find(|(_, timed)| timed.input.command().is_some())
-        && let Some(request) = request(timeline, place, timed, sentence, service)
-        && (place == latest_place || request.ended_by > latest.when.events)
+    if let Some(&(place, timed)) = actions.iter().find(|(_, timed)| is_request(timeline, &timed.input))
+        && let Some(name) = names.of(timeline, place, timed)
+        && let Some(action) = (Request { timeline, place, timed, name, sentence }).follow(service)
+        && (place == latest_place || action.ended_by > latest.when.events)
     {
-        return Some(request);
+        return Some(action);
     }
-    match &latest.input {
-        Input::Set { key, .. } if is_set_by_main_button(timeline, key) => {
-            after_setting(timeline, latest.when)
-        }
-        input if is_repair(input) => {
-            // Several nodes can be restarted one after another, and any of them might be the one that helps.
-            let (_, first) = actions.iter().take_while(|(_, timed)| is_repair(&timed.input)).last()?;
-            let repairs = (first.when, latest.when);
-            overdue_operation(timeline, latest.when).or_else(|| blocked_node(timeline, repairs))
-        }
-        _ => None,
-    }
+    // Several nodes can be restarted one after another, and any of them might be the one that helps.
+    let (_, first) = actions.iter().take_while(|(_, timed)| is_repair(&timed.input)).last()?;
+    overdue_operation(timeline, latest.when).or_else(|| blocked_node(timeline, (first.when, latest.when)))
 }
 
-/// Follows the command that is the run's input number `place`.
-fn request<'a>(
+/// In some labs, the main button changes a setting, and the lab then runs again.
+fn is_request(timeline: &Timeline, input: &Input) -> bool {
+    let Input::Set { key, .. } = input else { return input.command().is_some() };
+    let start = timeline.current_branch().snapshots.all().first();
+    let work = start.and_then(|snapshot| snapshot.world.work());
+    work.is_some_and(|work| matches!(&work.input, Input::Set { key: own, .. } if own == key))
+}
+
+/// The reader's request, which is the run's input number `place`.
+struct Request<'a> {
     timeline: &'a Timeline,
     place: usize,
-    timed: &TimedInput,
+    timed: &'a TimedInput,
+    name: String,
     sentence: Option<&'a StoryRecord>,
-    service: &Status,
-) -> Option<OwnAction<'a>> {
-    let (node, command) = timed.input.command()?;
-    let trace = timeline.trace();
-    if !trace.inputs.get(place)?.applied {
-        let headline = t!("Your request had no effect, because its node wasn't running.");
-        return Some(OwnAction::ended(Fate::Failed, headline, None, timed.when.events));
-    }
+}
 
-    let now = timeline.current_instant().events;
-    // A node that waits for its disk takes the command later.
-    let is_command = |number: &u64| {
-        trace.event(*number).is_some_and(|it| it.node == node && it.kind == EventKind::Command)
-    };
-    let first = (timed.when.events + 1..=now.min(timed.when.events + EVENTS_MAX)).find(is_command)?;
-    let operation = operation_of(timeline, node, command, first);
-    if let Some(ended) = operation.filter(|operation| operation.ended.is_some()) {
-        let fate = Fate::of(ended);
-        let headline = match fate {
-            Fate::Succeeded => t!("Your request succeeded."),
-            Fate::Failed => t!("Your request failed."),
-            _ => t!("The outcome of your request is unknown."),
+impl<'a> Request<'a> {
+    fn follow(&self, service: &Status) -> Option<OwnAction<'a>> {
+        let Request { timeline, timed, .. } = *self;
+        let Some((node, command)) = timed.input.command() else { return self.follow_setting(service) };
+        let trace = timeline.trace();
+        if !trace.inputs.get(self.place)?.applied {
+            let headline = t!(
+                "Your request “{request}” had no effect, because {node} wasn't running.",
+                request = self.name,
+                node = self.title(node)
+            );
+            return Some(OwnAction::new(Fate::Failed, headline, None, timed.when.events));
+        }
+
+        let now = timeline.current_instant().events;
+        // A node that waits for its disk takes the command later.
+        let is_command = |number: &u64| {
+            trace.event(*number).is_some_and(|it| it.node == node && it.kind == EventKind::Command)
         };
-        return Some(OwnAction::ended(fate, headline, last_word(timeline, ended), ended.events.1));
+        let Some(first) = (timed.when.events + 1..=now.min(timed.when.events + EVENTS_MAX)).find(is_command)
+        else {
+            return self.not_yet_taken(node);
+        };
+        let operation = operation_of(timeline, node, command, first);
+        if let Some(ended) = operation.filter(|operation| operation.ended.is_some()) {
+            return Some(self.verdict(Fate::of(ended), last_word(timeline, ended), ended.events.1));
+        }
+
+        let is_awaited = operation.is_some() || is_busy_at(timeline, node, first);
+        let course = if is_awaited { None } else { follow_command(timeline, first) };
+        let ended_by = course.as_ref().and_then(|course| course.ended_by);
+        let is_at_requester = is_awaited || course.as_ref().is_some_and(|it| it.ending.is_at_requester());
+        let interruption = if is_at_requester { self.interruption(node, ended_by) } else { None };
+        if let Some(end) = interruption.or_else(|| self.end_of_course(course.as_ref()?)) {
+            return Some(end);
+        }
+
+        let start = operation.map_or(first, |operation| operation.events.0);
+        let trail = Trail::new(timeline, is_awaited.then_some(node), start, now);
+        let messages = trail.messages(timeline);
+        if !is_awaited && course.is_none() && messages.is_empty() {
+            return self
+                .end_of_trail(&trail.lines)
+                .or_else(|| Some(self.verdict(Fate::Unknown, None, first)));
+        }
+        let is_unserved = service.state == ServiceState::Blocked || service.unserved.contains(node);
+        let is_queued = is_awaited && operation.is_none() || course.is_some_and(|course| course.is_queued);
+        let headline = if is_queued {
+            t!(
+                "Your request “{request}” is waiting for its turn at {node}.",
+                request = self.name,
+                node = self.title(node)
+            )
+        } else {
+            self.progress(is_unserved && messages.is_empty())
+        };
+        let step = self.step(&trail);
+        Some(Followed { step, requester: Some(node), messages, ..OwnAction::under_way(headline) })
     }
 
-    let is_awaited = operation.is_some() || is_busy_at(timeline, node, first);
-    let course = if is_awaited { None } else { follow(timeline, first, first) };
-    let ended_by = course.as_ref().and_then(|course| course.ended_by);
-    let is_at_requester = is_awaited || course.as_ref().is_some_and(|course| course.is_at_requester);
-    let is_crash = |timed: &&TimedInput| {
-        matches!(timed.input, Input::Crash(it) | Input::Wipe(it) if it == node)
-            && ended_by.is_none_or(|end| timed.when.events < end)
-    };
-    if is_at_requester && let Some(crash) = timeline.applied_inputs()[place..].iter().find(is_crash) {
-        return Some(interrupted(timeline, crash));
+    /// A new setting shows in the protocol's next run.
+    fn follow_setting(&self, service: &Status) -> Option<OwnAction<'a>> {
+        let last = self.timed.when.events + EVENTS_MAX;
+        let course = follow(self.timeline, self.timed.when.events + 1, last);
+        let open = OwnAction::under_way(self.progress(service.state == ServiceState::Blocked));
+        let Some(course) = course else {
+            return (self.timeline.current_instant().events <= last).then_some(open);
+        };
+        self.end_of_course(&course).or(Some(Followed { step: self.sentence, ..open }))
     }
 
-    if let Some(outcome) = course.as_ref().and_then(|course| course.outcome) {
-        return Some(OwnAction::told(t!("Your request:"), outcome));
-    }
-    if let Some(end) = ended_by {
-        return Some(OwnAction::unknown(end));
+    /// Describes a request that still waits in front of a paused node, or was lost with it.
+    fn not_yet_taken(&self, node: NodeId) -> Option<OwnAction<'a>> {
+        let is_pruned = self.timeline.trace().events.first_kept_index() as u64 > self.timed.when.events;
+        if is_pruned {
+            return None;
+        }
+        let is_paused = self.timeline.frame().nodes[node.index()].health == Health::Paused;
+        let waiting = Followed { requester: Some(node), ..OwnAction::under_way(self.progress(true)) };
+        self.interruption(node, None).or(is_paused.then_some(waiting))
     }
 
-    let start = operation.map_or(first, |operation| operation.events.0);
-    let trail = Trail::new(timeline, is_awaited.then_some(node), start, now);
-    let messages = trail.messages(timeline);
-    if !is_awaited && course.is_none() && messages.is_empty() {
-        return end_of_trail(timeline, &trail.lines).or_else(|| Some(OwnAction::unknown(first)));
+    fn title(&self, node: NodeId) -> &str {
+        &self.timeline.current_branch().titles[node.index()]
     }
-    let own_sentence = sentence.filter(|it| trail.lines.iter().any(|told| std::ptr::eq(*told, *it)));
-    let is_fault = sentence.is_some_and(|it| it.event.is_none());
-    let latest_step = trail.lines.last().copied().filter(|told| !is_fault && is_still_true(timeline, told));
-    let is_unserved = service.state == ServiceState::Blocked || service.unserved.contains(node);
-    let is_queued = is_awaited && operation.is_none();
-    Some(OwnAction {
-        fate: Fate::UnderWay,
-        headline: open_headline(
-            &timeline.current_branch().titles[node.index()],
-            is_queued,
-            is_unserved && messages.is_empty(),
-        ),
-        outcome: None,
-        step: own_sentence.or(latest_step),
-        requester: Some(node),
-        messages,
-        ended_by: u64::MAX,
-    })
-}
 
-fn open_headline(node: &str, is_queued: bool, is_held_up: bool) -> String {
-    if is_queued {
-        t!("Your request is waiting for its turn at {node}.", node)
-    } else if is_held_up {
-        t!("Your request at {node} is held up.", node)
-    } else {
-        t!("Your request at {node} is under way.", node)
+    /// Returns the sentence if it is about the request, or else the request's latest line that is still true.
+    fn step(&self, trail: &Trail<'a>) -> Option<&'a StoryRecord> {
+        let own_sentence = self.sentence.filter(|it| trail.lines.iter().any(|told| std::ptr::eq(*told, *it)));
+        let is_fault = self.sentence.is_some_and(|it| it.event.is_none());
+        let latest = trail.lines.last().copied();
+        own_sentence.or_else(|| latest.filter(|told| !is_fault && is_still_true(self.timeline, told)))
     }
-}
 
-/// Reports the `crash` of the requester, for as long as the reader does nothing but crash other nodes.
-fn interrupted<'a>(timeline: &Timeline, crash: &TimedInput) -> OwnAction<'a> {
-    let actions = timeline.applied_inputs().iter().rev().filter(|timed| !is_work(timed));
-    let mut later = actions.take_while(|timed| *timed != crash);
-    let is_current = later.all(|timed| matches!(timed.input, Input::Crash(_)));
-    let ended_by = if is_current { u64::MAX } else { crash.when.events };
-    OwnAction::ended(Fate::Unknown, t!("A crash has interrupted your request."), None, ended_by)
-}
+    fn progress(&self, is_held_up: bool) -> String {
+        if is_held_up {
+            t!("Your request “{request}” is held up.", request = self.name)
+        } else {
+            t!("Your request “{request}” is under way.", request = self.name)
+        }
+    }
 
-/// Tells how far the messages of a request have got, once none of them is in flight.
-fn end_of_trail<'a>(timeline: &Timeline, lines: &[&'a StoryRecord]) -> Option<OwnAction<'a>> {
-    let outcome = *lines.iter().rfind(|told| told.line.milestone.is_some()).or(lines.last())?;
-    let mut nodes = (0..timeline.world().node_names().len()).map(NodeId::from);
-    let is_everywhere = nodes.all(|node| lines.iter().any(|told| told.node == Some(node)));
-    let headline =
-        if is_everywhere { t!("Your request has reached every node.") } else { t!("Your request:") };
-    Some(OwnAction::told(headline, outcome))
+    fn verdict(&self, fate: Fate, outcome: Option<&'a StoryRecord>, ended_by: u64) -> OwnAction<'a> {
+        let request = &self.name;
+        let headline = match fate {
+            Fate::Succeeded => t!("Your request “{request}” succeeded.", request),
+            Fate::Failed => t!("Your request “{request}” failed.", request),
+            Fate::Told => t!("Your request “{request}”:", request),
+            Fate::UnderWay | Fate::Unknown => {
+                t!("The outcome of your request “{request}” is unknown.", request)
+            }
+        };
+        OwnAction::new(fate, headline, outcome, ended_by)
+    }
+
+    /// Reports a crash of the `requester` before event `end`, for as long as the reader does nothing but crash other
+    /// nodes.
+    fn interruption(&self, requester: NodeId, end: Option<u64>) -> Option<OwnAction<'a>> {
+        let mut later = self.timeline.applied_inputs()[self.place..].iter();
+        let crash = later
+            .find(|it| matches!(it.input, Input::Crash(node) | Input::Wipe(node) if node == requester))?;
+        let is_current = later.all(|timed| is_work(timed) || matches!(timed.input, Input::Crash(_)));
+        let ended_by = if is_current { u64::MAX } else { crash.when.events };
+        let headline = t!("A crash has interrupted your request “{request}”.", request = self.name);
+        end.is_none_or(|end| crash.when.events < end)
+            .then(|| OwnAction::new(Fate::Unknown, headline, None, ended_by))
+    }
+
+    fn end_of_course(&self, course: &Course<'a>) -> Option<OwnAction<'a>> {
+        let ended_by = course.ended_by?;
+        if course.is_superseded {
+            let headline = t!("Your request “{request}” was superseded by a later one.", request = self.name);
+            return Some(OwnAction::new(Fate::Unknown, headline, None, ended_by));
+        }
+        let fate = if course.outcome.is_some() { Fate::Told } else { Fate::Unknown };
+        Some(self.verdict(fate, course.outcome, ended_by))
+    }
+
+    /// Tells how far the request's messages have got, once none of them is in flight.
+    fn end_of_trail(&self, lines: &[&'a StoryRecord]) -> Option<OwnAction<'a>> {
+        let outcome = *lines.iter().rfind(|told| told.line.milestone.is_some()).or(lines.last())?;
+        let mut nodes = (0..self.timeline.world().node_names().len()).map(NodeId::from);
+        if nodes.all(|node| lines.iter().any(|told| told.node == Some(node))) {
+            let headline = t!("Your request “{request}” has reached every node.", request = self.name);
+            return Some(OwnAction::told(headline, outcome));
+        }
+        Some(self.verdict(Fate::Told, Some(outcome), outcome.when.events))
+    }
 }
 
 /// Iterates over the operations that began in event `first` or soon afterwards.
@@ -311,18 +383,6 @@ fn last_word<'a>(timeline: &'a Timeline, operation: &Operation) -> Option<&'a St
     lines.iter().rfind(|told| told.line.milestone.is_some()).or(lines.first()).copied()
 }
 
-/// In some labs, the main button changes a setting, and the lab then runs again.
-fn is_set_by_main_button(timeline: &Timeline, key: &str) -> bool {
-    let start = timeline.current_branch().snapshots.all().first();
-    let work = start.and_then(|snapshot| snapshot.world.work());
-    work.is_some_and(|work| matches!(&work.input, Input::Set { key: own, .. } if own == key))
-}
-
-fn after_setting(timeline: &Timeline, when: When) -> Option<OwnAction<'_>> {
-    let course = follow(timeline, when.events + 1, when.events + EVENTS_MAX)?;
-    Some(OwnAction::told(t!("After your change:"), course.outcome?))
-}
-
 /// Returns the first operation to end among those that were overdue at the `repair`.
 fn overdue_operation(timeline: &Timeline, repair: When) -> Option<OwnAction<'_>> {
     let usual = USUAL_DELAYS * timeline.world().network_config().delay_max;
@@ -331,10 +391,10 @@ fn overdue_operation(timeline: &Timeline, repair: When) -> Option<OwnAction<'_>>
     let fate = Fate::of(ended);
     let headline = match fate {
         Fate::Succeeded => t!("After your repair, a waiting request succeeded."),
-        Fate::Failed => t!("After your repair, a waiting request failed."),
-        _ => t!("After your repair, a waiting request was given up."),
+        Fate::Failed => t!("A request from before your repair failed."),
+        _ => t!("A request from before your repair was given up."),
     };
-    Some(OwnAction::ended(fate, headline, last_word(timeline, ended), ended.events.1))
+    Some(OwnAction::new(fate, headline.to_owned(), last_word(timeline, ended), ended.events.1))
 }
 
 /// Follows the node that had the last milestone before the first of `repairs`, such as a bank that was blocked.
@@ -360,5 +420,5 @@ fn blocked_node(timeline: &Timeline, (first, latest): (When, When)) -> Option<Ow
         told.node == symptom.node && told.line.id != symptom.line.id && is_sequel
     });
     let outcome = if has_item { lines.last() } else { lines.first() };
-    Some(OwnAction::told(t!("After your repair:"), outcome.copied()?))
+    Some(OwnAction::told(t!("After your repair:").to_owned(), outcome.copied()?))
 }

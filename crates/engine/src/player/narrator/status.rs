@@ -5,8 +5,8 @@ use crate::player::input_kinds::is_work;
 use crate::player::pace::Pace;
 use crate::player::slices::timed;
 use crate::player::timeline::Timeline;
-use crate::status::{ViolationSummary, service_status, service_status_without_remedy};
-use netsplit_sim::{Frame, Status, TimedInput, When};
+use crate::status::{ViolationSummary, service_status_with_remedy_if};
+use netsplit_sim::{Frame, ServiceState, Status, TimedInput, When};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -17,6 +17,8 @@ const COSTLY_UPDATE_SECONDS: f64 = 0.4;
 const SMALL_CLUSTER_MAX: usize = 12;
 /// If neither the story nor a node's role has changed, an update waits this many times as long.
 const UNEVENTFUL_FACTOR: f64 = 4.0;
+/// Each update that changes nothing doubles the waits, up to this factor. A milestone or a new role ends them.
+const BACKOFF_MAX: f64 = 4.0;
 /// After a slow forecast, the next one waits this many times as long as it took, which keeps the picture moving.
 const REST_FACTOR: f64 = 10.0;
 
@@ -96,18 +98,25 @@ struct Entry {
     frame: Rc<Frame>,
     age_seconds: f64,
     cost_seconds: f64,
+    /// See [`BACKOFF_MAX`].
+    backoff: f64,
 }
 
 impl Entry {
     /// The search for a remedy is the slowest part, so an outage keeps that of the `previous` entry while it lasts.
     fn new(timeline: &Timeline, titles: &[String], previous: Option<Entry>) -> Self {
-        let (without_remedy, cost_seconds) =
-            timed(|| Rc::new(service_status_without_remedy(timeline.world())));
-        let service = match previous {
-            Some(previous) if previous.without_remedy == without_remedy => previous.report.service.clone(),
-            _ if without_remedy.state.is_outage() => Rc::new(service_status(timeline.world())),
-            _ => without_remedy.clone(),
+        let mut outage = None;
+        let mut is_new = |status: &Status| {
+            outage = Some(status.clone());
+            previous.as_ref().is_none_or(|previous| *previous.without_remedy != *status)
         };
+        let (status, cost_seconds) =
+            timed(|| Rc::new(service_status_with_remedy_if(timeline.world(), &mut is_new)));
+        let without_remedy = outage.map_or_else(|| status.clone(), Rc::new);
+        let unchanged = previous.filter(|previous| previous.without_remedy == without_remedy);
+        let service = unchanged.as_ref().map_or(status, |previous| previous.report.service.clone());
+        let is_about_to_change = matches!(service.state, ServiceState::Recovering | ServiceState::Unknown);
+        let steady = unchanged.filter(|_| !is_about_to_change);
         Entry {
             report: Rc::new(StatusReport::new(timeline, titles, service)),
             without_remedy,
@@ -119,6 +128,7 @@ impl Entry {
             frame: timeline.frame().clone(),
             age_seconds: 0.0,
             cost_seconds,
+            backoff: steady.map_or(1.0, |previous| BACKOFF_MAX.min(2.0 * previous.backoff)),
         }
     }
 
@@ -149,12 +159,18 @@ impl Entry {
         // Not every owner of a player reports real time, but the speed gives an estimate.
         let played = if speed > 0.0 { now.at.abs_diff(self.when.at) as f64 / 1e6 / speed } else { 0.0 };
         let age = self.age_seconds.max(played);
-        let is_due = age >= UNEVENTFUL_FACTOR * interval || age >= interval && self.has_missed_news(timeline);
+        let wait = self.backoff * interval;
+        let has_new_lines = self.story_lines != timeline.story_line_count_at_playhead();
+        let is_due = age >= UNEVENTFUL_FACTOR * wait
+            || age >= wait && has_new_lines
+            || age >= interval && self.has_missed_news(timeline);
         is_due && age >= REST_FACTOR * self.cost_seconds
     }
 
     fn has_missed_news(&self, timeline: &Timeline) -> bool {
-        self.story_lines != timeline.story_line_count_at_playhead()
+        let mut lines =
+            timeline.trace().story_lines(self.story_lines..timeline.story_line_count_at_playhead());
+        lines.any(|(_, told)| told.line.milestone.is_some())
             || self.frame.nodes.iter().zip(&timeline.frame().nodes).any(|(old, new)| old.glyph != new.glyph)
     }
 }
