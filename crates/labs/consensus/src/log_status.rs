@@ -112,7 +112,8 @@ fn lead<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> String {
 fn available<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> Description {
     let members = P::members(world);
     // No count of members would acknowledge the crash of a client or a spare.
-    let absence = outages(world, world.ids().filter(|node| !members.contains(*node)));
+    let is_outsider_down = world.ids().any(|node| !members.contains(node) && !is_responsive(world, node));
+    let absence = if is_outsider_down { outages(world, world.ids()) } else { String::new() };
     let margin = margin(world, leader).filter(|_| absence.is_empty());
     let remark = match margin.as_ref().map(|margin| margin.crashes) {
         None => absence,

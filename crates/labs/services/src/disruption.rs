@@ -1,7 +1,7 @@
 //! What the statuses of the shop's labs have in common.
 
 use netsplit_kit::reach::is_responsive;
-use netsplit_kit::status_words::outages;
+use netsplit_kit::status_words::{outages, partition};
 use netsplit_sim::{
     Attempt, LiveContext, Micros, Need, NodeId, NodeSet, Observation, Outcome, Progress, ProtocolView,
     SideNote, sentences,
@@ -49,10 +49,11 @@ fn slow_delay<P: ProtocolView>(world: &LiveContext<P>, from: NodeId, to: NodeId)
 
 /// Puts the faults in front of `why`. Without a `why`, or room for it, the general sentence takes over.
 pub fn reason<P: ProtocolView>(world: &LiveContext<P>, why: &str) -> String {
-    let partition = if world.network.cuts.is_empty() { "" } else { t!("The network is partitioned.") };
-    let reason = sentences(&[&outages(world, world.ids()), partition, why]);
-    let fits = reason == why || reason.chars().count() <= REASON_LENGTH_MAX;
-    if fits && !why.is_empty() { reason } else { String::new() }
+    let brief = if world.network.cuts.is_empty() { "" } else { t!("The network is partitioned.") };
+    let down = outages(world, world.ids());
+    let reasons = [&*partition(world), brief].map(|partition| sentences(&[&down, partition, why]));
+    let fits = |reason: &String| reason == why || reason.chars().count() <= REASON_LENGTH_MAX;
+    reasons.into_iter().find(fits).filter(|_| !why.is_empty()).unwrap_or_default()
 }
 
 /// Captions the sides that have running users, by whether they are served.

@@ -1,9 +1,8 @@
 //! What the statuses of all these labs have in common.
 
 use netsplit_kit::reach::is_responsive;
-use netsplit_kit::status_words::outages;
+use netsplit_kit::status_words::{outages, partition};
 use netsplit_sim::{Description, LiveContext, Micros, Need, NodeId, ProtocolView, sentences};
-use netsplit_text::t;
 
 /// Gives each of the `users` that can work its own part, and with it its own copy of the world. Their transactions
 /// would otherwise conflict, and an abort would pass for the effect of a fault.
@@ -22,7 +21,7 @@ pub fn is_held_up<P: ProtocolView>(world: &LiveContext<P>, began: Micros, usual:
 /// Names the faults, and then `why`. Without that, or if two remedies leave no room, the general sentence takes over.
 pub fn because<P: ProtocolView>(world: &LiveContext<P>, headline: &str, why: &str) -> Description {
     let down = outages(world, world.ids());
-    let partition = if world.network.cuts.is_empty() { "" } else { t!("The network is partitioned.") };
+    let partition = partition(world);
     let is_left_out = why.is_empty() || !down.is_empty() && !partition.is_empty();
-    Description::new(headline, if is_left_out { String::new() } else { sentences(&[&down, partition, why]) })
+    Description::new(headline, if is_left_out { String::new() } else { sentences(&[&down, &partition, why]) })
 }

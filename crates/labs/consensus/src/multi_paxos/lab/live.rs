@@ -21,6 +21,7 @@ fn resizing(world: &LiveContext<MultiPaxos>) -> Resizing {
         members.iter().filter(|member| Some(*member) != leader).max_by_key(|member| !world.is_up(*member));
     Resizing {
         setting: "servers",
+        spares: Some("spares"),
         join: spare.and_then(|spare| change_to(members.with(spare))),
         leave: follower.and_then(|follower| change_to(members.without(follower))),
     }

@@ -89,6 +89,7 @@ fn resizing(world: &World) -> Resizing {
     let follower = members.iter().filter(|member| Some(*member) != leader).last();
     Resizing {
         setting: "servers",
+        spares: Some("spares"),
         join: change("add-server", spare),
         leave: change("remove-server", follower),
     }

@@ -18,7 +18,8 @@ const BACKLOG_MAX: usize = 3;
 pub const LIVE: Live<Messaging> = Live {
     service: Some(SERVICE),
     work: |world| {
-        world.is_up(SHOP).then(|| Work { label: t!("Order a lamp").to_owned(), input: next_order(world) })
+        let label = t!("Place order {serial}", serial = world.node(SHOP).disk.last_serial() + 1);
+        world.is_up(SHOP).then(|| Work { label, input: next_order(world) })
     },
     endings: &[Ending::new(&["messaging.takes"], &["packed", "shipped", "set aside", "lost"]).naming(&[1])],
     // The packers are busy nine tenths of the time, so a crash usually interrupts an order.

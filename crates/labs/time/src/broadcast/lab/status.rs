@@ -5,7 +5,7 @@ use super::live::World;
 use crate::broadcast::link::ROUND;
 use crate::broadcast::{Node, Order, Post, PostId};
 use netsplit_kit::reach::{can_talk, delivers, is_responsive};
-use netsplit_kit::status_words::outages;
+use netsplit_kit::status_words::{outages, partition};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Description, Need, NodeId, NodeSet, Observation, Progress, Request, Service, SideNote, Timing,
@@ -142,9 +142,9 @@ fn interrupted(world: &World, observation: &Observation) -> Description {
     let is_stuck = observation.met.is_empty();
     let headline =
         if is_stuck { t!("The chat is stuck.") } else { t!("Not every member gets every message.") };
-    let is_cut_unnamed = obstacle == dependency(world) && !world.network.cuts.is_empty();
-    let cut = if is_cut_unnamed { t!("The network is partitioned.") } else { "" };
-    let reason = if obstacle.is_empty() { String::new() } else { sentences(&[&down, cut, obstacle]) };
+    let is_cut_unnamed = obstacle == dependency(world);
+    let cut = if is_cut_unnamed { partition(world) } else { String::new() };
+    let reason = if obstacle.is_empty() { String::new() } else { sentences(&[&down, &cut, obstacle]) };
     Description { evidence: obstacle.to_owned(), ..Description::new(headline, reason) }
 }
 

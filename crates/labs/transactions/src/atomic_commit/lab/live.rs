@@ -4,8 +4,8 @@ use super::processes::{
     World, banks, coordinators, doubt, has_majority, reached_banks, round_trip, transfer, undecided,
 };
 use super::status::SERVICE;
-use crate::atomic_commit::Commit;
 use crate::atomic_commit::client::FIRST_TRANSFER;
+use crate::atomic_commit::{Commit, Tx};
 use netsplit_sim::{Health, Input, Live, MS, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
 use std::cmp::Reverse;
@@ -52,8 +52,11 @@ fn next_pair(world: &World) -> [NodeId; 2] {
 fn next_transfer(world: &World, coordinator: NodeId, wanted: u64) -> Work {
     let [from, to] = next_pair(world);
     let amount = wanted.min(world.node(from).disk.balance.max(2) as u64 / 2);
+    // The cards and the story know a transfer only by its name.
+    let tx = Tx { coordinator, number: world.node(coordinator).disk.begun + 1 };
     Work {
-        label: t!("Transfer €{amount}", amount), input: transfer(world, coordinator, from, &[to], amount)
+        label: t!("Transfer €{amount} ({tx})", amount, tx),
+        input: transfer(world, coordinator, from, &[to], amount),
     }
 }
 
