@@ -63,7 +63,8 @@ pub fn is_out_of_step<P: Replicated>(world: &LiveContext<P>) -> bool {
 /// repair counts only if it has no route, because new updates are in flight all the time.
 fn behind<P: Replicated>(world: &LiveContext<P>) -> NodeSet {
     let overdue = world.now.saturating_sub(world.network.config.delay_max);
-    let old = overdue.min(world.last_change_at.unwrap_or(0));
+    // A route can take two hops, as it does through a sequencer.
+    let old = overdue.saturating_sub(world.network.config.delay_max).min(world.last_change_at.unwrap_or(0));
     let working = working_replicas(world);
     let lags = |node: NodeId, other: NodeId| {
         let has_route = working.iter().any(|via| delivers(world, other, via) && delivers(world, via, node));

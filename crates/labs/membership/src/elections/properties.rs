@@ -26,12 +26,21 @@ pub struct Monitors {
     is_repeating: bool,
     /// Whether the highest running process was waiting for a crashed one after the previous event.
     was_waiting_in_vain: bool,
-    /// Each process's state after its latest event, and when it last restarted, in µs.
-    processes: SortedMap<NodeId, (Option<Process>, Option<Micros>)>,
+    processes: SortedMap<NodeId, History>,
     /// Why a Bully process has overlooked a higher one, if no late or lost answer is to blame.
     oversight: Option<StoryLine>,
     /// A running process that doesn't regard the highest one as the leader, and the highest one.
     dissent: Option<(NodeId, NodeId)>,
+}
+
+/// What the monitors remember about one process. Times are in µs.
+#[derive(Clone, Copy, Debug, Default)]
+struct History {
+    /// The state after its latest event.
+    state: Option<Process>,
+    restarted_at: Option<Micros>,
+    /// When it last became a candidate.
+    challenged_at: Micros,
 }
 
 /// Returns the processes that haven't crashed, highest first. A paused process counts, because it is only slow.
@@ -164,11 +173,15 @@ impl Properties for Process {
 impl Monitors {
     /// Records a process's new state, and returns its previous one.
     fn note_state(&mut self, seen: &MonitorContext<Process>) -> Option<Process> {
-        let (state, restarted) = self.processes.get_or_insert_default(seen.node);
-        if state.is_none() && seen.faults.crashed.contains(seen.node) {
-            *restarted = Some(seen.when.at);
+        let history = self.processes.get_or_insert_default(seen.node);
+        let state = seen.nodes[seen.node.index()].state;
+        if history.state.is_none() && seen.faults.crashed.contains(seen.node) {
+            history.restarted_at = Some(seen.when.at);
         }
-        std::mem::replace(state, seen.nodes[seen.node.index()].state)
+        if state == Some(Process::Candidate) && history.state != state {
+            history.challenged_at = seen.when.at;
+        }
+        std::mem::replace(&mut history.state, state)
     }
 
     /// Clears the arrows when an election begins. Once the winner keeps being challenged, the same messages take the
@@ -192,9 +205,9 @@ impl Monitors {
         highest: NodeId,
         seen: &MonitorContext<Process>,
     ) {
-        let restarted = self.processes.get(&highest).and_then(|(_, restarted)| *restarted);
-        // On the slowest possible clock, an election takes twice the timeout.
-        let sentence = if restarted.is_some_and(|at| seen.when.at <= at + 2 * seen.config.timeout) {
+        let history = |process: NodeId| self.processes.get(&process).copied().unwrap_or_default();
+        let has_restarted_since = history(highest).restarted_at >= Some(history(seen.node).challenged_at);
+        let sentence = if before == Some(Process::Candidate) && has_restarted_since {
             &story::UNNOTICED_RESTART
         } else if before == Some(Process::Follower(highest)) {
             &story::FALSE_SUSPICION

@@ -12,7 +12,7 @@ netsplit_sim::story! {
     IS_DONE "mapreduce.is-done" "Every reduce task is completed, so the {0} ends the job. It took {1}." => "counted" => "job done";
     CANCELS "mapreduce.cancels" "{0} abandons its task, because that job is over." => "task cancelled";
     LOST_FILES "mapreduce.lost-files" "The {0} treats {1} as failed. The output of map task {2} was on that worker's disk, so the task has to be executed again." => "mapped again" => "re-execution";
-    LOST_WORKER "mapreduce.lost-worker" "The {0} treats {1} as failed, so the task that it was working on has to be reassigned." => "given to another" => "task reassigned";
+    LOST_WORKER "mapreduce.lost-worker" "The {0} treats {1} as failed, so that worker's task has to be reassigned." => "given to another" => "task reassigned";
     RESTART_LOST_FILES "mapreduce.restart-lost-files" "The {0} learns that {1} has restarted and lost the output of map task {2}, so the task has to be executed again." => "mapped again" => "re-execution";
     RESTART_LOST_TASK "mapreduce.restart-lost-task" "The {0} learns that {1} has restarted and forgotten its task, so that task has to be assigned again." => "given to another" => "task reassigned";
     BACKUP "mapreduce.backup" "{2} is taking unusually long, so the {0} gives {1} the same task as a backup." => "backup task";

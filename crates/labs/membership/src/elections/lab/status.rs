@@ -126,6 +126,15 @@ fn outcome(world: &World, top: NodeId) -> String {
 }
 
 fn census(world: &World, top: NodeId) -> String {
+    if let [old, .., last] = leaders(world)[..]
+        && last == top
+    {
+        return t!(
+            "{old} still acts as a leader too, but {node} has the highest number.",
+            old = world.title(old),
+            node = world.title(top)
+        );
+    }
     tn!(
         world.running(()).count() as u64,
         "{n} of {all} processes is running, but {node} doesn't need a majority.",

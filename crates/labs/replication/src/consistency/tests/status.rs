@@ -3,7 +3,7 @@
 use crate::outside::replication::{ask_for_replication, is_site_deserted, stay_apart};
 use crate::status::{
     Experience, StatusTrial, after_scene, apply, ask_every_client, assert_diverges_and_converges,
-    assert_status, running, work_for,
+    assert_status, run_for, running, work_for,
 };
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_replication::consistency::{Promise, param};
@@ -79,4 +79,15 @@ fn a_waiting_write_is_named_as_the_reason_why_local_reads_stop() {
     }
     let status = world.status().unwrap();
     assert!(status.text().contains("Reads queue up behind them."), "{status:?}");
+}
+
+#[test]
+fn a_write_in_flight_is_no_sign_of_a_recovery() {
+    for ms in (0..80).step_by(7) {
+        let world = &mut *after_scene("consistency", "old-answer");
+        apply(world, &run_command(NodeId(5), "write", &[("key", "x"), ("value", "9")]));
+        run_for(world, ms * MS);
+        apply(world, &kill(NodeId(3)));
+        assert_status(world, Working, "Available.");
+    }
 }

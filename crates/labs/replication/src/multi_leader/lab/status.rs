@@ -71,7 +71,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
 /// A failover ends by itself, so it mustn't hide replicas that stay apart.
 fn trouble(world: &World, observation: &Observation) -> Option<Description> {
     if !refused(observation).is_empty() {
-        return Some(Description::new(availability(world, observation), ""));
+        // The general sentence would name only the one leader that the remedy restarts.
+        let reason = if working_replicas(world).is_empty() { t!("No leader can answer.") } else { "" };
+        return Some(Description::new(availability(world, observation), reason));
     }
     if world.config.links == Topology::Ring && is_leader_missing(world) && !observation.unmet.is_empty() {
         return Some(Description::new(t!("Available, but diverging."), t!("The ring is broken.")));

@@ -264,7 +264,8 @@ fn map_output(world: &World, node: NodeId) -> Vec<Cell> {
     let config = world.config;
     let job = job(world);
     let files = worker(world, node).into_iter().flat_map(|worker| &worker.files);
-    let files: Vec<_> = files.filter(|((id, ..), _)| job.is_none_or(|job| job.id == *id)).collect();
+    // The job's number is on the master's disk, so an earlier job's files stay hidden while the master is down.
+    let files: Vec<_> = files.filter(|((id, ..), _)| *id == world.node(MASTER).disk.jobs).collect();
 
     let mut cells = Vec::new();
     for of_split in files.chunk_by(|((_, a, _), _), ((_, b, _), _)| a == b) {

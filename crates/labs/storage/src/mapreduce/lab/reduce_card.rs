@@ -41,7 +41,8 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
     let more = rows.len().saturating_sub(room) as u64;
 
     let fault = match task.worker {
-        _ if job.is_none() => Some(t!("no master to report to")),
+        _ if job.is_none() && reducer.is_some() => Some(t!("no master to report to")),
+        _ if job.is_none() && shuffled.is_some() => Some(t!("lost with the master")),
         Some(node) if !is_done && worker(world, node).is_none() => Some(t!("its worker crashed")),
         Some(node) if !is_done && world.network.blocks(node, MASTER) => Some(t!("its worker is cut off")),
         _ => None,
@@ -82,7 +83,7 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
 
 /// Finds the worker that is executing the task. If there are two, prefers the one that the master chose first.
 fn reducer(world: &World, part: u32, task: &Task) -> Option<Reducer> {
-    let is_current = |id: u32| job(world).is_none_or(|job| job.id == id);
+    let is_current = |id: u32| id == world.node(MASTER).disk.jobs;
     let reducer = |node| match &worker(world, node)?.activity {
         Activity::Reduce { job, task, files, got } if *task == part && is_current(*job) => {
             let fetched = got.iter().map(|(split, _)| *split).collect();

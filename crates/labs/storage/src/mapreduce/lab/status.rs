@@ -69,7 +69,12 @@ fn describe(world: &World, observation: &Observation) -> Description {
         (Finished, _) => because(world, done, t!("The master has the result of every reduce task.")),
         (Working, Some(job)) => because(world, t!("The job is running."), &division(world, job)),
         (Recovering | Partial, Some(job)) => {
-            because(world, t!("The job will still finish."), setback(world, job).unwrap_or_default())
+            let headline = if world.monitors.has_earlier_result(job.id) {
+                t!("A new job is running, and will finish.")
+            } else {
+                t!("The job will still finish.")
+            };
+            because(world, headline, setback(world, job).unwrap_or_default())
         }
         (Blocked, Some(job)) if !observation.is_network_to_blame() => {
             Description::new(t!("The job is stuck."), obstacle(world, job))
@@ -129,7 +134,7 @@ fn setback(world: &World, job: &Job) -> Option<&'static str> {
     } else if job.maps.iter().chain(&job.reduces).any(is_stranded) {
         Some(t!("An unfinished task will be reassigned."))
     } else {
-        redoing(world).map(|_| t!("Lost map tasks are being re-executed."))
+        redoing(world).map(|_| t!("Lost map tasks have to be re-executed."))
     }
 }
 
