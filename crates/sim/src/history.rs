@@ -39,6 +39,8 @@ pub struct Operation {
 impl Operation {
     /// The name of compare-and-set. If the comparison fails, the outcome is `Ok` and holds a value.
     pub const CAS: &str = "cas";
+    /// The name of the operation that begins a transaction. If it gets no reply, the transaction never runs.
+    pub const BEGIN: &str = "begin";
 
     /// Whether this is a compare-and-set that didn't find the value it expected.
     pub fn is_refused(&self) -> bool {

@@ -33,6 +33,7 @@ pub struct Case {
     pub grace_us: Micros,
     /// The default settings that give the violated property up. They're mentioned, but nobody is to blame for them.
     pub weak_defaults: Option<Cause>,
+    pub has_broken_assumptions: bool,
 }
 
 impl Case {
@@ -55,6 +56,7 @@ impl Case {
             names: player.node_titles().to_vec(),
             grace_us: GRACE_MIN.max(GRACE_DELAYS * player.world().network_config().delay_max),
             weak_defaults: weak_defaults(player, &subject.outcome),
+            has_broken_assumptions: !player.world().broken_assumptions().is_empty(),
             subject,
         }
     }

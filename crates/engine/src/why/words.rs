@@ -108,6 +108,10 @@ fn anyway(case: &Case, blame: &Blame) -> String {
         (Outcome::State(ServiceState::Finished, _), _) if case.is_working() => {
             t!("Although {causes}, the protocol has finished its job.", causes = names_in_words(&faults))
         }
+        _ if case.is_working() && case.has_broken_assumptions => t!(
+            "Although {causes}, the protocol works for now, but that isn't guaranteed.",
+            causes = names_in_words(&faults)
+        ),
         _ if case.is_working() => {
             t!("Although {causes}, the protocol still does its job.", causes = names_in_words(&faults))
         }

@@ -12,8 +12,8 @@ use crate::player::input_kinds::{is_repair, is_work};
 use crate::player::queries::USUAL_DELAYS;
 use crate::player::timeline::Timeline;
 use netsplit_sim::{
-    CommandCall, EventKind, Health, Input, NodeId, Operation, Outcome, ServiceState, Status, StoryRecord,
-    TimedInput, When,
+    CommandCall, EventKind, Health, Input, Micros, NodeId, Operation, Outcome, ServiceState, Status,
+    StoryRecord, TimedInput, When,
 };
 use netsplit_text::t;
 
@@ -49,8 +49,8 @@ impl Fate {
         match operation.ended {
             None => Fate::UnderWay,
             Some((_, Outcome::Ok(_))) if !operation.is_refused() => Fate::Succeeded,
-            Some((_, Outcome::Ok(_) | Outcome::Fail(_))) => Fate::Failed,
-            Some((_, Outcome::Unknown)) => Fate::Unknown,
+            Some((_, Outcome::Unknown)) if operation.f != Operation::BEGIN => Fate::Unknown,
+            Some(_) => Fate::Failed,
         }
     }
 }
@@ -383,14 +383,19 @@ fn last_word<'a>(timeline: &'a Timeline, operation: &Operation) -> Option<&'a St
     lines.iter().rfind(|told| told.line.milestone.is_some()).or(lines.first()).copied()
 }
 
+/// Whether something that began at the time `since` (µs) had taken unusually long by the `repair`.
+fn is_overdue(timeline: &Timeline, since: Micros, repair: When) -> bool {
+    since + USUAL_DELAYS * timeline.world().network_config().delay_max < repair.at
+}
+
 /// Returns the first operation to end among those that were overdue at the `repair`.
 fn overdue_operation(timeline: &Timeline, repair: When) -> Option<OwnAction<'_>> {
-    let usual = USUAL_DELAYS * timeline.world().network_config().delay_max;
-    let overdue = operations_before(timeline, repair.events + 1).filter(|it| it.invoked + usual < repair.at);
+    let overdue =
+        operations_before(timeline, repair.events + 1).filter(|it| is_overdue(timeline, it.invoked, repair));
     let ended = overdue.filter(|it| it.events.1 > repair.events).min_by_key(|it| it.events.1)?;
     let fate = Fate::of(ended);
     let headline = match fate {
-        Fate::Succeeded => t!("After your repair, a waiting request succeeded."),
+        Fate::Succeeded => t!("A request from before your repair succeeded."),
         Fate::Failed => t!("A request from before your repair failed."),
         _ => t!("A request from before your repair was given up."),
     };
@@ -401,9 +406,9 @@ fn overdue_operation(timeline: &Timeline, repair: When) -> Option<OwnAction<'_>>
 fn blocked_node(timeline: &Timeline, (first, latest): (When, When)) -> Option<OwnAction<'_>> {
     let trace = timeline.trace();
     let end = trace.story.first_index_where(|told| told.when.at >= first.at);
-    let earlier = trace.story_lines(end.saturating_sub(RECORDS_SEARCHED)..end).rev().map(|(_, told)| told);
+    let earlier = || trace.story_lines(end.saturating_sub(RECORDS_SEARCHED)..end).map(|(_, told)| told);
     let symptom =
-        earlier.take_while(|told| told.event.is_some()).find(|told| told.line.milestone.is_some())?;
+        earlier().rev().take_while(|told| told.event.is_some()).find(|told| told.line.milestone.is_some())?;
     let has_clients = !timeline.world().client_operations().is_empty();
     let has_item = has_clients && items(symptom).next().is_some();
     let is_reply = operations_before(timeline, first.events + 1).any(|it| Some(it.events.1) == symptom.event);
@@ -412,7 +417,13 @@ fn blocked_node(timeline: &Timeline, (first, latest): (When, When)) -> Option<Ow
         return None;
     }
 
+    // A repair deserves no credit for work that was going well, or was already done.
     let endings = timeline.world().endings();
+    let beginning = earlier().find(|told| share_an_item(symptom, told)).unwrap_or(symptom);
+    if !is_overdue(timeline, beginning.when.at, first) || is_conclusion(endings, &symptom.line) {
+        return None;
+    }
+
     let mut lines = lines_of_events(timeline, latest.events + 1, latest.events + EVENTS_MAX);
     lines.retain(|told| {
         let is_sequel =
