@@ -6,13 +6,14 @@ use crate::generals::{COMMANDER, General};
 use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Recovering, Working};
 use netsplit_sim::{
-    Attempt, Description, Fault, Need, NodeId, NodeSet, Observation, Progress, Request, Service, SideNote,
-    Timing, sentences,
+    Attempt, Condition, Description, Fault, Need, NodeId, NodeSet, Observation, Progress, Request, Service,
+    SideNote, Timing, sentences,
 };
 use netsplit_text::{t, tn};
 
 pub const SERVICE: Service<General> = Service {
     progress,
+    condition,
     restart_first: |world| world.ids().filter(|general| !is_traitor(world, *general)).collect(),
     describe,
     ..Service::new(needs, request, timing)
@@ -60,6 +61,27 @@ fn timing(world: &World) -> Timing {
     Timing { hops: 0, work: (config.pause + (config.traitors + 2) * config.round) * 9 / 8, timeout: 0 }
 }
 
+/// Beyond what the army tolerates, an order is obeyed only by luck: silence happens to mean retreat.
+fn condition(world: &World) -> Condition {
+    if has_lost_contact(world) || has_too_many_faults(world) {
+        Condition::Impaired
+    } else {
+        Condition::Normal
+    }
+}
+
+fn loyal_generals(world: &World) -> impl Iterator<Item = NodeId> {
+    world.ids().filter(|node| world.is_up(*node) && !is_traitor(world, *node))
+}
+
+fn has_lost_contact(world: &World) -> bool {
+    loyal_generals(world).any(|from| loyal_generals(world).any(|to| world.network.blocks(from, to)))
+}
+
+fn has_too_many_faults(world: &World) -> bool {
+    world.config.generals - loyal_generals(world).count() as u64 > tolerated(world)
+}
+
 fn describe(world: &World, observation: &Observation) -> Description {
     let description = if world.is_up(COMMANDER) {
         Description::new(headline(world, observation), reason(world, observation))
@@ -76,9 +98,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
 
 fn headline(world: &World, observation: &Observation) -> String {
     let unserved = observation.unserved();
+    let nodes = names(world, unserved.iter());
     let is_guaranteed = weakness(world).is_none() && world.network.config.loss == 0;
     let text = match (observation.state, is_traitor(world, COMMANDER), world.config.order) {
-        (Working, ..) if !is_guaranteed => t!("Loyal lieutenants agree, but it isn't guaranteed."),
+        (Working, ..) if !is_guaranteed => t!("Loyal lieutenants will agree, but it isn't guaranteed."),
         (Working, true, _) => t!("The loyal lieutenants agree despite a traitor in command."),
         (Working, false, Order::Attack) => t!("Every loyal lieutenant will obey an order to attack."),
         (Working, false, Order::Retreat) => t!("Every loyal lieutenant will obey an order to retreat."),
@@ -86,8 +109,10 @@ fn headline(world: &World, observation: &Observation) -> String {
         _ if needs(world).is_empty() => t!("No loyal lieutenant is left."),
         _ if unserved.is_empty() => t!("Agreement isn't guaranteed."),
         (_, true, _) => t!("The loyal lieutenants will disagree."),
-        (Blocked, ..) => t!("No loyal lieutenant will obey the next order."),
-        _ => return t!("{nodes} won't obey the next order.", nodes = names(world, unserved.iter())),
+        (Blocked, _, Order::Attack) => t!("No loyal lieutenant will obey an order to attack."),
+        (Blocked, _, Order::Retreat) => t!("No loyal lieutenant will obey an order to retreat."),
+        (.., Order::Attack) => return t!("{nodes} won't obey an order to attack.", nodes),
+        (.., Order::Retreat) => return t!("{nodes} won't obey an order to retreat.", nodes),
     };
     text.to_owned()
 }
@@ -118,10 +143,9 @@ fn evidence(world: &World) -> String {
 fn weakness(world: &World) -> Option<String> {
     let config = world.config;
     let network = &world.network.config;
-    let loyal = || world.ids().filter(|node| world.is_up(*node) && !is_traitor(world, *node));
-    let reason = if loyal().any(|from| loyal().any(|to| world.network.blocks(from, to))) {
-        t!("Loyal generals have lost contact.")
-    } else if config.generals - loyal().count() as u64 > tolerated(world) {
+    let reason = if has_lost_contact(world) {
+        t!("Loyal generals have lost contact, and the default is to retreat.")
+    } else if has_too_many_faults(world) {
         return Some(census(world));
     } else if world.slowest_delay() >= config.round {
         t!("Messages can arrive after their round has ended.")

@@ -3,9 +3,9 @@
 use crate::status::{Experience, StatusTrial, after_scene, all_running, apply, assert_status, work_for};
 use netsplit_consensus::generals::parameters::Order;
 use netsplit_consensus::generals::{Traitor, param};
-use netsplit_kit::script::{cut, drift, kill, restart, run_command};
+use netsplit_kit::script::{cut, drift, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{MS, Micros, NodeId, NodeSet, Part, Sim};
+use netsplit_sim::{Health, MS, Micros, NodeId, NodeSet, Part, Sim};
 
 /// Returns what the card of each running general says.
 fn cards(world: &dyn Sim) -> Vec<(NodeId, String)> {
@@ -25,9 +25,23 @@ fn has_decided(text: &str) -> bool {
     matches!(text, "attacks" | "retreats")
 }
 
+/// Whether the paper's theorems don't apply: too many generals are faulty, or a cut separates two loyal ones.
+fn is_beyond_the_theorems(world: &dyn Sim) -> bool {
+    let frame = world.frame();
+    let loyal =
+        || frame.nodes.iter().filter(|it| it.health == Health::Up && it.fault.is_none()).map(|it| it.id);
+    let all = frame.nodes.len();
+    let faulty = all - loyal().count();
+    let m = world.setting("traitors").expect("the lab has this setting") as usize;
+    let is_outnumbered = faulty > 0 && world.setting("signed") == Some(0) && all <= 2 * faulty + m;
+    let is_cut = |from, to| frame.cuts.iter().any(|cut| cut.blocks(from, to));
+    faulty > m || is_outnumbered || loyal().any(|from| loyal().any(|to| is_cut(from, to)))
+}
+
 /// Watches the cards for a new decision that follows the order, or that all share under a traitor.
 fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
     let order = if param::order.is(Order::Attack).holds_in(world) { "attacks" } else { "retreats" };
+    let was_impaired = is_beyond_the_theorems(world);
     let mut have_begun = NodeSet::default();
     let mut served = NodeSet::default();
     let mut loyal = Vec::new();
@@ -51,7 +65,8 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         }
         work_for(world, LOOK_INTERVAL);
     }
-    Experience::of(loyal.into_iter().map(|(node, _)| node), |node| served.contains(*node))
+    let lieutenants = loyal.into_iter().map(|(node, _)| node);
+    Experience { was_impaired, ..Experience::of(lieutenants, |node| served.contains(*node)) }
 }
 
 pub static TRIAL: StatusTrial = StatusTrial {
@@ -89,6 +104,15 @@ fn correcting_a_clock_gets_the_rounds_back_in_step() {
         work_for(world, 2_000 * MS);
         assert_status(world, state, words);
     }
+}
+
+#[test]
+fn a_retreat_that_is_obeyed_by_default_is_no_success() {
+    let world = &mut *after_scene("generals", "traitor-lieutenant");
+    apply(world, &set(param::order.is(Order::Retreat)));
+    apply(world, &kill(NodeId(2)));
+    apply(world, &kill(NodeId(3)));
+    assert_status(world, Partial, "Agreement isn't guaranteed. 2 of 4 generals are down.");
 }
 
 #[test]

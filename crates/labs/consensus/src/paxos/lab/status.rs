@@ -82,7 +82,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     Description {
         headline: headline(world, observation),
         reason: sentences(&[&test.unwrap_or_default(), &reason]),
-        evidence: evidence(world, observation),
+        evidence: sentences(&[&why_final(world, observation), &evidence(world, observation)]),
         margin,
         sides: world.sides().into_iter().map(|side| side_note(world, observation, side)).collect(),
     }
@@ -127,7 +127,9 @@ fn test_proposal(world: &World) -> Option<String> {
     let node = proposers(world).find(|node| is_busy(world, *node))?;
     let value = &*world.node(node).disk.wish;
     let is_rival = *world.monitors.chosen.as_ref()?.v != *value && is_fresh_test(world, value);
-    is_rival.then(|| t!("As a test, {proposer} tries {value}.", proposer = world.title(node), value))
+    is_rival.then(|| {
+        t!("As a test, {proposer} was asked to propose {value}.", proposer = world.title(node), value)
+    })
 }
 
 /// Says why proposals succeed, and how many acceptors they can do without.
@@ -138,7 +140,7 @@ fn reserve(world: &World, observation: &Observation) -> (String, Option<Margin>)
     let all = world.config.acceptors;
     let needed = world.config.quorum_size();
     // The count of acceptors wouldn't acknowledge the crash of a proposer or a learner.
-    let hides_crash = count == all && world.ids().any(|node| !world.is_up(node));
+    let hides_crash = world.config.proposers().chain(world.config.learners()).any(|node| !world.is_up(node));
     if hides_crash || all == 1 || count < needed || reaches.any(|other| other != among) {
         return (String::new(), None);
     }
@@ -186,6 +188,17 @@ fn side_note(world: &World, observation: &Observation, nodes: NodeSet) -> SideNo
         Some(_) => t!("{count} of {all} acceptors: can't choose", count, all),
     };
     SideNote::counting(nodes, is_working, text)
+}
+
+fn why_final(world: &World, observation: &Observation) -> String {
+    let chosen = world.monitors.chosen.as_ref().map(|chosen| &*chosen.v);
+    let Some(value) = chosen.filter(|value| observation.state == Finished && is_safe(world, value)) else {
+        return String::new();
+    };
+    t!(
+        "A majority has accepted {value}. Any two majorities overlap, so every new proposal hears of it.",
+        value
+    )
 }
 
 fn evidence(world: &World, observation: &Observation) -> String {

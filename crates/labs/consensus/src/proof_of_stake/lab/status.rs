@@ -5,10 +5,11 @@ use super::picture::evidence;
 use crate::proof_of_stake::votes::USUAL_LAG;
 use crate::proof_of_stake::{Block, Config, Evidence, Validator};
 use netsplit_kit::reach::is_responsive;
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
-    Condition, Description, FORECAST_EVENTS, Margin, Need, NodeId, NodeSet, Observation, Progress, Request,
-    Service, SideNote, Timing,
+    Condition, Description, FORECAST_EVENTS, Margin, Micros, Need, NodeId, NodeSet, Observation, Progress,
+    Request, Service, SideNote, Timing,
 };
 use netsplit_text::{t, tn};
 
@@ -75,14 +76,29 @@ fn condition(world: &World) -> Condition {
 /// it lags all the time.
 fn has_backlog(world: &World) -> bool {
     let Some(changed_at) = world.last_change_at.filter(|_| is_network_good(world)) else { return false };
-    let height_then = |node| {
+    let checkpoint = height_at(world, changed_at) / world.config.spacing;
+    honest(world).any(|node| world.node(node).disk.finalized.1 + USUAL_LAG < checkpoint)
+}
+
+/// Returns the height of the honest validators' longest chain, without the blocks proposed after `time` µs.
+fn height_at(world: &World, time: Micros) -> u64 {
+    let height = |node| {
         let disk = world.node(node).disk;
-        let old =
-            disk.chain.ancestors(disk.head).find(|entry| entry.block.slot * world.config.slot <= changed_at);
+        let old = disk.chain.ancestors(disk.head).find(|entry| entry.block.slot * world.config.slot <= time);
         old.map_or(0, |entry| entry.block.height)
     };
-    let checkpoint = honest(world).map(height_then).max().unwrap_or(0) / world.config.spacing;
-    honest(world).any(|node| world.node(node).disk.finalized.1 + USUAL_LAG < checkpoint)
+    honest(world).map(height).max().unwrap_or(0)
+}
+
+/// Names the validators that lack a block from before the latest repair. They can't vote on the newest one yet.
+fn stragglers(world: &World) -> Option<String> {
+    let changed_at = world.last_change_at.filter(|_| is_network_good(world))?;
+    let height = height_at(world, changed_at.saturating_sub(2 * world.slowest_delay()));
+    let behind: Vec<NodeId> = honest(world).filter(|node| world.node(*node).disk.height() < height).collect();
+    let count = behind.len() as u64;
+    let nodes = names(world, behind);
+    (count > 0)
+        .then(|| tn!(count, "{nodes} is still missing blocks.", "{nodes} are still missing blocks.", nodes))
 }
 
 /// Some validators, and the tip of their best chain, which determines the stakes.
@@ -160,6 +176,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
             Description::new(t!("Finality has stalled."), census(world, remark))
         }
         Recovering => Description::new(t!("Catching up."), &evidence),
+        Working if let Some(stragglers) = stragglers(world) => {
+            Description::new(t!("Blocks can be finalized."), census(world, &stragglers))
+        }
         Working => finalizing(world, &group),
         _ => Description::default(),
     };

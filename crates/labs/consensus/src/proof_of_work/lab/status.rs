@@ -92,7 +92,9 @@ fn has_diverged(world: &World, miner: NodeId) -> bool {
     let Some(shared) = shared_with_shop(world, miner).filter(|_| is_network_good) else { return false };
     let is_ahead = |node| {
         let tip = world.node(node).disk.last();
-        tip.height > shared.height + 1 || tip.height > shared.height && tip.time + delay < world.now
+        // No fault can have swallowed a block that is newer than the latest change.
+        let was_missed = Some(tip.time) <= world.last_change_at && tip.time + delay < world.now;
+        tip.height > shared.height + 1 || tip.height > shared.height && was_missed
     };
     Some(shared.time) <= world.last_change_at && (is_ahead(SHOP) || is_ahead(miner))
 }
