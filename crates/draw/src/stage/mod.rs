@@ -25,6 +25,7 @@ pub mod layout;
 pub mod lifelines;
 pub mod links;
 pub mod look;
+pub mod measures;
 pub mod picture;
 mod ring_scale;
 pub mod route;

@@ -1,0 +1,15 @@
+//! The lengths that the whole stage shares, in picture pixels.
+
+/// The least distance that keeps two shapes from touching.
+pub const HAIR: f64 = 2.0;
+/// The distance between things that belong together, such as a mark and its label.
+pub const GAP: f64 = 4.0;
+/// The distance between an outline and its contents.
+pub const PADDING: f64 = 8.0;
+/// The distance between things that don't belong together.
+pub const SPACE: f64 = 16.0;
+
+/// The corner radius of a cell or a label.
+pub const SMALL_CORNER: f64 = 4.0;
+/// The corner radius of a region that holds cards.
+pub const LARGE_CORNER: f64 = 12.0;
