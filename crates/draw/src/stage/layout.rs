@@ -13,13 +13,24 @@ pub const GROUP_PADDING: (f64, f64) = (8.0, 26.0);
 pub enum Detail {
     #[default]
     Full,
-    /// The header and the first part.
+    /// The header and the subject.
     Compact,
+    /// One low line, with the name on the left and the subject on the right.
+    Line,
+    /// A large disc with the name, the role and one value. Lack of room never leads here: somebody chooses it.
+    Outline,
     Header,
     /// A circle with the node's short name.
     Dot,
     /// A circle that is too small for a name.
     Speck,
+}
+
+impl Detail {
+    /// Returns whether the cards show the parts without which they make no sense.
+    pub fn shows_subject(self) -> bool {
+        self <= Detail::Line
+    }
 }
 
 /// The least room that something needs and the most that it can use, in px.

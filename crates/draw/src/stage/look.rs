@@ -24,6 +24,8 @@ pub struct Highlights {
     pub spot: Option<NodeId>,
     /// Whether nodes and messages show their vector clocks.
     pub vector_clocks: bool,
+    /// Whether nodes are drawn as plain discs, however much room there is.
+    pub is_outline: bool,
 }
 
 impl Highlights {

@@ -18,6 +18,8 @@ pub enum Font {
     SmallBold,
     Body,
     Bold,
+    /// For the name on a line or a disc.
+    Name,
     Large,
 }
 
@@ -27,6 +29,7 @@ impl Font {
         match self {
             Font::Small | Font::SmallBold => 12.0,
             Font::Body | Font::Bold => 13.0,
+            Font::Name => 15.0,
             Font::Large => 17.0,
         }
     }
@@ -42,6 +45,7 @@ impl Font {
             Font::SmallBold => "small-bold",
             Font::Body => "plain",
             Font::Bold => "bold",
+            Font::Name => "node-name",
             Font::Large => "large",
         }
     }

@@ -3,6 +3,7 @@
 use super::Part;
 use crate::{Countdown, Glyph, GlyphShape, Micros, NodeId, Tone};
 use netsplit_text::{t, tr};
+use std::ops::Range;
 
 /// The index of a card in [`Picture::cards`](super::Picture::cards). A node's card has the node's index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,9 +55,12 @@ pub struct Card {
     pub bubble: Option<Bubble>,
     /// Whether a person never has a bubble, and so needs no room for one.
     pub is_silent: bool,
-    /// The body, from top to bottom. If room is short, only the first part is shown. The outline ends above
-    /// any [blank](Part::is_blank) parts at the end, so a card can grow without moving anything.
+    /// The body, from top to bottom. The outline ends above any [blank](Part::is_blank) parts at the end, so a
+    /// card can grow without moving anything.
     pub parts: Vec<Part>,
+    /// The parts without which the card makes no sense, and which stay when room is short. `None` stands for the
+    /// first part.
+    pub subject: Option<Range<usize>>,
     /// A note or a tally that hangs below the card. An empty note keeps the room without showing it.
     pub footer: Option<Part>,
 }
@@ -82,6 +86,12 @@ impl Card {
             GlyphShape::Plain => (CardForm::Box, Icon::Server, Card::WIDTH),
         };
         Card { form, icon, title, status, tone: Some(glyph.tone), width, ..Card::default() }
+    }
+
+    /// Returns the indices of the parts that make up the card's subject.
+    pub fn subject(&self) -> Range<usize> {
+        let Range { start, end } = self.subject.clone().unwrap_or(0..1);
+        start.min(self.parts.len())..end.min(self.parts.len())
     }
 }
 

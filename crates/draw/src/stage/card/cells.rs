@@ -2,6 +2,7 @@
 //! looks like the cell that lands.
 
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::measures::{HAIR, SMALL_CORNER};
 use crate::stage::shape::{Align, Shapes, hue, ink};
 use crate::stage::text::Font;
 use netsplit_sim::{Cell, CellState};
@@ -9,11 +10,23 @@ use netsplit_sim::{Cell, CellState};
 /// The height of a cell outside a log, in px.
 pub const CELL_HEIGHT: f64 = 26.0;
 const GAP: f64 = 3.0;
+const LINE_GAP: f64 = 4.0;
+/// How much wider a cell is than its text, and a note's room than the note.
+const CELL_PADDING: f64 = 7.0;
+const NOTE_PADDING: f64 = 12.0;
+/// A cell that is higher than this has room for two lines, or for one large letter.
+const TWO_LINES: f64 = 32.0;
+/// How far each of two lines is from the middle.
+const HALF_LINE: f64 = 7.6;
+/// The room for the number of cells that don't fit.
+const COUNT: f64 = 20.0;
+/// How far something can stick out and still count as fitting.
+pub const ROUNDING: f64 = 0.5;
 /// The room that an entry of a vector clock needs in a card: enough for four digits.
 const CLOCK_ENTRY: f64 = 29.0;
 
 pub fn cell_width(cell: &Cell) -> f64 {
-    (Font::SmallBold.width(&cell.text).max(Font::Small.width(&cell.above)) + 7.0).max(CELL_HEIGHT)
+    (Font::SmallBold.width(&cell.text).max(Font::Small.width(&cell.above)) + CELL_PADDING).max(CELL_HEIGHT)
 }
 
 /// Draws a cell. Its text is left out if `has_text` is false.
@@ -26,25 +39,25 @@ pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
     };
     if cell.state == CellState::Pending {
         // The pale fill is translucent, and a line mustn't show through it.
-        out.rect(rect, 4.0, ("blank", ""));
+        out.rect(rect, SMALL_CORNER, ("blank", ""));
     }
-    out.rect(rect, 4.0, (kind, cell.hue.map_or("unowned", hue)));
+    out.rect(rect, SMALL_CORNER, (kind, cell.hue.map_or("unowned", hue)));
     if !has_text {
         return;
     }
     let mut middle = rect.middle();
-    let room = rect.width - 3.0;
-    if !cell.above.is_empty() && rect.height > 30.0 {
+    let room = rect.width - GAP;
+    if !cell.above.is_empty() && rect.height > TWO_LINES - HAIR {
         let above = Font::Small.fitted(&cell.above, room);
-        out.text(&above, (middle - Point::new(0.0, 7.6), Align::Middle), Font::Small, ("faint", ""));
-        middle.y += 7.6;
+        out.text(&above, (middle - Point::new(0.0, HALF_LINE), Align::Middle), Font::Small, ("faint", ""));
+        middle.y += HALF_LINE;
     }
-    let is_roomy = rect.width.min(rect.height) > 32.0 && cell.above.is_empty();
+    let is_roomy = rect.width.min(rect.height) > TWO_LINES && cell.above.is_empty();
     let font = if is_roomy && cell.text.chars().count() == 1 { Font::Large } else { Font::SmallBold };
     let text = font.fitted(&cell.text, room);
     let width = out.text(&text, (middle, Align::Middle), font, (text_style, ""));
     if cell.state == CellState::Lost {
-        let half = Point::new(width / 2.0 + 2.0, 0.0);
+        let half = Point::new(width / 2.0 + HAIR, 0.0);
         out.line(middle - half, middle + half, ("strike", ""));
     }
 }
@@ -55,24 +68,25 @@ pub fn flow(out: &mut Shapes, cells: &[Cell], rect: Rect) {
     let mut at = rect.at + Point::new(0.0, ((rect.height - height) / 2.0).min(1.0));
     for (nth, one) in cells.iter().enumerate() {
         let width = cell_width(one).min(rect.width);
-        let note = one.note.as_ref().map_or(0.0, |note| Font::SmallBold.width(&note.text) + 12.0);
-        let has_next_line = at.y + 2.0 * height + 4.0 <= rect.bottom() + 0.5;
+        let note = one.note.as_ref().map_or(0.0, |note| Font::SmallBold.width(&note.text) + NOTE_PADDING);
+        let has_next_line = at.y + 2.0 * height + LINE_GAP <= rect.bottom() + ROUNDING;
         let is_followed = nth + 1 < cells.len() && !has_next_line;
-        if at.x + width + note + if is_followed { 20.0 } else { 0.0 } > rect.right() + 0.5 && at.x > rect.at.x
+        if at.x + width + note + if is_followed { COUNT } else { 0.0 } > rect.right() + ROUNDING
+            && at.x > rect.at.x
         {
             if !has_next_line {
                 let rest = format!("+{}", cells.len() - nth);
                 let at = at + Point::new(0.0, height / 2.0);
-                if at.x + Font::Small.width(&rest) <= rect.right() + 6.0 {
+                if at.x + Font::Small.width(&rest) <= rect.right() + 2.0 * GAP {
                     out.text(&rest, (at, Align::Start), Font::Small, ("muted", ""));
                 }
                 return;
             }
-            at = Point::new(rect.at.x, at.y + height + 4.0);
+            at = Point::new(rect.at.x, at.y + height + LINE_GAP);
         }
         cell(out, one, Rect::new(at.x, at.y, width, height), true);
         if let Some(words) = &one.note {
-            let start = at + Point::new(width + 4.0, height / 2.0);
+            let start = at + Point::new(width + LINE_GAP, height / 2.0);
             let text = Font::SmallBold.fitted(&words.text, rect.right() - start.x);
             out.text(&text, (start, Align::Start), Font::SmallBold, ink(words.tone, "muted"));
         }

@@ -1,39 +1,40 @@
 //! Draws a node as a small disc, so that many of them fit on a ring.
 
-use super::{CardContext, CardDrawing};
+use super::{BADGE_SCALE, CardContext, CardDrawing};
 use crate::stage::geometry::Point;
 use crate::stage::layout::Detail;
+use crate::stage::measures::HAIR;
 use crate::stage::shape::{Align, hue};
 use crate::stage::text::Font;
 use netsplit_sim::{Card, Health};
 
 /// The height of a disc, in px.
 pub const HEIGHT: f64 = 36.0;
+/// The widest disc that has round ends.
+const ROUND_MAX: f64 = 54.0;
+/// How far each of two lines is from the middle.
+const HALF_LINE: f64 = 7.1;
 
 pub fn draw(out: &mut CardDrawing, card: &Card, detail: Detail, cx: CardContext) {
     let outline = out.outline();
     // Round ends would touch two long lines of text.
-    out.corner = outline.height / if outline.width > 1.5 * HEIGHT { 4.0 } else { 2.0 };
-    out.fill(cx.health);
-    if cx.health != Health::Crashed {
-        let style = card.hue.map_or(("header", ""), |number| ("entry", hue(number)));
-        out.ground.rect(outline, out.corner, style);
-    }
-    out.ground.rect(outline, out.corner, ("edge", ""));
+    out.corner = outline.height / if outline.width > ROUND_MAX { 4.0 } else { 2.0 };
+    let own = card.hue.filter(|_| cx.health != Health::Crashed);
+    out.fill(own.map_or(("header", ""), |number| ("entry", hue(number))), ("edge", ""));
     let (name, below) = card.status.split_once(" · ").unwrap_or((&card.status, ""));
     // The smallest discs have room only for the number.
     let number = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
-    let fits = |text: &&str| Font::SmallBold.width(text) <= outline.width - 2.0;
+    let fits = |text: &&str| Font::SmallBold.width(text) <= outline.width - HAIR;
     if let Some(name) = [name, number].into_iter().find(fits).filter(|_| detail < Detail::Speck) {
         let has_two_lines =
             !below.is_empty() && detail < Detail::Dot && Font::Small.width(below) <= outline.width;
-        let shift = Point::new(0.0, if has_two_lines { 7.1 } else { 0.0 });
+        let shift = Point::new(0.0, if has_two_lines { HALF_LINE } else { 0.0 });
         out.contents.text(name, (outline.middle() - shift, Align::Middle), Font::SmallBold, ("", ""));
         if has_two_lines {
             out.contents.text(below, (outline.middle() + shift, Align::Middle), Font::Small, ("faint", ""));
         }
     }
     if cx.health != Health::Up {
-        out.icon(card, Point::new(outline.width - 2.0, 1.0), 0.75, cx);
+        out.icon(card, Point::new(outline.width - HAIR, 1.0), BADGE_SCALE, cx);
     }
 }

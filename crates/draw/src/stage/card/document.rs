@@ -1,6 +1,8 @@
 //! Running text, with each stretch highlighted in its own colour and labelled if there is room.
 
+use super::cells::ROUNDING;
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::measures::{GAP, HAIR, SMALL_CORNER};
 use crate::stage::shape::{Align, Shapes, hue};
 use crate::stage::text::Font;
 use netsplit_sim::{Cell, CellState};
@@ -11,6 +13,8 @@ pub const LINE: f64 = 25.0;
 const LABEL: f64 = 16.5;
 /// The width of the ellipsis that ends a text which doesn't fit, in px.
 const ELLIPSIS: f64 = 14.0;
+/// The padding on each side of a labelled stretch, and the gap after it.
+const PLATE_GAP: f64 = 5.0;
 
 /// One way to set the text.
 #[derive(Clone, Copy)]
@@ -65,9 +69,9 @@ fn lines(stretches: &[Cell], setting: Setting, room: f64) -> Vec<Vec<Piece<'_>>>
                     font.width(&text) + font.width(" ")
                 }
                 "" => font.width(&text),
-                _ => font.width(&text).max(Font::Small.width(label)) + 15.0,
+                _ => font.width(&text).max(Font::Small.width(label)) + 2.0 * PLATE_GAP + PLATE_GAP,
             };
-            if used > 0.0 && used + width > room + 0.5 {
+            if used > 0.0 && used + width > room + ROUNDING {
                 lines.push(std::mem::take(&mut line));
                 used = 0.0;
             }
@@ -87,7 +91,7 @@ fn write(out: &mut Shapes, lines: &[Vec<Piece>], font: Font, rect: Rect) -> bool
     let mut at = rect.at;
     for line in lines {
         let height = LINE + if line.iter().all(|piece| piece.label.is_empty()) { 0.0 } else { LABEL };
-        if at.y + height > rect.bottom() + 0.5 {
+        if at.y + height > rect.bottom() + ROUNDING {
             out.text("…", (at - Point::new(0.0, LINE / 2.0), Align::Start), Font::Small, ("muted", ""));
             return false;
         }
@@ -112,21 +116,25 @@ fn highlighted(out: &mut Shapes, piece: &Piece, font: Font, corner: Point) {
     let is_lost = piece.stretch.state == CellState::Lost;
     let mut start = corner - Point::new(0.0, LINE / 2.0);
     let plate = if piece.label.is_empty() {
-        Rect::new(corner.x - 2.0, corner.y - LINE + 2.0, piece.width + 4.0, LINE - 4.0)
+        Rect::new(corner.x - HAIR, corner.y - LINE + HAIR, piece.width + GAP, LINE - GAP)
     } else {
-        Rect::new(corner.x, corner.y - LINE - LABEL + 3.0, piece.width - 5.0, LINE + LABEL - 4.0)
+        Rect::new(corner.x, corner.y - LINE - LABEL + GAP - 1.0, piece.width - PLATE_GAP, LINE + LABEL - GAP)
     };
     // Text that is still to come leaves a gap of its own size.
     if piece.stretch.state == CellState::Pending {
-        return out.rect(plate, 4.0, ("cell open", colour.unwrap_or_default()));
+        return out.rect(plate, SMALL_CORNER, ("cell open", colour.unwrap_or_default()));
     }
     if !piece.label.is_empty() {
-        out.rect(plate, 4.0, (if is_lost { "cell lost" } else { "cell" }, colour.unwrap_or_default()));
-        let above = Point::new(plate.middle().x, plate.at.y + 8.5);
+        out.rect(
+            plate,
+            SMALL_CORNER,
+            (if is_lost { "cell lost" } else { "cell" }, colour.unwrap_or_default()),
+        );
+        let above = Point::new(plate.middle().x, plate.at.y + LABEL / 2.0);
         out.text(piece.label, (above, Align::Middle), Font::Small, ("faint", ""));
         start.x = above.x - font.width(&piece.text) / 2.0;
     } else if let Some(colour) = colour.filter(|_| !is_lost) {
-        out.rect(plate, 3.0, ("entry", colour));
+        out.rect(plate, SMALL_CORNER, ("entry", colour));
     }
     let width = font.width(&piece.text);
     let style = (if is_lost { "muted faint" } else { "" }, "");

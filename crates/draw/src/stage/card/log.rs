@@ -4,6 +4,8 @@
 use super::cells::{cell, cell_width};
 use super::{CardContext, CardDrawing};
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::Detail;
+use crate::stage::measures::{PADDING, SMALL_CORNER};
 use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;
 use netsplit_sim::{Cell, CellState, Figure, Log, LogMark, Part, Picture};
@@ -14,6 +16,12 @@ const GAP: f64 = 3.0;
 const COUNT: f64 = 22.0;
 /// A log that is wider than this, in px, gets larger cells instead of more than this many.
 const WIDE: (f64, f64) = (300.0, 8.0);
+/// The width of the narrowest cell, and the most that spare room adds to a cell.
+const CELL_MIN: f64 = 28.0;
+const STRETCH_MAX: f64 = 12.0;
+/// The height of a mark's name below the card, and on its edge.
+const PILL: f64 = 20.0;
+const CRAMPED_PILL: f64 = 16.0;
 
 /// What the logs of a picture have in common.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -40,19 +48,20 @@ impl LogGrid {
         LogGrid {
             last,
             first: starts.min().unwrap_or(1),
-            cell_width: newest.map(cell_width).fold(28.0, f64::max),
+            cell_width: newest.map(cell_width).fold(CELL_MIN, f64::max),
             has_axis: picture.figures.iter().any(|figure| matches!(figure, Figure::LogAxis { .. })),
         }
     }
 
-    /// Chooses the indices that a log shows in `rect`.
-    fn window(&self, log: &Log, rect: Rect) -> LogWindow {
-        let least = if rect.width > WIDE.0 { rect.width / WIDE.1 } else { 0.0 };
-        let step = (self.cell_width + GAP).max(least).min(0.5 * (rect.width - COUNT + GAP)).max(GAP + 1.0);
+    /// Chooses the indices that a log shows in `rect`. The oldest, which the logs are likeliest to share, go
+    /// first. A line is made wide in order to show more of them.
+    fn window(&self, log: &Log, rect: Rect, is_line: bool) -> LogWindow {
+        let least = if rect.width > WIDE.0 && !is_line { rect.width / WIDE.1 } else { 0.0 };
+        let step = (self.cell_width + GAP).max(least).min((rect.width - COUNT + GAP) / 2.0).max(GAP + 1.0);
         let fitting = |width: f64| (((width + GAP) / step) as u64).clamp(1, Log::TAIL);
         let window = |first: u64, inset: f64, slots: u64| {
             // Spare room goes to the cells, up to a point.
-            let step = ((rect.width - inset + GAP) / slots as f64).min(step + 12.0);
+            let step = ((rect.width - inset + GAP) / slots as f64).min(step + STRETCH_MAX);
             LogWindow {
                 first,
                 slots,
@@ -65,7 +74,7 @@ impl LogGrid {
         }
         let slots = fitting(rect.width - COUNT);
         // A long log keeps its last slot free for the next entry to land in.
-        let common = (self.last + 1 + u64::from(slots > 5)).saturating_sub(slots).max(self.first);
+        let common = (self.last + 1 + u64::from(slots > 5 && !is_line)).saturating_sub(slots).max(self.first);
         // A log that ends well before the common range has nowhere for its next entry to land, so it shows its
         // own last cell.
         let last = last_index(log);
@@ -98,7 +107,7 @@ impl LogWindow {
 
 pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
     let CardContext { grid, name, is_cramped, .. } = cx;
-    let window = grid.window(log, rect);
+    let window = grid.window(log, rect, out.detail == Detail::Line);
     let shown = log.cells.iter().filter_map(|one| Some((one, one.index?, window.slot(one.index?)?)));
     let mut filled = Vec::new();
     for (one, index, slot) in shown {
@@ -112,13 +121,13 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
     // An empty slot shows an entry that another log has, or where the very first one will go.
     let missing = (window.first..=grid.last.max(1)).filter(|index| !filled.contains(index));
     for slot in missing.map_while(|index| window.slot(index)) {
-        empty.rect(slot, 4.0, ("slot", ""));
+        empty.rect(slot, SMALL_CORNER, ("slot", ""));
     }
     out.contents.group(Vec::new(), empty);
     let count = window.first.saturating_sub(1).min(last_index(log));
     if count > 0 {
         let text = if count < 100 { format!("+{count}") } else { "…".to_owned() };
-        let at = Point::new(rect.at.x + COUNT / 2.0 - 3.0, rect.middle().y);
+        let at = Point::new(rect.at.x + COUNT / 2.0 - GAP, rect.middle().y);
         out.contents.text(&text, (at, Align::Middle), Font::Small, ("muted", ""));
     }
     for one in &log.marks {
@@ -144,14 +153,15 @@ fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow, is_cramped: b
         return;
     };
     let x = window.rect.at.x + before as f64 * window.step - GAP / 2.0;
-    let top = window.rect.at.y - 3.0;
-    let bottom = window.rect.bottom() + 3.0;
+    let top = window.rect.at.y - GAP;
+    let bottom = window.rect.bottom() + GAP;
     if mark.label.is_empty() {
         out.contents.line(Point::new(x, top), Point::new(x, bottom), ("mark", ""));
         return;
     }
-    let width = Font::SmallBold.width(&mark.label) + 16.0;
-    let (y, height) = if is_cramped { (out.body.height - 8.0, 16.0) } else { (out.body.height + 3.0, 20.0) };
+    let width = Font::SmallBold.width(&mark.label) + 2.0 * PADDING;
+    let height = if is_cramped { CRAMPED_PILL } else { PILL };
+    let y = out.body.height + if is_cramped { -height / 2.0 } else { GAP };
     // The pill points backwards if it can, because new cells travel just ahead of the line.
     let pill = Rect::new((x + 1.0 - width).max(0.0), y, width, height);
     out.contents.line(Point::new(x, top), Point::new(x, pill.middle().y), ("mark", ""));

@@ -3,6 +3,7 @@
 use crate::numbers::{number, px};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::icons;
+use crate::stage::measures::{GAP, HAIR, SMALL_CORNER};
 use crate::stage::shape::{Align, Shapes, hue};
 use crate::stage::text::Font;
 use netsplit_sim::{ClockDial, Gauge, Vote, Votes};
@@ -12,12 +13,29 @@ use netsplit_text::t;
 const DOT_STEP: (f64, f64) = (18.0, 9.0);
 /// The duration of one turn of a dial's hand, in µs.
 const TURN: f64 = 1_000_000.0;
+/// An error of more than this share of a turn would look like one in the other direction.
+const ERROR_MAX: f64 = 0.49;
+/// The length of a dial's hand, as a share of its radius.
+const HAND: f64 = 0.9;
+/// The room for a tally's line, and again before its label.
+const SPACER: f64 = 5.0;
+/// Half the length of that line.
+const THRESHOLD: f64 = 10.0;
+/// The radius of a dot that would show its sign at full size, and of the smallest that shows it at all.
+const SIGN_RADIUS: (f64, f64) = (13.0, 5.0);
+const BAR_HEIGHT: f64 = 14.0;
+/// The most that a gauge's label takes of its width.
+const LABEL_SHARE: f64 = 0.7;
+/// A piece that is narrower than this has no room for an outline.
+const PIECE_MIN: f64 = 5.0;
+/// The value of [`Gauge::filled`] for a full bar.
+const FULL: f64 = 1000.0;
 
 /// Draws a tally on the left of `rect`, or in its middle. Returns the area that it covers.
 pub fn tally(out: &mut Shapes, votes: &Votes, rect: Rect, is_centred: bool) -> Rect {
     let y = rect.middle().y;
     let label = Font::Small.width(&votes.label);
-    let step = ((rect.width - label - 10.0) / votes.voters.max(1) as f64).min(DOT_STEP.0);
+    let step = ((rect.width - label - 2.0 * SPACER) / votes.voters.max(1) as f64).min(DOT_STEP.0);
     if step < DOT_STEP.1 {
         let text =
             t!("{yes} of {voters} {label}", yes = votes.yes, voters = votes.voters, label = votes.label);
@@ -25,12 +43,12 @@ pub fn tally(out: &mut Shapes, votes: &Votes, rect: Rect, is_centred: bool) -> R
         let width = out.text(&text, (rect.middle(), Align::Middle), Font::Small, ("muted halo", ""));
         return Rect::around(rect.middle(), width, rect.height);
     }
-    let width = step * votes.voters as f64 + 10.0 + label;
+    let width = step * votes.voters as f64 + 2.0 * SPACER + label;
     let used =
         if is_centred { Rect::around(rect.middle(), width, rect.height) } else { Rect { width, ..rect } };
-    let radius = step / 2.0 - 1.2;
+    let radius = (step - HAIR) / 2.0;
     for (nth, vote) in (0..).zip(votes.dots()) {
-        let past_line = if nth >= votes.needed { 5.0 } else { 0.0 };
+        let past_line = if nth >= votes.needed { SPACER } else { 0.0 };
         let at = Point::new(used.at.x + step * (nth as f64 + 0.5) + past_line, y);
         let (style, sign) = match vote {
             Vote::Yes => (("solid", "tone-good"), Some(icons::TICK)),
@@ -38,37 +56,40 @@ pub fn tally(out: &mut Shapes, votes: &Votes, rect: Rect, is_centred: bool) -> R
             Vote::Missing => (("hollow", ""), None),
         };
         out.circle(at, radius, style);
-        if let Some(sign) = sign.filter(|_| radius > 5.0) {
-            out.icon(sign, at, radius / 13.0, ("sign reversed", ""));
+        if let Some(sign) = sign.filter(|_| radius > SIGN_RADIUS.1) {
+            out.icon(sign, at, radius / SIGN_RADIUS.0, ("sign reversed", ""));
         }
     }
-    let x = used.at.x + step * votes.needed.min(votes.voters) as f64 + 2.5;
-    out.line(Point::new(x, y - 10.0), Point::new(x, y + 10.0), ("threshold", ""));
+    let x = used.at.x + step * votes.needed.min(votes.voters) as f64 + SPACER / 2.0;
+    out.line(Point::new(x, y - THRESHOLD), Point::new(x, y + THRESHOLD), ("threshold", ""));
     let style = if is_centred { "muted halo" } else { "muted" };
     out.text(&votes.label, (Point::new(used.right(), y), Align::End), Font::Small, (style, ""));
     used
 }
 
 pub fn gauge(out: &mut Shapes, gauge: &Gauge, rect: Rect, time: f64) {
-    let label = Font::Small.fitted(&gauge.label, rect.width * 0.7);
+    let label = Font::Small.fitted(&gauge.label, rect.width * LABEL_SHARE);
     let used =
         out.text(&label, (Point::new(rect.right(), rect.middle().y), Align::End), Font::Small, ("muted", ""));
-    let width = rect.width - if used > 0.0 { used + 6.0 } else { 0.0 };
-    let share = gauge.running.map_or(f64::from(gauge.filled) / 1000.0, |(from, to)| {
+    let width = rect.width - if used > 0.0 { used + GAP + HAIR } else { 0.0 };
+    let share = gauge.running.map_or(f64::from(gauge.filled) / FULL, |(from, to)| {
         (time - from as f64) / to.saturating_sub(from).max(1) as f64
     });
-    let bar = Rect::new(rect.at.x, rect.middle().y - 7.0, width, 14.0);
-    out.rect(bar, 5.0, ("slot", ""));
+    let bar = Rect::new(rect.at.x, rect.middle().y - BAR_HEIGHT / 2.0, width, BAR_HEIGHT);
+    out.rect(bar, SMALL_CORNER, ("slot", ""));
     let style = gauge.hue.map_or(("solid", ""), |number| ("cell", hue(number)));
-    out.rect(Rect { width: width * share.clamp(0.0, 1.0), ..bar }, 5.0, style);
+    out.rect(Rect { width: width * share.clamp(0.0, 1.0), ..bar }, SMALL_CORNER, style);
 }
 
-/// Draws a hand that turns once a second, with an arc from the true time to the hand. Returns the error, in µs.
-pub fn hand(out: &mut Shapes, dial: &ClockDial, (middle, radius): (Point, f64), time: f64) -> i64 {
-    let error = dial.reading_at(time.max(0.0) as u64) - time.max(0.0) as i64;
-    // An error of more than half a turn would look like one in the other direction.
+/// Returns how far a clock is ahead of the true time, in µs.
+pub fn clock_error(dial: &ClockDial, time: f64) -> i64 {
+    dial.reading_at(time.max(0.0) as u64) - time.max(0.0) as i64
+}
+
+/// Draws a hand that turns once a second, with an arc from the true time to the hand.
+pub fn hand(out: &mut Shapes, dial: &ClockDial, (middle, radius): (Point, f64), time: f64) {
     let truth = time / TURN;
-    let off = (error as f64 / TURN).clamp(-0.49, 0.49);
+    let off = (clock_error(dial, time) as f64 / TURN).clamp(-ERROR_MAX, ERROR_MAX);
     let at = |turns: f64, radius: f64| middle + Point::clockwise(turns) * radius;
     let pair = |point: Point| format!("{} {}", number(point.x, 2), number(point.y, 2));
     let from = pair(at(truth, radius));
@@ -78,22 +99,21 @@ pub fn hand(out: &mut Shapes, dial: &ClockDial, (middle, radius): (Point, f64), 
         format!("M{}L{from}A{size} {size} 0 0 {} {to}Z", pair(middle), u8::from(off > 0.0)),
         ("error", ""),
     );
-    out.line(middle, at(truth + off, radius * 0.9), ("clock-hand", ""));
-    error
+    out.line(middle, at(truth + off, radius * HAND), ("clock-hand", ""));
 }
 
 /// Draws a slot for each piece. If there is room, a piece looks like the numbered cell in which it travels.
 pub fn pieces(out: &mut Shapes, pieces: &[bool], rect: Rect) {
     let step = rect.width / pieces.len().max(1) as f64;
-    let width = step - (step / 5.0).min(2.0);
+    let width = step - (step / PIECE_MIN).min(HAIR);
     for (number, is_there) in (1_u32..).zip(pieces) {
         let piece = Rect::new(rect.at.x + step * f64::from(number - 1), rect.at.y, width, rect.height);
         let style = match () {
             () if !is_there => ("slot", ""),
-            () if width < 5.0 => ("solid", ""),
+            () if width < PIECE_MIN => ("solid", ""),
             () => ("cell", hue(number.into())),
         };
-        out.rect(piece, (width / 4.0).min(4.0), style);
+        out.rect(piece, (width / GAP).min(SMALL_CORNER), style);
         if *is_there && Font::SmallBold.width(&pieces.len().to_string()) < width {
             out.text(&number.to_string(), (piece.middle(), Align::Middle), Font::SmallBold, ("", ""));
         }

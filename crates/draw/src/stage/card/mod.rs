@@ -5,8 +5,10 @@ mod cells;
 mod clock_face;
 mod disc;
 mod document;
+mod line;
 mod log;
 mod meters;
+mod outline;
 mod parts;
 mod person;
 mod queue;
@@ -21,15 +23,29 @@ pub use size::{CardSize, fitted};
 use super::geometry::{Point, Rect};
 use super::icons;
 use super::layout::{Detail, Spot};
-use super::shape::{Align, Shapes, Text, hue, tone_or_grey};
+use super::measures::{GAP, HAIR, SMALL_CORNER};
+use super::shape::{Align, Shapes, Style, Text, hue, tone_or_grey};
 use super::text::Font;
 use crate::numbers::px;
 use netsplit_sim::{ByzantineFault, Card, CardForm, Health, Icon, Part, Tone};
 use netsplit_text::tr;
-use size::{HEADER, PADDING};
+use size::{HEADER, PADDING, PART_GAP};
+use std::ops::Range;
 
 /// The radius of a card's corners, in px.
 pub const CORNER: f64 = 8.0;
+/// The distance from a header's left edge to the middle of its icon, and to the title after the icon.
+const ICON_MIDDLE: f64 = 15.0;
+const AFTER_ICON: f64 = 28.0;
+/// The side of the coloured square behind a header's icon.
+const SWATCH: f64 = 19.0;
+/// The scale of a header's icon, and of the badge on a smaller form.
+const ICON_SCALE: f64 = 0.9;
+const BADGE_SCALE: f64 = 0.75;
+/// The thickness of a timeout's bar.
+const TIMEOUT: f64 = 3.0;
+/// A timer that keeps being reset would only distract, so its bar stays pale while this share of it is left.
+const AMPLE: f64 = 0.55;
 
 /// What a card's drawing depends on, besides the card itself.
 #[derive(Clone, Copy)]
@@ -47,6 +63,8 @@ pub struct CardContext<'a> {
     pub grid: &'a LogGrid,
     /// Whether the names of a log's marks lie on the card's edge, for lack of room below it.
     pub is_cramped: bool,
+    /// The card's measurements among the others of its picture, which make the names in lines equally wide.
+    pub size: Option<&'a CardSize>,
 }
 
 /// A card as it appears at one instant.
@@ -54,6 +72,7 @@ pub struct CardContext<'a> {
 pub struct CardDrawing {
     /// Where the card is on the stage.
     pub body: Rect,
+    pub detail: Detail,
     /// The radius of the body's corners.
     pub corner: f64,
     /// The CSS class of the card's colour.
@@ -69,6 +88,8 @@ pub struct CardDrawing {
     pub log: Option<LogWindow>,
     /// Where the tally in the card's body is on the stage, if it has one.
     pub tally: Option<Rect>,
+    /// The bar of a timeout that has only just started, relative to the card.
+    timeout_track: Option<Rect>,
     /// Opaque areas outside the body, such as a speech bubble.
     pub attachments: Vec<Rect>,
     /// The node's vector clock in words, if the reader has switched clocks on and it is shown.
@@ -81,11 +102,13 @@ impl CardDrawing {
             if cx.health == Health::Crashed { None } else { cx.fault.map(|_| Tone::Byzantine).or(card.tone) };
         let is_faded = card.is_bystander && tone.is_none() && cx.health == Health::Up;
         let tone = if is_faded { "tone-idle bystander" } else { tone_or_grey(tone) };
-        let mut out = CardDrawing { body: spot.body, corner: CORNER, tone, ..Self::default() };
+        let mut out = CardDrawing { body: spot.body, detail, corner: CORNER, tone, ..Self::default() };
         let room = spot.room.moved(spot.body.at * -1.0);
         match card.form {
             CardForm::Disc => disc::draw(&mut out, card, detail, cx),
             _ if detail >= Detail::Dot => out.dot(card, detail, cx),
+            _ if detail == Detail::Line => line::draw(&mut out, card, room, cx),
+            CardForm::Box if detail == Detail::Outline => outline::draw(&mut out, card, cx),
             CardForm::Person | CardForm::Crowd => person::draw(&mut out, card, room, detail, cx),
             CardForm::Box | CardForm::Sheet => out.boxed(card, room, detail, cx),
         }
@@ -107,35 +130,45 @@ impl CardDrawing {
         self.texts().map(|text| text.bounds().moved(self.body.at))
     }
 
-    fn fill(&mut self, health: Health) {
+    /// Draws how much of the card's timeout is left at `time`, in the stage's coordinates.
+    pub fn draw_timeout(&self, out: &mut Shapes, card: &Card, time: f64) {
+        let Some(timeout) = card.timeout.filter(|_| card.form == CardForm::Box) else { return };
+        let left = ((timeout.due as f64 - time) / timeout.whole.max(1) as f64).clamp(0.0, 1.0);
+        if self.detail == Detail::Outline {
+            out.path(outline::timeout_ring(self.body.middle(), left), ("countdown", self.tone));
+        } else if let Some(track) = self.timeout_track {
+            let bar = Rect { width: track.width * left, ..track.moved(self.body.at) };
+            out.rect(bar, TIMEOUT / 2.0, (if left > AMPLE { "solid ample" } else { "solid" }, self.tone));
+        }
+    }
+
+    /// Fills the whole body in one style, and outlines it.
+    fn fill(&mut self, style: Style, edge: Style) {
         let outline = self.outline();
         self.ground.rect(outline, self.corner, ("body", ""));
-        if health == Health::Crashed {
-            let mut hatching = Shapes::default();
-            hatching.rect(outline, self.corner, ("", ""));
-            self.ground.group(vec![("fill", "url(#stage-hatch)".to_owned())], hatching);
-        }
+        self.ground.rect(outline, self.corner, style);
+        self.ground.rect(outline, self.corner, edge);
     }
 
     fn dot(&mut self, card: &Card, detail: Detail, cx: CardContext) {
         let outline = self.outline();
         let is_round = card.form == CardForm::Box;
-        self.corner = if is_round { outline.height / 2.0 } else { outline.height / 5.0 };
-        self.fill(cx.health);
-        if cx.health != Health::Crashed {
-            self.ground.rect(outline, self.corner, ("header", ""));
-        }
-        self.ground.rect(outline, self.corner, ("edge", ""));
-        let corner = Point::new(outline.width - 2.0, 1.0);
+        self.corner = if is_round { outline.height / 2.0 } else { SMALL_CORNER.min(outline.height / 4.0) };
+        self.fill(("header", ""), ("edge", ""));
+        let corner = Point::new(outline.width - HAIR, 1.0);
         if detail == Detail::Dot {
             let name =
                 if Font::SmallBold.width(cx.name) <= outline.width { cx.name } else { initial(&card.title) };
             self.contents.text(name, (outline.middle(), Align::Middle), Font::SmallBold, ("", ""));
         }
+        self.badge(card, if detail == Detail::Dot { corner } else { outline.middle() }, cx);
+    }
+
+    /// Draws the icon only if it is news, such as a crown or a crash. Returns whether it is.
+    fn badge(&mut self, card: &Card, at: Point, cx: CardContext) -> bool {
         let is_notable = matches!(card.icon, Icon::Crown | Icon::Hand | Icon::Star | Icon::Tick);
-        if is_notable || cx.health != Health::Up || cx.stall.is_some() || cx.fault.is_some() {
-            self.icon(card, if detail == Detail::Dot { corner } else { outline.middle() }, 0.75, cx);
-        }
+        (is_notable || cx.health != Health::Up || cx.stall.is_some() || cx.fault.is_some())
+            && self.icon(card, at, BADGE_SCALE, cx)
     }
 
     /// Draws the symbol of the node's state, or else of its kind. Returns whether there is one.
@@ -155,37 +188,38 @@ impl CardDrawing {
 
     fn boxed(&mut self, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
         let outline = self.outline();
-        self.fill(cx.health);
+        self.ground.rect(outline, CORNER, ("body", ""));
         let has_header = card.form == CardForm::Box;
         if has_header {
             self.header(card, cx);
         }
-        self.ground.rect(outline, CORNER, tint(card, cx).map_or(("edge", ""), |hue| ("edge hued", hue)));
+        self.ground.rect(outline, CORNER, edge_style(card, cx));
         let top = if has_header { HEADER } else { 0.0 } + PADDING.1;
         let inside = Rect::new(PADDING.0, top, outline.width - 2.0 * PADDING.0, 0.0);
         self.parts(card, size::shown_parts(card, detail), inside, detail, cx);
-        if let Some(waiting) = card.queue.as_ref().filter(|_| detail <= Detail::Compact) {
-            queue::draw(
-                &mut self.contents,
-                waiting,
-                Rect::new(room.at.x, 0.0, -room.at.x, outline.height),
-                cx.time,
-            );
-        }
+        self.queue(card, room, cx);
         self.footer(card, room, detail, cx);
     }
 
-    /// Draws the first `count` parts from the top of `inside` downwards.
-    fn parts(&mut self, card: &Card, count: usize, inside: Rect, detail: Detail, cx: CardContext) {
+    /// Draws the queue, if the layout has left room for it in front of the body.
+    fn queue(&mut self, card: &Card, room: Rect, cx: CardContext) {
+        if let Some(waiting) = card.queue.as_ref().filter(|_| self.detail.shows_subject()) {
+            let lane = Rect::new(room.at.x, 0.0, -room.at.x, self.body.height);
+            queue::draw(&mut self.contents, waiting, lane, self.detail == Detail::Line, cx.time);
+        }
+    }
+
+    /// Draws some of the parts from the top of `inside` downwards.
+    fn parts(&mut self, card: &Card, shown: Range<usize>, inside: Rect, detail: Detail, cx: CardContext) {
         let mut rect = inside;
-        for (nth, part) in card.parts.iter().take(count).enumerate() {
-            let part = &*size::at_detail(part, detail);
-            rect.height = size::part_height(part, card);
+        for nth in shown {
+            rect.height = size::height_at(&card.parts[nth], card, detail);
+            let part = &*size::at_detail(&card.parts[nth], detail);
             let earlier = cx.earlier.and_then(|earlier| earlier.parts.get(nth));
             if !part.is_blank() {
                 parts::draw(self, part, earlier, rect, cx);
             }
-            rect.at.y += rect.height + size::PART_GAP;
+            rect.at.y += rect.height + PART_GAP;
         }
     }
 
@@ -205,7 +239,7 @@ impl CardDrawing {
                 self.attachments.push(used.moved(self.body.at));
             }
             Part::Tags { tags, .. } => {
-                let below = Rect { height: height - 3.0, ..rect.moved(Point::new(0.0, 3.0)) };
+                let below = Rect { height: height - PART_GAP, ..rect.moved(Point::new(0.0, PART_GAP)) };
                 let plates = parts::flow_tags(&mut self.contents, tags, below, true, cx);
                 self.attachments.extend(plates.iter().map(|plate| plate.moved(self.body.at)));
             }
@@ -216,8 +250,9 @@ impl CardDrawing {
     fn header(&mut self, card: &Card, cx: CardContext) {
         let width = self.body.width;
         let height = self.body.height;
-        let tint = tint(card, cx);
-        let style = tint.map_or(("header", ""), |hue| ("header hued", hue));
+        let style = header_style(card, cx);
+        let inset = if height <= HEADER { CORNER } else { 1.0 };
+        self.timeout_track = Some(Rect::new(inset, HEADER - HAIR, width - 2.0 * inset, TIMEOUT));
         if height <= HEADER {
             self.ground.rect(self.outline(), CORNER, style);
         } else {
@@ -227,51 +262,81 @@ impl CardDrawing {
             let data = format!("M0 {0}V{radius}{arc} -{radius}h{straight}{arc} {radius}V{0}Z", px(HEADER));
             self.ground.path(data, style);
         }
-        let y = HEADER / 2.0 + 0.5;
+        let y = f64::midpoint(HEADER, 1.0);
         let below_icon = self.contents.0.len();
-        let has_icon = self.icon(card, Point::new(15.0, y), 0.9, cx);
+        let has_icon = self.icon(card, Point::new(ICON_MIDDLE, y), ICON_SCALE, cx);
         if let Some(number) = card.hue.filter(|_| !card.is_tinted) {
             // Without an icon, the title leaves room for only a stripe.
-            let (x, width, height) = if has_icon { (15.0, 19.0, 19.0) } else { (4.5, 4.0, 15.0) };
+            let (x, width, height) =
+                if has_icon { (ICON_MIDDLE, SWATCH, SWATCH) } else { (GAP, GAP, SWATCH - GAP) };
             self.contents.rect(
                 Rect::around(Point::new(x, y), width, height),
-                f64::min(4.0, width / 2.0),
+                SMALL_CORNER.min(width / 2.0),
                 ("cell", hue(number)),
             );
             self.contents.0.swap(below_icon, below_icon + usize::from(has_icon));
         }
-        let left = if has_icon { 28.0 } else { PADDING.0 };
+        let left = if has_icon { AFTER_ICON } else { PADDING.0 };
         let right = width - PADDING.0;
         let title = Font::Bold.fitted(&card.title, right - left);
         let used = self.contents.text(&title, (Point::new(left, y), Align::Start), Font::Bold, ("", ""));
-        let status = match (cx.health, cx.fault) {
-            (Health::Up, None) if cx.stall.is_none() => card.status.clone(),
-            (Health::Up, Some(fault)) if cx.stall.is_none() => {
-                format!("{} · {}", card.status, tr(fault.label))
-            }
-            (health, _) => format!(
-                "{} · {}",
-                card.status.rsplit_once(" · ").map_or("", |(_, last)| last),
-                cx.stall.unwrap_or(tr(health.as_str()))
-            ),
-        };
-        let status = Font::SmallBold.last_pieces(status.trim_start_matches(" · "), right - left - used - 6.0);
-        let ink = if tint.is_some() { "" } else { "toned" };
-        self.contents.text(status, (Point::new(right, y), Align::End), Font::SmallBold, (ink, ""));
+        let status = status(card, cx);
+        let status = Font::SmallBold.last_pieces(&status, right - left - used - GAP - HAIR);
+        self.contents.text(
+            status,
+            (Point::new(right, y), Align::End),
+            Font::SmallBold,
+            status_style(card, cx),
+        );
     }
+}
+
+/// Returns the card's status, with whatever has happened to its node.
+fn status(card: &Card, cx: CardContext) -> String {
+    let (own, condition) = match (cx.health, cx.stall, cx.fault) {
+        (Health::Up, None, None) => return card.status.clone(),
+        (Health::Up, None, Some(fault)) => (card.status.as_str(), tr(fault.label)),
+        (health, stall, _) => (
+            card.status.rsplit_once(" · ").map_or("", |(_, last)| last),
+            stall.unwrap_or(tr(health.as_str())),
+        ),
+    };
+    if own.is_empty() { condition.to_owned() } else { format!("{own} · {condition}") }
+}
+
+/// Returns the last piece of a status that fits in `room`, or an empty string.
+fn status_piece(status: &str, room: f64) -> &str {
+    let mut rest = status;
+    while let Some((before, last)) = rest.rsplit_once(" · ") {
+        if Font::SmallBold.width(last) <= room {
+            return last;
+        }
+        rest = before;
+    }
+    Font::SmallBold.last_pieces(rest, room)
+}
+
+fn status_style(card: &Card, cx: CardContext) -> Style {
+    (if tint(card, cx).is_some() { "" } else { "toned" }, "")
+}
+
+fn header_style(card: &Card, cx: CardContext) -> Style {
+    tint(card, cx).map_or(("header", ""), |hue| ("header hued", hue))
+}
+
+/// Returns the fill of a form that has no room for a separate patch of the node's hue.
+fn name_style(card: &Card, cx: CardContext) -> Style {
+    let own = card.hue.filter(|_| cx.health != Health::Crashed && cx.fault.is_none());
+    own.map_or(("header", ""), |number| ("header hued", hue(number)))
+}
+
+fn edge_style(card: &Card, cx: CardContext) -> Style {
+    tint(card, cx).map_or(("edge", ""), |hue| ("edge hued", hue))
 }
 
 /// Returns the CSS class of a tinted card's hue. A crash or a fault keeps its own colour.
 fn tint(card: &Card, cx: CardContext) -> Option<&'static str> {
     card.hue.filter(|_| card.is_tinted && cx.health != Health::Crashed && cx.fault.is_none()).map(hue)
-}
-
-/// Returns the bar that shows how much of a card's timeout is left at `time`.
-pub fn timeout_bar(card: &Card, body: &Rect, detail: Detail, time: f64) -> Option<Rect> {
-    let timeout = card.timeout.filter(|_| detail < Detail::Dot && card.form == CardForm::Box)?;
-    let left = ((timeout.due as f64 - time) / timeout.whole.max(1) as f64).clamp(0.0, 1.0);
-    let inset = if body.height <= HEADER { CORNER } else { 1.0 };
-    Some(Rect::new(body.at.x + inset, body.at.y + HEADER - 2.0, (body.width - 2.0 * inset) * left, 3.0))
 }
 
 fn initial(title: &str) -> &str {

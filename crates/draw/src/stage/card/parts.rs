@@ -1,8 +1,10 @@
 //! Draws the parts of a card's body. The textual ones are here.
 
+use super::size::{PART_GAP, TAG_LINE};
 use super::{CardContext, CardDrawing, cells, log, meters};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::icons;
+use crate::stage::measures::{GAP, HAIR, PADDING, SMALL_CORNER, SPACE};
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
 use netsplit_sim::{Note, Part, Row, STOPWATCH};
@@ -10,6 +12,15 @@ use netsplit_text::{marked, t};
 
 /// The least room for the name of a row, in px, so that the cells of short rows line up.
 const NAME_WIDTH: f64 = 40.0;
+/// The distance between the pieces of a row, and around the text of a tag.
+const SPACER: f64 = 5.0;
+/// The share of a row that its name keeps, however long the value is.
+const NAME_SHARE: f64 = 1.0 / 3.0;
+/// The most that a value in large type takes of its card's width.
+const LARGE_SHARE: f64 = 0.6;
+const DIVIDER_HEIGHT: f64 = 20.0;
+pub const LOCK_SCALE: f64 = 0.85;
+pub const LOCK_WIDTH: f64 = 12.0;
 
 /// Draws a part in `rect`. `earlier` is the same part a moment ago.
 pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: Rect, cx: CardContext) {
@@ -31,24 +42,25 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
         }
         Part::Value(value, tone) => {
             flash(out, rect, matches!(earlier, Some(Part::Value(then, _)) if then != value));
-            let font = if Font::Large.width(value) <= rect.width * 0.6 { Font::Large } else { Font::Bold };
+            let font =
+                if Font::Large.width(value) <= rect.width * LARGE_SHARE { Font::Large } else { Font::Bold };
             out.text(
-                &font.fitted(value, rect.width + 8.0),
+                &font.fitted(value, rect.width + PADDING),
                 (rect.middle(), Align::Middle),
                 font,
                 ink(*tone, ""),
             );
         }
-        Part::Note(words) => note(out, words, rect.widened(4.0), false, cx.time),
+        Part::Note(words) => note(out, words, rect.widened(GAP), false, cx.time),
         Part::Divider(name) if name.is_empty() => {}
         Part::Divider(name) => {
             let middle = rect.middle();
-            let half = Point::new(rect.width / 2.0 + 6.0, 0.0);
-            let name = Font::SmallBold.fitted(name, rect.width - 16.0);
+            let half = Point::new(rect.width / 2.0 + PADDING - HAIR, 0.0);
+            let name = Font::SmallBold.fitted(name, rect.width - SPACE);
             out.line(middle - half, middle + half, ("mark", ""));
             out.rect(
-                Rect::around(middle, Font::SmallBold.width(&name) + 16.0, 20.0),
-                10.0,
+                Rect::around(middle, Font::SmallBold.width(&name) + SPACE, DIVIDER_HEIGHT),
+                DIVIDER_HEIGHT / 2.0,
                 ("solid", "tone-good"),
             );
             out.text(&name, (middle, Align::Middle), Font::SmallBold, ("reversed", ""));
@@ -67,7 +79,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
 
 /// Draws the highlight behind a value. It is always there, so that it can fade.
 fn flash(out: &mut Shapes, rect: Rect, is_on: bool) {
-    out.rect(rect.widened(4.0), 5.0, ("flash", if is_on { "on" } else { "" }));
+    out.rect(rect.widened(GAP), SMALL_CORNER, ("flash", if is_on { "on" } else { "" }));
 }
 
 fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
@@ -75,25 +87,34 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
     let mut left = rect.at.x;
     let mut right = rect.right();
     if row.is_large || row.is_locked {
-        out.rect(rect.widened(2.0), 6.0, (if row.is_locked { "locked" } else { "slot" }, ""));
-        left += 5.0;
-        right -= 5.0;
+        out.rect(
+            rect.widened(HAIR),
+            SMALL_CORNER + HAIR,
+            (if row.is_locked { "locked" } else { "slot" }, ""),
+        );
+        left += SPACER;
+        right -= SPACER;
     }
     flash(out, rect, has_changed);
     if row.is_locked {
-        out.icon(icons::LOCK, Point::new(left + 6.0, y), 0.85, ("sign stroked", "tone-bad"));
-        left += 17.0;
+        out.icon(
+            icons::LOCK,
+            Point::new(left + LOCK_WIDTH / 2.0, y),
+            LOCK_SCALE,
+            ("sign stroked", "tone-bad"),
+        );
+        left += LOCK_WIDTH + SPACER;
     }
     if !row.suffix.is_empty() {
         let suffix = Font::Small.fitted(&row.suffix, rect.width / 2.0);
-        right -= out.text(&suffix, (Point::new(right, y), Align::End), Font::Small, ("muted", "")) + 6.0;
+        right -= out.text(&suffix, (Point::new(right, y), Align::End), Font::Small, ("muted", "")) + SPACER;
     }
     let (name_font, value_font) =
         if row.is_large { (Font::Body, Font::Large) } else { (Font::Small, Font::Bold) };
     // The value matters more than its name, but the name keeps at least a third of the row.
-    let kept = name_font.width(&row.name).min((right - left) / 3.0);
-    let value = value_font.fitted(&row.value, right - left - kept - 5.0);
-    right -= out.text(&value, (Point::new(right, y), Align::End), value_font, ink(row.tone, "")) + 5.0;
+    let kept = name_font.width(&row.name).min((right - left) * NAME_SHARE);
+    let value = value_font.fitted(&row.value, right - left - kept - SPACER);
+    right -= out.text(&value, (Point::new(right, y), Align::End), value_font, ink(row.tone, "")) + SPACER;
     // A large value can stand alone, which looks better than the stump of a name.
     let is_squeezed = row.is_large && name_font.width(&row.name) > right - left;
     let name = if is_squeezed { String::new() } else { name_font.fitted(&row.name, right - left) };
@@ -101,9 +122,9 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
     // A padlock or a single cell can stand in for the name.
     if !(row.name.is_empty() && (row.is_locked || row.cells.len() == 1)) {
         left += out.text(&name, (Point::new(left, y), Align::Start), name_font, (style, "")).max(NAME_WIDTH)
-            + 6.0;
+            + SPACER;
     }
-    if right - left >= 26.0 {
+    if right - left >= cells::CELL_HEIGHT {
         let height = rect.height.min(cells::CELL_HEIGHT);
         cells::flow(out, &row.cells, Rect::new(left, y - height / 2.0, right - left, height));
     }
@@ -156,21 +177,22 @@ pub fn flow_tags(
     is_centred: bool,
     cx: CardContext,
 ) -> Vec<Rect> {
-    const HEIGHT: f64 = 19.0;
+    const HEIGHT: f64 = TAG_LINE - HAIR;
     let time = cx.time;
     let mut lines: Vec<Vec<(String, f64, &Note)>> = Vec::new();
-    let length =
-        |line: &[(String, f64, &Note)]| line.iter().map(|(_, width, _)| width + 3.0).sum::<f64>() - 3.0;
-    let has_room = |lines: usize| (lines + 1) as f64 * (HEIGHT + 2.0) <= rect.height + 2.5;
+    let length = |line: &[(String, f64, &Note)]| {
+        line.iter().map(|(_, width, _)| width + PART_GAP).sum::<f64>() - PART_GAP
+    };
+    let has_room = |lines: usize| (lines + 1) as f64 * TAG_LINE <= rect.height + HAIR + cells::ROUNDING;
     for tag in tags {
         let mut texts = Font::Small.two_lines(&note_text(tag, time), rect.width);
         if !has_room(lines.len() + 1) {
             texts = vec![Font::Small.fitted(&note_text(tag, time), rect.width)];
         }
         for text in texts {
-            let width = (Font::Small.width(&text) + 10.0).min(rect.width + 4.0);
+            let width = (Font::Small.width(&text) + 2.0 * SPACER).min(rect.width + GAP);
             let can_wrap = has_room(lines.len());
-            match lines.last_mut().filter(|line| length(line) + 3.0 + width <= rect.width + 4.0) {
+            match lines.last_mut().filter(|line| length(line) + PART_GAP + width <= rect.width + GAP) {
                 Some(line) => line.push((text, width, tag)),
                 None if can_wrap => lines.push(vec![(text, width, tag)]),
                 None => {}
@@ -181,11 +203,11 @@ pub fn flow_tags(
     for (nth, line) in lines.iter().enumerate() {
         let mut x = if is_centred { rect.middle().x - length(line) / 2.0 } else { rect.at.x };
         for (text, width, tag) in line {
-            let plate = Rect::new(x, rect.at.y + nth as f64 * (HEIGHT + 2.0), *width, HEIGHT);
-            out.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));
+            let plate = Rect::new(x, rect.at.y + nth as f64 * TAG_LINE, *width, HEIGHT);
+            out.rect(plate, SMALL_CORNER, ("soft", tone_or_grey(tag.tone)));
             out.text(text, (plate.middle(), Align::Middle), Font::Small, ("", ""));
             plates.push(plate);
-            x += width + 3.0;
+            x += width + PART_GAP;
         }
     }
     plates

@@ -1,11 +1,14 @@
 //! How much room a card takes at each level of detail.
 
 use super::cells::{CELL_HEIGHT, clock_line_height, clock_lines};
+use super::{line, outline};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::{Detail, Spot};
+use crate::stage::measures::{GAP, HAIR};
 use crate::stage::text::Font;
 use netsplit_sim::{Card, CardForm, Part};
 use std::borrow::Cow;
+use std::ops::Range;
 
 pub const HEADER: f64 = 26.0;
 /// The padding of a card's body at the sides, and at the top and bottom.
@@ -21,22 +24,41 @@ pub const PERSON: (f64, f64) = (56.0, 54.0);
 const COMPACT_WIDTH_MAX: f64 = 280.0;
 /// The length of the lane in which requests queue.
 const LANE: f64 = 156.0;
+/// How far from a person lines end. A person has no outline for messages to vanish behind.
+const PERSON_CLEARANCE: f64 = 5.0;
+/// The room that a header needs beside its title, for the icon and the padding.
+const BESIDE_TITLE: f64 = 38.0;
+/// The diameters of a dot and of a speck.
+const DOT: f64 = 29.0;
+const SPECK: f64 = 11.0;
+
+/// The height of a row, a tally or a footer.
+pub const ROW: f64 = 22.0;
+/// The height of a log or a large row.
+pub const TALL_ROW: f64 = 34.0;
+/// The distance from one line of tags to the next.
+pub const TAG_LINE: f64 = 21.0;
+const VALUE: f64 = 26.0;
+const NOTE: f64 = 18.0;
+const LONG_NOTE: f64 = 32.0;
+const STRIP: f64 = 24.0;
+const CLOCK_FACE: f64 = 80.0;
 
 /// Returns the height of a part, in px.
-pub fn part_height(part: &Part, card: &Card) -> f64 {
+fn part_height(part: &Part, card: &Card) -> f64 {
     match part {
-        Part::Log(_) => 34.0,
+        Part::Log(_) => TALL_ROW,
         Part::Table(table) => (table.lines.len() + 1) as f64 * super::table::LINE,
-        Part::Cells { lines, .. } => f64::from(*lines) * (CELL_HEIGHT + 4.0) - 2.0,
+        Part::Cells { lines, .. } => f64::from(*lines) * (CELL_HEIGHT + GAP) - HAIR,
         Part::Document { lines, .. } => f64::from(*lines) * super::document::LINE,
-        Part::Tags { lines, .. } => f64::from(*lines) * 21.0 - 2.0,
-        Part::Row(row) if row.is_large => 34.0,
-        Part::Row(_) | Part::Tally(_) => 22.0,
-        Part::Value(..) => 26.0,
-        Part::Note(note) if note.has_two_lines => 32.0,
-        Part::Note(_) | Part::Gauge(_) => 18.0,
-        Part::Pieces(_) | Part::Divider(_) => 24.0,
-        Part::ClockFace(_) => 80.0,
+        Part::Tags { lines, .. } => f64::from(*lines) * TAG_LINE - HAIR,
+        Part::Row(row) if row.is_large => TALL_ROW,
+        Part::Row(_) | Part::Tally(_) => ROW,
+        Part::Value(..) => VALUE,
+        Part::Note(note) if note.has_two_lines => LONG_NOTE,
+        Part::Note(_) | Part::Gauge(_) => NOTE,
+        Part::Pieces(_) | Part::Divider(_) => STRIP,
+        Part::ClockFace(_) => CLOCK_FACE,
         Part::VectorClock { names, entries, .. } => {
             clock_lines(entries.len(), f64::from(card.width)) as f64 * (clock_line_height(names) + 1.0)
         }
@@ -53,46 +75,65 @@ pub fn at_detail(part: &Part, detail: Detail) -> Cow<'_, Part> {
                 changed: changed.clone(),
             })
         }
+        _ if detail == Detail::Line => Cow::Owned(line::lowered(part)),
         _ => Cow::Borrowed(part),
     }
 }
 
-/// Returns how many of a card's parts have room at a level of detail.
-fn reserved_parts(card: &Card, detail: Detail) -> usize {
-    match detail {
-        Detail::Full => card.parts.len(),
-        Detail::Header if card.form != CardForm::Sheet => 0,
-        _ => card.parts.len().min(1),
+/// Returns the height of a part at a level of detail.
+pub fn height_at(part: &Part, card: &Card, detail: Detail) -> f64 {
+    match part {
+        Part::Value(..) | Part::ClockFace(_) if detail == Detail::Line => ROW,
+        _ => part_height(&at_detail(part, detail), card),
     }
 }
 
-/// Returns how many of a card's parts are drawn: those that have room, apart from blank ones at the end.
-pub fn shown_parts(card: &Card, detail: Detail) -> usize {
-    let reserved = &card.parts[..reserved_parts(card, detail)];
-    reserved.iter().rposition(|part| !part.is_blank()).map_or(0, |last| last + 1)
+/// Returns the height of some of a card's parts, with a gap after each.
+pub fn parts_height(card: &Card, parts: Range<usize>, detail: Detail) -> f64 {
+    card.parts[parts].iter().map(|part| height_at(part, card, detail) + PART_GAP).sum()
+}
+
+pub fn is_person(form: CardForm) -> bool {
+    matches!(form, CardForm::Person | CardForm::Crowd)
+}
+
+/// Returns the parts of a card that have room at a level of detail.
+fn reserved_parts(card: &Card, detail: Detail) -> Range<usize> {
+    match detail {
+        Detail::Full => 0..card.parts.len(),
+        // The subject of a person who speaks is the bubble.
+        Detail::Line if is_person(card.form) && !card.is_silent => 0..0,
+        _ if detail.shows_subject() || card.form == CardForm::Sheet => card.subject(),
+        _ => 0..0,
+    }
+}
+
+/// Returns the parts of a card that are drawn: those that have room, apart from blank ones at the end.
+pub fn shown_parts(card: &Card, detail: Detail) -> Range<usize> {
+    let Range { start, end } = reserved_parts(card, detail);
+    start..(start..end).rfind(|nth| !card.parts[*nth].is_blank()).map_or(start, |last| last + 1)
 }
 
 /// Returns a spot whose outline follows what the card shows at the moment: a box ends above its blank parts,
 /// and lines to a person end at the speech bubble or below the parts.
 pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
     let shown = shown_parts(card, detail);
-    let reserved = reserved_parts(card, detail);
-    let height = |parts: &[Part]| parts.iter().map(|part| part_height(part, card) + PART_GAP).sum::<f64>();
+    let is_speaking = card.bubble.as_ref().is_some_and(|bubble| !bubble.text.is_empty());
     match card.form {
-        _ if detail >= Detail::Header => spot,
-        CardForm::Box if card.queue.is_none() && card.footer.is_none() => {
-            let blank = height(&card.parts[shown..reserved]);
-            let body =
-                Rect { height: if shown == 0 { HEADER } else { spot.body.height - blank }, ..spot.body };
-            Spot { body, port: body, ..spot }
+        form if is_person(form) && detail == Detail::Line => {
+            Spot { port: if is_speaking || !shown.is_empty() { spot.room } else { spot.body }, ..spot }
         }
-        CardForm::Person | CardForm::Crowd => {
-            let is_speaking = card.bubble.as_ref().is_some_and(|bubble| !bubble.text.is_empty());
-            let top =
-                Point::new(0.0, if is_speaking && detail <= Detail::Compact { -SHORT_BUBBLE } else { 0.0 });
-            let bottom = Point::new(0.0, height(&card.parts[..shown]));
-            // A person has no outline for messages to vanish behind, so they stop short.
-            Spot { port: spot.port.moved(bottom).union(spot.port.moved(top)).inflated(5.0), ..spot }
+        form if is_person(form) && detail < Detail::Header => {
+            let top = Point::new(0.0, if is_speaking { -SHORT_BUBBLE } else { 0.0 });
+            let bottom = Point::new(0.0, parts_height(card, shown, detail));
+            let port = spot.port.moved(bottom).union(spot.port.moved(top));
+            Spot { port: port.inflated(PERSON_CLEARANCE), ..spot }
+        }
+        CardForm::Box if detail < Detail::Line && card.queue.is_none() && card.footer.is_none() => {
+            let blank = parts_height(card, shown.end..reserved_parts(card, detail).end, detail);
+            let height = if shown.is_empty() { HEADER } else { spot.body.height - blank };
+            let body = Rect { height, ..spot.body };
+            Spot { body, port: body, ..spot }
         }
         _ => spot,
     }
@@ -101,10 +142,10 @@ pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
 /// Returns the height of a card's footer. Notes and tallies get the same room, so that one can replace the other.
 pub fn footer_height(card: &Card, detail: Detail) -> f64 {
     match (&card.footer, detail) {
-        (Some(Part::Tags { lines, .. }), Detail::Full) => f64::from(*lines) * 21.0 + 1.0,
-        (Some(Part::Tags { lines, .. }), Detail::Compact) => f64::from(*lines).min(2.0) * 21.0 + 1.0,
-        (Some(Part::Note(note)), Detail::Full) if note.has_two_lines => 34.0,
-        (Some(_), Detail::Full) => 22.0,
+        (Some(Part::Tags { lines, .. }), Detail::Full) => f64::from(*lines) * TAG_LINE + 1.0,
+        (Some(Part::Tags { lines, .. }), Detail::Compact) => f64::from(*lines.min(&2)) * TAG_LINE + 1.0,
+        (Some(Part::Note(note)), Detail::Full) if note.has_two_lines => TALL_ROW,
+        (Some(_), Detail::Full) => ROW,
         _ => 0.0,
     }
 }
@@ -116,8 +157,11 @@ pub struct CardSize {
     width: f64,
     /// The width of a card that shows only its name.
     name_width: f64,
-    /// The height of the parts that are shown in full, compactly and with only a header.
-    parts: [f64; 3],
+    /// The width of the name's share of a line.
+    pub(super) line_name: f64,
+    /// The height of the parts that are shown in full, compactly, in a line and with only a header.
+    parts: [f64; 4],
+    has_log: bool,
     has_queue: bool,
     is_silent: bool,
     /// The height of the footer in full and compactly.
@@ -125,23 +169,41 @@ pub struct CardSize {
 }
 
 impl CardSize {
+    /// Measures the cards of a picture. Those of one kind give their names the same room, so that they line up.
+    pub fn all(cards: &[Card]) -> Vec<Self> {
+        let mut sizes: Vec<Self> = cards.iter().map(Self::of).collect();
+        for (nth, card) in cards.iter().enumerate() {
+            for (other, peer) in cards.iter().enumerate() {
+                if (card.form, card.width) == (peer.form, peer.width) {
+                    sizes[nth].line_name = sizes[nth].line_name.max(sizes[other].line_name);
+                }
+            }
+        }
+        sizes
+    }
+
     pub fn of(card: &Card) -> Self {
-        let height = |detail| {
-            let parts = card.parts.iter().take(reserved_parts(card, detail));
-            parts.map(|part| part_height(&at_detail(part, detail), card) + PART_GAP).sum::<f64>()
-        };
-        let is_person = matches!(card.form, CardForm::Person | CardForm::Crowd);
-        let name_width = Font::Bold.width(&card.title) + if is_person { 4.0 } else { 38.0 };
+        let height = |detail| parts_height(card, reserved_parts(card, detail), detail);
+        let name_width =
+            Font::Bold.width(&card.title) + if is_person(card.form) { GAP } else { BESIDE_TITLE };
+        let has_log = card.parts[card.subject()].iter().any(|part| matches!(part, Part::Log(_)));
         let width = f64::from(card.width);
         CardSize {
             form: card.form,
             width,
             name_width: if card.form == CardForm::Sheet { width } else { name_width.max(PERSON.0) },
-            parts: [Detail::Full, Detail::Compact, Detail::Header].map(height),
+            line_name: line::name_width(card, has_log),
+            parts: [Detail::Full, Detail::Compact, Detail::Line, Detail::Header].map(height),
+            has_log,
             has_queue: card.queue.is_some(),
             is_silent: card.is_silent,
             footer: [Detail::Full, Detail::Compact].map(|detail| footer_height(card, detail)),
         }
+    }
+
+    /// Returns whether the card's subject is a log, which has a use for any width.
+    pub fn has_log(&self) -> bool {
+        self.has_log
     }
 
     /// Returns the size of all the room that the card takes.
@@ -152,24 +214,28 @@ impl CardSize {
 
     /// Returns the card's spot, with its room centred on `middle`.
     pub fn spot(&self, middle: Point, detail: Detail, widen: f64) -> Spot {
-        let (width, parts) = match detail {
-            Detail::Full => (self.width * widen, self.parts[0]),
-            Detail::Compact => (self.width.min(COMPACT_WIDTH_MAX) * widen, self.parts[1]),
-            Detail::Header => (self.name_width * widen.max(1.0), self.parts[2]),
-            Detail::Dot | Detail::Speck => {
-                let side = if detail == Detail::Dot { 29.0 } else { 11.0 };
-                let room = Rect::around(middle, side, side);
-                return Spot { room, body: room, port: room, is_shown: true };
-            }
+        let plain = |width, height| {
+            let room = Rect::around(middle, width, height);
+            Spot { room, body: room, port: room, is_shown: true }
         };
-        if self.form == CardForm::Disc {
-            let room = Rect::around(middle, self.width, super::disc::HEIGHT.min(self.width));
-            return Spot { room, body: room, port: room, is_shown: true };
-        }
+        let compact = self.width.min(COMPACT_WIDTH_MAX);
+        let (width, parts) = match detail {
+            Detail::Dot => return plain(DOT, DOT),
+            Detail::Speck => return plain(SPECK, SPECK),
+            _ if self.form == CardForm::Disc => {
+                return plain(self.width, super::disc::HEIGHT.min(self.width));
+            }
+            Detail::Line => return self.line_spot(middle, widen),
+            Detail::Outline if self.form == CardForm::Box => return outline::spot(middle),
+            Detail::Full => (self.width * widen, self.parts[0]),
+            Detail::Compact => (compact * widen, self.parts[1]),
+            Detail::Outline => (compact * widen, self.parts[3]),
+            Detail::Header => (self.name_width * widen.max(1.0), self.parts[3]),
+        };
         let width = libm::round(width).max(libm::ceil(self.name_width));
         let footer = self.footer.get(detail as usize).copied().unwrap_or_default();
-        if matches!(self.form, CardForm::Person | CardForm::Crowd) {
-            let bubble = if detail <= Detail::Compact && !self.is_silent { BUBBLE } else { 0.0 };
+        if is_person(self.form) {
+            let bubble = if detail < Detail::Header && !self.is_silent { BUBBLE } else { 0.0 };
             let room = Rect::around(middle, width, bubble + PERSON.1 + parts + footer);
             let body = Rect::around(
                 Point::new(middle.x, room.at.y + bubble + PERSON.1 / 2.0),
@@ -180,14 +246,31 @@ impl CardSize {
         }
         let header = if self.form == CardForm::Box { HEADER } else { 0.0 };
         let height = header + if parts > 0.0 { parts - PART_GAP + 2.0 * PADDING.1 } else { 0.0 };
-        // On a narrow stage, the lane gives up more room than the card.
-        let lane = if self.has_queue && detail <= Detail::Compact {
-            libm::round(LANE * widen * widen.min(1.0))
-        } else {
-            0.0
-        };
+        let lane = if detail.shows_subject() { self.lane(widen) } else { 0.0 };
         let room = Rect::around(middle, lane + width, height + footer);
         let body = Rect::new(room.at.x + lane, room.at.y, width, height);
         Spot { room, body, port: Rect { height, ..room }, is_shown: true }
+    }
+
+    /// Returns the length of the card's queue. On a narrow stage, it gives up more room than the card.
+    fn lane(&self, widen: f64) -> f64 {
+        if self.has_queue { libm::round(LANE * widen * widen.min(1.0)) } else { 0.0 }
+    }
+
+    fn line_spot(&self, middle: Point, widen: f64) -> Spot {
+        let widen = if self.has_log { widen } else { widen.min(line::WIDEN_MAX) };
+        let has_bubble = is_person(self.form) && !self.is_silent;
+        let contents = if has_bubble { line::BUBBLE } else { self.parts[2] - PART_GAP };
+        let height = contents.max(ROW) + 2.0 * HAIR;
+        let subject = if is_person(self.form) && contents < 0.0 {
+            0.0
+        } else {
+            line::subject_width(self.width.min(COMPACT_WIDTH_MAX), self.line_name, widen)
+        };
+        let width = self.line_name + subject;
+        let lane = libm::round(self.lane(widen) * line::LANE_SHARE);
+        let room = Rect::around(middle, lane + width, height);
+        let width = if is_person(self.form) { self.line_name } else { width };
+        Spot { room, body: Rect::new(room.at.x + lane, room.at.y, width, height), port: room, is_shown: true }
     }
 }

@@ -1,0 +1,110 @@
+//! A card as one low line, for when room is short: its name on the left, and its subject on the right.
+
+use super::size::{PART_GAP, TALL_ROW, is_person, parts_height, shown_parts};
+use super::{CardContext, CardDrawing, TIMEOUT, edge_style, name_style, person, status, status_piece};
+use crate::numbers::px;
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::Detail;
+use crate::stage::measures::{GAP, HAIR, PADDING};
+use crate::stage::shape::Align;
+use crate::stage::text::Font;
+use netsplit_sim::{Card, CardForm, Part};
+
+/// The height of a person's bubble, which has room for two lines of text.
+pub const BUBBLE: f64 = 30.0;
+/// The most that a line without a log is widened, because it would only gain empty space.
+pub const WIDEN_MAX: f64 = 1.3;
+/// The share of its usual length that a queue keeps.
+pub const LANE_SHARE: f64 = 0.55;
+/// The radius of a line's corners, and the padding before its name.
+const CORNER: f64 = 6.0;
+/// The room for a badge, after the name.
+const BADGE: f64 = 16.0;
+/// The least width of the name's share beside a log, which leaves room for a term below the name.
+const NAME_AND_TERM: f64 = 60.0;
+/// The least width of the subject's share.
+const SUBJECT_MIN: f64 = 84.0;
+/// The share of its usual width that the subject keeps, however long the name is.
+const SUBJECT_SHARE_MIN: f64 = 0.6;
+
+/// Returns the width that a card's name needs.
+pub fn name_width(card: &Card, has_log: bool) -> f64 {
+    let name = libm::ceil(Font::Name.width(&card.title));
+    match card.form {
+        CardForm::Sheet => 0.0,
+        form if is_person(form) => person::SMALL_FIGURE + name + GAP,
+        _ => (CORNER + name + BADGE + HAIR).max(if has_log { NAME_AND_TERM } else { 0.0 }),
+    }
+}
+
+/// Returns the width of the subject's share, for a card that prefers to be `usual` px wide. A name can't shrink,
+/// so the subject gives up the name's part too.
+pub fn subject_width(usual: f64, name: f64, widen: f64) -> f64 {
+    let wanted = (name + usual - PADDING) * widen - name;
+    libm::round(wanted.max(usual * SUBJECT_SHARE_MIN).max(SUBJECT_MIN))
+}
+
+/// Returns a part in its lowest form.
+pub fn lowered(part: &Part) -> Part {
+    let mut part = part.clone();
+    match &mut part {
+        Part::Log(log) => log.marks.iter_mut().for_each(|mark| mark.label.clear()),
+        Part::Row(row) => row.is_large = false,
+        Part::Cells { lines, .. } | Part::Tags { lines, .. } => *lines = 1,
+        Part::Document { lines, .. } => *lines = (*lines).min(2),
+        _ => {}
+    }
+    part
+}
+
+/// Draws the line. `room` is all the room that the card has, relative to its body.
+pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, cx: CardContext) {
+    let outline = out.outline();
+    out.corner = CORNER;
+    let name = cx.size.map_or_else(|| name_width(card, false), |size| size.line_name);
+    let name = if is_person(card.form) { outline.width } else { name };
+    let rest = Rect::new(name, 0.0, room.right() - name, outline.height);
+    let shown = shown_parts(card, Detail::Line);
+    if is_person(card.form) {
+        person::draw_small(out, card, rest, cx);
+    } else {
+        out.ground.rect(outline, CORNER, ("body", ""));
+        if card.form == CardForm::Box {
+            draw_name(out, card, Rect { width: name, ..outline }, !shown.is_empty(), cx);
+        }
+        out.ground.rect(outline, CORNER, edge_style(card, cx));
+    }
+    let inside = rest.widened(-GAP - 1.0);
+    if shown.is_empty() && card.form == CardForm::Box {
+        let status = status(card, cx);
+        let words = Font::SmallBold.last_pieces(&status, inside.width);
+        out.contents.text(words, (inside.middle(), Align::Middle), Font::SmallBold, ("toned", ""));
+    }
+    let spare = outline.height - (parts_height(card, shown.clone(), Detail::Line) - PART_GAP);
+    let top = if shown.len() < card.subject().len() { HAIR } else { spare / 2.0 };
+    out.parts(card, shown, inside.moved(Point::new(0.0, top)), Detail::Line, cx);
+    out.queue(card, room, cx);
+}
+
+/// Draws the name with its badge in `rect`. If the subject leaves no room for the status, a piece of that goes
+/// below the name.
+fn draw_name(out: &mut CardDrawing, card: &Card, rect: Rect, has_subject: bool, cx: CardContext) {
+    let radius = px(CORNER);
+    let arc = format!("a{radius} {radius} 0 0 0");
+    let side = px(rect.height - 2.0 * CORNER);
+    let data =
+        format!("M{0} 0H{radius}{arc} -{radius} {radius}v{side}{arc} {radius} {radius}H{0}Z", px(rect.width));
+    out.ground.path(data, name_style(card, cx));
+    out.timeout_track = Some(Rect::new(CORNER, rect.height - TIMEOUT, rect.width - CORNER, TIMEOUT));
+
+    let status = status(card, cx);
+    let has_room = has_subject && rect.height >= TALL_ROW;
+    let below = if has_room { status_piece(&status, rect.width - CORNER - 1.0) } else { "" };
+    let rise = if below.is_empty() { 0.0 } else { Font::Name.height() / 2.0 - 1.0 };
+    let start = Point::new(CORNER, rect.middle().y - rise);
+    let used = out.contents.text(&card.title, (start, Align::Start), Font::Name, ("", ""));
+    out.badge(card, start + Point::new(used + HAIR / 2.0 + BADGE / 2.0, 0.0), cx);
+    let at = start + Point::new(0.0, Font::Name.height() - HAIR);
+    let style = (if card.hue.is_some() { "" } else { "toned" }, "");
+    out.contents.text(below, (at, Align::Start), Font::SmallBold, style);
+}

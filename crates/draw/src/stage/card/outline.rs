@@ -1,0 +1,80 @@
+//! A node in outline: a disc with its role, its name, and its term or one value.
+
+use super::{CardContext, CardDrawing, edge_style, name_style, status, status_piece};
+use crate::numbers::px;
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::Spot;
+use crate::stage::measures::{GAP, HAIR};
+use crate::stage::shape::Align;
+use crate::stage::text::Font;
+use netsplit_sim::{Card, Cell, Part};
+
+const DIAMETER: f64 = 76.0;
+/// The radius of the timeout's ring.
+const RING: f64 = DIAMETER / 2.0 + GAP;
+/// The distance from the name to the lines above and below it.
+const LINE: f64 = 17.0;
+/// The width of the disc at those lines.
+const CHORD: f64 = 62.0;
+/// Lines end at a rectangle. One that is this much smaller than the disc is close to its edge in every direction.
+const PORT_INSET: f64 = 6.0;
+/// An arc that ends where it starts isn't drawn, so a full ring stops short.
+const TURN_MAX: f64 = 0.995;
+
+pub fn spot(middle: Point) -> Spot {
+    let body = Rect::around(middle, DIAMETER, DIAMETER);
+    Spot { room: body.inflated(GAP + HAIR), body, port: body.inflated(-PORT_INSET), is_shown: true }
+}
+
+pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
+    let middle = out.outline().middle();
+    let line = Point::new(0.0, LINE);
+    out.corner = DIAMETER / 2.0;
+    out.fill(name_style(card, cx), edge_style(card, cx));
+    let font = if Font::Name.width(&card.title) <= DIAMETER - GAP { Font::Name } else { Font::SmallBold };
+    out.contents.text(&font.fitted(&card.title, DIAMETER - HAIR), (middle, Align::Middle), font, ("", ""));
+
+    let style = (if card.hue.is_some() { "" } else { "toned" }, "");
+    let (role, term) = card.status.split_once(" · ").unwrap_or((&card.status, ""));
+    let has_badge = out.badge(card, middle - line - Point::new(0.0, GAP), cx);
+    if !has_badge && Font::Small.width(role) <= CHORD - GAP {
+        out.contents.text(role, (middle - line, Align::Middle), Font::Small, style);
+    }
+    let status = status(card, cx);
+    let value = card.parts[card.subject()].first().and_then(value).filter(|_| term.is_empty());
+    let below = match value {
+        Some(value) if !value.is_empty() => Font::SmallBold.fitted(value, CHORD),
+        _ if has_badge || !term.is_empty() => status_piece(&status, CHORD).to_owned(),
+        _ => String::new(),
+    };
+    out.contents.text(&below, (middle + line, Align::Middle), Font::SmallBold, style);
+}
+
+/// Returns the one value that best stands for a part.
+fn value(part: &Part) -> Option<&str> {
+    fn text(cell: &Cell) -> &str {
+        &cell.text
+    }
+    match part {
+        Part::Value(value, _) => Some(value),
+        Part::Row(row) if row.value.is_empty() => row.cells.first().map(text),
+        Part::Row(row) => Some(&row.value),
+        Part::Log(log) => log.cells.last().map(text),
+        Part::Cells { cells, .. } | Part::Document { stretches: cells, .. } => cells.first().map(text),
+        _ => None,
+    }
+}
+
+/// Returns the path of a ring around a disc, which runs clockwise from the top for the share that is `left`.
+pub fn timeout_ring(middle: Point, left: f64) -> String {
+    let end = middle + Point::clockwise(left.min(TURN_MAX)) * RING;
+    let radius = px(RING);
+    let is_long = u8::from(2.0 * left > 1.0);
+    format!(
+        "M{} {}A{radius} {radius} 0 {is_long} 1 {} {}",
+        px(middle.x),
+        px(middle.y - RING),
+        px(end.x),
+        px(end.y)
+    )
+}
