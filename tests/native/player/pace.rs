@@ -57,6 +57,23 @@ fn follow_mode_slows_down_for_notable_messages_and_speeds_through_the_rest() {
     assert!((3.0..9.0).contains(&seconds), "the first election took {seconds} s");
 }
 
+#[test]
+fn heartbeats_can_be_watched_between_two_requests() {
+    let playback = opened("raft");
+    let mut player = playback.player_mut();
+    player.seek_time(1_000 * MS);
+    let shows_only_heartbeats = |player: &Player| {
+        let flying = player.timeline.messages_in_flight(0);
+        let seconds = |micros: u64| micros as f64 / 1e6 / player.pace.speed();
+        !flying.is_empty() && flying.iter().all(|(_, it)| it.style.routine && seconds(it.due - it.sent) > 0.4)
+    };
+    let mut seconds = 0.0;
+    assert!(watch(&mut player, 30.0, |player| {
+        seconds = if shows_only_heartbeats(player) { seconds + FRAME } else { 0.0 };
+        seconds > 0.7
+    }));
+}
+
 /// After a slow tick, later ticks simulate less time, but the run itself is unchanged.
 #[test]
 fn a_slow_machine_shows_the_same_run_more_slowly() {

@@ -50,7 +50,13 @@ impl Cues {
         let at = time as Micros;
         let branch = timeline.current_branch();
         let automatic = speed::automatic_speed_at(timeline.trace(), timeline.world(), time);
-        let Some(scene) = self.scene_paced_at(branch, at) else { return automatic };
+        let Some(scene) = self.scene_paced_at(branch, at) else {
+            // Lessons and comparisons have their own timing.
+            return match self {
+                Cues::None => automatic,
+                _ => speed::slowed_for_heartbeats(automatic, timeline.trace(), timeline.world(), time),
+            };
+        };
         let until_us = automatic.until_us;
         // The tempo is measured without the work that follows the scene, so rushing there would cut the scene short.
         let is_work_next =

@@ -1,7 +1,7 @@
 //! Automatic playback speed. Messages that change state move slowly enough to watch, while routine traffic
-//! passes quickly.
+//! passes quickly unless nothing else is happening.
 
-use netsplit_sim::{DeliveryStatus, MessageRecord, Micros, Sim, Trace};
+use netsplit_sim::{DeliveryStatus, MessageRecord, Micros, Sim, Tone, Trace};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum SpeedMode {
@@ -42,6 +42,12 @@ const FLIGHTS_BEFORE_SPEEDUP: f64 = 8.0;
 const IDLE_GAP_SCREEN_SECONDS: f64 = 0.7;
 /// The baseline speed while nothing notable is in flight, in mean delays per second.
 const IDLE_MEAN_DELAYS_PER_SECOND: f64 = 8.0;
+/// How long a heartbeat stays on screen while nothing else is happening, in seconds.
+const HEARTBEAT_SCREEN_SECONDS: f64 = 0.7;
+/// Of a gap between notable messages, only this many mean delays at its end are slowed down for heartbeats.
+const HEARTBEAT_MEAN_DELAYS: f64 = 2.0;
+/// With more nodes than this, nobody would follow a single heartbeat.
+const HEARTBEAT_NODES_MAX: usize = 12;
 /// The speed when messages are delivered by hand, in mean delays per second. It is low so that the user's
 /// actions stay close together.
 const MANUAL_MEAN_DELAYS_PER_SECOND: f64 = 1.0;
@@ -49,8 +55,8 @@ const MANUAL_MEAN_DELAYS_PER_SECOND: f64 = 1.0;
 const LOOKAHEAD_MEAN_DELAYS: f64 = 100.0;
 /// The frame duration used to estimate viewing time, in seconds.
 pub const FRAME: f64 = 1.0 / 30.0;
-/// How many earlier messages to examine when looking for a previous loss on the same link.
-const REPEATED_LOSS_LOOKBACK_MESSAGES: u64 = 64;
+/// How many earlier messages to examine, for example when looking for a previous loss on the same link.
+const LOOKBACK_MESSAGES: u64 = 64;
 /// When playback speeds up, its speed grows by a factor of e this many times a second.
 const ACCELERATION_PER_SECOND: f64 = 6.0;
 
@@ -88,6 +94,27 @@ pub(super) fn automatic_speed_at(trace: &Trace, world: &dyn Sim, time: f64) -> S
     let Some(next) = next_notable(trace, at) else { return Speed::steady(cruise) };
     let gap = (next as f64 - time).max(0.0) / 1e6 / IDLE_GAP_SCREEN_SECONDS;
     Speed { factor: gap.max(cruise), until_us: next as f64 }
+}
+
+/// Lowers the `usual` speed at `time` (µs) so that heartbeats can be seen to travel, where that costs little time.
+pub(super) fn slowed_for_heartbeats(usual: Speed, trace: &Trace, world: &dyn Sim, time: f64) -> Speed {
+    let delay = mean_delay(world);
+    let factor = delay / 1e6 / HEARTBEAT_SCREEN_SECONDS;
+    let is_early_in_gap = usual.until_us.is_finite() && usual.until_us - time > HEARTBEAT_MEAN_DELAYS * delay;
+    if usual.factor <= factor || is_early_in_gap || world.node_names().len() > HEARTBEAT_NODES_MAX {
+        return usual;
+    }
+    let flying = trace.messages_in_flight(time as Micros, 0);
+    let travels = |(_, message): &&(u64, &MessageRecord)| !message.is_held() && !is_lost(message);
+    let Some((newest, _)) = flying.iter().rfind(travels) else { return usual };
+    // Where even the clients' requests are routine, the subject is their sum, which takes long to develop.
+    let is_load = |message: &MessageRecord| message.style.routine && message.style.tone == Tone::Client;
+    let mut recent = (newest.saturating_sub(LOOKBACK_MESSAGES)..=*newest).filter_map(|n| trace.message(n));
+    if recent.any(is_load) { usual } else { Speed { factor, ..usual } }
+}
+
+fn is_lost(message: &MessageRecord) -> bool {
+    matches!(message.fate, DeliveryStatus::Lost(_))
 }
 
 /// Iterates over the messages in flight at time `at` that are worth slowing down for.
@@ -129,15 +156,13 @@ pub(super) fn next_notable(trace: &Trace, at: Micros) -> Option<Micros> {
 /// Whether message `n` is worth slowing down for. Routine messages aren't, and neither are repeated losses on
 /// the same link.
 fn is_notable(trace: &Trace, n: u64, message: &MessageRecord) -> bool {
-    let lost = |message: &MessageRecord| matches!(message.fate, DeliveryStatus::Lost(_));
-    if message.style.routine || !lost(message) {
+    if message.style.routine || !is_lost(message) {
         return !message.style.routine;
     }
     let way = |message: &MessageRecord| (message.name.from, message.name.to);
-    let earlier =
-        (n.saturating_sub(REPEATED_LOSS_LOOKBACK_MESSAGES)..n).rev().filter_map(|n| trace.message(n));
+    let earlier = (n.saturating_sub(LOOKBACK_MESSAGES)..n).rev().filter_map(|n| trace.message(n));
     let mut same_way = earlier.filter(|other| way(other) == way(message) && !other.style.routine);
-    !same_way.next().is_some_and(lost)
+    !same_way.next().is_some_and(is_lost)
 }
 
 /// Eases the speed towards `new`. Speeding up is gradual, but slowing down is immediate, so that the start of
