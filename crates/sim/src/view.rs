@@ -25,7 +25,7 @@ pub struct MessageStyle {
     pub form: MessageRole,
     pub tone: Tone,
     /// Whether this is routine traffic, such as an empty heartbeat. Routine messages pass quickly and are
-    /// drawn faintly, with no label.
+    /// drawn smaller, and only one of each kind is labelled.
     pub routine: bool,
 }
 

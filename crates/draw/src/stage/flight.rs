@@ -2,12 +2,21 @@
 
 use super::geometry::Point;
 use super::route::Route;
-use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord};
+use netsplit_engine::moment::Moment;
+use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord, Micros};
 
 /// How long a lost message stays visible, as a fraction of its flight time.
-pub const LINGER: f64 = 0.3;
+const LINGER: f64 = 0.3;
+/// The same for a message that was held, in µs.
+const HELD_LINGER: Micros = 5_000;
 /// A flight that lasts less than this many seconds on screen is not animated.
-pub const QUICK: f64 = 0.25;
+const QUICK: f64 = 0.25;
+/// The fraction of its route at which a held message waits.
+const HELD_SHARE: f64 = 0.16;
+/// The largest fraction of the way to a cut at which it does.
+const HELD_SHARE_TO_CUT: f64 = 0.6;
+/// The number of places that a message takes, for readers who prefer reduced motion.
+const STEPS: f64 = 3.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageDot {
@@ -35,9 +44,14 @@ pub fn is_shown(message: &MessageRecord, time: f64, events: u64) -> bool {
 /// Returns how long a lost message stays visible, in µs.
 fn linger(message: &MessageRecord) -> f64 {
     if message.is_held() {
-        return 5_000.0;
+        return HELD_LINGER as f64;
     }
     message.due.saturating_sub(message.sent) as f64 * LINGER
+}
+
+/// Returns how long any lost message can stay visible, in µs.
+pub fn linger_max(moment: &Moment) -> Micros {
+    moment.world.network_config().delay_max / 2 + HELD_LINGER
 }
 
 /// Returns whether a flight is too brief to follow on screen at speed `factor` (simulated seconds per real
@@ -52,7 +66,7 @@ pub fn is_quick(message: &MessageRecord, factor: f64) -> bool {
 fn share(message: &MessageRecord, time: f64, crossing: Option<f64>) -> f64 {
     let sent = message.sent as f64;
     if message.is_held() {
-        return crossing.map_or(1.0, |crossing| 0.6 * crossing).min(0.16);
+        return crossing.map_or(1.0, |crossing| HELD_SHARE_TO_CUT * crossing).min(HELD_SHARE);
     }
     let passed = time.min(message.ends as f64) - sent;
     let whole = (message.due as f64 - sent).max(1.0);
@@ -67,9 +81,9 @@ fn share(message: &MessageRecord, time: f64, crossing: Option<f64>) -> f64 {
     .clamp(0.0, 1.0)
 }
 
-/// Rounds a fraction of a flight to the middle of its third.
+/// Rounds a fraction of a flight to the middle of its step.
 pub fn stepped(fraction: f64) -> f64 {
-    ((fraction * 3.0).floor().min(2.0) + 0.5) / 3.0
+    ((fraction * STEPS).floor().min(STEPS - 1.0) + 0.5) / STEPS
 }
 
 /// Positions a message's dot. If `steps` is true, the dot jumps instead of gliding, for readers who prefer
@@ -91,7 +105,7 @@ pub fn message_dot(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_sim::{MessageId, MessageRole, MessageStyle, Micros, NodeId, Tone};
+    use netsplit_sim::{MessageId, MessageRole, MessageStyle, NodeId, Tone};
 
     fn message(fate: DeliveryStatus, ends: Micros) -> MessageRecord {
         let name = MessageId { from: NodeId(0), to: NodeId(1), nth: 1, copy: 0 };

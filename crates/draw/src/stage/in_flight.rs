@@ -1,8 +1,11 @@
 //! The messages in flight at a given instant, and the traffic on links whose messages are too fast to follow.
 
-use super::cut_line::CutLine;
-use super::flight::{MessageDot, is_quick, is_shown, message_dot, stepped};
+use super::cuts::Cuts;
+use super::flight::{MessageDot, is_quick, is_shown, linger_max, message_dot, stepped};
+use super::geometry::Point;
 use super::route::{APPROACH, Route};
+use super::tokens::MARK;
+use crate::numbers::within;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{
     DeliveryStatus, LossReason, MessageId, MessageRecord, MessageStyle, Micros, NodeId, SortedMap,
@@ -11,6 +14,12 @@ use netsplit_sim::{
 
 /// The room that messages leave for the arrowhead at the end of their line, in px.
 pub const ARROWHEAD: f64 = 12.0;
+/// The fraction of a route, at either end, over which a message's speed is measured.
+const END_SHARE: f64 = 0.15;
+/// The largest fraction of a route, at either end, that a message's mark keeps off.
+const CLEARANCE_MAX: f64 = 0.45;
+/// The fraction of the way to its cut at which the first message of a queue waits.
+const QUEUE_HEAD: f64 = 0.8;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
@@ -59,32 +68,52 @@ impl Flight {
                 .is_some_and(|other| other.fate == self.fate)
     }
 
-    /// Returns whether the message is on its line, and not on the way from or to a slot inside a card.
-    pub fn is_between_cards(&self) -> bool {
-        !matches!(self.route, Route::Corners(_))
-            || (APPROACH..=1.0 - APPROACH).contains(&self.message_dot.share)
+    /// Moves the message to a fraction of its route.
+    pub fn move_to(&mut self, share: f64) {
+        self.message_dot.share = share;
+        self.message_dot.at = self.route.at(share);
     }
 
     /// Keeps the message's mark off its sender's card and off its arrowhead.
     pub fn keep_off_the_ends(&mut self) {
-        const MARK: f64 = 7.0;
         let route = self.route;
-        let dot = &mut self.message_dot;
         // A blocked message has to reach its cut, and a bus has no arrowheads.
         if self.fate == DeliveryStatus::Lost(LossReason::Cut) || matches!(route, Route::Corners(_)) {
             return;
         }
-        let share =
-            |px: f64, from: f64| (0.15 * px / route.at(from).distance(route.at(from + 0.15))).min(0.45);
-        dot.share = dot.share.max(share(MARK, 0.0)).min(1.0 - share(ARROWHEAD + MARK, 0.85));
-        dot.at = route.at(dot.share);
+        let share = |px: f64, from: f64| {
+            (END_SHARE * px / route.at(from).distance(route.at(from + END_SHARE))).min(CLEARANCE_MAX)
+        };
+        let arrowhead = if self.face.routine { 0.0 } else { ARROWHEAD };
+        let first = share(MARK / 2.0, 0.0);
+        let last = 1.0 - share(arrowhead + MARK / 2.0, 1.0 - END_SHARE);
+        self.move_to(within(self.message_dot.share, first, last));
+    }
+
+    /// Makes the message start and end at places inside the cards. It crosses the cards quickly, because a cell that
+    /// lingered over a log would seem to be in the wrong slot.
+    pub fn go_between(&mut self, start: Option<Point>, end: Option<Point>) {
+        let passed = self.message_dot.share;
+        let leaves = start.map_or(0.0, |_| APPROACH);
+        let enters = end.map_or(1.0, |_| 1.0 - APPROACH);
+        self.move_to(within((passed - leaves) / (enters - leaves), 0.0, 1.0));
+        let edge = self.message_dot.at;
+        self.message_dot.at = match (start, end) {
+            (Some(start), _) if passed < leaves => start.towards(edge, passed / APPROACH),
+            (_, Some(end)) if passed > enters => edge.towards(end, (passed - enters) / APPROACH),
+            _ => edge,
+        };
     }
 
     /// Moves a waiting message up to its cut, so that later ones queue behind it, in their channel's order.
     pub fn queue_up(&mut self) {
-        self.last_share *= 0.8;
-        self.message_dot.share = self.last_share;
-        self.message_dot.at = self.route.at(self.last_share);
+        self.last_share *= QUEUE_HEAD;
+        self.move_to(self.last_share);
+    }
+
+    /// Returns whether the message's route ends in the gutter between two islands.
+    pub fn ends_in_gutter(&self, cuts: &Cuts) -> bool {
+        cuts.stub(self.name.from, self.name.to) == Some(self.route)
     }
 
     /// Returns the endpoints of the message's link, lower ID first.
@@ -112,7 +141,7 @@ const WINDOW: f64 = 0.8;
 /// if it isn't shown. If `steps` is true, messages jump instead of gliding.
 pub fn flights(
     moment: &Moment,
-    cut_lines: &[CutLine],
+    cuts: &Cuts,
     steps: bool,
     route: &dyn Fn(u64, &MessageRecord) -> Option<Route>,
 ) -> Vec<Flight> {
@@ -123,17 +152,18 @@ pub fn flights(
     let time = moment.time_us;
     let events = moment.when.events;
     let factor = moment.speed;
-    let linger = moment.world.network_config().delay_max / 2 + 5_000;
     let flight = |(number, message): (u64, &MessageRecord)| {
         if !is_shown(message, time, events) || is_quick(message, factor) {
             return None;
         }
         let name = message.name;
         let route = route(number, message)?;
-        let blocking = cut_lines.iter().filter(|line| line.cut.blocks(name.from, name.to));
         let is_blocked = message.is_held() || message.fate == DeliveryStatus::Lost(LossReason::Cut);
-        let crossing =
-            blocking.filter(|_| is_blocked).filter_map(|line| line.crossing(&route)).min_by(f64::total_cmp);
+        let crossing = match () {
+            () if !is_blocked => None,
+            () if cuts.stub(name.from, name.to) == Some(route) => Some(1.0),
+            () => cuts.stop(name.from, name.to, &route),
+        };
         let held = message.is_held() || moment.world.holds_messages();
         let duration = message.due.saturating_sub(message.sent).max(1) as f64;
         let progress = if held { 0.0 } else { (time - message.sent as f64) / duration };
@@ -141,7 +171,7 @@ pub fn flights(
             number,
             name,
             face: message.style,
-            label: message.label.clone(),
+            label: moment.names.with_titles(&message.label).into(),
             sent_by: message.sent_by,
             fate: message.fate,
             held,
@@ -154,7 +184,7 @@ pub fn flights(
             route,
         })
     };
-    moment.messages_in_flight(linger).into_iter().filter_map(flight).take(DRAWN).collect()
+    moment.messages_in_flight(linger_max(moment)).into_iter().filter_map(flight).take(DRAWN).collect()
 }
 
 /// Measures each link's traffic, counting only messages that are too fast to draw.

@@ -2,39 +2,57 @@
 
 use super::card::CardDrawing;
 use super::clock_rows::ClockRows;
+use super::cuts::Cuts;
 use super::drawing::{Drawing, Stage};
 use super::flight::is_quick;
-use super::geometry::Rect;
+use super::geometry::{Point, Rect};
 use super::in_flight::{self, Flight};
+use super::measures::{GAP, HAIR, PADDING, SPACE};
 use super::picture::shows_clocks;
 use super::route::Route;
 use super::shape::Text;
-use super::tokens::{self, Placer, Token, Wanted};
+use super::tokens::{self, MARK, Placer, Wanted};
 use super::{figures, links};
-use netsplit_sim::{CardId, Health, MessageRecord, NodeId, Payload, PayloadContent, Tone};
+use netsplit_sim::{CardId, Health, MessageRecord, Micros, NodeId, Payload, PayloadContent, Tone};
 
-/// How far messages keep to the right of their line, so that a request and its reply pass each other, and how
-/// much further a duplicate does, in px.
-const KEEP_RIGHT: (f64, f64) = (2.5, 9.0);
+/// How far a duplicate keeps to the right of its original, in px.
+const DUPLICATE_ASIDE: f64 = 9.0;
+/// A name can be read only if its message is on the screen this many times longer than the quickest that is drawn.
+const READING_TIME: f64 = 2.0;
 
 /// Draws the messages and the links that carry them. `figure_flights` are those that travel inside a figure, which
 /// draws their lines itself.
 pub fn draw(stage: &Stage, out: &mut Drawing, figure_flights: Option<Vec<Flight>>) {
     let Stage { moment, picture, layout, cuts, light, .. } = *stage;
     let flights = figure_flights.unwrap_or_else(|| {
-        let mut flights = stage.flights(&|number, message| stage.route(number, message, &out.cards));
-        // A leader resends its entries for as long as a fault lasts, which would drown everything else.
-        for flight in flights.iter_mut().filter(|flight| has_log(flight.name.from, &out.cards)) {
-            flight.face.routine |= flight.is_lost_again(moment);
-        }
-        for flight in flights.iter_mut().filter(|flight| stage.ends_at_arrowhead(flight, &out.cards)) {
-            flight.keep_off_the_ends();
-        }
+        let flights = stage.flights_between_cards(&out.cards);
         let traffic = in_flight::link_traffic(moment);
         out.links = links::draw((picture, layout), (moment.frame, cuts), (&flights, &traffic), light);
         flights
     });
-    stage.messages(out, flights);
+    if !flights.is_empty() {
+        stage.draw_tokens(out, &flights);
+    }
+}
+
+/// Spreads the held messages on each way to a gutter evenly, oldest first, so that the reader can pick any of them.
+fn line_up_held(flights: &mut [Flight], cuts: &Cuts) {
+    let waits = |flight: &Flight| flight.due == Micros::MAX && flight.ends_in_gutter(cuts);
+    let ways: Vec<Route> = flights.iter().filter(|flight| waits(flight)).map(|flight| flight.route).collect();
+    for (nth, flight) in flights.iter_mut().filter(|flight| waits(flight)).enumerate() {
+        let count = |ways: &[Route]| ways.iter().filter(|way| **way == flight.route).count() as f64;
+        let share = count(&ways[nth..]) / (count(&ways) + 1.0);
+        flight.move_to(share);
+    }
+}
+
+/// Returns rectangles that cover a line. A slanted one takes several, or they would cover far more than the line.
+fn cover(from: Point, to: Point) -> impl Iterator<Item = Rect> {
+    let slant = (to.x - from.x).abs().min((to.y - from.y).abs());
+    let pieces = (slant / SPACE) as u32 + 1;
+    let around =
+        move |nth: u32| Rect::around(from.towards(to, f64::from(nth) / f64::from(pieces)), HAIR, HAIR);
+    (0..pieces).map(move |nth| around(nth).union(around(nth + 1)))
 }
 
 fn has_log(node: NodeId, cards: &[Option<CardDrawing>]) -> bool {
@@ -46,27 +64,47 @@ impl Stage<'_> {
         self.picture.payloads.iter().find(|(known, _)| *known == number).map(|(_, payload)| payload)
     }
 
-    /// Returns the place, on the stage, of the first cell of a payload in the log of one of the two nodes.
-    fn slot(&self, number: u64, node: NodeId, cards: &[Option<CardDrawing>]) -> Option<Rect> {
-        let PayloadContent::Cells(cells) =
-            &self.payload(number).filter(|_| !self.light.vector_clocks)?.content
-        else {
-            return None;
+    fn flights_between_cards(&self, cards: &[Option<CardDrawing>]) -> Vec<Flight> {
+        let mut flights = self.flights(&|number, message| self.route(number, message));
+        for flight in &mut flights {
+            // A leader resends its entries for as long as a fault lasts, which would drown everything else.
+            if !flight.face.routine && has_log(flight.name.from, cards) {
+                flight.face.routine = flight.is_lost_again(self.moment);
+            }
+            let [start, end] = self.slots(flight, cards).map(|slot| slot.map(|slot| slot.middle()));
+            let joins_queue = self.payload(flight.number).is_some_and(|it| it.content == PayloadContent::Dot);
+            if start.or(end).is_some() && !flight.held {
+                flight.go_between(start, end);
+            } else if !joins_queue && !flight.ends_in_gutter(self.cuts) {
+                flight.keep_off_the_ends();
+            }
+        }
+        line_up_held(&mut flights, self.cuts);
+        flights
+    }
+
+    /// Returns the places, on the stage, of a message's first cell in the logs of its sender and its receiver.
+    fn slots(&self, flight: &Flight, cards: &[Option<CardDrawing>]) -> [Option<Rect>; 2] {
+        // A cell leaves from its slot only if it lands in one, or it would needlessly cross its own log.
+        let lands = has_log(flight.name.to, cards) && !self.light.vector_clocks && !self.is_blocked(flight);
+        let index = match self.content(flight) {
+            PayloadContent::Cells(cells) if lands => cells.first().and_then(|cell| cell.index),
+            _ => None,
         };
-        // A cell waits outside a paused node, because in a slot it would look stored.
-        let is_paused = self.moment.frame.nodes.get(node.index())?.health == Health::Paused;
-        let card = cards.get(node.index())?.as_ref().filter(|_| !is_paused)?;
-        Some(card.log?.slot(cells.first()?.index?)?.moved(card.body.at))
+        [flight.name.from, flight.name.to].map(|node| {
+            // A cell waits outside a paused node, because in a slot it would look stored.
+            let is_paused = self.moment.frame.nodes.get(node.index())?.health == Health::Paused;
+            let card = cards.get(node.index())?.as_ref().filter(|_| !is_paused)?;
+            Some(card.log?.slot(index?)?.moved(card.body.at))
+        })
     }
 
-    /// Returns whether a message has an arrow, and doesn't travel on into a log or a queue.
-    fn ends_at_arrowhead(&self, flight: &Flight, cards: &[Option<CardDrawing>]) -> bool {
-        !flight.face.routine
-            && self.payload(flight.number).is_none_or(|payload| payload.content != PayloadContent::Dot)
-            && self.slot(flight.number, flight.name.to, cards).is_none()
+    fn is_blocked(&self, flight: &Flight) -> bool {
+        flight.last_share < 1.0 || flight.ends_in_gutter(self.cuts)
     }
 
-    fn route(&self, number: u64, message: &MessageRecord, cards: &[Option<CardDrawing>]) -> Option<Route> {
+    /// Returns the line that a message rides on, unless it is hidden.
+    fn route(&self, number: u64, message: &MessageRecord) -> Option<Route> {
         let from = message.name.from;
         let to = message.name.to;
         let payload = self.payload(number);
@@ -74,6 +112,9 @@ impl Stage<'_> {
             || payload.is_some_and(|payload| payload.content == PayloadContent::Hidden)
         {
             return None;
+        }
+        if let Some(stub) = self.cuts.stub(from, to) {
+            return Some(stub);
         }
         let ends = payload.and_then(|payload| payload.route).unwrap_or((from.into(), to.into()));
         // If the arrangement leaves a card out, the message uses the node itself.
@@ -83,33 +124,17 @@ impl Stage<'_> {
             return Route::along_bus(self.layout, ends, y);
         }
         let route = Route::between(self.layout, ends.0, ends.1)?;
-        let route = route.aside(KEEP_RIGHT.0 + KEEP_RIGHT.1 * f64::from(message.name.copy));
-        // A cell leaves from its slot only if it lands in one, or it would needlessly cross its own log.
-        let slot = |node, share| {
-            let slot = self.slot(number, node, cards).filter(|_| has_log(to, cards));
-            slot.map_or(route.at(share), |slot| slot.middle())
-        };
-        let start = slot(from, 0.0);
-        let end = slot(to, 1.0);
-        Some(match route {
-            Route::Curve([_, b, c, _]) => Route::Curve([start, b, c, end]),
-            // A cell that lingered over a log would seem to be in the wrong slot.
-            Route::Straight(a, b) if self.slot(number, to, cards).is_some() => {
-                Route::Corners([start, a, b, end])
-            }
-            _ => Route::Straight(start, end),
-        })
+        Some(route.aside(DUPLICATE_ASIDE * f64::from(message.name.copy)))
     }
 
     /// Returns what a message shows, apart from a clock that the reader has switched on.
-    fn content(&self, flight: &Flight) -> PayloadContent {
+    fn content(&self, flight: &Flight) -> &PayloadContent {
         match self.payload(flight.number).map(|payload| &payload.content) {
-            // A futile repeat has no line, so its cells would seem to float.
-            Some(PayloadContent::Cells(_)) if flight.face.routine && flight.is_lost() => {
-                PayloadContent::default()
-            }
-            content => content.or_else(|| self.words_of_twin(flight)).cloned().unwrap_or_default(),
+            // The cells of a futile repeat are no news.
+            Some(PayloadContent::Cells(_)) if flight.face.routine && flight.is_lost() => None,
+            content => content.or_else(|| self.words_of_twin(flight)),
         }
+        .unwrap_or(&PayloadContent::Label)
     }
 
     /// The simulator keeps no payload for a message that it will lose, so such a message borrows the words of
@@ -132,38 +157,58 @@ impl Stage<'_> {
         Some(event.clock.vector.iter().copied().take(entries).collect())
     }
 
+    fn is_chosen(&self, flight: &Flight) -> bool {
+        [self.attention.message, self.attention.hovered].contains(&Some(flight.number))
+    }
+
+    /// Returns whether a message adds nothing to another one, or to the cross that its sender has in the gutter.
+    fn is_redundant(&self, flight: &Flight, all: &[Flight]) -> bool {
+        let dot = flight.message_dot;
+        let is_slower_copy = |other: &Flight| {
+            (other.sent_by, other.face.kind, other.route) == (flight.sent_by, flight.face.kind, flight.route)
+                && (other.due, other.number) > (flight.due, flight.number)
+                && !other.held
+                && !other.message_dot.gone
+        };
+        let is_earlier_cross = |other: &Flight| {
+            other.message_dot.gone
+                && (other.face.routine, other.number) < (flight.face.routine, flight.number)
+                && other.message_dot.at.distance(dot.at) < MARK + GAP
+        };
+        if flight.ends_in_gutter(self.cuts) {
+            dot.gone || !flight.held && all.iter().any(is_slower_copy)
+        } else {
+            dot.gone && all.iter().any(is_earlier_cross)
+        }
+    }
+
     fn wanted<'a>(
-        &self,
+        &'a self,
         flight: &'a Flight,
         cards: &[Option<CardDrawing>],
         clock_entries: Option<usize>,
     ) -> Wanted<'a> {
-        let Flight { number, name, .. } = *flight;
-        let slot = self.slot(number, name.to, cards).or_else(|| self.slot(number, name.from, cards));
-        let slot = slot.filter(|_| has_log(name.to, cards));
-        let is_chosen = [self.attention.message, self.attention.hovered].contains(&Some(number));
+        let [start, end] = self.slots(flight, cards);
+        let is_fleeting = |message| is_quick(message, READING_TIME * self.moment.speed);
         Wanted {
             flight,
             content: self.content(flight),
             clock: clock_entries.and_then(|entries| self.clock(flight, entries)),
-            slot: slot.map(|slot| (slot.width, slot.height)),
-            is_chosen,
+            slot: end.or(start).map(|slot| (slot.width, slot.height)),
+            is_chosen: self.is_chosen(flight),
             is_fleeting: self.moment.is_playing
-                && self
-                    .moment
-                    .trace
-                    .message(number)
-                    .is_some_and(|message| is_quick(message, 2.0 * self.moment.speed)),
+                && self.moment.trace.message(flight.number).is_some_and(is_fleeting),
+            is_blocked: self.is_blocked(flight),
         }
     }
 
     pub(super) fn flights(&self, route: &dyn Fn(u64, &MessageRecord) -> Option<Route>) -> Vec<Flight> {
-        let mut flights = in_flight::flights(self.moment, &self.cuts.lines, self.attention.steps, route);
+        let mut flights = in_flight::flights(self.moment, self.cuts, self.attention.steps, route);
         for flight in &mut flights {
             flight.dim = self.light.dims_link(flight.link());
             match self.payload(flight.number).map(|payload| &payload.content) {
                 Some(PayloadContent::Minor) => flight.face.routine = true,
-                // A loose cell needs its line and its name, or it would seem to float.
+                // A loose cell needs its name, or it would seem to float.
                 Some(PayloadContent::Cells(cells)) if cells.iter().any(|cell| cell.index.is_none()) => {
                     flight.face.routine = false;
                 }
@@ -171,44 +216,50 @@ impl Stage<'_> {
                 Some(PayloadContent::Dot) if flight.face.tone != Tone::Bad => flight.face.tone = Tone::Follow,
                 _ => {}
             }
-            flight.label = self.moment.names.with_titles(&flight.label).into();
         }
         flights
     }
 
-    fn messages(&self, out: &mut Drawing, flights: Vec<Flight>) {
+    fn draw_tokens(&self, out: &mut Drawing, flights: &[Flight]) {
         let Stage { moment, attention, .. } = *self;
         let entries = shows_clocks(moment, self.light)
             .then(|| ClockRows::new(moment, self.picture, self.layout).entries);
-        let wanted: Vec<Wanted> =
-            flights.iter().map(|flight| self.wanted(flight, &out.cards, entries)).collect();
-        let tokens: Vec<Token> =
-            if wanted.is_empty() { Vec::new() } else { self.placer(out).tokens(&wanted) };
-        for (flight, token) in flights.iter().zip(&tokens) {
+        let shown =
+            flights.iter().filter(|flight| self.is_chosen(flight) || !self.is_redundant(flight, flights));
+        let wanted: Vec<Wanted> = shown.map(|flight| self.wanted(flight, &out.cards, entries)).collect();
+        let tokens = self.placer(out).tokens(&wanted);
+        for (flight, token) in wanted.iter().map(|wanted| wanted.flight).zip(tokens) {
+            out.flights.push((flight.clone(), token.bounds));
             let layer = if token.is_dot() { &mut out.dots } else { &mut out.messages };
             let is_selected = attention.message == Some(flight.number);
             let is_readers = self.light.own_messages.contains(&flight.number);
             tokens::draw(layer, flight, token, moment.names.short, is_selected, is_readers);
         }
-        out.flights = flights.into_iter().zip(tokens.iter().map(|token| token.bounds)).collect();
     }
 
-    fn placer<'a>(&'a self, out: &'a Drawing) -> Placer<'a> {
-        let loose = out.backdrop.texts().into_iter().chain(self.cuts.shapes.texts()).map(Text::bounds);
+    fn placer<'a>(&self, out: &'a Drawing) -> Placer<'a> {
+        let headings = out.backdrop.texts().into_iter().chain(self.cuts.shapes.texts()).map(Text::bounds);
         // Headings and titles need more air than the words in a card.
-        let loose = loose.map(|bounds| bounds.inflated(3.0).widened(8.0));
-        let in_cards = out.cards.iter().flatten().flat_map(CardDrawing::text_bounds);
-        let texts = loose
-            .chain(in_cards)
-            .chain(out.cards.iter().flatten().filter_map(|card| card.tally))
-            .chain(out.messages.texts().into_iter().map(Text::bounds))
-            .chain(self.attention.bar)
-            .chain(self.cuts.buttons.iter().copied())
-            .collect();
+        let mut texts: Vec<Rect> = headings.map(|bounds| bounds.inflated(GAP).widened(PADDING)).collect();
+        texts.extend(out.messages.texts().into_iter().map(|text| text.bounds().inflated(HAIR)));
+        texts.extend(self.attention.bar);
+        texts.extend(&self.cuts.buttons);
+        let mut obstacles = [&out.solids[..], &texts[..]].concat();
+        for card in out.cards.iter().flatten() {
+            for text in card.text_bounds().chain(card.tally) {
+                let airy = text.inflated(HAIR);
+                let is_enclosed = airy.moved(card.body.at * -1.0).inside((card.body.width, card.body.height));
+                obstacles.extend((!is_enclosed).then_some(airy));
+                texts.push(text);
+            }
+        }
+        for piece in self.cuts.lines.iter().flat_map(|cut| &cut.lines).flat_map(|line| line.windows(2)) {
+            obstacles.extend(cover(piece[0], piece[1]));
+        }
         Placer {
             stage: self.layout.bounds(),
             solids: &out.solids,
-            cuts: &self.cuts.lines,
+            obstacles,
             texts,
             labels: Vec::new(),
             is_still: !self.moment.is_playing,

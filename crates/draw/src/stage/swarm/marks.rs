@@ -2,7 +2,7 @@
 
 use super::border::crossing;
 use super::grid::Grid;
-use crate::stage::flight::{MessageDot, is_quick, is_shown, message_dot};
+use crate::stage::flight::{MessageDot, is_quick, is_shown, linger_max, message_dot};
 use crate::stage::geometry::Point;
 use crate::stage::route::Route;
 use netsplit_engine::moment::Moment;
@@ -64,10 +64,9 @@ pub fn swarm_messages(moment: &Moment, grid: &Grid, wanted: Option<u64>, steps: 
     let time = moment.time_us;
     let events = moment.when.events;
     let factor = moment.speed;
-    let linger = moment.world.network_config().delay_max / 2 + 5_000;
     let frame = moment.frame;
     let mut air = SwarmMessages { streaks: streaks(moment, grid, factor), ..SwarmMessages::default() };
-    for (number, message) in moment.messages_in_flight(linger) {
+    for (number, message) in moment.messages_in_flight(linger_max(moment)) {
         if !is_shown(message, time, events) || is_quick(message, factor) {
             continue;
         }

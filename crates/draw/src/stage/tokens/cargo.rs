@@ -1,12 +1,13 @@
 //! Draws what a message carries: cells or a vector clock.
 
 use super::labels::{FADE_SHARE, Label};
-use super::room::{AIR, Placer};
+use super::room::Placer;
 use super::words::{MUTED, TONED};
 use super::{COMPARED_MAX, Wanted};
 use crate::numbers::within;
 use crate::stage::card::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
 use crate::stage::geometry::Rect;
+use crate::stage::measures::GAP;
 use crate::stage::route::APPROACH;
 use crate::stage::shape::{Shapes, tone_class};
 use netsplit_sim::Cell;
@@ -14,6 +15,8 @@ use netsplit_sim::Cell;
 const CELLS_MAX: usize = 3;
 /// The height of a cell with two lines, in px.
 const TALL_CELL: f64 = 36.0;
+/// The distance between two cells, in px.
+const CELL_GAP: f64 = 3.0;
 
 impl<'a> Placer<'a> {
     /// Shows a message's cells, and beside them the first one's note. Without a note, cells that go from log to log
@@ -66,7 +69,7 @@ impl<'a> Placer<'a> {
             Some((width, _)) if self.is_narrow() => (width, CELL_HEIGHT),
             slot => slot.unwrap_or((cell_width(one), own_height)),
         };
-        let width = shown.iter().map(|one| size(one).0 + 3.0).sum::<f64>() - 3.0;
+        let width = shown.iter().map(|one| size(one).0 + CELL_GAP).sum::<f64>() - CELL_GAP;
         let (first, height) = size(&shown[0]);
         let free = self.on_route(wanted, (width, height));
         let (place, strength) = match wanted.slot {
@@ -84,7 +87,7 @@ impl<'a> Placer<'a> {
             if !one.text.is_empty() {
                 cell(&mut tiles, one, Rect::new(x, place.at.y, size(one).0, height), true);
             }
-            x += size(one).0 + 3.0;
+            x += size(one).0 + CELL_GAP;
         }
         if tiles.0.is_empty() {
             return None;
@@ -100,6 +103,6 @@ impl<'a> Placer<'a> {
         let pull = within(depth / CELL_HEIGHT, 0.0, 1.0);
         let (free, strength) = free.unwrap_or((exact, 1.0));
         let place = free.towards(&exact, pull).pushed_into(&self.stage, 0.0);
-        (place, strength.max(pull).min((place.gap_to_any(&self.texts) + 1.0) / AIR))
+        (place, strength.max(pull).min((place.gap_to_any(&self.texts) + 1.0) / GAP))
     }
 }

@@ -8,9 +8,9 @@ use crate::stage::shape::Shapes;
 /// The distance over which a label fades, in px.
 pub const FADE: f64 = 10.0;
 /// The fraction of a flight over which a label fades.
-pub const FADE_SHARE: f64 = 0.06;
-/// Below this strength, words can't be read.
-const FAINT: f64 = 0.25;
+pub const FADE_SHARE: f64 = 0.045;
+/// Below this strength, words are only a smudge, and aren't drawn.
+pub const FAINT: f64 = 0.25;
 
 /// What a message shows beyond its mark: words, cells or a clock.
 pub struct Label<'a> {
@@ -24,20 +24,10 @@ pub struct Label<'a> {
 }
 
 impl Label<'_> {
-    pub fn covers(&self, area: Rect) -> bool {
-        self.strength > 0.0 && self.place.overlaps(&area)
-    }
-
-    /// Faint words are only a smudge. In a still picture, nothing is half faded.
-    pub fn opacity(&self, is_still: bool) -> f64 {
-        match () {
-            () if is_still => f64::from(self.strength > FAINT),
-            () if self.strength < FAINT => 0.0,
-            () => self.strength,
-        }
-    }
-
     pub fn add_to(self, token: &mut Token) {
+        if self.strength < FAINT {
+            return;
+        }
         if self.is_beside {
             token.bounds = token.bounds.union(self.place);
         } else {

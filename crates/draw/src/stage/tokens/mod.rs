@@ -1,23 +1,30 @@
 //! Draws messages in flight: as the cells that they deliver, as pills with their names, or as dots.
 //!
-//! Every message has a mark. Its route alone decides the form and the place of its label, and other messages can
-//! only make that label fade, so that nothing jumps from one frame to the next.
+//! Every message has a mark. Labels are placed in one pass, by importance, and none changes an earlier one. A
+//! message's route alone decides the form and the place of its label, and other messages can only make that label
+//! fade, so that nothing jumps from one frame to the next.
 
 mod cargo;
 mod labels;
 mod room;
+mod track;
 mod words;
 
 use super::geometry::{Point, Rect};
 use super::in_flight::Flight;
+use super::measures::{GAP, HAIR, PADDING};
 use super::shape::{Shape, Shapes, hue, tone_class};
 use crate::class::class;
 use crate::numbers::number;
-use labels::{FADE_SHARE, Label};
+use labels::{FADE_SHARE, FAINT, Label};
 use netsplit_sim::{MessageRole, PayloadContent, sorted_indices};
-pub use room::{NARROW, Placer};
+pub use room::Placer;
 use words::{TONED, loss_words};
 
+/// The width of a message's mark, in px.
+pub const MARK: f64 = 13.0;
+/// The same for a minor message. Without its outline, it is still 10 px wide.
+const MINOR_MARK: f64 = 11.0;
 /// The most labels at the same time, on a wide and on a narrow stage.
 const LABELS_MAX: (f64, f64) = (7.0, 5.0);
 /// The most of them that are alike.
@@ -45,24 +52,26 @@ impl Token {
 /// A message to draw.
 pub struct Wanted<'a> {
     pub flight: &'a Flight,
-    pub content: PayloadContent,
+    pub content: &'a PayloadContent,
     /// The message's vector clock, if the reader has switched clocks on.
     pub clock: Option<Vec<u32>>,
     /// The size of the log's cell in which the message's first cell will land, if it travels from log to log.
     pub slot: Option<(f64, f64)>,
     /// Whether the reader has selected the message or points at it.
     pub is_chosen: bool,
-    /// Whether the message passes too quickly for a name in grey to be read.
+    /// Whether the message passes too quickly for a minor name to be read.
     pub is_fleeting: bool,
+    /// Whether a cut stops the message.
+    pub is_blocked: bool,
 }
 
 impl Wanted<'_> {
     fn name(&self) -> &str {
-        if let PayloadContent::Text(text) = &self.content { text } else { &self.flight.label }
+        if let PayloadContent::Text(text) = self.content { text } else { &self.flight.label }
     }
 
     fn is_minor(&self) -> bool {
-        self.flight.face.routine || self.content == PayloadContent::Dot
+        self.flight.face.routine || *self.content == PayloadContent::Dot
     }
 
     /// Returns whether the label moves out of the way of others instead of fading, because the reader has to compare them.
@@ -70,8 +79,12 @@ impl Wanted<'_> {
         self.flight.held || self.flight.has_own_line || self.has_vector()
     }
 
+    fn carries_cells(&self) -> bool {
+        matches!(self.content, PayloadContent::Cells(_)) && !self.flight.message_dot.gone
+    }
+
     fn has_vector(&self) -> bool {
-        match &self.content {
+        match self.content {
             PayloadContent::Cells(cells) => cells.first().is_some_and(|cell| cell.has_vector_clock),
             content => matches!(content, PayloadContent::VectorClock(_)),
         }
@@ -89,11 +102,6 @@ impl Wanted<'_> {
         (if flight.message_dot.gone { flight.message_dot.left } else { 1.0 - flight.progress }) / FADE_SHARE
     }
 
-    /// Returns whether this message's label can take over the place of another's, shortly before that one arrives.
-    fn succeeds(&self, other: &Wanted) -> bool {
-        self.flight.due > other.flight.due && !self.is_minor() && !other.is_chosen && other.slot.is_none()
-    }
-
     /// Returns whether two messages would show the same.
     fn is_like(&self, other: &Wanted) -> bool {
         self.flight.message_dot.gone == other.flight.message_dot.gone
@@ -108,17 +116,13 @@ impl<'a> Placer<'a> {
     pub fn tokens(mut self, wanted: &'a [Wanted]) -> Vec<Token> {
         let mut tokens: Vec<Token> = wanted.iter().map(bare).collect();
         let mut owners = Vec::new();
-        for nth in sorted_indices(wanted.iter().map(rank)).into_iter().take(TRIED_MAX) {
+        for nth in by_importance(wanted).into_iter().take(TRIED_MAX) {
             self.label(&wanted[nth], tokens[nth].bounds);
             owners.resize(self.labels.len(), nth);
         }
-        for (mut label, nth) in self.labels.into_iter().zip(owners) {
-            label.strength = label.opacity(self.is_still);
-            if label.strength > 0.05 {
-                label.add_to(&mut tokens[nth]);
-            }
+        for (label, nth) in self.labels.into_iter().zip(owners) {
+            label.add_to(&mut tokens[nth]);
         }
-        merge_crosses(&mut tokens, wanted);
         tokens
     }
 
@@ -127,7 +131,7 @@ impl<'a> Placer<'a> {
         let is_minor = wanted.is_minor() && !wanted.is_chosen;
         if flight.message_dot.gone {
             // On a narrow stage, a cross on a cut says enough.
-            let is_plain = self.is_narrow() && flight.last_share < 1.0;
+            let is_plain = self.is_narrow() && wanted.is_blocked;
             // Beside its cross, the words would lie on the message's own line.
             if wanted.is_chosen || !is_minor && !is_plain && !flight.has_own_line {
                 let words = loss_words(wanted);
@@ -148,7 +152,7 @@ impl<'a> Placer<'a> {
                 self.beside(wanted, place, (wanted.name(), TONED), turn.min(strength));
             }
         } else {
-            match &wanted.content {
+            match wanted.content {
                 PayloadContent::Cells(carried) if !carried.is_empty() => self.cargo(wanted, mark, carried),
                 PayloadContent::VectorClock(entries) => _ = self.clock(wanted, entries),
                 _ if is_minor => self.aside(wanted, mark),
@@ -182,44 +186,47 @@ impl<'a> Placer<'a> {
         let most = match () {
             // Each receiver compares a cell's vector with its own, so the reader needs to see every copy.
             () if wanted.has_vector() => COMPARED_MAX,
-            () if self.is_terse || wanted.is_minor() || wanted.flight.last_share < 1.0 => 1.0,
+            () if self.is_terse || wanted.is_minor() || wanted.is_blocked => 1.0,
             () => self.limit(COPIES_MAX),
         };
         self.turn(wanted, most, &|label| wanted.is_like(label.wanted))
     }
 }
 
-/// Leaves out each bare cross that would touch an earlier one.
-fn merge_crosses(tokens: &mut [Token], wanted: &[Wanted]) {
-    let mut crosses = Vec::new();
-    for (token, wanted) in tokens.iter_mut().zip(wanted).filter(|(_, wanted)| wanted.flight.message_dot.gone)
-    {
-        let area = Rect::around(wanted.flight.message_dot.at, 20.0, 20.0);
-        if token.is_dot() && area.overlaps_any(&crosses) {
-            token.shapes.0.clear();
+/// Returns the order in which messages get room. The first of each kind goes before any copy, and minor messages go last.
+fn by_importance(wanted: &[Wanted]) -> Vec<usize> {
+    let kind = |one: &Wanted| (one.flight.face.kind, one.flight.message_dot.gone);
+    let mut leaders: Vec<usize> = Vec::new();
+    let mut others = Vec::new();
+    for nth in sorted_indices(wanted.iter().map(rank)) {
+        let one = &wanted[nth];
+        let is_first = || leaders.iter().all(|other| kind(&wanted[*other]) != kind(one));
+        if one.is_chosen || one.carries_cells() || !one.is_minor() && is_first() {
+            leaders.push(nth);
         } else {
-            crosses.push(area);
+            others.push(nth);
         }
     }
+    leaders.append(&mut others);
+    leaders
 }
 
 /// Returns a message's priority for the room on the stage. Lower ranks go first.
 fn rank(wanted: &Wanted) -> u64 {
     let flight = wanted.flight;
+    let share = flight.message_dot.share;
     // Older messages keep their labels. In a broadcast, the slowest copy goes first, because it outlasts the others.
     let age = (flight.sent_by << 28).saturating_sub(if flight.held { 0 } else { flight.due });
-    let (class, order) = match &wanted.content {
-        _ if wanted.is_chosen => (0, 0),
-        PayloadContent::Cells(_) if !flight.message_dot.gone => (1, age),
+    let (class, order) = match () {
+        () if wanted.is_chosen => (0, 0),
+        () if wanted.carries_cells() => (1, age),
         // In a stream, the oldest and the newest message change all the time, but the roundest number lasts.
-        _ if wanted.is_minor() => (4, flight.number.reverse_bits() >> 4),
-        _ if flight.message_dot.gone || flight.face.form == MessageRole::Rejection => (2, age),
+        () if wanted.is_minor() => (4, flight.number.reverse_bits() >> 4),
+        () if flight.message_dot.gone || flight.face.form == MessageRole::Rejection => (2, age),
         // A pill near an end of its line goes first, or it would have to give way past the others and seem to
         // overtake them.
-        _ if flight.has_own_line => {
-            (3, (flight.message_dot.share.min(1.0 - flight.message_dot.share) * 100.0) as u64)
-        }
-        _ => (3, age),
+        () if flight.has_own_line => (3, (share.min(1.0 - share) * 100.0) as u64),
+        () => (3, age),
     };
     class << 60 | order
 }
@@ -227,41 +234,27 @@ fn rank(wanted: &Wanted) -> u64 {
 /// Draws a message without a label: as a cross if it is lost, as a square in the colour of its cells, or as its mark.
 fn bare(wanted: &Wanted) -> Token {
     let Flight { face, message_dot: dot, .. } = wanted.flight;
+    let width = if wanted.is_minor() { MINOR_MARK } else { MARK };
+    let bounds = Rect::around(dot.at, width, width);
     let mut shapes = Shapes::default();
-    let radius = match &wanted.content {
-        _ if dot.gone => {
-            shapes.cross(dot.at, if face.routine { 0.6 } else { 1.0 });
-            6.0
-        }
+    match wanted.content {
+        _ if dot.gone => shapes.cross(dot.at, 1.0),
         PayloadContent::Cells(carried) if !carried.is_empty() => {
-            shapes.rect(
-                Rect::around(dot.at, 13.0, 13.0),
-                3.0,
-                ("cell small", carried[0].hue.map_or("", hue)),
-            );
-            6.5
+            shapes.rect(bounds, HAIR, ("cell small", carried[0].hue.map_or("", hue)));
         }
-        content => {
-            let radius = match content {
-                // These dots are the subject, so they stay large even if they are routine.
-                PayloadContent::Dot => 5.5,
-                _ if face.routine => 3.2,
-                _ => 6.0,
-            };
-            mark(&mut shapes, face.form, dot.at, radius);
-            radius
-        }
-    };
-    Token { bounds: Rect::around(dot.at, 2.0 * radius, 2.0 * radius), shapes }
+        _ => mark(&mut shapes, face.form, dot.at, width),
+    }
+    Token { bounds, shapes }
 }
 
 /// Draws a request as a disc, a reply as a diamond and a rejection as a hollow diamond.
-fn mark(out: &mut Shapes, form: MessageRole, at: Point, radius: f64) {
-    const DIAMOND: &str = "M-6.5 0L0 -6.5L6.5 0L0 6.5Z";
+fn mark(out: &mut Shapes, form: MessageRole, at: Point, width: f64) {
+    /// A little wider than [`MARK`], because a diamond looks smaller than a disc.
+    const DIAMOND: &str = "M-7.5 0L0 -7.5L7.5 0L0 7.5Z";
     match form {
-        MessageRole::Request => out.circle(at, radius, ("dot", "")),
-        MessageRole::Reply => out.icon(DIAMOND, at, radius / 6.0, ("dot", "")),
-        MessageRole::Rejection => out.icon(DIAMOND, at, radius / 6.0, ("dot hollow", "")),
+        MessageRole::Request => out.circle(at, width / 2.0, ("dot", "")),
+        MessageRole::Reply => out.icon(DIAMOND, at, width / MARK, ("dot", "")),
+        MessageRole::Rejection => out.icon(DIAMOND, at, width / MARK, ("dot hollow", "")),
     }
 }
 
@@ -269,7 +262,7 @@ fn mark(out: &mut Shapes, form: MessageRole, at: Point, radius: f64) {
 pub fn draw(
     out: &mut Shapes,
     flight: &Flight,
-    token: &Token,
+    token: Token,
     names: &[String],
     is_selected: bool,
     is_readers: bool,
@@ -279,7 +272,6 @@ pub fn draw(
     let class = class!(
         "mote",
         tone_class(flight.face.tone),
-        (flight.face.routine && token.is_dot()).then_some("routine"),
         dot.gone.then_some("gone"),
         is_selected.then_some("chosen"),
         is_readers.then_some("yours"),
@@ -293,10 +285,10 @@ pub fn draw(
         ("data-to", name(flight.name.to)),
         ("data-fate", if flight.is_lost() { "lost" } else { "arrives" }.to_owned()),
     ];
-    attributes.extend(dot.gone.then(|| ("opacity", number((0.25 + 2.0 * dot.left).min(1.0), 2))));
-    let mut shapes = token.shapes.clone();
+    attributes.extend(dot.gone.then(|| ("opacity", number((FAINT + 2.0 * dot.left).min(1.0), 2))));
+    let mut shapes = token.shapes;
     if is_selected {
-        shapes.rect(token.bounds.inflated(4.0), 10.0, ("selected", ""));
+        shapes.rect(token.bounds.inflated(GAP), PADDING, ("selected", ""));
     }
     out.group(attributes, shapes);
 }

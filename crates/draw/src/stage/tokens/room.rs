@@ -2,44 +2,33 @@
 //! track is blocked. The track is chosen from the whole route, so it stays the same throughout the flight.
 
 use super::Wanted;
-use super::labels::{FADE, FADE_SHARE, Label};
+use super::labels::{FADE, FADE_SHARE, FAINT, Label};
+use super::track::{Track, passage};
 use crate::numbers::within;
-use crate::stage::cut_line::CutLine;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::in_flight::ARROWHEAD;
-use crate::stage::route::Route;
+use crate::stage::measures::{GAP, HAIR};
 
 /// A stage is narrow if it is less wide than this, in px.
-pub const NARROW: f64 = 520.0;
-/// The room that a label keeps from other text and from cards, in px.
-pub const AIR: f64 = 4.0;
+const NARROW: f64 = 520.0;
 /// How far a label can be from where it belongs, on a wide and on a narrow stage, in px. Any further, it would
 /// seem to be another message.
 const REACH: (f64, f64) = (80.0, 56.0);
-
-/// A label's area relative to a point of its route, and the room that it keeps around itself.
-#[derive(Clone, Copy)]
-pub struct Track {
-    area: Rect,
-    air: f64,
-}
-
-impl Track {
-    pub fn on_route((width, height): (f64, f64), air: f64) -> Self {
-        Track { area: Rect::around(Point::default(), width, height), air }
-    }
-
-    fn at(&self, wanted: &Wanted, share: f64) -> Rect {
-        self.area.moved(wanted.flight.route.at(share))
-    }
-}
+/// The parts of a flight at which a track is judged.
+const SAMPLES: [f64; 5] = [0.125, 0.25, 0.5, 0.75, 0.875];
+/// A label that passes an obstacle fades out and in again over this distance, in px.
+const PASSING_FADE: f64 = 3.0 * FADE;
+/// The directions in which words can stand beside a mark, best first.
+const SIDES: [(f64, f64); 8] =
+    [(1.0, 0.0), (-1.0, 0.0), (0.0, -1.0), (0.0, 1.0), (1.0, -1.0), (-1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)];
 
 /// Keeps track of the room that the labels of messages take.
 pub struct Placer<'a> {
     pub stage: Rect,
-    /// Cards and other solid things, which no words cover.
+    /// Cards and other solid things.
     pub solids: &'a [Rect],
-    pub cuts: &'a [CutLine],
+    /// What no label covers: the solids, the text outside them and the lines of cuts.
+    pub obstacles: Vec<Rect>,
     /// All text on the stage, apart from that of messages.
     pub texts: Vec<Rect>,
     /// The labels that have been placed so far.
@@ -54,18 +43,21 @@ pub struct Placer<'a> {
 impl<'a> Placer<'a> {
     /// Adds a label, no stronger than `most` or than the earlier labels allow. Returns its place and strength.
     pub(super) fn add(&mut self, mut label: Label<'a>, most: f64) -> (Rect, f64) {
-        label.strength = label.strength.min(most).min(1.0);
-        for earlier in &mut self.labels {
+        let wanted = label.wanted;
+        let mut strength = label.strength.min(most).min(1.0);
+        for earlier in &self.labels {
             let gap = earlier.place.gap_to(&label.place);
-            let is_own = earlier.wanted.flight.number == label.wanted.flight.number;
-            let clearance = if is_own || label.wanted.dodges() { gap } else { (gap + 1.0) / FADE };
-            // A message that is about to arrive hands over its place, or the next label would appear abruptly.
-            if label.wanted.succeeds(earlier.wanted) {
-                let hold = (earlier.wanted.time_left() - 1.0).max(clearance).max(1.0 - 2.0 * label.strength);
-                earlier.strength = earlier.strength.min(hold);
-            }
-            label.strength = label.strength.min(clearance.max(-earlier.strength));
+            let is_own = earlier.wanted.flight.number == wanted.flight.number;
+            let clearance = if is_own || wanted.dodges() { gap } else { (gap + 1.0) / FADE };
+            strength = strength.min(clearance.max(-earlier.strength));
         }
+        label.strength = match () {
+            () if self.is_still && strength > FAINT => 1.0,
+            () if self.is_still => -1.0,
+            () if wanted.is_chosen || wanted.slot.is_some() => strength,
+            // A label gives up its place shortly before its message arrives, or the next one would appear abruptly.
+            () => strength.min(wanted.time_left() - 1.0),
+        };
         let shown = (label.place, label.strength);
         self.labels.push(label);
         shown
@@ -74,124 +66,105 @@ impl<'a> Placer<'a> {
     /// Returns how many more labels of some sort can show, out of `most`. Those that are leaving count in part.
     pub(super) fn vacancies(&self, most: f64, counts: &dyn Fn(&Label) -> bool) -> f64 {
         let weight = |label: &Label| {
-            // A grey name that is hidden for a moment keeps its turn, or it would hop to another message.
-            let claim = if label.wanted.is_minor() && label.is_beside {
-                label.wanted.flight.message_dot.share / FADE_SHARE
-            } else {
-                label.strength
-            };
-            within(claim.min(label.wanted.time_left()), 0.0, 1.0)
+            // A minor name that is hidden for a moment keeps its turn, or it would hop to another message.
+            let keeps_turn = label.wanted.is_minor() && label.is_beside && !self.is_still;
+            within(if keeps_turn { self.fade_in(label.wanted) } else { label.strength }, 0.0, 1.0)
         };
         most - self.labels.iter().filter(|label| counts(label)).map(weight).sum::<f64>()
+    }
+
+    /// Returns the strength of a label that fades in as its message sets out.
+    pub(super) fn fade_in(&self, wanted: &Wanted) -> f64 {
+        if self.is_still || wanted.flight.held { 1.0 } else { wanted.flight.progress / FADE_SHARE }
     }
 
     pub(super) fn is_narrow(&self) -> bool {
         self.stage.width < NARROW
     }
 
-    fn is_free(&self, wanted: &Wanted, track: Track, share: f64) -> bool {
-        let route = &wanted.flight.route;
-        let at = wanted.flight.route.at(share);
-        let place = track.area.moved(at);
-        let way = track.area.middle();
-        let airy = place.inflated(track.air);
-        // Words beyond a cut would suggest that the message got through. A cross lies on the cut itself.
-        let is_cut_off = || {
-            let start = at + way.unit() * 3.0;
-            let span = place.union(Rect::around(at, 0.0, 0.0));
-            self.cuts.iter().any(|line| line.runs_through(place) || line.crosses(start, place.middle()))
-                || self.solids.iter().any(|card| {
-                    card.overlaps(&span) && card.crossings(start, place.middle()).next().is_some()
-                })
-        };
-        airy.inside((self.stage.width, self.stage.height))
-            && !airy.overlaps_any(self.solids)
-            && (track.air < AIR || place.distance_to(route.at(1.0)) > ARROWHEAD)
-            && !place.inflated(AIR).overlaps_any(&self.texts)
-            && !(wanted.dodges() && self.labels.iter().any(|label| label.covers(place.inflated(AIR))))
-            && !(wanted.flight.last_share < 1.0 && self.cuts.iter().any(|line| line.runs_through(airy)))
-            && (way == Point::default() || !is_cut_off())
-    }
-
-    /// Returns the free fraction of a track that is nearest to `now` on the way to `end`. Bisection finds the very
-    /// edge of the free stretch, so that a label comes to rest there without a jump.
-    fn next_free(&self, wanted: &Wanted, track: Track, now: f64, end: f64) -> Option<f64> {
-        let shares = Route::shares().map(|share| if end < now { 1.0 - share } else { share });
-        let mut ahead = shares.filter(|share| (share - now) * (end - share) >= 0.0);
-        let mut free = ahead.find(|share| self.is_free(wanted, track, *share))?;
-        let mut taken = now;
-        for _ in 0..8 {
-            let middle = f64::midpoint(free, taken);
-            if self.is_free(wanted, track, middle) { free = middle } else { taken = middle }
+    /// Returns the track of a label that keeps `air` px from everything. `area` is relative to its message.
+    fn track(&self, wanted: &Wanted, area: Rect, air: f64) -> Track {
+        let mut track = Track::new(&wanted.flight.route, wanted.flight.last_share, area);
+        let Rect { width, height, .. } = self.stage;
+        let outside = [(-width, 0.0), (width, 0.0), (0.0, -height), (0.0, height)]
+            .map(|(x, y)| self.stage.moved(Point::new(x, y)));
+        for obstacle in self.obstacles.iter().chain(&outside) {
+            track.avoid(obstacle.inflated(air));
         }
-        Some(free)
+        for label in self.labels.iter().filter(|label| label.strength > 0.0 && wanted.dodges()) {
+            track.avoid(label.place.inflated(GAP));
+        }
+        track
     }
 
     /// Returns the free place on a track that is nearest to the message, and the label's strength there.
-    pub(super) fn follow(&self, wanted: &Wanted, track: Track) -> Option<(Rect, f64)> {
+    pub(super) fn follow(&self, wanted: &Wanted, track: &Track) -> Option<(Rect, f64)> {
         let now = wanted.flight.message_dot.share;
-        let ideal = track.at(wanted, now);
-        if self.is_free(wanted, track, now) {
-            return Some((ideal, 1.0));
+        let ideal = track.at(now);
+        let mut nearest = None;
+        let mut least = f64::MAX;
+        let mut second_least = f64::MAX;
+        for place in track.places_near(now) {
+            let distance = place.at.distance(ideal.at);
+            second_least = second_least.min(distance.max(least));
+            if distance < least {
+                least = distance;
+                nearest = Some(place);
+            }
         }
-        let [behind, ahead] = [0.0, wanted.flight.last_share].map(|end| {
-            let place = self.next_free(wanted, track, now, end).map(|share| track.at(wanted, share));
-            (place, place.map_or(f64::MAX, |place| place.at.distance(ideal.at)))
-        });
-        let place = if behind.1 < ahead.1 { behind.0 } else { ahead.0 }?;
+        let place = nearest?;
         let slack = self.limit(REACH) - place.distance_to(ideal.middle());
-        // To pass an obstacle, the label fades out on one side and in on the other.
-        let strength = slack.min((behind.1 - ahead.1).abs() / 3.0) / FADE;
-        (slack > 0.0).then_some((place, if wanted.dodges() { 1.0 } else { strength }))
+        let strength = (slack / FADE).min((second_least - least) / PASSING_FADE).min(1.0);
+        (slack > 0.0).then_some((place, if self.is_still || wanted.dodges() { 1.0 } else { strength }))
     }
 
-    /// Returns whether a track has a free place within reach of the start, the middle and the end of a flight.
-    pub(super) fn serves(&self, wanted: &Wanted, track: Track) -> bool {
-        let flight = wanted.flight;
-        [0.1, 0.5, 0.9].into_iter().all(|part| {
-            let exact = wanted.share_after(part);
-            let at = flight.route.at(exact);
-            [exact].into_iter().chain(Route::shares().filter(|share| *share <= flight.last_share)).any(
-                |share| {
-                    track.at(wanted, share).distance_to(at) < self.limit(REACH) - FADE
-                        && self.is_free(wanted, track, share)
-                },
-            )
+    /// Returns whether a track has a free place within reach throughout the flight.
+    pub(super) fn serves(&self, wanted: &Wanted, track: &Track) -> bool {
+        SAMPLES.into_iter().map(|part| wanted.share_after(part)).all(|share| {
+            let at = wanted.flight.route.at(share);
+            track.places_near(share).any(|place| place.distance_to(at) < self.limit(REACH) - FADE)
         })
     }
 
-    /// Like [`Placer::follow`], on the route itself. The label touches cards only if it has to.
+    /// Returns the track of a label on the route itself. It touches cards and its arrowhead only if it has to.
+    pub(super) fn route_track(&self, wanted: &Wanted, (width, height): (f64, f64)) -> Track {
+        let area = Rect::around(Point::default(), width, height);
+        let mut roomy = self.track(wanted, area, GAP);
+        roomy.avoid(Rect::around(wanted.flight.route.at(1.0), 0.0, 0.0).inflated(ARROWHEAD));
+        if self.serves(wanted, &roomy) { roomy } else { self.track(wanted, area, 0.0) }
+    }
+
+    /// Like [`Placer::follow`], on the route itself.
     pub(super) fn on_route(&self, wanted: &Wanted, size: (f64, f64)) -> Option<(Rect, f64)> {
-        let roomy = Track::on_route(size, AIR);
-        self.follow(wanted, if self.serves(wanted, roomy) { roomy } else { Track::on_route(size, 0.0) })
+        self.follow(wanted, &self.route_track(wanted, size))
     }
 
     /// Returns the track that touches `mark` and is free for most of the flight, if any is ever free.
     pub(super) fn side(&self, wanted: &Wanted, mark: Rect, (width, height): (f64, f64)) -> Option<Track> {
-        const WAYS: [(f64, f64); 8] = [
-            (1.0, 0.0),
-            (-1.0, 0.0),
-            (0.0, -1.0),
-            (0.0, 1.0),
-            (0.8, -1.0),
-            (-0.8, -1.0),
-            (0.8, 1.0),
-            (-0.8, 1.0),
-        ];
-        let shares = [0.125, 0.25, 0.5, 0.75, 0.875].map(|part| wanted.share_after(part));
-        let x = f64::midpoint(mark.width, width);
-        let y = f64::midpoint(mark.height, height);
-        let mut best = (0, None);
-        for way in WAYS {
-            let track =
-                Track { area: Rect::around(Point::new(way.0 * x, way.1 * y), width, height), air: 2.0 };
-            let free = shares.iter().filter(|share| self.is_free(wanted, track, **share)).count();
+        let shares = SAMPLES.map(|part| wanted.share_after(part));
+        let mut best = None;
+        let mut most_free = 0;
+        for (x, y) in SIDES {
+            let offset =
+                Point::new(x * f64::midpoint(mark.width, width), y * f64::midpoint(mark.height, height));
+            let track = self.track(wanted, Rect::around(offset, width, height), HAIR);
+            let is_open = |share: f64| track.is_free(share) && !self.is_cut_off(track.at(share), offset);
+            let free = shares.into_iter().filter(|share| is_open(*share)).count();
             if free + 1 >= shares.len() {
                 return Some(track);
-            } else if free > best.0 {
-                best = (free, Some(track));
+            } else if free > most_free {
+                most_free = free;
+                best = Some(track);
             }
         }
-        best.1
+        best
+    }
+
+    /// Returns whether something lies between words and their mark. Words beyond a cut would suggest that the
+    /// message got through.
+    fn is_cut_off(&self, place: Rect, offset: Point) -> bool {
+        // A cross lies on the cut itself.
+        let start = place.middle() - offset + offset.unit() * GAP;
+        self.obstacles.iter().any(|obstacle| passage(start, place.middle(), *obstacle).is_some())
     }
 }

@@ -1,9 +1,10 @@
 //! Writes what a message is: on a pill, or beside its mark.
 
-use super::labels::{FADE_SHARE, Label};
-use super::room::{AIR, Placer, Track};
-use super::{LABELS_MAX, Wanted, mark};
+use super::labels::Label;
+use super::room::Placer;
+use super::{LABELS_MAX, MINOR_MARK, Wanted, mark};
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::measures::{GAP, PADDING};
 use crate::stage::shape::{Align, Shapes, Style};
 use crate::stage::text::Font;
 use netsplit_sim::{DeliveryStatus, LossReason, MessageRole, PayloadContent};
@@ -11,59 +12,54 @@ use netsplit_text::t;
 
 const PILL_HEIGHT: f64 = 20.0;
 /// The distances from a mark at which its words can stand, best first, in px.
-const GAPS: [f64; 4] = [7.0, 24.0, 44.0, 64.0];
+const GAPS: [f64; 4] = [6.0, 24.0, 44.0, 64.0];
+/// Words that are further than this from their mark are joined to it by a line, in px.
+const CALLOUT_MIN: f64 = 14.0;
 /// The most kinds of minor message that are named.
-const ASIDES_MAX: f64 = 2.0;
+const ASIDES_MAX: f64 = 3.0;
 /// The widest that the name of a minor message can be, in px.
 const ASIDE_WIDTH: f64 = 110.0;
 pub const TONED: Style = ("toned halo", "");
 pub const MUTED: Style = ("muted halo", "");
 
 impl<'a> Placer<'a> {
-    /// Names a message in the best way that its route has room for.
+    /// Names a message on a pill if its route has room for one, and otherwise beside its mark.
     pub(super) fn name(&mut self, wanted: &'a Wanted, mark: Rect, most: f64) {
-        let indent = if wanted.flight.has_own_line { 0.0 } else { 12.0 };
-        let size = (Font::SmallBold.width(wanted.name()) + 15.0 + indent, PILL_HEIGHT);
-        let tracks = [AIR, 0.0].map(|air| Track::on_route(size, air));
-        match tracks.into_iter().find(|track| self.serves(wanted, *track)) {
-            Some(track) => {
-                if let Some((place, strength)) = self.follow(wanted, track) {
-                    let shapes = pill(wanted, place, indent);
-                    self.add(Label { wanted, place, shapes, strength, is_beside: false }, most);
-                }
+        let flight = wanted.flight;
+        let indent = if flight.has_own_line { 0.0 } else { MINOR_MARK };
+        let width = indent + Font::SmallBold.width(wanted.name()) + 2.0 * PADDING;
+        let track = self.route_track(wanted, (width, PILL_HEIGHT));
+        // Words beside a queue would not show its order.
+        let is_queued = flight.has_own_line && flight.held;
+        if self.serves(wanted, &track) {
+            if let Some((place, strength)) = self.follow(wanted, &track) {
+                let shapes = pill(wanted, place, indent);
+                self.add(Label { wanted, place, shapes, strength, is_beside: false }, most);
             }
-            // Words beside a queue would not show its order.
-            None if wanted.flight.has_own_line && wanted.flight.held => {}
-            None => {
-                let turn = self.vacancies(1.0, &|label| wanted.is_like(label.wanted));
-                self.beside(wanted, mark, (wanted.name(), TONED), most.min(turn));
-            }
+        } else if !is_queued {
+            let turn = self.vacancies(1.0, &|label| wanted.is_like(label.wanted));
+            self.beside(wanted, mark, (wanted.name(), TONED), most.min(turn));
         }
     }
 
     /// Puts words next to a mark. A line joins the two while they are apart.
     pub(super) fn beside(&mut self, wanted: &'a Wanted, mark: Rect, (text, style): (&str, Style), most: f64) {
-        // A named mark lies above cards and labels, where it would hide their text.
-        let others = self
-            .labels
-            .iter()
-            .filter(|it| it.strength > 0.0 && it.wanted.flight.number != wanted.flight.number);
-        let gap = others.map(|label| mark.gap_to(&label.place)).fold(mark.gap_to_any(&self.texts), f64::min);
-        let most = most.min(1.0 + gap / GAPS[0]);
         if most <= 0.0 {
             return;
         }
-        let font = if style == MUTED { Font::Small } else { Font::SmallBold };
+        let most = most.min(1.0 + self.room_around(wanted, mark) / GAPS[0]);
+        let is_quiet = style == MUTED || wanted.is_minor() && !wanted.is_chosen;
+        let font = if is_quiet { Font::Small } else { Font::SmallBold };
         let size = (font.width(text), font.height());
-        let gaps = if self.is_terse || style == MUTED { &GAPS[..1] } else { &GAPS };
+        let gaps = if self.is_terse || is_quiet { &GAPS[..1] } else { &GAPS };
         let track = gaps.iter().find_map(|gap| self.side(wanted, mark.inflated(*gap), size));
-        let Some((place, mut strength)) = track.and_then(|track| self.follow(wanted, track)) else { return };
+        let Some((place, mut strength)) = track.and_then(|track| self.follow(wanted, &track)) else { return };
         let mut shapes = Shapes::default();
-        let excess = place.gap_to(&mark) / GAPS[0] - 2.0;
-        if style == MUTED {
-            // Grey words aren't worth a line.
-            strength = strength.min(1.0 - excess / 2.0);
-        } else if excess > 0.0 {
+        let distance = place.gap_to(&mark);
+        if is_quiet {
+            // Quiet words aren't worth a line.
+            strength = strength.min(2.0 - distance / CALLOUT_MIN);
+        } else if distance > CALLOUT_MIN {
             let from = mark.middle();
             let to = place.middle();
             let way = (to - from).unit();
@@ -73,26 +69,29 @@ impl<'a> Placer<'a> {
         self.add(Label { wanted, place, shapes, strength, is_beside: true }, most);
     }
 
-    /// Names one minor message of each kind in grey, unless the stage is busy. The name fades in and out, because
-    /// such messages come and go all the time.
+    /// Returns the gap from a mark to the nearest text. A named mark lies above cards and labels, and would hide it.
+    fn room_around(&self, wanted: &Wanted, mark: Rect) -> f64 {
+        let is_other =
+            |label: &&Label| label.strength > 0.0 && label.wanted.flight.number != wanted.flight.number;
+        let gaps = self.labels.iter().filter(is_other).map(|label| mark.gap_to(&label.place));
+        gaps.fold(mark.gap_to_any(&self.texts), f64::min)
+    }
+
+    /// Names one minor message of each kind, unless the stage is busy.
     pub(super) fn aside(&mut self, wanted: &'a Wanted, mark: Rect) {
         let flight = wanted.flight;
-        if self.is_terse || wanted.is_fleeting || flight.dim || flight.last_share < 1.0 {
+        if self.is_terse || wanted.is_fleeting || wanted.is_blocked || flight.dim {
             return;
         }
-        let most = (flight.message_dot.share / FADE_SHARE)
-            .min(wanted.time_left())
+        let most = self
+            .fade_in(wanted)
             .min(self.vacancies(1.0, &|label| label.wanted.flight.face.kind == flight.face.kind))
             .min(self.vacancies(ASIDES_MAX, &|label| label.wanted.is_minor()))
-            .min(self.vacancies(self.limit(LABELS_MAX) - 1.0, &|_| true));
+            .min(self.vacancies(self.limit(LABELS_MAX), &|_| true));
         let is_brief =
-            wanted.content != PayloadContent::Dot && Font::Small.width(wanted.name()) <= ASIDE_WIDTH;
-        self.beside(
-            wanted,
-            mark,
-            (if is_brief { wanted.name() } else { flight.face.kind.text() }, MUTED),
-            most,
-        );
+            *wanted.content != PayloadContent::Dot && Font::Small.width(wanted.name()) <= ASIDE_WIDTH;
+        let name = if is_brief { wanted.name() } else { flight.face.kind.text() };
+        self.beside(wanted, mark, (name, TONED), most);
     }
 }
 
@@ -105,7 +104,8 @@ fn pill(wanted: &Wanted, place: Rect, indent: f64) -> Shapes {
     let (ground, ink) = if is_filled { ("solid", "reversed") } else { ("outlined", "toned") };
     out.rect(place, PILL_HEIGHT / 2.0, (ground, ""));
     if !flight.has_own_line {
-        mark(&mut out, flight.face.form, place.at + Point::new(10.5, PILL_HEIGHT / 2.0), 5.5);
+        let middle = place.at + Point::new(GAP + MINOR_MARK / 2.0, PILL_HEIGHT / 2.0);
+        mark(&mut out, flight.face.form, middle, MINOR_MARK);
     }
     let middle = place.middle() + Point::new(indent / 2.0, 0.0);
     out.text(wanted.name(), (middle, Align::Middle), Font::SmallBold, (ink, ""));

@@ -235,6 +235,9 @@ fn tally(all: Tally, votes: Tally, answers: Tally, label: &str) -> Part {
 
 pub fn payload(message: &Message, from: NodeId, world: &World) -> Option<Payload> {
     let append = match message {
+        Message::AppendEntries(append) if append.entries.is_empty() => {
+            return Some(PayloadContent::Text(t!("heartbeat").to_owned()).into());
+        }
         Message::AppendEntries(append) => append,
         Message::AppendEntriesReply(reply) if reply.success && reply.match_index > reply.prev_log_index => {
             let stored = cell(world.node(from).disk.log.get(reply.match_index)?, reply.match_index, 0);
@@ -245,5 +248,5 @@ pub fn payload(message: &Message, from: NodeId, world: &World) -> Option<Payload
     let carried = |(entry, index)| Cell { state: CellState::Solid, ..cell(entry, index, 0) };
     let cells: Vec<Cell> =
         append.entries.iter().zip(append.prev_log_index + 1..).take(3).map(carried).collect();
-    (!cells.is_empty()).then(|| PayloadContent::Cells(cells).into())
+    Some(PayloadContent::Cells(cells).into())
 }

@@ -1,0 +1,160 @@
+//! Tests that messages can be seen: they are large enough, ride on their lines, and say what they are.
+
+use crate::live::{a_while, at_opening, wait};
+use crate::stage::{SIZES, draw, layout};
+use netsplit_draw::stage::drawing::Drawing;
+use netsplit_draw::stage::geometry::{Point, distance_to_segment};
+use netsplit_draw::stage::in_flight::Flight;
+use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::route::Route;
+use netsplit_draw::stage::shape::{Shape, Shapes};
+use netsplit_engine::player::Player;
+use netsplit_kit::script::cut;
+use netsplit_sim::{MS, NodeId};
+use netsplit_test_support::effort::effort;
+use netsplit_test_support::runs::lab;
+use std::collections::BTreeSet;
+
+/// Labs whose messages travel along links, not inside a figure.
+const LABS: [&str; 4] = ["raft", "paxos", "two-phase-commit", "primary-backup"];
+/// Coordinates are rounded when they are written, and curves are measured in pieces.
+const TOLERANCE: f64 = 1.5;
+
+/// Calls `check` for some instants of each lab's opening, with words that say which instant it is.
+fn for_instants(size: (f64, f64), mut check: impl FnMut(&Drawing, &Layout, &str)) {
+    for id in LABS {
+        let mut player = at_opening(lab(id));
+        let layout = layout(&player, size);
+        let steps = effort(30, 300);
+        let step = a_while(&player) / steps + 1;
+        for _ in 0..steps {
+            wait(&mut player, step);
+            let (drawing, _) = draw(&player, &layout, &Highlights::default());
+            check(&drawing, &layout, &format!("{id} at {} on {size:?}", player.current_instant()));
+        }
+    }
+}
+
+/// Returns the shapes of a message.
+fn token(drawing: &Drawing, flight: &Flight) -> Shapes {
+    let attribute = ("data-message", flight.number.to_string());
+    let own = |shape: &Shape| match shape {
+        Shape::Group(attributes, shapes) if attributes.contains(&attribute) => Some(Shapes(shapes.clone())),
+        _ => None,
+    };
+    drawing.dots.0.iter().chain(&drawing.messages.0).find_map(own).expect("every flight is drawn")
+}
+
+/// Reads the straight and the curved lines back from their path data.
+fn lines(shapes: &[Shape]) -> Vec<Route> {
+    let read = |shape: &Shape| match shape {
+        Shape::Group(_, shapes) => lines(shapes),
+        Shape::Path(data, _) => {
+            let numbers: Vec<f64> =
+                data.split(['M', 'L', 'C', ' ']).filter_map(|it| it.parse().ok()).collect();
+            let points: Vec<Point> = numbers.chunks_exact(2).map(|it| Point::new(it[0], it[1])).collect();
+            match points[..] {
+                [a, b] => vec![Route::Straight(a, b)],
+                [a, b, c, d] if data.contains('C') => vec![Route::Curve([a, b, c, d])],
+                _ => Vec::new(),
+            }
+        }
+        _ => Vec::new(),
+    };
+    shapes.iter().flat_map(read).collect()
+}
+
+fn is_on(line: &Route, at: Point) -> bool {
+    let mut pieces = Route::shares().zip(Route::shares().skip(1));
+    pieces.any(|(from, to)| distance_to_segment(at, line.at(from), line.at(to)) < TOLERANCE)
+}
+
+#[test]
+fn a_message_is_at_least_ten_pixels_wide() {
+    for_instants(SIZES[2], |drawing, layout, instant| {
+        for (flight, bounds) in &drawing.flights {
+            let width = match token(drawing, flight).0[..] {
+                [Shape::Circle(_, radius, _), ..] => 2.0 * radius,
+                _ => bounds.width,
+            };
+            assert!(width * layout.scale >= 10.0, "{instant}: {flight:?}");
+        }
+    });
+}
+
+#[test]
+fn a_message_rides_on_a_line_that_touches_both_its_ends() {
+    for_instants(SIZES[0], |drawing, layout, instant| {
+        let lines = lines(&drawing.links.0);
+        let touches = |node: NodeId, at| layout.spots[node.index()].room.distance_to(at) < TOLERANCE;
+        let is_in_card =
+            |at| drawing.cards.iter().flatten().any(|card| card.body.distance_to(at) < TOLERANCE);
+        for (flight, _) in drawing.flights.iter().filter(|(it, _)| it.name.copy == 0 && !it.is_lost()) {
+            let Flight { name, route, message_dot: dot, .. } = flight;
+            assert!(
+                touches(name.from, route.at(0.0)) && touches(name.to, route.at(1.0)),
+                "{instant}: {flight:?}"
+            );
+            assert!(lines.iter().any(|line| is_on(line, route.at(0.5))), "{instant}: {flight:?}");
+            // A cell goes on to its slot in a log.
+            assert!(is_on(route, dot.at) || is_in_card(dot.at), "{instant}: {flight:?}");
+        }
+    });
+}
+
+#[test]
+fn each_kind_of_message_in_flight_is_labelled() {
+    let mut kinds = 0;
+    let mut nameless = Vec::new();
+    for_instants(SIZES[0], |drawing, _, instant| {
+        let flights = || drawing.flights.iter().map(|(flight, _)| flight).filter(|it| !it.message_dot.gone);
+        let is_labelled = |flight: &&Flight| !token(drawing, flight).texts().is_empty();
+        let all: BTreeSet<_> = flights().map(|flight| flight.face.kind.id()).collect();
+        let labelled: BTreeSet<_> =
+            flights().filter(is_labelled).map(|flight| flight.face.kind.id()).collect();
+        kinds += all.len();
+        nameless.extend(all.difference(&labelled).map(|kind| format!("{instant}: {kind}")));
+    });
+    // A label can't show while it would cover a more important one.
+    assert!(kinds > 0 && nameless.len() * 10 <= kinds, "of {kinds}: {nameless:#?}");
+}
+
+fn idle_raft() -> Player {
+    let mut player = at_opening(lab("raft"));
+    player.seek_time(1_000 * MS);
+    player
+}
+
+#[test]
+fn one_heartbeat_of_a_broadcast_is_labelled() {
+    let mut player = idle_raft();
+    let layout = layout(&player, SIZES[0]);
+    let count = |_| {
+        wait(&mut player, 7 * MS);
+        let (drawing, _) = draw(&player, &layout, &Highlights::default());
+        drawing.messages.texts().iter().filter(|text| text.text == "heartbeat").count()
+    };
+    assert_eq!((0..30).map(count).max(), Some(1));
+}
+
+#[test]
+fn one_copy_of_a_blocked_broadcast_flies_to_the_gutter() {
+    let mut player = idle_raft();
+    let [minority, majority] = [&[0, 1, 5][..], &[2, 3, 4, 6]].map(|side| side.iter().map(|id| NodeId(*id)));
+    player.act(&cut(&[&minority.collect::<Vec<_>>(), &majority.collect::<Vec<_>>()])).expect("a cut");
+    let layout = layout(&player, SIZES[0]);
+    let mut seen = 0;
+    for _ in 0..50 {
+        wait(&mut player, 3 * MS);
+        let (drawing, cuts) = draw(&player, &layout, &Highlights::default());
+        let blocked = drawing.flights.iter().map(|(flight, _)| flight).filter(|it| it.ends_in_gutter(&cuts));
+        let mut broadcasts = BTreeSet::new();
+        for flight in blocked {
+            assert!(broadcasts.insert((flight.sent_by, flight.face.kind.id())), "{flight:?}");
+            assert!(!flight.message_dot.gone && is_on(&flight.route, flight.message_dot.at), "{flight:?}");
+        }
+        seen += broadcasts.len();
+    }
+    assert!(seen > 0);
+}
