@@ -133,6 +133,8 @@ export interface NetsplitAttributes {
   theme?: "auto" | "light" | "dark";
   /** `bar`: the transport and what one mostly does. `full`: all tools too. `none`: the page drives it. */
   controls?: "bar" | "full" | "none";
+  /** `outline` draws each node as a plain disc instead of a card. */
+  detail?: "full" | "outline";
   /** Shows the lab's live pseudocode beside the stage, or below it in a narrow embed. */
   pseudocode?: "" | "on" | "off" | boolean;
   /**

@@ -108,6 +108,7 @@ const HOW: netsplit_draw::export::FigureOptions = netsplit_draw::export::FigureO
     scale: 1.0,
     dark: false,
     big: false,
+    is_outline: false,
     span: None,
 };
 

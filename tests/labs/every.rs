@@ -3,7 +3,6 @@
 
 use crate::outside::judge::Judge;
 use crate::status::StatusTrial;
-use netsplit_draw::stage::layout::Detail;
 
 /// How the common checks treat one lab. Every `tests.rs` has one, called `PLAN`. In a folder with several labs,
 /// its name begins with the lab's id, as in `TWO_PHASE_COMMIT_PLAN`.
@@ -12,19 +11,13 @@ pub struct TestPlan {
     pub judge: Judge,
     /// How the lab's status is checked against what goes on to happen.
     pub status: Option<&'static StatusTrial>,
-    /// The least detail at which a low embed still shows the lab's subject.
-    pub low_embed_detail: Detail,
     /// The most events in a run with random settings, usually and in a thorough test.
     pub events_with_random_settings: (u64, u64),
 }
 
 impl TestPlan {
-    pub const DEFAULT: TestPlan = TestPlan {
-        judge: Judge::NONE,
-        status: None,
-        low_embed_detail: Detail::Compact,
-        events_with_random_settings: (30_000, 200_000),
-    };
+    pub const DEFAULT: TestPlan =
+        TestPlan { judge: Judge::NONE, status: None, events_with_random_settings: (30_000, 200_000) };
 }
 
 /// Declares the common tests of one lab. Those marked `slow` or `shipping` run only in the full tier, so a new
@@ -53,12 +46,15 @@ macro_rules! common_tests {
             quick a_cut_around_one_card_is_one_line,
             quick the_lab_opens_in_full_detail_at_every_size,
             quick vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone,
-            quick the_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed,
-            quick the_lab_keeps_its_subject_in_a_low_embed,
-            quick every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone,
             quick links_join_only_kinds_of_node_that_exchange_messages,
             quick the_button_that_heals_a_partition_covers_no_card_on_a_phone,
             quick an_instant_looks_the_same_whether_it_was_played_or_sought,
+        }
+        tests_from! { subject, $id:
+            quick every_scene_shows_its_subject_at_a_projector,
+            quick every_lesson_shows_its_subject_on_a_small_phone,
+            quick the_lab_shows_its_subject_in_small_embeds,
+            quick in_outline_no_text_overlaps_other_text,
         }
         tests_from! { live, $id:
             quick the_lab_has_a_status_a_main_button_and_splits_in_every_scene,

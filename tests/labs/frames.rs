@@ -28,6 +28,7 @@ pub fn save(player: &Player, name: &str) {
             scale: 1.0,
             dark: false,
             big: false,
+            is_outline: false,
             span: None,
         };
         write(&format!("-{device}.svg"), &animation_frame(player, &how).expect("a stage can be drawn").svg);

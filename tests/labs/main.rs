@@ -29,6 +29,7 @@ mod settings;
 mod stage;
 mod stage_messages;
 mod status;
+mod subject;
 mod text;
 mod verdicts;
 mod vocabulary;

@@ -15,7 +15,15 @@ use netsplit_test_support::runs::player_of;
 const THEMES: [(&str, bool); 2] = [("light", false), ("dark", true)];
 
 fn stage(player: &Player, size: (f64, f64), dark: bool) -> String {
-    let how = FigureOptions { what: FigureContent::Stage, size, scale: 1.0, dark, big: false, span: None };
+    let how = FigureOptions {
+        what: FigureContent::Stage,
+        size,
+        scale: 1.0,
+        dark,
+        big: false,
+        is_outline: false,
+        span: None,
+    };
     svg(player, &how).expect("a stage can be drawn").svg
 }
 

@@ -1,9 +1,9 @@
 //! Tests of what the stage draws, for every lab and at every size.
 
+use crate::frames;
 use crate::live::{a_while, at_opening, wait};
 use crate::status::{Dice, random_fault};
-use crate::{frames, plan_of};
-use netsplit_catalogue::{labs, lessons};
+use netsplit_catalogue::labs;
 use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::cut::Stroke;
 use netsplit_draw::stage::cut_line::CutLine;
@@ -35,7 +35,7 @@ pub const LOW_EMBEDS: [(f64, f64); 2] = [(618.0, 310.0), (718.0, 310.0)];
 /// The size of a lesson's stage on a phone.
 const PHONE_LESSON: (f64, f64) = (390.0, 496.0);
 
-fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
+pub fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
     LayoutRequest::new(
         &staged(&player.moment()),
         Viewport { size, insets: (8.0, 8.0), big: false },
@@ -80,7 +80,7 @@ pub fn texts((drawing, cuts): &(Drawing, Cuts)) -> Vec<(String, Rect)> {
 }
 
 /// Returns the scenes of `lab` in which the stage draws individual nodes, each with a player at time zero.
-fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, Player)> {
+pub fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, Player)> {
     let scenes = lab.about.scenes.iter().map(move |scene| {
         let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
         let setup = Setup::from_scenario(lab, &scenario);
@@ -188,7 +188,7 @@ pub fn the_lab_opens_in_full_detail_at_every_size(lab: &'static Lab) {
     }
 }
 
-fn opening(lab: &'static Lab) -> Player {
+pub fn opening(lab: &'static Lab) -> Player {
     player_of(&preset::from_opening(lab).expect("it has one"))
 }
 
@@ -306,38 +306,6 @@ fn a_client_that_waits_too_long_says_for_how_long() {
         let words = texts(&draw(&player, &layout(&player, SIZES[0]), &Highlights::default()));
         assert!(words.iter().any(|(text, _)| text.ends_with(ending)), "{words:?}");
     }
-}
-
-pub fn the_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed(lab: &'static Lab) {
-    let player = opening(lab);
-    let detail = layout(&player, PHONE_EMBED).detail;
-    assert!(detail <= Detail::Compact, "{detail:?}");
-}
-
-pub fn the_lab_keeps_its_subject_in_a_low_embed(lab: &'static Lab) {
-    let player = opening(lab);
-    let least = plan_of(lab).low_embed_detail;
-    let details = LOW_EMBEDS.map(|size| layout(&player, size).detail);
-    assert!(details.iter().all(|detail| *detail <= least), "{details:?}");
-}
-
-pub fn every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone(lab: &'static Lab) {
-    let mut wrong = Vec::new();
-    // Skip `rumours`, which has ten thousand nodes and takes long to play.
-    for id in lessons::ids().filter(|id| *id != "rumours") {
-        let lesson = lessons::find(id).expect("it was compiled");
-        if lab.about.id != lesson.lab {
-            continue;
-        }
-        let mut player = netsplit_lessons::player(&lesson).expect("it can be played");
-        let sheets = netsplit_lessons::handout::sheets(lesson, &mut player, |guide, player| {
-            let light = Highlights { hidden: guide.hidden().to_vec(), ..Highlights::default() };
-            (guide.step() + 1, request(player, PHONE_LESSON, &light).arrange().detail)
-        });
-        let steps = sheets.iter().map(|sheet| sheet.figure).filter(|(_, detail)| *detail > Detail::Compact);
-        wrong.extend(steps.map(|(step, detail)| format!("{id}, step {step}: {detail:?}")));
-    }
-    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 pub fn links_join_only_kinds_of_node_that_exchange_messages(lab: &'static Lab) {

@@ -56,8 +56,15 @@ fn the_figure_of_a_partition_matches_its_golden_structure() {
     let scenario = file::read(SPLIT).expect("a scenario");
     let player = player_of(&scenario);
     let size = (960.0, 640.0);
-    let how =
-        FigureOptions { what: FigureContent::Stage, size, scale: 1.0, dark: false, big: false, span: None };
+    let how = FigureOptions {
+        what: FigureContent::Stage,
+        size,
+        scale: 1.0,
+        dark: false,
+        big: false,
+        is_outline: false,
+        span: None,
+    };
     let drawn = svg(&player, &how).expect("a stage can be drawn").svg;
     let differs = golden_files::difference("tests/golden/figure-split.txt", &structure(&drawn));
     golden_files::assert_unchanged(differs.as_slice());

@@ -69,6 +69,7 @@ impl Run {
             scale: 1.0,
             dark: false,
             big: false,
+            is_outline: false,
             // The margin keeps the last event away from the edge.
             span: Some((0, end + end / 20 + 1)),
         };

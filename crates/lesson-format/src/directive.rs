@@ -9,8 +9,8 @@ use netsplit_text::msg;
 
 /// The keywords that can start a line, as listed in error messages.
 const WORDS: &str = msg!(
-    "say, begin, do, wait, ask, task, show, hide, focus, ring, pace, note, call, name, answer, right, wrong, \
-     goal, solution or `-`"
+    "say, begin, do, wait, ask, task, show, hide, focus, ring, detail, pace, note, call, name, answer, right, \
+     wrong, goal, solution or `-`"
 );
 
 /// The parts of the page that a lesson can show and hide. They all start out hidden, whereas the stage and
@@ -129,6 +129,8 @@ fn action(word: &str, rest: &str, text: &str) -> Result<Action, ProblemKind> {
         "ring" => {
             ring(rest).ok_or_else(|| form(msg!("`ring {follower} {follower 2} minority` or `ring nothing`")))
         }
+        "detail" if matches!(rest, "outline" | "full") => Ok(Action::Outline(rest == "outline")),
+        "detail" => Err(form("`detail outline`, `detail full`")),
         "pace" => {
             pace(rest).ok_or_else(|| form(msg!("`pace follow`, or a speed from `pace 1/1000` to `pace 100`")))
         }

@@ -117,6 +117,8 @@ pub enum Action {
     /// Draws a labelled ring around the given nodes. An empty list removes all rings.
     Ring(Vec<Role>, String),
     Pace(Pace),
+    /// Draws the nodes in outline (`true`), or as cards again.
+    Outline(bool),
     /// Gives a node an alias, which keeps referring to that node even if its role changes.
     Call(Role, String),
     /// Gives a node an alias, as `Call` does, and also labels the node with it.

@@ -72,6 +72,7 @@ pub(super) struct LessonState {
     /// Groups of nodes that are circled, each with its label.
     pub rings: Vec<(Vec<NodeId>, String)>,
     pub hidden: Vec<NodeId>,
+    pub is_outline: bool,
     pub shown: Vec<String>,
     /// A preview of the step's first piece of text, shown while the run is still playing up to that point.
     pub preview: Option<Preview>,
@@ -121,6 +122,7 @@ impl Guide {
             labels: Vec::new(),
             focus: Vec::new(),
             rings: Vec::new(),
+            is_outline: false,
             hidden: Vec::new(),
             shown: Vec::new(),
             preview: None,
@@ -194,6 +196,11 @@ impl Guide {
 
     pub fn rings(&self) -> &[(Vec<NodeId>, String)] {
         &self.current.rings
+    }
+
+    /// Returns whether the nodes are drawn as plain discs.
+    pub fn is_outline(&self) -> bool {
+        self.current.is_outline
     }
 
     /// Returns the hidden nodes. A task shows them all, because the status can name any of them.

@@ -78,6 +78,7 @@ impl Guide {
                 let nodes = self.all_nodes(roles, player)?;
                 self.current.rings.push((nodes, label.clone()));
             }
+            Action::Outline(is_outline) => self.current.is_outline = *is_outline,
             Action::Pace(pace) => player.pace.set_mode(speed(*pace)),
             Action::Call(role, name) => {
                 let node = self.nodes(role, player)?[0];

@@ -6,7 +6,7 @@ use netsplit_draw::stage::drawing::cards;
 use netsplit_draw::stage::figure::card;
 use netsplit_draw::stage::look::spoken;
 use netsplit_draw::stage::route::Route;
-use netsplit_draw::stage::shape::{Shapes, hatch};
+use netsplit_draw::stage::shape::Shapes;
 use netsplit_own_runs::{NodeState, Run};
 use netsplit_sim::{
     Bubble, Card, CardForm, CardId, Frame, NodeFrame, NodeId, NodeView, Note, Part, Picture, StagePosition,
@@ -106,7 +106,6 @@ pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Html {
     let cards = cards((&picture, &layout), (&frame, &names), None, 0.0, &[]);
     html! {
         <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
-            { hatch() }
             { lines.view() }
             { for cards.iter().zip(&frame.nodes).filter_map(|(drawn, node)| Some(card(drawn.as_ref()?, node.health))) }
             { messages.view() }

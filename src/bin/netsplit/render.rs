@@ -76,6 +76,9 @@ pub struct Args {
     /// Use larger text and thicker lines, for slides (affects only the stage view of a lab).
     #[arg(long)]
     big: bool,
+    /// How much each node shows (affects only the stage view of a lab).
+    #[arg(long, value_enum, default_value = "full")]
+    detail: Detail,
     #[command(flatten)]
     log: LogOptions,
 }
@@ -92,6 +95,14 @@ enum FigureContent {
     Diagram,
     /// The stage, with the diagram below it.
     Both,
+}
+
+#[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
+enum Detail {
+    /// A card with as much of the node's state as fits.
+    Full,
+    /// A disc with the node's name, its role and one value.
+    Outline,
 }
 
 #[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
@@ -161,7 +172,8 @@ fn options(args: &Args, default: FigureContent) -> Result<FigureOptions, String>
     };
     let size = (f64::from(args.width), f64::from(args.height));
     let dark = args.theme == Theme::Dark;
-    Ok(FigureOptions { what, size, scale: args.scale, dark, big: args.big, span: span(args)? })
+    let is_outline = args.detail == Detail::Outline;
+    Ok(FigureOptions { what, size, scale: args.scale, dark, big: args.big, is_outline, span: span(args)? })
 }
 
 /// The time range of the diagram, if `--from` and `--until` are given.

@@ -10,7 +10,6 @@ use netsplit_catalogue::labs::{self, Card};
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::{resolve, route};
 use netsplit_draw::icons::{self, icon};
-use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Playback, PlayerHandle, Tool};
 use netsplit_engine::player::{Cues, Player, Side, StepSize, StopReason, queries};
 use netsplit_engine::scenario::preset;
@@ -216,10 +215,7 @@ impl HomePageDemo {
             is_presenting: false,
             reduced: self.reduced,
             insets: Some((16.0, 8.0)),
-            light: Rc::new(Highlights {
-                named: run.playback.player().nodes_in_sentence(),
-                ..Highlights::default()
-            }),
+            light: Rc::default(),
             dispatch: self.dispatch.clone(),
         })
     }

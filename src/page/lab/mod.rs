@@ -21,7 +21,7 @@ use super::playground::{WORKBENCH, WorkbenchProps};
 use crate::page::lab::lab_panels::{LAB_PANELS, LabPanels, LayoutSlots};
 use crate::page::run::stage::{StageProps, stage_view, unmeasured_stage_view};
 use crate::page::widgets::lazy_view::{lazy_view, load_error_view};
-use crate::platform::{self, FrameLoop, Listener, SizeObserver};
+use crate::platform::{self, FrameSchedule, Listener, SizeObserver};
 use controls::{CONTROLS, ControlSlots};
 use host_commands::{HostCommand, HostQueue};
 use host_mode::HostMode;
@@ -82,6 +82,9 @@ pub enum Event {
     SetSpeaking(bool),
 }
 
+/// The part of an address that asks for the outline.
+const OUTLINE: &str = "detail=outline";
+
 pub struct LabPage {
     playback: Playback,
     /// Created once and shared, because a new callback on every frame would re-render every child component.
@@ -111,7 +114,7 @@ pub struct LabPage {
     stage: NodeRef,
     observer: Option<SizeObserver>,
     /// `None` until the animation starts, and while it is suspended.
-    frames: Option<FrameLoop>,
+    frames: Option<FrameSchedule>,
     keys: Option<Listener>,
 }
 
@@ -128,7 +131,9 @@ impl Component for LabPage {
         playback.default_tool = tool;
         if let HostMode::Embedded(embedding) = &place {
             embedding.apply_to(&mut playback);
+            playback.is_outline = embedding.address.contains(OUTLINE);
         } else {
+            playback.is_outline = platform::hash().contains(OUTLINE);
             let lab = tr(playback.player().lab().about.title);
             let title = active_lesson.as_ref().map_or(lab, |active_lesson| active_lesson.title());
             platform::set_title(&format!("{title} · Netsplit"));
@@ -191,7 +196,17 @@ impl Component for LabPage {
             self.host_queue.send_replies();
         }
         start_slice(platform::now);
-        self.handle_event(ctx, event)
+        let is_frame = matches!(event, Event::Frame(_));
+        let has_changed = self.handle_event(ctx, event);
+        // Any other event can set something in motion, which the next frame finds out.
+        let needs_frames = !is_frame
+            || has_changed
+            || self.playback.needs_frames()
+            || self.panels.as_ref().is_some_and(|panels| panels.is_searching());
+        if let Some(frames) = &mut self.frames {
+            frames.set_needed(needs_frames);
+        }
+        has_changed
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
@@ -237,10 +252,9 @@ impl Component for LabPage {
     }
 }
 
-/// Starts a loop that sends the page an event on every animation frame.
-fn frames(ctx: &Context<LabPage>) -> FrameLoop {
+fn frames(ctx: &Context<LabPage>) -> FrameSchedule {
     let link = ctx.link().clone();
-    FrameLoop::new(move |passed| link.send_message(Event::Frame(passed)))
+    FrameSchedule::new(Rc::new(move |passed| link.send_message(Event::Frame(passed))))
 }
 
 /// The top and bottom insets of the stage, in CSS pixels.
@@ -314,7 +328,7 @@ impl LabPage {
                     { self.stage_place([parts.above, controls.goal, controls.status_line, html! { <>{ controls.warnings }{ controls.by_hand }</> }]) }
                     <div class="narration">{ controls.sentence }{ controls.notices }</div>
                     <div class="run-status">{ controls.status }</div>
-                    <div class="transport-place">{ controls.transport }</div>
+                    <div class="transport-place">{ controls.transport }{ parts.diagram_button }</div>
                     { self.lesson_card_view() }
                     <div class="timeline">{ parts.diagram }</div>
                 </main>
@@ -426,8 +440,10 @@ impl LabPage {
         let controls = CONTROLS.get().filter(|_| self.active_lesson.is_none());
         let mut light =
             Highlights { spot, vector_clocks: self.playback.shows_vector_clocks, ..(*light).clone() };
+        light.is_outline |= self.playback.is_outline;
         if let Some(controls) = controls {
             (controls.highlight_sentence)(&self.playback.player(), &mut light);
+            (controls.highlight_comparison)(&self.playback, &mut light);
         }
         Rc::new(light)
     }

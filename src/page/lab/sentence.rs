@@ -3,9 +3,10 @@
 
 use netsplit_draw::class::class;
 use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::shape::{Style, hue, tone_class, tone_or_grey};
 use netsplit_engine::controls::{Msg, PlayerHandle, Question};
 use netsplit_engine::player::{Fate, OwnAction, Player, queries};
-use netsplit_sim::{MS, SentencePart, StoryRecord, format_decimal};
+use netsplit_sim::{Card, Health, MS, NodeFrame, SentencePart, StoryRecord, Tone, format_decimal};
 use netsplit_text::{marked, t};
 use yew::prelude::*;
 
@@ -37,6 +38,11 @@ fn shown_line<'a>(player: &'a Player, own: Option<&OwnAction<'a>>) -> Option<&'a
 pub fn highlight_sentence(player: &Player, light: &mut Highlights) {
     let own = player.own_action();
     light.named.extend(shown_line(player, own.as_ref()).into_iter().flat_map(|told| told.line.named_nodes()));
+    if player.world().clock_display().is_some()
+        && let Some(told) = shown_line(player, own.as_ref())
+    {
+        light.sentence = told.line.plain_text(player.node_titles());
+    }
     if let Some(own) = own {
         light.requester = own.requester;
         light.own_messages = own.messages;
@@ -93,6 +99,42 @@ fn is_aside(own: &OwnAction<'_>, record: &StoryRecord) -> bool {
     record.event.is_some() && !own.step.into_iter().chain(own.outcome).any(|told| std::ptr::eq(told, record))
 }
 
+/// Writes each node's name in `text` in the colours of its card, so that the eye finds it on the stage.
+fn names_view(player: &Player, text: &str) -> Html {
+    let picture = player.timeline.playhead.picture();
+    let frame = player.frame();
+    let titles = player.node_titles();
+    let mut pieces = Vec::new();
+    let mut rest = text;
+    while !rest.is_empty() {
+        // `n1` is also the start of `n12`.
+        let named =
+            (0..titles.len()).filter(|node| !titles[*node].is_empty() && rest.starts_with(&titles[*node]));
+        let node = named.max_by_key(|node| titles[*node].len());
+        let word = || rest.find(' ').map_or(rest.len(), |space| space + 1);
+        let (piece, after) = rest.split_at(node.map_or_else(word, |node| titles[node].len()));
+        let card = node.zip(picture.as_ref()).and_then(|(node, picture)| picture.cards.get(node));
+        let colours =
+            card.zip(node.and_then(|node| frame.nodes.get(node))).map(|(card, node)| colours(card, node));
+        pieces.push(match (node, colours) {
+            (_, Some((kind, colour))) => html! { <b class={class!("node-chip", kind, colour)}>{ piece }</b> },
+            (Some(_), None) => html! { <b>{ piece }</b> },
+            (None, None) => html! { piece },
+        });
+        rest = after;
+    }
+    pieces.into_iter().collect()
+}
+
+fn colours(card: &Card, node: &NodeFrame) -> Style {
+    match card.hue {
+        _ if node.health == Health::Crashed => ("", tone_or_grey(None)),
+        _ if node.fault.is_some() => ("", tone_class(Tone::Byzantine)),
+        Some(number) => ("hued", hue(number)),
+        None => ("", tone_or_grey(card.tone)),
+    }
+}
+
 fn line_view(
     player: &Player,
     record: &StoryRecord,
@@ -105,8 +147,8 @@ fn line_view(
         titles().any(|title| text.starts_with(title)) && titles().any(|title| text.ends_with(title))
     };
     let part = |part: SentencePart| match part {
-        SentencePart::Node(name) => html! { <b>{ name }</b> },
-        SentencePart::Value(names) if is_node_set(&names) => html! { <b>{ names }</b> },
+        SentencePart::Node(name) => names_view(player, &name),
+        SentencePart::Value(names) if is_node_set(&names) => names_view(player, &names),
         SentencePart::Value(value) if value.starts_with(char::is_alphabetic) => html! { <i>{ value }</i> },
         SentencePart::Value(value) => html! { value },
         SentencePart::Words(text) => html! { text },

@@ -164,7 +164,12 @@ impl LabPage {
             return;
         }
         let lesson = self.active_lesson.as_ref().map(|active_lesson| active_lesson.current_step_url());
-        platform::set_address(&lesson.unwrap_or_else(|| self.playback.url_fragment()));
+        let mut address = lesson.unwrap_or_else(|| self.playback.url_fragment());
+        if self.playback.is_outline && self.active_lesson.is_none() {
+            address.push(if address.contains('?') { '&' } else { '?' });
+            address += super::OUTLINE;
+        }
+        platform::set_address(&address);
     }
 
     pub(super) fn msg_for_key(&self, event: &KeyboardEvent) -> Option<Msg> {

@@ -129,6 +129,7 @@ pub(super) fn stage_highlights_for_guide(guide: &Guide) -> Highlights {
         hidden: guide.hidden().to_vec(),
         pointed: guide.focus().to_vec(),
         rings: guide.rings().to_vec(),
+        is_outline: guide.is_outline(),
         ..Highlights::default()
     }
 }
@@ -170,7 +171,8 @@ impl GuidedLesson {
     fn shows(&self, part: &str) -> bool {
         match self.wants_all_controls {
             _ if self.is_summing_up() => false,
-            Some(true) => true,
+            // As in a lab, the diagram stays closed until somebody asks for it.
+            Some(true) => part != "diagram" || self.guide.shows(part),
             _ if self.is_in_task() => part == "tools",
             // If the lesson hides its tools, keep the parts that it does show, since the diagram might be its
             // main picture.

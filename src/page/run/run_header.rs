@@ -82,6 +82,9 @@ fn menu_entries(page: RunPage, player: &Player, dispatch: &Callback<Msg>) -> Htm
                 } else if !saved_file::is_open() && player.lab().capabilities.has_complete_links {
                     { entry(icons::EMBED, t!("Embed"), open(Dialog::Embed)) }
                 }
+                if matches!(page, RunPage::Lab | RunPage::Comparison) {
+                    { entry(icons::OUTLINE, t!("Switch between cards and outline"), Msg::ToggleOutline) }
+                }
                 { entry(icons::HELP, t!("Keyboard shortcuts"), open(Dialog::Help)) }
             </div>
         </>

@@ -30,8 +30,15 @@ fn exercise(text: &str) {
         );
         let _ = (Cone::of(run, last), counterpart(run, last), waterfall(run, last));
         let what = if stage::has_stage(run) { FigureContent::Both } else { FigureContent::Diagram };
-        let how =
-            FigureOptions { what, size: (600.0, 300.0), scale: 1.0, dark: false, big: false, span: None };
+        let how = FigureOptions {
+            what,
+            size: (600.0, 300.0),
+            scale: 1.0,
+            dark: false,
+            big: false,
+            is_outline: false,
+            span: None,
+        };
         let svg = netsplit_own_runs_draw::own_run_svg(run, &run.title, last, &how).unwrap().svg;
         let picture = roxmltree::Document::parse(&svg).unwrap_or_else(|why| panic!("{why}"));
         assert!(!picture.descendants().any(|element| element.has_tag_name("script")));

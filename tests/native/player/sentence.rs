@@ -10,7 +10,9 @@ fn a_process_is_said_to_enter_the_critical_section_only_while_it_is_inside() {
     let mut frames = 0;
     watch(&mut playback.player_mut(), 30.0, |player| {
         if says(player, "entered") {
-            assert_eq!(player.nodes_in_sentence(), with_role(player, "printing"));
+            let named: Vec<NodeId> =
+                player.sentence().iter().flat_map(|told| told.line.named_nodes()).collect();
+            assert_eq!(named, with_role(player, "printing"));
             frames += 1;
         }
         false

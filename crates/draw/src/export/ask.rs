@@ -45,7 +45,15 @@ impl FigureForm {
             )
         })?;
         let size = if self.what == FigureContent::Diagram { (SIZE.0, DIAGRAM) } else { SIZE };
-        Ok(FigureOptions { what: self.what, size, scale, dark: self.dark, big: false, span: self.span()? })
+        Ok(FigureOptions {
+            what: self.what,
+            size,
+            scale,
+            dark: self.dark,
+            big: false,
+            is_outline: false,
+            span: self.span()?,
+        })
     }
 
     /// Parses the time span that the diagram shows, in µs.

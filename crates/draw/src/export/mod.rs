@@ -47,6 +47,8 @@ pub struct FigureOptions {
     pub dark: bool,
     /// Whether to use larger text and strokes on the stage, for slides.
     pub big: bool,
+    /// Whether the stage draws nodes as plain discs instead of cards.
+    pub is_outline: bool,
     /// The time span that the diagram shows, in µs. With `None`, it shows the period leading up to the
     /// playhead.
     pub span: Option<(Micros, Micros)>,
@@ -142,8 +144,8 @@ fn parts(player: &Player, how: &FigureOptions) -> Result<Vec<Part>, FigureError>
     let mut parts = Vec::new();
     if how.what != FigureContent::Diagram {
         let class = if how.big { "stage-view drawing big" } else { "stage-view drawing" };
-        let drawing =
-            stage::drawing(&player.moment(), how.size, stage::INSETS, how.big, &Highlights::default());
+        let light = Highlights { is_outline: how.is_outline, ..Highlights::default() };
+        let drawing = stage::drawing(&player.moment(), how.size, stage::INSETS, how.big, &light);
         parts.push(Part { class, sheets: &style::STAGE, ground: "--paper", drawing, height: how.size.1 });
     }
     if how.what != FigureContent::Stage {

@@ -5,8 +5,7 @@ use super::card::CardDrawing;
 use super::cuts::{Cuts, CutsRequest, button_shapes, way_words};
 use super::drawing::{Attention, Stage};
 use super::look::{Highlights, spoken};
-use super::picture::staged;
-use super::shape::hatch;
+use super::picture::{staged, with_clocks};
 use super::swarm;
 use crate::class::class;
 use crate::describe;
@@ -67,7 +66,7 @@ pub fn drawing(moment: &Moment, size: (f64, f64), insets: (f64, f64), big: bool,
     if frame.is_swarm() {
         return swarm::figure::figure(moment, size, insets, big);
     }
-    let picture = staged(moment);
+    let picture = with_clocks(staged(moment), moment, light);
     let layout =
         Rc::new(LayoutRequest::new(&picture, Viewport { size, insets, big }, &light.hidden).arrange());
     let cuts = Cuts::new(&CutsRequest::new(moment, &picture), &layout, None);
@@ -91,7 +90,6 @@ pub fn drawing(moment: &Moment, size: (f64, f64), insets: (f64, f64), big: bool,
     );
     html! {
         <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
-            { hatch() }
             { drawing.backdrop.view() }
             { drawing.links.view() }
             { drawing.dots.view() }

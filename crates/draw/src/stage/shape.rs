@@ -147,21 +147,6 @@ impl Shapes {
         out
     }
 
-    /// Removes the text that any of `covers` would partly hide.
-    pub fn remove_text_under(&mut self, covers: &[Rect]) {
-        fn remove(shapes: &mut Vec<Shape>, cover: &Rect) {
-            shapes.retain(|shape| !matches!(shape, Shape::Text(text) if text.bounds().overlaps(cover)));
-            for shape in shapes {
-                if let Shape::Group(_, inner) = shape {
-                    remove(inner, cover);
-                }
-            }
-        }
-        for cover in covers {
-            remove(&mut self.0, cover);
-        }
-    }
-
     /// Renders the shapes as SVG elements.
     pub fn view(&self) -> Html {
         element("g", Vec::new(), self.0.iter().map(Shape::view)).into()
@@ -266,15 +251,4 @@ pub fn hue(number: u64) -> &'static str {
 /// Returns the CSS class for the colour of a partition's side.
 pub fn side_class(side: usize) -> &'static str {
     ["side-0", "side-1", "side-2", "side-3"][side % 4]
-}
-
-/// Defines the hatching that fills crashed nodes.
-pub fn hatch() -> Html {
-    html! {
-        <defs>
-            <pattern id="stage-hatch" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                <rect class="hatch-ground" width="7" height="7" /><path class="hatch-line" d="M3 0V7" />
-            </pattern>
-        </defs>
-    }
 }

@@ -91,9 +91,12 @@ pub struct Playback {
     address_age: f64,
     /// How far the status logs have overrun their share of the frames. The next frames make up for it.
     status_log_debt_ms: f64,
+    has_status_log_work: bool,
     /// The side on which something was last selected.
     pub side: Side,
     pub selection: Option<Selection>,
+    /// What was selected just before, so that the two vector clocks can be compared.
+    pub previous_selection: Option<Selection>,
     /// The selection whose action bar has closed because the reader turned to something else.
     dismissed: Option<Selection>,
     pub tool: Tool,
@@ -103,6 +106,8 @@ pub struct Playback {
     /// Whether the reader has picked the speed *By hand* in this run, even if they have left it since.
     has_chosen_by_hand: bool,
     pub shows_vector_clocks: bool,
+    /// Whether the stage draws nodes as plain discs instead of cards.
+    pub is_outline: bool,
     pub notice: Option<Notice>,
     pub is_caption_hidden: bool,
     highlight: Rc<SortedSet<u64>>,
@@ -138,14 +143,17 @@ impl Playback {
             throttled_age: 0.0,
             address_age: 0.0,
             status_log_debt_ms: 0.0,
+            has_status_log_work: false,
             side: Side::Left,
             selection: None,
+            previous_selection: None,
             dismissed: None,
             tool: Tool::Select,
             default_tool: Tool::Select,
             is_tool_unused: false,
             has_chosen_by_hand: false,
             shows_vector_clocks: false,
+            is_outline: false,
             notice: Notice::for_stuck_run(&first)
                 .or_else(|| Notice::for_reached_goal(&first))
                 .or_else(|| Notice::for_missed_goal(&first)),
@@ -238,6 +246,11 @@ impl Playback {
 
     pub fn is_playing(&self) -> bool {
         self.player().pace.is_playing()
+    }
+
+    /// Whether anything is under way that goes on without the reader. Otherwise the page can stop asking for frames.
+    pub fn needs_frames(&self) -> bool {
+        self.is_playing() || self.is_catching_up() || self.step_replay.is_some() || self.has_status_log_work
     }
 
     pub fn set_playing(&mut self, running: bool) {
@@ -500,6 +513,7 @@ impl Playback {
             Msg::CloseActionBar => self.close_action_bar(),
             Msg::Tool(tool) => self.pick_up_tool(tool),
             Msg::ToggleVectorClocks => self.toggle_vector_clocks(),
+            Msg::ToggleOutline => self.is_outline = !self.is_outline,
             Msg::ReplayCauses(event) => self.ask_and_replay(side, event),
             Msg::Why(question) => self.ask(side, question),
             Msg::ShowSteps(steps) => self.show_steps(steps),
@@ -537,6 +551,9 @@ impl Playback {
 
     fn select(&mut self, side: Side, selection: Option<Selection>) {
         self.side = side;
+        if selection != self.stage_selection() {
+            self.previous_selection = self.stage_selection();
+        }
         self.selection = selection;
         self.dismissed = None;
         if selection.is_none() {

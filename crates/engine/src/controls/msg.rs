@@ -141,6 +141,8 @@ pub enum Msg {
     Tool(Tool),
     /// Show or hide the vector clocks of nodes, messages and events.
     ToggleVectorClocks,
+    /// Draw the nodes as plain discs, or as cards again.
+    ToggleOutline,
     Dialog(Option<Dialog>),
     /// Show this panel.
     Tab(usize),

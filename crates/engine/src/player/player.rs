@@ -10,9 +10,7 @@ use super::timeline::{Arrival, Branch, CatchUpProgress, Checkpoint, Setup, SkipO
 use crate::lab::{Lab, RejectedInput};
 use crate::moment::{CutStroke, Moment, NodeNames};
 use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
-use netsplit_sim::{
-    Frame, Input, Micros, NodeId, SettingError, Sim, Status, StoryRecord, TimedInput, Trace, When,
-};
+use netsplit_sim::{Frame, Input, Micros, SettingError, Sim, Status, StoryRecord, TimedInput, Trace, When};
 use std::rc::Rc;
 
 /// How much of a recording is played before its key moment, in seconds of playback.
@@ -200,11 +198,6 @@ impl Player {
     /// Returns what has become of the reader's latest request or repair. Like the status, it can be hidden.
     pub fn own_action(&self) -> Option<OwnAction<'_>> {
         self.narrator.own_action(&self.timeline, &self.pace)
-    }
-
-    /// Returns the nodes that the sentence names.
-    pub fn nodes_in_sentence(&self) -> Vec<NodeId> {
-        self.sentence().map(|told| told.line.named_nodes().collect()).unwrap_or_default()
     }
 
     /// Returns the status at the playhead, which is blank while it is hidden. This is cheap enough for every frame.

@@ -57,7 +57,6 @@ impl ComparePage {
     fn drawing(&self, side: Side) -> Html {
         let player = self.playback.current_player(side).clone();
         let time = player.get().timeline.playhead.time_us();
-        let named = if self.shown.is_presenting() { player.get().nodes_in_sentence() } else { Vec::new() };
         stage_view(StageProps {
             player,
             time,
@@ -68,7 +67,11 @@ impl ComparePage {
             is_presenting: self.shown.is_presenting(),
             reduced: self.reduced,
             insets: Some((8.0, 8.0)),
-            light: Rc::new(Highlights { named, spot: self.shown.spot, ..Highlights::default() }),
+            light: Rc::new(Highlights {
+                is_outline: self.playback.is_outline,
+                spot: self.shown.spot,
+                ..Highlights::default()
+            }),
             dispatch: self.dispatch[side as usize].clone(),
         })
     }

@@ -4,11 +4,15 @@ use super::rate_limited_text::use_rate_limited_text;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::{px, translate};
 use netsplit_draw::stage::card::CardDrawing;
-use netsplit_draw::stage::geometry::Rect;
+use netsplit_draw::stage::geometry::{Point, Rect};
 use netsplit_draw::stage::look::spoken;
+use netsplit_draw::stage::measures::GAP;
 use netsplit_draw::stage::shape::Shapes;
 use netsplit_sim::{Health, NodeFrame, NodeId};
 use yew::prelude::*;
+
+/// The length of the pointer at a card, and half its width, in px.
+const POINTER: (f64, f64) = (13.0, 8.0);
 
 /// What a node's button tells screen readers and tests.
 #[derive(Clone, PartialEq)]
@@ -75,15 +79,9 @@ pub fn NodeCard(props: &NodeProps) -> Html {
             on_focus.emit(node);
         })
     };
-    let emphasis = if card.is_person && props.emphasis == "named" { "named-person" } else { props.emphasis };
-    let mut rings = Shapes::default();
-    rings.rect(
-        card.outline().inflated(3.5),
-        card.corner + 3.0,
-        ("focus", if props.selected { "selected" } else { "" }),
-    );
+    let marks = marks(card, props.selected, props.emphasis == "pointed");
     html! {
-        <g class={class!("seat", card.tone, facts.health.as_str(), emphasis)} transform={translate(card.body.at.x, card.body.at.y)}>
+        <g class={class!("seat", card.tone, facts.health.as_str(), props.emphasis)} transform={translate(card.body.at.x, card.body.at.y)}>
             <g class="node" role="button" tabindex={if props.stop { "0" } else { "-1" }} aria-label={spoken}
                 aria-description={description} aria-pressed={props.selected.to_string()}
                 data-node={facts.name.clone()} data-seat={node.0.to_string()} data-role={facts.role}
@@ -91,12 +89,25 @@ pub fn NodeCard(props: &NodeProps) -> Html {
                 onclick={callbacks.press.reform(move |_| node)} onkeydown={callbacks.key.reform(move |event| (node, event))}
                 onfocus={on_focus} onblur={Callback::from(move |_| focused.set(false))}>
                 { card.ground.view() }
-                { rings.view() }
+                { marks.view() }
                 <g>{ for card.hints.iter().map(hint) }</g>
             </g>
             <g class="contents" aria-hidden="true">{ card.contents.view() }</g>
         </g>
     }
+}
+
+/// Draws the ring, which shows only selection and focus, and the pointer of a lesson or of the reader's request.
+fn marks(card: &CardDrawing, is_selected: bool, is_pointed: bool) -> Shapes {
+    let mut out = Shapes::default();
+    let outline = card.outline();
+    out.rect(outline.inflated(GAP), card.corner + GAP, ("focus", if is_selected { "selected" } else { "" }));
+    if is_pointed {
+        // A bubble or another card can be right above, so the pointer comes from the left.
+        let tip = Point::new(GAP, outline.middle().y);
+        out.arrowhead(tip - Point::new(1.0, 0.0), tip, POINTER, ("pointer", ""));
+    }
+    out
 }
 
 fn hint((rect, text): &(Rect, String)) -> Html {

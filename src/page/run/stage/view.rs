@@ -25,7 +25,7 @@ use netsplit_draw::stage::geometry::Rect;
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::picture::staged;
 use netsplit_draw::stage::route::Route;
-use netsplit_draw::stage::shape::{Shapes, hatch, side_class};
+use netsplit_draw::stage::shape::{Shapes, side_class};
 use netsplit_engine::controls::{Msg, Selection, Tool};
 use netsplit_sim::{Health, NodeId, Picture};
 use netsplit_text::t;
@@ -52,6 +52,17 @@ pub fn unmeasured_stage_view() -> Html {
 
 static SWARM: Lazy<fn(&StageProps) -> Html> =
     lazy!(crowd: fn(&StageProps) -> Html = |props| html! { <SwarmCanvasStage ..props.clone() /> });
+
+/// Returns the picture to draw, which has room for vector clocks once the code for those has loaded.
+#[hook]
+fn use_picture(props: &StageProps, extras: Option<Extras>) -> Rc<Rc<Picture>> {
+    use_memo((props.player.clone(), props.light.clone(), extras.is_some()), |(player, light, _)| {
+        let player = player.get();
+        let moment = player.moment();
+        let picture = staged(&moment);
+        if let Some(extras) = extras { (extras.with_clocks)(picture, &moment, light) } else { picture }
+    })
+}
 
 /// Returns the layout to draw, which follows changes smoothly and includes the nodes that have been dragged.
 #[hook]
@@ -99,9 +110,9 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let (width, height) = props.size;
     let frame = player.frame();
     let names = player.node_names();
-    let picture = use_memo((props.player.clone(), props.light.clone()), |_| staged(moment));
-    let layout = use_layout(&picture, props, &offsets);
     let (extras, failure) = use_extras(width > 0.0);
+    let picture = use_picture(props, extras);
+    let layout = use_layout(&picture, props, &offsets);
     let is_loading = width > 0.0 && extras.is_none() && failure.is_none();
     let cuts = use_cuts(props, &picture, &layout, extras);
     let hands = use_pointer_handlers(PointerContext::new(props, &svg, &layout, &flights), offsets);
@@ -127,7 +138,6 @@ pub fn SvgStage(props: &StageProps) -> Html {
                 onpointerdown={&hands.down} onpointermove={&hands.moved} onpointerup={&hands.up}
                 onpointercancel={&hands.cancel} onpointerleave={&hands.leave} onclick={&hands.click}>
                 <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
-                    { hatch() }
                     { shading_view(division, layout.bounds()) }
                     { memo_view(drawing.backdrop, Shapes::view) }
                     { memo_view(drawing.links, Shapes::view) }
@@ -169,7 +179,6 @@ fn cards_view(
             Some(division) => side_class(usize::from(!division.sides[0].contains(node.id))),
             None if light.dims(node.id) => "dimmed",
             None if light.pointed.contains(&node.id) || light.requester == Some(node.id) => "pointed",
-            None if light.named.contains(&node.id) => "named",
             None => "",
         };
         Some(html! {

@@ -5,7 +5,6 @@ mod status;
 
 use crate::every::TestPlan;
 use netsplit_consensus::flp::{Config, Outcomes, Process, valence};
-use netsplit_draw::stage::layout::Detail;
 use netsplit_sim::{
     DeliveryStatus, Input, MS, MessageId, NetworkConfig, NodeId, Panel, RandomStream, Sim, Trace, When, World,
 };
@@ -15,8 +14,6 @@ use std::collections::{BTreeMap, BTreeSet};
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
     status: Some(&status::TRIAL),
-    // A figure shows the subject.
-    low_embed_detail: Detail::Header,
     events_with_random_settings: (8_000, 200_000),
 };
 

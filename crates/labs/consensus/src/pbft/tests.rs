@@ -7,7 +7,6 @@ use crate::consensus::{assumptions, each, liar, play, write};
 use crate::every::TestPlan;
 use crate::replay::scripted;
 use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, SLOW, TWO_REQUESTS};
-use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::lab::Faults;
@@ -21,8 +20,6 @@ use netsplit_test_support::runs::{
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
     status: Some(&status::TRIAL),
-    // A figure shows the subject.
-    low_embed_detail: Detail::Header,
     events_with_random_settings: (8_000, 200_000),
 };
 

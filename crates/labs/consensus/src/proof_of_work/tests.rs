@@ -9,7 +9,6 @@ mod verdicts;
 use crate::durability::each;
 use crate::every::TestPlan;
 use crate::replay::{causes, typed, violated_at};
-use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::sha256::Hash;
 use netsplit_test_support::inspect::table;
@@ -18,8 +17,6 @@ use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
     status: Some(&status::TRIAL),
-    // A figure shows the subject.
-    low_embed_detail: Detail::Header,
     // The cost of an event grows with the length of the chain.
     events_with_random_settings: (2_000, 8_000),
 };

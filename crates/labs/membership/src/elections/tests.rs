@@ -6,20 +6,14 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
 use crate::stage::{SIZES, words};
-use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_membership::elections::{Config, RingOrder};
 use netsplit_sim::{Input, NodeId};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
-pub const PLAN: TestPlan = TestPlan {
-    judge: judge::JUDGE,
-    status: Some(&status::TRIAL),
-    // A figure shows the subject.
-    low_embed_detail: Detail::Header,
-    ..TestPlan::DEFAULT
-};
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("elections"), id)

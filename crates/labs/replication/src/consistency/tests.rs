@@ -6,20 +6,14 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay, violated_at};
 use netsplit_checkers::consistency_board::{self, Consistency};
-use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::controls::requests::requesting_client;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, delay, heal, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus};
 use netsplit_test_support::runs::{Played, lab, measured, play_on, played, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan {
-    judge: judge::JUDGE,
-    status: Some(&status::TRIAL),
-    // A figure shows the subject.
-    low_embed_detail: Detail::Header,
-    ..TestPlan::DEFAULT
-};
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const N1: NodeId = NodeId(0);
 const N3: NodeId = NodeId(2);

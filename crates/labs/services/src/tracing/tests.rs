@@ -5,18 +5,12 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
-use netsplit_draw::stage::layout::Detail;
 use netsplit_sim::{Figure, Panel, PropertyStatus, Sim, Tone};
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 use serde_json::Value;
 
-pub const PLAN: TestPlan = TestPlan {
-    judge: judge::JUDGE,
-    status: Some(&status::TRIAL),
-    // A figure shows the subject.
-    low_embed_detail: Detail::Header,
-    ..TestPlan::DEFAULT
-};
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("tracing"), id)

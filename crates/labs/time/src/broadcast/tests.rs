@@ -6,17 +6,11 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay::{assert_outcome, replay, scripted};
 use crate::stage::{PHONE_EMBED, SIZES, count, words};
-use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan {
-    judge: judge::JUDGE,
-    status: Some(&status::TRIAL),
-    // The subject needs more than the first part of each card.
-    low_embed_detail: Detail::Full,
-    ..TestPlan::DEFAULT
-};
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const QUIET: &str = "rate=0 delay_min=30 delay_max=30";
 

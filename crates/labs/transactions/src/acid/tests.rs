@@ -6,7 +6,6 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{all_causes, broken, scripted, typed};
-use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
 use netsplit_sim::{MS, Micros};
@@ -18,13 +17,8 @@ use netsplit_test_support::runs::{
 use netsplit_transactions::acid::Level;
 use std::collections::BTreeSet;
 
-pub const PLAN: TestPlan = TestPlan {
-    judge: judge::JUDGE,
-    status: Some(&status::TRIAL),
-    // The subject needs more than the first part of each card.
-    low_embed_detail: Detail::Full,
-    ..TestPlan::DEFAULT
-};
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const SECOND: Micros = 1_000 * MS;
 

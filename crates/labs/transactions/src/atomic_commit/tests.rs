@@ -6,7 +6,6 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{all_causes, broken, replay, scripted, typed, violated_at};
-use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::preset;
 use netsplit_kit::script::{delay, kill, restart, run_command};
@@ -24,8 +23,6 @@ pub const TWO_PHASE_COMMIT_PLAN: TestPlan =
 pub const THREE_PHASE_COMMIT_PLAN: TestPlan = TestPlan {
     judge: judge::THREE_PHASE_COMMIT_JUDGE,
     status: Some(&status::THREE_PHASE_TRIAL),
-    // The subject needs more than the first part of each card.
-    low_embed_detail: Detail::Full,
     ..TestPlan::DEFAULT
 };
 

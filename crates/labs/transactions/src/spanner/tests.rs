@@ -6,19 +6,13 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::{all_causes, broken};
-use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::script::{drift, kill, restart, run_command};
 use netsplit_sim::{Input, NodeId};
 use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
 use netsplit_transactions::spanner::{CLIENTS, SHARDS};
 
-pub const PLAN: TestPlan = TestPlan {
-    judge: judge::JUDGE,
-    status: Some(&status::TRIAL),
-    // The subject needs more than the first part of each card.
-    low_embed_detail: Detail::Full,
-    ..TestPlan::DEFAULT
-};
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const QUIET: &[(&str, i64)] = &[("rate", 0), ("delay_min", 3_000), ("delay_max", 3_000)];
 

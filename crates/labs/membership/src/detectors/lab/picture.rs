@@ -45,7 +45,7 @@ fn card(world: &World, me: NodeId) -> Card {
     } else {
         vec![Part::Note(member.map(|member| summary(world, member)).unwrap_or_default())]
     };
-    Card { status: String::new(), width: 164, parts, ..world.card(me) }
+    Card { status: String::new(), width: 164, subject: Some(0..parts.len()), parts, ..world.card(me) }
 }
 
 fn opinion(name: String, peer: &Peer) -> Row {

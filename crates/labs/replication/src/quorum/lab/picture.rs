@@ -165,7 +165,15 @@ fn server_card(world: &World, node: NodeId, keys: &[&str]) -> Card {
         status = note.text;
     }
     let width = if has_band { 124 } else { 164 };
-    Card { icon: Icon::Database, status, tone, width, parts, ..world.card(node) }
+    Card {
+        icon: Icon::Database,
+        status,
+        tone,
+        width,
+        parts,
+        subject: Some(0..keys.len()),
+        ..world.card(node)
+    }
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {

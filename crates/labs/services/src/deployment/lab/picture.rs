@@ -144,6 +144,7 @@ fn balancer_card(world: &World, rollout: &Rollout, in_use: &[NodeId]) -> Card {
         status: status.to_owned(),
         width: 204,
         parts: vec![gauge(1, old), gauge(2, new)],
+        subject: Some(0..2),
         ..world.card(BALANCER)
     }
 }
@@ -193,6 +194,7 @@ fn analysis_card(world: &World, rollout: &Rollout) -> Card {
         title: t!("Canary analysis").to_owned(),
         width: 214,
         parts: vec![row(t!("canary"), analysis.canary, is_worse), control, verdict],
+        subject: Some(0..2),
         ..Card::default()
     }
 }

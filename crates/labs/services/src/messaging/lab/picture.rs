@@ -120,6 +120,7 @@ fn queue_card(world: &World) -> Card {
             cells_row(t!("in flight"), in_flight.collect()),
             timeout.map_or(Part::Note(Note::default()), Part::Gauge),
         ],
+        subject: Some(0..2),
         ..world.card(QUEUE)
     }
 }

@@ -71,6 +71,7 @@ fn server_card(world: &World) -> Card {
         // A phone has room for the whole header only beside a single customer.
         width: if world.config.customers == 1 { 170 } else { 140 },
         parts: world.ids().skip(1).map(account).chain([Part::Note(Note::new(semantics))]).collect(),
+        subject: Some(0..world.nodes.len() - 1),
         ..world.card(PAYMENT)
     }
 }

@@ -116,12 +116,18 @@ fn operator_card(world: &World) -> Card {
         }),
     };
     let mut parts = window_rows(world);
-    // A compact card shows only its first part, which must therefore keep its height.
     parts.insert(0, Part::Note(note));
     let status =
         if world.config.event_time { t!("Event-time windows") } else { t!("Processing-time windows") }
             .to_owned();
-    Card { icon: Icon::None, status, width: 328, parts, ..world.card(OPERATOR) }
+    Card {
+        icon: Icon::None,
+        status,
+        width: 328,
+        subject: Some(1..parts.len()),
+        parts,
+        ..world.card(OPERATOR)
+    }
 }
 
 fn window_rows(world: &World) -> Vec<Part> {

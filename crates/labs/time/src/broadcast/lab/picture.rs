@@ -27,6 +27,7 @@ pub fn picture(world: &World) -> Picture {
         Node::Sequencer => sequencer(world, node),
     };
     let mut picture = Picture::ring(world.ids().map(card).collect());
+    picture.has_own_vectors = matches!(world.config.order, Order::Fifo | Order::Causal);
     let heading = match world.config.order {
         Order::Unordered => t!("Broadcast in any order"),
         Order::Fifo => t!("FIFO broadcast"),
@@ -59,6 +60,7 @@ fn member(world: &World, me: NodeId) -> Card {
     let latest = latest(world, me);
     let has_vectors = matches!(world.config.order, Order::Fifo | Order::Causal);
     let mut parts = chat_pane(world, &latest);
+    let subject = Some(0..parts.len());
     parts.extend(if has_vectors { vectors(world, me) } else { queue(world, me) });
     let is_shown = |id| latest.iter().any(|post| post.id == id);
     let is_disordered = world.monitors.too_early(me).is_some_and(|(effect, _)| is_shown(effect));
@@ -74,6 +76,7 @@ fn member(world: &World, me: NodeId) -> Card {
         hue: Some(hue(me)),
         width: if has_vectors { 92 + 24 * world.config.members.max(3) as u16 } else { 172 },
         parts,
+        subject,
         ..card
     }
 }

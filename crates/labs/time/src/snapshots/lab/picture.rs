@@ -66,7 +66,7 @@ fn card(world: &World, bank: NodeId, snapshot: Option<&Snapshot>) -> Card {
     let card = world.card(bank);
     // A bank can still be recording for an abandoned snapshot, which the stage no longer shows.
     let tone = if balance.is_some() { card.tone } else { Some(Tone::Follow) };
-    Card { icon: Icon::Bank, status: String::new(), tone, width, parts, ..card }
+    Card { icon: Icon::Bank, status: String::new(), tone, width, parts, subject: Some(0..2), ..card }
 }
 
 fn pairs(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {

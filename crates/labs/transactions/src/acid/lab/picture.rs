@@ -45,9 +45,9 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-/// Returns the colour of a client and of its locks.
+/// Returns the colour of a client and of its locks, which is also that of its entry in a vector clock.
 fn hue(client: NodeId) -> u64 {
-    client.0.into()
+    u64::from(client.0) + 1
 }
 
 fn terminal_card(world: &World, node: NodeId) -> Card {
@@ -74,6 +74,7 @@ fn terminal_card(world: &World, node: NodeId) -> Card {
         // Two terminals just fit side by side on a phone.
         width: 182,
         parts: rows.into_iter().map(Part::Row).collect(),
+        subject: Some(0..LINES),
         ..world.card(node)
     }
 }

@@ -102,7 +102,14 @@ fn orders_card(world: &World, saga: Option<Saga>) -> Card {
     );
     let progress = saga.map_or(Part::Value(String::new(), None), |saga| progress(world, disk, saga));
     let parts = vec![Part::Note(Note::new(name)), progress];
-    Card { icon, status: role.to_owned(), width: 176, parts, ..world.card(ORDER_SERVICE) }
+    Card {
+        icon,
+        status: role.to_owned(),
+        width: 176,
+        parts,
+        subject: Some(1..2),
+        ..world.card(ORDER_SERVICE)
+    }
 }
 
 fn progress(world: &World, orders: &Disk, saga: Saga) -> Part {

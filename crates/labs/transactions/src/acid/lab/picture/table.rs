@@ -23,7 +23,7 @@ pub fn card(world: &World) -> Card {
     // Rows can be inserted later.
     parts.extend((0..missing).map(|_| large(Row::default())));
     let status = t!("isolation: {level}", level = world.config.isolation.label().text());
-    Card { icon: Icon::Database, status, width: 350, parts, ..world.card(DATABASE) }
+    Card { icon: Icon::Database, status, width: 350, parts, subject: Some(0..2), ..world.card(DATABASE) }
 }
 
 fn on_disk(disk: &Disk, row: acid::Row) -> Option<Row> {
@@ -123,7 +123,7 @@ pub fn log_card(world: &World) -> Card {
     };
     let suffix = if forced < end { t!("dashed: in memory") } else { "" }.to_owned();
     let parts = vec![Part::Row(Row { suffix, ..Row::new(name, "") }), Part::Cells { cells, lines: 1 }];
-    Card { form: CardForm::Sheet, width: 350, parts, ..Card::default() }
+    Card { form: CardForm::Sheet, width: 350, parts, subject: Some(1..2), ..Card::default() }
 }
 
 /// Names the latest anomaly, until the clients have moved on to other transactions.

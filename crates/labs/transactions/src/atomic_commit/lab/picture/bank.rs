@@ -48,6 +48,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
         width: WIDTH,
         timeout: voted.and_then(|part| world.countdown(node, Timer::Decision(part.tx))),
         parts: body,
+        subject: world.config.is_three_phase().then_some(0..2),
         footer,
         ..card
     }

@@ -58,6 +58,7 @@ pub fn card(world: &World, step: Step, steps: &[Step], saga: Option<Saga>, open:
             Part::Row(Row { is_large: true, ..compensation }),
             Part::Note(other_saga(world, step, saga, open)),
         ],
+        subject: Some(0..2),
         ..world.card(node)
     }
 }

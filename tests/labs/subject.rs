@@ -1,0 +1,185 @@
+//! Tests that a lab's subject is the last thing to go when room is short.
+
+use crate::stage::{LOW_EMBEDS, PHONE_EMBED, SIZES, draw, drawn_scenes, opening, request};
+use netsplit_catalogue::lessons;
+use netsplit_draw::stage::card::CardDrawing;
+use netsplit_draw::stage::layout::{Detail, Layout};
+use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::picture::staged;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::{Player, queries};
+use netsplit_sim::{Card, CardForm, Cell, Health, Input, NodeId, Part, STOPWATCH};
+use netsplit_test_support::runs::{lab, player_of};
+use std::collections::BTreeSet;
+
+/// The size of the stage in presenter mode, in a window of 1280 × 720.
+const PROJECTOR: (f64, f64) = (1280.0, 444.0);
+/// The size of a lesson's stage on a phone of 390 × 664.
+const SMALL_PHONE: (f64, f64) = (390.0, 270.0);
+/// With more nodes than this, the subject is the pattern of their colours.
+const CROWD: usize = 12;
+/// A text counts as shown if this many of its letters are.
+const LETTERS_MIN: usize = 5;
+
+/// Returns the words by which a reader would recognise a part.
+fn key_words(part: &Part) -> Vec<&str> {
+    fn first(cells: &[Cell]) -> Vec<&str> {
+        cells.iter().take(1).map(|cell| cell.text.as_str()).collect()
+    }
+    match part {
+        Part::Log(log) => log.cells.last().map_or_else(Vec::new, |cell| vec![&*cell.above, &*cell.text]),
+        Part::Cells { cells, .. } => first(cells),
+        Part::Row(row) if row.value.is_empty() => first(&row.cells),
+        Part::Row(row) => vec![&row.value],
+        Part::Value(text, _) | Part::Divider(text) => vec![text],
+        Part::Note(note) => note.text.split(STOPWATCH).take(1).collect(),
+        Part::Tally(votes) => vec![&votes.label],
+        Part::Gauge(gauge) => vec![&gauge.label],
+        Part::Table(table) => table.columns.iter().map(|(heading, _)| &**heading).collect(),
+        _ => Vec::new(),
+    }
+}
+
+fn subject_words(card: &Card, health: Health) -> Vec<&str> {
+    match (card.form, &card.bubble) {
+        (CardForm::Person | CardForm::Crowd, Some(bubble)) if health != Health::Crashed => {
+            bubble.text.split(STOPWATCH).take(1).collect()
+        }
+        (CardForm::Box | CardForm::Sheet, _) => {
+            card.parts[card.subject()].iter().flat_map(key_words).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn shows(card: &CardDrawing, words: &str) -> bool {
+    let letters = |text: &str| text.chars().filter(|letter| letter.is_alphanumeric()).collect::<Vec<_>>();
+    let drawn: String = card.texts().flat_map(|text| letters(&text.text)).collect();
+    drawn.contains(&letters(words).into_iter().take(LETTERS_MIN).collect::<String>())
+}
+
+/// Describes whatever the stage leaves out of its subject.
+fn missing(player: &Player, layout: &Layout, light: &Highlights) -> Vec<String> {
+    let frame = player.frame();
+    if frame.is_swarm() || frame.nodes.len() > CROWD {
+        return Vec::new();
+    }
+    if !layout.detail.shows_subject() {
+        return vec![format!("only {:?}", layout.detail)];
+    }
+    let picture = staged(&player.moment());
+    let mut wrong = Vec::new();
+    for (nth, (card, drawn)) in picture.cards.iter().zip(draw(player, layout, light).0.cards).enumerate() {
+        let Some(drawn) = drawn else { continue };
+        let health = frame.nodes.get(nth).map_or(Health::Up, |node| node.health);
+        let lost = subject_words(card, health).into_iter().filter(|words| !shows(&drawn, words));
+        wrong.extend(lost.map(|words| format!("{} lacks `{words}` at {:?}", card.title, layout.detail)));
+    }
+    wrong
+}
+
+/// Puts every other node on the other side, which no arrangement is made for.
+fn split(player: &mut Player) {
+    let nodes = player.node_names().len();
+    let sides = [0, 1].map(|first| (first..nodes).step_by(2).map(NodeId::from).collect()).to_vec();
+    if nodes > 1 && player.frame().cuts.is_empty() {
+        player.act(&Input::Cut { sides, one_way: false }).expect("a cut");
+    }
+}
+
+pub fn every_scene_shows_its_subject_at_a_projector(lab: &'static Lab) {
+    let mut wrong = BTreeSet::new();
+    let light = Highlights::default();
+    for (scene, mut player) in drawn_scenes(lab) {
+        player.seek_time(scene.opens.midpoint(scene.until));
+        for state in ["whole", "split"] {
+            let layout = request(&player, PROJECTOR, &light).for_presenter().arrange();
+            let missing = missing(&player, &layout, &light);
+            wrong.extend(missing.iter().map(|what| format!("{}, {state}: {what}", scene.id)));
+            split(&mut player);
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+pub fn every_lesson_shows_its_subject_on_a_small_phone(lab: &'static Lab) {
+    let mut wrong = BTreeSet::new();
+    // Skip `rumours`, which has ten thousand nodes and takes long to play.
+    for id in lessons::ids().filter(|id| *id != "rumours") {
+        let lesson = lessons::find(id).expect("it was compiled");
+        if lab.about.id != lesson.lab {
+            continue;
+        }
+        let mut player = netsplit_lessons::player(&lesson).expect("it can be played");
+        let sheets = netsplit_lessons::handout::sheets(lesson, &mut player, |guide, player| {
+            let light = Highlights { hidden: guide.hidden().to_vec(), ..Highlights::default() };
+            let wanted = request(player, SMALL_PHONE, &light);
+            let missing = missing(player, &wanted.arrange(), &light);
+            let names = player.moment().names;
+            let nodes = (0..names.short.len()).map(NodeId::from);
+            let labels: Vec<_> =
+                nodes.filter_map(|node| Some((node, names.label(node)?.to_owned()))).collect();
+            (missing, wanted, queries::to_scenario(&player.timeline), labels, light)
+        });
+        let mut tried = Vec::new();
+        for (step, sheet) in (1..).zip(sheets) {
+            let (whole, wanted, scenario, labels, light) = sheet.figure;
+            wrong.extend(whole.iter().map(|what| format!("{id}, step {step}: {what}")));
+            // A step is replayed for the partition only if its layout is new.
+            if !tried.contains(&wanted) {
+                tried.push(wanted);
+                let mut player = player_of(&scenario);
+                player.narrator.set_node_labels(&labels);
+                split(&mut player);
+                let missing = missing(&player, &request(&player, SMALL_PHONE, &light).arrange(), &light);
+                wrong.extend(missing.iter().map(|what| format!("{id}, step {step}, split: {what}")));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+pub fn the_lab_shows_its_subject_in_small_embeds(lab: &'static Lab) {
+    let player = opening(lab);
+    let light = Highlights::default();
+    for size in LOW_EMBEDS.into_iter().chain([PHONE_EMBED]) {
+        let missing = missing(&player, &request(&player, size, &light).arrange(), &light);
+        assert!(missing.is_empty(), "on {size:?}: {missing:#?}");
+    }
+}
+
+pub fn in_outline_no_text_overlaps_other_text(lab: &'static Lab) {
+    let player = opening(lab);
+    if player.frame().is_swarm() {
+        return;
+    }
+    let light = Highlights { is_outline: true, ..Highlights::default() };
+    let layout = request(&player, SIZES[0], &light).arrange();
+    assert!(layout.detail >= Detail::Outline, "{:?}", layout.detail);
+    let (drawing, _) = draw(&player, &layout, &light);
+    let texts: Vec<_> = drawing.cards.iter().flatten().flat_map(CardDrawing::text_bounds).collect();
+    for (nth, text) in texts.iter().enumerate() {
+        assert!(!text.inflated(-1.0).overlaps_any(&texts[..nth]), "{text:?}");
+    }
+}
+
+#[test]
+fn figure_7_shows_seven_whole_logs_with_their_terms_at_a_projector() {
+    let mut scenes = drawn_scenes(lab("raft"));
+    let (scene, mut player) = scenes.find(|(scene, _)| scene.id == "figure-7").expect("the scene");
+    player.seek_time(scene.opens);
+    let light = Highlights::default();
+    let layout = request(&player, PROJECTOR, &light).for_presenter().arrange();
+    let picture = staged(&player.moment());
+    let cards = draw(&player, &layout, &light).0.cards;
+    let mut lefts = BTreeSet::new();
+    for (card, drawn) in picture.cards.iter().zip(cards.iter().flatten()).take(7) {
+        let Part::Log(log) = &card.parts[0] else { panic!("{} has no log", card.title) };
+        let terms = drawn.texts().map(|text| &text.text).filter(|text| text.starts_with('T'));
+        assert!(terms.eq(log.cells.iter().map(|cell| &cell.above)), "{}", card.title);
+        let first = drawn.log.and_then(|log| log.slot(1)).expect("the first entry is in view");
+        lefts.insert((drawn.body.at.x + first.at.x).round() as i64);
+    }
+    assert_eq!(lefts.len(), 1, "the logs stand in one column");
+    assert!(layout.scale * 12.0 >= 15.9, "cells are at least 16 px high: {}", layout.scale);
+}
