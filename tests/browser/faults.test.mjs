@@ -152,8 +152,8 @@ if (THOROUGH)
 pageTest("turning to vector clocks puts the kill tool away, and explains their numbers", { route: "#/raft?seed=42" }, async ({ page }) => {
   await tool(page, "Kill");
   await page.getByRole("button", { name: "Vector clocks" }).click();
-  await page.getByText("one event count per node.").waitFor({ state: "attached" });
-  assert.equal(await page.locator(".clock-key b").count(), 7);
+  await page.getByText("one event count per node,").waitFor({ state: "attached" });
+  assert.equal(await page.locator("[data-entry]").count(), 5);
   assert.equal(await page.getByRole("button", { name: "Kill nodes" }).getAttribute("aria-pressed"), "false");
 });
 

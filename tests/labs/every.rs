@@ -45,7 +45,6 @@ macro_rules! common_tests {
             slow text_and_cards_keep_their_places_under_faults_with_and_without_vector_clocks,
             quick a_cut_around_one_card_is_one_line,
             quick the_lab_opens_in_full_detail_at_every_size,
-            quick vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone,
             quick links_join_only_kinds_of_node_that_exchange_messages,
             quick the_button_that_heals_a_partition_covers_no_card_on_a_phone,
             quick an_instant_looks_the_same_whether_it_was_played_or_sought,
@@ -55,6 +54,10 @@ macro_rules! common_tests {
             quick every_lesson_shows_its_subject_on_a_small_phone,
             quick the_lab_shows_its_subject_in_small_embeds,
             quick in_outline_no_text_overlaps_other_text,
+        }
+        tests_from! { stage_clocks, $id:
+            quick vector_clocks_are_shown_and_keep_their_size,
+            quick two_clocks_are_compared_rightly_and_the_deciding_entries_show_why,
         }
         tests_from! { live, $id:
             quick the_lab_has_a_status_a_main_button_and_splits_in_every_scene,

@@ -27,6 +27,7 @@ mod scenes;
 mod sequences;
 mod settings;
 mod stage;
+mod stage_clocks;
 mod stage_messages;
 mod status;
 mod subject;

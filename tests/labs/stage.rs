@@ -13,7 +13,7 @@ use netsplit_draw::stage::geometry::{Point, Rect};
 use netsplit_draw::stage::lane_cuts;
 use netsplit_draw::stage::layout::{Detail, Layout};
 use netsplit_draw::stage::look::Highlights;
-use netsplit_draw::stage::picture::staged;
+use netsplit_draw::stage::picture::{staged, with_clocks};
 use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::shape::Shapes;
 use netsplit_engine::controls::splits::suggested_splits;
@@ -37,7 +37,7 @@ const PHONE_LESSON: (f64, f64) = (390.0, 496.0);
 
 pub fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
     LayoutRequest::new(
-        &staged(&player.moment()),
+        &with_clocks(staged(&player.moment()), &player.moment(), light),
         Viewport { size, insets: (8.0, 8.0), big: false },
         &light.hidden,
     )
@@ -48,7 +48,7 @@ pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
 }
 
 pub fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
-    let picture = staged(&player.moment());
+    let picture = with_clocks(staged(&player.moment()), &player.moment(), light);
     let cuts = Cuts::new(&CutsRequest::new(&player.moment(), &picture), layout, None);
     (
         Stage {
@@ -153,7 +153,6 @@ pub fn text_and_cards_keep_their_places_under_faults_with_and_without_vector_clo
         let size = SIZES[seed as usize % 3];
         let time = a_while(&player);
         let first = request(&player, size, &Highlights::default());
-        let layout = first.arrange();
         for step in 0..5 {
             let splits = suggested_splits(&player);
             let inputs = match step {
@@ -172,8 +171,8 @@ pub fn text_and_cards_keep_their_places_under_faults_with_and_without_vector_clo
                 wrong.insert(format!("{place}: a card changes its size or its place"));
             }
             for (vector_clocks, clocks) in [(false, "without clocks"), (true, "with clocks")] {
-                let misplaced =
-                    misplaced_texts(&player, &layout, &Highlights { vector_clocks, ..Highlights::default() });
+                let light = Highlights { vector_clocks, ..Highlights::default() };
+                let misplaced = misplaced_texts(&player, &request(&player, size, &light).arrange(), &light);
                 wrong.extend(misplaced.iter().map(|why| format!("{place}, {clocks}: {why}")));
             }
         }
@@ -190,73 +189,6 @@ pub fn the_lab_opens_in_full_detail_at_every_size(lab: &'static Lab) {
 
 pub fn opening(lab: &'static Lab) -> Player {
     player_of(&preset::from_opening(lab).expect("it has one"))
-}
-
-fn count_clocks(drawing: &Drawing) -> usize {
-    drawing.cards.iter().flatten().filter(|card| card.spoken_clock.is_some()).count()
-}
-
-pub fn vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone(lab: &'static Lab) {
-    let player = opening(lab);
-    let light = Highlights { vector_clocks: true, ..Highlights::default() };
-    if player.world().clock_display().is_some() || player.frame().is_swarm() {
-        return;
-    }
-    let state = |drawing: &Drawing| -> Vec<_> {
-        drawing.cards.iter().flatten().map(|card| card.texts().cloned().collect::<Vec<_>>()).collect()
-    };
-    // The key to the clocks and a warning take some of the stage's height.
-    for size in [SIZES[1], (390.0, 445.0)] {
-        let picture = staged(&player.moment());
-        let layout = layout(&player, size);
-        let cuts = Cuts::default();
-        assert_eq!(request(&player, size, &light).arrange(), layout);
-        let [with, without] = [&light, &Highlights::default()].map(|light| draw(&player, &layout, light).0);
-        assert_eq!(state(&with), state(&without));
-        assert!(player.node_names().len() > 7 || count_clocks(&with) > 0, "{size:?}");
-        for node in
-            player.frame().nodes.iter().map(|node| node.id).filter(|node| layout.spot(*node).is_some())
-        {
-            let attention = Attention { node: Some(node), ..Attention::default() };
-            let stage = Stage {
-                moment: &player.moment(),
-                picture: &picture,
-                layout: &layout,
-                cuts: &cuts,
-                light: &light,
-                attention,
-            };
-            assert!(
-                stage.draw().cards[node.index()].as_ref().is_some_and(|card| card.spoken_clock.is_some())
-            );
-        }
-    }
-}
-
-#[test]
-fn every_server_shows_its_clock_at_every_size() {
-    let player = raft(&[]);
-    let light = Highlights { vector_clocks: true, ..Highlights::default() };
-    for size in SIZES {
-        assert!(count_clocks(&draw(&player, &layout(&player, size), &light).0) >= 5, "{size:?}");
-    }
-}
-
-#[test]
-fn in_a_crowd_only_the_named_nodes_show_their_clocks() {
-    let player = opening(lab("gossip"));
-    let layout = layout(&player, SIZES[0]);
-    for node in (0..player.node_names().len()).map(NodeId::from) {
-        let light = Highlights { vector_clocks: true, named: vec![node], ..Highlights::default() };
-        assert_eq!(count_clocks(&draw(&player, &layout, &light).0), 1, "{node:?}");
-    }
-}
-
-#[test]
-fn a_crowd_shows_one_clock_even_if_no_node_is_named() {
-    let player = opening(lab("gossip"));
-    let light = Highlights { vector_clocks: true, ..Highlights::default() };
-    assert_eq!(count_clocks(&draw(&player, &layout(&player, SIZES[0]), &light).0), 1);
 }
 
 #[test]

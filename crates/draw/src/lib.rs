@@ -5,6 +5,7 @@ pub mod causes;
 pub mod chart;
 pub mod class;
 pub mod clients;
+pub mod clock_comparison;
 pub mod consistency_board;
 pub mod describe;
 pub mod diagram;

@@ -1,40 +1,132 @@
-//! The key to the vector clocks. A card tells the entries apart only by their order.
+//! The line below the stage that says whose entry of a vector clock is whose. It also shows the clock of whatever is
+//! selected, and compares that with the previous selection's.
 
 use netsplit_draw::class::class;
-use netsplit_draw::stage::clock_rows::server_entries;
-use netsplit_engine::controls::Playback;
+use netsplit_draw::clock_comparison::{Comparison, Stamp};
+use netsplit_draw::relation::{sign, word};
+use netsplit_draw::stage::card::COLOURS;
+use netsplit_draw::stage::clock_entries::{ClockEntries, ENTRIES_MAX};
+use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::picture::{has_own_vectors, staged};
+use netsplit_draw::stage::shape::hue;
+use netsplit_engine::controls::{Playback, Selection};
+use netsplit_engine::moment::Moment;
+use netsplit_sim::{CardForm, LogicalClockDisplay, NodeId, Picture};
 use netsplit_text::t;
 use yew::prelude::*;
 
-const NAMED_ENTRIES_MAX: usize = 9;
+fn comparison(playback: &Playback, moment: &Moment) -> Option<Comparison> {
+    Comparison::new(moment, playback.previous_selection, playback.stage_selection()?)
+}
 
-/// Renders the nodes' names in the order of their entries, while the reader has vector clocks switched on.
-pub fn clock_key_view(playback: &Playback) -> Html {
+/// Marks the entries that decide the comparison of two clocks.
+pub fn highlight_comparison(playback: &Playback, light: &mut Highlights) {
     let player = playback.player();
-    let titles = player.node_titles();
-    if !playback.shows_vector_clocks || player.world().clock_display().is_some() || player.frame().is_swarm()
-    {
+    if let Some(comparison) = light.vector_clocks.then(|| comparison(playback, &player.moment())).flatten() {
+        light.compared = comparison.nodes();
+        light.deciding = comparison.deciding();
+    }
+}
+
+/// Renders the line while the stage shows vector clocks. A lesson about clocks compares them itself.
+pub fn clock_key_view(playback: &Playback, is_lesson: bool) -> Html {
+    let player = playback.player();
+    let is_shown = match player.world().clock_display() {
+        Some(LogicalClockDisplay::Vector | LogicalClockDisplay::Both) => !is_lesson,
+        Some(LogicalClockDisplay::Lamport | LogicalClockDisplay::Hidden) => false,
+        None => playback.shows_vector_clocks && !player.frame().is_swarm(),
+    };
+    if !is_shown {
         return Html::default();
     }
-    let cards = player.timeline.playhead.picture().unwrap_or_default();
-    let servers = server_entries(&cards, titles.len());
-    // The key names a node as its card does, which can differ from its name in a sentence.
-    let entry = |nth: usize| {
-        let class = class!((nth >= servers).then_some("client-entry"));
-        html! { <b {class}>{ for cards.cards.get(nth).map(|card| card.title.as_str()) }</b> }
+    let moment = &player.moment();
+    let picture = &*staged(moment);
+    let key = Key {
+        picture,
+        entries: ClockEntries::new(picture, moment.names.short.len()),
+        has_numbers: moment.world.clock_display().is_some() || !has_own_vectors(moment, picture),
     };
-    let is_crowd = titles.len() > NAMED_ENTRIES_MAX;
+    let comparison = comparison(playback, moment);
+    let stamp = playback.stage_selection().and_then(|selection| Stamp::of(moment, selection));
+    let (entries, words) = match (&comparison, &stamp) {
+        (Some(comparison), _) => (
+            key.compared(comparison),
+            html! { <><strong>{ comparison.verdict() }</strong>if key.has_numbers { { " " }{ comparison.reason() } }</> },
+        ),
+        (None, Some(stamp)) => (key.selected(stamp), t!("Now select another node, message or event.").into()),
+        (None, None) => (
+            key.names(!has_own_vectors(moment, picture)),
+            t!("Select two nodes, messages or events to compare them.").into(),
+        ),
+    };
+    let class = class!("clock-key", (comparison.is_none() && stamp.is_none()).then_some("at-rest"));
+    // While the run plays, the verdict changes too often to be announced.
+    let live = if playback.is_playing() { "off" } else { "polite" };
     html! {
-        <p class="clock-key">
-            <span>{ t!("Entries:") }</span>
-            if is_crowd {
-                { entry(0) }{ "…" }{ entry(servers.saturating_sub(1)) }
-            } else {
-                { for (0..titles.len()).map(entry) }
-            }
-            <span class="own-entry">{ t!("its own") }</span>
-            <span class="changed-entry">{ t!("last changed") }</span>
-            if is_crowd { <strong>{ t!("Select a node to see its whole clock.") }</strong> }
+        <p {class} data-comparison={comparison.as_ref().map(|it| word(it.relation.truth))}>
+            <span class="entries">{ entries }</span>
+            <span aria-live={live}>{ words }</span>
         </p>
+    }
+}
+
+struct Key<'a> {
+    picture: &'a Picture,
+    entries: ClockEntries,
+    /// Whether the entries show their counts. Beside a lab's own vectors, those would be a second kind of vector.
+    has_numbers: bool,
+}
+
+impl Key<'_> {
+    /// Renders the `nth` entry in its colour, and named like its node's card.
+    fn entry(&self, nth: usize, value: &str, kind: &'static str) -> Html {
+        let name = &self.picture.cards[self.entries.nodes[nth].index()].title;
+        let class = class!(hue(nth as u64 + 1), (nth >= COLOURS).then_some("square"), kind);
+        html! { <span {class} data-entry={name.clone()}>{ name }if !value.is_empty() { { " " }<b>{ value.to_owned() }</b> }</span> }
+    }
+
+    fn names(&self, has_legend: bool) -> Html {
+        // A lab's own vectors have no entries for clients.
+        let is_client =
+            |nth: &usize| self.picture.cards[self.entries.nodes[*nth].index()].form == CardForm::Person;
+        let shown = (0..self.entries.shown).filter(|nth| self.has_numbers || !is_client(nth));
+        html! {
+            if !self.entries.is_crowd() {
+                { t!("Entries:") }
+                { for shown.map(|nth| self.entry(nth, "", "")) }
+            }
+            if has_legend {
+                <span class="own">{ t!("its own") }</span>
+                <span class="frozen">{ t!("down or cut off") }</span>
+            }
+        }
+    }
+
+    fn selected(&self, stamp: &Stamp) -> Html {
+        // In a crowd, a node's long clock is on the stage already.
+        if !self.has_numbers || self.entries.is_crowd() && matches!(stamp.selection, Selection::Node(_)) {
+            return self.names(false);
+        }
+        let entry = |(nth, node): (usize, &NodeId)| {
+            let count = stamp.shown.vector.get(node.index())?;
+            Some(self.entry(nth, &count.to_string(), if *node == stamp.node { "own" } else { "" }))
+        };
+        self.entries.nodes.iter().enumerate().filter_map(entry).collect()
+    }
+
+    /// Renders each pair of entries with the sign between them. A long clock keeps only those that decide.
+    fn compared(&self, comparison: &Comparison) -> Html {
+        if !self.has_numbers {
+            return self.names(false);
+        }
+        let deciding = comparison.deciding();
+        let entry = |(nth, node): (usize, &NodeId)| {
+            let (a, b) = comparison.relation.entries().nth(node.index())?;
+            let is_deciding = deciding.contains(node);
+            let kind = if is_deciding { "deciding" } else { "other" };
+            let value = format!("{a} {} {b}", sign(a, b));
+            (is_deciding || self.entries.nodes.len() <= ENTRIES_MAX).then(|| self.entry(nth, &value, kind))
+        };
+        self.entries.nodes.iter().enumerate().filter_map(entry).collect()
     }
 }

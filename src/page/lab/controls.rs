@@ -2,7 +2,7 @@
 //! load after the first frame.
 
 use super::banner::notice_banner_view;
-use super::clock_key::clock_key_view;
+use super::clock_key::{clock_key_view, highlight_comparison};
 use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
 use super::sentence::{Sentence, describe_outcome, highlight_sentence};
 use super::status::run_status_view;
@@ -58,10 +58,11 @@ pub struct Controls {
     pub catch_up: fn(&mut Playback, f64) -> AdvanceOutcome,
     pub extend_status_logs: fn(&mut Playback) -> bool,
     pub highlight_sentence: fn(&Player, &mut Highlights),
+    pub highlight_comparison: fn(&Playback, &mut Highlights),
     pub describe_outcome: DescribeOutcome,
 }
 
-pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls = const { &Controls { render: LabPage::control_slots, catch_up: Playback::catch_up, extend_status_logs: |playback| playback.extend_status_logs(platform::now), highlight_sentence, describe_outcome } });
+pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls = const { &Controls { render: LabPage::control_slots, catch_up: Playback::catch_up, extend_status_logs: |playback| playback.extend_status_logs(platform::now), highlight_sentence, highlight_comparison, describe_outcome } });
 
 impl LabPage {
     fn control_slots(&self, ctx: &Context<Self>) -> ControlSlots {
@@ -76,7 +77,7 @@ impl LabPage {
         if has_tools {
             let props = ActionsProps::new(&self.playback, Side::Left, &self.dispatch);
             actions = memo_view(props.with_resizing(self.active_lesson.is_none()), actions_view);
-            warnings = html! { <>{ clock_key_view(&self.playback) }{ warnings_view(&self.playback) }</> };
+            warnings = html! { <>{ clock_key_view(&self.playback, self.active_lesson.is_some()) }{ warnings_view(&self.playback) }</> };
         }
 
         let has_buttons = !self.is_lesson_without_tools()

@@ -1,9 +1,10 @@
 //! Turns a picture and its layout into shapes, for one instant. The page and the exports draw the same
 //! [`Drawing`], and differ only in that the page's is interactive.
 
-use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, timeout_bar};
-use super::clock_rows::{ClockRows, ROWS_MAX};
-use super::cuts::{Cuts, CutsRequest};
+use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted};
+use super::clock_rows::ClockRows;
+use super::cut_line::CutForm;
+use super::cuts::Cuts;
 use super::figures::causal_order::{self, Plan};
 use super::figures::{self, FigureContext, sequence};
 use super::geometry::{Point, Rect};
@@ -12,9 +13,8 @@ use super::layout::{Detail, Layout};
 use super::look::Highlights;
 use super::picture::shows_clocks;
 use super::shape::{Shapes, Text};
-use super::text::Font;
 use super::waiting::with_waiting_time;
-use super::{groups, links, messages, side_notes};
+use super::{groups, links, messages};
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{CardId, Frame, Health, MessageRecord, NodeId, Part, PayloadContent, Picture};
 
@@ -53,7 +53,7 @@ pub struct Drawing {
     /// Indexed like the picture's cards. `None` for those that aren't on the stage.
     pub cards: Vec<Option<CardDrawing>>,
     pub timeouts: Shapes,
-    /// The nodes' vector clocks, and the messages that show words or cells.
+    /// The messages that show words or cells, and a vector clock's callout.
     pub messages: Shapes,
     /// The selected node's full card, if the layout shows less than that.
     pub close_up: Option<CardDrawing>,
@@ -63,47 +63,24 @@ pub struct Drawing {
     pub solids: Vec<Rect>,
 }
 
-impl CutsRequest {
-    pub fn new(moment: &Moment, picture: &Picture) -> Self {
-        let frame = moment.frame;
-        if frame.cuts.is_empty() {
-            return CutsRequest::default();
-        }
-        CutsRequest {
-            cuts: frame.cuts.clone(),
-            nodes: frame.nodes.len(),
-            strokes: moment.cut_strokes.to_vec(),
-            notes: side_notes::of(moment, picture),
-            down: frame
-                .nodes
-                .iter()
-                .filter(|node| node.health == Health::Crashed)
-                .map(|node| node.id)
-                .collect(),
-            label_widths: picture.groups.iter().map(|group| Font::SmallBold.width(&group.label)).collect(),
-        }
-    }
-}
-
-/// Draws the cards of a picture. `earlier` is the same picture a moment ago, and `time` is in µs. The names of
-/// a log's marks give way to `notes`.
+/// Draws the cards of a picture. `earlier` is the same picture a moment ago, and `time` is in µs.
 pub fn cards(
     (picture, layout): (&Picture, &Layout),
     (frame, names): (&Frame, &[String]),
     earlier: Option<&Picture>,
     time: f64,
-    notes: &[Rect],
 ) -> Vec<Option<CardDrawing>> {
     let grid = LogGrid::of(picture);
+    let sizes = if layout.detail == Detail::Line { CardSize::all(&picture.cards) } else { Vec::new() };
     let card = |(nth, card)| {
         let cx = CardContext {
             earlier: earlier.and_then(|earlier| earlier.cards.get(nth)),
+            size: sizes.get(nth),
             ..context(nth, frame, names, &grid, time)
         };
         let spot = layout.spot(CardId(nth as u16))?;
         let is_covered = |pill: &Rect| {
             pill.bottom() > layout.size.1
-                || pill.overlaps_any(notes)
                 || layout.shown().any(|(id, other)| id.index() != nth && other.body.overlaps(pill))
         };
         let draw = |card: &_, is_cramped| {
@@ -146,6 +123,7 @@ fn context<'a>(
         time,
         grid,
         is_cramped: false,
+        size: None,
     }
 }
 
@@ -155,53 +133,43 @@ pub type DrawFigures = fn(&Stage, &mut Drawing);
 /// Draws the figures, rings, cuts' lines, vector clocks and messages.
 pub fn draw_figures(stage: &Stage, out: &mut Drawing) {
     let flights = draw_backdrop(stage, out);
-    out.backdrop.remove_text_under(&stage.cuts.notes);
-    stage.cuts.draw_lines(&mut out.backdrop);
-    if shows_clocks(stage.moment, stage.light) {
+    stage.cuts.draw_borders(&mut out.backdrop, stage.layout);
+    stage.cuts.draw_stubs(&mut out.backdrop, stage.moment);
+    if shows_clocks(stage.moment, stage.picture, stage.light) {
         draw_clocks(stage, out);
     }
     messages::draw(stage, out, flights);
 }
 
+/// Fills the cards' rows. A selected node without one gets a callout. So does the first node if no card has a row, or
+/// the switch would seem to do nothing.
 fn draw_clocks(stage: &Stage, out: &mut Drawing) {
-    let rows = ClockRows::new(stage.moment, stage.picture, stage.layout);
-    let selected = stage.attention.node;
-    let loose = out.backdrop.texts().into_iter().chain(stage.cuts.shapes.texts()).map(Text::bounds);
-    let mut taken: Vec<Rect> =
-        out.cards.iter().flatten().flat_map(CardDrawing::text_bounds).chain(loose).collect();
-    taken.extend(out.close_up.as_ref().map(|card| card.body));
-    taken.extend(&stage.cuts.buttons);
-    let people = out.cards.iter().flatten().filter(|card| card.is_person);
-    taken.extend(people.flat_map(|card| &card.attachments).map(|bubble| bubble.inflated(3.0)));
-    let others = (0..stage.moment.names.short.len())
-        .map(NodeId::from)
-        .filter(|node| Some(*node) != selected && (!rows.is_crowd || stage.light.named.contains(node)));
-    for node in selected.into_iter().chain(others).filter(|node| !stage.light.dims(*node)) {
-        let Some(Some(card)) = out.cards.get_mut(node.index()) else { continue };
-        let place = if Some(node) == selected {
-            let card = out.close_up.as_ref().unwrap_or(card);
-            let beside = rows.is_crowd.then(|| rows.draw_beside(&mut out.messages, node, card.body, &taken));
-            beside.flatten().or_else(|| Some(rows.draw_in_full(&mut out.messages, node, card)))
-        } else if rows.is_crowd {
-            rows.draw_beside(&mut out.messages, node, card.body, &taken)
-        } else {
-            rows.draw(&mut out.messages, node, &taken)
-        };
-        card.spoken_clock = place.map(|_| rows.spoken(node));
-        taken.extend(place.map(|place| place.widened(3.0)));
-        out.solids.extend(place);
+    let Stage { moment, picture, layout, light, attention, .. } = *stage;
+    let rows = ClockRows::new(moment, picture, light);
+    let nodes = || moment.frame.nodes.iter().map(|node| node.id);
+    for (node, card) in nodes().zip(&mut out.cards) {
+        let Some(card) = card else { continue };
+        let row = rows.draw_row(node, card);
+        let close_up = out.close_up.as_mut().filter(|_| attention.node == Some(node));
+        let row = close_up.and_then(|close_up| rows.draw_row(node, close_up)).or(row);
+        card.spoken_clock = row.map(|_| rows.spoken(node));
+        out.solids.extend(row);
     }
-    // A crowd shows at least one clock, or the switch would seem to do nothing.
-    if rows.is_crowd && out.cards.iter().flatten().all(|card| card.spoken_clock.is_none()) {
-        for (node, card) in (0..ROWS_MAX).map(NodeId::from).zip(&mut out.cards) {
-            let is_up = stage.moment.frame.nodes[node.index()].health == Health::Up;
-            let Some(card) = card.as_mut().filter(|_| is_up && !stage.light.dims(node)) else { continue };
-            if let Some(place) = rows.draw_beside(&mut out.messages, node, card.body, &taken) {
-                card.spoken_clock = Some(rows.spoken(node));
-                out.solids.push(place);
-                break;
-            }
-        }
+    let has_rows = out.cards.iter().flatten().any(|card| card.spoken_clock.is_some());
+    let is_visible = |node: &NodeId| layout.spot(*node).is_some() && !light.dims(*node);
+    let Some(node) = attention.node.or_else(|| nodes().find(is_visible).filter(|_| !has_rows)) else {
+        return;
+    };
+    let mut taken = out.solids.clone();
+    taken.extend(out.cards.iter().flatten().flat_map(CardDrawing::text_bounds));
+    taken.extend(out.backdrop.texts().into_iter().chain(stage.cuts.shapes.texts()).map(Text::bounds));
+    taken.extend(layout.figures.iter().flatten().filter(|area| **area != layout.ellipse));
+    if let Some(card) =
+        out.cards.get_mut(node.index()).and_then(Option::as_mut).filter(|card| card.spoken_clock.is_none())
+    {
+        let body = out.close_up.as_ref().map_or(card.body, |close_up| close_up.body);
+        out.solids.push(rows.draw_callout(&mut out.messages, (node, body), layout, &taken));
+        card.spoken_clock = Some(rows.spoken(node));
     }
 }
 
@@ -213,9 +181,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
         FigureContext { moment, picture, layout, cards: &out.cards, cuts: stage.cuts },
     );
     let chosen = stage.attention.node.or(light.pointed.first().copied());
-    let margin =
-        if light.vector_clocks { ClockRows::new(moment, picture, layout).lane_margin() } else { 0.0 };
-    if let Some(steps) = sequence::Steps::new(moment, picture, layout, chosen, margin) {
+    if let Some(steps) = sequence::Steps::new(moment, picture, layout, chosen) {
         out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout, stage.cuts));
         // The bands would hide the rings' labels.
         groups::rings(&mut out.backdrop, &light.rings, layout);
@@ -266,26 +232,21 @@ impl Stage<'_> {
             Part::Row(row) => !row.value.is_empty(),
             part => matches!(part, Part::Value(..)),
         };
-        let flashes = layout.detail < Detail::Header
-            && picture.cards.iter().flat_map(|card| &card.parts).any(can_flash);
+        let flashes =
+            layout.detail.shows_subject() && picture.cards.iter().flat_map(|card| &card.parts).any(can_flash);
         let earlier = flashes.then(&moment.earlier_picture).flatten();
-        let cards =
-            cards((picture, layout), (frame, moment.names.short), earlier.as_deref(), time, &self.cuts.notes);
+        let cards = cards((picture, layout), (frame, moment.names.short), earlier.as_deref(), time);
         let mut out = Drawing { cards, close_up: self.close_up(frame), ..Drawing::default() };
         self.show_waiting_times(&mut out.cards, frame);
-        self.shield_words_from_cuts(&mut out.cards);
         groups::draw(&mut out.backdrop, &picture.groups, layout);
         for (nth, (card, drawn)) in picture.cards.iter().zip(&out.cards).enumerate() {
             let Some(drawn) = drawn.as_ref().filter(|_| !light.dims(nth.into())) else { continue };
-            if let Some(bar) = timeout_bar(card, &drawn.body, layout.detail, time) {
-                // A timer that keeps being reset would only distract, so it stands out once it runs low.
-                let kind = if bar.width > 0.55 * drawn.body.width { "solid ample" } else { "solid" };
-                out.timeouts.rect(bar, 1.5, (kind, drawn.tone));
-            }
+            drawn.draw_timeout(&mut out.timeouts, card, time);
         }
         let cards = out.cards.iter().flatten().chain(&out.close_up);
         out.solids = cards.flat_map(|card| card.attachments.iter().copied().chain([card.body])).collect();
-        let buttons = self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| !line.single);
+        let buttons =
+            self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| line.form != CutForm::Links);
         out.solids.extend(buttons.map(|(_, button)| *button));
         if let Some(figures) = figures {
             figures(self, &mut out);
@@ -294,19 +255,6 @@ impl Stage<'_> {
                 links::draw((picture, layout), (frame, self.cuts), (&[], &LinkTraffic::default()), light);
         }
         out
-    }
-
-    /// Puts a plate behind the words outside a box that a cut's line would strike through.
-    fn shield_words_from_cuts(&self, cards: &mut [Option<CardDrawing>]) {
-        for line in &self.cuts.lines {
-            for card in cards.iter_mut().flatten() {
-                let bare = card.text_bounds().filter(|text| card.is_person || !text.overlaps(&card.body));
-                let struck: Vec<Rect> = bare.filter(|text| line.runs_through(*text)).collect();
-                for text in struck {
-                    card.ground.rect(text.widened(3.0).moved(card.body.at * -1.0), 4.0, ("gap", ""));
-                }
-            }
-        }
     }
 
     fn show_waiting_times(&self, cards: &mut [Option<CardDrawing>], frame: &Frame) {

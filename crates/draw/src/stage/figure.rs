@@ -2,6 +2,7 @@
 
 use super::arrange::{LayoutRequest, Viewport};
 use super::card::CardDrawing;
+use super::cut_line::CutForm;
 use super::cuts::{Cuts, CutsRequest, button_shapes, way_words};
 use super::drawing::{Attention, Stage};
 use super::look::{Highlights, spoken};
@@ -13,7 +14,6 @@ use crate::numbers::{number, translate};
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{Cut, Health, NodeSet};
 use netsplit_text::{t, tn};
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The top and bottom margins of a figure. They are small because no controls overlay the figure.
@@ -67,9 +67,8 @@ pub fn drawing(moment: &Moment, size: (f64, f64), insets: (f64, f64), big: bool,
         return swarm::figure::figure(moment, size, insets, big);
     }
     let picture = with_clocks(staged(moment), moment, light);
-    let layout =
-        Rc::new(LayoutRequest::new(&picture, Viewport { size, insets, big }, &light.hidden).arrange());
-    let cuts = Cuts::new(&CutsRequest::new(moment, &picture), &layout, None);
+    let layout = LayoutRequest::of(moment, &picture, Viewport { size, insets, big }, light).arrange();
+    let cuts = Cuts::new(&CutsRequest::new(moment, &picture, &light.hidden), &layout, None);
     let stage = Stage {
         moment,
         picture: &picture,
@@ -83,18 +82,18 @@ pub fn drawing(moment: &Moment, size: (f64, f64), insets: (f64, f64), big: bool,
     let cards =
         drawing.cards.iter().enumerate().filter_map(|(nth, drawn)| Some(card(drawn.as_ref()?, health(nth))));
     // On the page, the sign on a cut is the button that heals it.
-    let signs =
-        cuts.lines.iter().zip(&cuts.buttons).filter(|(line, _)| !line.single && !line.lines.is_empty());
+    let signs = cuts.lines.iter().zip(&cuts.buttons).filter(|(line, _)| line.form != CutForm::Links);
     let signs = signs.map(
         |(_, rect)| html! { <g class="pill">{ button_shapes(*rect, Some(t!(noun: "cut"))).view() }</g> },
     );
     html! {
         <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
+            { cuts.shapes.view() }
             { drawing.backdrop.view() }
             { drawing.links.view() }
             { drawing.dots.view() }
-            { cuts.shapes.view() }
             { for cards }
+            { cuts.marks.view() }
             { drawing.timeouts.view() }
             { drawing.messages.view() }
             { for signs }

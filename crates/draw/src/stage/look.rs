@@ -24,6 +24,12 @@ pub struct Highlights {
     pub spot: Option<NodeId>,
     /// Whether nodes and messages show their vector clocks.
     pub vector_clocks: bool,
+    /// The nodes whose clocks the reader is comparing.
+    pub compared: Vec<NodeId>,
+    /// The nodes whose entries decide that comparison.
+    pub deciding: Vec<NodeId>,
+    /// The sentence below the stage. A space-time diagram labels the events that it names.
+    pub sentence: String,
     /// Whether nodes are drawn as plain discs, however much room there is.
     pub is_outline: bool,
 }

@@ -1,7 +1,7 @@
 //! Finds the messages in flight, and draws them on their links. The page loads this after its first frame.
 
 use super::card::CardDrawing;
-use super::clock_rows::ClockRows;
+use super::clock_entries::ClockEntries;
 use super::cuts::Cuts;
 use super::drawing::{Drawing, Stage};
 use super::flight::is_quick;
@@ -148,13 +148,13 @@ impl Stage<'_> {
         })
     }
 
-    /// Returns the first entries of a message's clock. While a node is selected, only its messages show one.
-    fn clock(&self, flight: &Flight, entries: usize) -> Option<Vec<u32>> {
+    /// Returns the clock that a message carries. While a node is selected, only its messages show one.
+    fn clock(&self, flight: &Flight, entries: &ClockEntries) -> Option<Vec<u32>> {
         let is_followed =
             self.attention.node.is_none_or(|node| [flight.name.from, flight.name.to].contains(&node));
         let has_clock = is_followed && !(flight.face.routine && flight.is_lost());
         let event = self.moment.trace.event(flight.sent_by).filter(|_| has_clock)?;
-        Some(event.clock.vector.iter().copied().take(entries).collect())
+        entries.carried(&event.clock.vector)
     }
 
     fn is_chosen(&self, flight: &Flight) -> bool {
@@ -186,7 +186,7 @@ impl Stage<'_> {
         &'a self,
         flight: &'a Flight,
         cards: &[Option<CardDrawing>],
-        clock_entries: Option<usize>,
+        clock_entries: Option<&ClockEntries>,
     ) -> Wanted<'a> {
         let [start, end] = self.slots(flight, cards);
         let is_fleeting = |message| is_quick(message, READING_TIME * self.moment.speed);
@@ -222,11 +222,12 @@ impl Stage<'_> {
 
     fn draw_tokens(&self, out: &mut Drawing, flights: &[Flight]) {
         let Stage { moment, attention, .. } = *self;
-        let entries = shows_clocks(moment, self.light)
-            .then(|| ClockRows::new(moment, self.picture, self.layout).entries);
+        let entries = shows_clocks(moment, self.picture, self.light)
+            .then(|| ClockEntries::new(self.picture, moment.names.short.len()));
         let shown =
             flights.iter().filter(|flight| self.is_chosen(flight) || !self.is_redundant(flight, flights));
-        let wanted: Vec<Wanted> = shown.map(|flight| self.wanted(flight, &out.cards, entries)).collect();
+        let wanted: Vec<Wanted> =
+            shown.map(|flight| self.wanted(flight, &out.cards, entries.as_ref())).collect();
         let tokens = self.placer(out).tokens(&wanted);
         for (flight, token) in wanted.iter().map(|wanted| wanted.flight).zip(tokens) {
             out.flights.push((flight.clone(), token.bounds));

@@ -1,8 +1,9 @@
-//! The picture that the stage shows: the protocol's own, with what a lesson has added to it.
+//! The picture that the stage shows: the protocol's own, with what a lesson or the reader has added to it.
 
+use super::clock_entries::ClockEntries;
 use super::look::Highlights;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{CardForm, Figure, NodeId, Picture};
+use netsplit_sim::{CardForm, Figure, NodeId, Part, Picture};
 use netsplit_text::capital;
 use std::rc::Rc;
 
@@ -49,7 +50,34 @@ fn rename(figures: &mut [Figure], node: NodeId, title: &str, label: &str) {
     }
 }
 
-/// Returns whether the stage adds vector clocks. A lab whose nodes keep their own clocks shows those instead.
-pub fn shows_clocks(moment: &Moment, light: &Highlights) -> bool {
-    light.vector_clocks && moment.world.clock_display().is_none()
+/// Gives the nodes' cards their colours and room for their vector clocks, if the reader has switched those on.
+pub fn with_clocks(mut picture: Rc<Picture>, moment: &Moment, light: &Highlights) -> Rc<Picture> {
+    if !shows_clocks(moment, &picture, light) {
+        return picture;
+    }
+    let entries = ClockEntries::new(&picture, moment.names.short.len());
+    if entries.has_rows {
+        let cards = &mut Rc::make_mut(&mut picture).cards;
+        for (hue, node) in (1..).zip(&entries.nodes[..entries.shown]) {
+            let card = &mut cards[node.index()];
+            card.clock_entries = entries.shown as u8;
+            // A tint stands for a group. Such a card's own colour is only in its outlined entry.
+            if !card.is_tinted {
+                card.hue = Some(hue);
+            }
+        }
+    }
+    picture
+}
+
+/// Returns whether the stage adds vector clocks. A lab with vectors of its own shows those instead.
+pub fn shows_clocks(moment: &Moment, picture: &Picture, light: &Highlights) -> bool {
+    light.vector_clocks && !moment.frame.is_swarm() && !has_own_vectors(moment, picture)
+}
+
+pub fn has_own_vectors(moment: &Moment, picture: &Picture) -> bool {
+    let mut parts = picture.cards.iter().flat_map(|card| &card.parts);
+    picture.has_own_vectors
+        || moment.world.clock_display().is_some()
+        || parts.any(|part| matches!(part, Part::VectorClock { .. }))
 }

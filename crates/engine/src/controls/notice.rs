@@ -83,7 +83,11 @@ impl Notice {
                 t!("This lab has its own clocks. Use the setting “Clocks shown” to choose which you see.");
             return Notice::Explanation(words.to_owned());
         }
-        let words = t!("A clock has one event count per node. The node's own count is highlighted.");
+        let words = if player.timeline.playhead.picture().is_some_and(|picture| picture.has_own_vectors) {
+            t!("The cards already show this protocol's own vectors.")
+        } else {
+            t!("A clock has one event count per node, in that node's colour.")
+        };
         Notice::Explanation(words.to_owned())
     }
 

@@ -44,6 +44,8 @@ pub struct Card {
     /// Whether the node takes no part in the run, like a service that nobody calls. Leave its card out of the
     /// arrangements too. The diagram, the vector clocks and the tables then skip the node.
     pub is_offstage: bool,
+    /// For a card that isn't a node, the node that holds it. It goes with that node when the network splits.
+    pub host: Option<NodeId>,
     /// The preferred width in px, with text at its smallest. The stage can take off 15% or add 30%. A phone's
     /// stage is 374 px wide.
     pub width: u16,
@@ -63,6 +65,8 @@ pub struct Card {
     pub subject: Option<Range<usize>>,
     /// A note or a tally that hangs below the card. An empty note keeps the room without showing it.
     pub footer: Option<Part>,
+    /// How many entries of the simulator's vector clock the card has room for. The stage sets this, not the lab.
+    pub clock_entries: u8,
 }
 
 impl Card {

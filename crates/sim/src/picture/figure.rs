@@ -46,7 +46,8 @@ pub enum Figure {
     /// The latest events as a space-time diagram that shows their order, but not their times. The nodes' cards, in a
     /// line beside it, head its lanes.
     CausalOrder {
-        /// Whether each event shows its name, such as `B2` for the second event of node B.
+        /// Whether each event shows its name, such as `B2` for the second event of node B. Otherwise only
+        /// those do that a sentence mentions.
         has_names: bool,
     },
     /// The latest messages as a sequence diagram. Its lanes are headed like those of a space-time diagram.

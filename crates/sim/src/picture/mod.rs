@@ -47,6 +47,8 @@ pub struct Picture {
     pub links: Vec<Link>,
     /// Whether lines curve from one column or row to the next, as in a flow chart.
     pub has_curved_links: bool,
+    /// Whether the cards show vectors that the protocol keeps. The stage then adds no vector clocks to them.
+    pub has_own_vectors: bool,
     /// If set, each side of a partition says whether it has a majority of these nodes.
     pub voters: Option<NodeSet>,
     /// What the messages in flight carry, by message number. The simulator fills this in from

@@ -9,21 +9,25 @@ use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{DrawFigures, Drawing, draw_figures};
 use netsplit_draw::stage::geometry::Rect;
 use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::picture::with_clocks;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{CutId, Picture};
+use netsplit_sim::{CutId, NodeId, Picture};
+use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 #[derive(Clone, Copy)]
 pub struct Extras {
-    pub cuts_request: fn(&Moment, &Picture) -> CutsRequest,
+    pub with_clocks: fn(Rc<Picture>, &Moment, &Highlights) -> Rc<Picture>,
+    pub cuts_request: fn(&Moment, &Picture, &[NodeId]) -> CutsRequest,
     pub cuts: fn(&CutsRequest, &Layout, Option<CutId>) -> Cuts,
     pub figures: DrawFigures,
     pub action_bar: fn(&StageProps, &Drawing, &Layout, Callback<Rect>) -> Html,
 }
 
 static EXTRAS: Lazy<Extras> = lazy!(
-    stage_extras: Extras = Extras { cuts_request: CutsRequest::new, cuts: Cuts::new, figures: draw_figures, action_bar: action_bar_view }
+    stage_extras: Extras = Extras { with_clocks, cuts_request: CutsRequest::new, cuts: Cuts::new, figures: draw_figures, action_bar: action_bar_view }
 );
 
 /// Returns the extras once they have loaded, and the error to show if they can't be. Loading starts when

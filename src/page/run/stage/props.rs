@@ -1,8 +1,8 @@
 //! What a page tells the stage.
 
 use netsplit_draw::stage::arrange::Viewport;
-use netsplit_draw::stage::clock_rows::{ROWS_MAX, server_entries};
 use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::measures::PADDING;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -34,17 +34,6 @@ pub struct StageProps {
 
 impl StageProps {
     pub(super) fn viewport(&self) -> Viewport {
-        let (top, bottom) = self.insets.unwrap_or((8.0, 8.0));
-        // Clocks hang below the lowest cards. The picture moves up, because shrinking might cost it detail.
-        let has_rows = || {
-            let player = self.player.get();
-            player
-                .timeline
-                .playhead
-                .picture()
-                .is_some_and(|picture| server_entries(&picture, player.node_names().len()) <= ROWS_MAX)
-        };
-        let rise = if self.light.vector_clocks && has_rows() { top.min(5.0) } else { 0.0 };
-        Viewport { size: self.size, insets: (top - rise, bottom + rise), big: self.big }
+        Viewport { size: self.size, insets: self.insets.unwrap_or((PADDING, PADDING)), big: self.big }
     }
 }

@@ -18,6 +18,7 @@ use netsplit_draw::numbers::{number, px};
 use netsplit_draw::stage::arrange::LayoutRequest;
 use netsplit_draw::stage::card::CardDrawing;
 use netsplit_draw::stage::cut::DrawnCut;
+use netsplit_draw::stage::cut_line::{CutForm, CutLine};
 use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::figure::card;
@@ -67,8 +68,9 @@ fn use_picture(props: &StageProps, extras: Option<Extras>) -> Rc<Rc<Picture>> {
 /// Returns the layout to draw, which follows changes smoothly and includes the nodes that have been dragged.
 #[hook]
 fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDragOffsets>>) -> Rc<Layout> {
-    let request = if props.is_presenting { LayoutRequest::for_presenter } else { LayoutRequest::new };
-    let wanted = use_memo(request(picture, props.viewport(), &props.light.hidden), LayoutRequest::arrange);
+    let request = LayoutRequest::of(&props.player.get().moment(), picture, props.viewport(), &props.light);
+    let request = if props.is_presenting { request.for_presenter() } else { request };
+    let wanted = use_memo(request, LayoutRequest::arrange);
     let animated = use_animated_layout(&wanted, props.reduced);
     use_memo((animated, offsets.borrow().clone()), |(layout, offsets)| layout.moved(offsets))
 }
@@ -76,7 +78,8 @@ fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDr
 /// Lays out the cuts, once the code for that has loaded.
 #[hook]
 fn use_cuts(props: &StageProps, picture: &Picture, layout: &Rc<Layout>, extras: Option<Extras>) -> Rc<Cuts> {
-    let request = extras.map(|extras| (extras.cuts_request)(&props.player.get().moment(), picture));
+    let request = extras
+        .map(|extras| (extras.cuts_request)(&props.player.get().moment(), picture, &props.light.hidden));
     use_memo((request, layout.clone(), selected_cut(props.selection)), |(request, layout, selected)| {
         match (extras, request) {
             (Some(extras), Some(request)) => (extras.cuts)(request, layout, *selected),
@@ -138,12 +141,13 @@ pub fn SvgStage(props: &StageProps) -> Html {
                 onpointerdown={&hands.down} onpointermove={&hands.moved} onpointerup={&hands.up}
                 onpointercancel={&hands.cancel} onpointerleave={&hands.leave} onclick={&hands.click}>
                 <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
+                    <g class="sides">{ memo_view(cuts.clone(), |cuts| cuts.shapes.view()) }</g>
                     { shading_view(division, layout.bounds()) }
                     { memo_view(drawing.backdrop, Shapes::view) }
                     { memo_view(drawing.links, Shapes::view) }
                     <g class="motes">{ drawing.dots.view() }</g>
-                    { memo_view(cuts.clone(), |cuts| cuts.shapes.view()) }
                     { cards_view(drawing.cards, props, division, stop, &callbacks) }
+                    { memo_view(cuts.clone(), |cuts| cuts.marks.view()) }
                     <g class="timeouts">{ drawing.timeouts.view() }</g>
                     <g class="close-up" aria-hidden="true">{ for close_up.map(|(drawn, node)| card(&drawn, frame.nodes[node.index()].health)) }</g>
                     <g class="motes">{ drawing.messages.view() }</g>
@@ -190,8 +194,11 @@ fn cards_view(
 }
 
 fn heal_buttons_view(cuts: &Cuts, names: &[String], dispatch: &Callback<Msg>) -> Html {
-    let shown = cuts.lines.iter().zip(&cuts.buttons).filter(|(line, _)| !line.lines.is_empty());
-    let buttons = shown.map(|(line, rect)| HealButton::new(&line.cut, *rect, !line.single, names, dispatch));
+    let has_text = |line: &CutLine| line.form != CutForm::Links;
+    let shown =
+        cuts.lines.iter().zip(&cuts.buttons).filter(|(line, _)| has_text(line) || !line.lines.is_empty());
+    let buttons =
+        shown.map(|(line, rect)| HealButton::new(&line.cut, *rect, has_text(line), names, dispatch));
     html! { <g class="pills">{ for buttons.map(|button| memo_view(button, HealButton::view)) }</g> }
 }
 

@@ -24,6 +24,10 @@ const COUNT: f64 = 20.0;
 pub const ROUNDING: f64 = 0.5;
 /// The room that an entry of a vector clock needs in a card: enough for four digits.
 const CLOCK_ENTRY: f64 = 29.0;
+/// The largest radius of an entry's corners, so that a tall entry keeps room for its name.
+const ROUND_ENTRY: f64 = 10.0;
+/// How many colours there are for cells and entries.
+pub const COLOURS: usize = 8;
 
 pub fn cell_width(cell: &Cell) -> f64 {
     (Font::SmallBold.width(&cell.text).max(Font::Small.width(&cell.above)) + CELL_PADDING).max(CELL_HEIGHT)
@@ -110,6 +114,23 @@ pub fn clock_width(entries: &[u32]) -> f64 {
     entries.len() as f64 * (widest + 7.0).max(21.0)
 }
 
+/// Returns the radius of the corners of a clock's `nth` entry. Entries are round, which tells them from cells. Once the
+/// colours repeat they are square, so that no two look alike.
+pub fn clock_corner(nth: usize, rect: Rect) -> f64 {
+    if nth < COLOURS { (rect.height / 2.0).min(ROUND_ENTRY) } else { 1.0 }
+}
+
+/// Returns an entry of a clock, or only its last digits if it is wider than `room`. Those are the ones that change.
+pub fn clock_text(entry: u32, room: f64) -> String {
+    let whole = entry.to_string();
+    let fits = |text: &str| Font::SmallBold.width(text) <= room + 1.0;
+    if fits(&whole) {
+        whole
+    } else {
+        format!("{}{:02}", if fits("…00") { '…' } else { '’' }, entry % 100)
+    }
+}
+
 /// Draws a vector clock in the middle of `rect`, with one colour per node and the changed entries outlined.
 pub fn clock_cells(out: &mut Shapes, names: &[String], entries: &[u32], changed: &[bool], rect: Rect) {
     let lines = ((rect.height / clock_line_height(names)) as usize).max(1);
@@ -120,12 +141,8 @@ pub fn clock_cells(out: &mut Shapes, names: &[String], entries: &[u32], changed:
         let at = corner + Point::new(step.x * (nth % columns) as f64, step.y * (nth / columns) as f64);
         let rect = Rect::new(at.x, at.y, step.x, step.y).inflated(-1.0);
         let kind = if changed.get(nth) == Some(&true) { "entry changed" } else { "entry" };
-        out.rect(rect, 4.0, (kind, hue(nth as u64 + 1)));
-        let mut text = entry.to_string();
-        if Font::SmallBold.width(&text) > step.x {
-            // The last digits are the ones that change.
-            text = format!("…{:02}", entry % 100);
-        }
+        out.rect(rect, clock_corner(nth, rect), (kind, hue(nth as u64 + 1)));
+        let text = clock_text(*entry, step.x);
         let mut middle = rect.middle();
         if let Some(name) = names.get(nth).filter(|_| rect.height >= 30.0) {
             let name = Font::Small.fitted(name, step.x);

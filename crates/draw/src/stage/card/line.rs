@@ -1,7 +1,10 @@
 //! A card as one low line, for when room is short: its name on the left, and its subject on the right.
 
 use super::size::{PART_GAP, TALL_ROW, is_person, parts_height, shown_parts};
-use super::{CardContext, CardDrawing, TIMEOUT, edge_style, name_style, person, status, status_piece};
+use super::{
+    CardContext, CardDrawing, CardSize, TIMEOUT, clock_room, edge_style, name_style, person, status,
+    status_piece,
+};
 use crate::numbers::px;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Detail;
@@ -64,6 +67,9 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, cx: CardContext) {
     let name = cx.size.map_or_else(|| name_width(card, false), |size| size.line_name);
     let name = if is_person(card.form) { outline.width } else { name };
     let rest = Rect::new(name, 0.0, room.right() - name, outline.height);
+    let has_log = cx.size.is_some_and(CardSize::has_log);
+    let (rest, clock) = clock_room::in_line(card.clock_entries, rest, has_log);
+    out.clock = clock;
     let shown = shown_parts(card, Detail::Line);
     if is_person(card.form) {
         person::draw_small(out, card, rest, cx);
@@ -80,7 +86,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, cx: CardContext) {
         let words = Font::SmallBold.last_pieces(&status, inside.width);
         out.contents.text(words, (inside.middle(), Align::Middle), Font::SmallBold, ("toned", ""));
     }
-    let spare = outline.height - (parts_height(card, shown.clone(), Detail::Line) - PART_GAP);
+    let spare = rest.height - (parts_height(card, shown.clone(), Detail::Line) - PART_GAP);
     let top = if shown.len() < card.subject().len() { HAIR } else { spare / 2.0 };
     out.parts(card, shown, inside.moved(Point::new(0.0, top)), Detail::Line, cx);
     out.queue(card, room, cx);

@@ -3,6 +3,7 @@
 
 mod cells;
 mod clock_face;
+pub mod clock_room;
 mod disc;
 mod document;
 mod line;
@@ -15,7 +16,7 @@ mod queue;
 mod size;
 mod table;
 
-pub use cells::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
+pub use cells::{CELL_HEIGHT, COLOURS, cell, cell_width, clock_cells, clock_corner, clock_text, clock_width};
 pub use log::{LogGrid, LogWindow};
 pub use parts::note;
 pub use size::{CardSize, fitted};
@@ -92,6 +93,8 @@ pub struct CardDrawing {
     timeout_track: Option<Rect>,
     /// Opaque areas outside the body, such as a speech bubble.
     pub attachments: Vec<Rect>,
+    /// The room for the node's vector clock, relative to the card. It has no height if the card shows none.
+    pub clock: Rect,
     /// The node's vector clock in words, if the reader has switched clocks on and it is shown.
     pub spoken_clock: Option<String>,
 }
@@ -194,6 +197,7 @@ impl CardDrawing {
             self.header(card, cx);
         }
         self.ground.rect(outline, CORNER, edge_style(card, cx));
+        self.clock = clock_room::at_bottom(card.clock_entries, outline, detail);
         let top = if has_header { HEADER } else { 0.0 } + PADDING.1;
         let inside = Rect::new(PADDING.0, top, outline.width - 2.0 * PADDING.0, 0.0);
         self.parts(card, size::shown_parts(card, detail), inside, detail, cx);

@@ -1,7 +1,7 @@
 //! How much room a card takes at each level of detail.
 
 use super::cells::{CELL_HEIGHT, clock_line_height, clock_lines};
-use super::{line, outline};
+use super::{clock_room, line, outline};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::{Detail, Spot};
 use crate::stage::measures::{GAP, HAIR};
@@ -125,13 +125,15 @@ pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
         }
         form if is_person(form) && detail < Detail::Header => {
             let top = Point::new(0.0, if is_speaking { -SHORT_BUBBLE } else { 0.0 });
-            let bottom = Point::new(0.0, parts_height(card, shown, detail));
+            let clock = clock_room::below_person(card.clock_entries, spot.room.width, detail);
+            let bottom = Point::new(0.0, clock + parts_height(card, shown, detail));
             let port = spot.port.moved(bottom).union(spot.port.moved(top));
             Spot { port: port.inflated(PERSON_CLEARANCE), ..spot }
         }
         CardForm::Box if detail < Detail::Line && card.queue.is_none() && card.footer.is_none() => {
             let blank = parts_height(card, shown.end..reserved_parts(card, detail).end, detail);
-            let height = if shown.is_empty() { HEADER } else { spot.body.height - blank };
+            let clock = clock_room::height(card.clock_entries, spot.body.width, detail);
+            let height = if shown.is_empty() { HEADER + clock } else { spot.body.height - blank };
             let body = Rect { height, ..spot.body };
             Spot { body, port: body, ..spot }
         }
@@ -161,6 +163,7 @@ pub struct CardSize {
     pub(super) line_name: f64,
     /// The height of the parts that are shown in full, compactly, in a line and with only a header.
     parts: [f64; 4],
+    clock_entries: u8,
     has_log: bool,
     has_queue: bool,
     is_silent: bool,
@@ -194,6 +197,7 @@ impl CardSize {
             name_width: if card.form == CardForm::Sheet { width } else { name_width.max(PERSON.0) },
             line_name: line::name_width(card, has_log),
             parts: [Detail::Full, Detail::Compact, Detail::Line, Detail::Header].map(height),
+            clock_entries: card.clock_entries,
             has_log,
             has_queue: card.queue.is_some(),
             is_silent: card.is_silent,
@@ -230,13 +234,17 @@ impl CardSize {
             Detail::Full => (self.width * widen, self.parts[0]),
             Detail::Compact => (compact * widen, self.parts[1]),
             Detail::Outline => (compact * widen, self.parts[3]),
-            Detail::Header => (self.name_width * widen.max(1.0), self.parts[3]),
+            Detail::Header => {
+                let clock = clock_room::width(self.clock_entries).min(compact * widen);
+                ((self.name_width * widen.max(1.0)).max(clock), self.parts[3])
+            }
         };
         let width = libm::round(width).max(libm::ceil(self.name_width));
         let footer = self.footer.get(detail as usize).copied().unwrap_or_default();
         if is_person(self.form) {
             let bubble = if detail < Detail::Header && !self.is_silent { BUBBLE } else { 0.0 };
-            let room = Rect::around(middle, width, bubble + PERSON.1 + parts + footer);
+            let clock = clock_room::below_person(self.clock_entries, width, detail);
+            let room = Rect::around(middle, width, bubble + PERSON.1 + clock + parts + footer);
             let body = Rect::around(
                 Point::new(middle.x, room.at.y + bubble + PERSON.1 / 2.0),
                 self.name_width,
@@ -246,6 +254,7 @@ impl CardSize {
         }
         let header = if self.form == CardForm::Box { HEADER } else { 0.0 };
         let height = header + if parts > 0.0 { parts - PART_GAP + 2.0 * PADDING.1 } else { 0.0 };
+        let height = height + clock_room::height(self.clock_entries, width, detail);
         let lane = if detail.shows_subject() { self.lane(widen) } else { 0.0 };
         let room = Rect::around(middle, lane + width, height + footer);
         let body = Rect::new(room.at.x + lane, room.at.y, width, height);
@@ -261,13 +270,14 @@ impl CardSize {
         let widen = if self.has_log { widen } else { widen.min(line::WIDEN_MAX) };
         let has_bubble = is_person(self.form) && !self.is_silent;
         let contents = if has_bubble { line::BUBBLE } else { self.parts[2] - PART_GAP };
-        let height = contents.max(ROW) + 2.0 * HAIR;
-        let subject = if is_person(self.form) && contents < 0.0 {
+        let subject = if is_person(self.form) && contents < 0.0 && self.clock_entries == 0 {
             0.0
         } else {
             line::subject_width(self.width.min(COMPACT_WIDTH_MAX), self.line_name, widen)
         };
-        let width = self.line_name + subject;
+        let clock = clock_room::added_to_line(self.clock_entries, subject, self.has_log);
+        let width = self.line_name + subject + clock.x;
+        let height = contents.max(ROW) + 2.0 * HAIR + clock.y;
         let lane = libm::round(self.lane(widen) * line::LANE_SHARE);
         let room = Rect::around(middle, lane + width, height);
         let width = if is_person(self.form) { self.line_name } else { width };

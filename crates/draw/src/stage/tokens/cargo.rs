@@ -57,7 +57,7 @@ impl<'a> Placer<'a> {
         clock_cells(&mut shapes, &[], entries, &[], Rect::around(place.middle(), place.width - 4.0, 22.0));
         if wanted.clock.is_some() {
             let cells = std::mem::take(&mut shapes);
-            shapes.group(vec![("class", "grey-clock".to_owned())], cells);
+            shapes.group(vec![("data-carried-clock", String::new())], cells);
         }
         Some(self.add(Label { wanted, place, shapes, strength, is_beside: false }, most))
     }

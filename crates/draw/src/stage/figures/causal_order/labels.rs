@@ -5,6 +5,7 @@ use crate::numbers::{number, within};
 use crate::stage::card::clock_cells;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
+use crate::stage::look::Highlights;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, Style};
 use crate::stage::text::Font;
@@ -79,9 +80,6 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
         }
         let clock = placed.event.displayed_logical_clock();
         let area = label_area(plan, placed, layout);
-        if area.inflated(2.0).overlaps_any(&plan.cuts.notes) {
-            continue;
-        }
         let (lamport, vector) = plan.label_widths(clock);
         let mut shapes = Shapes::default();
         if lamport > 0.0 {
@@ -114,37 +112,54 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
 
 fn name(plan: &Plan, event: &EventRecord) -> String {
     let node = event.node.index();
-    format!("{}{}", plan.moment.names.short[node], event.clock.vector[node])
+    format!("{}{}", plan.moment.names.short[node], event.clock.vector.get(node).unwrap_or(&0))
 }
 
-/// Draws each event's name across the lane from its timestamp, and returns the areas that the names cover.
-pub fn names(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
-    let is_named =
-        |placed: &&Placed| placed.event.kind != EventKind::Start && placed.along >= plan.lanes.span.0 + GAP;
-    let draw = |placed: &Placed| {
+/// Returns where an event's name goes: across the lane from its timestamp.
+fn name_area(plan: &Plan, placed: &Placed, name: &str, layout: &Layout) -> Rect {
+    let dot = plan.position(placed);
+    let width = Font::SmallBold.width(name);
+    let height = Font::SmallBold.height();
+    let beside = dot - label_area(plan, placed, layout).middle();
+    let (side, reach) = if plan.lanes.is_tall { (beside.x, width) } else { (beside.y, height) };
+    // An arrow comes from earlier in time or leads to later, so the other direction is free.
+    let trace = plan.moment.trace;
+    let is_receipt = trace.message_received_by(placed.number).is_some();
+    let is_send = trace.messages_sent_by(placed.number).next().is_some();
+    let ahead = if plan.lanes.is_tall { 4.0 } else { 9.0 } * (f64::from(is_receipt) - f64::from(is_send));
+    let middle = dot + plan.lanes.point(ahead, (reach / 2.0 + 8.0).copysign(side));
+    Rect::around(middle, width, height)
+}
+
+/// Draws the events' names. Unless the figure asks for all, those are the ones that the sentence or a remark mentions.
+pub fn names(out: &mut Shapes, plan: &Plan, light: &Highlights, layout: &Layout, taken: &mut Vec<Rect>) {
+    let events = || plan.events.iter().filter(|placed| placed.event.kind != EventKind::Start);
+    let latest = events().next_back().filter(|_| light.pointed.is_empty());
+    let remarked = latest.and_then(|latest| Some([latest.number, concurrent(plan, latest)?.0.number]));
+    for placed in events().filter(|placed| placed.along >= plan.lanes.span.0 + GAP) {
         let name = name(plan, placed.event);
-        let dot = plan.position(placed);
-        let width = Font::SmallBold.width(&name);
-        let height = Font::SmallBold.height();
-        let beside = dot - label_area(plan, placed, layout).middle();
-        let (side, reach) = if plan.lanes.is_tall { (beside.x, width) } else { (beside.y, height) };
-        // An arrow comes from earlier in time or leads to later, so the other direction is free.
-        let trace = plan.moment.trace;
-        let is_receipt = trace.message_received_by(placed.number).is_some();
-        let is_send = trace.messages_sent_by(placed.number).next().is_some();
-        let ahead = if plan.lanes.is_tall { 4.0 } else { 9.0 } * (f64::from(is_receipt) - f64::from(is_send));
-        let middle = dot + plan.lanes.point(ahead, (reach / 2.0 + 8.0).copysign(side));
-        out.text(&name, (middle, Align::Middle), Font::SmallBold, ("halo", ""));
-        Rect::around(middle, width, height)
-    };
-    plan.events.iter().filter(is_named).map(draw).collect()
+        let is_mentioned =
+            light.sentence.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == name)
+                || remarked.is_some_and(|pair| pair.contains(&placed.number));
+        if !plan.has_names && !is_mentioned {
+            continue;
+        }
+        let usual = name_area(plan, placed, &name, layout);
+        let aside = plan.lanes.point(plan.lanes.along(Point::new(usual.width, usual.height)), 0.0);
+        let areas = [usual, usual.moved(aside), usual.moved(aside * -1.0)];
+        if let Some(area) =
+            areas.into_iter().find(|area| plan.has_names || is_free(area, plan, layout, taken))
+        {
+            out.text(&name, (area.middle(), Align::Middle), Font::SmallBold, ("halo", ""));
+            taken.push(area);
+        }
+    }
 }
 
 /// Returns whether words can go into an area without meeting other words or a cut.
 fn is_free(area: &Rect, plan: &Plan, layout: &Layout, taken: &[Rect]) -> bool {
     area.inside(layout.size)
         && !area.overlaps_any(taken)
-        && !area.overlaps_any(&plan.cuts.notes)
         && !plan.cuts.lines.iter().any(|line| line.runs_through(area.inflated(2.0)))
 }
 
@@ -192,7 +207,6 @@ pub fn partition(out: &mut Shapes, plan: &Plan, start: Point, layout: &Layout, t
     if plan.lanes.along(area.at) > plan.lanes.span.0
         && area.inside(layout.size)
         && !area.overlaps_any(taken)
-        && !area.overlaps_any(&plan.cuts.notes)
         && !area.overlaps_any(&plan.cuts.buttons)
     {
         out.text(text, (area.middle(), Align::Middle), Font::Small, ("toned halo", "tone-bad"));

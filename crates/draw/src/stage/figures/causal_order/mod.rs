@@ -78,9 +78,7 @@ pub fn draw(
         taken.push(plan.dot(placed));
     }
     taken.extend(labels::clocks(&mut shapes, plan, layout));
-    if plan.has_names {
-        taken.extend(labels::names(&mut shapes, plan, layout));
-    }
+    labels::names(&mut shapes, plan, light, layout, &mut taken);
     labels::origins(&mut shapes, plan, layout, &mut taken);
     for start in partitions.iter().filter_map(|partition| partition.start(&plan.lanes)) {
         labels::partition(&mut shapes, plan, start, layout, &mut taken);

@@ -80,23 +80,18 @@ pub struct Steps<'a> {
 }
 
 impl<'a> Steps<'a> {
-    /// Plans the picture's sequence diagram, if it has one on the stage. Bands leave `margin` px free
-    /// at the start of the lanes.
+    /// Plans the picture's sequence diagram, if it has one on the stage.
     pub fn new(
         moment: &'a Moment<'a>,
         picture: &'a Picture,
         layout: &Layout,
         chosen: Option<NodeId>,
-        margin: f64,
     ) -> Option<Self> {
-        let (diagram, rect) = picture.figures.iter().zip(&layout.figures).find_map(|pair| match pair {
-            (Figure::Sequence(diagram), Some(rect)) => Some((diagram, rect)),
+        let (diagram, rect) = picture.figures.iter().enumerate().find_map(|(nth, figure)| match figure {
+            Figure::Sequence(diagram) => Some((diagram, layout.figure(nth)?)),
             _ => None,
         })?;
-        let mut lanes = Lifelines::from_cards(layout, *rect, moment.names.short.len(), &|_| true);
-        if !diagram.phases.is_empty() {
-            lanes.span.0 += margin;
-        }
+        let lanes = Lifelines::from_cards(layout, rect, moment.names.short.len(), &|_| true);
         let has_inbox = |node: &NodeId| {
             diagram.phases.iter().flat_map(|phase| &phase.inboxes).any(|inbox| inbox.node == *node)
         };

@@ -34,6 +34,7 @@ pub fn picture(world: &World) -> Picture {
         }
     };
     let mut picture = Picture::new(world.ids().map(card).collect());
+    picture.has_own_vectors = world.config.conflicts != Conflicts::LastWins;
 
     let servers = world.config.servers as usize;
     for leader in world.ids().take(servers) {

@@ -32,7 +32,7 @@ pub fn picture(world: &World) -> Picture {
     for client in &clients {
         picture.add_link(*client, DATABASE);
     }
-    let log = picture.add_card(table::log_card(world));
+    let log = picture.add_card(Card { host: Some(DATABASE), ..table::log_card(world) });
     picture.add_link(DATABASE, log);
     let database = Block::column([DATABASE.into(), Block::Card(log)]).tight();
     let (above, below) = clients.split_at(clients.len().min(2));
