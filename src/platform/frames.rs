@@ -1,5 +1,6 @@
 //! Looping over animation frames, and waiting for one.
 
+use gloo_timers::callback::Timeout;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -48,7 +49,39 @@ impl Drop for FrameLoop {
         // Defer dropping the closure: this code might be running inside it, and dropping a running closure is
         // an error.
         let callback = self.callback.clone();
-        gloo_timers::callback::Timeout::new(0, move || drop(callback.borrow_mut().take())).forget();
+        Timeout::new(0, move || drop(callback.borrow_mut().take())).forget();
+    }
+}
+
+/// How long after the last animation frame a [`FrameSchedule`] calls once more, in ms.
+const LAST_CALL_MS: u32 = 1_000;
+
+/// Requests animation frames only while its owner needs them.
+pub struct FrameSchedule {
+    on_frame: Rc<dyn Fn(f64)>,
+    frames: Option<FrameLoop>,
+    /// Announcements are a second apart, so one can still be due when the frames stop.
+    last_call: Option<Timeout>,
+}
+
+impl FrameSchedule {
+    pub fn new(on_frame: Rc<dyn Fn(f64)>) -> Self {
+        FrameSchedule { on_frame, frames: None, last_call: None }
+    }
+
+    pub fn set_needed(&mut self, is_needed: bool) {
+        if is_needed == self.frames.is_some() {
+            return;
+        }
+        let on_frame = self.on_frame.clone();
+        if is_needed {
+            self.last_call = None;
+            self.frames = Some(FrameLoop::new(move |seconds| on_frame(seconds)));
+        } else {
+            let seconds = f64::from(LAST_CALL_MS) / 1_000.0;
+            self.frames = None;
+            self.last_call = Some(Timeout::new(LAST_CALL_MS, move || on_frame(seconds)));
+        }
     }
 }
 

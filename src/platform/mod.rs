@@ -20,7 +20,7 @@ mod workers;
 pub use bookmarks::{bookmark_on_leaving, follow_bookmark, resuming_address};
 pub use channel::{Channel, open_window, unique_word};
 pub use fetch::{fetch_long_text, fetch_text};
-pub use frames::{FrameLoop, next_paint};
+pub use frames::{FrameLoop, FrameSchedule, next_paint};
 pub use observe::{
     AttributeObserver, Listener, SizeObserver, VisibilityObserver, listen, listen_keys, listen_media,
 };

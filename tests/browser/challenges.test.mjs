@@ -3,14 +3,15 @@ import { THOROUGH, assert, axe, newPage, pageTest, ready, sample } from "./suppo
 import {
   announced,
   boxOf,
+  breakIt,
   button,
   dialog,
   eventually,
   fromMenu,
   go,
   lab,
-  node,
   noDialog,
+  node,
   pause,
   realTime,
   seek,
@@ -114,6 +115,7 @@ if (THOROUGH)
 pageTest("a challenge opens from the list, and Next challenge opens the following one", { route: "#/raft" }, async ({ page }) => {
   assert.equal(await goal(page).count(), 0);
   assert.equal(await page.locator("[data-challenge]").count(), 5);
+  await breakIt(page);
   await item(page, "two-leaders").click();
   await pause(page);
   assert.equal((await about(page)).goal, "two leaders at once");

@@ -1,6 +1,6 @@
 // Tests the clocks lab: sending messages manually and comparing events.
 import { THOROUGH, assert, pageTest } from "./support/lib.mjs";
-import { boxOf, button, dialog, eventually, lab, node, noDialog, pause, seek, select, state, tab } from "./support/lab.mjs";
+import { boxOf, button, dialog, eventually, lab, noDialog, node, openDiagram, pause, seek, select, state, tab } from "./support/lab.mjs";
 
 // A run without automatic events.
 const QUIET = "#/clocks?rate=0&delay_min=20&delay_max=20";
@@ -33,8 +33,7 @@ async function field(page, name, label) {
 
 pageTest("dragging messages from A to B to C gives the vector clocks [1,0,0], [1,1,0], [1,2,0], [1,2,1]", { route: QUIET }, async ({ page }) => {
   await seek(page, 20);
-  await button(page, "Diagram").click();
-  await button(page, "Zoom in").waitFor();
+  await openDiagram(page);
   await drag(page, node(page, "A"), node(page, "B"));
   await eventually("a message to B", async () => (await messages(page).getAttribute("data-to")) === "B");
   await seek(page, 60);
@@ -103,6 +102,7 @@ pageTest("events are compared by Shift+click and from the list, and a button fin
   await page.keyboard.press("e");
   await seek(page, 100);
   await page.keyboard.press("Escape");
+  await openDiagram(page);
   const events = page.locator("circle[data-event]");
   const at = async (n) => middle(page.locator(`circle[data-event="${n}"]`));
   assert.equal(await events.count(), 6, "three starts, a send, a receipt, an event of C");
@@ -134,6 +134,7 @@ pageTest("events are compared by Shift+click and from the list, and a button fin
 
 pageTest("dragging between lanes of the diagram sends a message", { route: QUIET }, async ({ page }) => {
   await seek(page, 50);
+  await openDiagram(page);
   const handles = page.locator(".st-send circle");
   await handles.first().waitFor({ state: "attached" });
   assert.equal(await handles.count(), 3);

@@ -1,11 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { boxOf, button, eventually, lab, oneLeader, seek, state, tab } from "./support/lab.mjs";
-
-const drawing = (page) =>
-  page
-    .getByRole("group", { name: /^Space-time diagram/ })
-    .or(page.getByRole("img", { name: /^Space-time diagram/ }))
-    .first();
+import { boxOf, button, eventually, lab, oneLeader, openDiagram, seek, state, tab } from "./support/lab.mjs";
 
 // Clicks the centre of an element in the diagram.
 async function press(page, mark) {
@@ -17,6 +11,7 @@ pageTest("clicking an event seeks to it and shows its clocks, and Escape clears 
   await oneLeader(page);
   const now = await seek(page, 500);
   await tab(page, "Inspect");
+  await openDiagram(page);
   const events = page.locator("[data-event]");
   const numbers = await events.evaluateAll((all) => all.map((one) => Number(one.dataset.event)));
   const earlier = Math.max(...numbers.filter((number) => number < now.events - 10));
@@ -34,9 +29,7 @@ pageTest("clicking an event seeks to it and shows its clocks, and Escape clears 
 pageTest("panning and zooming the diagram leave the run unchanged", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   const before = await seek(page, 900);
-  await button(page, "Diagram").click();
-  await button(page, "Zoom in").waitFor();
-  const box = await boxOf(drawing(page));
+  const box = await boxOf(await openDiagram(page));
   const middle = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(...middle);
   await page.mouse.down();

@@ -1,6 +1,27 @@
 // Tests the page around the stage: the room that it leaves, its controls and the common header.
 import { SIZES, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
-import { boxOf, button, eventually, frames, go, lab, menu, node, pause, scenarioMenu, seek, select, slider, stage, status, tab, tool } from "./support/lab.mjs";
+import {
+  boxOf,
+  button,
+  eventually,
+  frames,
+  go,
+  lab,
+  menu,
+  node,
+  openDiagram,
+  pause,
+  play,
+  scenarioMenu,
+  seek,
+  select,
+  slider,
+  split,
+  stage,
+  status,
+  tab,
+  tool,
+} from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Runs in the page. Returns the stage's share of the window, the visible controls, and the text that is smaller than 12 px.
@@ -26,15 +47,16 @@ function measure() {
 }
 
 for (const { id } of sample(native("list"), 6, 1)) {
-  pageTest(`${id}: the stage has half of the window, among at most 44 controls`, { route: `#/${id}`, size: "projector", still: true }, async ({ page }) => {
+  pageTest(`${id}: after a split, the stage has half of the window, among 40 controls`, { route: `#/${id}`, still: true }, async ({ page }) => {
     await pause(page);
+    await split(page, {});
     await scenarioMenu(page).waitFor();
     for (const size of [SIZES.projector, SIZES.laptop]) {
       await page.setViewportSize(size);
       await frames(page, 2);
       const { share, controls, small, tabsFit } = await page.evaluate(measure);
       assert.ok(share >= 0.5, `the stage has ${share} of ${size.width} × ${size.height}`);
-      assert.ok(controls.length <= 44, `${controls.length} controls: ${controls.join(" | ")}`);
+      assert.ok(controls.length <= 40, `${controls.length} controls: ${controls.join(" | ")}`);
       assert.deepEqual([small, tabsFit], [[], true]);
       const search = button(page, "Try to break it");
       if ((await search.count()) > 0) assert.ok((await boxOf(search)).y < size.height - 38, "Try to break it is out of view");
@@ -105,6 +127,7 @@ const inDiagram = (page, selector) =>
 for (const id of ["clock-sync", "proof-of-work", "dfs", "gossip"]) {
   pageTest(`${id}: the diagram shows recent events after 8 s`, { route: `#/${id}` }, async ({ page }) => {
     await seek(page, 8_000);
+    await openDiagram(page);
     await eventually("events are in view", async () => (await inDiagram(page, "[data-event], .st-columns[d^=M]")).length > 0);
   });
 }
@@ -112,7 +135,7 @@ for (const id of ["clock-sync", "proof-of-work", "dfs", "gossip"]) {
 pageTest("Vector clocks labels the diagram's events without overlaps", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 400);
   await button(page, "Vector clocks").click();
-  await page.locator(".timeline .pull").click();
+  await openDiagram(page);
   const labels = await eventually("labels", async () => {
     const found = await inDiagram(page, ".st-clock");
     return found.length > 5 && found;
@@ -124,13 +147,17 @@ pageTest("Vector clocks labels the diagram's events without overlaps", { route: 
   );
 });
 
-pageTest("the diagram can be pulled up, and its last lane can't be hidden", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("the diagram starts closed and can be pulled up, and its last lane can't be hidden", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 400);
+  assert.equal(await page.locator("[data-event]").count(), 0);
+  const diagram = await openDiagram(page);
+  const { height } = await boxOf(diagram);
   const { x, y, width } = await boxOf(page.locator(".grip"));
   await page.mouse.move(x + width / 2, y + 5);
   await page.mouse.down();
   await page.mouse.move(x + width / 2, y - 200, { steps: 4 });
   await page.mouse.up();
+  await eventually("it is taller", async () => (await boxOf(diagram)).height > height + 100);
   await page.getByText("Lanes", { exact: true }).click();
   const lanes = page.getByRole("group", { name: "Lanes shown" }).getByRole("checkbox");
   for (let lane = 0; lane < 6; lane += 1) await lanes.nth(lane).uncheck();
@@ -142,11 +169,26 @@ pageTest("the diagram can be pulled up, and its last lane can't be hidden", { ro
 pageTest("presenter mode keeps the diagram, the panels and the scenarios within reach", { size: "projector", route: "#/clocks" }, async ({ page }) => {
   await button(page, "Present").click();
   await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });
-  await button(page, "Diagram").click();
-  await page.getByRole("group", { name: /^Space-time diagram/ }).waitFor();
+  await openDiagram(page);
   await button(page, "Panels").click();
   await tab(page, "Story");
   for (const control of [scenarioMenu(page), button(page, "Vector clocks"), lab(page)]) assert.ok(await control.isVisible());
+});
+
+pageTest("a paused lab asks for no frames, and a presenter's controls fade", { size: "projector", route: "#/raft?seed=42" }, async ({ page }) => {
+  const opacity = () => button(page, "Kill nodes").evaluate((kill) => getComputedStyle(kill).opacity);
+  await seek(page, 400);
+  await button(page, "Present").click();
+  await eventually("the controls have faded", async () => (await opacity()) === "0");
+  // The ids of frame requests are consecutive.
+  const request = () => page.evaluate(() => new Promise((done) => setTimeout(() => done(requestAnimationFrame(() => {})), 300)));
+  await eventually("no frames are requested", async () => (await request()) + 1 === (await request()));
+  await eventually("the controls are back", async () => {
+    await page.mouse.move(600, 300);
+    await page.mouse.move(610, 300);
+    return (await opacity()) === "1";
+  });
+  await play(page);
 });
 
 if (THOROUGH)

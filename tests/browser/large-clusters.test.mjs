@@ -1,6 +1,6 @@
 // Tests mouse and keyboard input on large clusters, which are drawn as dots on a canvas. Runs are paused and advanced by seeking.
 import { assert, pageTest } from "./support/lib.mjs";
-import { boxOf, cuts, eventually, node, pause, seek, stage, state, tool } from "./support/lab.mjs";
+import { boxOf, cuts, eventually, node, openDiagram, pause, seek, stage, state, tool } from "./support/lab.mjs";
 
 const ROUTE = "#/gossip?nodes=1000";
 const census = async (page) => {
@@ -88,6 +88,7 @@ pageTest("a stroke across the swarm partitions it, and the button on the cut hea
 
 pageTest("the diagram shows the lanes of selected nodes", { route: ROUTE }, async ({ page }) => {
   await pause(page);
+  await openDiagram(page);
   await page.getByText("no room for 1,000 nodes").waitFor();
   const at = await point(page);
   await page.mouse.click(at.x, at.y);

@@ -55,6 +55,11 @@ for (const size of sample(PHONES, 2, 1)) {
       const bar = await select(page, leader.name);
       const box = await boxOf(bar);
       assert.ok(box.x >= 0 && box.x + box.width <= size.width, `the bar reaches from ${box.x} to ${box.x + box.width}`);
+      for (const card of await page.locator("[data-node]").all()) {
+        const { x, y, width, height } = await boxOf(card);
+        const [middleX, middleY] = [x + width / 2, y + height / 2];
+        assert.ok(middleX < box.x || middleX > box.x + box.width || middleY < box.y || middleY > box.y + box.height, "the bar covers a card");
+      }
       await bar.getByRole("button", { name: "Kill", exact: true }).click();
       await status(page, leader.name, "crashed");
       await bar.getByRole("button", { name: "Close" }).click();

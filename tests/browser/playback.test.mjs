@@ -1,5 +1,5 @@
 import { THOROUGH, assert, pageTest } from "./support/lib.mjs";
-import { button, eventually, fromMenu, lab, leaders, nodes, oneLeader, pause, play, seek, select, slider, state, tab } from "./support/lab.mjs";
+import { button, eventually, fromMenu, lab, leaders, nodes, oneLeader, openDiagram, pause, play, seek, select, slider, state, tab } from "./support/lab.mjs";
 
 // Returns the time, event count, digest and nodes of the current instant.
 async function picture(page) {
@@ -119,6 +119,7 @@ pageTest("Go to on a story line seeks to its moment, and Why? seeks to another m
   });
   assert.ok(Math.abs(there.time / 1_000 - Number(said.match(/[\d.]+/)[0])) < 0.001, `${said}: ${there.time} ms`);
 
+  await openDiagram(page);
   const asked = story
     .locator("[data-story]")
     .filter({ has: page.getByRole("button", { name: /^Why/ }) })

@@ -37,11 +37,11 @@ pub fn topic_bar_view(lab: &str, current: TopicPage) -> Html {
         let plain = page.address(lab);
         let is_current = page == current;
         // From an exercise, *Practice* leads up to the topic's list.
-        let leads_up = is_current && page == TopicPage::Practice;
-        let href = if leads_up { plain } else { platform::resuming_address(&plain) };
-        let stay =
-            (is_current && !leads_up).then(|| Callback::from(|event: MouseEvent| event.prevent_default()));
-        html! { <a {href} aria-current={is_current.then_some("page")} onclick={stay}>{ name }</a> }
+        let href = match page {
+            TopicPage::Practice if is_current => Some(plain),
+            _ => (!is_current).then(|| platform::resuming_address(&plain)),
+        };
+        html! { <a {href} aria-current={is_current.then_some("page")}>{ name }</a> }
     };
     let length = (title.chars().count() / TITLE_STEP).to_string();
     html! {

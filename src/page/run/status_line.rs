@@ -99,15 +99,15 @@ fn line_view(StatusLine { report, cost, dispatch }: &StatusLine) -> Html {
     let state = if report.is_violation_news { ServiceState::Violated } else { service.state };
     let violation = report.violation.as_ref().map(|violation| {
         let detail = if report.is_violation_news { spaced(&violation.detail) } else { String::new() };
-        (violation.headline.clone(), format!("{detail} {} ", t!("Now:")))
+        (violation.headline.clone(), detail, format!(" {} ", t!("Now:")))
     });
     // An outage matters more than an old violation.
     let is_outage = !matches!(state, ServiceState::Violated | ServiceState::Working | ServiceState::Finished);
     let question = if is_outage { Question::Service } else { Question::Status };
-    let (violated, detail) = violation.unwrap_or_default();
+    let (violated, detail, now) = violation.unwrap_or_default();
     let assumptions = report.broken_assumptions.join(" ");
     let failures = spaced(&cost.failures);
-    let letters: usize = [&violated, &detail, &service.text(), &assumptions, &cost.duration, &failures]
+    let letters: usize = [&violated, &detail, &now, &service.text(), &assumptions, &cost.duration, &failures]
         .iter()
         .map(|part| part.chars().count())
         .sum();
@@ -118,7 +118,7 @@ fn line_view(StatusLine { report, cost, dispatch }: &StatusLine) -> Html {
             { icon(state_icon(report.status.state)) }
             // A click or tap gives the text the focus, which unfolds whatever doesn't fit.
             <p tabindex="-1">
-                <b class="was-violated">{ violated }</b>{ detail }
+                <b class="was-violated">{ violated }</b><span class="how-violated">{ detail }</span>{ now }
                 <span><b>{ service.headline.clone() }</b>{ spaced(&service.detail) }</span>
                 <span class="caveat">{ spaced(&assumptions) }</span>
                 { optional_view(spaced(&cost.duration), letters - failures.chars().count()) }
@@ -135,6 +135,8 @@ fn line_view(StatusLine { report, cost, dispatch }: &StatusLine) -> Html {
 }
 
 fn remedy_button(remedy: Vec<Input>, dispatch: &Callback<Msg>) -> Html {
+    let heals =
+        remedy.iter().all(|input| matches!(input, Input::Heal(_) | Input::HealAll)).then_some("heals");
     let onclick = dispatch.reform(move |event: MouseEvent| {
         // The button is about to disappear, so the line takes over the keyboard's focus.
         if let Ok(Some(line)) = event.target_unchecked_into::<Element>().closest(".status-line") {
@@ -142,7 +144,7 @@ fn remedy_button(remedy: Vec<Input>, dispatch: &Callback<Msg>) -> Html {
         }
         Msg::ActAll(remedy.clone())
     });
-    html! { <button type="button" class="remedy" title={t!("Do what the status suggests")} {onclick}>{ t!("Do it") }</button> }
+    html! { <button type="button" class={class!("remedy", heals)} title={t!("Do what the status suggests")} {onclick}>{ t!("Do it") }</button> }
 }
 
 fn spaced(text: &str) -> String {

@@ -211,7 +211,17 @@ export async function breakIt(page) {
   return panel;
 }
 
-// Selects a node and returns the toolbar that opens beside it.
+// Opens the space-time diagram, which starts closed, and returns it.
+export async function openDiagram(page) {
+  const diagram = page.getByRole("group", { name: /^Space-time diagram/ });
+  await button(page, "Diagram").click();
+  await diagram.waitFor();
+  // The stage gives up some of its height on the next frame.
+  await frames(page, 2);
+  return diagram;
+}
+
+// Selects a node and returns its toolbar.
 export async function select(page, name) {
   await node(page, name).click();
   const bar = page.getByRole("toolbar", { name, exact: true });

@@ -158,6 +158,8 @@ async function violations(page, where, options = {}) {
       await new Promise(requestAnimationFrame);
       // A playing run would change the page under axe.
       globalThis.screenIsOff = true;
+      // A presenter's controls must not be half faded when axe measures their contrast.
+      document.documentElement.style.setProperty("--fade", "0s");
       // Wait for colour transitions to finish.
       await Promise.all(
         document

@@ -15,10 +15,15 @@ impl Playback {
         // On a slow machine every step overruns, and paying all of that back would starve the timeline.
         let deadline = clock() + share - if is_behind { 0.0 } else { self.status_log_debt_ms };
         let mut has_changed = false;
+        self.has_status_log_work = false;
         for run in &self.current_players {
             let mut player = run.get_mut();
             let before = player.stretches();
-            while clock() < deadline && player.extend_status_log() {}
+            let mut has_work = true;
+            while has_work && clock() < deadline {
+                has_work = player.extend_status_log();
+            }
+            self.has_status_log_work |= has_work;
             has_changed |= before != player.stretches();
         }
         self.status_log_debt_ms = (clock() - deadline).max(0.0);

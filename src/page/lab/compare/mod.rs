@@ -6,7 +6,7 @@ mod view;
 
 use crate::page::run::keys;
 use crate::page::run::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
-use crate::platform::{self, FrameLoop, Listener, SizeObserver};
+use crate::platform::{self, FrameSchedule, Listener, SizeObserver};
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
@@ -57,7 +57,7 @@ pub struct ComparePage {
     root: NodeRef,
     stages: [NodeRef; 2],
     observers: Vec<SizeObserver>,
-    _frames: FrameLoop,
+    frames: FrameSchedule,
     _keys: Listener,
 }
 
@@ -80,7 +80,8 @@ impl Component for ComparePage {
         playback.set_playing(fresh);
         playback.notice = (!faithful).then_some(Notice::OtherVersion);
         let link = ctx.link().clone();
-        let frames = FrameLoop::new(move |passed| link.send_message(Event::Frame(passed)));
+        let mut frames = FrameSchedule::new(Rc::new(move |passed| link.send_message(Event::Frame(passed))));
+        frames.set_needed(true);
         let keys =
             keys::listen(None, ctx.link().clone(), |page, key| page.msg_for_key(key).is_some(), Event::Key);
         ComparePage {
@@ -96,7 +97,7 @@ impl Component for ComparePage {
             root: NodeRef::default(),
             stages: [NodeRef::default(), NodeRef::default()],
             observers: Vec::new(),
-            _frames: frames,
+            frames,
             _keys: keys,
         }
     }
@@ -117,6 +118,9 @@ impl Component for ComparePage {
 
     fn update(&mut self, _: &Context<Self>, event: Event) -> bool {
         start_slice(platform::now);
+        if !matches!(event, Event::Frame(_)) {
+            self.frames.set_needed(true);
+        }
         match event {
             Event::Frame(passed) => return self.frame(passed),
             Event::Size(side, width, height) => self.sizes[side as usize] = (width, height),
@@ -165,7 +169,10 @@ impl ComparePage {
             self.report_status();
         }
         self.write_address();
-        self.playback.extend_status_logs(platform::now) || passed != AdvanceOutcome::Unchanged
+        let is_recoloured = self.playback.extend_status_logs(platform::now);
+        let has_changed = is_recoloured || passed != AdvanceOutcome::Unchanged;
+        self.frames.set_needed(has_changed || self.playback.needs_frames());
+        has_changed
     }
 
     fn write_address(&mut self) {

@@ -12,7 +12,7 @@ use netsplit_text::{t, tn, tr};
 use yew::prelude::*;
 
 /// The number of rows for rules. If there are more rules, the last row unfolds the rest.
-const RULE_ROWS: usize = 3;
+const RULE_ROWS: usize = 2;
 
 pub fn rules_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let rules: Vec<&'static Param> = player.lab().params().filter(|param| param.rule).collect();
@@ -64,12 +64,10 @@ pub fn next_steps_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let summary =
         if about.experiments.is_empty() { t!("Comparisons") } else { t!("Comparisons and experiments") };
     html! {
-        <>
+        <section class="sect further" aria-label={t!("Go further")}>
+            <h3>{ t!("Go further") }</h3>
             { challenge_list_view(player, dispatch) }
-            <section class="sect further" aria-label={t!("Go further")}>
-                <h3>{ t!("Go further") }</h3>
-                { fold_view(summary.to_owned(), false, links) }
-            </section>
-        </>
+            { fold_view(summary.to_owned(), false, links) }
+        </section>
     }
 }

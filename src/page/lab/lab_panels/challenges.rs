@@ -6,11 +6,8 @@ use netsplit_draw::class::class;
 use netsplit_engine::controls::{Msg, current_challenge};
 use netsplit_engine::player::Player;
 use netsplit_kit::lab::Challenge;
-use netsplit_text::{t, tn, tr};
+use netsplit_text::{t, tr};
 use yew::prelude::*;
-
-/// The number of rows for challenges. If there are more challenges, the last row unfolds the rest.
-const ROWS: usize = 2;
 
 pub fn challenge_list_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let about = player.lab().about;
@@ -23,21 +20,14 @@ pub fn challenge_list_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
         return html! {};
     }
     let all = about.challenges;
-    let (shown, folded) = all.split_at(if all.len() > ROWS { ROWS - 1 } else { all.len() });
-    let list = |challenges: &'static [Challenge]| {
-        html! { <ul>{ for challenges.iter().map(|challenge| item(challenge, running)) }</ul> }
-    };
+    let list = html! { <ul>{ for all.iter().map(|challenge| item(challenge, running)) }</ul> };
     // A reader who has begun with the challenges wants to see the next one.
     let has_begun =
         running.is_some() || all.iter().any(|challenge| is_solved(&solved, about.id, challenge.id));
     html! {
-        <section class="sect challenges" aria-label={t!("Challenges")}>
-            <h3>{ t!("Challenges") }</h3>
-            { list(shown) }
-            if !folded.is_empty() {
-                { fold_view(tn!(folded.len() as u64, "and {n} more challenge", "and {n} more challenges"), has_begun, list(folded)) }
-            }
-        </section>
+        <div class="challenges" role="group" aria-label={t!("Challenges")}>
+            { fold_view(t!("Challenges").to_owned(), has_begun, list) }
+        </div>
     }
 }
 

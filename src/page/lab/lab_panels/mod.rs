@@ -36,6 +36,8 @@ pub trait LabPanels {
     fn css_classes(&self) -> AttrValue;
     /// Returns whether presenter mode is on, which enlarges the stage and hides the surrounding UI.
     fn is_presenting(&self) -> bool;
+    /// Returns whether a search is running, which gets its time from animation frames.
+    fn is_searching(&self) -> bool;
     /// Returns the node in the presenter's spotlight, if any.
     fn spotlight_node(&self) -> Option<NodeId>;
     /// Handles a message, and hands it back if the caller needs to handle it too.
@@ -58,13 +60,14 @@ pub struct LayoutSlots {
     /// A line directly above the stage.
     pub above: Html,
     pub diagram: Html,
+    pub diagram_button: Html,
     /// The tabs and the open panel.
     pub panels: Html,
     pub blackout: Html,
 }
 
 pub enum Event {
-    /// The reader pulled the diagram up (`true`) or put it back.
+    /// The reader opened (`true`) or closed the diagram.
     Diagram(bool),
     /// The reader opened (`true`) or closed the panels, in a layout that doesn't always show them.
     Panels(bool),
@@ -192,6 +195,10 @@ impl LabPanels for LoadedLabPanels {
 
     fn is_presenting(&self) -> bool {
         self.shown.is_presenting()
+    }
+
+    fn is_searching(&self) -> bool {
+        self.search.state.is_running()
     }
 
     fn spotlight_node(&self) -> Option<NodeId> {

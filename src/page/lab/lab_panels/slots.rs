@@ -4,7 +4,7 @@ use super::title_row::Topic;
 use super::{Event, LayoutSlots, LoadedLabPanels, break_it, rule_off, settings, title_row};
 use crate::page::header::back_to_exercise;
 use crate::page::lesson::ActiveLesson;
-use crate::page::run::diagram::{DiagramProps, DiagramStrip};
+use crate::page::run::diagram::{DiagramProps, drawer_button_view, drawer_view};
 use crate::page::run::incident::{Place, incident_button, incident_view};
 use crate::page::run::panels::{self, TabbedPanels};
 use crate::page::run::run_header::{RunHeader, RunPage, run_header_view};
@@ -24,6 +24,8 @@ impl LoadedLabPanels {
         let diagram = DiagramProps::new(playback, has_tools, &self.dispatch);
         let topic = if self.shown.is_presenting() { None } else { self.topic.clone() };
         let title = title_row::TitleRow::new(player, topic, lesson, &self.dispatch);
+        let is_open = self.is_diagram_open;
+        let toggle_diagram = self.happens.reform(move |_| Event::Diagram(!is_open));
         LayoutSlots {
             header: self.header(playback, lesson),
             title: memo_view(title, title_row::title_row_view),
@@ -34,7 +36,8 @@ impl LoadedLabPanels {
                 (None, None) => self.by_settings(playback, rule_off::line),
                 (None, Some(_)) => Html::default(),
             },
-            diagram: html! { <DiagramStrip {diagram} is_open={self.is_diagram_open} set_open={self.happens.reform(Event::Diagram)} /> },
+            diagram: drawer_view(diagram),
+            diagram_button: drawer_button_view(is_open, toggle_diagram),
             panels: self.tabs(playback, lesson.is_some()),
             blackout: self.shown.blackout_view(),
         }

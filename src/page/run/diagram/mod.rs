@@ -2,12 +2,12 @@
 
 mod chunk;
 mod controls;
+mod drawer;
 mod fitted;
 mod overlay;
 mod pointer;
-mod strip;
 mod view;
 
+pub use drawer::{drawer_button_view, drawer_view};
 pub use fitted::AutoSizedDiagram;
-pub use strip::DiagramStrip;
 pub use view::DiagramProps;

@@ -27,7 +27,7 @@ use web_sys::{Element, HtmlElement, WheelEvent};
 use yew::prelude::*;
 
 /// Up to this height in pixels, the diagram is a strip without a toolbar and an axis.
-pub(super) const SLIM: f64 = 200.0;
+const SLIM: f64 = 200.0;
 /// The share of the width by which the view scrolls on after the latest message, before it waits for the next.
 const RUN_OUT: f64 = 0.25;
 /// How many events are searched for the latest message.

@@ -4,6 +4,7 @@
 mod audience;
 mod mode;
 mod notes;
+mod resting;
 
 use audience::{AudienceWindowState, NotesWindowConnection, TALK, current_presentation_id};
 pub use audience::{ConnectToNotesWindow, NotesEvent};

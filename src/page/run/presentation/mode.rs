@@ -1,6 +1,7 @@
 //! Presenter mode, which enlarges the page and hides its chrome. It also provides a blackout, a spotlight and
 //! a notes window.
 
+use super::resting::RestWatch;
 use super::{AudienceWindowState, ConnectToNotesWindow, NotesEvent, NotesWindowConnection, TALK};
 use crate::platform::{self, Listener};
 use netsplit_catalogue::lazy::LoadError;
@@ -33,6 +34,8 @@ pub struct Presentation {
     heard: Callback<NotesEvent>,
     loaded: Callback<Result<ConnectToNotesWindow, LoadError>>,
     _hand: [Listener; 2],
+    /// Exists only in presenter mode.
+    rest: Option<RestWatch>,
 }
 
 /// The session storage key that records whether this window is in presenter mode.
@@ -79,6 +82,7 @@ impl Presentation {
             heard,
             loaded,
             _hand: track_keyboard_use(),
+            rest: (mode != Mode::Desk).then(RestWatch::start),
         };
         if talk {
             shown.load();
@@ -124,6 +128,7 @@ impl Presentation {
             Msg::Present => {
                 self.mode = if self.is_presenting() { Mode::Desk } else { Mode::Presenting };
                 self.spot = None;
+                self.rest = self.rest.take().is_none().then(RestWatch::start);
                 platform::keep(KEPT, self.is_presenting().then_some("on"));
             }
             Msg::Blackout => {

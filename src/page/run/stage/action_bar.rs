@@ -19,6 +19,8 @@ use yew::prelude::*;
 /// The maximum combined length of the command labels in a bar. A longer bar would cover too much of the
 /// stage.
 const LETTERS_MAX: usize = 44;
+/// The attribute of a bar that has found no free place on the stage.
+const DOCKED: &str = "data-docked";
 
 /// Renders the action bar beside the selection. The bar is HTML, so its anchor is in CSS pixels.
 pub fn action_bar_view(
@@ -61,12 +63,29 @@ pub fn message_action_bar_view(flight: &Flight, anchor: Anchor, props: &StagePro
     }
 }
 
-/// Positions a bar beside its anchor and reports its bounds to `placed`.
+/// Returns the place of a bar that lies over the sentence below the stage, if the page has one.
+fn docked_place(bar: &HtmlElement, room: &Rect) -> Option<Rect> {
+    let lab = bar.closest(".lab").ok()??;
+    let sentence = lab.query_selector(".narration, .embed-bar .latest").ok()??;
+    // This widens the bar, so it comes before the measuring.
+    bar.set_attribute(DOCKED, "").ok()?;
+    let width = f64::from(bar.offset_width());
+    let height = f64::from(bar.offset_height());
+    let top = sentence.get_bounding_client_rect().top().min(lab.get_bounding_client_rect().bottom() - height);
+    let stage_top = bar.parent_element()?.get_bounding_client_rect().top();
+    Some(Rect::new(room.middle().x - width / 2.0, top - stage_top, width, height))
+}
+
+/// Positions a bar beside its anchor, or below the stage if it would cover a card, and reports its bounds to `placed`.
 #[hook]
 fn use_anchored(bar: NodeRef, anchor: Anchor, contents: String, placed: Callback<Rect>) {
     use_effect_with((anchor, contents), move |(anchor, _)| {
         let Some(element) = bar.cast::<HtmlElement>() else { return };
-        let place = anchor.place(f64::from(element.offset_width()), f64::from(element.offset_height()));
+        let beside = anchor.place(f64::from(element.offset_width()), f64::from(element.offset_height()));
+        // A docked bar stays docked, or it would jump about whenever a card grows or shrinks.
+        let docks =
+            element.has_attribute(DOCKED) || anchor.walls.iter().any(|wall| beside.shared(wall) > 0.0);
+        let place = if docks { docked_place(&element, &anchor.room).unwrap_or(beside) } else { beside };
         let style = element.style();
         let set = |name: &str, px: f64| {
             let _ = style.set_property(name, &format!("{}px", fixed(px, 0)));
