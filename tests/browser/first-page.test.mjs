@@ -11,10 +11,7 @@ function recordStill(size) {
   const live = document.querySelector(".hero-stage .drawing");
   const picture = live.firstElementChild.cloneNode(true);
   for (const part of picture.querySelectorAll("defs, title, .hit, .pills")) part.remove();
-  // The tints and notes follow the dots. The line is in the backdrop.
-  const cut = picture.querySelector(".motes").nextElementSibling;
-  cut.append(...picture.querySelectorAll("[data-cut]"));
-  cut.classList.add("still-cut");
+  picture.querySelector(".sides").classList.add("still-cut");
   const [width, height] = ["width", "height"].map((name) => live.getAttribute(name));
   return `<svg class="drawing for-${size}" viewBox="0 0 ${width} ${height}">${picture.outerHTML}</svg>`;
 }

@@ -43,11 +43,12 @@ macro_rules! common_tests {
             quick the_layout_does_not_shift_during_a_scene,
             quick no_text_overlaps_other_text_or_leaves_the_stage,
             slow text_and_cards_keep_their_places_under_faults_with_and_without_vector_clocks,
-            quick a_cut_around_one_card_is_one_line,
             quick the_lab_opens_in_full_detail_at_every_size,
             quick links_join_only_kinds_of_node_that_exchange_messages,
-            quick the_button_that_heals_a_partition_covers_no_card_on_a_phone,
             quick an_instant_looks_the_same_whether_it_was_played_or_sought,
+        }
+        tests_from! { islands, $id:
+            quick the_sides_of_any_partition_move_apart_and_return_after_healing,
         }
         tests_from! { subject, $id:
             quick every_scene_shows_its_subject_at_a_projector,

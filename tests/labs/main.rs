@@ -13,6 +13,7 @@ mod disks;
 mod durability;
 mod frames;
 mod glossary;
+mod islands;
 mod languages;
 mod leaders;
 mod lessons;

@@ -6,7 +6,6 @@ use crate::status::{Dice, random_fault};
 use netsplit_catalogue::labs;
 use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::cut::Stroke;
-use netsplit_draw::stage::cut_line::CutLine;
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
 use netsplit_draw::stage::geometry::{Point, Rect};
@@ -14,7 +13,6 @@ use netsplit_draw::stage::lane_cuts;
 use netsplit_draw::stage::layout::{Detail, Layout};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::{staged, with_clocks};
-use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::shape::Shapes;
 use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::lab::Lab;
@@ -36,11 +34,9 @@ pub const LOW_EMBEDS: [(f64, f64); 2] = [(618.0, 310.0), (718.0, 310.0)];
 const PHONE_LESSON: (f64, f64) = (390.0, 496.0);
 
 pub fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
-    LayoutRequest::new(
-        &with_clocks(staged(&player.moment()), &player.moment(), light),
-        Viewport { size, insets: (8.0, 8.0), big: false },
-        &light.hidden,
-    )
+    let moment = player.moment();
+    let picture = with_clocks(staged(&moment), &moment, light);
+    LayoutRequest::of(&moment, &picture, Viewport { size, insets: (8.0, 8.0), big: false }, light)
 }
 
 pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
@@ -49,7 +45,7 @@ pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
 
 pub fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
     let picture = with_clocks(staged(&player.moment()), &player.moment(), light);
-    let cuts = Cuts::new(&CutsRequest::new(&player.moment(), &picture), layout, None);
+    let cuts = Cuts::new(&CutsRequest::new(&player.moment(), &picture, &light.hidden), layout, None);
     (
         Stage {
             moment: &player.moment(),
@@ -90,21 +86,26 @@ pub fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, 
     scenes.filter(|(_, player)| !player.frame().is_swarm())
 }
 
-fn raft(settings: &[(&str, i64)]) -> Player {
+pub fn raft(settings: &[(&str, i64)]) -> Player {
     let settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
     let mut player = Player::new(Setup::new(lab("raft"), settings, 42)).expect("valid");
     player.seek_time(500 * MS);
     player
 }
 
+/// Only a partition may move a card.
+fn request_without_partition(player: &Player) -> LayoutRequest {
+    let viewport = Viewport { size: SIZES[0], insets: (8.0, 8.0), big: false };
+    LayoutRequest::new(&staged(&player.moment()), viewport, &[])
+}
+
 pub fn the_layout_does_not_shift_during_a_scene(lab: &'static Lab) {
     let mut wrong = BTreeSet::new();
-    let light = Highlights::default();
     for (scene, mut player) in drawn_scenes(lab) {
-        let first = request(&player, SIZES[0], &light);
+        let first = request_without_partition(&player);
         for step in 1..=40 {
             player.seek_time(scene.until * step / 40);
-            if request(&player, SIZES[0], &light) != first {
+            if request_without_partition(&player) != first {
                 wrong.insert(format!("{} {}: a card changes its size or its place", lab.about.id, scene.id));
             }
         }
@@ -117,10 +118,10 @@ pub fn no_text_overlaps_other_text_or_leaves_the_stage(lab: &'static Lab) {
     for (nth, (scene, mut player)) in drawn_scenes(lab).enumerate() {
         let light = Highlights { vector_clocks: nth % 4 == 3, ..Highlights::default() };
         let size = SIZES[(nth + 2) % 3];
-        let layout = request(&player, size, &light).arrange();
         let steps = effort(5, 60);
         for step in 1..=steps {
             player.seek_time(scene.opens + scene.until.saturating_sub(scene.opens) * step / (steps + 1));
+            let layout = request(&player, size, &light).arrange();
             let place = format!("{} {} on {size:?}", lab.about.id, scene.id);
             wrong.extend(
                 misplaced_texts(&player, &layout, &light).iter().map(|why| format!("{place}: {why}")),
@@ -131,7 +132,7 @@ pub fn no_text_overlaps_other_text_or_leaves_the_stage(lab: &'static Lab) {
 }
 
 /// Describes each text that overlaps another or leaves the stage.
-fn misplaced_texts(player: &Player, layout: &Layout, light: &Highlights) -> Vec<String> {
+pub fn misplaced_texts(player: &Player, layout: &Layout, light: &Highlights) -> Vec<String> {
     let texts = texts(&draw(player, layout, light));
     let mut wrong = Vec::new();
     for (nth, (text, bounds)) in texts.iter().enumerate() {
@@ -152,7 +153,7 @@ pub fn text_and_cards_keep_their_places_under_faults_with_and_without_vector_clo
         let mut dice = Dice(lab.about.id.bytes().map(u64::from).sum::<u64>() << 32 ^ seed);
         let size = SIZES[seed as usize % 3];
         let time = a_while(&player);
-        let first = request(&player, size, &Highlights::default());
+        let first = request_without_partition(&player);
         for step in 0..5 {
             let splits = suggested_splits(&player);
             let inputs = match step {
@@ -167,7 +168,7 @@ pub fn text_and_cards_keep_their_places_under_faults_with_and_without_vector_clo
             wait(&mut player, dice.below(if step == 0 { 2 * time } else { time }));
             frames::save(&player, &format!("seed-{seed}-faults-{step}"));
             let place = format!("seed {seed}, {step} faults, on {size:?}");
-            if request(&player, size, &Highlights::default()) != first {
+            if request_without_partition(&player) != first {
                 wrong.insert(format!("{place}: a card changes its size or its place"));
             }
             for (vector_clocks, clocks) in [(false, "without clocks"), (true, "with clocks")] {
@@ -189,15 +190,6 @@ pub fn the_lab_opens_in_full_detail_at_every_size(lab: &'static Lab) {
 
 pub fn opening(lab: &'static Lab) -> Player {
     player_of(&preset::from_opening(lab).expect("it has one"))
-}
-
-#[test]
-fn the_button_that_heals_a_cut_between_lanes_is_on_the_cut() {
-    let mut player = opening(lab("pbft"));
-    let sides = [0..1, 1..player.node_names().len()].map(|side| side.map(NodeId::from).collect::<NodeSet>());
-    player.act(&Input::Cut { sides: sides.to_vec(), one_way: false }).expect("a cut");
-    let (_, cuts) = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
-    assert!(cuts.lines[0].runs_through(cuts.buttons[0]));
 }
 
 #[test]
@@ -223,7 +215,7 @@ fn each_of_three_sides_has_a_note_and_a_stale_leader_is_marked() {
     cut(&mut player, |node| node == 3);
     player.seek_time(2_000 * MS);
     let drawn = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
-    assert_eq!(drawn.1.notes.len(), 3);
+    assert_eq!(count(&texts(&drawn), "1 of 5: can't commit"), 2);
     assert_eq!(count(&texts(&drawn), "term 1 · stale leader"), 1);
 }
 
@@ -341,74 +333,9 @@ fn hidden_nodes_take_no_room() {
     assert!(layout.spots[2].room.middle().distance(layout.bounds().middle()) < 1.0);
 }
 
-fn cut(player: &mut Player, is_inside: impl Fn(u16) -> bool) {
+pub fn cut(player: &mut Player, is_inside: impl Fn(u16) -> bool) {
     let side = |wanted| (0..7).filter(|node| is_inside(*node) == wanted).map(NodeId).collect::<NodeSet>();
     player.act(&Input::Cut { sides: vec![side(true), side(false)], one_way: false }).expect("a cut");
-}
-
-#[test]
-fn a_cuts_line_crosses_every_link_between_its_sides_however_the_nodes_are_divided() {
-    for (nth, mask) in (1..127_u16).step_by(effort(7, 1)).enumerate() {
-        let mut player = raft(&[]);
-        cut(&mut player, |node| mask >> node & 1 == 1);
-        let layout = layout(&player, SIZES[nth % 3]);
-        let (_, cuts) = draw(&player, &layout, &Highlights::default());
-        let sides = &cuts.lines[0].sides;
-        for (a, b) in sides[0].iter().flat_map(|a| sides[1].iter().map(move |b| (a, b))) {
-            assert!(cuts.lines[0].crossing(&Route::Straight(a.middle(), b.middle())).is_some(), "{mask:07b}");
-        }
-        assert!(layout.shown().all(|(_, spot)| !spot.room.overlaps_any(&cuts.notes)), "{mask:07b}");
-        assert!(layout.shown().all(|(_, spot)| !spot.body.overlaps(&cuts.buttons[0])), "{mask:07b}");
-    }
-}
-
-pub fn the_button_that_heals_a_partition_covers_no_card_on_a_phone(lab: &'static Lab) {
-    let mut wrong = Vec::new();
-    let mut player = opening(lab);
-    let nodes = player.node_names().len();
-    let layouts = [PHONE_EMBED, PHONE_LESSON].map(|size| layout(&player, size));
-    for alone in (0..nodes).step_by(nodes.div_ceil(effort(3, 12))) {
-        let side = |is_alone| {
-            (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect::<NodeSet>()
-        };
-        player.act(&Input::Cut { sides: vec![side(true), side(false)], one_way: false }).expect("a cut");
-        for layout in &layouts {
-            let buttons = draw(&player, layout, &Highlights::default()).1.buttons;
-            let is_covered =
-                layout.shown().any(|(_, spot)| buttons.iter().any(|button| spot.body.overlaps(button)));
-            wrong.extend(is_covered.then_some((lab.about.id, alone, layout.size)));
-        }
-        player.undo();
-    }
-    assert!(wrong.is_empty(), "{wrong:?}");
-}
-
-pub fn a_cut_around_one_card_is_one_line(lab: &'static Lab) {
-    let mut player = opening(lab);
-    let nodes = player.node_names().len();
-    let layouts = SIZES.map(|size| layout(&player, size));
-    for alone in (0..nodes).step_by(nodes.div_ceil(effort(4, 12))) {
-        let side =
-            |is_alone| (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect();
-        player.act(&Input::Cut { sides: vec![side(true), side(false)], one_way: false }).expect("a cut");
-        // A lane has a border on either side.
-        for layout in layouts.iter().filter(|layout| layout.lanes().is_none()) {
-            let line = CutLine::new(player.frame().cuts.last().expect("a cut"), layout, nodes, &[]);
-            assert!(line.lines.len() <= 1, "node {alone} on {:?}", layout.size);
-        }
-        player.undo();
-    }
-}
-
-#[test]
-fn a_sides_note_stands_near_its_card() {
-    for alone in 0..5 {
-        let mut player = raft(&[]);
-        cut(&mut player, |node| node == alone);
-        let layout = layout(&player, SIZES[0]);
-        let (_, cuts) = draw(&player, &layout, &Highlights::default());
-        assert!(layout.spots[usize::from(alone)].body.inflated(44.0).overlaps_any(&cuts.notes), "{alone}");
-    }
 }
 
 #[test]
@@ -437,23 +364,6 @@ fn majorities_are_not_counted_if_a_voter_reaches_both_sides() {
     player.act(&Input::Cut { sides, one_way: false }).expect("a cut");
     let drawn = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
     assert!(texts(&drawn).iter().all(|(text, _)| !text.contains("majority")));
-}
-
-#[test]
-fn the_line_that_was_drawn_is_shown_and_each_side_says_whether_it_has_a_majority() {
-    let mut player = raft(&[]);
-    let layout = layout(&player, SIZES[0]);
-    let x = f64::midpoint(layout.spots[0].middle().x, layout.spots[2].middle().x);
-    player.remember_cut_stroke(vec![(x / layout.size.0, 0.3), (x / layout.size.0, 0.7)]);
-    cut(&mut player, |node| [0, 1, 6].contains(&node));
-    let drawn = draw(&player, &layout, &Highlights::default());
-    assert!(drawn.1.lines[0].lines.concat().iter().all(|point| (point.x - x).abs() < 1e-6));
-    let words: Vec<String> = texts(&drawn).into_iter().map(|(text, _)| text).collect();
-    let words = words.join(" ");
-    assert!(
-        ["2 of 5: can't commit", "3 of 5: a majority"].iter().all(|side| words.contains(side)),
-        "{words}"
-    );
 }
 
 pub fn an_instant_looks_the_same_whether_it_was_played_or_sought(lab: &'static Lab) {

@@ -6,9 +6,6 @@ use netsplit_sim::{
 };
 use std::rc::Rc;
 
-/// A line that the reader has drawn, as fractions of the stage's width and height.
-pub type CutStroke = Vec<(f64, f64)>;
-
 /// A value that is costly to work out, and that many frames don't need.
 pub type OnDemand<'a, T> = Box<dyn Fn() -> T + 'a>;
 
@@ -26,8 +23,6 @@ pub struct Moment<'a> {
     /// The inputs that came with the scene or challenge.
     pub script: &'a [TimedInput],
     pub names: NodeNames<'a>,
-    /// The lines along which the reader has cut the network, newest first.
-    pub cut_strokes: &'a [CutStroke],
     pub is_playing: bool,
     /// The speed in simulated seconds per real second, which is 0 while the run is paused.
     pub speed: f64,

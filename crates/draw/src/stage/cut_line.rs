@@ -1,88 +1,70 @@
-//! Finds the line to show for a cut. It is the line that the reader drew, if that still separates the sides.
-//! Otherwise it is a tidy one. Between lanes, it is always straight.
+//! Finds where a cut is drawn: in the gutters between islands, along straight lines between cards that can't move,
+//! or as a mark on each link that it blocks.
 
-use super::cut::{DrawnCut, Stroke};
-use super::geometry::{Point, Rect, crossing};
+use super::geometry::{Point, Rect, cheapest, crossing};
 use super::lane_cuts::Bands;
-use super::layout::{Layout, Spot};
+use super::layout::Layout;
+use super::measures::{HAIR, PADDING};
 use super::route::Route;
-use super::tidy_cut;
-use netsplit_engine::moment::CutStroke;
-use netsplit_sim::{Cut, NodeSet};
+use super::sides::Sides;
+use netsplit_sim::{Cut, NodeId, NodeSet};
+
+/// The number of directions in which a straight line is tried.
+const DIRECTIONS: u32 = 24;
+/// With more blocked links than this, only the first are marked.
+const MARKED_MAX: usize = 24;
+/// The corners of the zigzag across a link, as distances across it and along it, in px.
+const TICK: [(f64, f64); 4] = [(-13.0, 3.0), (2.0, 4.0), (-2.0, -4.0), (13.0, -3.0)];
+/// The places along a link at which its zigzag can stand, best first.
+const TICK_PLACES: [f64; 5] = [0.5, 0.35, 0.65, 0.2, 0.8];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CutForm {
+    Gutters,
+    /// Straight lines between cards that stay in their places. There is none if no straight line divides the sides.
+    Borders,
+    Links,
+}
 
 /// The geometry of a cut.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CutLine {
     pub cut: Cut,
-    /// Whether the cut affects only a single link.
-    pub single: bool,
-    /// The polylines that separate the sides.
+    pub form: CutForm,
+    /// The polylines at which messages stop.
     pub lines: Vec<Vec<Point>>,
-    /// If one line divides the stage in two: the polygon on one side of it, and that side's index.
-    pub region: Option<(Vec<Point>, usize)>,
-    /// The bodies of the cards on each side.
-    pub sides: Vec<Vec<Rect>>,
+    /// The links that are marked, in the order of `lines`.
+    pub links: Vec<Route>,
 }
 
 impl CutLine {
-    /// Lays out a cut. `strokes` are the lines that the reader has drawn, newest first.
-    pub fn new(cut: &Cut, layout: &Layout, nodes: usize, strokes: &[CutStroke]) -> Self {
-        let cards = |outline: fn(&Spot) -> Rect| -> Vec<Vec<Rect>> {
-            let of = |side: &NodeSet| side.iter().filter_map(|node| layout.spot(node)).map(outline).collect();
-            cut.sides.iter().map(of).collect()
+    /// Lays out a cut among the first `nodes` cards.
+    pub fn new(cut: &Cut, sides: &Sides, layout: &Layout, nodes: usize) -> Self {
+        if !sides.cuts.contains(&cut.id) {
+            let links = blocked_links(cut, layout);
+            let lines = links.iter().map(|link| tick(link, layout)).collect();
+            return CutLine { cut: cut.clone(), form: CutForm::Links, lines, links };
+        }
+        if layout.islands.is_empty() {
+            return CutLine::borders(cut, layout, nodes);
+        }
+        let separates = |a: usize, b: usize| {
+            let pairs = || sides.all[a].iter().flat_map(|a| sides.all[b].iter().map(move |b| (a, b)));
+            pairs().any(|(a, b)| cut.blocks(a, b) || cut.blocks(b, a))
         };
-        let sides = cards(|spot| spot.port);
-        let single = nodes > 2 && cut.sides.len() == 2 && cut.sides.iter().all(|side| side.len() == 1);
-        let mut line = CutLine { cut: cut.clone(), single, lines: Vec::new(), region: None, sides };
-        if line.sides.iter().filter(|side| !side.is_empty()).count() < 2 {
-            return line;
-        }
-        if single {
-            let ends: Vec<_> = cut.sides.iter().flat_map(NodeSet::iter).collect();
-            line.lines
-                .extend(Route::between(layout, ends[0].into(), ends[1].into()).map(|route| tick(&route)));
-        } else if let Some(bands) = Bands::of(layout, nodes) {
-            line.lines = bands.borders(&cut.sides);
-            line.region = (cut.sides.len() == 2).then(|| (bands.region(&cut.sides[0]), 0));
-        } else if let Some((drawn, side)) = line.drawn(layout, strokes) {
-            let mut points = drawn.line;
-            points.extend(points.first().copied().filter(|_| drawn.closed));
-            line.lines = vec![points];
-            line.region = Some((drawn.region, side));
-        } else {
-            line.lines = tidy_cut::between(&cards(|spot| spot.room), layout, nodes);
-            if let [only] = &line.lines[..] {
-                line.region = line
-                    .divide(&Stroke::through(only.clone()), layout)
-                    .map(|(drawn, side)| (drawn.region, side));
-            }
-        }
-        line
+        let pairs = layout.islands.windows(2).filter(|pair| separates(pair[0].side, pair[1].side));
+        let lines = pairs.map(|pair| pair[0].gutter_line(&pair[1]).to_vec()).collect();
+        CutLine { cut: cut.clone(), form: CutForm::Gutters, lines, links: Vec::new() }
     }
 
-    /// Divides the stage along a stroke. If that separates the two sides, also returns the side in the region.
-    fn divide(&self, stroke: &Stroke, layout: &Layout) -> Option<(DrawnCut, usize)> {
-        let [first, second] = &self.sides[..] else { return None };
-        let middles: Vec<Point> = first.iter().chain(second).map(Rect::middle).collect();
-        let drawn = stroke.divide(layout.size, &middles)?;
-        let is_inside = |nth: usize| drawn.sides[0].contains(nth.into());
-        let side = usize::from(!is_inside(0));
-        (0..middles.len())
-            .all(|nth| is_inside(nth) == (is_inside(0) == (nth < first.len())))
-            .then_some((drawn, side))
-    }
-
-    fn drawn(&self, layout: &Layout, strokes: &[CutStroke]) -> Option<(DrawnCut, usize)> {
-        let point = |(x, y): &(f64, f64)| Point::new(x * layout.size.0, y * layout.size.1);
-        strokes
-            .iter()
-            .find_map(|stroke| self.divide(&Stroke::through(stroke.iter().map(point).collect()), layout))
-    }
-
-    /// Returns whether the cut lies between two points.
-    pub fn crosses(&self, a: Point, b: Point) -> bool {
-        let mut pieces = self.lines.iter().flat_map(|line| line.windows(2));
-        pieces.any(|piece| crossing(a, b, piece[0], piece[1]).is_some())
+    /// Lays out a cut between cards that stay in their places.
+    pub fn borders(cut: &Cut, layout: &Layout, nodes: usize) -> Self {
+        let lines = match (Bands::of(layout, nodes), &cut.sides[..]) {
+            (Some(bands), sides) => bands.borders(sides),
+            (None, [first, second]) => straight([first, second], layout).into_iter().collect(),
+            (None, _) => Vec::new(),
+        };
+        CutLine { cut: cut.clone(), form: CutForm::Borders, lines, links: Vec::new() }
     }
 
     pub fn runs_through(&self, area: Rect) -> bool {
@@ -102,9 +84,41 @@ impl CutLine {
     }
 }
 
-/// Returns a short zigzag across the middle of a link.
-fn tick(route: &Route) -> Vec<Point> {
-    let along = (route.at(0.55) - route.at(0.45)).unit();
-    let corners = [(-13.0, 3.0), (2.0, 4.0), (-2.0, -4.0), (13.0, -3.0)];
-    corners.into_iter().map(|(side, way)| route.at(0.5) + along.turned() * side + along * way).collect()
+fn blocked_links(cut: &Cut, layout: &Layout) -> Vec<Route> {
+    let nodes: Vec<NodeId> = cut.sides.iter().flat_map(NodeSet::iter).collect();
+    let pairs = nodes.iter().enumerate().flat_map(|(nth, a)| nodes[nth + 1..].iter().map(|b| (*a, *b)));
+    let island = |node: NodeId| layout.island_of(node.into());
+    let is_across_gutter = |a, b| island(a).zip(island(b)).is_some_and(|(a, b)| a != b);
+    let blocked = pairs.filter(|(a, b)| cut.blocks(*a, *b) && !is_across_gutter(*a, *b));
+    blocked.filter_map(|(a, b)| Route::between(layout, a.into(), b.into())).take(MARKED_MAX).collect()
+}
+
+/// Returns a short zigzag across a link, where no card hides it.
+fn tick(route: &Route, layout: &Layout) -> Vec<Point> {
+    let is_open = |share: &f64| layout.shown().all(|(_, it)| it.port.distance_to(route.at(*share)) > PADDING);
+    let share = TICK_PLACES.into_iter().find(is_open).unwrap_or(TICK_PLACES[0]);
+    let along = route.direction_at(share);
+    TICK.into_iter().map(|(side, way)| route.at(share) + along.turned() * side + along * way).collect()
+}
+
+/// Returns the straight line that has the most room between two sides, if there is one.
+fn straight(sides: [&NodeSet; 2], layout: &Layout) -> Option<Vec<Point>> {
+    let [first, second] = sides.map(|side| -> Vec<Rect> {
+        side.iter().filter_map(|node| layout.spot(node)).map(|spot| spot.room).collect()
+    });
+    let gap = |nth: u32| {
+        let across = Point::clockwise(f64::from(nth) / f64::from(DIRECTIONS));
+        let reach = |cards: &[Rect], sign: f64| {
+            cards.iter().flat_map(Rect::corners).map(|at| at.dot(across) * sign).fold(f64::MIN, f64::max)
+        };
+        (across, reach(&first, 1.0), -reach(&second, -1.0))
+    };
+    let room = |(_, low, high): &(Point, f64, f64)| (high - low >= HAIR).then_some(low - high);
+    let (across, low, high) = cheapest((0..DIRECTIONS).map(gap), room)?;
+    let a = first.first()?.middle();
+    let b = second.first()?.middle();
+    let at = a.towards(b, (f64::midpoint(low, high) - a.dot(across)) / (b - a).dot(across));
+    // Charts belong to neither side, so the line ends where the cards do.
+    let field = first.iter().chain(&second).copied().reduce(Rect::union)?;
+    Some([1.0, -1.0].map(|sign| field.exit(at, across.turned() * sign)).to_vec())
 }

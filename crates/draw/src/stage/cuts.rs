@@ -1,105 +1,168 @@
-//! Draws cuts: their lines, the tint of each side, what each side can still do, and the button that heals.
+//! Draws cuts: the islands, the tear between them, the marks on links, and the buttons that heal.
 
-use super::cut_line::CutLine;
+use super::cut_line::{CutForm, CutLine};
 use super::gaps;
-use super::geometry::{Point, Rect, cheapest, clipped, length, nearest_place, path, point_at};
-use super::lane_cuts::Bands;
+use super::geometry::{Point, Rect, length, path, point_at};
+use super::headings::Heading;
 use super::layout::Layout;
+use super::measures::{GAP, PADDING, SPACE};
 use super::route::Route;
-use super::shape::{Align, Shapes, side_class};
-use super::side_notes::{self, Surroundings};
+use super::shape::{Align, Shapes, Text, side_class};
+use super::sides::Sides;
 use super::text::Font;
-use super::tidy_cut::field;
-use super::wires::Wire;
 use crate::numbers::{px, translate};
-use netsplit_engine::moment::CutStroke;
-use netsplit_sim::{Axis, CardId, Cut, CutId, NodeId, NodeSet, SideNote};
+use netsplit_engine::moment::Moment;
+use netsplit_sim::{CardId, Cut, CutId, DeliveryStatus, Health, LossReason, NodeId, Picture, first_index_where};
 use netsplit_text::t;
 
 const BUTTON_HEIGHT: f64 = 24.0;
+/// The distance from one corner of the tear to the next, and how far each stands out, in px.
+const TOOTH: (f64, f64) = (14.0, 4.0);
+/// The radius of the cross at which a sender's messages end, and of a one-way cut's sign, in px.
+const CROSS_RADIUS: f64 = 8.0;
+const SIGN_RADIUS: f64 = 13.0;
+const CROSS: &str = "M-3 -3L3 3M3 -3L-3 3";
+/// An arrow that is struck out, as on a road sign.
+const ONE_WAY: &str = "M-8 0H9M5.5 -3.5L9 0L5.5 3.5M-9 -9L9 9";
+/// How far along the gutter a sender's line can shift to get past what is in its way, in px.
+const STUB_SHIFTS: [f64; 9] = [0.0, 28.0, -28.0, 64.0, -64.0, 110.0, -110.0, 170.0, -170.0];
+/// A sender keeps its cross while one of this many latest messages is a blocked one of its own.
+const RECENT_MESSAGES: usize = 60;
 
 /// Everything that the drawing of the cuts depends on, apart from the layout.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct CutsRequest {
-    pub cuts: Vec<Cut>,
-    pub nodes: usize,
-    pub strokes: Vec<CutStroke>,
-    pub notes: Vec<SideNote>,
-    /// The nodes that have crashed.
-    pub down: NodeSet,
-    /// The width of each group's label, in px.
-    pub label_widths: Vec<f64>,
+    cuts: Vec<Cut>,
+    sides: Sides,
+    /// Indexed like the sides.
+    headings: Vec<Heading>,
+    /// For each card, the node whose side it is on.
+    hosts: Vec<NodeId>,
+    nodes: usize,
+}
+
+impl CutsRequest {
+    /// `hidden` are the nodes that a lesson hides.
+    pub fn new(moment: &Moment, picture: &Picture, hidden: &[NodeId]) -> Self {
+        if moment.frame.cuts.is_empty() {
+            return CutsRequest::default();
+        }
+        let sides = Sides::of(moment, picture, hidden);
+        CutsRequest {
+            cuts: moment.frame.cuts.clone(),
+            headings: Heading::all(moment, picture, &sides),
+            sides,
+            hosts: (0..).map(NodeId).zip(&picture.cards).map(|(own, card)| card.host.unwrap_or(own)).collect(),
+            nodes: moment.frame.nodes.len(),
+        }
+    }
 }
 
 /// The cuts as they are drawn.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cuts {
     pub lines: Vec<CutLine>,
-    /// The tints and the sides' notes. They lie beneath the cards.
+    /// The islands, their headings and the tears. They lie beneath everything else.
     pub shapes: Shapes,
+    /// The sides' marks on cards that can't move. They lie above the cards.
+    pub marks: Shapes,
     /// The place of each cut's button, in the order of `lines`.
     pub buttons: Vec<Rect>,
-    /// The places of the sides' notes.
-    pub notes: Vec<Rect>,
-    /// The lanes, if they show the cuts themselves.
-    history: Option<Rect>,
-    /// For each card, the node whose side it is on.
+    /// For each node, the index of its island in the layout.
+    islands: Vec<Option<usize>>,
+    /// For each node, its ways to the gutter before its island and to the one after it.
+    stubs: Vec<[Option<Route>; 2]>,
     hosts: Vec<NodeId>,
     selected: Option<CutId>,
 }
 
 impl Cuts {
     pub fn new(request: &CutsRequest, layout: &Layout, selected: Option<CutId>) -> Self {
-        if request.cuts.is_empty() {
+        let CutsRequest { cuts, sides, headings, hosts, nodes } = request;
+        if cuts.is_empty() {
             return Cuts::default();
         }
-        let line = |cut| CutLine::new(cut, layout, request.nodes, &request.strokes);
-        let history = layout.lanes().filter(|_| Bands::of(layout, request.nodes).is_some());
-        let hosts = (0..layout.spots.len()).map(|card| host(card, layout, request.nodes)).collect();
+        let island = |node: usize| {
+            let side = sides.of_node(node.into())?;
+            layout.islands.iter().position(|island| island.side == side)
+        };
         let mut out = Cuts {
-            lines: request.cuts.iter().map(line).collect(),
-            history,
-            hosts,
+            lines: cuts.iter().map(|cut| CutLine::new(cut, sides, layout, *nodes)).collect(),
+            islands: (0..*nodes).map(island).collect(),
+            hosts: hosts.clone(),
             selected,
             ..Cuts::default()
         };
-        let labels = layout.groups.iter().zip(&request.label_widths).filter_map(|(group, width)| {
-            // Where lines flow downwards, a label might have stepped aside.
-            let width = if layout.flow == Some(Axis::Column) { 310.0 } else { width + 16.0 };
-            group.map(|group| Rect { height: 24.0, width: group.width.min(width), ..group })
-        });
-        let figures = layout.figures.iter().flatten().copied().filter(|figure| *figure != layout.ellipse);
-        let middle = Some(Rect::around(layout.ellipse.middle(), 150.0, 70.0))
-            .filter(|_| layout.figures.contains(&Some(layout.ellipse)));
-        let mut taken: Vec<Rect> =
-            layout.shown().map(|(_, spot)| spot.room).chain(labels).chain(figures).chain(middle).collect();
-        // Only the latest partition is tinted, because overlapping tints would be unreadable.
-        let latest = out.lines.iter().rev().find(|line| !line.single);
-        let mut tints = Shapes::default();
-        match latest {
-            Some(line) if request.notes.is_empty() => tint(&mut tints, line, layout),
-            Some(_) => side_notes::tint(&mut tints, &request.notes, &out.lines, layout, request.nodes),
-            None => {}
+        out.place_buttons(layout);
+        for island in &layout.islands {
+            headings[island.side].draw_island(&mut out.shapes, island);
         }
-        out.shapes.group(Vec::new(), tints);
-        let wires = Wire::all(layout);
-        for line in &out.lines {
-            let button = button(line, layout, &taken, &wires);
-            taken.push(button.widened(8.0));
-            out.buttons.push(button);
+        out.draw_strip(request, layout);
+        for (line, button) in out.lines.iter().zip(&out.buttons).filter(|(it, _)| it.form != CutForm::Borders) {
+            out.shapes.0.extend(seam(line, *button, &[], layout, selected).0);
         }
-        // Notes that all say the same would only repeat the status.
-        let are_alike =
-            request.notes.len() != 1 && request.notes.windows(2).all(|pair| pair[0].text == pair[1].text);
-        match &out.lines[..] {
-            [line] if line.single || line.cut.one_way => {}
-            [line] if are_alike => caption(&mut out.shapes, line, layout, &taken),
-            lines => {
-                let mut around = Surroundings { layout, lines, wires: &wires, down: &request.down, taken };
-                out.notes.extend(request.notes.iter().filter_map(|note| around.write(&mut out.shapes, note)));
-            }
-        }
+        out.stubs = (0..*nodes).map(|node| out.stubs_of(node.into(), layout)).collect();
         out
+    }
+
+    /// Puts each button at the far end of a gutter or of the strip, or else on the mark of a link.
+    fn place_buttons(&mut self, layout: &Layout) {
+        let size = Point::new(Font::SmallBold.width(button_text()) + SPACE, BUTTON_HEIGHT);
+        let strip = layout.strip.unwrap_or(Rect { height: BUTTON_HEIGHT, ..layout.bounds() });
+        let strip_line = [strip.at.x, strip.right()].map(|x| Point::new(x, strip.at.y + BUTTON_HEIGHT / 2.0));
+        for line in &self.lines {
+            let (start, end) = match (line.form, line.lines.last()) {
+                (CutForm::Links, tick) => {
+                    let middle = tick.map(|tick| point_at(tick, length(tick) / 2.0)).unwrap_or_default();
+                    self.buttons.push(Rect::around(middle, BUTTON_HEIGHT, BUTTON_HEIGHT));
+                    continue;
+                }
+                (CutForm::Gutters, Some(gutter)) => (gutter[0], gutter[1]),
+                _ => (strip_line[0], strip_line[1]),
+            };
+            let back = (start - end).unit();
+            let step = back * (size.dot(back).abs() + GAP);
+            let mut place = Rect::around(end + step * 0.5, size.x, size.y);
+            while place.overlaps_any(&self.buttons) {
+                place = place.moved(step);
+            }
+            self.buttons.push(place);
+        }
+    }
+
+    /// Draws the headings of sides that can't move apart. They share the strip by how much they have to say.
+    fn draw_strip(&mut self, request: &CutsRequest, layout: &Layout) {
+        let Some(strip) = layout.strip else { return };
+        let buttons = self.buttons.iter().filter(|button| button.overlaps(&strip));
+        let end = buttons.map(|button| button.at.x).fold(strip.right(), f64::min);
+        let wanted: f64 = request.headings.iter().map(Heading::width).sum();
+        let share = ((end - strip.at.x) / wanted).min(1.0);
+        let mut room = strip;
+        for (side, heading) in request.sides.all.iter().enumerate().zip(&request.headings) {
+            room.width = heading.width() * share;
+            heading.draw_in_strip((&mut self.shapes, &mut self.marks), side, room, layout);
+            room.at.x += room.width;
+        }
+    }
+
+    fn stubs_of(&self, node: NodeId, layout: &Layout) -> [Option<Route>; 2] {
+        let Some((own, spot)) = self.islands[node.index()].zip(layout.spot(node)) else { return [None; 2] };
+        let words = self.shapes.texts().into_iter().map(Text::bounds);
+        let taken: Vec<Rect> = words.chain(self.buttons.iter().map(|it| it.inflated(PADDING))).collect();
+        [own.checked_sub(1), Some(own + 1)].map(|other| {
+            let [start, end] = layout.islands[own].gutter_line(layout.islands.get(other?)?);
+            let way = (end - start).unit();
+            let stub = |shift: f64| {
+                let along = ((spot.middle() - start).dot(way) + shift).min(start.distance(end) - SPACE).max(SPACE);
+                let stop = start + way * along;
+                Route::Straight(spot.port.exit(spot.middle(), (stop - spot.middle()).unit()), stop)
+            };
+            let is_clear = |stub: &Route| {
+                let line = [stub.at(0.0), stub.at(1.0)];
+                stub.avoids_cards(layout, (node.into(), node.into())) && !taken.iter().any(|it| it.is_crossed_by(&line))
+            };
+            STUB_SHIFTS.into_iter().map(stub).find(is_clear).or(Some(stub(0.0)))
+        })
     }
 
     /// Returns whether a cut blocks the way from one card to another.
@@ -108,49 +171,60 @@ impl Cuts {
         ends.is_some_and(|(from, to)| self.lines.iter().any(|line| line.cut.blocks(*from, *to)))
     }
 
+    fn island_of(&self, card: CardId) -> Option<usize> {
+        *self.islands.get(self.hosts.get(card.index())?.index())?
+    }
+
+    /// Returns whether a gutter lies between two cards.
+    pub fn are_apart(&self, a: CardId, b: CardId) -> bool {
+        self.island_of(a).zip(self.island_of(b)).is_some_and(|(a, b)| a != b)
+    }
+
+    /// Returns the way from a card to the gutter, if that is where its messages to another card end.
+    pub fn stub(&self, from: NodeId, to: NodeId) -> Option<Route> {
+        let own = self.island_of(from.into())?;
+        let other = self.island_of(to.into())?;
+        let is_blocked = own != other && self.blocks(from.into(), to.into());
+        self.stubs.get(from.index()).filter(|_| is_blocked)?[usize::from(other > own)]
+    }
+
     /// Returns the fraction of a route between two nodes at which a cut stops it.
     pub fn stop(&self, from: NodeId, to: NodeId, route: &Route) -> Option<f64> {
         let blocking = self.lines.iter().filter(|line| line.cut.blocks(from, to));
         blocking.filter_map(|line| line.crossing(route)).reduce(f64::min)
     }
 
-    /// Draws the lines over the groups and figures in `backdrop`, sparing their words.
-    pub fn draw_lines(&self, backdrop: &mut Shapes) {
-        for line in &self.lines {
-            let mut gaps = gaps::for_text(backdrop);
-            let history = self.history.filter(|_| !line.single);
-            gaps.extend(history.map(|lanes| lanes.inflated(1.0)));
-            // A single link's zigzag is so short that a gap could swallow it.
-            gaps.retain(|_| !line.single);
-            // Where the lanes show the past, a one-way sign belongs at their present end.
-            let sign_at = if history.is_some() { 0.95 } else { 0.5 };
-            seam(backdrop, line, &gaps, sign_at, self.selected == Some(line.cut.id));
+    /// Draws the way to the gutter, and one cross, for each sender whose messages have lately ended there.
+    pub fn draw_stubs(&self, out: &mut Shapes, moment: &Moment) {
+        let messages = &moment.trace.messages;
+        let is_later = |nth| messages.get(nth).is_some_and(|it| it.sent_by > moment.when.events);
+        let end = if self.stubs.is_empty() { 0 } else { first_index_where(messages.len(), is_later) };
+        let start = end.saturating_sub(RECENT_MESSAGES.max(self.stubs.len() * self.stubs.len()));
+        let mut stubs: Vec<Route> = Vec::new();
+        for message in messages.iter_from(start).take(end - start) {
+            let is_lost = message.fate == DeliveryStatus::Lost(LossReason::Cut);
+            let is_running = moment.frame.nodes[message.name.from.index()].health != Health::Crashed;
+            if is_lost && is_running || message.ends as f64 >= moment.time_us {
+                stubs.extend(self.stub(message.name.from, message.name.to).filter(|it| !stubs.contains(it)));
+            }
+        }
+        for stub in stubs {
+            out.path(stub.path(), ("stub", ""));
+            out.circle(stub.at(1.0), CROSS_RADIUS, ("solid", "tone-bad"));
+            out.icon(CROSS, stub.at(1.0), 1.0, ("stub-cross", ""));
         }
     }
-}
 
-/// A card that isn't a node, such as a znode, belongs to the only node of its group. Any other stands for itself.
-fn host(card: usize, layout: &Layout, nodes: usize) -> NodeId {
-    let holds =
-        |group: &Rect, card: usize| layout.spots[card].is_shown && group.overlaps(&layout.spots[card].body);
-    let group = layout.groups.iter().flatten().find(|group| card >= nodes && holds(group, card));
-    let mut members = (0..nodes).filter(|node| group.is_some_and(|group| holds(group, *node)));
-    members.next().filter(|_| members.next().is_none()).unwrap_or(card).into()
-}
-
-fn tint(out: &mut Shapes, line: &CutLine, layout: &Layout) {
-    let Some((region, side)) = &line.region else {
-        for (side, cards) in line.sides.iter().enumerate() {
-            let mut patches = Shapes::default();
-            for card in cards {
-                patches.rect(card.inflated(9.0), 15.0, ("", ""));
-            }
-            out.group(vec![("class", format!("patches {}", side_class(side)))], patches);
+    /// Draws the straight borders over the figures in `backdrop`, sparing their words.
+    pub fn draw_borders(&self, backdrop: &mut Shapes, layout: &Layout) {
+        for (line, button) in self.lines.iter().zip(&self.buttons).filter(|(it, _)| it.form == CutForm::Borders) {
+            let mut gaps = gaps::for_text(backdrop);
+            // Lanes show the cut themselves, as a part of their history.
+            gaps.extend(layout.lanes().map(|lanes| lanes.inflated(1.0)));
+            gaps.extend(layout.strip.map(|strip| strip.inflated(PADDING)));
+            backdrop.0.extend(seam(line, *button, &gaps, layout, self.selected).0);
         }
-        return;
-    };
-    let field = field(layout);
-    tint_sides(out, &clipped(region, &field), *side, field);
+    }
 }
 
 /// Tints a region in the colour of one side, and the rest of the stage in that of the other.
@@ -162,109 +236,60 @@ pub fn tint_sides(out: &mut Shapes, region: &[Point], side: usize, stage: Rect) 
     out.group(vec![("fill-rule", "evenodd".to_owned())], both);
 }
 
-/// Draws a cut's lines, with a gap wherever they would strike through `words`.
-fn seam(out: &mut Shapes, line: &CutLine, words: &[Rect], sign_at: f64, is_selected: bool) {
+/// Draws a cut's lines, leaving out the `gaps`.
+fn seam(line: &CutLine, button: Rect, gaps: &[Rect], layout: &Layout, selected: Option<CutId>) -> Shapes {
+    let mut out = Shapes::default();
+    for link in &line.links {
+        out.path(link.path(), ("link is-cut", ""));
+    }
     let mut shapes = Shapes::default();
     for points in &line.lines {
-        let stroke = gaps::interrupted(points, words).unwrap_or_else(|| path(points, false));
+        let stroke = match line.form {
+            CutForm::Gutters => path(&tear(points[0], points[1]), false),
+            _ => gaps::interrupted(points, gaps).unwrap_or_else(|| path(points, false)),
+        };
         if !stroke.is_empty() {
             // A vertical line has no width, so tools that drive the page would regard the cut as invisible.
             shapes.path(stroke + "l.1 .1", ("", ""));
         }
     }
-    if let Some((at, way)) = one_way_arrow(line, sign_at) {
+    if shapes.0.is_empty() && line.form == CutForm::Borders {
+        // Without a line on the stage, the cut is a short tear behind its button.
+        let [start, end] = [-GAP, button.width].map(|x| Point::new(button.at.x + x, button.middle().y));
+        shapes.path(path(&tear(start, end), false), ("", ""));
+    }
+    if let Some((at, way)) = one_way_sign(line, layout) {
         let mut sign = Shapes::default();
-        sign.circle(Point::default(), 13.0, ("", ""));
-        // An arrow that is struck out, as on a road sign.
-        sign.path("M-8 0H9M5.5 -3.5L9 0L5.5 3.5M-9 -9L9 9".to_owned(), ("", ""));
-        let turn =
-            format!("{} rotate({})", translate(at.x, at.y), px(libm::atan2(way.y, way.x).to_degrees()));
-        shapes.group(vec![("class", "one-way".to_owned()), ("transform", turn)], sign);
+        sign.circle(Point::default(), SIGN_RADIUS, ("", ""));
+        sign.path(ONE_WAY.to_owned(), ("", ""));
+        let angle = px(libm::atan2(way.y, way.x).to_degrees());
+        let place = format!("{} rotate({angle})", translate(at.x, at.y));
+        shapes.group(vec![("class", "one-way".to_owned()), ("transform", place)], sign);
     }
-    let class = if is_selected { "seam chosen" } else { "seam" };
+    let class = if selected == Some(line.cut.id) { "seam chosen" } else { "seam" };
     out.group(vec![("class", class.to_owned()), ("data-cut", line.cut.id.to_string())], shapes);
+    out
 }
 
-/// Returns a point every `step` px along a line.
-fn along(points: &[Point], step: f64) -> Vec<Point> {
-    (0..=(length(points) / step) as u32).map(|nth| point_at(points, f64::from(nth) * step)).collect()
+/// Returns the corners of a zigzag from one point to another.
+fn tear(start: Point, end: Point) -> Vec<Point> {
+    let teeth = (start.distance(end) / TOOTH.0).max(1.0) as u32;
+    let aside = (end - start).unit().turned() * TOOTH.1;
+    let corner = |nth: u32| {
+        start.towards(end, f64::from(nth) / f64::from(teeth)) + aside * if nth.is_multiple_of(2) { 1.0 } else { -1.0 }
+    };
+    (0..=teeth).map(corner).collect()
 }
 
-/// Returns the position of a one-way cut's arrow, `share` of the way from the top left, and the blocked direction.
-fn one_way_arrow(line: &CutLine, share: f64) -> Option<(Point, Point)> {
+/// Returns the place of a one-way cut's sign, and the direction that is blocked.
+fn one_way_sign(line: &CutLine, layout: &Layout) -> Option<(Point, Point)> {
     let points = line.lines.first().filter(|_| line.cut.one_way)?;
-    let way = *points.last()? - points[0];
-    let share = if way.x + way.y < 0.0 { 1.0 - share } else { share };
-    let at = point_at(points, length(points) * share);
-    let first = line.sides.first()?.first()?.middle();
-    let across = way.unit().turned();
-    Some((at, if (at - first).dot(across) >= 0.0 { across } else { across * -1.0 }))
-}
-
-/// Places a cut's button on its line, clear of cards and messages, and near an end, preferably the bottom right one.
-fn button(line: &CutLine, layout: &Layout, taken: &[Rect], wires: &[Wire]) -> Rect {
-    if line.single {
-        let middle = line.lines.first().map(|tick| point_at(tick, length(tick) / 2.0));
-        return Rect::around(middle.unwrap_or_default(), BUTTON_HEIGHT, BUTTON_HEIGHT);
-    }
-    let width = Font::SmallBold.width(button_text()) + 18.0;
-    let place = |at: Point| Rect::around(at, width, BUTTON_HEIGHT).pushed_inside(layout.size, 6.0);
-    let steps = line.lines.iter().flat_map(|points| along(points, 8.0));
-    // A line can go on outside the stage, where a button would seem to belong to nothing.
-    let places: Vec<Rect> = steps.filter(|at| layout.bounds().distance_to(*at) < 1.0).map(place).collect();
-    // On a full stage, the button covers a label or a figure rather than a card.
-    let cards: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
-    let cost = |place: &Rect| {
-        let ends = line.lines.iter().flat_map(|points| [points.first(), points.last()]).flatten();
-        let to_end = ends.map(|end| place.middle().distance(*end)).fold(150.0, f64::min);
-        let crossed = wires.iter().filter(|wire| wire.runs_through(place.inflated(10.0))).count() as f64;
-        to_end + 100.0 * crossed
-            - 10.0 * place.gap_to_any(&cards).min(24.0)
-            - 0.03 * place.at.x
-            - 0.1 * place.at.y
-    };
-    let on_line = |taken: &[Rect]| {
-        cheapest(&places, |place| (!place.overlaps_any(taken)).then(|| cost(place))).copied()
-    };
-    let end = on_line(&[]).unwrap_or_default();
-    let off_line = |taken: &[Rect]| {
-        nearest_place((width, BUTTON_HEIGHT), end.middle(), &layout.bounds(), |place| {
-            !place.overlaps_any(taken)
-        })
-    };
-    let rooms: Vec<Rect> = layout.shown().map(|(_, spot)| spot.room).collect();
-    // The reader might switch on vector clocks, which hang below the cards.
-    let clocks = rooms.iter().map(|room| room.moved(Point::new(0.0, 16.0)).widened(16.0));
-    let roomy: Vec<Rect> = clocks.chain(taken.iter().copied()).collect();
-    // A figure that a cut runs through, such as a bus, is mostly empty.
-    let mut dense = taken.to_vec();
-    dense.retain(|area| !layout.figures.contains(&Some(*area)));
-    let best = [&roomy, taken, &dense].into_iter().find_map(on_line);
-    best.or_else(|| off_line(taken)).or_else(|| on_line(&cards)).or_else(|| off_line(&cards)).unwrap_or(end)
-}
-
-/// Says what the line is, near its top left end, beside it if there is room and otherwise on it.
-fn caption(out: &mut Shapes, line: &CutLine, layout: &Layout, taken: &[Rect]) {
-    let text = t!("network partition");
-    let points = || line.lines.iter().flatten().copied();
-    let Some(end) = points().min_by(|a, b| (a.x + a.y).total_cmp(&(b.x + b.y))) else { return };
-    let is_free = |place: &Rect| {
-        !place.overlaps_any(taken)
-            && !line.runs_through(place.inflated(3.0))
-            && line.runs_through(place.inflated(24.0))
-    };
-    let size = (Font::SmallBold.width(text), Font::SmallBold.height());
-    let on_line = || {
-        let steps = line.lines.iter().flat_map(|points| along(points, 4.0));
-        let steps = steps.flat_map(|at| [0.0, 6.0, -6.0].map(|down| at + Point::new(0.0, down)));
-        let mut places = steps.map(|at| Rect::around(at, size.0, size.1).pushed_inside(layout.size, 6.0));
-        let place = places.find(|place| !place.widened(4.0).overlaps_any(taken))?;
-        out.rect(place.widened(4.0), 6.0, ("blank", ""));
-        Some(place)
-    };
-    if let Some(place) = nearest_place(size, end, &layout.bounds().inflated(-6.0), is_free).or_else(on_line) {
-        out.text(text, (place.middle(), Align::Middle), Font::SmallBold, ("toned halo", "tone-bad"));
-    }
+    // Lanes show the past, so the sign belongs at their present end.
+    let along = if layout.lanes().is_some() { length(points) - 2.0 * SPACE } else { length(points) / 2.0 };
+    let at = point_at(points, along);
+    let sender = line.cut.sides.first()?.iter().find_map(|node| layout.spot(node))?.middle();
+    let across = (*points.last()? - points[0]).unit().turned();
+    Some((at, if (at - sender).dot(across) >= 0.0 { across } else { across * -1.0 }))
 }
 
 /// Returns the visible text of a cut's button.

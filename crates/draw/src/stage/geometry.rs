@@ -115,6 +115,10 @@ impl Rect {
         Rect::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
     }
 
+    pub fn size(&self) -> Point {
+        Point::new(self.width, self.height)
+    }
+
     pub fn middle(&self) -> Point {
         self.at + Point::new(self.width / 2.0, self.height / 2.0)
     }

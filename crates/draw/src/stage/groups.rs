@@ -8,8 +8,8 @@ use super::text::Font;
 use netsplit_sim::{Axis, Group, NodeId, NodeSet};
 
 pub fn draw(out: &mut Shapes, groups: &[Group], layout: &Layout) {
-    for (group, rect) in groups.iter().zip(&layout.groups) {
-        let Some(rect) = *rect else { continue };
+    for &(index, rect) in &layout.groups {
+        let Some(group) = groups.get(usize::from(index)) else { continue };
         let patches =
             group.members.as_ref().map_or_else(|| vec![rect], |members| patches(members, rect, layout));
         let mut shapes = Shapes::default();

@@ -4,6 +4,7 @@
 //! by [`Layout::scale`], which is never below 1.
 
 use super::geometry::{Point, Rect};
+use super::measures::HAIR;
 use netsplit_sim::{Axis, CardId, SortedMap};
 
 /// The padding of a group at its sides and bottom, and the height of its label, in px.
@@ -30,6 +31,15 @@ impl Detail {
     /// Returns whether the cards show the parts without which they make no sense.
     pub fn shows_subject(self) -> bool {
         self <= Detail::Line
+    }
+
+    /// Returns whether the cards are small for lack of room, and so stand close together.
+    pub fn is_cramped(self) -> bool {
+        self > Detail::Compact && self != Detail::Outline
+    }
+
+    pub fn shows_figures(self) -> bool {
+        self < Detail::Dot
     }
 }
 
@@ -73,6 +83,30 @@ impl Spot {
     }
 }
 
+/// The panel on which the cards of one side of a partition stand.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Island {
+    /// The index in [`Sides::all`](super::sides::Sides::all).
+    pub side: usize,
+    pub area: Rect,
+    /// The part of the area that is kept for the heading.
+    pub heading: Rect,
+}
+
+impl Island {
+    /// Returns the middle line of the gutter towards a neighbouring island, from its top or its left end.
+    pub fn gutter_line(&self, other: &Island) -> [Point; 2] {
+        let [near, _, far, _] = self.area.corners();
+        let [other_near, _, other_far, _] = other.area.corners();
+        let middle = near.max(other_near).towards(far.min(other_far), 0.5);
+        if (near.x - other_near.x).abs() > (near.y - other_near.y).abs() {
+            [near.y, far.y].map(|y| Point::new(middle.x, y))
+        } else {
+            [near.x, far.x].map(|x| Point::new(x, middle.y))
+        }
+    }
+}
+
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Layout {
     /// The size of the stage, in picture pixels.
@@ -82,10 +116,14 @@ pub struct Layout {
     pub detail: Detail,
     /// Indexed like the picture's cards.
     pub spots: Vec<Spot>,
-    /// Indexed like the picture's groups. `None` for those that the arrangement leaves out.
-    pub groups: Vec<Option<Rect>>,
-    /// Indexed like the picture's figures. `None` for those that the arrangement leaves out.
-    pub figures: Vec<Option<Rect>>,
+    /// The sides of the partition, from left to right or from top to bottom.
+    pub islands: Vec<Island>,
+    /// The room for the sides' headings, in a picture whose cards can't move to islands.
+    pub strip: Option<Rect>,
+    /// The groups on the stage, each with its index in the picture. A group can be on several islands.
+    pub groups: Vec<(u16, Rect)>,
+    /// The same for the figures.
+    pub figures: Vec<(u16, Rect)>,
     /// The index of the figure in which every node has a lane, if there is one.
     pub lane_figure: Option<usize>,
     /// The bounds of the ellipse through the middles of a ring's cards, if there is a ring.
@@ -108,7 +146,18 @@ impl Layout {
 
     /// Returns the area of the nodes' lanes, if the stage shows any.
     pub fn lanes(&self) -> Option<Rect> {
-        *self.figures.get(self.lane_figure?)?
+        self.figure(self.lane_figure?)
+    }
+
+    /// Returns the area of the figure with this index, if it is on the stage.
+    pub fn figure(&self, index: usize) -> Option<Rect> {
+        self.figures.iter().find(|(figure, _)| usize::from(*figure) == index).map(|(_, area)| *area)
+    }
+
+    /// Returns the area of the island on which a card stands.
+    pub fn island_of(&self, card: CardId) -> Option<Rect> {
+        let middle = self.spot(card)?.middle();
+        self.islands.iter().map(|island| island.area).find(|area| area.distance_to(middle) == 0.0)
     }
 
     pub fn bounds(&self) -> Rect {
@@ -128,7 +177,8 @@ impl Layout {
         let mut moved = self.clone();
         for (card, offset) in offsets {
             let Some(spot) = moved.spots.get_mut(*card) else { continue };
-            let room = spot.room.moved(*offset).pushed_inside(self.size, 2.0);
+            let bounds = self.island_of(CardId(*card as u16)).unwrap_or(self.bounds());
+            let room = spot.room.moved(*offset).pushed_into(&bounds, HAIR);
             *spot = spot.moved(room.at - spot.room.at);
         }
         moved
@@ -143,20 +193,23 @@ impl Layout {
             let start = from.spot(CardId(card as u16)).map_or(end, |old| old.middle() * from.scale);
             spot.moved(start.towards(end, share) * (1.0 / scale) - spot.middle())
         };
-        let rect = |old: Option<&Option<Rect>>, new: Rect| {
-            let start = old.copied().flatten().map_or(new.scaled(to.scale), |old| old.scaled(from.scale));
+        let rect = |old: Option<Rect>, new: Rect| {
+            let start = old.map_or(new.scaled(to.scale), |old| old.scaled(from.scale));
             start.towards(&new.scaled(to.scale), share).scaled(1.0 / scale)
         };
-        let rects = |old: &[Option<Rect>], new: &[Option<Rect>]| {
-            new.iter().enumerate().map(|(nth, new)| new.map(|new| rect(old.get(nth), new))).collect()
+        let rects = |old: &[(u16, Rect)], new: &[(u16, Rect)]| {
+            let earlier = |index: u16| old.iter().find(|(known, _)| *known == index).map(|(_, area)| *area);
+            new.iter().map(|(index, area)| (*index, rect(earlier(*index), *area))).collect()
         };
+        let island = |it: &Island| Island { area: rect(None, it.area), heading: rect(None, it.heading), ..*it };
         Layout {
             size: (to.size.0 * to.scale / scale, to.size.1 * to.scale / scale),
             scale,
             spots: to.spots.iter().enumerate().map(spot).collect(),
             groups: rects(&from.groups, &to.groups),
             figures: rects(&from.figures, &to.figures),
-            ellipse: rect(Some(&Some(from.ellipse)), to.ellipse),
+            islands: to.islands.iter().map(island).collect(),
+            ellipse: rect(Some(from.ellipse), to.ellipse),
             ..to.clone()
         }
     }

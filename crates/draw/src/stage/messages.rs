@@ -13,7 +13,7 @@ use super::route::Route;
 use super::shape::Text;
 use super::tokens::{self, MARK, Placer, Wanted};
 use super::{figures, links};
-use netsplit_sim::{CardId, Health, MessageRecord, Micros, NodeId, Payload, PayloadContent, Tone};
+use netsplit_sim::{Health, MessageRecord, Micros, NodeId, Payload, PayloadContent, Tone};
 
 /// How far a duplicate keeps to the right of its original, in px.
 const DUPLICATE_ASIDE: f64 = 9.0;
@@ -116,10 +116,7 @@ impl Stage<'_> {
         if let Some(stub) = self.cuts.stub(from, to) {
             return Some(stub);
         }
-        let ends = payload.and_then(|payload| payload.route).unwrap_or((from.into(), to.into()));
-        // If the arrangement leaves a card out, the message uses the node itself.
-        let shown = |card, node: NodeId| self.layout.spot(card).map_or(node.into(), |_| card);
-        let ends: (CardId, CardId) = (shown(ends.0, from), shown(ends.1, to));
+        let ends = links::ends(self.layout, self.cuts, payload, message.name);
         if let Some(y) = figures::bus_level(self.picture, self.layout) {
             return Route::along_bus(self.layout, ends, y);
         }

@@ -2,6 +2,7 @@
 
 use super::geometry::{Point, Rect, path};
 use super::layout::Layout;
+use super::measures::HAIR;
 use crate::numbers::{px, within};
 use netsplit_sim::{Axis, CardId};
 
@@ -36,7 +37,11 @@ impl Route {
         if layout.spots.len() > DETOURS_MAX {
             return Some(direct);
         }
-        let is_clear = |route: &Route| route.is_clear(layout, (from, to));
+        // A detour stays on its island, or a working link would seem to cross the gutter.
+        let island = layout.island_of(from).filter(|island| layout.island_of(to) == Some(*island));
+        let room = island.unwrap_or(layout.bounds()).inflated(-HAIR);
+        let is_inside = |route: &Route| route.points().iter().all(|point| room.distance_to(*point) == 0.0);
+        let is_clear = |route: &Route| route.avoids_cards(layout, (from, to)) && is_inside(route);
         Some([direct].into_iter().chain(detours(a, b)).find(is_clear).unwrap_or(direct))
     }
 
@@ -52,14 +57,28 @@ impl Route {
         [within(y, card.at.y, card.bottom()), y].map(|y| Point::new(card.middle().x, y))
     }
 
-    /// Returns whether the route stays on the stage and passes no card but those at its ends.
-    pub fn is_clear(&self, layout: &Layout, ends: (CardId, CardId)) -> bool {
+    /// Returns whether the route passes no card but those at its ends.
+    pub fn avoids_cards(&self, layout: &Layout, ends: (CardId, CardId)) -> bool {
+        let points = self.points();
+        let bounds = bounds_of(&points);
         let others = layout.shown().filter(|(card, _)| *card != ends.0 && *card != ends.1);
-        let is_free = |point: Point| {
-            layout.bounds().inflated(-3.0).distance_to(point) == 0.0
-                && others.clone().all(|(_, spot)| spot.port.distance_to(point) > 3.0)
-        };
-        (1..2 * PIECES).all(|nth| is_free(self.at(f64::from(nth) / f64::from(2 * PIECES))))
+        let mut near = others.map(|(_, spot)| spot.port.inflated(HAIR)).filter(|port| port.overlaps(&bounds));
+        !near.any(|port| port.is_crossed_by(&points))
+    }
+
+    /// Returns a polyline that follows the route.
+    fn points(&self) -> Vec<Point> {
+        match self {
+            Route::Straight(a, b) => vec![*a, *b],
+            Route::Corners(points) => points.to_vec(),
+            Route::Curve(_) => Route::shares().map(|share| self.at(share)).collect(),
+        }
+    }
+
+    /// Returns the unit vector along the route, at a fraction of the way.
+    pub fn direction_at(&self, share: f64) -> Point {
+        let step = 1.0 / f64::from(PIECES);
+        (self.at((share + step).min(1.0)) - self.at((share - step).max(0.0))).unit()
     }
 
     #[must_use]
@@ -114,6 +133,10 @@ impl Route {
             }
         }
     }
+}
+
+fn bounds_of(points: &[Point]) -> Rect {
+    points.iter().map(|at| Rect::around(*at, HAIR, HAIR)).reduce(Rect::union).unwrap_or_default()
 }
 
 fn straight(a: Rect, b: Rect) -> Route {

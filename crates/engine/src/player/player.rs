@@ -8,14 +8,13 @@ use super::steps::{self, StepSize};
 use super::tick::Tick;
 use super::timeline::{Arrival, Branch, CatchUpProgress, Checkpoint, Setup, SkipOutcome, Stretch, Timeline};
 use crate::lab::{Lab, RejectedInput};
-use crate::moment::{CutStroke, Moment, NodeNames};
+use crate::moment::{Moment, NodeNames};
 use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
 use netsplit_sim::{Frame, Input, Micros, SettingError, Sim, Status, StoryRecord, TimedInput, Trace, When};
 use std::rc::Rc;
 
 /// How much of a recording is played before its key moment, in seconds of playback.
 const LEAD_IN_SECONDS: f64 = 8.0;
-const STROKES_MAX: usize = 8;
 /// After this many waits for a module's process, the reader would notice that playback stands still.
 const NOTICEABLE_WAITS: u32 = 20;
 
@@ -35,8 +34,6 @@ pub struct Player {
     pub pace: Pace,
     pub narrator: Narrator,
     sequel: Option<Sequel>,
-    /// The lines along which the reader has cut the network, newest first.
-    cut_strokes: Vec<CutStroke>,
     /// The change counter of the player that this one has replaced.
     earlier_changes: u64,
 }
@@ -94,7 +91,6 @@ impl Player {
             pace: Pace::new(),
             narrator: Narrator::default(),
             sequel: None,
-            cut_strokes: Vec::new(),
             earlier_changes: 0,
         }
     }
@@ -168,7 +164,6 @@ impl Player {
             inputs: &branch.inputs,
             script: &branch.script,
             names: self.names(),
-            cut_strokes: &self.cut_strokes,
             is_playing,
             speed: if is_playing { self.pace.speed() } else { 0.0 },
             is_catching_up: timeline.is_catching_up(),
@@ -177,13 +172,6 @@ impl Player {
             on_stage: Box::new(|| nodes_on_stage(timeline)),
             status: Box::new(|| self.status()),
         }
-    }
-
-    /// Remembers the line of a cut that the reader has drawn. Only the cut's sides are part of the run, so a
-    /// link to it shows a tidy line instead.
-    pub fn remember_cut_stroke(&mut self, stroke: CutStroke) {
-        self.cut_strokes.truncate(STROKES_MAX - 1);
-        self.cut_strokes.insert(0, stroke);
     }
 
     pub fn names(&self) -> NodeNames<'_> {

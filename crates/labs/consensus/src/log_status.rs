@@ -201,7 +201,7 @@ fn side_note<P: LogStatus>(world: &LiveContext<P>, observation: &Observation, no
         _ if P::needs_simple_majority(world) => t!("{count} of {all}: can't commit", count, all),
         _ => t!("{count} of {all}: no majority", count, all),
     };
-    SideNote { nodes, text, is_working, has_count: count > 0 }
+    SideNote { nodes, text, is_working }
 }
 
 fn evidence<P: LogStatus>(world: &LiveContext<P>, observation: &Observation) -> String {

@@ -106,18 +106,10 @@ pub struct SideNote {
     /// A few words, such as `2 of 5: can't commit`.
     pub text: String,
     pub is_working: bool,
-    /// Whether the text counts the side's nodes or gives their share. It then can't be mistaken for a note about the
-    /// nearest card, and needs no heading.
-    pub has_count: bool,
 }
 
 impl SideNote {
     pub fn new(nodes: NodeSet, is_working: bool, text: impl Into<String>) -> Self {
-        SideNote { nodes, text: text.into(), is_working, has_count: false }
-    }
-
-    /// Creates a note that [has a count](SideNote::has_count).
-    pub fn counting(nodes: NodeSet, is_working: bool, text: impl Into<String>) -> Self {
-        SideNote { has_count: true, ..SideNote::new(nodes, is_working, text) }
+        SideNote { nodes, text: text.into(), is_working }
     }
 }

@@ -27,6 +27,13 @@ pub enum Axis {
     Column,
 }
 
+impl Axis {
+    #[must_use]
+    pub fn other(self) -> Axis {
+        if self == Axis::Row { Axis::Column } else { Axis::Row }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Spacing {
     /// Wide enough for messages to travel through, and wider if there is room.

@@ -1,5 +1,4 @@
-//! Animates the camera, zooming out when a lesson adds nodes to the stage and zooming in when a lesson
-//! removes them.
+//! Lets the cards glide to their new places, when the network splits or heals and when a lesson adds or removes nodes.
 
 use crate::platform::{self, FrameLoop};
 use netsplit_draw::stage::layout::Layout;
@@ -7,7 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The duration of the animation, in ms.
-const MOVES: f64 = 600.0;
+const MOVES: f64 = 420.0;
 
 /// The state of the layout animation.
 #[derive(Default)]

@@ -311,9 +311,6 @@ impl PointerContext {
             }
             return;
         };
-        let (width, height) = self.layout.size;
-        let fractions = stroke.points().iter().map(|point| (point.x / width, point.y / height));
-        self.player.get_mut().remember_cut_stroke(fractions.collect());
         self.dispatch.emit(match division.cut() {
             Ok(cut) => Msg::Act(cut),
             Err(why) => Msg::ShowError(why.to_owned()),

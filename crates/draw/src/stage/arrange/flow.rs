@@ -1,126 +1,227 @@
-//! Measures blocks and places them: each gets the least that it needs, and a share of what is left.
+//! Measures trees and places them: each gets the least that it needs, and a share of what is left.
 
 use super::LayoutRequest;
 use super::ring::{Ring, RingShape};
-use crate::stage::geometry::{Point, Rect};
-use crate::stage::layout::{Detail, Extent, GROUP_PADDING, Layout};
-use netsplit_sim::{Axis, Block, CardId, RingPlaces, Spacing};
+use super::tree::Tree;
+use crate::stage::geometry::{Point, Rect, cheapest};
+use crate::stage::layout::{Detail, Extent, GROUP_PADDING, Island, Layout};
+use crate::stage::measures::{PADDING, SPACE};
+use netsplit_sim::{Axis, CardId, RingPlaces, Spacing};
 
-/// The choices that make one layout of an arrangement.
+/// The room that a picture leaves around itself when it spreads out, for labels, in px.
+const RESERVE: f64 = 72.0;
+/// The most that spare room adds to an open gap and to a tight one, in px.
+const EXTRA_GAP: (f64, f64) = (90.0, 56.0);
+/// How much larger than it has to be a group can get, in px.
+const GROUP_AIR: Point = Point::new(8.0, 4.0);
+/// The widest that a card without a log gets, as a factor on its preferred width.
+const WIDEN_MAX: f64 = 1.3;
+/// The least distance between an island's edge and its cards, in px.
+const SHORE: f64 = 6.0;
+/// The height of an island's heading with one line and with two, in px.
+const HEADING: (f64, f64) = (22.0, 36.0);
+/// The least width of an island that stands beside another, and the width below which its heading takes two
+/// lines, in px.
+const ISLAND_WIDTH: (f64, f64) = (116.0, 250.0);
+/// The share of the spare room that goes to the gutters, and to the margins inside an island.
+const SPARE_SHARE: f64 = 0.15;
+
+/// The choices that apply to all cards of a layout.
 #[derive(Clone, Copy, Debug)]
 pub struct Options {
     pub detail: Detail,
-    pub ring: RingShape,
     /// The factor on each card's preferred width.
     pub widen: f64,
+}
+
+#[derive(Clone, Copy)]
+pub struct Flow<'a> {
+    pub request: &'a LayoutRequest,
+    pub options: Options,
+    /// The layout without the partition, if this is one with islands.
+    pub home: Option<&'a Layout>,
     /// The width and height that the usual gaps would leave unused, in px.
     pub slack: Point,
 }
 
-pub struct Flow<'a> {
-    pub request: &'a LayoutRequest,
-    pub options: Options,
+/// Swaps a point's coordinates for a column, so that `x` always runs along the line.
+pub fn along(axis: Axis, point: Point) -> Point {
+    if axis == Axis::Row { point } else { Point::new(point.y, point.x) }
 }
 
-/// Swaps a point's coordinates for a column, so that `x` always runs along the line.
-fn along(axis: Axis, point: Point) -> Point {
-    if axis == Axis::Row { point } else { Point::new(point.y, point.x) }
+/// Returns the part of `rect` that begins at `start` along the axis, and has this length.
+fn slice(rect: Rect, axis: Axis, start: f64, length: f64) -> Rect {
+    let corner = along(axis, Point::new(start, along(axis, rect.at).y));
+    let size = along(axis, Point::new(length, along(axis, rect.size()).y));
+    Rect::new(corner.x, corner.y, size.x, size.y)
+}
+
+/// Returns the least and the greatest width of the gutter between two islands. An upright one holds a word.
+pub fn gutter(axis: Axis) -> (f64, f64) {
+    match axis {
+        Axis::Row => (36.0, 56.0),
+        Axis::Column => (24.0, 36.0),
+    }
+}
+
+fn heading_height(contents: Point, axis: Axis) -> f64 {
+    if axis == Axis::Row && contents.x < ISLAND_WIDTH.1 { HEADING.1 } else { HEADING.0 }
+}
+
+/// Returns the least size of an island whose contents have this size.
+pub fn island_size(contents: Point, axis: Axis) -> Point {
+    let width = (contents.x + 2.0 * SHORE).max(ISLAND_WIDTH.0);
+    Point::new(width, contents.y + heading_height(contents, axis) + SHORE)
 }
 
 impl Flow<'_> {
     fn card_size(&self, card: CardId) -> Point {
-        self.request.cards[card.index()].room(self.options.detail, self.options.widen)
+        self.request.cards[card.index()].room(self.options.detail, self.widen(card))
     }
 
-    /// Returns the smallest and the largest gap between the blocks of a line.
-    fn gap(&self, axis: Axis, spacing: Spacing, blocks: &[Block]) -> (f64, f64) {
+    fn widen(&self, card: CardId) -> f64 {
+        let widen = self.options.widen;
+        if self.request.cards[card.index()].has_log() { widen } else { widen.min(WIDEN_MAX) }
+    }
+
+    /// Returns the smallest and the largest gap between the trees of a line.
+    fn gap(&self, axis: Axis, spacing: Spacing, trees: &[Tree]) -> (f64, f64) {
         let (least, most) = self.usual_gap(axis, spacing);
         // A caption or an axis stays with what it describes.
         let extra = match spacing {
-            Spacing::Open => 90.0,
-            Spacing::Tight if blocks.iter().any(|block| matches!(block, Block::Figure(_))) => 0.0,
-            Spacing::Tight => 56.0,
+            Spacing::Open => EXTRA_GAP.0,
+            Spacing::Tight if trees.iter().any(|tree| matches!(tree, Tree::Figure(_))) => 0.0,
+            Spacing::Tight => EXTRA_GAP.1,
         };
-        (least, most + (along(axis, self.options.slack).x / blocks.len() as f64).min(extra))
+        (least, most + (along(axis, self.slack).x / trees.len() as f64).min(extra))
     }
 
     fn usual_gap(&self, axis: Axis, spacing: Spacing) -> (f64, f64) {
         match (spacing, axis) {
-            (Spacing::Tight, _) if self.options.detail > Detail::Compact => (5.0, 16.0),
+            (Spacing::Tight, Axis::Column) if self.options.detail == Detail::Line => (3.0, 16.0),
+            (Spacing::Tight, _) if self.options.detail.is_cramped() => (5.0, 16.0),
             (Spacing::Tight, Axis::Row) => (8.0, 22.0),
             (Spacing::Tight, Axis::Column) => (8.0, 18.0),
-            (Spacing::Open, _) if self.options.detail > Detail::Compact => (12.0, 120.0),
+            (Spacing::Open, _) if self.options.detail.is_cramped() => (12.0, 120.0),
             (Spacing::Open, Axis::Row) => (26.0, 170.0),
             (Spacing::Open, Axis::Column) => (30.0, 84.0),
         }
     }
 
-    fn ring(&self, cards: &[CardId], places: &RingPlaces) -> Ring {
+    fn ring(&self, cards: &[CardId], places: &RingPlaces, shape: RingShape) -> Ring {
         let sizes = cards.iter().map(|card| self.card_size(*card));
-        let Options { ring, detail, .. } = self.options;
-        Ring::new(sizes.fold(Point::default(), Point::max), cards.len(), places, ring, detail)
+        Ring::new(sizes.fold(Point::default(), Point::max), cards.len(), places, shape, self.options.detail)
     }
 
-    pub fn extent(&self, block: &Block) -> Extent {
-        match block {
-            Block::Card(card) => Extent { min: self.card_size(*card), max: self.card_size(*card) },
-            Block::Figure(figure) => self.request.figures[usize::from(*figure)],
-            Block::Ring { cards, places, .. } => self.ring(cards, places).extent(),
-            Block::Group(_, inner) => {
+    pub fn extent(&self, tree: &Tree) -> Extent {
+        match tree {
+            Tree::Card(card) => Extent { min: self.card_size(*card), max: self.card_size(*card) },
+            Tree::Space(size) => Extent { min: *size, max: *size },
+            Tree::Figure(figure) => {
+                self.request.figures[usize::from(*figure)].extents[usize::from(self.request.is_presenting)]
+            }
+            Tree::Ring { cards, places, shape, .. } => self.ring(cards, places, *shape).extent(),
+            Tree::Group(_, inner) => {
                 let inner = self.extent(inner);
                 let (side, top) = GROUP_PADDING;
                 let padding = Point::new(2.0 * side, top + side);
-                Extent { min: inner.min + padding, max: inner.max + padding + Point::new(8.0, 4.0) }
+                Extent { min: inner.min + padding, max: inner.max + padding + GROUP_AIR }
             }
-            Block::Line(axis, spacing, blocks) => {
-                let extents: Vec<Extent> = blocks.iter().map(|block| self.extent(block)).collect();
-                let total = |gap: f64, pick: fn(&Extent) -> Point| {
-                    let sizes = extents.iter().map(|extent| along(*axis, pick(extent)));
-                    let sum = |sum: Point, size: Point| Point::new(sum.x + gap + size.x, sum.y.max(size.y));
-                    along(*axis, sizes.fold(Point::new(-gap, 0.0), sum))
-                };
-                let gap = self.gap(*axis, *spacing, blocks);
-                Extent { min: total(gap.0, |extent| extent.min), max: total(gap.1, |extent| extent.max) }
+            Tree::Line(axis, spacing, trees) => {
+                let extents: Vec<Extent> = trees.iter().map(|tree| self.extent(tree)).collect();
+                in_line(&extents, *axis, self.gap(*axis, *spacing, trees))
+            }
+            Tree::Islands(axis, islands) => {
+                let extents: Vec<Extent> = islands.iter().map(|(_, it)| self.island_extent(it, *axis)).collect();
+                // Islands reach the edges of the stage.
+                let (width, height) = self.request.viewport.size;
+                let Extent { min, .. } = in_line(&extents, *axis, gutter(*axis));
+                Extent { min, max: min.max(Point::new(width, height)) }
             }
         }
     }
 
-    /// Places a block in the middle of `room`, as large as it can be.
-    pub fn place(&self, block: &Block, room: Rect, out: &mut Layout) {
-        let extent = self.extent(block);
-        let size = Point::new(room.width, room.height).min(extent.max).max(extent.min);
+    fn island_extent(&self, contents: &Tree, axis: Axis) -> Extent {
+        let Extent { min, max } = self.extent(contents);
+        let size = island_size(min, axis);
+        Extent { min: size, max: size + (max - min) + Point::new(RESERVE, RESERVE) }
+    }
+
+    /// Spreads a tree out over `room`.
+    pub fn fill(&self, tree: &Tree, room: Rect, out: &mut Layout) {
+        let usual = Flow { slack: Point::default(), ..*self }.extent(tree).max;
+        let slack = (room.size() - Point::new(RESERVE, RESERVE) - usual).max(Point::default());
+        Flow { slack, ..*self }.place(tree, room, out);
+    }
+
+    /// Places a tree in the middle of `room`, as large as it can be.
+    fn place(&self, tree: &Tree, room: Rect, out: &mut Layout) {
+        let extent = self.extent(tree);
+        let size = room.size().min(extent.max).max(extent.min);
         let rect = Rect::around(room.middle(), size.x, size.y);
-        match block {
-            Block::Card(card) => self.place_card(*card, rect.middle(), out),
-            Block::Figure(figure) => out.figures[usize::from(*figure)] = Some(rect),
-            Block::Group(group, inner) => self.place_group(*group, inner, rect, out),
-            Block::Line(axis, spacing, blocks) => {
-                self.place_line((*axis, *spacing), blocks, extent, rect, out);
-            }
-            Block::Ring { cards, places, figure } => {
-                let (ellipse, middles) = self.ring(cards, places).place(rect);
-                for (card, middle) in cards.iter().zip(middles) {
+        match tree {
+            Tree::Card(card) => self.place_card(*card, rect.middle(), out),
+            Tree::Space(_) => {}
+            Tree::Figure(figure) => out.figures.push((*figure, rect)),
+            Tree::Group(group, inner) => self.place_group(*group, inner, rect, out),
+            Tree::Line(axis, spacing, trees) => self.place_line((*axis, *spacing), trees, extent, rect, out),
+            Tree::Islands(axis, islands) => self.place_islands(*axis, islands, extent, rect, out),
+            Tree::Ring { cards, places, shape, figure } => {
+                let (ellipse, middles) = self.ring(cards, places, *shape).place(rect);
+                let turn = self.least_turn(cards, &middles);
+                for (card, middle) in cards.iter().cycle().skip(turn).zip(middles) {
                     self.place_card(*card, middle, out);
                 }
                 out.ellipse = ellipse;
                 out.ring.clone_from(cards);
-                if let Some(figure) = figure.and_then(|figure| out.figures.get_mut(usize::from(figure))) {
-                    *figure = Some(ellipse);
-                }
+                out.figures.extend(figure.map(|figure| (figure, ellipse)));
             }
         }
     }
 
-    fn place_card(&self, card: CardId, middle: Point, out: &mut Layout) {
-        let Options { detail, widen, .. } = self.options;
-        out.spots[card.index()] = self.request.cards[card.index()].spot(middle, detail, widen);
+    /// Returns by how many places a ring has to turn for its cards to be nearest to where they were.
+    fn least_turn(&self, cards: &[CardId], places: &[Point]) -> usize {
+        let Some(home) = self.home else { return 0 };
+        let travel = |turn: &usize| {
+            let pairs = cards.iter().cycle().skip(*turn).zip(places);
+            let ways = pairs.filter_map(|(card, place)| Some(home.spot(*card)?.room.middle() - *place));
+            Some(ways.map(|way| way.dot(way)).sum())
+        };
+        cheapest(0..cards.len(), travel).unwrap_or(0)
     }
 
-    fn place_group(&self, group: u16, inner: &Block, rect: Rect, out: &mut Layout) {
-        let (side, top) = GROUP_PADDING;
-        if let Some(group) = out.groups.get_mut(usize::from(group)) {
-            *group = Some(rect);
+    fn place_islands(&self, axis: Axis, islands: &[(usize, Tree)], whole: Extent, rect: Rect, out: &mut Layout) {
+        let extents: Vec<Extent> = islands.iter().map(|(_, tree)| self.island_extent(tree, axis)).collect();
+        let gutters = islands.len().saturating_sub(1).max(1) as f64;
+        let (narrowest, widest) = gutter(axis);
+        let spare = along(axis, rect.size() - whole.min).x;
+        let widening = (spare * SPARE_SHARE / gutters).min(widest - narrowest);
+        let appetite = |extent: &Extent| along(axis, extent.max - extent.min).x;
+        let share = (spare - widening * gutters) / extents.iter().map(appetite).sum::<f64>();
+
+        let mut start = along(axis, rect.at).x;
+        for ((side, contents), extent) in islands.iter().zip(&extents) {
+            let length = along(axis, extent.min).x + appetite(extent) * share;
+            let area = slice(rect, axis, start, length);
+            let least = self.extent(contents).min;
+            let heading = Rect { height: heading_height(least, axis), ..area };
+            let below = Rect::new(area.at.x, heading.bottom(), area.width, area.height - heading.height - SHORE);
+            let margin = ((area.size() - extent.min) * SPARE_SHARE).min(Point::new(SPACE, PADDING));
+            let inside = Rect::around(below.middle(), below.width, below.height - 2.0 * margin.y);
+            self.fill(contents, inside.widened(-SHORE - margin.x), out);
+            out.islands.push(Island { side: *side, area, heading });
+            start += length + narrowest + widening;
         }
+    }
+
+    fn place_card(&self, card: CardId, middle: Point, out: &mut Layout) {
+        let size = &self.request.cards[card.index()];
+        out.spots[card.index()] = size.spot(middle, self.options.detail, self.widen(card));
+    }
+
+    fn place_group(&self, group: u16, inner: &Tree, rect: Rect, out: &mut Layout) {
+        let (side, top) = GROUP_PADDING;
+        out.groups.push((group, rect));
         let inside =
             Rect::new(rect.at.x + side, rect.at.y + top, rect.width - 2.0 * side, rect.height - top - side);
         self.place(inner, inside, out);
@@ -129,31 +230,38 @@ impl Flow<'_> {
     fn place_line(
         &self,
         (axis, spacing): (Axis, Spacing),
-        blocks: &[Block],
+        trees: &[Tree],
         whole: Extent,
         rect: Rect,
         out: &mut Layout,
     ) {
-        let size = along(axis, Point::new(rect.width, rect.height));
         let least = along(axis, whole.min).x;
         let most = along(axis, whole.max).x;
-        // Every block and every gap gets the same share of the extra room that it could use.
-        let share = (size.x - least) / (most - least).max(1e-9);
+        // Every tree and every gap gets the same share of the extra room that it could use.
+        let share = (along(axis, rect.size()).x - least) / (most - least).max(f64::EPSILON);
         let between = |(min, max): (f64, f64)| min + (max - min) * share;
-        let mut at = along(axis, rect.at);
-        for block in blocks {
-            let extent = self.extent(block);
+        let mut start = along(axis, rect.at).x;
+        for tree in trees {
+            let extent = self.extent(tree);
             let length = between((along(axis, extent.min).x, along(axis, extent.max).x));
-            let corner = along(axis, at);
-            let size = along(axis, Point::new(length, size.y));
-            let room = Rect::new(corner.x, corner.y, size.x, size.y);
-            match block {
+            let room = slice(rect, axis, start, length);
+            match tree {
                 // Neighbouring groups and figures look tidier if they are equally large across the line.
-                Block::Group(group, inner) => self.place_group(*group, inner, room, out),
-                Block::Figure(figure) => out.figures[usize::from(*figure)] = Some(room),
-                _ => self.place(block, room, out),
+                Tree::Group(group, inner) => self.place_group(*group, inner, room, out),
+                Tree::Figure(figure) => out.figures.push((*figure, room)),
+                _ => self.place(tree, room, out),
             }
-            at.x += length + between(self.gap(axis, spacing, blocks));
+            start += length + between(self.gap(axis, spacing, trees));
         }
     }
+}
+
+/// Returns the extent of a line, given the least and the greatest gap between its parts.
+fn in_line(extents: &[Extent], axis: Axis, gap: (f64, f64)) -> Extent {
+    let total = |gap: f64, pick: fn(&Extent) -> Point| {
+        let sizes = extents.iter().map(|extent| along(axis, pick(extent)));
+        let sum = |sum: Point, size: Point| Point::new(sum.x + gap + size.x, sum.y.max(size.y));
+        along(axis, sizes.fold(Point::new(-gap, 0.0), sum))
+    };
+    Extent { min: total(gap.0, |extent| extent.min), max: total(gap.1, |extent| extent.max) }
 }

@@ -1,16 +1,21 @@
 //! The layout engine: finds the arrangement, level of detail and scale at which a picture best fills a stage.
 //!
 //! A flexbox library such as `taffy` would replace only the thirty lines in `flow.rs` that share out the room
-//! along a line. Rings, wrapping by choice and the search for the level of detail would remain.
+//! along a line. Rings, islands, wrapping by choice and the search for the level of detail would remain.
 
 mod flow;
+mod islands;
 mod ring;
 mod search;
+mod tree;
 
 use super::card::CardSize;
 use super::figures;
 use super::layout::Extent;
-use netsplit_sim::{Block, Figure, NodeId, Picture};
+use super::look::Highlights;
+use super::sides::Sides;
+use netsplit_engine::moment::Moment;
+use netsplit_sim::{Block, CardId, Figure, NodeId, Picture};
 
 /// The space in which a picture is drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -23,47 +28,117 @@ pub struct Viewport {
     pub big: bool,
 }
 
-/// Everything that a layout depends on. It doesn't change while a run plays, so it makes a good cache key.
+/// What becomes of a figure when the cards move to their islands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum FigureRole {
+    /// It belongs to neither side.
+    Chart,
+    /// Each island gets its own.
+    Repeated,
+    /// It takes no room, and follows the cards.
+    BetweenCards,
+    /// It only makes sense while all cards are together.
+    Dropped,
+    /// The cards' places are its meaning, so they don't move.
+    Fixed,
+}
+
+impl FigureRole {
+    fn of(figure: &Figure) -> Self {
+        match figure {
+            Figure::HashRing(_) | Figure::CausalOrder { .. } | Figure::Sequence(_) | Figure::History(_) => {
+                FigureRole::Fixed
+            }
+            Figure::LogAxis { .. } => FigureRole::Repeated,
+            Figure::Arrows(_) | Figure::Channels(_) => FigureRole::BetweenCards,
+            Figure::Band { .. } | Figure::Bus | Figure::Stairs { .. } => FigureRole::Dropped,
+            Figure::Note(note) if note.text.is_empty() => FigureRole::Dropped,
+            _ => FigureRole::Chart,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct FigureSize {
+    /// On a screen and in presenter mode.
+    extents: [Extent; 2],
+    is_log_axis: bool,
+}
+
+/// Everything that a layout depends on. It changes only with the settings and the partition, so it makes a good
+/// cache key.
 #[derive(Clone, Debug, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct LayoutRequest {
     viewport: Viewport,
     arrangements: Vec<Block>,
     cards: Vec<CardSize>,
-    figures: Vec<Extent>,
-    groups: usize,
+    figures: Vec<FigureSize>,
+    /// Indexed like the picture's groups.
+    are_groups_headings: Vec<bool>,
     has_curved_links: bool,
     /// The nodes that a lesson hides. They take no room.
     hidden: Vec<NodeId>,
     lane_figure: Option<usize>,
+    /// Whether the cards stay in their places during a partition.
+    is_fixed: bool,
     /// Whether large text matters more than detail.
     is_presenting: bool,
+    is_outline: bool,
+    /// The cards on each side of the partition. This and the following fields are empty without islands.
+    islands: Vec<Vec<CardId>>,
+    figure_roles: Vec<FigureRole>,
+    /// The number of cards that are nodes.
+    nodes: usize,
 }
 
 impl LayoutRequest {
+    /// Requests the layout of a picture without a partition.
     pub fn new(picture: &Picture, viewport: Viewport, hidden: &[NodeId]) -> Self {
+        let widths = [viewport.size.0, viewport.size.0 / search::PROJECTOR_SCALE];
+        let size = |figure| FigureSize {
+            extents: widths.map(|width| figures::extent(figure, width)),
+            is_log_axis: matches!(figure, Figure::LogAxis { .. }),
+        };
+        let has_lanes = |figure: &Figure| matches!(figure, Figure::CausalOrder { .. } | Figure::Sequence(_));
         LayoutRequest {
             viewport,
             arrangements: picture.arrangements.clone(),
-            cards: picture.cards.iter().map(CardSize::of).collect(),
-            figures: picture.figures.iter().map(|figure| figures::extent(figure, viewport.size.0)).collect(),
-            groups: picture.groups.len(),
+            cards: CardSize::all(&picture.cards),
+            figures: picture.figures.iter().map(size).collect(),
+            are_groups_headings: picture.groups.iter().map(|group| group.is_heading).collect(),
             has_curved_links: picture.has_curved_links,
             hidden: hidden.to_vec(),
-            lane_figure: picture
-                .figures
-                .iter()
-                .position(|figure| matches!(figure, Figure::CausalOrder { .. } | Figure::Sequence(_))),
+            lane_figure: picture.figures.iter().position(has_lanes),
+            is_fixed: picture.figures.iter().any(|figure| FigureRole::of(figure) == FigureRole::Fixed),
             is_presenting: false,
+            is_outline: false,
+            islands: Vec::new(),
+            figure_roles: Vec::new(),
+            nodes: 0,
         }
     }
 
-    /// Like [`LayoutRequest::new`], but gives up detail so that no text is smaller than 20 px.
-    pub fn for_presenter(picture: &Picture, viewport: Viewport, hidden: &[NodeId]) -> Self {
-        let extent = |figure| figures::extent(figure, viewport.size.0 / search::PROJECTOR_SCALE);
-        LayoutRequest {
-            figures: picture.figures.iter().map(extent).collect(),
-            is_presenting: true,
-            ..Self::new(picture, viewport, hidden)
+    /// Requests the layout of a run's picture, in which the sides of a partition are islands.
+    pub fn of(moment: &Moment, picture: &Picture, viewport: Viewport, light: &Highlights) -> Self {
+        let whole = LayoutRequest { is_outline: light.is_outline, ..Self::new(picture, viewport, &light.hidden) };
+        let sides = Sides::of(moment, picture, &light.hidden);
+        if whole.is_fixed || sides.all.is_empty() {
+            return whole;
         }
+        let mut islands = vec![Vec::new(); sides.all.len()];
+        for (id, card) in (0..).map(CardId).zip(&picture.cards) {
+            if let Some(side) = sides.of_node(card.host.unwrap_or(NodeId(id.0))) {
+                islands[side].push(id);
+            }
+        }
+        let figure_roles = picture.figures.iter().map(FigureRole::of).collect();
+        LayoutRequest { islands, figure_roles, nodes: moment.frame.nodes.len(), ..whole }
+    }
+
+    /// Gives up detail, but not the subject, so that words are 20 px high.
+    #[must_use]
+    pub fn for_presenter(self) -> Self {
+        LayoutRequest { is_presenting: true, ..self }
     }
 }

@@ -118,7 +118,8 @@ impl Ring {
         let is_airy = count == 3 && card.x < NARROW_CARD && detail == Detail::Full && !is_circle;
         let gap = match detail {
             _ if is_airy => Point::new(96.0, 50.0),
-            Detail::Full | Detail::Compact if !is_circle && card.x > SMALL_CARD => Point::new(26.0, 6.0),
+            Detail::Full | Detail::Compact | Detail::Outline if !is_circle && card.x > SMALL_CARD => Point::new(26.0, 6.0),
+            Detail::Line if !is_circle => Point::new(20.0, 4.0),
             Detail::Speck => Point::new(1.0, 1.0),
             _ => Point::new(5.0, 4.0),
         };

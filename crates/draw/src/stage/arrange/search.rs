@@ -1,210 +1,229 @@
 //! Tries the ways to lay out a picture, from the most detailed down, and keeps the best one that fits.
 
-use super::LayoutRequest;
 use super::flow::{Flow, Options};
-use super::ring::RingShape;
+use super::islands::Splitter;
+use super::tree::{Selection, Tree, Variant, grids};
+use super::{FigureRole, LayoutRequest};
 use crate::numbers::within;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::{Detail, Layout, Spot};
-use netsplit_sim::{Axis, Block, Spacing};
+use netsplit_sim::Block;
 
 /// The margin on the left and the right of a phone's stage and of a wide one, in CSS pixels.
 const MARGIN: (f64, f64) = (8.0, 20.0);
 /// The width that pictures for a phone are designed for. A narrower stage, such as an embed between the margins
 /// of its page, gives up its own margin and then narrows the cards further.
 const PHONE_ROOM: f64 = 374.0;
+/// A stage that is narrower than this, in CSS pixels, counts as a phone's.
+const PHONE_MAX: f64 = 700.0;
 /// The largest scale on a screen and on a projector.
 const SCALE_MAX: (f64, f64) = (1.4, 2.2);
-/// The scale at which the smallest text is 20 px high, as a projector needs.
+/// The scale at which the smallest text is 20 px high, as words on a projector need.
 pub const PROJECTOR_SCALE: f64 = 20.0 / 12.0;
-/// A presenter's stage that is narrower than this, in CSS pixels, shares the screen with a lesson or another run.
-const WHOLE_SCREEN: f64 = 1_200.0;
+/// The scale at which the text in a cell is 16 px high, which is the least on a projector.
+const PROJECTOR_CELL_SCALE: f64 = 16.0 / 12.0;
 /// How much larger than its minimum a picture should be, so that messages have room between the cards.
 const AIR: f64 = 1.16;
-/// The room that a picture leaves around itself when it spreads out, for labels and the notes on a cut, in px.
-const RESERVE: f64 = 72.0;
-/// The longest that a line of cards can be before it wraps, and how much each limit is liked.
-const WRAPS: [(usize, f64); 7] =
-    [(usize::MAX, 1.0), (10, 0.8), (6, 0.79), (4, 0.78), (3, 0.77), (2, 0.76), (1, 0.6)];
+/// Scales are multiples of one over this.
+const SCALE_STEPS: f64 = 20.0;
+/// The scales for which islands are put together.
+const ISLAND_SCALES: [f64; 7] = [2.4, 1.95, PROJECTOR_SCALE, 1.5, PROJECTOR_CELL_SCALE, AIR, 1.0];
 /// The factors by which cards can be narrowed or widened.
 const NARROW: [f64; 3] = [1.0, 0.85, 0.79];
 const WIDE: [f64; 3] = [1.3, 1.2, 1.1];
-const DETAILS: [Detail; 5] = [Detail::Full, Detail::Compact, Detail::Header, Detail::Dot, Detail::Speck];
+/// Cards of one line can be much narrower, and much wider if they hold a log.
+const NARROW_LINES: [f64; 3] = [1.0, 0.85, 0.7];
+const WIDE_LINES: [f64; 8] = [3.0, 2.6, 2.2, 1.9, 1.6, 1.3, 1.2, 1.1];
+/// Cards are widened only while the picture could still be this much wider.
+const AIR_WHEN_WIDENED: f64 = 1.12;
+/// The height of the strip for the sides' headings on a wide stage, and on a phone, where they take two lines, in px.
+const STRIP: (f64, f64) = (24.0, 32.0);
+
+const DETAILS: [Detail; 6] =
+    [Detail::Full, Detail::Compact, Detail::Line, Detail::Header, Detail::Dot, Detail::Speck];
+const OUTLINES: [Detail; 4] = [Detail::Outline, Detail::Header, Detail::Dot, Detail::Speck];
 
 /// One way to lay out the picture.
 struct Candidate {
-    block: Block,
+    tree: Tree,
     options: Options,
+    /// The index of the lab's arrangement that it is made from.
+    arrangement: usize,
     /// The largest scale at which it fits.
     fit: f64,
     /// How much it is liked, apart from its scale.
     liking: f64,
 }
 
+/// A search, either for the layout without a partition, or for the islands that this `home` is divided into.
+struct Search<'a> {
+    request: &'a LayoutRequest,
+    home: Option<(&'a Layout, usize)>,
+}
+
 impl LayoutRequest {
     pub fn arrange(&self) -> Layout {
-        let Some(best) = self.best(1.0).map(|usual| self.legible(usual)) else {
-            let spots = vec![Spot::default(); self.cards.len()];
-            return Layout { size: self.viewport.size, scale: 1.0, spots, ..Layout::default() };
-        };
-        let least = if self.viewport.big { PROJECTOR_SCALE.min(best.fit).max(1.0) } else { 1.0 };
-        let scale = within(libm::floor(best.fit / AIR * 20.0) / 20.0, least, self.scale_max());
-        let widened = WIDE.map(|widen| Options { widen, ..best.options });
-        let has_room = |options: &Options| self.fit(&best.block, *options) >= scale * 1.12;
-        let options = widened.into_iter().find(has_room).unwrap_or(best.options);
-        let flow = match best.block {
-            Block::Line(axis, ..) => Some(axis).filter(|_| self.has_curved_links),
-            _ => None,
-        };
-        let mut layout = Layout {
-            size: (self.viewport.size.0 / scale, self.viewport.size.1 / scale),
-            scale,
-            detail: options.detail,
-            spots: vec![Spot::default(); self.cards.len()],
-            groups: vec![None; self.groups],
-            figures: vec![None; self.figures.len()],
-            flow,
-            lane_figure: self.lane_figure,
-            ..Layout::default()
-        };
-        let mut flow = Flow { request: self, options };
-        let room = self.room().scaled(1.0 / scale);
-        flow.options.slack = (Point::new(room.width - RESERVE, room.height - RESERVE)
-            - flow.extent(&best.block).max)
-            .max(Point::default());
-        flow.place(&best.block, room, &mut layout);
-        layout
-    }
-
-    fn scale_max(&self) -> f64 {
-        if self.viewport.big { SCALE_MAX.1 } else { SCALE_MAX.0 }
+        let whole = LayoutRequest { islands: Vec::new(), ..self.clone() };
+        let (home, arrangement) = Search { request: &whole, home: None }.run();
+        let is_shown = |cards: &&Vec<_>| cards.iter().any(|card| home.spot(*card).is_some());
+        if self.islands.iter().filter(is_shown).count() < 2 {
+            return home;
+        }
+        Search { request: self, home: Some((&home, arrangement)) }.run().0
     }
 
     /// Returns the part of the stage that the picture can use, in CSS pixels.
     fn room(&self) -> Rect {
         let (width, height) = self.viewport.size;
         let (top, bottom) = self.viewport.insets;
-        let margin = if width < 700.0 { within((width - PHONE_ROOM) / 2.0, 2.0, MARGIN.0) } else { MARGIN.1 };
+        let on_phone = within((width - PHONE_ROOM) / 2.0, 2.0, MARGIN.0);
+        let margin = if width < PHONE_MAX { on_phone } else { MARGIN.1 };
         Rect::new(margin, top, width - 2.0 * margin, height - top - bottom)
     }
 
-    fn fit(&self, block: &Block, options: Options) -> f64 {
-        let Point { x, y } = Flow { request: self, options }.extent(block).min;
-        let room = self.room();
-        (room.width / x.max(1.0)).min(room.height / y.max(1.0))
-    }
-
-    /// In presenter mode, trades detail for large text. It never gives up a figure, nor the contents of cards that
-    /// a lesson or a comparison is about.
-    fn legible(&self, usual: Candidate) -> Candidate {
-        if !self.is_presenting {
-            return usual;
+    /// Returns the height of the strip above a picture whose cards can't move. It is always there, so that a
+    /// partition moves nothing.
+    fn strip(&self) -> f64 {
+        match (self.is_fixed, self.viewport.size.0 < PHONE_MAX) {
+            (false, _) => 0.0,
+            (true, false) => STRIP.0,
+            (true, true) => STRIP.1,
         }
-        let least = match () {
-            () if self.viewport.size.0 < WHOLE_SCREEN => Detail::Compact,
-            () if self.figures.is_empty() => Detail::Speck,
-            () => Detail::Header,
+    }
+}
+
+impl Search<'_> {
+    /// Returns the layout, and the index of the arrangement that it is made from.
+    fn run(&self) -> (Layout, usize) {
+        let request = self.request;
+        let mut layout = Layout {
+            size: request.viewport.size,
+            scale: 1.0,
+            spots: vec![Spot::default(); request.cards.len()],
+            lane_figure: request.lane_figure,
+            ..Layout::default()
         };
-        let keeps_subject = |large: &Candidate| large.options.detail <= least.max(usual.options.detail);
-        self.best(PROJECTOR_SCALE).filter(keeps_subject).unwrap_or(usual)
+        let Some(best) = self.best() else { return (layout, 0) };
+        let least = if request.viewport.big { PROJECTOR_SCALE.min(best.fit).max(1.0) } else { 1.0 };
+        let scale = within(libm::floor(best.fit / AIR * SCALE_STEPS) / SCALE_STEPS, least, self.scale_max());
+        layout.size = (layout.size.0 / scale, layout.size.1 / scale);
+        layout.scale = scale;
+        layout.detail = best.options.detail;
+        layout.flow = match request.arrangements[best.arrangement] {
+            Block::Line(axis, ..) => Some(axis).filter(|_| request.has_curved_links),
+            _ => None,
+        };
+
+        let mut room = request.room().scaled(1.0 / scale);
+        layout.strip = request.is_fixed.then_some(Rect { height: request.strip(), ..room });
+        room.at.y += request.strip();
+        room.height -= request.strip();
+        self.flow(self.widened(&best, scale)).fill(&best.tree, room, &mut layout);
+        for (figure, role) in (0..).zip(&request.figure_roles) {
+            let was_shown = self.home.is_some_and(|(home, _)| home.figure(usize::from(figure)).is_some());
+            if *role == FigureRole::BetweenCards && was_shown {
+                layout.figures.push((figure, Rect::around(room.middle(), 0.0, 0.0)));
+            }
+        }
+        (layout, best.arrangement)
     }
 
-    /// Returns the best candidate at the first level of detail that fits at `scale`, or else the one that comes
-    /// closest.
-    fn best(&self, scale: f64) -> Option<Candidate> {
-        let score = |candidate: &Candidate| candidate.fit.min(self.scale_max() * AIR) * candidate.liking;
-        let mut closest = None;
-        for detail in DETAILS {
-            let (fitting, others): (Vec<_>, Vec<_>) =
-                self.candidates(detail).into_iter().partition(|candidate| candidate.fit >= scale);
-            if !fitting.is_empty() {
-                return fitting.into_iter().rev().max_by(|a, b| score(a).total_cmp(&score(b)));
-            }
-            closest = others.into_iter().rev().max_by(|a, b| a.fit.total_cmp(&b.fit));
+    fn flow(&self, options: Options) -> Flow<'_> {
+        Flow { request: self.request, options, home: self.home.map(|(home, _)| home), slack: Point::default() }
+    }
+
+    /// Gives spare width to the cards. On an island, they get no wider than they were.
+    fn widened(&self, best: &Candidate, scale: f64) -> Options {
+        let is_line = best.options.detail == Detail::Line;
+        let has_room = |options: &Options| {
+            let extent = self.flow(*options).extent(&best.tree).min;
+            let room = self.request.room().scaled(1.0 / scale);
+            let is_airy = is_line || extent.y * AIR_WHEN_WIDENED <= room.height - self.request.strip();
+            let air = if self.home.is_some() && !is_line { AIR * AIR_WHEN_WIDENED } else { AIR_WHEN_WIDENED };
+            is_airy && extent.x * air <= room.width && extent.y <= room.height
+        };
+        let factors = if is_line { &WIDE_LINES[..] } else { &WIDE[..] };
+        factors.iter().map(|widen| Options { widen: *widen, ..best.options }).find(has_room).unwrap_or(best.options)
+    }
+
+    /// Cards don't grow when they move to their islands.
+    fn scale_max(&self) -> f64 {
+        match self.home {
+            _ if self.request.viewport.big => SCALE_MAX.1,
+            Some((home, _)) => home.scale,
+            None => SCALE_MAX.0,
         }
-        closest
+    }
+
+    fn best(&self) -> Option<Candidate> {
+        let details = if self.request.is_outline { &OUTLINES[..] } else { &DETAILS[..] };
+        let usual = self.first_that_fits(details, 1.0).or_else(|| self.best_of(Detail::Speck, 0.0))?;
+        if !self.request.is_presenting || self.request.is_outline {
+            return Some(usual);
+        }
+        // A projector trades detail for large text, but never the subject or a figure.
+        let large = if usual.options.detail.shows_subject() {
+            self.first_that_fits(&[Detail::Full, Detail::Compact], PROJECTOR_SCALE)
+                .or_else(|| self.first_that_fits(&[Detail::Line, Detail::Compact], PROJECTOR_CELL_SCALE))
+        } else if self.request.figures.is_empty() {
+            self.first_that_fits(&[Detail::Header, Detail::Dot, Detail::Speck], PROJECTOR_SCALE)
+        } else {
+            None
+        };
+        large.or(Some(usual))
+    }
+
+    fn first_that_fits(&self, details: &[Detail], scale: f64) -> Option<Candidate> {
+        details.iter().find_map(|detail| self.best_of(*detail, scale))
+    }
+
+    /// Returns the best candidate with this detail that fits at `scale`. At a scale of 0, that is the one that comes
+    /// closest to fitting.
+    fn best_of(&self, detail: Detail, scale: f64) -> Option<Candidate> {
+        let score = |it: &Candidate| {
+            if scale > 0.0 { it.fit.min(self.scale_max() * AIR) * it.liking } else { it.fit }
+        };
+        let fitting = self.candidates(detail).into_iter().filter(|it| it.fit >= scale);
+        fitting.rev().max_by(|a, b| score(a).total_cmp(&score(b)))
     }
 
     fn candidates(&self, detail: Detail) -> Vec<Candidate> {
+        let room = self.request.room();
+        let is_tight = room.width < PHONE_ROOM || self.home.is_some();
+        let widths = match detail {
+            Detail::Line => &NARROW_LINES[..],
+            _ if is_tight => &NARROW[..],
+            _ => &NARROW[..2],
+        };
         let mut all = Vec::new();
-        let widths = if self.room().width < PHONE_ROOM { &NARROW[..] } else { &NARROW[..2] };
-        for (nth, arrangement) in self.arrangements.iter().enumerate() {
-            let mut previous = None;
-            for (wrap, liking) in WRAPS {
-                let Some(block) = self.shaped(arrangement, wrap, detail) else { continue };
-                if previous.replace(block.clone()).as_ref() == Some(&block) {
-                    continue;
-                }
-                let shapes = match free_ring(&block) {
-                    // A figure might follow the ellipse.
-                    Some(5) if self.figures.is_empty() => &RingShape::ALL[..],
-                    Some(_) => &RingShape::ALL[..RingShape::ALL.len() - 1],
-                    None => &RingShape::ALL[..1],
-                };
-                for (ring, ring_liking) in shapes.iter().copied() {
-                    for &widen in widths {
-                        let options = Options { detail, ring, widen, slack: Point::default() };
-                        let order = 1.0 / (1.0 + 0.16 * nth as f64);
-                        let liking = liking * ring_liking * order * widen * widen;
-                        all.push(Candidate {
-                            fit: self.fit(&block, options),
-                            block: block.clone(),
-                            options,
-                            liking,
-                        });
-                    }
-                }
+        for &widen in widths {
+            let options = Options { detail, widen };
+            for (arrangement, Variant { tree, liking }) in self.variants(options) {
+                let size = self.flow(options).extent(&tree).min;
+                let height = size.y + self.request.strip();
+                let fit = (room.width / size.x.max(1.0)).min(room.height / height.max(1.0));
+                all.push(Candidate { tree, options, arrangement, fit, liking: liking * widen * widen });
             }
         }
         all
     }
 
-    /// Removes what is hidden or empty, and wraps lines of more than `wrap` cards. Returns `None` if nothing is
-    /// left.
-    fn shaped(&self, block: &Block, wrap: usize, detail: Detail) -> Option<Block> {
-        let is_shown = |card: &netsplit_sim::CardId| {
-            card.index() < self.cards.len() && !self.hidden.iter().any(|node| node.0 == card.0)
-        };
-        match block {
-            Block::Card(card) => is_shown(card).then_some(Block::Card(*card)),
-            Block::Figure(figure) => {
-                (usize::from(*figure) < self.figures.len() && detail < Detail::Dot).then(|| block.clone())
-            }
-            Block::Group(group, inner) => Some(self.shaped(inner, wrap, detail)?.in_group(*group)),
-            Block::Ring { cards, places, figure } => {
-                let places = super::ring::places_of_shown(places, cards.iter().map(is_shown));
-                let cards: Vec<_> = cards.iter().copied().filter(is_shown).collect();
-                (!cards.is_empty()).then_some(Block::Ring { cards, places, figure: *figure })
-            }
-            Block::Line(axis, spacing, blocks) => {
-                let blocks: Vec<_> =
-                    blocks.iter().filter_map(|block| self.shaped(block, wrap, detail)).collect();
-                (!blocks.is_empty()).then(|| wrapped(*axis, *spacing, blocks, wrap))
-            }
+    /// Returns the ways to arrange the picture, each with the index of the arrangement that it is made from.
+    fn variants(&self, options: Options) -> Vec<(usize, Variant)> {
+        let request = self.request;
+        if let Some((home, nth)) = self.home {
+            let room = Point::new(request.room().width, request.room().height);
+            let scales = ISLAND_SCALES.into_iter().filter(|scale| *scale <= self.scale_max() * AIR);
+            let rooms: Vec<Point> = scales.map(|scale| room * (1.0 / scale)).collect();
+            let splitter = Splitter { flow: self.flow(options), home, arrangement: &request.arrangements[nth] };
+            return splitter.variants(&rooms).into_iter().map(|variant| (nth, variant)).collect();
         }
-    }
-}
-
-/// Breaks a line of more than `wrap` cards, or of that many groups, into lines of equal length.
-fn wrapped(axis: Axis, spacing: Spacing, blocks: Vec<Block>, wrap: usize) -> Block {
-    let are_cards = blocks.iter().all(|block| matches!(block, Block::Card(_)));
-    let are_alike = spacing == Spacing::Tight && blocks.iter().all(|block| matches!(block, Block::Group(..)));
-    if blocks.len() <= wrap || !(are_cards || are_alike) {
-        return Block::Line(axis, spacing, blocks);
-    }
-    let length = blocks.len().div_ceil(blocks.len().div_ceil(wrap));
-    let lines = blocks.chunks(length).map(|line| Block::Line(axis, spacing, line.to_vec()));
-    Block::Line(if axis == Axis::Row { Axis::Column } else { Axis::Row }, spacing, lines.collect())
-}
-
-/// Returns the number of cards on a ring that can take any shape, if the block has such a ring.
-fn free_ring(block: &Block) -> Option<usize> {
-    match block {
-        Block::Ring { cards, places, .. } => {
-            (*places == netsplit_sim::RingPlaces::Free).then_some(cards.len())
+        let everything = Selection::everything(request, options.detail);
+        let mut all = everything.variants();
+        if options.detail == Detail::Line && request.figures.is_empty() {
+            let grids = all.first().map(|(_, first)| grids(&first.tree)).unwrap_or_default();
+            all.extend(grids.into_iter().map(|grid| (0, grid)));
         }
-        Block::Line(_, _, blocks) => blocks.iter().find_map(free_ring),
-        Block::Group(_, inner) => free_ring(inner),
-        Block::Card(_) | Block::Figure(_) => None,
+        all
     }
 }

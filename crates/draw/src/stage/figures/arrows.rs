@@ -25,7 +25,9 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
     let mut routes: Vec<(Route, &LabelledArrow)> = Vec::new();
     for told in arrows {
         let LabelledArrow { from, to, label, .. } = told;
-        let Some(route) = Route::between(layout, *from, *to) else { continue };
+        // What was said before a partition stays on the cards, and no arrow crosses a gutter.
+        let is_blocked = cuts.are_apart(*from, *to) && cuts.blocks(*from, *to);
+        let Some(route) = Route::between(layout, *from, *to).filter(|_| !is_blocked) else { continue };
         match (&told.barrier, arrows.iter().find(|back| (back.from, back.to) == (*to, *from))) {
             (Some(words), _) => stuck(out, &route, label, words, layout),
             // Two cards that have told each other the same share one line and one label.
@@ -35,7 +37,8 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
         }
     }
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
-    taken.extend(cuts.notes.iter().chain(&cuts.buttons).map(|place| place.inflated(4.0)));
+    taken.extend(cuts.buttons.iter().map(|place| place.inflated(4.0)));
+    taken.extend(layout.islands.iter().map(|island| island.heading));
     let mut labels = Shapes::default();
     for (route, told @ LabelledArrow { label: note, is_filled, .. }) in &routes {
         line(out, route, told);
@@ -88,7 +91,7 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
     };
     let is_free = |area: &Rect| {
         let other_figures =
-            layout.figures.iter().flatten().filter(|figure| !figure.overlaps(&layout.ellipse));
+            layout.figures.iter().map(|(_, area)| area).filter(|figure| !figure.overlaps(&layout.ellipse));
         let mut taken = layout.shown().map(|(_, spot)| &spot.body).chain(other_figures);
         area.inside(layout.size) && !taken.any(|other| area.inflated(-4.0).overlaps(other))
     };

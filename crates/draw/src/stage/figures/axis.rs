@@ -8,6 +8,8 @@ use crate::stage::text::Font;
 /// Numbers the cells of the log that is furthest ahead. `first` is the number of the cell with index 1.
 pub fn draw(out: &mut Shapes, name: &str, first: u64, rect: Rect, cards: &[Option<CardDrawing>]) {
     let logs = cards.iter().flatten().filter_map(|card| Some((card.body, card.log?)));
+    // Each island has an axis of its own.
+    let logs = logs.filter(|(body, _)| body.at.y > rect.at.y && rect.at.x < body.right() && body.at.x < rect.right());
     let Some((body, window)) = logs.max_by_key(|(_, window)| window.first) else { return };
     let mut left = f64::MIN;
     for index in window.first..window.first + window.slots {

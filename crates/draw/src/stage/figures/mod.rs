@@ -65,7 +65,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
 /// Returns the height on the stage at which the picture's bus runs, if it shows one.
 pub fn bus_level(picture: &Picture, layout: &Layout) -> Option<f64> {
     let nth = picture.figures.iter().position(|figure| matches!(figure, Figure::Bus))?;
-    Some(layout.figures.get(nth).copied()??.middle().y)
+    Some(layout.figure(nth)?.middle().y)
 }
 
 /// Finds the line along which a message travels.
@@ -73,9 +73,9 @@ pub type FindRoute = fn(&Layout, &MessageRecord) -> Option<Route>;
 
 /// Returns how messages travel, if a figure on the stage gives each direction a line of its own.
 pub fn one_way_routes(picture: &Picture, layout: &Layout) -> Option<FindRoute> {
-    picture.figures.iter().zip(&layout.figures).find_map(|pair| match pair {
-        (Figure::Channels(_), Some(_)) => Some(channels::route as FindRoute),
-        (Figure::Stairs { .. }, Some(_)) => Some(stairs::route),
+    layout.figures.iter().find_map(|(index, _)| match picture.figures.get(usize::from(*index))? {
+        Figure::Channels(_) => Some(channels::route as FindRoute),
+        Figure::Stairs { .. } => Some(stairs::route),
         _ => None,
     })
 }
@@ -91,8 +91,8 @@ pub struct FigureContext<'a> {
 }
 
 pub fn draw(out: &mut Shapes, cx: FigureContext) {
-    for (figure, rect) in cx.picture.figures.iter().zip(&cx.layout.figures) {
-        let Some(rect) = *rect else { continue };
+    for &(index, rect) in &cx.layout.figures {
+        let Some(figure) = cx.picture.figures.get(usize::from(index)) else { continue };
         let mut shapes = Shapes::default();
         match figure {
             Figure::Note(words) => note(&mut shapes, words, rect, true, cx.moment.time_us),

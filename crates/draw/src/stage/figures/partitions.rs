@@ -9,7 +9,7 @@ use crate::stage::lifelines::Lifelines;
 use crate::stage::route::Route;
 use crate::stage::shape::Shapes;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{Cut, CutId, DeliveryStatus, Input, LossReason, MessageRecord, Micros, When};
+use netsplit_sim::{Cut, CutId, DeliveryStatus, Input, LossReason, MessageRecord, Micros, NodeSet, When};
 
 pub struct Partition {
     line: CutLine,
@@ -47,12 +47,13 @@ pub fn visible(
     let place = |(cut, began, healed): (Cut, When, Option<When>)| {
         let end = healed.map_or(lanes.span.1, place_of);
         (end > lanes.span.0 && Bands::of(layout, lanes.places.len()).is_some()).then(|| Partition {
-            line: CutLine::new(&cut, layout, lanes.places.len(), &[]),
+            line: CutLine::borders(&cut, layout, lanes.places.len()),
             times: (began.at, healed.map_or(Micros::MAX, |when| when.at)),
             span: (place_of(began).min(end), end),
         })
     };
-    cuts.into_iter().filter_map(place).filter(|partition| !partition.line.single).collect()
+    let is_one_link = |cut: &Cut| lanes.places.len() > 2 && cut.sides.iter().map(NodeSet::len).sum::<usize>() == 2;
+    cuts.into_iter().filter(|(cut, ..)| !is_one_link(cut)).filter_map(place).collect()
 }
 
 impl Partition {

@@ -37,7 +37,7 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
     let FigureContext { moment, layout, .. } = cx;
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
     steps(out, &taken);
-    taken.extend(cx.cuts.notes.iter().chain(&cx.cuts.buttons));
+    taken.extend(&cx.cuts.buttons);
     routine_paths(out, cx);
     let time = moment.time_us;
     let events = moment.when.events;

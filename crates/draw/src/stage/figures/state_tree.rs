@@ -15,7 +15,7 @@ const STATE: (f64, f64) = (124.0, 44.0);
 const LAST_STRETCH: f64 = 40.0;
 
 pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
-    let Some(root) = layout.groups[usize::from(tree.root)] else { return };
+    let Some(&(_, root)) = layout.groups.iter().find(|(group, _)| *group == tree.root) else { return };
     let is_tall = root.bottom() <= rect.at.y;
     let way = if is_tall { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
     let width = if is_tall { STATE.0.min(rect.width / 3.0 - 10.0) } else { STATE.0 };

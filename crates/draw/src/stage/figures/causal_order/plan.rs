@@ -53,7 +53,7 @@ impl<'a> Plan<'a> {
     ) -> Option<Self> {
         let figure =
             picture.figures.iter().position(|figure| matches!(figure, Figure::CausalOrder { .. }))?;
-        let rect = layout.figures.get(figure).copied().flatten()?;
+        let rect = layout.figure(figure)?;
         let chosen = if vector_clocks { LogicalClockDisplay::Vector } else { LogicalClockDisplay::Hidden };
         let mut plan = Plan {
             moment,

@@ -70,7 +70,7 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &Cuts) -> Ve
     let mut shapes = Shapes::default();
     let tally = votes::draw_tally(&mut shapes, steps);
     let mut words = Words { shapes, taken: Vec::from_iter(tally), layout, tally, has_named_mark: false };
-    words.taken.extend(cuts.notes.iter().chain(&cuts.buttons));
+    words.taken.extend(&cuts.buttons);
     if steps.has_bands() {
         bands(&mut lines, &mut words, steps);
     }

@@ -210,5 +210,5 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     } else {
         t!("{count} of {all}: no quorum", count, all)
     };
-    SideNote::counting(nodes, is_working, text)
+    SideNote::new(nodes, is_working, text)
 }

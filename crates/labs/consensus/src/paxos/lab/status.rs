@@ -187,7 +187,7 @@ fn side_note(world: &World, observation: &Observation, nodes: NodeSet) -> SideNo
         Some(_) if is_working => t!("{count} of {all} acceptors: can choose", count, all),
         Some(_) => t!("{count} of {all} acceptors: can't choose", count, all),
     };
-    SideNote::counting(nodes, is_working, text)
+    SideNote::new(nodes, is_working, text)
 }
 
 fn why_final(world: &World, observation: &Observation) -> String {

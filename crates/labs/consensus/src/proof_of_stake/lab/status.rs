@@ -256,5 +256,5 @@ fn side_note(world: &World, observation: &Observation, side: NodeSet) -> SideNot
     } else {
         t!("{share}% stake: can't finalize", share)
     };
-    SideNote::counting(side, is_working, text)
+    SideNote::new(side, is_working, text)
 }

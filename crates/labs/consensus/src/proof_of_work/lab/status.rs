@@ -227,5 +227,5 @@ fn side_note(world: &World, side: NodeSet) -> SideNote {
         return SideNote::new(side, false, t!("no running miner"));
     }
     let has_majority = 2 * hash_rate(world, &miners) > hash_rate(world, &all);
-    SideNote::counting(side, has_majority, t!("this side mines {share}%", share = percent(world, &miners)))
+    SideNote::new(side, has_majority, t!("this side mines {share}%", share = percent(world, &miners)))
 }

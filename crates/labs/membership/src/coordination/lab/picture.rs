@@ -30,7 +30,7 @@ pub fn picture(world: &World) -> Picture {
     for place in places.clone() {
         let znodes: Vec<_> =
             tree.znodes.iter().filter(|(path, _)| place_of(world, *path) == Some(place)).collect();
-        picture.add_card(znode_card(world, &znodes));
+        picture.add_card(Card { host: Some(config.service()), ..znode_card(world, &znodes) });
         let Some((path, znode)) = znodes.first() else { continue };
         picture.add_link(config.service(), place);
         if *path != Path::Ready

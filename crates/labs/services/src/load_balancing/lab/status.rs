@@ -167,5 +167,5 @@ fn side_note(world: &World, side: NodeSet, pool: &Pool, observation: &Observatio
         return SideNote::new(side, false, t!("serves no requests"));
     }
     let text = t!("{count} of {all} servers left", count = pool.reachable.len(), all = pool.size);
-    SideNote::counting(side, pool.trouble(world).is_none(), text)
+    SideNote::new(side, pool.trouble(world).is_none(), text)
 }

@@ -57,8 +57,10 @@ pub fn picture(world: &World) -> Picture {
     let config = world.config;
     let mut cards = vec![master_card(world)];
     cards.extend(workers(world).map(|node| worker_card(world, node)));
-    cards.extend((0..config.parts as u32).map(|part| reduce_card(world, part)));
-    cards.extend((0..splits_shown(config)).map(|split| split_card(world, split)));
+    let held = |card: Card, task: Option<&Task>| Card { host: task.and_then(|it| it.worker).or(Some(MASTER)), ..card };
+    let (maps, reduces) = job(world).map_or((&[][..], &[][..]), |job| (&job.maps[..], &job.reduces[..]));
+    cards.extend((0..config.parts as u32).map(|part| held(reduce_card(world, part), reduces.get(part as usize))));
+    cards.extend((0..splits_shown(config)).map(|split| held(split_card(world, split), maps.get(split as usize))));
     let mut picture = Picture { has_curved_links: true, ..Picture::new(cards) };
     arrange(&mut picture, world);
     add_links(&mut picture, world);
@@ -121,7 +123,6 @@ fn arrange(picture: &mut Picture, world: &World) {
         // A phone has no room for a card per split, so it shows the input in one piece.
         let text = Block::from(picture.add_card(text_card(world))).in_group(input);
         let narrow = Block::row([maps, reduces.in_group(both)]);
-        // The wide gap above the workers leaves room for a straight partition.
         let top = Block::column([text, MASTER.into()]).tight();
         vec![wide, Block::row([Block::column([top, narrow.clone()])]), sideways(narrow)]
     };
@@ -137,7 +138,7 @@ fn text_card(world: &World) -> Card {
     let words = input_splits(world).concat();
     let line = |nth: usize| words[nth * words.len() / LINES..(nth + 1) * words.len() / LINES].join(" ");
     let parts = (0..LINES).map(|nth| Part::Note(Note::new(line(nth)))).collect();
-    Card { form: CardForm::Sheet, width: 340, parts, ..Card::default() }
+    Card { form: CardForm::Sheet, host: Some(MASTER), width: 340, parts, ..Card::default() }
 }
 
 /// A map task that was lost with a worker that the master has given up on.

@@ -1,0 +1,180 @@
+//! Tests of how the stage shows a partition, for arbitrary sides in every lab.
+
+use crate::live::{a_while, at_opening, wait};
+use crate::stage::{LOW_EMBEDS, SIZES, count, cut, draw, layout, misplaced_texts, raft, texts};
+use crate::status::Dice;
+use netsplit_catalogue::labs;
+use netsplit_draw::stage::cut_line::CutForm;
+use netsplit_draw::stage::geometry::{Point, Rect};
+use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::picture::staged;
+use netsplit_draw::stage::route::Route;
+use netsplit_draw::stage::shape::{Shape, Shapes};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::Player;
+use netsplit_sim::{Figure, Input, MS, NodeId, NodeSet};
+use netsplit_test_support::effort::{effort, first_seed};
+
+/// A laptop, an embed and a phone.
+const DEVICES: [(f64, f64); 3] = [SIZES[0], LOW_EMBEDS[1], SIZES[2]];
+/// The least gap between the sides, in CSS pixels.
+const GAP: f64 = 24.0;
+
+/// Divides the nodes on the stage into `count` sides at random.
+fn random_sides(player: &Player, count: usize, dice: &mut Dice) -> Vec<NodeSet> {
+    let home = layout(player, SIZES[0]);
+    let mut nodes: Vec<NodeId> = (0..player.node_names().len()).map(NodeId::from).collect();
+    nodes.retain(|node| home.spot(*node).is_some());
+    let mut sides = vec![NodeSet::default(); count.min(nodes.len())];
+    for side in &mut sides {
+        side.insert(nodes.remove(dice.below(nodes.len() as u64) as usize));
+    }
+    for node in nodes {
+        let side = dice.below(sides.len() as u64) as usize;
+        sides[side].insert(node);
+    }
+    sides
+}
+
+fn hull(side: &NodeSet, layout: &Layout) -> Option<Rect> {
+    side.iter().filter_map(|node| layout.spot(node)).map(|spot| spot.room).reduce(Rect::union)
+}
+
+fn attributes(shapes: &Shapes, name: &str) -> Vec<String> {
+    let groups = shapes.0.iter().filter_map(|it| if let Shape::Group(all, _) = it { Some(all) } else { None });
+    groups.flatten().filter(|(known, _)| *known == name).map(|(_, value)| value.clone()).collect()
+}
+
+/// Describes what is wrong with the gaps between the sides, and with the links and messages on them.
+fn faults_of_islands(player: &Player, sides: &[NodeSet], layout: &Layout) -> Vec<String> {
+    let mut wrong = Vec::new();
+    let (drawing, cuts) = draw(player, layout, &Highlights::default());
+    let hulls: Vec<Rect> = sides.iter().filter_map(|side| hull(side, layout)).collect();
+    for (nth, one) in hulls.iter().enumerate() {
+        if hulls[..nth].iter().any(|other| one.gap_to(other) * layout.scale < GAP) {
+            wrong.push("two sides are too close".to_owned());
+        }
+    }
+    if layout.islands.iter().any(|island| !island.area.inflated(-0.1).inside(layout.size)) {
+        wrong.push("an island leaves the stage".to_owned());
+    }
+    if layout.shown().any(|(_, spot)| spot.body.inflated(-1.0).overlaps_any(&cuts.buttons)) {
+        wrong.push("the button covers a card".to_owned());
+    }
+
+    let picture = staged(&player.moment());
+    let is_on_one_side = |(a, b)| layout.island_of(a).is_some() && layout.island_of(a) == layout.island_of(b);
+    let working: Vec<_> = picture.links.iter().filter(|link| is_on_one_side(link.ends)).collect();
+    for link in &working {
+        let route = Route::between(layout, link.ends.0, link.ends.1).expect("both cards are shown");
+        if cuts.lines[0].crossing(&route).is_some() {
+            wrong.push(format!("the link {:?} crosses a gutter", link.ends));
+        }
+    }
+    let is_line = |shape: &&Shape| matches!(shape, Shape::Path(_, (class, _)) if *class != "link-head");
+    let has_channels = picture.figures.iter().any(|figure| matches!(figure, Figure::Channels(_)));
+    if drawing.links.0.iter().filter(is_line).count() < working.len() && !has_channels {
+        wrong.push("a working link is hidden".to_owned());
+    }
+    for (flight, _) in &drawing.flights {
+        let is_blocked = cuts.blocks(flight.name.from.into(), flight.name.to.into());
+        if !is_blocked && cuts.lines[0].crossing(&flight.route).is_some() {
+            wrong.push(format!("a working {} crosses a gutter", flight.label));
+        }
+    }
+    wrong
+}
+
+pub fn the_sides_of_any_partition_move_apart_and_return_after_healing(lab: &'static Lab) {
+    let mut wrong = Vec::new();
+    for seed in first_seed()..first_seed() + effort(2, 40) {
+        let mut player = at_opening(lab);
+        let mut dice = Dice(lab.about.id.bytes().map(u64::from).sum::<u64>() << 32 ^ seed);
+        player.act(&Input::HealAll).expect("it is always allowed");
+        let homes = DEVICES.map(|size| layout(&player, size));
+        let sides = random_sides(&player, if seed % 4 == 3 { 3 } else { 2 }, &mut dice);
+        player.act(&Input::Cut { sides: sides.clone(), one_way: false }).expect("a cut");
+        let time = dice.below(a_while(&player));
+        wait(&mut player, time);
+
+        for (size, home) in DEVICES.into_iter().zip(&homes) {
+            let split = layout(&player, size);
+            let (_, cuts) = draw(&player, &split, &Highlights::default());
+            let mut faults = misplaced_texts(&player, &split, &Highlights::default());
+            if home.strip.is_none() {
+                faults.extend(faults_of_islands(&player, &sides, &split));
+            } else if split != *home {
+                faults.push("a card has left a place that has a meaning".to_owned());
+            }
+            let shown = sides.iter().filter(|side| hull(side, &split).is_some()).count();
+            if attributes(&cuts.shapes, "data-side").len() < shown {
+                faults.push("a side has no heading".to_owned());
+            }
+            wrong.extend(faults.iter().map(|why| format!("{sides:?}, seed {seed}, on {size:?}: {why}")));
+        }
+        player.act(&Input::HealAll).expect("it is always allowed");
+        assert!(DEVICES.map(|size| layout(&player, size)) == homes, "healing restores the old places");
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn the_nodes_of_most_labs_can_move() {
+    let can_move = |lab: &&'static Lab| layout(&at_opening(lab), SIZES[0]).strip.is_none();
+    assert!(labs::all().into_iter().filter(can_move).count() >= 37);
+}
+
+#[test]
+fn a_line_that_already_divides_the_cards_becomes_the_gutter() {
+    let whole = layout(&raft(&[]), SIZES[0]);
+    let middle = whole.bounds().middle();
+    for way in [Point::new(1.0, 0.0), Point::new(0.0, 1.0)] {
+        let is_before = |node: u16| (whole.spots[usize::from(node)].middle() - middle).dot(way) < -40.0;
+        let mut player = raft(&[]);
+        cut(&mut player, is_before);
+        let split = layout(&player, SIZES[0]);
+        let [start, _] = split.islands[0].gutter_line(&split.islands[1]);
+        for node in 0..7 {
+            let is_still_before = (split.spots[usize::from(node)].middle() - start).dot(way) < 0.0;
+            assert_eq!(is_still_before, is_before(node), "node {node}, along {way:?}");
+        }
+    }
+}
+
+#[test]
+fn each_island_names_its_nodes_and_says_whether_it_has_a_majority() {
+    let mut player = raft(&[]);
+    cut(&mut player, |node| [0, 3, 6].contains(&node));
+    player.seek_time(2_000 * MS);
+    let drawn = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
+    let mut sides = attributes(&drawn.1.shapes, "data-side");
+    sides.sort();
+    assert_eq!(sides, ["n1 n4 c2", "n2 n3 n5 c1"]);
+    assert_eq!(count(&texts(&drawn), "2 of 5: can't commit"), 1);
+    assert_eq!(count(&texts(&drawn), "3 of 5: a majority, can commit"), 1);
+}
+
+#[test]
+fn blocked_messages_end_in_the_gutter_with_one_cross_for_each_sender() {
+    let mut player = raft(&[]);
+    cut(&mut player, |node| node == 1);
+    player.seek_time(600 * MS);
+    let layout = layout(&player, SIZES[0]);
+    let (drawing, _) = draw(&player, &layout, &Highlights::default());
+    let is_cross = |shape: &Shape| if let Shape::Icon(_, at, _, ("stub-cross", _)) = shape { Some(*at) } else { None };
+    let crosses: Vec<Point> = drawing.backdrop.0.iter().filter_map(is_cross).collect();
+    assert_eq!(crosses.len(), 1, "only the leader has sent to the other side");
+    assert!(layout.islands.iter().all(|island| island.area.distance_to(crosses[0]) >= GAP / 2.0 / layout.scale));
+}
+
+#[test]
+fn a_cut_that_leaves_a_server_on_both_sides_is_marked_on_its_links() {
+    let mut player = raft(&[]);
+    let whole = layout(&player, SIZES[0]);
+    let sides = [vec![NodeId(0), NodeId(1)], vec![NodeId(3), NodeId(4)]].map(NodeSet::from).to_vec();
+    player.act(&Input::Cut { sides, one_way: false }).expect("a cut");
+    assert!(layout(&player, SIZES[0]) == whole);
+    let (_, cuts) = draw(&player, &whole, &Highlights::default());
+    assert_eq!((cuts.lines[0].form, cuts.lines[0].lines.len()), (CutForm::Links, 4));
+}
