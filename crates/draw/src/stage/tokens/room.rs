@@ -18,9 +18,19 @@ const REACH: (f64, f64) = (80.0, 56.0);
 const SAMPLES: [f64; 5] = [0.125, 0.25, 0.5, 0.75, 0.875];
 /// A label that passes an obstacle fades out and in again over this distance, in px.
 const PASSING_FADE: f64 = 3.0 * FADE;
+/// Words at a corner of their mark are pulled this far towards it, so that they clearly belong to it.
+const CORNER: f64 = 0.8;
 /// The directions in which words can stand beside a mark, best first.
-const SIDES: [(f64, f64); 8] =
-    [(1.0, 0.0), (-1.0, 0.0), (0.0, -1.0), (0.0, 1.0), (1.0, -1.0), (-1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)];
+const SIDES: [(f64, f64); 8] = [
+    (1.0, 0.0),
+    (-1.0, 0.0),
+    (0.0, -1.0),
+    (0.0, 1.0),
+    (CORNER, -1.0),
+    (-CORNER, -1.0),
+    (CORNER, 1.0),
+    (-CORNER, 1.0),
+];
 
 /// Keeps track of the room that the labels of messages take.
 pub struct Placer<'a> {
@@ -91,14 +101,24 @@ impl<'a> Placer<'a> {
         for obstacle in self.obstacles.iter().chain(&outside) {
             track.avoid(obstacle.inflated(air));
         }
-        for label in self.labels.iter().filter(|label| label.strength > 0.0 && wanted.dodges()) {
-            track.avoid(label.place.inflated(GAP));
+        if wanted.dodges() {
+            self.avoid_labels(&mut track);
         }
         track
     }
 
+    fn avoid_labels(&self, track: &mut Track) {
+        for label in self.labels.iter().filter(|label| label.strength > 0.0) {
+            track.avoid(label.place.inflated(GAP));
+        }
+    }
+
     /// Returns the free place on a track that is nearest to the message, and the label's strength there.
-    pub(super) fn follow(&self, wanted: &Wanted, track: &Track) -> Option<(Rect, f64)> {
+    pub(super) fn follow(&self, wanted: &Wanted, mut track: Track) -> Option<(Rect, f64)> {
+        // A label that fades for another one soon returns, but in a still picture it would be missing for good.
+        if self.is_still {
+            self.avoid_labels(&mut track);
+        }
         let now = wanted.flight.message_dot.share;
         let ideal = track.at(now);
         let mut nearest = None;
@@ -136,24 +156,30 @@ impl<'a> Placer<'a> {
 
     /// Like [`Placer::follow`], on the route itself.
     pub(super) fn on_route(&self, wanted: &Wanted, size: (f64, f64)) -> Option<(Rect, f64)> {
-        self.follow(wanted, &self.route_track(wanted, size))
+        self.follow(wanted, self.route_track(wanted, size))
     }
 
-    /// Returns the track that touches `mark` and is free for most of the flight, if any is ever free.
+    /// Returns the track that touches `mark` and is free for most of the flight, if any is ever free. A place where
+    /// the message's own line runs through the words counts only half.
     pub(super) fn side(&self, wanted: &Wanted, mark: Rect, (width, height): (f64, f64)) -> Option<Track> {
-        let shares = SAMPLES.map(|part| wanted.share_after(part));
         let mut best = None;
-        let mut most_free = 0;
+        let mut most = 0;
         for (x, y) in SIDES {
             let offset =
                 Point::new(x * f64::midpoint(mark.width, width), y * f64::midpoint(mark.height, height));
-            let track = self.track(wanted, Rect::around(offset, width, height), HAIR);
-            let is_open = |share: f64| track.is_free(share) && !self.is_cut_off(track.at(share), offset);
-            let free = shares.into_iter().filter(|share| is_open(*share)).count();
-            if free + 1 >= shares.len() {
+            let area = Rect::around(offset, width, height);
+            let track = self.track(wanted, area, HAIR);
+            let points = |share: f64| {
+                let along = wanted.flight.route.direction_at(share) * (offset.length() + width);
+                let is_open = track.is_free(share) && !self.is_cut_off(track.at(share), offset);
+                let is_struck = passage(along * -1.0, along, area).is_some();
+                usize::from(is_open) + usize::from(is_open && !is_struck)
+            };
+            let score: usize = SAMPLES.into_iter().map(|part| points(wanted.share_after(part))).sum();
+            if score >= 2 * (SAMPLES.len() - 1) {
                 return Some(track);
-            } else if free > most_free {
-                most_free = free;
+            } else if score > most {
+                most = score;
                 best = Some(track);
             }
         }

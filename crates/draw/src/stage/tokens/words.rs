@@ -4,7 +4,7 @@ use super::labels::Label;
 use super::room::Placer;
 use super::{LABELS_MAX, MINOR_MARK, Wanted, mark};
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::measures::{GAP, PADDING};
+use crate::stage::measures::{GAP, HAIR, PADDING};
 use crate::stage::shape::{Align, Shapes, Style};
 use crate::stage::text::Font;
 use netsplit_sim::{DeliveryStatus, LossReason, MessageRole, PayloadContent};
@@ -32,7 +32,7 @@ impl<'a> Placer<'a> {
         // Words beside a queue would not show its order.
         let is_queued = flight.has_own_line && flight.held;
         if self.serves(wanted, &track) {
-            if let Some((place, strength)) = self.follow(wanted, &track) {
+            if let Some((place, strength)) = self.follow(wanted, track) {
                 let shapes = pill(wanted, place, indent);
                 self.add(Label { wanted, place, shapes, strength, is_beside: false }, most);
             }
@@ -52,8 +52,12 @@ impl<'a> Placer<'a> {
         let font = if is_quiet { Font::Small } else { Font::SmallBold };
         let size = (font.width(text), font.height());
         let gaps = if self.is_terse || is_quiet { &GAPS[..1] } else { &GAPS };
-        let track = gaps.iter().find_map(|gap| self.side(wanted, mark.inflated(*gap), size));
-        let Some((place, mut strength)) = track.and_then(|track| self.follow(wanted, &track)) else { return };
+        let Some(mut track) = gaps.iter().find_map(|gap| self.side(wanted, mark.inflated(*gap), size)) else {
+            return;
+        };
+        // The mark could run into words that wait.
+        track.avoid(mark.inflated(HAIR));
+        let Some((place, mut strength)) = self.follow(wanted, track) else { return };
         let mut shapes = Shapes::default();
         let distance = place.gap_to(&mark);
         if is_quiet {
