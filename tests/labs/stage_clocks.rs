@@ -149,9 +149,7 @@ fn a_crowd_shows_one_clock_with_a_name_above_each_entry() {
         let drawn = drawing(&player, SIZES[0], &switched_on(), selected);
         assert_eq!(count_clocks(&drawn), 1);
         let words = drawn.messages.texts();
-        assert!(
-            staged(&player.moment()).cards.iter().all(|card| words.iter().any(|it| it.text == card.title))
-        );
+        assert!(player.node_names().iter().all(|name| words.iter().any(|it| it.text == *name)));
     }
 }
 

@@ -4,21 +4,21 @@
 use super::card::{CardDrawing, clock_corner, clock_room, clock_text};
 use super::clock_entries::ClockEntries;
 use super::geometry::{Point, Rect, nearest_place};
-use super::layout::Layout;
+use super::layout::{Detail, Layout};
 use super::look::Highlights;
 use super::measures::{GAP, HAIR, PADDING};
 use super::shape::{Align, Shapes, hue};
 use super::text::Font;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{Frame, Health, NodeId, Picture};
+use netsplit_text::t;
 
-/// The width of an entry where there is room, and the most that a long name can make it in a callout.
+/// The width of an entry where there is room.
 const ROOMY_ENTRY: f64 = 36.0;
-const NAMED_ENTRY_MAX: f64 = 64.0;
-/// The entries on a line of a callout. There are as many colours, so each column has one.
-const CALLOUT_COLUMNS: usize = 8;
-/// A callout with more lines than this grows wider instead.
-const CALLOUT_LINES: usize = 5;
+/// The widest name that a callout shows in full. If one is wider, it shows the nodes' short names.
+const NAME_MAX: f64 = 48.0;
+/// The numbers of lines that are tried for a callout, until one finds room.
+const CALLOUT_LINES: [usize; 6] = [1, 2, 3, 4, 6, 8];
 
 /// What the clocks on a stage have in common.
 pub struct ClockRows<'a> {
@@ -40,9 +40,11 @@ impl<'a> ClockRows<'a> {
         let lines = clock_room::lines(count as u8, room.width);
         let columns = count.div_ceil(lines as usize);
         let step = ((room.width - 2.0 * GAP) / columns as f64).min(ROOMY_ENTRY);
-        // The room has more padding below than above.
-        let middle = room.middle() - Point::new(0.0, (GAP - HAIR) / 2.0);
-        let row = Rect::around(middle, step * columns as f64, lines * clock_room::LINE);
+        let row = Rect::around(
+            room.middle() - Point::new(0.0, HAIR / 2.0),
+            step * columns as f64,
+            lines * clock_room::LINE,
+        );
         let sources = sources(self.moment.frame, node);
         let mut shapes = Shapes::default();
         for nth in 0..count {
@@ -54,35 +56,43 @@ impl<'a> ClockRows<'a> {
         Some(row.moved(card.body.at))
     }
 
-    /// Draws a node's whole clock in a box that is tied to `body`, and returns the box. It covers something that is
-    /// `taken` only if the stage has no room left.
+    /// Draws a node's whole clock in a box near `body`, and returns the box. It keeps off everything in
+    /// the first list of `obstacles` that leaves it room.
     pub fn draw_callout(
         &self,
         out: &mut Shapes,
         (node, body): (NodeId, Rect),
         layout: &Layout,
-        taken: &[Rect],
+        obstacles: [&[Rect]; 2],
     ) -> Rect {
         let count = self.entries.nodes.len();
-        let names = (0..count).map(|nth| Font::Small.width(self.name(nth)) + GAP);
-        let width = names.fold(clock_room::ENTRY + PADDING, f64::max).min(NAMED_ENTRY_MAX);
+        let mut names: Vec<&str> = (0..count).map(|nth| self.name(nth)).collect();
+        let widest = |names: &[&str]| names.iter().map(|name| Font::Small.width(name)).fold(0.0, f64::max);
+        // A dot shows its short name too.
+        if layout.detail >= Detail::Dot || widest(&names) > NAME_MAX {
+            names = self
+                .entries
+                .nodes
+                .iter()
+                .map(|node| self.moment.names.short[node.index()].as_str())
+                .collect();
+        }
+        let width = widest(&names).clamp(clock_room::ENTRY, NAME_MAX) + GAP;
         let step = Point::new(width, Font::Small.height() + clock_room::LINE);
-        let fitting = ((layout.size.0 - 2.0 * PADDING) / width) as usize;
-        let columns = CALLOUT_COLUMNS.max(count.div_ceil(CALLOUT_LINES)).min(count).min(fitting).max(1);
-        let size = (columns as f64 * step.x + PADDING, count.div_ceil(columns) as f64 * step.y + PADDING);
-        let is_free = |place: &Rect| !place.inflated(GAP).overlaps_any(taken);
-        let below = Rect::new(body.middle().x - size.0 / 2.0, body.bottom() + GAP, size.0, size.1);
-        let place = nearest_place(size, body.middle(), &layout.bounds().inflated(-HAIR), is_free)
-            .unwrap_or_else(|| below.pushed_inside(layout.size, HAIR));
+        let (place, columns) = callout_place(count, step, body, layout, obstacles);
 
         let mut shapes = Shapes::default();
-        let edge = body.exit(body.middle(), (place.middle() - body.middle()).unit());
-        shapes.line(edge, place.middle(), ("tether", ""));
         shapes.rect(place, PADDING, ("hollow", ""));
+        let inside = place.inflated(-GAP);
+        let owner = &self.picture.cards[node.index()].title;
+        let heading = Font::SmallBold.fitted(&t!("{node}'s clock", node = owner), inside.width);
+        let top = Point::new(inside.middle().x, inside.at.y + Font::SmallBold.height() / 2.0);
+        shapes.text(&heading, (top, Align::Middle), Font::SmallBold, ("", ""));
+        let corner = inside.at + Point::new(0.0, Font::SmallBold.height());
         let sources = sources(self.moment.frame, node);
-        for nth in 0..count {
-            let cell = grid_cell(place.inflated(-GAP).at, step, columns, nth);
-            let name = Font::Small.fitted(self.name(nth), width - HAIR);
+        for (nth, name) in names.iter().enumerate() {
+            let cell = grid_cell(corner, step, columns, nth);
+            let name = Font::Small.fitted(name, NAME_MAX);
             let above = Point::new(cell.middle().x, cell.at.y + Font::Small.height() / 2.0);
             shapes.text(&name, (above, Align::Middle), Font::Small, ("muted", ""));
             let entry = Rect::new(cell.at.x, cell.bottom() - clock_room::LINE, width, clock_room::LINE);
@@ -130,6 +140,37 @@ impl<'a> ClockRows<'a> {
         let text = clock_text(self.count(node, nth), place.width);
         out.text(&text, (rect.middle(), Align::Middle), font, (ink, ""));
     }
+}
+
+/// Returns a place near `body` for a callout with `count` entries, and how many columns it has there.
+fn callout_place(
+    count: usize,
+    step: Point,
+    body: Rect,
+    layout: &Layout,
+    obstacles: [&[Rect]; 2],
+) -> (Rect, usize) {
+    let room = layout.bounds().inflated(-HAIR);
+    let size = |columns: usize| {
+        (
+            columns as f64 * step.x + PADDING,
+            count.div_ceil(columns) as f64 * step.y + Font::SmallBold.height() + PADDING,
+        )
+    };
+    let fitting = (((room.width - PADDING) / step.x) as usize).min(count).max(1);
+    for obstacles in obstacles {
+        let is_free = |place: &Rect| !place.inflated(GAP).overlaps_any(obstacles);
+        for columns in CALLOUT_LINES.map(|lines| count.div_ceil(lines)) {
+            if (1..=fitting).contains(&columns)
+                && let Some(place) = nearest_place(size(columns), body.middle(), &room, is_free)
+            {
+                return (place, columns);
+            }
+        }
+    }
+    let (width, height) = size(fitting);
+    let below = Rect::new(body.middle().x - width / 2.0, body.bottom() + GAP, width, height);
+    (below.pushed_into(&room, 0.0), fitting)
 }
 
 fn grid_cell(corner: Point, step: Point, columns: usize, nth: usize) -> Rect {

@@ -141,8 +141,8 @@ pub fn draw_figures(stage: &Stage, out: &mut Drawing) {
     messages::draw(stage, out, flights);
 }
 
-/// Fills the cards' rows. A selected node without one gets a callout. So does the first node if no card has a row, or
-/// the switch would seem to do nothing.
+/// Fills the cards' rows. A selected node without one gets a callout. So does the first running node if no card has a
+/// row, or the switch would seem to do nothing.
 fn draw_clocks(stage: &Stage, out: &mut Drawing) {
     let Stage { moment, picture, layout, light, attention, .. } = *stage;
     let rows = ClockRows::new(moment, picture, light);
@@ -156,19 +156,23 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
         out.solids.extend(row);
     }
     let has_rows = out.cards.iter().flatten().any(|card| card.spoken_clock.is_some());
-    let is_visible = |node: &NodeId| layout.spot(*node).is_some() && !light.dims(*node);
-    let Some(node) = attention.node.or_else(|| nodes().find(is_visible).filter(|_| !has_rows)) else {
+    let visible = || nodes().filter(|node| !has_rows && layout.spot(*node).is_some() && !light.dims(*node));
+    let is_running = |node: &NodeId| moment.frame.nodes[node.index()].health != Health::Crashed;
+    let Some(node) = attention.node.or_else(|| visible().find(is_running)).or_else(|| visible().next())
+    else {
         return;
     };
-    let mut taken = out.solids.clone();
-    taken.extend(out.cards.iter().flatten().flat_map(CardDrawing::text_bounds));
-    taken.extend(out.backdrop.texts().into_iter().chain(stage.cuts.shapes.texts()).map(Text::bounds));
-    taken.extend(layout.figures.iter().flatten().filter(|area| **area != layout.ellipse));
+    let mut words = out.solids.clone();
+    words.extend(out.cards.iter().flatten().flat_map(CardDrawing::text_bounds));
+    words.extend(out.backdrop.texts().into_iter().chain(stage.cuts.shapes.texts()).map(Text::bounds));
+    let mut taken = words.clone();
+    taken.extend(layout.figures.iter().map(|(_, area)| area));
     if let Some(card) =
         out.cards.get_mut(node.index()).and_then(Option::as_mut).filter(|card| card.spoken_clock.is_none())
     {
         let body = out.close_up.as_ref().map_or(card.body, |close_up| close_up.body);
-        out.solids.push(rows.draw_callout(&mut out.messages, (node, body), layout, &taken));
+        let callout = rows.draw_callout(&mut out.messages, (node, body), layout, [&taken, &words]);
+        out.solids.push(callout);
         card.spoken_clock = Some(rows.spoken(node));
     }
 }
@@ -216,11 +220,7 @@ impl Stage<'_> {
 
     /// Like [`Stage::draw`], but leaves out the figures and the messages if `figures` is `None`.
     pub fn draw_with(&self, figures: Option<DrawFigures>) -> Drawing {
-        // Each card's outline follows what the card shows at the moment.
-        let mut layout = self.layout.clone();
-        for (spot, card) in layout.spots.iter_mut().zip(&self.picture.cards) {
-            *spot = fitted(card, *spot, layout.detail);
-        }
+        let layout = self.layout.fitted(self.picture);
         Stage { layout: &layout, ..*self }.draw_fitted(figures)
     }
 
@@ -278,8 +278,15 @@ impl Stage<'_> {
         let card = with_waiting_time(&card, node, self.moment).unwrap_or(card);
         let size = CardSize::of(&card);
         let grid = LogGrid::of(self.picture);
-        let room = size.spot(self.layout.spot(node)?.middle(), Detail::Full, 1.0).room;
-        let spot = size.spot(room.pushed_inside(self.layout.size, 4.0).middle(), Detail::Full, 1.0);
+        let small = self.layout.spot(node)?;
+        // A box that the layout has widened would stick out at both sides.
+        let widen = if self.layout.detail == Detail::Compact {
+            (small.body.width / f64::from(card.width)).max(1.0)
+        } else {
+            1.0
+        };
+        let room = size.spot(small.middle(), Detail::Full, widen).room;
+        let spot = size.spot(room.pushed_inside(self.layout.size, 4.0).middle(), Detail::Full, widen);
         let spot = fitted(&card, spot, Detail::Full);
         let cx = context(node.index(), frame, self.moment.names.short, &grid, self.moment.time_us);
         Some(CardDrawing::new(&card, &spot, Detail::Full, cx))

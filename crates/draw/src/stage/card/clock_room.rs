@@ -7,7 +7,9 @@ use crate::stage::measures::{GAP, HAIR};
 
 /// The least width of an entry, which holds three digits, and the height of a line of entries.
 pub const ENTRY: f64 = 24.0;
-pub const LINE: f64 = 20.0;
+pub const LINE: f64 = 18.0;
+/// The fewest entries side by side for which a line makes room.
+pub const COLUMNS_MIN: u8 = 3;
 
 /// Returns the width in which a clock needs only one line.
 pub fn width(entries: u8) -> f64 {
@@ -22,7 +24,7 @@ pub fn lines(entries: u8, width: f64) -> f64 {
 
 /// Returns the height that a clock needs in this width.
 pub fn height(entries: u8, width: f64, detail: Detail) -> f64 {
-    if entries == 0 || detail == Detail::Outline { 0.0 } else { HAIR + lines(entries, width) * LINE + GAP }
+    if entries == 0 || detail == Detail::Outline { 0.0 } else { lines(entries, width) * LINE + GAP + HAIR }
 }
 
 /// Like [`height`], but without the padding at the sides, because a person has no outline.

@@ -254,7 +254,9 @@ impl CardSize {
         }
         let header = if self.form == CardForm::Box { HEADER } else { 0.0 };
         let height = header + if parts > 0.0 { parts - PART_GAP + 2.0 * PADDING.1 } else { 0.0 };
-        let height = height + clock_room::height(self.clock_entries, width, detail);
+        let clock = clock_room::height(self.clock_entries, width, detail);
+        // A clock shares the padding below the last part.
+        let height = height + if parts > 0.0 { (clock - GAP).max(0.0) } else { clock };
         let lane = if detail.shows_subject() { self.lane(widen) } else { 0.0 };
         let room = Rect::around(middle, lane + width, height + footer);
         let body = Rect::new(room.at.x + lane, room.at.y, width, height);
@@ -275,6 +277,7 @@ impl CardSize {
         } else {
             line::subject_width(self.width.min(COMPACT_WIDTH_MAX), self.line_name, widen)
         };
+        let subject = subject.max(clock_room::width(self.clock_entries.min(clock_room::COLUMNS_MIN)));
         let clock = clock_room::added_to_line(self.clock_entries, subject, self.has_log);
         let width = self.line_name + subject + clock.x;
         let height = contents.max(ROW) + 2.0 * HAIR + clock.y;

@@ -16,6 +16,8 @@ use std::cmp::Ordering;
 
 /// The distance between a lane and its labels, in px.
 const GAP: f64 = 10.0;
+/// The distance between an event and its name, which leaves room for a remark's ring, in px.
+const NAME_CLEARANCE: f64 = 11.0;
 /// How many of the newest events show their vectors in full colour.
 const COLOURED: usize = 7;
 /// How many of the newest events keep their labels where a partition runs between upright lanes.
@@ -127,7 +129,7 @@ fn name_area(plan: &Plan, placed: &Placed, name: &str, layout: &Layout) -> Rect 
     let is_receipt = trace.message_received_by(placed.number).is_some();
     let is_send = trace.messages_sent_by(placed.number).next().is_some();
     let ahead = if plan.lanes.is_tall { 4.0 } else { 9.0 } * (f64::from(is_receipt) - f64::from(is_send));
-    let middle = dot + plan.lanes.point(ahead, (reach / 2.0 + 8.0).copysign(side));
+    let middle = dot + plan.lanes.point(ahead, (reach / 2.0 + NAME_CLEARANCE).copysign(side));
     Rect::around(middle, width, height)
 }
 
