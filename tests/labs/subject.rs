@@ -13,9 +13,9 @@ use netsplit_test_support::runs::{lab, player_of};
 use std::collections::BTreeSet;
 
 /// The size of the stage in presenter mode, in a window of 1280 × 720.
-const PROJECTOR: (f64, f64) = (1280.0, 444.0);
+const PROJECTOR: (f64, f64) = (1280.0, 524.0);
 /// The size of a lesson's stage on a phone of 390 × 664.
-const SMALL_PHONE: (f64, f64) = (390.0, 270.0);
+const SMALL_PHONE: (f64, f64) = (390.0, 325.0);
 /// With more nodes than this, the subject is the pattern of their colours.
 const CROWD: usize = 12;
 /// A text counts as shown if this many of its letters are.

@@ -26,9 +26,9 @@ const BADGE: f64 = 16.0;
 /// The least width of the name's share beside a log, which leaves room for a term below the name.
 const NAME_AND_TERM: f64 = 60.0;
 /// The least width of the subject's share.
-const SUBJECT_MIN: f64 = 84.0;
+const SUBJECT_MIN: f64 = 74.0;
 /// The share of its usual width that the subject keeps, however long the name is.
-const SUBJECT_SHARE_MIN: f64 = 0.6;
+const SUBJECT_SHARE_MIN: f64 = 0.55;
 
 /// Returns the width that a card's name needs.
 pub fn name_width(card: &Card, has_log: bool) -> f64 {
@@ -43,7 +43,7 @@ pub fn name_width(card: &Card, has_log: bool) -> f64 {
 /// Returns the width of the subject's share, for a card that prefers to be `usual` px wide. A name can't shrink,
 /// so the subject gives up the name's part too.
 pub fn subject_width(usual: f64, name: f64, widen: f64) -> f64 {
-    let wanted = (name + usual - PADDING) * widen - name;
+    let wanted = (name + usual - 2.0 * PADDING) * widen - name;
     libm::round(wanted.max(usual * SUBJECT_SHARE_MIN).max(SUBJECT_MIN))
 }
 
@@ -55,6 +55,7 @@ pub fn lowered(part: &Part) -> Part {
         Part::Row(row) => row.is_large = false,
         Part::Cells { lines, .. } | Part::Tags { lines, .. } => *lines = 1,
         Part::Document { lines, .. } => *lines = (*lines).min(2),
+        Part::Table(table) => table.lines.truncate(2),
         _ => {}
     }
     part

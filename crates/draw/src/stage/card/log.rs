@@ -19,6 +19,8 @@ const WIDE: (f64, f64) = (300.0, 8.0);
 /// The width of the narrowest cell, and the most that spare room adds to a cell.
 const CELL_MIN: f64 = 28.0;
 const STRETCH_MAX: f64 = 12.0;
+/// With this many terms in a log, their order says more than its commands.
+const MANY_TERMS: usize = 4;
 /// The height of a mark's name below the card, and on its edge.
 const PILL: f64 = 20.0;
 const CRAMPED_PILL: f64 = 16.0;
@@ -32,6 +34,8 @@ pub struct LogGrid {
     first: u64,
     /// The width that the widest of the newest cells needs.
     cell_width: f64,
+    /// The width of a cell that shows only its term, if a log has many terms.
+    term_width: Option<f64>,
     /// Whether the logs share numbered headings, which each of them has to line up with.
     has_axis: bool,
 }
@@ -45,7 +49,11 @@ impl LogGrid {
         let newest = logs().flat_map(|log| log.cells.iter().rev().take(5));
         let last = logs().map(last_index).max().unwrap_or(0);
         let starts = logs().filter(|log| last_index(log) == last).filter_map(|log| log.cells.first()?.index);
+        let terms = |log: &Log| 1 + log.cells.windows(2).filter(|pair| pair[0].hue != pair[1].hue).count();
+        let varied = logs().filter(|log| terms(log) >= MANY_TERMS).filter_map(|log| log.cells.last());
+        let term = varied.map(|cell| Font::SmallBold.width(&cell.above)).fold(0.0, f64::max);
         LogGrid {
+            term_width: (term > 0.0).then_some(term + GAP),
             last,
             first: starts.min().unwrap_or(1),
             cell_width: newest.map(cell_width).fold(CELL_MIN, f64::max),
@@ -66,11 +74,17 @@ impl LogGrid {
                 first,
                 slots,
                 step,
+                has_only_terms: false,
                 rect: Rect::new(rect.at.x + inset, rect.at.y, rect.width - inset, rect.height),
             }
         };
         if self.first <= 1 && self.last <= fitting(rect.width) {
             return window(1, 0.0, fitting(rect.width));
+        }
+        let narrow = (rect.width + GAP) / self.last.max(1) as f64;
+        let is_whole = self.first <= 1 && self.last <= Log::TAIL;
+        if is_line && is_whole && self.term_width.is_some_and(|width| width + GAP <= narrow) {
+            return LogWindow { has_only_terms: true, ..window(1, 0.0, self.last) };
         }
         let slots = fitting(rect.width - COUNT);
         // A long log keeps its last slot free for the next entry to land in.
@@ -78,7 +92,9 @@ impl LogGrid {
         // A log that ends well before the common range has nowhere for its next entry to land, so it shows its
         // own last cell.
         let last = last_index(log);
-        window(if self.has_axis || last + 1 >= common { common } else { last.max(1) }, COUNT, slots)
+        // A line can have so few slots that it would show only empty ones.
+        let is_near = last + u64::from(!is_line) >= common;
+        window(if self.has_axis || is_near { common } else { last.max(1) }, COUNT, slots)
     }
 }
 
@@ -93,6 +109,8 @@ pub struct LogWindow {
     pub slots: u64,
     /// The distance from one cell to the next, in px.
     step: f64,
+    /// Whether the cells leave out their commands, so that the whole log fits.
+    has_only_terms: bool,
     /// The area of the cells, relative to the card.
     rect: Rect,
 }
@@ -111,7 +129,7 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
     let shown = log.cells.iter().filter_map(|one| Some((one, one.index?, window.slot(one.index?)?)));
     let mut filled = Vec::new();
     for (one, index, slot) in shown {
-        out.contents.group(attributes(one, index, name), drawn(one, slot));
+        out.contents.group(attributes(one, index, name), drawn(one, slot, window.has_only_terms));
         if !one.details.is_empty() {
             out.hints.push((slot, one.details.clone()));
         }
@@ -136,9 +154,12 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
     out.log = Some(window);
 }
 
-fn drawn(one: &Cell, slot: Rect) -> Shapes {
+fn drawn(one: &Cell, slot: Rect, has_only_term: bool) -> Shapes {
     let mut shapes = Shapes::default();
-    cell(&mut shapes, one, slot, true);
+    cell(&mut shapes, one, slot, !has_only_term);
+    if has_only_term {
+        shapes.text(&one.above, (slot.middle(), Align::Middle), Font::SmallBold, ("", ""));
+    }
     shapes
 }
 

@@ -43,7 +43,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     let status = status(card, cx);
     let value = card.parts[card.subject()].first().and_then(value).filter(|_| term.is_empty());
     let below = match value {
-        Some(value) if !value.is_empty() => Font::SmallBold.fitted(value, CHORD),
+        Some(value) if !value.is_empty() => Font::SmallBold.fitted(&value, CHORD),
         _ if has_badge || !term.is_empty() => status_piece(&status, CHORD).to_owned(),
         _ => String::new(),
     };
@@ -51,16 +51,16 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
 }
 
 /// Returns the one value that best stands for a part.
-fn value(part: &Part) -> Option<&str> {
-    fn text(cell: &Cell) -> &str {
-        &cell.text
-    }
+fn value(part: &Part) -> Option<String> {
+    let text = |cell: &Cell| cell.text.clone();
+    let if_it_fits = |text: String| (Font::SmallBold.width(&text) <= CHORD).then_some(text);
     match part {
-        Part::Value(value, _) => Some(value),
+        Part::Value(value, _) => Some(value.clone()),
         Part::Row(row) if row.value.is_empty() => row.cells.first().map(text),
-        Part::Row(row) => Some(&row.value),
+        Part::Row(row) => if_it_fits(format!("{} {}", row.name, row.value)).or(Some(row.value.clone())),
         Part::Log(log) => log.cells.last().map(text),
         Part::Cells { cells, .. } | Part::Document { stretches: cells, .. } => cells.first().map(text),
+        Part::Note(note) if note.since.or(note.until).is_none() => if_it_fits(note.text.clone()),
         _ => None,
     }
 }

@@ -11,7 +11,7 @@ use crate::stage::text::Font;
 use netsplit_sim::{Bubble, Card, CardForm, Health};
 
 /// The width that the figure takes in a line, and its scale there.
-pub const SMALL_FIGURE: f64 = 25.0;
+pub const SMALL_FIGURE: f64 = 27.0;
 const SMALL_SCALE: f64 = 0.62;
 /// The distance from the top of the body to the middle of the figure.
 const FIGURE_MIDDLE: f64 = 18.5;
@@ -53,7 +53,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: 
 
 /// Draws a person for a line, with the bubble in `beside`.
 pub fn draw_small(out: &mut CardDrawing, card: &Card, beside: Rect, cx: CardContext) {
-    let middle = Point::new(SMALL_FIGURE / 2.0, beside.middle().y);
+    let middle = Point::new((SMALL_FIGURE - HAIR) / 2.0, beside.middle().y);
     figure(out, card, middle, SMALL_SCALE);
     if cx.health != Health::Up || cx.fault.is_some() {
         out.badge(card, middle, cx);

@@ -3,6 +3,7 @@
 use crate::stage::cuts::Cuts;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
+use crate::stage::measures::{GAP, HAIR, PADDING};
 use crate::stage::route::Route;
 use crate::stage::shape::{Shapes, ink, tone_class, tone_or_grey};
 use crate::stage::text::Font;
@@ -12,6 +13,17 @@ use netsplit_sim::{LabelledArrow, Note, Tone};
 const KEEP_RIGHT: f64 = 12.0;
 /// The places along its arrow at which a label can stand, best first.
 const LABEL_PLACES: [f64; 7] = [0.5, 0.36, 0.64, 0.26, 0.74, 0.18, 0.82];
+/// The number of points at which an arrow is checked against a label.
+const SAMPLES: u32 = 40;
+/// The width at which the words beside an arrow wrap.
+const WORDS_WIDTH: f64 = 100.0;
+/// Half the length of the bar that stops an arrow.
+const BARRIER: f64 = 17.0;
+/// The length of the head of a coloured arrow, and of a grey one.
+const HEAD: (f64, f64) = (10.0, 7.0);
+/// Half the width of a head, as a share of its length.
+const WING: f64 = 0.42;
+const PILL_HEIGHT: f64 = 19.0;
 
 pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &Cuts) {
     // An arrow from before a cut mustn't look as if it got through.
@@ -37,7 +49,7 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
         }
     }
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
-    taken.extend(cuts.buttons.iter().map(|place| place.inflated(4.0)));
+    taken.extend(cuts.buttons.iter().map(|place| place.inflated(GAP)));
     taken.extend(layout.islands.iter().map(|island| island.heading));
     let mut labels = Shapes::default();
     for (route, told @ LabelledArrow { label: note, is_filled, .. }) in &routes {
@@ -54,8 +66,10 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
         // On a crossing, a label could belong to either arrow.
         let is_clear = |area: &&Rect| {
             let mut others = routes.iter().filter(|(other, _)| other != route);
-            others
-                .all(|(other, _)| (0..=40).all(|nth| area.distance_to(other.at(f64::from(nth) / 40.0)) > 8.0))
+            others.all(|(other, _)| {
+                (0..=SAMPLES)
+                    .all(|nth| area.distance_to(other.at(f64::from(nth) / f64::from(SAMPLES))) > PADDING)
+            })
         };
         let free = || areas.iter().filter(is_free);
         if let Some(area) = free().find(is_clear).or_else(|| free().next()) {
@@ -80,7 +94,7 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
     out.line(from, parked.middle(), ("transfer", ""));
     barrier(out, at, to, label.tone);
     pill(out, &label.text, parked, label.tone);
-    let lines = Font::SmallBold.two_lines(words, 100.0);
+    let lines = Font::SmallBold.two_lines(words, WORDS_WIDTH);
     let area = plate_area(&lines, parked.middle());
     let outwards = parked.middle() - layout.ellipse.middle();
     // Beside a level line, the words would lie on the barrier.
@@ -93,7 +107,7 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
         let other_figures =
             layout.figures.iter().map(|(_, area)| area).filter(|figure| !figure.overlaps(&layout.ellipse));
         let mut taken = layout.shown().map(|(_, spot)| &spot.body).chain(other_figures);
-        area.inside(layout.size) && !taken.any(|other| area.inflated(-4.0).overlaps(other))
+        area.inside(layout.size) && !taken.any(|other| area.inflated(-GAP).overlaps(other))
     };
     let places = [aside, aside - Point::new(0.0, 18.0), aside * -1.0].map(|by| area.moved(by));
     if let Some(area) = places.into_iter().find(is_free) {
@@ -103,7 +117,7 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
 
 /// Draws a barrier at `at`, and the blocked way from there to `to`.
 pub fn barrier(out: &mut Shapes, at: Point, to: Point, tone: Option<Tone>) {
-    let half = (to - at).unit().turned() * 17.0;
+    let half = (to - at).unit().turned() * BARRIER;
     out.line(at, to, ("lifeline", "pending"));
     out.line(at - half, at + half, ("barrier", tone_or_grey(tone)));
 }
@@ -112,15 +126,15 @@ pub fn barrier(out: &mut Shapes, at: Point, to: Point, tone: Option<Tone>) {
 pub fn arrow(out: &mut Shapes, route: &Route, tone: Option<Tone>, has_head: bool) {
     out.path(route.path(), tone.map_or(("transfer", ""), |tone| ("transfer toned", tone_class(tone))));
     if has_head {
-        let size = if tone.is_some() { 10.0 } else { 7.0 };
+        let size = if tone.is_some() { HEAD.0 } else { HEAD.1 };
         let style = tone.map_or(("transfer-head", ""), |tone| ("solid", tone_class(tone)));
-        out.arrowhead(route.at(0.95), route.at(1.0), (size, size * 0.42), style);
+        out.arrowhead(route.at(0.95), route.at(1.0), (size, size * WING), style);
     }
 }
 
 /// Returns the area of a label that is centred on `at`.
 pub fn pill_area(text: &str, at: Point) -> Rect {
-    Rect::around(at, Font::SmallBold.width(text) + 12.0, 19.0)
+    Rect::around(at, Font::SmallBold.width(text) + PADDING + GAP, PILL_HEIGHT)
 }
 
 pub fn pill(out: &mut Shapes, text: &str, area: Rect, tone: Option<Tone>) {
@@ -130,12 +144,12 @@ pub fn pill(out: &mut Shapes, text: &str, area: Rect, tone: Option<Tone>) {
 /// Like [`pill_area`], for a label of several lines.
 pub fn plate_area(lines: &[String], at: Point) -> Rect {
     let width = lines.iter().map(|line| Font::SmallBold.width(line)).fold(0.0, f64::max);
-    Rect::around(at, width + 10.0, Font::SmallBold.height() * lines.len() as f64 + 6.0)
+    Rect::around(at, width + PADDING + HAIR, Font::SmallBold.height() * lines.len() as f64 + GAP + HAIR)
 }
 
 /// Draws a label, outlined or filled.
 pub fn plate(out: &mut Shapes, lines: &[String], area: Rect, tone: Option<Tone>, is_filled: bool) {
     let (ground, style) = if is_filled { ("solid", ("reversed", "")) } else { ("outlined", ink(tone, "")) };
-    out.rect(area, 9.5, (ground, tone_or_grey(tone)));
+    out.rect(area, PILL_HEIGHT / 2.0, (ground, tone_or_grey(tone)));
     out.lines(lines, area.middle(), Font::SmallBold, style);
 }

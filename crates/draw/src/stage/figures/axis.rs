@@ -1,15 +1,17 @@
 //! The indices above a column of logs.
 
-use crate::stage::card::CardDrawing;
+use super::FigureContext;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;
 
 /// Numbers the cells of the log that is furthest ahead. `first` is the number of the cell with index 1.
-pub fn draw(out: &mut Shapes, name: &str, first: u64, rect: Rect, cards: &[Option<CardDrawing>]) {
+pub fn draw(out: &mut Shapes, name: &str, first: u64, rect: Rect, cx: FigureContext) {
+    let cards = cx.cards;
     let logs = cards.iter().flatten().filter_map(|card| Some((card.body, card.log?)));
     // Each island has an axis of its own.
-    let logs = logs.filter(|(body, _)| body.at.y > rect.at.y && rect.at.x < body.right() && body.at.x < rect.right());
+    let island = cx.layout.islands.iter().find(|island| island.area.overlaps(&rect));
+    let logs = logs.filter(|(body, _)| island.is_none_or(|it| it.area.overlaps(body) && body.at.y > rect.at.y));
     let Some((body, window)) = logs.max_by_key(|(_, window)| window.first) else { return };
     let mut left = f64::MIN;
     for index in window.first..window.first + window.slots {

@@ -4,6 +4,7 @@ use super::FigureContext;
 use super::arrows::{arrow, pill, pill_area};
 use crate::numbers::within;
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::measures::{GAP, HAIR, PADDING};
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, hue, ink, tone_class};
 use crate::stage::text::Font;
@@ -22,6 +23,11 @@ const REMARK: f64 = 70.0;
 const MARKER: f64 = 18.0;
 /// The most markers on one block. Any others are counted.
 const MARKERS_MAX: usize = 5;
+const CORNER: f64 = 7.0;
+/// The height from which a block has two lines of text.
+const TWO_LINES: f64 = 32.0;
+/// The width from which the figure has wide columns, and room for a remark.
+const WIDE: f64 = 460.0;
 
 pub fn draw(
     out: &mut Shapes,
@@ -75,7 +81,7 @@ pub fn draw(
         if let Some(place) = places.get(*block as usize).copied().flatten() {
             // Leave room for the line to a branch that continues from this block.
             let has_child = nodes.iter().any(|node| node.parent == Some(*block));
-            remark(out, note, place.widened(if has_child { 12.0 } else { 0.0 }), rect, &mut taken);
+            remark(out, note, place.widened(if has_child { PADDING + GAP } else { 0.0 }), rect, &mut taken);
         }
     }
 }
@@ -121,7 +127,7 @@ fn levels(nodes: &[BlockTreeNode], is_backed: &[bool], count: usize) -> Vec<u64>
 
 /// Returns the place of each block, or `None` if there is no room for it.
 fn places(nodes: &[BlockTreeNode], is_backed: &[bool], rect: Rect) -> Vec<Option<Rect>> {
-    let (least, kept) = if rect.width > 460.0 { (COLUMN.1, REMARK) } else { (COLUMN.0, 0.0) };
+    let (least, kept) = if rect.width > WIDE { (COLUMN.1, REMARK) } else { (COLUMN.0, 0.0) };
     let span = rect.width - kept - BLOCK.0 - 2.0 * MARKER;
     let gaps = ((span / least) as usize).max(1);
     let levels = levels(nodes, is_backed, gaps + 1);
@@ -137,8 +143,8 @@ fn places(nodes: &[BlockTreeNode], is_backed: &[bool], rect: Rect) -> Vec<Option
     // There is always room for one fork, so that the main chain rarely has to move.
     let count = used.len().max(2) as f64;
     let step = Point::new(span / gaps as f64, (rect.height / count).min(ROW.1));
-    let corner = rect.at + Point::new(MARKER, (rect.height - step.y * count) / 2.0 + MARKER + 4.0);
-    let height = within(step.y - MARKER - 8.0, 18.0, BLOCK.1);
+    let corner = rect.at + Point::new(MARKER, (rect.height - step.y * count) / 2.0 + MARKER + GAP);
+    let height = within(step.y - MARKER - PADDING, MARKER, BLOCK.1);
     let place = |(node, row): (&BlockTreeNode, &usize)| {
         let x = column(node)? as f64;
         let y = used.binary_search(row).ok()? as f64;
@@ -190,15 +196,15 @@ fn block(
         _ if !is_live => "tree-block stale",
         _ => "tree-block",
     };
-    out.rect(place, 7.0, ("blank", ""));
-    out.rect(place, 7.0, (kind, if node.hue == 0 { "unowned" } else { hue(node.hue) }));
+    out.rect(place, CORNER, ("blank", ""));
+    out.rect(place, CORNER, (kind, if node.hue == 0 { "unowned" } else { hue(node.hue) }));
     let tone = note.and_then(|note| note.tone);
     if let Some(tone) = tone.filter(|_| is_ordinary) {
-        out.rect(place, 7.0, ("tree-block-edge", tone_class(tone)));
+        out.rect(place, CORNER, ("tree-block-edge", tone_class(tone)));
     }
     let room = place.width - 2.0;
-    let has_two_lines = place.height >= 32.0;
-    let half = Point::new(0.0, if has_two_lines { 8.0 } else { 0.0 });
+    let has_two_lines = place.height >= TWO_LINES;
+    let half = Point::new(0.0, if has_two_lines { PADDING } else { 0.0 });
     let title = t!("Block {height}", height = node.level) + letter;
     let title = if Font::SmallBold.width(&title) <= room { title } else { node.level.to_string() + letter };
     let style = (if is_live { "" } else { "muted" }, "");
@@ -224,13 +230,13 @@ fn markers(out: &mut Shapes, nodes: &[NodeId], place: Rect, cx: FigureContext) -
         let rest = names.split_off(MARKERS_MAX - 2);
         names.push((format!("+{}", rest.len()), None));
     }
-    let width = |name: &str| Font::Small.width(name) + 6.0;
+    let width = |name: &str| Font::Small.width(name) + GAP + HAIR;
     let total: f64 = names.iter().map(|(name, _)| width(name)).sum();
     let mut left = within(place.middle().x - total / 2.0, 2.0, cx.layout.size.0 - total - 2.0);
-    let area = Rect::new(left, place.at.y - MARKER - 3.0, total, MARKER);
+    let area = Rect::new(left, place.at.y - MARKER - GAP + 1.0, total, MARKER);
     for (name, colour) in &names {
         let marker = Rect::new(left, area.at.y, width(name) - 1.0, MARKER);
-        out.rect(marker, 6.0, ("cell", colour.map_or("unowned", hue)));
+        out.rect(marker, CORNER - 1.0, ("cell", colour.map_or("unowned", hue)));
         out.text(name, (marker.middle(), Align::Middle), Font::Small, ("", ""));
         left += width(name);
     }
@@ -248,10 +254,10 @@ fn short_title(title: &str) -> String {
 /// Writes a remark after a block, or else under it. It is left out if neither place is free.
 fn remark(out: &mut Shapes, note: &Note, block: Rect, room: Rect, taken: &mut Vec<Rect>) {
     let font = if note.tone.is_some() { Font::SmallBold } else { Font::Small };
-    let after = font.two_lines(&note.text, REMARK + MARKER - 8.0);
+    let after = font.two_lines(&note.text, REMARK + MARKER - PADDING);
     let widest = after.iter().map(|line| font.width(line)).fold(0.0, f64::max);
     let height = font.height() * after.len() as f64;
-    let beside = Rect::new(block.right() + 8.0, block.middle().y - height / 2.0, widest, height);
+    let beside = Rect::new(block.right() + PADDING, block.middle().y - height / 2.0, widest, height);
     let width = font.width(&note.text);
     let left = within(block.middle().x - width / 2.0, room.at.x, room.right() - width);
     let under = Rect::new(left, block.bottom() + 2.0, width, font.height());

@@ -3,6 +3,7 @@
 use super::arrows::arrow;
 use crate::stage::card::{cell, cell_width};
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::measures::LARGE_CORNER;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, ink};
 use crate::stage::text::Font;
@@ -12,6 +13,10 @@ use netsplit_sim::{Cell, Note};
 const HEIGHTS: (f64, f64) = (17.0, 36.0);
 /// The greatest width of the panel behind the captions and the cells, in px.
 const PANEL_WIDTH: f64 = 460.0;
+/// The gap between two cells in a narrow figure, and in one that is at least `WIDE`.
+const LINK: (f64, f64) = (14.0, 28.0);
+const WIDE: f64 = 420.0;
+const CELL_MIN: f64 = 68.0;
 
 pub fn draw(out: &mut Shapes, captions: &[Note; 2], cells: &[Cell], rect: Rect) {
     // Spare height goes above the panel, into its padding, and between its lines.
@@ -26,16 +31,16 @@ pub fn draw(out: &mut Shapes, captions: &[Note; 2], cells: &[Cell], rect: Rect) 
             rect.width.min(PANEL_WIDTH),
             height,
         );
-        out.rect(panel, 12.0, ("region", ""));
+        out.rect(panel, LARGE_CORNER, ("region", ""));
     }
-    let rect = Rect::around(rect.middle(), rect.width.min(PANEL_WIDTH) - 12.0, rect.height);
+    let rect = Rect::around(rect.middle(), rect.width.min(PANEL_WIDTH) - LARGE_CORNER, rect.height);
     for (caption, above) in captions.iter().zip([1.5, 0.5]) {
         let at = Point::new(rect.middle().x, top - air / 2.0 - above * line);
         out.text(&caption.text, (at, Align::Middle), Font::Bold, ink(caption.tone, ""));
     }
     let count = cells.len() as f64;
-    let gap = if rect.width < 420.0 { 14.0 } else { 28.0 };
-    let step = (cells.iter().map(cell_width).fold(68.0, f64::max) + gap).min((rect.width + gap) / count);
+    let gap = if rect.width < WIDE { LINK.0 } else { LINK.1 };
+    let step = (cells.iter().map(cell_width).fold(CELL_MIN, f64::max) + gap).min((rect.width + gap) / count);
     let left = rect.middle().x - (step * count - gap) / 2.0;
     for (nth, one) in cells.iter().enumerate() {
         let place = Rect::new(left + step * nth as f64, top, step - gap, HEIGHTS.1);

@@ -4,6 +4,7 @@ use super::FigureContext;
 use super::arrows::{arrow, plate, plate_area};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
+use crate::stage::measures::GAP;
 use crate::stage::route::Route;
 use crate::stage::shape::{Shapes, tone_or_grey};
 use crate::stage::text::Font;
@@ -22,6 +23,12 @@ const ARROWHEAD: f64 = 10.0;
 const TRAY_WIDTH: f64 = 86.0;
 /// The places along its channel at which a tray can hang, best first: near the receiver, which fills it.
 const TRAY_PLACES: [f64; 5] = [0.8, 0.65, 0.5, 0.35, 0.2];
+/// The length of the head of a channel's arrow, and half its width.
+const HEAD: (f64, f64) = (7.0, 3.0);
+/// The greatest width of a label that comes in two halves, and of any other.
+const TEXT_WIDTH: (f64, f64) = (100.0, 76.0);
+/// The diameter of the dot by which a tray hangs from its channel.
+const HOOK: f64 = 7.0;
 
 /// Returns the line in the middle of a pair of channels, and the side of it on which this channel runs.
 fn between(layout: &Layout, from: CardId, to: CardId) -> Option<(Route, Point)> {
@@ -77,7 +84,7 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
         let layer = if is_used || label.tone.is_some() { &mut busy } else { &mut idle };
         if cuts.blocks(*from, *to) {
             layer.path(route.path(), ("transfer toned pending", tone_or_grey(label.tone)));
-            layer.arrowhead(route.at(0.95), route.at(1.0), (7.0, 3.0), ("solid", tone_or_grey(label.tone)));
+            layer.arrowhead(route.at(0.95), route.at(1.0), HEAD, ("solid", tone_or_grey(label.tone)));
         } else {
             arrow(layer, route, label.tone, true);
         }
@@ -86,9 +93,9 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
         }
         let lines = match label.text.split_once(": ") {
             Some(halves) => {
-                <[&str; 2]>::from(halves).map(|half| Font::SmallBold.fitted(half, 100.0)).to_vec()
+                <[&str; 2]>::from(halves).map(|half| Font::SmallBold.fitted(half, TEXT_WIDTH.0)).to_vec()
             }
-            None => Font::SmallBold.two_lines(&label.text, 76.0),
+            None => Font::SmallBold.two_lines(&label.text, TEXT_WIDTH.1),
         };
         let size = plate_area(&lines, Point::default());
         let size = Rect::around(
@@ -109,7 +116,7 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
         });
         let is_free = |(_, area): &(Point, Rect)| {
             let is_clear =
-                |other: &Route| Route::shares().all(|share| area.distance_to(other.at(share)) > 4.0);
+                |other: &Route| Route::shares().all(|share| area.distance_to(other.at(share)) > GAP);
             area.inflated(2.0).inside(layout.size)
                 && !area.inflated(2.0).overlaps_any(&taken)
                 && (*is_filled || lanes.iter().all(|(_, (other, _))| other == route || is_clear(other)))
@@ -117,7 +124,7 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
         let Some((hook, area)) = places.find(is_free) else { continue };
         let tone = tone_or_grey(label.tone);
         trays.line(hook, area.middle(), ("outlined", tone));
-        trays.rect(Rect::around(hook, 7.0, 7.0), 3.5, ("solid", tone));
+        trays.rect(Rect::around(hook, HOOK, HOOK), HOOK / 2.0, ("solid", tone));
         plate(&mut trays, &lines, area, label.tone, *is_filled);
         taken.push(area);
     }

@@ -6,6 +6,7 @@
 use super::FigureContext;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::lifelines::Lifelines;
+use crate::stage::measures::{GAP, PADDING, SPACE};
 use crate::stage::shape::{Align, Shapes, hue, ink, tone_class};
 use crate::stage::text::Font;
 use netsplit_sim::{CardForm, OperationBar};
@@ -18,6 +19,9 @@ const BAR_DOWN: (f64, f64) = (38.0, 112.0);
 const LONGEST: (f64, f64) = (0.3, 2.0);
 /// The room at the end of a lane, for its arrowhead and its name, in px, if time runs across and if it runs down.
 const TIP: (f64, f64) = (34.0, 22.0);
+const BAR_CORNER: f64 = 6.0;
+/// The distance between a bar's side and its text.
+const BAR_PADDING: f64 = 3.0;
 
 fn font(lanes: &Lifelines) -> Font {
     if lanes.is_tall { Font::SmallBold } else { Font::Bold }
@@ -31,18 +35,22 @@ pub fn draw(out: &mut Shapes, bars: &[OperationBar], rect: Rect, cx: FigureConte
         lanes.draw_plain(out, across, ["lifeline", "lifeline-head"]);
     }
     if let Some(last) = lanes.shown().last() {
-        let at = if is_tall { Point::new(last - 9.0, span.1 - 8.0) } else { Point::new(span.1, last + 15.0) };
+        let at = if is_tall {
+            Point::new(last - PADDING, span.1 - PADDING)
+        } else {
+            Point::new(span.1, last + SPACE - 1.0)
+        };
         out.text(t!("time"), (at, Align::End), Font::Small, ("muted", ""));
     }
     let (length, thickest) = if is_tall { BAR_DOWN } else { BAR_ACROSS };
     let apart = lanes.shown().zip(lanes.shown().skip(1)).map(|(a, b)| b - a).fold(f64::MAX, f64::min);
     let breadth = lanes.across(Point::new(cx.layout.size.0, cx.layout.size.1));
     let to_edge = lanes.shown().map(|lane| lane.min(breadth - lane)).fold(thickest, f64::min);
-    let thickness = thickest.min(apart.min(2.0 * to_edge) - 4.0);
+    let thickness = thickest.min(apart.min(2.0 * to_edge) - GAP);
     let network = cx.moment.world.network_config();
     let round_trip = (network.delay_min + network.delay_max).max(1) as f64;
     let (places, now) = places(bars, cx.moment.time_us, round_trip, lanes, thickness);
-    let start = (span.0 + 4.0).min(span.1 - if is_tall { TIP.1 } else { TIP.0 } - now * length);
+    let start = (span.0 + GAP).min(span.1 - if is_tall { TIP.1 } else { TIP.0 } - now * length);
     for (operation, (from, to)) in bars.iter().zip(places) {
         let from = (start + from * length).max(span.0);
         let to = start + to * length;
@@ -81,7 +89,7 @@ fn places(
         last = time as f64;
         if is_reply {
             // Even the quickest operation needs room for its words.
-            let lines = font(lanes).two_lines(&bars[nth].text, thickness - 6.0).len()
+            let lines = font(lanes).two_lines(&bars[nth].text, thickness - 2.0 * BAR_PADDING).len()
                 + usize::from(!bars[nth].remark.text.is_empty());
             place = f64::max(place, places[nth].0 + if lanes.is_tall && lines > 2 { 1.3 } else { 1.0 });
             places[nth].1 = place;
@@ -97,16 +105,16 @@ fn places(
 
 fn draw_bar(out: &mut Shapes, bar: &OperationBar, rect: Rect, font: Font, is_grown: bool) {
     let mut shapes = Shapes::default();
-    shapes.rect(rect, 6.0, ("blank", ""));
+    shapes.rect(rect, BAR_CORNER, ("blank", ""));
     shapes.rect(
         rect,
-        6.0,
+        BAR_CORNER,
         (if bar.to.is_some() { "cell" } else { "cell open" }, bar.hue.map_or("unowned", hue)),
     );
     if let Some(tone) = bar.remark.tone {
-        shapes.rect(rect, 6.0, ("remarked", tone_class(tone)));
+        shapes.rect(rect, BAR_CORNER, ("remarked", tone_class(tone)));
     }
-    let lines = font.two_lines(&bar.text, rect.width - 6.0);
+    let lines = font.two_lines(&bar.text, rect.width - 2.0 * BAR_PADDING);
     let remark = if bar.remark.text.is_empty() { 0.0 } else { font.height() };
     let height = font.height() * lines.len() as f64;
     let is_whole = !lines.iter().any(|line| line.ends_with('…')) && font.width(&bar.remark.text) < rect.width;

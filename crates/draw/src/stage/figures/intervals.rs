@@ -2,6 +2,7 @@
 
 use super::arrows::{arrow, plate_area};
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::measures::{GAP, HAIR, PADDING, SMALL_CORNER};
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, Style, tone_class};
 use crate::stage::text::Font;
@@ -12,6 +13,19 @@ const TEXT_ROWS: (f64, f64) = (42.0, 22.0);
 
 /// The height of a chart's only interval, in px.
 const LONE_HEIGHT: f64 = 42.0;
+/// The height of a line of small text.
+const TEXT_HEIGHT: f64 = 14.0;
+/// The distance between a text and a bar or a line beside it.
+const CLEARANCE: f64 = 6.0;
+/// The length of a mark on the axis.
+const TICK: f64 = 5.0;
+/// The room for a caption above a bar.
+const CAPTION: f64 = 18.0;
+const BAR_MAX: f64 = 32.0;
+/// The greatest height of a chart with one bar.
+const LONE_CHART: f64 = 176.0;
+/// The greatest height of any other chart, and what each lane adds to it.
+const CHART: (f64, f64) = (120.0, 52.0);
 
 /// The area above the axis, and where the mark's line crosses it.
 #[derive(Clone, Copy)]
@@ -34,7 +48,7 @@ impl Plot {
     /// Returns the place for words around `middle`, moved sideways if they would stick out.
     fn place(self, middle: Point, width: f64) -> Rect {
         let x = (middle.x - width / 2.0).min(self.area.right() - width).max(self.area.at.x);
-        Rect::new(x, middle.y - 7.0, width, 14.0)
+        Rect::new(x, middle.y - TEXT_HEIGHT / 2.0, width, TEXT_HEIGHT)
     }
 
     fn write(self, out: &mut Shapes, text: &str, middle: Point, font: Font, style: Style) {
@@ -47,8 +61,8 @@ impl Plot {
             return;
         }
         let width = Font::SmallBold.width(&bar.caption);
-        if (middle.x - self.mark).abs() < width / 2.0 + 6.0 {
-            middle.x = self.mark + (width / 2.0 + 6.0).copysign(middle.x - self.mark);
+        if (middle.x - self.mark).abs() < width / 2.0 + CLEARANCE {
+            middle.x = self.mark + (width / 2.0 + CLEARANCE).copysign(middle.x - self.mark);
         }
         let place = self.place(middle, width);
         // A caption that is too long for its side interrupts the line.
@@ -62,7 +76,8 @@ impl Plot {
 pub fn draw(out: &mut Shapes, chart: &IntervalChart, rect: Rect) {
     let is_alone = chart.ticks.is_empty() && chart.bars.iter().filter(|bar| bar.ends.is_some()).count() == 1;
     let lanes = chart.bars.len().max(2) as f64;
-    let (most, headroom) = if is_alone { (176.0, 14.0) } else { (120.0 + 52.0 * lanes, 0.0) };
+    let (most, headroom) =
+        if is_alone { (LONE_CHART, TEXT_HEIGHT) } else { (CHART.0 + CHART.1 * lanes, 0.0) };
     let rect = Rect::around(rect.middle(), rect.width, rect.height.min(most));
     let top = rect.at.y + TEXT_ROWS.0 + headroom;
     let bottom = rect.bottom() - TEXT_ROWS.1;
@@ -73,7 +88,7 @@ pub fn draw(out: &mut Shapes, chart: &IntervalChart, rect: Rect) {
     plot.write(
         out,
         &chart.title,
-        at(0.5, rect.at.y + 8.0),
+        at(0.5, rect.at.y + PADDING),
         if is_large { Font::Large } else { Font::Bold },
         ("", ""),
     );
@@ -87,14 +102,14 @@ pub fn draw(out: &mut Shapes, chart: &IntervalChart, rect: Rect) {
     arrow(out, &Route::Straight(at(0.0, bottom), at(1.0, bottom)), None, true);
     let (mark, name) = &chart.mark;
     out.line(at(*mark, top), at(*mark, bottom), ("curve", "tone-lead"));
-    plot.write(out, name, at(*mark, top - 10.0), Font::Bold, ("toned", "tone-lead"));
+    plot.write(out, name, at(*mark, top - PADDING - HAIR), Font::Bold, ("toned", "tone-lead"));
     for (share, name) in &chart.ticks {
-        out.line(at(*share, bottom), at(*share, bottom + 5.0), ("lifeline", ""));
-        plot.write(out, name, at(*share, bottom + 14.0), Font::Small, ("muted", ""));
+        out.line(at(*share, bottom), at(*share, bottom + TICK), ("lifeline", ""));
+        plot.write(out, name, at(*share, bottom + TEXT_HEIGHT), Font::Small, ("muted", ""));
     }
-    let lane = (area.height - 4.0) / lanes;
+    let lane = (area.height - GAP) / lanes;
     for (nth, bar) in chart.bars.iter().enumerate() {
-        let height = (lane - 18.0).min(32.0);
+        let height = (lane - CAPTION).min(BAR_MAX);
         let end = top + lane * (nth + 1) as f64;
         match &bar.ends {
             Some(ends) if is_alone => {
@@ -114,11 +129,11 @@ pub fn draw(out: &mut Shapes, chart: &IntervalChart, rect: Rect) {
 }
 
 fn interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, [first, last]: &[String; 2], outline: Rect) {
-    out.rect(outline, 4.0, ("state-taken", tone_class(bar.tone)));
+    out.rect(outline, SMALL_CORNER, ("state-taken", tone_class(bar.tone)));
     let middle = outline.middle();
     let [left, right] = [outline.at.x, outline.right()].map(|x| Point::new(x, middle.y));
-    let widths = [first, last].map(|end| Font::Small.width(end) + 7.0);
-    let gap = Point::new(6.0, 0.0);
+    let widths = [first, last].map(|end| Font::Small.width(end) + CLEARANCE + 1.0);
+    let gap = Point::new(CLEARANCE, 0.0);
     if widths[0] + widths[1] < outline.width {
         out.text(first, (left + gap, Align::Start), Font::Small, ("", ""));
         out.text(last, (right - gap, Align::End), Font::Small, ("", ""));
@@ -128,7 +143,7 @@ fn interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, [first, last]: &[St
     } else {
         plot.write(out, &format!("{first}, {last}"), middle, Font::Small, ("halo", ""));
     }
-    plot.caption(out, bar, Point::new(middle.x, outline.at.y - 9.0));
+    plot.caption(out, bar, Point::new(middle.x, outline.at.y - CAPTION / 2.0));
 }
 
 /// Draws the only interval of a chart without ticks. Its ends label the axis, so its caption can go inside.
@@ -137,13 +152,13 @@ fn lone_interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, ends: &[String
     let axis = plot.area.bottom();
     let mut free = plot.area.at.x;
     for (x, name) in [outline.at.x, outline.right()].into_iter().zip(ends) {
-        out.line(Point::new(x, outline.middle().y), Point::new(x, axis + 5.0), ("curve", tone));
+        out.line(Point::new(x, outline.middle().y), Point::new(x, axis + TICK), ("curve", tone));
         let width = Font::Bold.width(name);
-        let middle = Point::new(x.max(free + width / 2.0), axis + 14.0);
+        let middle = Point::new(x.max(free + width / 2.0), axis + TEXT_HEIGHT);
         plot.write(out, name, middle, Font::Bold, ("toned", tone));
-        free = middle.x + width / 2.0 + 8.0;
+        free = middle.x + width / 2.0 + PADDING;
     }
-    out.rect(outline, 4.0, ("state-taken", tone));
+    out.rect(outline, SMALL_CORNER, ("state-taken", tone));
     // Whether the mark lies within the interval is the point of this chart, so the bar must not hide it.
     let cut = plot.mark.clamp(outline.at.x, outline.right());
     out.line(Point::new(plot.mark, outline.at.y), Point::new(plot.mark, axis), ("curve", "tone-lead"));
@@ -151,15 +166,15 @@ fn lone_interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, ends: &[String
     let after = outline.right() - cut;
     let (x, width) = if before > after { (outline.at.x, before) } else { (cut, after) };
     if !write_inside(out, bar, Rect::new(x, outline.at.y, width, outline.height)) {
-        let x = outline.right() + Font::SmallBold.width(&bar.caption) / 2.0 + 6.0;
+        let x = outline.right() + Font::SmallBold.width(&bar.caption) / 2.0 + CLEARANCE;
         plot.caption(out, bar, Point::new(x, outline.middle().y));
     }
 }
 
 /// Draws a duration as an arrow, which shows how far the only interval still has to move.
 fn countdown(out: &mut Shapes, plot: Plot, bar: &IntervalBar, shade: Rect) {
-    let y = shade.bottom() - 4.0;
-    if shade.width > 14.0 {
+    let y = shade.bottom() - GAP;
+    if shade.width > TEXT_HEIGHT {
         arrow(
             out,
             &Route::Straight(Point::new(shade.at.x, y), Point::new(shade.right(), y)),
@@ -167,13 +182,13 @@ fn countdown(out: &mut Shapes, plot: Plot, bar: &IntervalBar, shade: Rect) {
             true,
         );
     }
-    duration(out, plot, bar, Rect { height: shade.height - 8.0, ..shade });
+    duration(out, plot, bar, Rect { height: shade.height - PADDING, ..shade });
 }
 
 /// Writes a duration's caption in its shade or, if that is too narrow, on its left.
 fn duration(out: &mut Shapes, plot: Plot, bar: &IntervalBar, shade: Rect) {
     if !write_inside(out, bar, shade) {
-        let x = shade.at.x - Font::SmallBold.width(&bar.caption) / 2.0 - 6.0;
+        let x = shade.at.x - Font::SmallBold.width(&bar.caption) / 2.0 - CLEARANCE;
         plot.caption(out, bar, Point::new(x, shade.middle().y));
     }
 }
@@ -181,8 +196,8 @@ fn duration(out: &mut Shapes, plot: Plot, bar: &IntervalBar, shade: Rect) {
 /// Writes a caption in `room`, as large as it fits. Returns whether it does.
 fn write_inside(out: &mut Shapes, bar: &IntervalBar, room: Rect) -> bool {
     [Font::Bold, Font::SmallBold].into_iter().any(|font| {
-        let lines = font.two_lines(&bar.caption, room.width - 8.0);
-        let fits = lines.join(" ") == bar.caption && plate_area(&lines, room.at).height <= room.height + 4.0;
+        let lines = font.two_lines(&bar.caption, room.width - PADDING);
+        let fits = lines.join(" ") == bar.caption && plate_area(&lines, room.at).height <= room.height + GAP;
         if fits {
             out.lines(&lines, room.middle(), font, ("toned", tone_class(bar.tone)));
         }

@@ -27,11 +27,17 @@ use netsplit_engine::moment::Moment;
 use netsplit_sim::{Figure, MessageRecord, Picture};
 use netsplit_text::{t, tr};
 
+/// On a stage that is narrower than this, a chart makes do with a share of its usual least height, so that the
+/// cards can keep their subjects.
+const PHONE_MAX: f64 = 480.0;
+const PHONE_SHARE: f64 = 0.78;
+
 /// Returns the least room that a figure needs, and the most that it can use. It must depend only on the
 /// figure's kind and the stage's width, so that nothing moves while a run plays.
 pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
     // A figure that shows a history mustn't be squeezed so that the cards beside it can be enlarged.
     let history = |least: f64| crate::numbers::within(stage_width * 0.54, least, 500.0);
+    let chart = |height: f64| if stage_width < PHONE_MAX { height * PHONE_SHARE } else { height };
     match figure {
         Figure::Note(note) => {
             let height = if note.has_two_lines { 32.0 } else { 16.0 };
@@ -49,8 +55,8 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
         }
         Figure::FingerTable(_) => hash_ring::finger_table::extent(stage_width),
         Figure::Bus => Extent::new((0.0, 36.0), (0.0, 48.0)),
-        Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
-        Figure::Plot(_) => Extent::new((history(290.0).min(340.0), 160.0), (560.0, 300.0)),
+        Figure::BlockTree { .. } => Extent::new((history(350.0), chart(170.0)), (900.0, 250.0)),
+        Figure::Plot(_) => Extent::new((history(290.0).min(340.0), chart(160.0)), (560.0, 300.0)),
         Figure::Intervals(_) => Extent::new((300.0, 192.0), (620.0, 310.0)),
         Figure::CausalOrder { .. } => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
         Figure::Sequence(diagram) => {
@@ -96,7 +102,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
         let mut shapes = Shapes::default();
         match figure {
             Figure::Note(words) => note(&mut shapes, words, rect, true, cx.moment.time_us),
-            Figure::LogAxis { name, first } => axis::draw(&mut shapes, name, *first, rect, cx.cards),
+            Figure::LogAxis { name, first } => axis::draw(&mut shapes, name, *first, rect, cx),
             Figure::History(bars) => history::draw(&mut shapes, bars, rect, cx),
             Figure::Chain { captions, cells } => chain::draw(&mut shapes, captions, cells, rect),
             Figure::Band { highlighted } => {

@@ -2,6 +2,7 @@
 
 use crate::numbers::{number, within};
 use crate::stage::geometry::{Point, Rect, path};
+use crate::stage::measures::{GAP, HAIR, PADDING};
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
 use netsplit_sim::{Plot, PlotAxis, PlotCurve, Tone};
@@ -11,6 +12,10 @@ use netsplit_text::{marked, t};
 const TEXT_ROWS: (f64, f64) = (30.0, 20.0);
 /// The greatest height of the area that the curves are drawn in, in px.
 const HEIGHT_MAX: f64 = 250.0;
+/// The height of the title, and the distance between two labels.
+const LINE: f64 = 18.0;
+/// The radius of a dot on a curve, and of the one at its end.
+const DOT: (f64, f64) = (3.0, 4.0);
 
 /// The area that the curves are drawn in, and the values at its edges.
 struct Frame {
@@ -61,7 +66,7 @@ impl Labels {
         let Some(place) = places.into_iter().find(is_free) else { return };
         let style = (if tone.is_some() { "toned halo" } else { "muted halo" }, ink(tone, "").1);
         self.shapes.text(text, (Point::new(place.at.x, place.middle().y), Align::Start), font, style);
-        self.taken.push(place.widened(3.0));
+        self.taken.push(place.widened(GAP - 1.0));
     }
 }
 
@@ -71,14 +76,15 @@ pub fn draw(out: &mut Shapes, plot: &Plot, rect: Rect, time: f64) {
     let font = if Font::Bold.width(&plot.title) <= rect.width { Font::Bold } else { Font::SmallBold };
     out.text(
         &font.fitted(&plot.title, rect.width),
-        (rect.at + Point::new(0.0, 9.0), Align::Start),
+        (rect.at + Point::new(0.0, LINE / 2.0), Align::Start),
         font,
         ("", ""),
     );
     let names = plot.curves.iter().map(|curve| Font::SmallBold.width(&curve.name)).fold(0.0, f64::max);
-    let room = Rect::new(rect.at.x, rect.at.y + 18.0, rect.width, rect.height - 18.0);
+    let room = Rect::new(rect.at.x, rect.at.y + LINE, rect.width, rect.height - LINE);
     let height = rect.height - TEXT_ROWS.0 - TEXT_ROWS.1;
-    let area = Rect::new(rect.at.x + 2.0, rect.at.y + TEXT_ROWS.0, rect.width - names - 12.0, height);
+    let area =
+        Rect::new(rect.at.x + HAIR, rect.at.y + TEXT_ROWS.0, rect.width - names - PADDING - GAP, height);
     let (x, first, last) = match &plot.x {
         PlotAxis::Recent(span) => {
             let ago = t!("{seconds} s ago", seconds = span / 1_000_000);
@@ -96,14 +102,14 @@ pub fn draw(out: &mut Shapes, plot: &Plot, rect: Rect, time: f64) {
     for (value, note) in &plot.levels {
         let start = frame.place((x.0, *value));
         out.line(start, Point::new(area.right(), start.y), ("plot-level", tone_or_grey(note.tone)));
-        labels.add(&note.text, note.tone, start + Point::new(5.0, -9.0), Point::new(0.0, 18.0));
+        labels.add(&note.text, note.tone, start + Point::new(GAP, -LINE / 2.0), Point::new(0.0, LINE));
     }
-    let below = Point::new(0.0, TEXT_ROWS.1 - 8.0);
+    let below = Point::new(0.0, TEXT_ROWS.1 - PADDING);
     let (events, words) = &plot.events;
     let dots: Vec<Point> =
         events.iter().filter(|at| (x.0..=x.1).contains(*at)).map(|at| frame.place((*at, plot.y.0))).collect();
     for dot in &dots {
-        out.circle(*dot, 3.0, ("solid", "tone-follow"));
+        out.circle(*dot, DOT.0, ("solid", "tone-follow"));
     }
     if let Some(dot) = dots.last() {
         let start = *dot + below - Point::new(Font::SmallBold.width(words) / 2.0, 0.0);
@@ -129,6 +135,6 @@ fn draw_curve(out: &mut Shapes, curve: &PlotCurve, frame: &Frame, labels: &mut L
         places.extend([Point::new(end.x, zero), Point::new(start.x, zero)]);
         out.path(path(&places, true), ("plot-area", tone));
     }
-    out.circle(end, 4.0, ("solid", tone));
-    labels.add(&curve.name, curve.tone, end + Point::new(9.0, 0.0), Point::new(0.0, -8.0));
+    out.circle(end, DOT.1, ("solid", tone));
+    labels.add(&curve.name, curve.tone, end + Point::new(PADDING + 1.0, 0.0), Point::new(0.0, -PADDING));
 }

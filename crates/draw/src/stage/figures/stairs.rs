@@ -7,6 +7,7 @@ use super::arrows::{arrow, pill, pill_area};
 use crate::stage::flight::is_shown;
 use crate::stage::geometry::{Point, Rect, path};
 use crate::stage::layout::Layout;
+use crate::stage::measures::{HAIR, PADDING, SPACE};
 use crate::stage::route::Route;
 use crate::stage::shape::{Shapes, tone_class};
 use netsplit_sim::{DeliveryStatus, MessageRecord, MessageRole, Micros, NodeId, first_index_where};
@@ -16,6 +17,8 @@ const MESSAGES_READ: usize = 400;
 /// The places at which a label can stand, best first: a share of its arrow, and px to the right of that.
 const LABEL_PLACES: [(f64, f64); 7] =
     [(0.7, 0.0), (0.5, 0.0), (0.36, 0.0), (0.5, 26.0), (0.22, 0.0), (0.62, 0.0), (0.12, 0.0)];
+/// How far an arrow is pulled towards the corner between its ends.
+const BEND: f64 = 0.8;
 
 pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {
     let a = layout.spot(message.name.from)?.body;
@@ -30,7 +33,7 @@ pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {
         _ => (Point::new(a.middle().x, a.bottom()), Point::new(b.right(), level(0.26))),
     };
     let corner = Point::new(start.x, end.y);
-    Some(Route::Curve([start, start.towards(corner, 0.8), end.towards(corner, 0.8), end]))
+    Some(Route::Curve([start, start.towards(corner, BEND), end.towards(corner, BEND), end]))
 }
 
 pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
@@ -83,7 +86,8 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
         let area = |(share, right): (f64, f64)| {
             pill_area(&text, route.at(share) + Point::new(right, 0.0)).pushed_inside(layout.size, 1.0)
         };
-        let is_free = |area: &Rect| area.distance_to(tip) > 16.0 && !area.inflated(2.0).overlaps_any(&taken);
+        let is_free =
+            |area: &Rect| area.distance_to(tip) > SPACE && !area.inflated(HAIR).overlaps_any(&taken);
         // Rising arrows to one card meet early, so a label near their end could belong to any of them.
         let places = LABEL_PLACES.into_iter().skip(usize::from(tip.y < route.at(0.0).y));
         // To the right of a reply run the requests.
@@ -148,11 +152,11 @@ fn up_to(route: Route, share: f64) -> Route {
 /// Draws a step under each card. The lowest card comes first.
 fn steps(out: &mut Shapes, cards: &[Rect]) {
     let (Some(lowest), Some(highest)) = (cards.first(), cards.last()) else { return };
-    let mut outline = vec![Point::new(lowest.at.x, lowest.bottom() + 8.0)];
+    let mut outline = vec![Point::new(lowest.at.x, lowest.bottom() + PADDING)];
     for (nth, card) in cards.iter().enumerate() {
         let end = cards.get(nth + 1).map_or(card.right(), |next| next.at.x);
         outline.extend([card.at.x, end].map(|x| Point::new(x, card.bottom())));
     }
-    outline.push(Point::new(highest.right(), lowest.bottom() + 8.0));
+    outline.push(Point::new(highest.right(), lowest.bottom() + PADDING));
     out.path(path(&outline, true), ("slot", ""));
 }

@@ -3,6 +3,7 @@
 use super::arrows::{arrow, barrier, plate_area};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
+use crate::stage::measures::{GAP, HAIR, PADDING};
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
@@ -13,20 +14,25 @@ use netsplit_text::t;
 const STATE: (f64, f64) = (124.0, 44.0);
 /// The length of an arrow between its words and its state, in px.
 const LAST_STRETCH: f64 = 40.0;
+/// The number of branches that the tree has room for.
+const BRANCHES: f64 = 3.0;
+/// The size of the root in a tall tree.
+const ROOT: (f64, f64) = (64.0, 24.0);
 
 pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
     let Some(&(_, root)) = layout.groups.iter().find(|(group, _)| *group == tree.root) else { return };
     let is_tall = root.bottom() <= rect.at.y;
     let way = if is_tall { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
-    let width = if is_tall { STATE.0.min(rect.width / 3.0 - 10.0) } else { STATE.0 };
+    let width = if is_tall { STATE.0.min(rect.width / BRANCHES - PADDING - HAIR) } else { STATE.0 };
     // Below the cards, an arrow at the group's edge would look like a message, so the tree has a root of its own.
-    let own_root = is_tall.then(|| Rect::around(Point::new(rect.middle().x, rect.at.y + 14.0), 64.0, 24.0));
+    let own_root = is_tall
+        .then(|| Rect::around(Point::new(rect.middle().x, rect.at.y + ROOT.1 / 2.0 + HAIR), ROOT.0, ROOT.1));
     if let Some(place) = own_root {
         state(out, &Branch { title: Note::new(t!("now")), ..Branch::default() }, place);
     }
     let start = own_root.map_or(Point::new(root.right(), rect.middle().y), |own| own.exit(own.middle(), way));
     let place_of = |nth: usize| {
-        let share = (nth as f64 + 0.5) / 3.0;
+        let share = (nth as f64 + 0.5) / BRANCHES;
         let middle = if is_tall {
             Point::new(rect.at.x + rect.width * share, rect.bottom() - STATE.1 / 2.0)
         } else {
@@ -47,7 +53,7 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
                 None => (Route::Curve([from, middle, middle, turn]), 0.8),
             };
             arrow(out, &route, branch.cause.tone, true);
-            label(out, &branch.cause, route.at(share), STATE.0 - 40.0);
+            label(out, &branch.cause, route.at(share), STATE.0 - LAST_STRETCH);
             continue;
         }
         let tip = place.exit(middle, way * -1.0);
@@ -64,7 +70,7 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
         } else {
             arrow(out, &Route::Straight(bend, tip), tone, true);
         }
-        label(out, &branch.cause, bend + way * (length / 2.0), width - 4.0);
+        label(out, &branch.cause, bend + way * (length / 2.0), width - GAP);
         state(out, branch, place);
     }
 }
@@ -81,13 +87,13 @@ fn label(out: &mut Shapes, words: &Note, at: Point, width: f64) {
 fn state(out: &mut Shapes, branch: &Branch, place: Rect) {
     out.rect(
         place,
-        8.0,
+        PADDING,
         (if branch.is_taken { "state-taken" } else { "outlined" }, tone_or_grey(branch.title.tone)),
     );
     let middle = place.middle();
-    let half = Point::new(0.0, if branch.caption.is_empty() { 0.0 } else { 8.5 });
-    let title = Font::Bold.fitted(&branch.title.text, place.width - 4.0);
+    let half = Point::new(0.0, if branch.caption.is_empty() { 0.0 } else { PADDING });
+    let title = Font::Bold.fitted(&branch.title.text, place.width - GAP);
     out.text(&title, (middle - half, Align::Middle), Font::Bold, ink(branch.title.tone, ""));
-    let caption = Font::Small.fitted(&branch.caption, place.width - 4.0);
+    let caption = Font::Small.fitted(&branch.caption, place.width - GAP);
     out.text(&caption, (middle + half, Align::Middle), Font::Small, ("", ""));
 }

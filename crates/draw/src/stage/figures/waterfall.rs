@@ -2,6 +2,7 @@
 //! the solid pieces add up to its self time.
 
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::measures::{GAP, PADDING, SPACE};
 use crate::stage::shape::{Align, Shapes, tone_class};
 use crate::stage::text::Font;
 use netsplit_sim::{SpanWaterfall, Tone, WaterfallBar};
@@ -15,6 +16,10 @@ const ROWS: usize = 8;
 const NAMES: (f64, f64) = (80.0, 9.0);
 /// The width of the column of durations, in px.
 const DURATIONS: f64 = 54.0;
+/// The share of its row's height that a bar takes.
+const BAR_SHARE: f64 = 0.8;
+/// The width of the shortest bar.
+const BAR_MIN: f64 = 1.5;
 
 /// Draws as many of the first bars as fit in `rect`.
 pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, titles: &[String]) {
@@ -31,13 +36,18 @@ pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, titles: &[S
         let (font, ink) =
             if bar.tone == Tone::Bad { (Font::SmallBold, ("toned", tone)) } else { (Font::Small, ("", "")) };
         let name = capital(titles.get(bar.node.index()).map_or("", String::as_str));
-        let name = font.fitted(&name, NAMES.0 - indent - 3.0);
+        let name = font.fitted(&name, NAMES.0 - indent - GAP + 1.0);
         let duration = format!("{} ms", (bar.to - bar.from) / 1_000);
         let mut row = Shapes::default();
         row.text(&name, (Point::new(rect.at.x + indent, y), Align::Start), font, ink);
         row.text(&duration, (Point::new(rect.right(), y), Align::End), font, ink);
         let piece = |(from, to): (i64, i64)| {
-            Rect::new(x(from), y - height * 0.4, (x(to) - x(from)).max(1.5), height * 0.8)
+            Rect::new(
+                x(from),
+                y - height * BAR_SHARE / 2.0,
+                (x(to) - x(from)).max(BAR_MIN),
+                height * BAR_SHARE,
+            )
         };
         row.rect(piece((bar.from, bar.to)), 2.0, ("solid ample", tone));
         let own = self_time(bar, &bars[nth + 1..]);
@@ -45,7 +55,9 @@ pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, titles: &[S
             row.rect(piece(*times), 2.0, ("solid", tone));
         }
         let waits = own.iter().zip(&own[1..]).map(|(before, after)| piece((before.1, after.0)));
-        if let Some(wait) = waits.rev().find(|wait| wait.width > Font::Small.width(t!("waiting")) + 24.0) {
+        if let Some(wait) =
+            waits.rev().find(|wait| wait.width > Font::Small.width(t!("waiting")) + SPACE + PADDING)
+        {
             row.text(t!("waiting"), (wait.middle(), Align::Middle), Font::Small, ("muted", ""));
         }
         out.group(Vec::new(), row);

@@ -4,6 +4,7 @@
 use super::Taken;
 use super::circle::Circle;
 use crate::stage::geometry::{Point, Rect, path};
+use crate::stage::measures::GAP;
 use crate::stage::shape::{Align, Shapes, hue};
 use crate::stage::text::Font;
 use netsplit_sim::{HashRing, NodeId, Picture};
@@ -16,6 +17,10 @@ const KEY: f64 = 4.5;
 pub const KEYS_DEPTH: f64 = BAND / 2.0 + 3.0 + 2.0 * KEY;
 /// The maximum number of rows of dots.
 const ROWS: u32 = 6;
+/// The scale of the other keys while some are marked.
+const UNMARKED: f64 = 0.7;
+/// The least distance between the middles of two keys.
+const KEYS_APART: f64 = 1.8 * KEY;
 
 /// Draws the arcs, the points that bound them and the stored keys. Those of unavailable nodes are faded.
 pub fn draw(
@@ -45,7 +50,7 @@ pub fn draw(
         let width = Font::SmallBold.width(label);
         let middle = circle.point(f64::midpoint(from, to), 0.0);
         let place = Rect::around(middle, width, Font::SmallBold.height());
-        if (to - from) * circle.length() > width + 4.0 && taken.first_free([place].into_iter()).is_some() {
+        if (to - from) * circle.length() > width + GAP && taken.first_free([place].into_iter()).is_some() {
             words.text(label, (middle, Align::Middle), Font::SmallBold, ("on-arc", hue_of(*owner)));
         }
         from = to;
@@ -58,14 +63,14 @@ pub fn draw(
     out.path(ticks, ("points", ""));
     let mut dots: Vec<Point> = Vec::new();
     // The keys that stay recede behind those that move.
-    let unmarked = if ring.stored_keys.iter().any(|key| key.is_marked) { 0.7 * KEY } else { KEY };
+    let unmarked = if ring.stored_keys.iter().any(|key| key.is_marked) { UNMARKED * KEY } else { KEY };
     for key in &ring.stored_keys {
         // A dot that would be hidden by another, or by a node, moves further inwards.
         let place = |row: u32| {
             circle.point(circle.share_of(key.position), KEYS_DEPTH - KEY + 2.0 * KEY * f64::from(row))
         };
         let is_clear = |at: &Point| {
-            dots.iter().all(|dot| dot.distance(*at) > 1.8 * KEY)
+            dots.iter().all(|dot| dot.distance(*at) > KEYS_APART)
                 && taken.0.iter().all(|area| area.distance_to(*at) > KEY - 2.0)
         };
         let at = (0..ROWS).map(place).find(is_clear).unwrap_or_else(|| place(0));

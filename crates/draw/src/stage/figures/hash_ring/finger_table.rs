@@ -3,6 +3,7 @@
 use crate::stage::card::{CORNER, note};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Extent;
+use crate::stage::measures::{GAP, HAIR, SMALL_CORNER, SPACE};
 use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;
 use netsplit_sim::{FingerTable, Note};
@@ -15,9 +16,14 @@ const DOWNWARDS: (f64, f64) = (210.0, 8.0 * LINE + 46.0);
 const ACROSS: (f64, f64) = (350.0, 3.0 * LINE + 24.0);
 /// The width of the headings when the fingers are listed across, in px.
 const HEADINGS: f64 = 80.0;
+/// The padding at the table's sides.
+const INSET: f64 = 10.0;
+/// On a narrower stage, the table runs across.
+const PHONE_MAX: f64 = 600.0;
 
 pub fn extent(stage_width: f64) -> Extent {
-    let size = if stage_width < 600.0 { (ACROSS.0.min(stage_width - 16.0), ACROSS.1) } else { DOWNWARDS };
+    let size =
+        if stage_width < PHONE_MAX { (ACROSS.0.min(stage_width - SPACE), ACROSS.1) } else { DOWNWARDS };
     Extent::new(size, size)
 }
 
@@ -25,22 +31,23 @@ pub fn draw(out: &mut Shapes, table: &FingerTable, room: Rect) {
     let is_across = room.height < DOWNWARDS.1 - 1.0;
     let (width, height) = if is_across { (room.width, ACROSS.1) } else { DOWNWARDS };
     let whole = Rect::around(room.middle(), width, height);
-    let sheet = Rect { height: if is_across { 3.0 } else { 8.0 } * LINE + 4.0, ..whole };
+    let sheet = Rect { height: if is_across { 3.0 } else { 8.0 } * LINE + GAP, ..whole };
     out.rect(sheet, CORNER, ("outlined", "tone-cand"));
-    let title = Font::Bold.fitted(&table.title, width - 20.0);
+    let title = Font::Bold.fitted(&table.title, width - 2.0 * INSET);
     out.text(
         &title,
-        (sheet.at + Point::new(10.0, LINE / 2.0 + 2.0), Align::Start),
+        (sheet.at + Point::new(INSET, LINE / 2.0 + HAIR), Align::Start),
         Font::Bold,
         ("toned", "tone-cand"),
     );
-    let inside = Rect::new(sheet.at.x + 10.0, sheet.at.y + LINE, width - 20.0, sheet.height - LINE - 4.0);
+    let inside =
+        Rect::new(sheet.at.x + INSET, sheet.at.y + LINE, width - 2.0 * INSET, sheet.height - LINE - GAP);
     if is_across {
         across(out, table, inside);
     } else {
         downwards(out, table, inside);
     }
-    let below = Rect::new(whole.at.x, sheet.bottom() + 4.0, width, whole.bottom() - sheet.bottom() - 4.0);
+    let below = Rect::new(whole.at.x, sheet.bottom() + GAP, width, whole.bottom() - sheet.bottom() - GAP);
     note(out, &Note { has_two_lines: !is_across, ..table.remark.clone() }, below, true, 0.0);
 }
 
@@ -52,7 +59,7 @@ fn downwards(out: &mut Shapes, table: &FingerTable, rect: Rect) {
     out.text(t!("successor"), right(row(0)), Font::Small, ("muted", ""));
     for (nth, finger) in table.fingers.iter().enumerate() {
         let row = row(nth + 1);
-        out.rect(row.widened(5.0), 5.0, ground(table, nth));
+        out.rect(row.widened(INSET / 2.0), SMALL_CORNER, ground(table, nth));
         out.text(&format!("{} {}", finger.sum, finger.start), left(row), Font::Body, ("", ""));
         out.text(&finger.node, right(row), Font::Bold, ("", ""));
     }
@@ -65,7 +72,7 @@ fn across(out: &mut Shapes, table: &FingerTable, rect: Rect) {
     let step = (rect.width - HEADINGS) / f64::from(FingerTable::ROWS);
     for (nth, finger) in table.fingers.iter().enumerate() {
         let column = Rect::new(rect.at.x + HEADINGS + step * nth as f64, rect.at.y, step, rect.height);
-        out.rect(column, 5.0, ground(table, nth));
+        out.rect(column, SMALL_CORNER, ground(table, nth));
         let x = column.middle().x;
         out.text(&finger.start, (at(x, 0.0), Align::Middle), Font::Body, ("", ""));
         out.text(&Font::Bold.fitted(&finger.node, step), (at(x, 1.0), Align::Middle), Font::Bold, ("", ""));

@@ -3,6 +3,7 @@
 use super::circle::Circle;
 use super::{Member, Taken, arrow};
 use crate::stage::geometry::{Point, Rect, path};
+use crate::stage::measures::{GAP, HAIR, PADDING, SMALL_CORNER, SPACE};
 use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;
 use netsplit_sim::{HashRing, NodeId};
@@ -10,6 +11,10 @@ use netsplit_text::t;
 
 /// The number of straight segments that approximate a curve.
 const STEPS: u32 = 60;
+/// The radius of the dot that marks a key on the ring.
+const PIN: f64 = 5.5;
+/// How far a hop bends towards the ring's middle.
+const PULL: f64 = 0.45;
 
 /// Draws a pin on the ring for a key. The key's name goes at least `depth` px inwards, where nothing covers it.
 pub fn wanted_key(
@@ -19,19 +24,19 @@ pub fn wanted_key(
     circle: &Circle,
     taken: &mut Taken,
 ) {
-    let width = Font::Bold.width(name) + 14.0;
-    let height = Font::Bold.height() + 6.0;
+    let width = Font::Bold.width(name) + SPACE - HAIR;
+    let height = Font::Bold.height() + GAP + HAIR;
     let share = circle.share_of(position);
     let pin = circle.point(share, 0.0);
     let inwards = (circle.middle - pin).unit();
-    let reach = f64::midpoint(inwards.x.abs() * width, inwards.y.abs() * height) + depth + 14.0;
+    let reach = f64::midpoint(inwards.x.abs() * width, inwards.y.abs() * height) + depth + SPACE - HAIR;
     let place = |step: u32| Rect::around(circle.point(share, reach + 6.0 * f64::from(step)), width, height);
     if let Some(plate) = taken.first_free((0..12).map(place)) {
         out.path(path(&[pin, plate.middle()], false), ("curve", "tone-client"));
-        out.rect(plate, 5.0, ("solid", "tone-client"));
+        out.rect(plate, SMALL_CORNER, ("solid", "tone-client"));
         out.text(name, (plate.middle(), Align::Middle), Font::Bold, ("reversed", ""));
     }
-    out.circle(pin, 5.5, ("solid", "tone-client"));
+    out.circle(pin, PIN, ("solid", "tone-client"));
 }
 
 pub fn draw(
@@ -50,8 +55,8 @@ pub fn draw(
         let label = t!("hop {number}", number);
         arrow(lines, &points, "hop".to_owned());
         let Some(&apex) = points.get(points.len() / 2) else { continue };
-        let width = Font::SmallBold.width(&label) + 12.0;
-        let height = Font::SmallBold.height() + 4.0;
+        let width = Font::SmallBold.width(&label) + PADDING + GAP;
+        let height = Font::SmallBold.height() + GAP;
         // A label on a short arrow would hide it.
         let first = if points[0].distance(apex) > width { 0 } else { 3 };
         let inwards = (circle.middle - apex).unit();
@@ -70,7 +75,7 @@ pub fn draw(
 
 fn label_finger(out: &mut Shapes, points: &[Point], taken: &mut Taken) {
     let label = t!("finger");
-    let width = Font::Small.width(label) + 10.0;
+    let width = Font::Small.width(label) + PADDING + HAIR;
     let height = Font::Small.height() + 2.0;
     let places =
         points[points.len() / 2..points.len() * 3 / 4].iter().map(|at| Rect::around(*at, width, height));
@@ -85,7 +90,7 @@ pub fn bowed(from: Rect, to: Rect, circle: &Circle) -> Vec<Point> {
     let start = from.middle();
     let end = to.middle();
     let halfway = start.towards(end, 0.5);
-    let pull = halfway.towards(circle.middle, 0.45);
+    let pull = halfway.towards(circle.middle, PULL);
     let point = |step: u32| {
         let share = f64::from(step) / f64::from(STEPS);
         start.towards(pull, share).towards(pull.towards(end, share), share)

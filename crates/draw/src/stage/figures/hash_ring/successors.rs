@@ -14,6 +14,10 @@ use std::f64::consts::{FRAC_PI_2, TAU};
 const STEP: f64 = 5.0;
 /// The spacing between the arrows of two rings that pass the same node, in px.
 const LANE: f64 = 10.0;
+/// The distance that an arrow keeps from a node.
+const CLEARANCE: f64 = 3.0;
+/// The distance and the radius of the loop of a node that is its own successor, in radii of the node.
+const LOOP: (f64, f64) = (1.3, 0.6);
 
 /// The result of following successor arrows from a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,7 +92,8 @@ fn clockwise(from: &Member, to: &Member, members: &[Member], circle: &Circle, la
         circle.point(start + span * part, depth * libm::sin(swerved * FRAC_PI_2))
             + dragged.0.towards(dragged.1, part)
     };
-    let is_outside = |point: &Point| [from, to].iter().all(|end| end.spot.body.distance_to(*point) > 3.0);
+    let is_outside =
+        |point: &Point| [from, to].iter().all(|end| end.spot.body.distance_to(*point) > CLEARANCE);
     (0..=steps).map(point).filter(is_outside).collect()
 }
 
@@ -97,13 +102,13 @@ fn clockwise(from: &Member, to: &Member, members: &[Member], circle: &Circle, la
 fn own_loop(spot: &Spot, inside: Point) -> Vec<Point> {
     const STEPS: u32 = 32;
     let inwards = (inside - spot.middle()).unit();
-    let middle = spot.middle() + inwards * (spot.rim() * 1.3);
-    let radius = spot.rim() * 0.6;
+    let middle = spot.middle() + inwards * (spot.rim() * LOOP.0);
+    let radius = spot.rim() * LOOP.1;
     let point = |step: u32| {
         let (sin, cos) = libm::sincos(TAU * f64::from(step) / f64::from(STEPS));
         middle - inwards * (radius * cos) + inwards.turned() * (radius * sin)
     };
-    (0..STEPS).map(point).filter(|point| spot.body.distance_to(*point) > 3.0).collect()
+    (0..STEPS).map(point).filter(|point| spot.body.distance_to(*point) > CLEARANCE).collect()
 }
 
 #[cfg(test)]

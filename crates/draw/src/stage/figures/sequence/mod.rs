@@ -13,6 +13,7 @@ use crate::stage::figures::arrows::{arrow, pill, pill_area, plate_area};
 use crate::stage::flight::{is_shown, message_dot};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
+use crate::stage::measures::{GAP, PADDING, SMALL_CORNER, SPACE};
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
@@ -24,6 +25,16 @@ use steps::{Content, Step};
 const LABEL_PLACES: [f64; 5] = [0.5, 0.35, 0.65, 0.22, 0.78];
 /// Marks where the name of a band can break.
 const SOFT_HYPHEN: char = '\u{ad}';
+/// How far a band reaches above the first lane, and below the last.
+const BAND_MARGIN: (f64, f64) = (34.0, 38.0);
+const BAND_CORNER: f64 = 7.0;
+/// A band that is narrower than this has no room for a bold name.
+const NARROW_BAND: f64 = 64.0;
+/// The least width at which a band's caption wraps.
+const CAPTION_MIN: f64 = 200.0;
+/// The scale of a cross in a band, and elsewhere.
+const CROSS: (f64, f64) = (0.7, 1.1);
+const NOTE_RADIUS: f64 = 5.0;
 
 /// Words on the diagram, which lie above its lines and never cover each other.
 struct Words<'a> {
@@ -51,14 +62,14 @@ impl Words<'_> {
 
     /// Writes a note near a point, at the first of the offsets that is free. They count in halves of its size.
     fn write(&mut self, note: &Note, near: Point, offsets: &[(f64, f64)]) {
-        let width = Font::SmallBold.width(&note.text) + 4.0;
+        let width = Font::SmallBold.width(&note.text) + GAP;
         let height = Font::SmallBold.height();
         let area = |(x, y): &(f64, f64)| {
-            let offset = Point::new(x * (width / 2.0 + 8.0), y * (height / 2.0 + 8.0));
+            let offset = Point::new(x * (width / 2.0 + PADDING), y * (height / 2.0 + PADDING));
             Rect::around(near + offset, width, height).pushed_inside(self.layout.size, 1.0)
         };
         if let Some(area) = self.take(&offsets.iter().map(area).collect::<Vec<_>>()) {
-            self.shapes.rect(area, 4.0, ("backing", ""));
+            self.shapes.rect(area, SMALL_CORNER, ("backing", ""));
             self.shapes.text(&note.text, (area.middle(), Align::Middle), Font::SmallBold, ink(note.tone, ""));
         }
     }
@@ -88,7 +99,7 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &Cuts) -> Ve
     for (nth, step) in steps.all.iter().enumerate().rev() {
         let shows_all = steps.bypasses_inbox(nth);
         // An arrow whose start has scrolled away would begin in mid-air.
-        let start = if steps.has_bands() { step.middle() } else { step.span.0 + 4.0 };
+        let start = if steps.has_bands() { step.middle() } else { step.span.0 + GAP };
         for (_, sent) in step
             .messages()
             .iter()
@@ -145,16 +156,16 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
         let Some((_, first)) = step.messages().first() else { continue };
         let start = step.span.0.max(steps.lanes.span.0) + 1.0;
         let end = step.span.1.min(steps.lanes.span.1) - 1.0;
-        if end < start + 4.0 {
+        if end < start + GAP {
             continue;
         }
-        let corner = steps.lanes.point(start, (top - 34.0).max(0.0));
-        let size = steps.lanes.point(end, (bottom + 38.0).min(words.layout.size.1)) - corner;
+        let corner = steps.lanes.point(start, (top - BAND_MARGIN.0).max(0.0));
+        let size = steps.lanes.point(end, (bottom + BAND_MARGIN.1).min(words.layout.size.1)) - corner;
         let area = Rect::new(corner.x, corner.y, size.x, size.y);
-        out.rect(area, 7.0, ("region", ""));
+        out.rect(area, BAND_CORNER, ("region", ""));
         let name = steps.phase(first).map_or(first.style.kind.id(), |phase| &phase.name);
         // On narrow bands, bold names would run into each other.
-        let font = if step.span.1 - step.span.0 < 64.0 { Font::Small } else { Font::SmallBold };
+        let font = if step.span.1 - step.span.0 < NARROW_BAND { Font::Small } else { Font::SmallBold };
         let fits = |line: &String| font.width(line) <= area.width + 1.0;
         let unbroken = name.replace(SOFT_HYPHEN, "");
         let in_full = steps.is_resent(nth).then(|| t!("{phase}, resent", phase = unbroken.as_str()));
@@ -175,8 +186,8 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
         }
     }
     for (caption, area) in captions.into_iter().rev().filter(|(caption, _)| !caption.is_empty()) {
-        let lines = Font::Small.two_lines(caption, area.width.max(200.0));
-        let place = plate_area(&lines, Point::new(area.middle().x, bottom + 24.0));
+        let lines = Font::Small.two_lines(caption, area.width.max(CAPTION_MIN));
+        let place = plate_area(&lines, Point::new(area.middle().x, bottom + SPACE + PADDING));
         let place = place.moved(Point::new((steps.lanes.span.1 - place.right()).min(0.0), 0.0));
         if let Some(place) = words.take(&[place.pushed_inside(words.layout.size, 0.0)]) {
             out.lines(&lines, place.middle(), Font::Small, ("toned", "tone-follow"));
@@ -223,7 +234,7 @@ fn message(
         if has_arrived && marked.is_some() && inbox.is_some_and(|inbox| inbox.ignores_marked) {
             let short = from.towards(end, 0.72);
             out.line(from, short, ("transfer ignored", tone_or_grey(tone)));
-            out.cross(short, 0.7);
+            out.cross(short, CROSS.0);
         } else {
             let tally = words.tally.filter(|area| inbox.is_some() && area.distance_to(end) < 1.0);
             let tip = tally.map_or(end, |area| area.exit(end, (from - end).unit()));
@@ -241,7 +252,7 @@ fn message(
         return;
     }
     if is_lost {
-        out.cross(end, if steps.has_bands() { 0.7 } else { 1.1 });
+        out.cross(end, if steps.has_bands() { CROSS.0 } else { CROSS.1 });
     }
     if steps.has_bands() || from.distance(route.at(1.0)) < 60.0 {
         return;
@@ -273,9 +284,9 @@ fn remark(words: &mut Words, steps: &Steps, step: &Step) {
     let Some(across) = steps.lanes.of(node).filter(|_| along > steps.lanes.span.0) else { return };
     let at = steps.lanes.point(along, across);
     if matches!(step.content, Content::Crash(_)) {
-        words.shapes.cross(at, 1.1);
+        words.shapes.cross(at, CROSS.1);
     } else {
-        words.shapes.circle(at, 5.0, ("solid", tone_or_grey(note.tone)));
+        words.shapes.circle(at, NOTE_RADIUS, ("solid", tone_or_grey(note.tone)));
     }
     if steps.diagram.cut.contains(&(node, step.at)) {
         // More words would cover the cut, so only its first lane has them.
