@@ -42,7 +42,8 @@ fn hull(side: &NodeSet, layout: &Layout) -> Option<Rect> {
 }
 
 fn attributes(shapes: &Shapes, name: &str) -> Vec<String> {
-    let groups = shapes.0.iter().filter_map(|it| if let Shape::Group(all, _) = it { Some(all) } else { None });
+    let groups =
+        shapes.0.iter().filter_map(|it| if let Shape::Group(all, _) = it { Some(all) } else { None });
     groups.flatten().filter(|(known, _)| *known == name).map(|(_, value)| value.clone()).collect()
 }
 
@@ -162,10 +163,13 @@ fn blocked_messages_end_in_the_gutter_with_one_cross_for_each_sender() {
     player.seek_time(600 * MS);
     let layout = layout(&player, SIZES[0]);
     let (drawing, _) = draw(&player, &layout, &Highlights::default());
-    let is_cross = |shape: &Shape| if let Shape::Icon(_, at, _, ("stub-cross", _)) = shape { Some(*at) } else { None };
+    let is_cross =
+        |shape: &Shape| if let Shape::Icon(_, at, _, ("stub-cross", _)) = shape { Some(*at) } else { None };
     let crosses: Vec<Point> = drawing.backdrop.0.iter().filter_map(is_cross).collect();
     assert_eq!(crosses.len(), 1, "only the leader has sent to the other side");
-    assert!(layout.islands.iter().all(|island| island.area.distance_to(crosses[0]) >= GAP / 2.0 / layout.scale));
+    assert!(
+        layout.islands.iter().all(|island| island.area.distance_to(crosses[0]) >= GAP / 2.0 / layout.scale)
+    );
 }
 
 #[test]

@@ -25,7 +25,7 @@ use netsplit_test_support::runs::{lab, player_of};
 use std::collections::BTreeSet;
 
 /// The stage's size in a laptop's window, on a projector and on a phone.
-pub const SIZES: [(f64, f64); 3] = [(1108.0, 586.0), (992.0, 465.0), (390.0, 500.0)];
+pub const SIZES: [(f64, f64); 3] = [(1108.0, 668.0), (992.0, 524.0), (390.0, 520.0)];
 /// The size of an embed's stage on a phone, in a page with margins of 16 px.
 pub const PHONE_EMBED: (f64, f64) = (356.0, 508.0);
 /// The size of the stage in an embed of the default height, in a narrow and in a usual column of text.
@@ -45,7 +45,7 @@ pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
 
 pub fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
     let picture = with_clocks(staged(&player.moment()), &player.moment(), light);
-    let cuts = Cuts::new(&CutsRequest::new(&player.moment(), &picture, &light.hidden), layout, None);
+    let cuts = Cuts::new(&CutsRequest::new(&player.moment(), &picture, layout, &light.hidden), None);
     (
         Stage {
             moment: &player.moment(),

@@ -34,10 +34,9 @@ fn shown_line<'a>(player: &'a Player, own: Option<&OwnAction<'a>>) -> Option<&'a
     own.and_then(|own| own.step).or_else(|| player.sentence())
 }
 
-/// Marks the nodes that the sentence names, and the reader's request.
+/// Marks the events that the sentence names, and the reader's request.
 pub fn highlight_sentence(player: &Player, light: &mut Highlights) {
     let own = player.own_action();
-    light.named.extend(shown_line(player, own.as_ref()).into_iter().flat_map(|told| told.line.named_nodes()));
     if player.world().clock_display().is_some()
         && let Some(told) = shown_line(player, own.as_ref())
     {

@@ -7,12 +7,15 @@ use super::headings::Heading;
 use super::layout::Layout;
 use super::measures::{GAP, PADDING, SPACE};
 use super::route::Route;
-use super::shape::{Align, Shapes, Text, side_class};
+use super::shape::{Align, Shapes, side_class};
 use super::sides::Sides;
+use super::stubs::{self, Obstacles};
 use super::text::Font;
 use crate::numbers::{px, translate};
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{CardId, Cut, CutId, DeliveryStatus, Health, LossReason, NodeId, Picture, first_index_where};
+use netsplit_sim::{
+    CardId, Cut, CutId, DeliveryStatus, Health, LossReason, NodeId, Picture, first_index_where,
+};
 use netsplit_text::t;
 
 const BUTTON_HEIGHT: f64 = 24.0;
@@ -24,12 +27,10 @@ const SIGN_RADIUS: f64 = 13.0;
 const CROSS: &str = "M-3 -3L3 3M3 -3L-3 3";
 /// An arrow that is struck out, as on a road sign.
 const ONE_WAY: &str = "M-8 0H9M5.5 -3.5L9 0L5.5 3.5M-9 -9L9 9";
-/// How far along the gutter a sender's line can shift to get past what is in its way, in px.
-const STUB_SHIFTS: [f64; 9] = [0.0, 28.0, -28.0, 64.0, -64.0, 110.0, -110.0, 170.0, -170.0];
 /// A sender keeps its cross while one of this many latest messages is a blocked one of its own.
 const RECENT_MESSAGES: usize = 60;
 
-/// Everything that the drawing of the cuts depends on, apart from the layout.
+/// Everything that the drawing of the cuts depends on.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct CutsRequest {
     cuts: Vec<Cut>,
@@ -39,11 +40,12 @@ pub struct CutsRequest {
     /// For each card, the node whose side it is on.
     hosts: Vec<NodeId>,
     nodes: usize,
+    layout: Layout,
 }
 
 impl CutsRequest {
     /// `hidden` are the nodes that a lesson hides.
-    pub fn new(moment: &Moment, picture: &Picture, hidden: &[NodeId]) -> Self {
+    pub fn new(moment: &Moment, picture: &Picture, layout: &Layout, hidden: &[NodeId]) -> Self {
         if moment.frame.cuts.is_empty() {
             return CutsRequest::default();
         }
@@ -52,8 +54,13 @@ impl CutsRequest {
             cuts: moment.frame.cuts.clone(),
             headings: Heading::all(moment, picture, &sides),
             sides,
-            hosts: (0..).map(NodeId).zip(&picture.cards).map(|(own, card)| card.host.unwrap_or(own)).collect(),
+            hosts: (0..)
+                .map(NodeId)
+                .zip(&picture.cards)
+                .map(|(own, card)| card.host.unwrap_or(own))
+                .collect(),
             nodes: moment.frame.nodes.len(),
+            layout: layout.fitted(picture),
         }
     }
 }
@@ -72,13 +79,15 @@ pub struct Cuts {
     islands: Vec<Option<usize>>,
     /// For each node, its ways to the gutter before its island and to the one after it.
     stubs: Vec<[Option<Route>; 2]>,
+    /// The areas of the headings' words, which no line strikes through.
+    headings: Vec<Rect>,
     hosts: Vec<NodeId>,
     selected: Option<CutId>,
 }
 
 impl Cuts {
-    pub fn new(request: &CutsRequest, layout: &Layout, selected: Option<CutId>) -> Self {
-        let CutsRequest { cuts, sides, headings, hosts, nodes } = request;
+    pub fn new(request: &CutsRequest, selected: Option<CutId>) -> Self {
+        let CutsRequest { cuts, sides, headings, hosts, nodes, layout } = request;
         if cuts.is_empty() {
             return Cuts::default();
         }
@@ -98,10 +107,11 @@ impl Cuts {
             headings[island.side].draw_island(&mut out.shapes, island);
         }
         out.draw_strip(request, layout);
-        for (line, button) in out.lines.iter().zip(&out.buttons).filter(|(it, _)| it.form != CutForm::Borders) {
+        for (line, button) in out.lines.iter().zip(&out.buttons).filter(|(it, _)| it.form != CutForm::Borders)
+        {
             out.shapes.0.extend(seam(line, *button, &[], layout, selected).0);
         }
-        out.stubs = (0..*nodes).map(|node| out.stubs_of(node.into(), layout)).collect();
+        out.find_stubs(layout);
         out
     }
 
@@ -134,7 +144,7 @@ impl Cuts {
     fn draw_strip(&mut self, request: &CutsRequest, layout: &Layout) {
         let Some(strip) = layout.strip else { return };
         let buttons = self.buttons.iter().filter(|button| button.overlaps(&strip));
-        let end = buttons.map(|button| button.at.x).fold(strip.right(), f64::min);
+        let end = buttons.map(|button| button.at.x - PADDING).fold(strip.right(), f64::min);
         let wanted: f64 = request.headings.iter().map(Heading::width).sum();
         let share = ((end - strip.at.x) / wanted).min(1.0);
         let mut room = strip;
@@ -145,24 +155,20 @@ impl Cuts {
         }
     }
 
-    fn stubs_of(&self, node: NodeId, layout: &Layout) -> [Option<Route>; 2] {
-        let Some((own, spot)) = self.islands[node.index()].zip(layout.spot(node)) else { return [None; 2] };
-        let words = self.shapes.texts().into_iter().map(Text::bounds);
-        let taken: Vec<Rect> = words.chain(self.buttons.iter().map(|it| it.inflated(PADDING))).collect();
-        [own.checked_sub(1), Some(own + 1)].map(|other| {
-            let [start, end] = layout.islands[own].gutter_line(layout.islands.get(other?)?);
-            let way = (end - start).unit();
-            let stub = |shift: f64| {
-                let along = ((spot.middle() - start).dot(way) + shift).min(start.distance(end) - SPACE).max(SPACE);
-                let stop = start + way * along;
-                Route::Straight(spot.port.exit(spot.middle(), (stop - spot.middle()).unit()), stop)
-            };
-            let is_clear = |stub: &Route| {
-                let line = [stub.at(0.0), stub.at(1.0)];
-                stub.avoids_cards(layout, (node.into(), node.into())) && !taken.iter().any(|it| it.is_crossed_by(&line))
-            };
-            STUB_SHIFTS.into_iter().map(stub).find(is_clear).or(Some(stub(0.0)))
-        })
+    fn find_stubs(&mut self, layout: &Layout) {
+        self.headings = gaps::for_text(&self.shapes);
+        let obstacles = Obstacles {
+            buttons: self.buttons.iter().map(|button| button.inflated(PADDING)).collect(),
+            headings: self.headings.clone(),
+        };
+        let stub = |card: CardId, own: usize, other: usize| {
+            let gutter = layout.islands[own].gutter_line(layout.islands.get(other)?);
+            stubs::to_gutter(card, gutter, layout, &obstacles)
+        };
+        let both = |(card, island): (CardId, &Option<usize>)| {
+            island.map_or([None; 2], |own| [own.wrapping_sub(1), own + 1].map(|other| stub(card, own, other)))
+        };
+        self.stubs = (0..).map(CardId).zip(&self.islands).map(both).collect();
     }
 
     /// Returns whether a cut blocks the way from one card to another.
@@ -209,7 +215,10 @@ impl Cuts {
             }
         }
         for stub in stubs {
-            out.path(stub.path(), ("stub", ""));
+            out.path(
+                gaps::interrupted(&stub.points(), &self.headings).unwrap_or_else(|| stub.path()),
+                ("stub", ""),
+            );
             out.circle(stub.at(1.0), CROSS_RADIUS, ("solid", "tone-bad"));
             out.icon(CROSS, stub.at(1.0), 1.0, ("stub-cross", ""));
         }
@@ -217,7 +226,9 @@ impl Cuts {
 
     /// Draws the straight borders over the figures in `backdrop`, sparing their words.
     pub fn draw_borders(&self, backdrop: &mut Shapes, layout: &Layout) {
-        for (line, button) in self.lines.iter().zip(&self.buttons).filter(|(it, _)| it.form == CutForm::Borders) {
+        for (line, button) in
+            self.lines.iter().zip(&self.buttons).filter(|(it, _)| it.form == CutForm::Borders)
+        {
             let mut gaps = gaps::for_text(backdrop);
             // Lanes show the cut themselves, as a part of their history.
             gaps.extend(layout.lanes().map(|lanes| lanes.inflated(1.0)));
@@ -245,7 +256,10 @@ fn seam(line: &CutLine, button: Rect, gaps: &[Rect], layout: &Layout, selected: 
     let mut shapes = Shapes::default();
     for points in &line.lines {
         let stroke = match line.form {
-            CutForm::Gutters => path(&tear(points[0], points[1]), false),
+            CutForm::Gutters => {
+                let end = points[1] - (points[1] - points[0]).unit() * PADDING;
+                path(&tear(points[0], end), false)
+            }
             _ => gaps::interrupted(points, gaps).unwrap_or_else(|| path(points, false)),
         };
         if !stroke.is_empty() {
@@ -254,9 +268,8 @@ fn seam(line: &CutLine, button: Rect, gaps: &[Rect], layout: &Layout, selected: 
         }
     }
     if shapes.0.is_empty() && line.form == CutForm::Borders {
-        // Without a line on the stage, the cut is a short tear behind its button.
-        let [start, end] = [-GAP, button.width].map(|x| Point::new(button.at.x + x, button.middle().y));
-        shapes.path(path(&tear(start, end), false), ("", ""));
+        // Without a line on the stage, the cut is where its button is.
+        shapes.rect(button, 0.0, ("hit", ""));
     }
     if let Some((at, way)) = one_way_sign(line, layout) {
         let mut sign = Shapes::default();
@@ -276,7 +289,8 @@ fn tear(start: Point, end: Point) -> Vec<Point> {
     let teeth = (start.distance(end) / TOOTH.0).max(1.0) as u32;
     let aside = (end - start).unit().turned() * TOOTH.1;
     let corner = |nth: u32| {
-        start.towards(end, f64::from(nth) / f64::from(teeth)) + aside * if nth.is_multiple_of(2) { 1.0 } else { -1.0 }
+        start.towards(end, f64::from(nth) / f64::from(teeth))
+            + aside * if nth.is_multiple_of(2) { 1.0 } else { -1.0 }
     };
     (0..=teeth).map(corner).collect()
 }

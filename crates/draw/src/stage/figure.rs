@@ -68,7 +68,7 @@ pub fn drawing(moment: &Moment, size: (f64, f64), insets: (f64, f64), big: bool,
     }
     let picture = with_clocks(staged(moment), moment, light);
     let layout = LayoutRequest::of(moment, &picture, Viewport { size, insets, big }, light).arrange();
-    let cuts = Cuts::new(&CutsRequest::new(moment, &picture, &light.hidden), &layout, None);
+    let cuts = Cuts::new(&CutsRequest::new(moment, &picture, &layout, &light.hidden), None);
     let stage = Stage {
         moment,
         picture: &picture,

@@ -3,6 +3,7 @@
 use super::geometry::{Point, Rect, nearest_place, path};
 use super::layout::{GROUP_PADDING, Layout};
 use super::look::NodeRing;
+use super::measures::LARGE_CORNER;
 use super::shape::{Align, Shapes, ink, side_class, tone_class};
 use super::text::Font;
 use netsplit_sim::{Axis, Group, NodeId, NodeSet};
@@ -14,12 +15,13 @@ pub fn draw(out: &mut Shapes, groups: &[Group], layout: &Layout) {
             group.members.as_ref().map_or_else(|| vec![rect], |members| patches(members, rect, layout));
         let mut shapes = Shapes::default();
         if let Some(first) = patches.first() {
-            for patch in patches.iter().filter(|_| !group.is_heading) {
-                shapes.rect(
-                    *patch,
-                    12.0,
-                    group.tone.map_or(("region", ""), |tone| ("region toned", tone_class(tone))),
-                );
+            let island = layout.islands.iter().find(|island| island.area.overlaps(&rect));
+            // A region around the islands would hide them.
+            let is_around = island.is_some_and(|island| rect.at.y < island.area.at.y);
+            let plain = if island.is_some() { "region on-island" } else { "region" };
+            let style = group.tone.map_or((plain, ""), |tone| ("region toned", tone_class(tone)));
+            for patch in patches.iter().filter(|_| !group.is_heading && !is_around) {
+                shapes.rect(*patch, LARGE_CORNER, style);
             }
             label(&mut shapes, group, *first, layout);
         }

@@ -2,7 +2,7 @@
 
 use super::geometry::{Point, Rect};
 use super::layout::{Island, Layout};
-use super::measures::{GAP, HAIR, LARGE_CORNER, PADDING, SMALL_CORNER, SPACE};
+use super::measures::{GAP, HAIR, LARGE_CORNER, PADDING, SPACE};
 use super::shape::{Align, Shapes, Style, side_class};
 use super::sides::Sides;
 use super::text::Font;
@@ -15,6 +15,7 @@ const NAMES_MAX: usize = 2;
 /// The marks of the sides, so that they differ by more than their colour: a disc, a triangle, a square and a diamond.
 const MARKS: [&str; 4] =
     ["M-6 0a6 6 0 1 0 12 0a6 6 0 1 0 -12 0Z", "M0 -7L7 6H-7Z", "M-5 -5H5V5H-5Z", "M0 -7L7 0L0 7L-7 0Z"];
+const MARK_SCALE: f64 = 1.25;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Heading {
@@ -51,7 +52,7 @@ impl Heading {
 
     fn write(&self, out: &mut Shapes, room: Rect) {
         let font = if Font::Bold.width(&self.text) <= room.width { Font::Bold } else { Font::SmallBold };
-        let lines = if room.height >= 2.0 * font.height() {
+        let lines = if room.height > 2.0 * font.height() + HAIR {
             font.two_lines(&self.text, room.width)
         } else {
             vec![font.fitted(&self.text, room.width)]
@@ -82,11 +83,11 @@ impl Heading {
         let mark = MARKS[nth % MARKS.len()];
         let mut shapes = Shapes::default();
         for spot in members.iter().filter_map(|node| layout.spot(node)) {
-            shapes.rect(spot.body.inflated(GAP), LARGE_CORNER + SMALL_CORNER, ("member", side_class(nth)));
-            marks.icon(mark, spot.body.at, 1.0, ("side-mark", side_class(nth)));
+            shapes.rect(spot.body.inflated(GAP + 1.0), LARGE_CORNER, ("member", side_class(nth)));
+            marks.icon(mark, spot.body.at, MARK_SCALE, ("side-mark", side_class(nth)));
         }
         let first_line = room.at + Point::new(PADDING, HAIR + Font::Bold.height() / 2.0);
-        shapes.icon(mark, first_line, 1.0, ("side-mark", side_class(nth)));
+        shapes.icon(mark, first_line, MARK_SCALE, ("side-mark", side_class(nth)));
         let indent = Point::new(SPACE + GAP, HAIR);
         self.write(&mut shapes, Rect { width: room.width - indent.x - PADDING, ..room.moved(indent) });
         out.group(self.attributes(), shapes);
@@ -94,7 +95,7 @@ impl Heading {
 
     /// Returns the width that the heading and its mark need on one line.
     pub fn width(&self) -> f64 {
-        Font::Bold.width(&self.text) + 2.0 * SPACE + PADDING
+        Font::Bold.width(&self.text) + 3.0 * SPACE
     }
 }
 
@@ -106,7 +107,8 @@ fn words(moment: &Moment, picture: &Picture, sides: &Sides, nth: usize) -> (Stri
         return (t!("no node is running here").to_owned(), Some(false));
     }
     if sides.is_one_way {
-        let text = if nth == 0 { t!("can't send to the other side") } else { t!("can send to the other side") };
+        let text =
+            if nth == 0 { t!("can't send to the other side") } else { t!("can send to the other side") };
         return (text.to_owned(), None);
     }
     let status = (moment.status)();
@@ -119,9 +121,11 @@ fn words(moment: &Moment, picture: &Picture, sides: &Sides, nth: usize) -> (Stri
     if let Some(note) = status.sides.iter().find(is_about_side) {
         return (note.text.clone(), Some(note.is_working));
     }
-    let voters = picture.voters.as_ref().filter(|voters| is_whole && side.iter().any(|it| voters.contains(it)));
+    let voters =
+        picture.voters.as_ref().filter(|voters| is_whole && side.iter().any(|it| voters.contains(it)));
     if let Some(voters) = voters {
-        let votes = |node: &NodeId| voters.contains(*node) && moment.frame.nodes[node.index()].health == Health::Up;
+        let votes =
+            |node: &NodeId| voters.contains(*node) && moment.frame.nodes[node.index()].health == Health::Up;
         return majority(side.iter().filter(votes).count(), voters.len());
     }
     let is_unserved = side.iter().all(|node| status.unserved.contains(node) || is_down(node));

@@ -5,7 +5,7 @@
 
 use super::geometry::{Point, Rect};
 use super::measures::HAIR;
-use netsplit_sim::{Axis, CardId, SortedMap};
+use netsplit_sim::{Axis, CardId, Picture, SortedMap};
 
 /// The padding of a group at its sides and bottom, and the height of its label, in px.
 pub const GROUP_PADDING: (f64, f64) = (8.0, 26.0);
@@ -171,6 +171,16 @@ impl Layout {
         near.min_by(|a, b| a.1.total_cmp(&b.1)).map(|(card, _)| card)
     }
 
+    /// Returns a copy in which each card's outline follows what the card shows at the moment.
+    #[must_use]
+    pub fn fitted(&self, picture: &Picture) -> Layout {
+        let mut layout = self.clone();
+        for (spot, card) in layout.spots.iter_mut().zip(&picture.cards) {
+            *spot = super::card::fitted(card, *spot, self.detail);
+        }
+        layout
+    }
+
     /// Returns a copy in which the cards that the reader has dragged are moved by `offsets`.
     #[must_use]
     pub fn moved(&self, offsets: &SortedMap<usize, Point>) -> Layout {
@@ -201,7 +211,8 @@ impl Layout {
             let earlier = |index: u16| old.iter().find(|(known, _)| *known == index).map(|(_, area)| *area);
             new.iter().map(|(index, area)| (*index, rect(earlier(*index), *area))).collect()
         };
-        let island = |it: &Island| Island { area: rect(None, it.area), heading: rect(None, it.heading), ..*it };
+        let island =
+            |it: &Island| Island { area: rect(None, it.area), heading: rect(None, it.heading), ..*it };
         Layout {
             size: (to.size.0 * to.scale / scale, to.size.1 * to.scale / scale),
             scale,

@@ -24,7 +24,8 @@ type Ends = (CardId, CardId);
 pub fn ends(layout: &Layout, cuts: &Cuts, payload: Option<&Payload>, message: MessageId) -> Ends {
     let nodes: Ends = (message.from.into(), message.to.into());
     let wanted = payload.and_then(|payload| payload.route).unwrap_or(nodes);
-    let end = |card, node| if layout.spot(card).is_some() && !cuts.are_apart(card, node) { card } else { node };
+    let end =
+        |card, node| if layout.spot(card).is_some() && !cuts.are_apart(card, node) { card } else { node };
     (end(wanted.0, nodes.0), end(wanted.1, nodes.1))
 }
 

@@ -12,8 +12,6 @@ pub struct Highlights {
     pub hidden: Vec<NodeId>,
     /// Nodes that the lesson points at.
     pub pointed: Vec<NodeId>,
-    /// Nodes that the sentence below the stage names.
-    pub named: Vec<NodeId>,
     /// The node that has made the reader's request, while that is under way.
     pub requester: Option<NodeId>,
     /// The numbers of that request's messages.

@@ -37,6 +37,7 @@ mod ring_scale;
 pub mod route;
 pub mod shape;
 pub mod sides;
+mod stubs;
 pub mod swarm;
 pub mod text;
 pub mod tokens;

@@ -67,7 +67,7 @@ impl Route {
     }
 
     /// Returns a polyline that follows the route.
-    fn points(&self) -> Vec<Point> {
+    pub fn points(&self) -> Vec<Point> {
         match self {
             Route::Straight(a, b) => vec![*a, *b],
             Route::Corners(points) => points.to_vec(),

@@ -80,7 +80,8 @@ fn is_partition(cut: &Cut, shown: &NodeSet, servers: &NodeSet) -> bool {
 fn divide(nodes: &NodeSet, cuts: &[&Cut]) -> Vec<NodeSet> {
     let is_in_every_cut = |node: &NodeId| cuts.iter().all(|cut| side_in(cut, *node).is_some());
     let reaches = |node: NodeId, side: &NodeSet| {
-        let is_apart = |cut: &&Cut| side.iter().any(|other| cut.blocks(node, other) || cut.blocks(other, node));
+        let is_apart =
+            |cut: &&Cut| side.iter().any(|other| cut.blocks(node, other) || cut.blocks(other, node));
         !cuts.iter().any(is_apart)
     };
     let mut sides: Vec<NodeSet> = Vec::new();

@@ -20,8 +20,8 @@ use yew::prelude::*;
 #[derive(Clone, Copy)]
 pub struct Extras {
     pub with_clocks: fn(Rc<Picture>, &Moment, &Highlights) -> Rc<Picture>,
-    pub cuts_request: fn(&Moment, &Picture, &[NodeId]) -> CutsRequest,
-    pub cuts: fn(&CutsRequest, &Layout, Option<CutId>) -> Cuts,
+    pub cuts_request: fn(&Moment, &Picture, &Layout, &[NodeId]) -> CutsRequest,
+    pub cuts: fn(&CutsRequest, Option<CutId>) -> Cuts,
     pub figures: DrawFigures,
     pub action_bar: fn(&StageProps, &Drawing, &Layout, Callback<Rect>) -> Html,
 }

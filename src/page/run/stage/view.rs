@@ -77,14 +77,12 @@ fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDr
 
 /// Lays out the cuts, once the code for that has loaded.
 #[hook]
-fn use_cuts(props: &StageProps, picture: &Picture, layout: &Rc<Layout>, extras: Option<Extras>) -> Rc<Cuts> {
-    let request = extras
-        .map(|extras| (extras.cuts_request)(&props.player.get().moment(), picture, &props.light.hidden));
-    use_memo((request, layout.clone(), selected_cut(props.selection)), |(request, layout, selected)| {
-        match (extras, request) {
-            (Some(extras), Some(request)) => (extras.cuts)(request, layout, *selected),
-            _ => Cuts::default(),
-        }
+fn use_cuts(props: &StageProps, picture: &Picture, layout: &Layout, extras: Option<Extras>) -> Rc<Cuts> {
+    let player = props.player.get();
+    let request = extras.map(|it| (it.cuts_request)(&player.moment(), picture, layout, &props.light.hidden));
+    use_memo((request, selected_cut(props.selection)), |(request, selected)| match (extras, request) {
+        (Some(extras), Some(request)) => (extras.cuts)(request, *selected),
+        _ => Cuts::default(),
     })
 }
 

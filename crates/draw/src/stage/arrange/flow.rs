@@ -17,7 +17,7 @@ const GROUP_AIR: Point = Point::new(8.0, 4.0);
 /// The widest that a card without a log gets, as a factor on its preferred width.
 const WIDEN_MAX: f64 = 1.3;
 /// The least distance between an island's edge and its cards, in px.
-const SHORE: f64 = 6.0;
+const SHORE: f64 = 5.0;
 /// The height of an island's heading with one line and with two, in px.
 const HEADING: (f64, f64) = (22.0, 36.0);
 /// The least width of an island that stands beside another, and the width below which its heading takes two
@@ -32,6 +32,7 @@ pub struct Options {
     pub detail: Detail,
     /// The factor on each card's preferred width.
     pub widen: f64,
+    pub has_charts: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -96,7 +97,7 @@ impl Flow<'_> {
         (least, most + (along(axis, self.slack).x / trees.len() as f64).min(extra))
     }
 
-    fn usual_gap(&self, axis: Axis, spacing: Spacing) -> (f64, f64) {
+    pub fn usual_gap(&self, axis: Axis, spacing: Spacing) -> (f64, f64) {
         match (spacing, axis) {
             (Spacing::Tight, Axis::Column) if self.options.detail == Detail::Line => (3.0, 16.0),
             (Spacing::Tight, _) if self.options.detail.is_cramped() => (5.0, 16.0),
@@ -132,7 +133,8 @@ impl Flow<'_> {
                 in_line(&extents, *axis, self.gap(*axis, *spacing, trees))
             }
             Tree::Islands(axis, islands) => {
-                let extents: Vec<Extent> = islands.iter().map(|(_, it)| self.island_extent(it, *axis)).collect();
+                let extents: Vec<Extent> =
+                    islands.iter().map(|(_, it)| self.island_extent(it, *axis)).collect();
                 // Islands reach the edges of the stage.
                 let (width, height) = self.request.viewport.size;
                 let Extent { min, .. } = in_line(&extents, *axis, gutter(*axis));
@@ -190,7 +192,14 @@ impl Flow<'_> {
         cheapest(0..cards.len(), travel).unwrap_or(0)
     }
 
-    fn place_islands(&self, axis: Axis, islands: &[(usize, Tree)], whole: Extent, rect: Rect, out: &mut Layout) {
+    fn place_islands(
+        &self,
+        axis: Axis,
+        islands: &[(usize, Tree)],
+        whole: Extent,
+        rect: Rect,
+        out: &mut Layout,
+    ) {
         let extents: Vec<Extent> = islands.iter().map(|(_, tree)| self.island_extent(tree, axis)).collect();
         let gutters = islands.len().saturating_sub(1).max(1) as f64;
         let (narrowest, widest) = gutter(axis);
@@ -205,7 +214,8 @@ impl Flow<'_> {
             let area = slice(rect, axis, start, length);
             let least = self.extent(contents).min;
             let heading = Rect { height: heading_height(least, axis), ..area };
-            let below = Rect::new(area.at.x, heading.bottom(), area.width, area.height - heading.height - SHORE);
+            let below =
+                Rect::new(area.at.x, heading.bottom(), area.width, area.height - heading.height - SHORE);
             let margin = ((area.size() - extent.min) * SPARE_SHARE).min(Point::new(SPACE, PADDING));
             let inside = Rect::around(below.middle(), below.width, below.height - 2.0 * margin.y);
             self.fill(contents, inside.widened(-SHORE - margin.x), out);

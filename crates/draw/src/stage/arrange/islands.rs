@@ -5,7 +5,7 @@ use super::flow::{Flow, along, gutter, island_size};
 use super::tree::{Selection, Tree, Variant, grids};
 use super::{FigureRole, LayoutRequest};
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::layout::{GROUP_PADDING, Layout};
+use crate::stage::layout::{Detail, GROUP_PADDING, Layout};
 use netsplit_sim::{Axis, Block, CardId, Spacing, float_sort_key, sorted_indices};
 
 /// How much a direction is liked if cards have to pass each other to get to their islands.
@@ -18,8 +18,8 @@ const ALIGNED_LIKING: f64 = 1.1;
 const UNGROUPED_LIKING: f64 = 0.9;
 /// How much it is liked if what is on no side has to change its place, or its links have to pass an island.
 const DISPLACED_LIKING: f64 = 0.85;
-/// The most room that a line leaves between the islands and what stands beside them, at its tightest, in px.
-const BESIDE_GAP: f64 = 8.0;
+/// More cards than this give up their secondary rows before they give up their arrangement.
+const FULL_GRID_MAX: usize = 4;
 
 /// A variant, and the least room that it needs.
 struct Measured {
@@ -61,7 +61,8 @@ impl Splitter<'_> {
                 }
                 all.extend([Axis::Row, Axis::Column].into_iter().filter_map(|outer| {
                     let rest = least_along(&rests, outer, *room)?;
-                    let taken = Point::new(along(outer, rest.size).x + BESIDE_GAP, 0.0);
+                    let gap = self.flow.usual_gap(outer, beside_spacing(outer)).0;
+                    let taken = Point::new(along(outer, rest.size).x + gap, 0.0);
                     Some(self.beside(islands(*room - along(outer, taken)), rest, (axis, outer)))
                 }));
             }
@@ -82,7 +83,7 @@ impl Splitter<'_> {
     }
 
     fn everything(&self) -> Selection<'_> {
-        Selection::everything(self.request(), self.flow.options.detail)
+        Selection::everything(self.request(), self.flow.options)
     }
 
     fn cards_in(&self, block: &Block) -> Vec<CardId> {
@@ -106,7 +107,10 @@ impl Splitter<'_> {
     }
 
     fn measured(&self, variants: Vec<Variant>) -> Vec<Measured> {
-        variants.into_iter().map(|variant| Measured { size: self.flow.extent(&variant.tree).min, variant }).collect()
+        variants
+            .into_iter()
+            .map(|variant| Measured { size: self.flow.extent(&variant.tree).min, variant })
+            .collect()
     }
 
     /// Returns the ways to arrange the charts and cards that are on no side.
@@ -115,7 +119,9 @@ impl Splitter<'_> {
         let rest = Selection {
             keeps_card: &is_neutral,
             keeps_figure: &|figure| self.role(figure) == FigureRole::Chart,
-            keeps_group: &|_, inner| self.has_chart(inner) || self.cards_in(inner).into_iter().all(is_neutral),
+            keeps_group: &|_, inner| {
+                self.has_chart(inner) || self.cards_in(inner).into_iter().all(is_neutral)
+            },
             ..self.everything()
         };
         let mut variants = rest.variants_of(self.arrangement);
@@ -153,14 +159,18 @@ impl Splitter<'_> {
         for (selection, factor) in [(grouped, 1.0), (ungrouped, UNGROUPED_LIKING)] {
             let aligned = Selection { space_for: &space_for, ..selection }.tree(self.arrangement, usize::MAX);
             all.extend(aligned.map(|tree| Variant { tree, liking: ALIGNED_LIKING * factor }));
-            all.extend(selection.variants().into_iter().map(|(_, it)| Variant { liking: it.liking * factor, ..it }));
+            all.extend(
+                selection.variants().into_iter().map(|(_, it)| Variant { liking: it.liking * factor, ..it }),
+            );
             if self.request().are_groups_headings.is_empty() {
                 break;
             }
         }
-        all.extend(all.first().map(|first| grids(&first.tree)).unwrap_or_default());
-        // Another arrangement can show other cards, as one for a phone might.
         let wanted = all.first().map(|first| first.tree.cards()).unwrap_or_default();
+        if wanted.len() <= FULL_GRID_MAX || self.flow.options.detail != Detail::Full {
+            all.extend(all.first().map(|first| grids(&first.tree)).unwrap_or_default());
+        }
+        // Another arrangement can show other cards, as one for a phone might.
         all.retain(|it| {
             let own = it.tree.cards();
             own.len() == wanted.len() && own.iter().all(|card| wanted.contains(card))
@@ -213,8 +223,13 @@ impl Splitter<'_> {
         if way.x < 1.0 {
             trees.reverse();
         }
-        Variant { tree: Tree::Line(outer, Spacing::Tight, trees), liking }
+        Variant { tree: Tree::Line(outer, beside_spacing(outer), trees), liking }
     }
+}
+
+/// A stage has more width than height to spare between the islands and what stands beside them.
+fn beside_spacing(axis: Axis) -> Spacing {
+    if axis == Axis::Row { Spacing::Open } else { Spacing::Tight }
 }
 
 /// Returns the variant that takes the least of `room` along `axis`, among those that fit across it if any do.

@@ -63,6 +63,8 @@ struct FigureSize {
     /// On a screen and in presenter mode.
     extents: [Extent; 2],
     is_log_axis: bool,
+    /// Whether it stands apart from the cards, and can be left out when room is short.
+    is_chart: bool,
 }
 
 /// Everything that a layout depends on. It changes only with the settings and the partition, so it makes a good
@@ -82,6 +84,7 @@ pub struct LayoutRequest {
     lane_figure: Option<usize>,
     /// Whether the cards stay in their places during a partition.
     is_fixed: bool,
+    is_partitioned: bool,
     /// Whether large text matters more than detail.
     is_presenting: bool,
     is_outline: bool,
@@ -99,6 +102,7 @@ impl LayoutRequest {
         let size = |figure| FigureSize {
             extents: widths.map(|width| figures::extent(figure, width)),
             is_log_axis: matches!(figure, Figure::LogAxis { .. }),
+            is_chart: matches!(figure, Figure::Note(_)) || FigureRole::of(figure) == FigureRole::Chart,
         };
         let has_lanes = |figure: &Figure| matches!(figure, Figure::CausalOrder { .. } | Figure::Sequence(_));
         LayoutRequest {
@@ -111,6 +115,7 @@ impl LayoutRequest {
             hidden: hidden.to_vec(),
             lane_figure: picture.figures.iter().position(has_lanes),
             is_fixed: picture.figures.iter().any(|figure| FigureRole::of(figure) == FigureRole::Fixed),
+            is_partitioned: false,
             is_presenting: false,
             is_outline: false,
             islands: Vec::new(),
@@ -121,9 +126,13 @@ impl LayoutRequest {
 
     /// Requests the layout of a run's picture, in which the sides of a partition are islands.
     pub fn of(moment: &Moment, picture: &Picture, viewport: Viewport, light: &Highlights) -> Self {
-        let whole = LayoutRequest { is_outline: light.is_outline, ..Self::new(picture, viewport, &light.hidden) };
         let sides = Sides::of(moment, picture, &light.hidden);
-        if whole.is_fixed || sides.all.is_empty() {
+        let whole = LayoutRequest {
+            is_outline: light.is_outline,
+            is_partitioned: !sides.all.is_empty(),
+            ..Self::new(picture, viewport, &light.hidden)
+        };
+        if whole.is_fixed || !whole.is_partitioned {
             return whole;
         }
         let mut islands = vec![Vec::new(); sides.all.len()];

@@ -118,9 +118,11 @@ impl Ring {
         let is_airy = count == 3 && card.x < NARROW_CARD && detail == Detail::Full && !is_circle;
         let gap = match detail {
             _ if is_airy => Point::new(96.0, 50.0),
-            Detail::Full | Detail::Compact | Detail::Outline if !is_circle && card.x > SMALL_CARD => Point::new(26.0, 6.0),
+            Detail::Full | Detail::Compact | Detail::Outline if !is_circle && card.x > SMALL_CARD => {
+                Point::new(26.0, 6.0)
+            }
             Detail::Line if !is_circle => Point::new(20.0, 4.0),
-            Detail::Speck => Point::new(1.0, 1.0),
+            Detail::Line | Detail::Speck => Point::new(1.0, 1.0),
             _ => Point::new(5.0, 4.0),
         };
         let need = card + gap;
@@ -136,11 +138,12 @@ impl Ring {
             _ if is_airy => 80.0,
             _ if !is_circle => 0.0,
             Detail::Full => 150.0,
+            Detail::Line => 84.0,
             _ => 100.0,
         };
         // Two cards are apart as soon as they are apart on either axis. Dots are round, so they can stand
         // closer on a diagonal, which lets a crowded ring keep its names on a phone.
-        let is_crowded = detail == Detail::Dot && count > CROWD;
+        let is_crowded = detail == Detail::Dot && count > CROWD || detail == Detail::Line && is_circle;
         let apart = |a: Point, b: Point| {
             let x = need.x / aspect / (a.x - b.x).abs();
             let y = need.y / (a.y - b.y).abs();

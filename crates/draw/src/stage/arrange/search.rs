@@ -37,11 +37,26 @@ const WIDE_LINES: [f64; 8] = [3.0, 2.6, 2.2, 1.9, 1.6, 1.3, 1.2, 1.1];
 /// Cards are widened only while the picture could still be this much wider.
 const AIR_WHEN_WIDENED: f64 = 1.12;
 /// The height of the strip for the sides' headings on a wide stage, and on a phone, where they take two lines, in px.
-const STRIP: (f64, f64) = (24.0, 32.0);
+const STRIP: (f64, f64) = (28.0, 40.0);
 
-const DETAILS: [Detail; 6] =
-    [Detail::Full, Detail::Compact, Detail::Line, Detail::Header, Detail::Dot, Detail::Speck];
-const OUTLINES: [Detail; 4] = [Detail::Outline, Detail::Header, Detail::Dot, Detail::Speck];
+/// What a picture shows: a level of detail, and whether it has its charts.
+type Level = (Detail, bool);
+
+/// What is given up, one after another, when room is short. A chart is a picture's subject, so it stays for as long
+/// as the cards have names. Once it has to go, the cards' own subject comes back.
+const LEVELS: [Level; 9] = [
+    (Detail::Full, true),
+    (Detail::Compact, true),
+    (Detail::Line, true),
+    (Detail::Header, true),
+    (Detail::Compact, false),
+    (Detail::Line, false),
+    (Detail::Header, false),
+    (Detail::Dot, false),
+    (Detail::Speck, false),
+];
+const OUTLINES: [Level; 5] =
+    [(Detail::Outline, true), (Detail::Outline, false), LEVELS[6], LEVELS[7], LEVELS[8]];
 
 /// One way to lay out the picture.
 struct Candidate {
@@ -59,17 +74,35 @@ struct Candidate {
 struct Search<'a> {
     request: &'a LayoutRequest,
     home: Option<(&'a Layout, usize)>,
+    /// The height that is kept free for the headings of sides that can't move apart, in px.
+    strip: f64,
 }
 
 impl LayoutRequest {
     pub fn arrange(&self) -> Layout {
+        if self.is_fixed {
+            return self.arrange_below_strip();
+        }
         let whole = LayoutRequest { islands: Vec::new(), ..self.clone() };
-        let (home, arrangement) = Search { request: &whole, home: None }.run();
+        let (home, arrangement) = Search { request: &whole, home: None, strip: 0.0 }.run();
         let is_shown = |cards: &&Vec<_>| cards.iter().any(|card| home.spot(*card).is_some());
         if self.islands.iter().filter(is_shown).count() < 2 {
             return home;
         }
-        Search { request: self, home: Some((&home, arrangement)) }.run().0
+        Search { request: self, home: Some((&home, arrangement)), strip: 0.0 }.run().0
+    }
+
+    /// Lays out a picture whose cards can't move. The strip for the sides' headings is always there, so that a
+    /// partition moves nothing, unless it would cost detail.
+    fn arrange_below_strip(&self) -> Layout {
+        let strip = if self.viewport.size.0 < PHONE_MAX { STRIP.1 } else { STRIP.0 };
+        let (roomy, _) = Search { request: self, home: None, strip }.run();
+        if roomy.detail == Detail::Full {
+            return roomy;
+        }
+        let (bare, _) = Search { request: self, home: None, strip: 0.0 }.run();
+        let is_as_detailed = roomy.detail == bare.detail && roomy.figures.len() == bare.figures.len();
+        if is_as_detailed || self.is_partitioned && roomy.detail.shows_figures() { roomy } else { bare }
     }
 
     /// Returns the part of the stage that the picture can use, in CSS pixels.
@@ -79,16 +112,6 @@ impl LayoutRequest {
         let on_phone = within((width - PHONE_ROOM) / 2.0, 2.0, MARGIN.0);
         let margin = if width < PHONE_MAX { on_phone } else { MARGIN.1 };
         Rect::new(margin, top, width - 2.0 * margin, height - top - bottom)
-    }
-
-    /// Returns the height of the strip above a picture whose cards can't move. It is always there, so that a
-    /// partition moves nothing.
-    fn strip(&self) -> f64 {
-        match (self.is_fixed, self.viewport.size.0 < PHONE_MAX) {
-            (false, _) => 0.0,
-            (true, false) => STRIP.0,
-            (true, true) => STRIP.1,
-        }
     }
 }
 
@@ -115,9 +138,9 @@ impl Search<'_> {
         };
 
         let mut room = request.room().scaled(1.0 / scale);
-        layout.strip = request.is_fixed.then_some(Rect { height: request.strip(), ..room });
-        room.at.y += request.strip();
-        room.height -= request.strip();
+        layout.strip = request.is_fixed.then_some(Rect { height: self.strip, ..room });
+        room.at.y += self.strip;
+        room.height -= self.strip;
         self.flow(self.widened(&best, scale)).fill(&best.tree, room, &mut layout);
         for (figure, role) in (0..).zip(&request.figure_roles) {
             let was_shown = self.home.is_some_and(|(home, _)| home.figure(usize::from(figure)).is_some());
@@ -129,7 +152,12 @@ impl Search<'_> {
     }
 
     fn flow(&self, options: Options) -> Flow<'_> {
-        Flow { request: self.request, options, home: self.home.map(|(home, _)| home), slack: Point::default() }
+        Flow {
+            request: self.request,
+            options,
+            home: self.home.map(|(home, _)| home),
+            slack: Point::default(),
+        }
     }
 
     /// Gives spare width to the cards. On an island, they get no wider than they were.
@@ -138,12 +166,16 @@ impl Search<'_> {
         let has_room = |options: &Options| {
             let extent = self.flow(*options).extent(&best.tree).min;
             let room = self.request.room().scaled(1.0 / scale);
-            let is_airy = is_line || extent.y * AIR_WHEN_WIDENED <= room.height - self.request.strip();
+            let is_airy = is_line || extent.y * AIR_WHEN_WIDENED <= room.height - self.strip;
             let air = if self.home.is_some() && !is_line { AIR * AIR_WHEN_WIDENED } else { AIR_WHEN_WIDENED };
             is_airy && extent.x * air <= room.width && extent.y <= room.height
         };
         let factors = if is_line { &WIDE_LINES[..] } else { &WIDE[..] };
-        factors.iter().map(|widen| Options { widen: *widen, ..best.options }).find(has_room).unwrap_or(best.options)
+        factors
+            .iter()
+            .map(|widen| Options { widen: *widen, ..best.options })
+            .find(has_room)
+            .unwrap_or(best.options)
     }
 
     /// Cards don't grow when they move to their islands.
@@ -156,40 +188,46 @@ impl Search<'_> {
     }
 
     fn best(&self) -> Option<Candidate> {
-        let details = if self.request.is_outline { &OUTLINES[..] } else { &DETAILS[..] };
-        let usual = self.first_that_fits(details, 1.0).or_else(|| self.best_of(Detail::Speck, 0.0))?;
+        let [full, compact, line, header, .., dot, speck] = LEVELS;
+        let levels = if self.request.is_outline { &OUTLINES[..] } else { &LEVELS[..] };
+        let usual = self.first_that_fits(levels, 1.0).or_else(|| self.best_of(speck, 0.0))?;
         if !self.request.is_presenting || self.request.is_outline {
             return Some(usual);
         }
         // A projector trades detail for large text, but never the subject or a figure.
         let large = if usual.options.detail.shows_subject() {
-            self.first_that_fits(&[Detail::Full, Detail::Compact], PROJECTOR_SCALE)
-                .or_else(|| self.first_that_fits(&[Detail::Line, Detail::Compact], PROJECTOR_CELL_SCALE))
+            self.first_that_fits(&[full, compact], PROJECTOR_SCALE)
+                .or_else(|| self.first_that_fits(&[line, compact], PROJECTOR_CELL_SCALE))
         } else if self.request.figures.is_empty() {
-            self.first_that_fits(&[Detail::Header, Detail::Dot, Detail::Speck], PROJECTOR_SCALE)
+            self.first_that_fits(&[header, dot, speck], PROJECTOR_SCALE)
         } else {
             None
         };
         large.or(Some(usual))
     }
 
-    fn first_that_fits(&self, details: &[Detail], scale: f64) -> Option<Candidate> {
-        details.iter().find_map(|detail| self.best_of(*detail, scale))
+    fn first_that_fits(&self, levels: &[Level], scale: f64) -> Option<Candidate> {
+        levels.iter().find_map(|level| self.best_of(*level, scale))
     }
 
-    /// Returns the best candidate with this detail that fits at `scale`. At a scale of 0, that is the one that comes
+    /// Returns the best candidate at this level that fits at `scale`. At a scale of 0, that is the one that comes
     /// closest to fitting.
-    fn best_of(&self, detail: Detail, scale: f64) -> Option<Candidate> {
+    fn best_of(&self, level: Level, scale: f64) -> Option<Candidate> {
         let score = |it: &Candidate| {
             if scale > 0.0 { it.fit.min(self.scale_max() * AIR) * it.liking } else { it.fit }
         };
-        let fitting = self.candidates(detail).into_iter().filter(|it| it.fit >= scale);
+        let fitting = self.candidates(level).into_iter().filter(|it| it.fit >= scale);
         fitting.rev().max_by(|a, b| score(a).total_cmp(&score(b)))
     }
 
-    fn candidates(&self, detail: Detail) -> Vec<Candidate> {
+    fn candidates(&self, (detail, has_charts): Level) -> Vec<Candidate> {
+        let is_repeat =
+            !has_charts && detail.shows_figures() && !self.request.figures.iter().any(|it| it.is_chart);
+        if is_repeat && !self.request.is_outline {
+            return Vec::new();
+        }
         let room = self.request.room();
-        let is_tight = room.width < PHONE_ROOM || self.home.is_some();
+        let is_tight = room.width < PHONE_ROOM;
         let widths = match detail {
             Detail::Line => &NARROW_LINES[..],
             _ if is_tight => &NARROW[..],
@@ -197,10 +235,10 @@ impl Search<'_> {
         };
         let mut all = Vec::new();
         for &widen in widths {
-            let options = Options { detail, widen };
+            let options = Options { detail, widen, has_charts };
             for (arrangement, Variant { tree, liking }) in self.variants(options) {
                 let size = self.flow(options).extent(&tree).min;
-                let height = size.y + self.request.strip();
+                let height = size.y + self.strip;
                 let fit = (room.width / size.x.max(1.0)).min(room.height / height.max(1.0));
                 all.push(Candidate { tree, options, arrangement, fit, liking: liking * widen * widen });
             }
@@ -215,12 +253,15 @@ impl Search<'_> {
             let room = Point::new(request.room().width, request.room().height);
             let scales = ISLAND_SCALES.into_iter().filter(|scale| *scale <= self.scale_max() * AIR);
             let rooms: Vec<Point> = scales.map(|scale| room * (1.0 / scale)).collect();
-            let splitter = Splitter { flow: self.flow(options), home, arrangement: &request.arrangements[nth] };
+            let splitter =
+                Splitter { flow: self.flow(options), home, arrangement: &request.arrangements[nth] };
             return splitter.variants(&rooms).into_iter().map(|variant| (nth, variant)).collect();
         }
-        let everything = Selection::everything(request, options.detail);
+        let everything = Selection::everything(request, options);
         let mut all = everything.variants();
-        if options.detail == Detail::Line && request.figures.is_empty() {
+        if options.detail == Detail::Line
+            && request.figures.iter().all(|it| it.is_chart && !options.has_charts)
+        {
             let grids = all.first().map(|(_, first)| grids(&first.tree)).unwrap_or_default();
             all.extend(grids.into_iter().map(|grid| (0, grid)));
         }

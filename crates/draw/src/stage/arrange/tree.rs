@@ -2,6 +2,7 @@
 //! several ways and with rings of several shapes.
 
 use super::LayoutRequest;
+use super::flow::Options;
 use super::ring::{RingShape, places_of_shown};
 use crate::stage::geometry::Point;
 use crate::stage::layout::Detail;
@@ -28,7 +29,12 @@ pub enum Tree {
     Space(Point),
     Line(Axis, Spacing, Vec<Tree>),
     Group(u16, Box<Tree>),
-    Ring { cards: Vec<CardId>, places: RingPlaces, shape: RingShape, figure: Option<u16> },
+    Ring {
+        cards: Vec<CardId>,
+        places: RingPlaces,
+        shape: RingShape,
+        figure: Option<u16>,
+    },
     /// The sides of a partition in the order in which they follow each other, each with its index.
     Islands(Axis, Vec<(usize, Tree)>),
 }
@@ -57,7 +63,7 @@ pub struct Variant {
 #[derive(Clone, Copy)]
 pub struct Selection<'a> {
     pub request: &'a LayoutRequest,
-    pub detail: Detail,
+    pub options: Options,
     pub keeps_card: &'a dyn Fn(CardId) -> bool,
     pub keeps_figure: &'a dyn Fn(u16) -> bool,
     /// Whether a group with these contents keeps its outline and label.
@@ -67,10 +73,10 @@ pub struct Selection<'a> {
 }
 
 impl<'a> Selection<'a> {
-    pub fn everything(request: &'a LayoutRequest, detail: Detail) -> Self {
+    pub fn everything(request: &'a LayoutRequest, options: Options) -> Self {
         Selection {
             request,
-            detail,
+            options,
             keeps_card: &|_| true,
             keeps_figure: &|_| true,
             keeps_group: &|_, _| true,
@@ -111,8 +117,9 @@ impl<'a> Selection<'a> {
         // A figure might follow the ellipse.
         let has_figures = !self.request.figures.is_empty();
         let count = RingShape::ALL.len() - usize::from(cards.len() != 5 || has_figures);
-        let mut shapes: Vec<_> = RingShape::ALL[..count].iter().map(|(it, liking)| (Some(*it), *liking)).collect();
-        if self.detail == Detail::Line && !has_figures {
+        let mut shapes: Vec<_> =
+            RingShape::ALL[..count].iter().map(|(it, liking)| (Some(*it), *liking)).collect();
+        if self.options.detail == Detail::Line && !has_figures {
             let has_logs = cards.iter().all(|card| self.request.cards[card.index()].has_log());
             shapes.push((None, if has_logs { ALIGNED_LOGS_LIKING } else { STACK_LIKING }));
         }
@@ -131,13 +138,19 @@ impl<'a> Selection<'a> {
         match block {
             Block::Card(card) => self.shows(*card).then_some(Tree::Card(*card)),
             Block::Figure(figure) => {
-                let exists = usize::from(*figure) < self.request.figures.len();
-                let is_shown = exists && self.detail.shows_figures() && (self.keeps_figure)(*figure);
+                let size = self.request.figures.get(usize::from(*figure))?;
+                let has_room =
+                    self.options.detail.shows_figures() && (self.options.has_charts || !size.is_chart);
+                let is_shown = has_room && (self.keeps_figure)(*figure);
                 is_shown.then_some(Tree::Figure(*figure))
             }
             Block::Group(group, inner) => {
-                let tree = self.tree(inner, wrap)?;
-                Some(if (self.keeps_group)(*group, inner) { Tree::Group(*group, Box::new(tree)) } else { tree })
+                if !(self.keeps_group)(*group, inner) {
+                    return self.tree(inner, wrap);
+                }
+                // An outline around free room would seem to have lost something.
+                let tree = Selection { space_for: &|_, _| None, ..*self }.tree(inner, wrap)?;
+                Some(Tree::Group(*group, Box::new(tree)))
             }
             Block::Ring { cards, places, figure } => {
                 let is_split = !self.request.islands.is_empty();
@@ -145,7 +158,12 @@ impl<'a> Selection<'a> {
                 let places = if is_split { RingPlaces::Free } else { places_of_shown(places, shown) };
                 let cards: Vec<_> = cards.iter().copied().filter(|card| self.shows(*card)).collect();
                 let figure = figure.filter(|figure| (self.keeps_figure)(*figure));
-                (!cards.is_empty()).then_some(Tree::Ring { cards, places, shape: RingShape::ALL[0].0, figure })
+                (!cards.is_empty()).then_some(Tree::Ring {
+                    cards,
+                    places,
+                    shape: RingShape::ALL[0].0,
+                    figure,
+                })
             }
             Block::Line(axis, spacing, blocks) => self.line(*axis, *spacing, blocks, wrap),
         }
@@ -167,7 +185,9 @@ impl<'a> Selection<'a> {
 /// Returns the cards of a tree in plain rows, which is the last resort before they lose detail.
 pub fn grids(tree: &Tree) -> Vec<Variant> {
     let cards = tree.cards();
-    let row = |cards: &[CardId]| Tree::Line(Axis::Row, Spacing::Open, cards.iter().copied().map(Tree::Card).collect());
+    let row = |cards: &[CardId]| {
+        Tree::Line(Axis::Row, Spacing::Open, cards.iter().copied().map(Tree::Card).collect())
+    };
     let grid = |columns: usize| Variant {
         tree: Tree::Line(Axis::Column, Spacing::Tight, cards.chunks(columns).map(row).collect()),
         liking: GRID_LIKING,

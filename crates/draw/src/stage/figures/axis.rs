@@ -11,7 +11,8 @@ pub fn draw(out: &mut Shapes, name: &str, first: u64, rect: Rect, cx: FigureCont
     let logs = cards.iter().flatten().filter_map(|card| Some((card.body, card.log?)));
     // Each island has an axis of its own.
     let island = cx.layout.islands.iter().find(|island| island.area.overlaps(&rect));
-    let logs = logs.filter(|(body, _)| island.is_none_or(|it| it.area.overlaps(body) && body.at.y > rect.at.y));
+    let logs =
+        logs.filter(|(body, _)| island.is_none_or(|it| it.area.overlaps(body) && body.at.y > rect.at.y));
     let Some((body, window)) = logs.max_by_key(|(_, window)| window.first) else { return };
     let mut left = f64::MIN;
     for index in window.first..window.first + window.slots {

@@ -52,7 +52,8 @@ pub fn visible(
             span: (place_of(began).min(end), end),
         })
     };
-    let is_one_link = |cut: &Cut| lanes.places.len() > 2 && cut.sides.iter().map(NodeSet::len).sum::<usize>() == 2;
+    let is_one_link =
+        |cut: &Cut| lanes.places.len() > 2 && cut.sides.iter().map(NodeSet::len).sum::<usize>() == 2;
     cuts.into_iter().filter(|(cut, ..)| !is_one_link(cut)).filter_map(place).collect()
 }
 

@@ -55,7 +55,11 @@ pub fn picture(world: &World) -> Picture {
         let hue = is_repeating(world, server).then_some(RED);
         picture.links.push(Link { hue, ..Link::new(server, DATABASE) });
     }
-    let analysis = world.config.strategy.watches().then(|| picture.add_card(Card { host: Some(BALANCER), ..analysis_card(world, rollout) }));
+    let analysis = world
+        .config
+        .strategy
+        .watches()
+        .then(|| picture.add_card(Card { host: Some(BALANCER), ..analysis_card(world, rollout) }));
     if let Some(analysis) = analysis {
         picture.add_link(BALANCER, analysis);
     }

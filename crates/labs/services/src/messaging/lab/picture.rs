@@ -22,7 +22,8 @@ pub fn picture(world: &World) -> Picture {
     };
     let mut picture = Picture::new(world.ids().map(card).collect());
     let has_dead_letters = world.config.broken > 0 || !world.node(QUEUE).disk.dead_letters.is_empty();
-    let dead_letters = has_dead_letters.then(|| picture.add_card(Card { host: Some(QUEUE), ..dead_letter_card(world) }));
+    let dead_letters =
+        has_dead_letters.then(|| picture.add_card(Card { host: Some(QUEUE), ..dead_letter_card(world) }));
     let with_dead_letters = |node: NodeId| std::iter::once(CardId::from(node)).chain(dead_letters);
 
     let (packers, database): (Vec<NodeId>, Vec<NodeId>) =

@@ -57,10 +57,17 @@ pub fn picture(world: &World) -> Picture {
     let config = world.config;
     let mut cards = vec![master_card(world)];
     cards.extend(workers(world).map(|node| worker_card(world, node)));
-    let held = |card: Card, task: Option<&Task>| Card { host: task.and_then(|it| it.worker).or(Some(MASTER)), ..card };
+    let held = |card: Card, task: Option<&Task>| Card {
+        host: task.and_then(|it| it.worker).or(Some(MASTER)),
+        ..card
+    };
     let (maps, reduces) = job(world).map_or((&[][..], &[][..]), |job| (&job.maps[..], &job.reduces[..]));
-    cards.extend((0..config.parts as u32).map(|part| held(reduce_card(world, part), reduces.get(part as usize))));
-    cards.extend((0..splits_shown(config)).map(|split| held(split_card(world, split), maps.get(split as usize))));
+    cards.extend(
+        (0..config.parts as u32).map(|part| held(reduce_card(world, part), reduces.get(part as usize))),
+    );
+    cards.extend(
+        (0..splits_shown(config)).map(|split| held(split_card(world, split), maps.get(split as usize))),
+    );
     let mut picture = Picture { has_curved_links: true, ..Picture::new(cards) };
     arrange(&mut picture, world);
     add_links(&mut picture, world);
