@@ -41,8 +41,7 @@ pageTest("a line dragged across the home page demo splits its network", { route:
   await page.mouse.down();
   await page.mouse.move(area.x + area.width - 4, y, { steps: 12 });
   await page.mouse.up();
-  // A horizontal line has no height, so it doesn't count as visible.
-  await page.locator("[data-cut]").first().waitFor({ state: "attached" });
+  await page.locator("[data-cut]").first().waitFor();
 });
 
 pageTest("Open the lab continues the home page demo at the same moment", { route: "#/" }, async ({ page }) => {

@@ -1,7 +1,24 @@
 // The stage: legible text in every lab, cuts that are drawn without a tool, and vector clocks.
 import { assert, pageTest, sample } from "./support/lib.mjs";
 import { SIZES } from "./support/browser.mjs";
-import { boxOf, button, cuts, eventually, frames, go, node, oneLeader, pause, seek, stage, stroke, TIME_SLIDER } from "./support/lab.mjs";
+import {
+  boxOf,
+  button,
+  cuts,
+  eventually,
+  frames,
+  glided,
+  go,
+  islands,
+  node,
+  oneLeader,
+  pause,
+  seek,
+  split,
+  stage,
+  stroke,
+  TIME_SLIDER,
+} from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Runs in the page. Returns a complaint for each text on the stage that is too small, cut off by an edge, or on top of other text.
@@ -53,7 +70,7 @@ for (const [index, size] of Object.keys(SIZES).entries()) {
 }
 
 pageTest(
-  "dragging across empty stage cuts without a tool, and the line stays where it was drawn",
+  "dragging across empty stage cuts without a tool, and the line straightens into the gutter",
   { route: "#/raft?seed=42", quick: true },
   async ({ page }) => {
     await oneLeader(page);
@@ -64,14 +81,58 @@ pageTest(
       [(x - all.x) / all.width, 0.6],
     ]);
     await page.getByRole("button", { name: /^Heal partition between (n1 n2 c2 and|.* and n1 n2 c2$)/ }).waitFor();
+    await glided(page);
     const line = await boxOf(cuts(page));
-    assert.ok(line.width < 16 && Math.abs(line.x + line.width / 2 - x) < 3 && line.height > 0.95 * all.height, JSON.stringify(line));
+    assert.ok(line.width < 16 && line.height > 0.8 * all.height, JSON.stringify(line));
+    assert.ok((await boxOf(node(page, "n1"))).x < line.x, "left stays left");
     await stage(page)
       .locator("[data-side-works=true]")
       .filter({ hasText: /3 of 5: ?a majority/ })
       .waitFor();
   },
 );
+
+// Runs in the page. Returns a function that gives the cards' places, and a promise of their places when the first island appears.
+function watchPlaces(svg) {
+  const now = () => [...svg.querySelectorAll("[data-node]")].map((card) => card.getBoundingClientRect()).map(({ x, y }) => [x, y].map(Math.round));
+  const atSplit = new Promise((done) => {
+    new MutationObserver(() => svg.querySelector("[data-side]") && done(now())).observe(svg, { childList: true, subtree: true });
+  });
+  return { now, atSplit };
+}
+
+pageTest("the sides glide onto islands unless motion is reduced, and healing brings them back", { route: null, still: true }, async ({ page, url }) => {
+  for (const [seed, reducedMotion] of ["reduce", "no-preference"].entries()) {
+    await page.emulateMedia({ reducedMotion });
+    await go(page, url(`#/raft?seed=${seed}`));
+    await seek(page, 500);
+    const places = await stage(page).evaluateHandle(watchPlaces);
+    const now = () => places.evaluate(({ now }) => now().join());
+    const home = await now();
+    await split(page, { n1: "A", n4: "A", Ben: "A", n2: "B", n3: "B", n5: "B", Ann: "B" });
+    const atSplit = await places.evaluate(async ({ atSplit }) => (await atSplit).join());
+    assert.equal(atSplit === (await now()), reducedMotion === "reduce", `whether the cards jump with ${reducedMotion}`);
+
+    const areas = [];
+    for (const island of await islands(page).all()) {
+      const area = await boxOf(island);
+      areas.push(area);
+      for (const name of (await island.getAttribute("data-side")).split(" ")) {
+        const card = await boxOf(node(page, name));
+        const [x, y] = [card.x + card.width / 2 - area.x, card.y + card.height / 2 - area.y];
+        assert.ok(x > 0 && x < area.width && y > 0 && y < area.height, `${name} is on its island`);
+      }
+    }
+    assert.equal(areas.length, 2);
+    const [first, second] = areas;
+    const gap = Math.max(second.x - first.x - first.width, second.y - first.y - first.height);
+    assert.ok(gap >= 24, `the islands are ${gap} px apart`);
+
+    await button(page, "Heal the network").click();
+    await glided(page);
+    assert.equal(await now(), home);
+  }
+});
 
 pageTest(
   "a sideways swipe on a phone's stage cuts instead of going back",

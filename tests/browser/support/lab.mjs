@@ -15,6 +15,8 @@ export const stage = (page) => page.getByRole("group", { name: "Stage", exact: t
 // The part of the main button that gives work in one click. The arrow beside it has the name of its dialog, such as "Write".
 export const mainButton = (page) => page.locator("[data-work]");
 export const cuts = (page) => page.locator("[data-cut]");
+// Outside the stage, `data-side` marks the two runs of a comparison.
+export const islands = (page) => stage(page).locator("[data-side]");
 
 // Returns the lab's state: {lab, seed, time, end, events, running, digest}. Times are in ms.
 export const state = (page) => eventually("a lab is shown", () => page.evaluate(readState));
@@ -271,6 +273,13 @@ export async function split(page, groups, { oneWay = false } = {}) {
   if (oneWay) await list.getByRole("checkbox", { name: /One way/ }).check();
   await list.getByRole("button", { name: "Split", exact: true }).click();
   await noDialog(page);
+  await glided(page);
+}
+
+// Waits until the cards have reached their places after a cut or a heal. They glide for 420 ms of real time, even while time is frozen.
+export async function glided(page) {
+  await page.waitForTimeout(420);
+  await frames(page, 2);
 }
 
 // Types over a field's text and tabs away. Firefox fires `change` only for text that was typed.
