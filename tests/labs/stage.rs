@@ -30,8 +30,6 @@ pub const SIZES: [(f64, f64); 3] = [(1108.0, 668.0), (992.0, 524.0), (390.0, 520
 pub const PHONE_EMBED: (f64, f64) = (356.0, 508.0);
 /// The size of the stage in an embed of the default height, in a narrow and in a usual column of text.
 pub const LOW_EMBEDS: [(f64, f64); 2] = [(618.0, 310.0), (718.0, 310.0)];
-/// The size of a lesson's stage on a phone.
-const PHONE_LESSON: (f64, f64) = (390.0, 496.0);
 
 pub fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
     let moment = player.moment();
@@ -183,8 +181,11 @@ pub fn text_and_cards_keep_their_places_under_faults_with_and_without_vector_clo
 
 pub fn the_lab_opens_in_full_detail_at_every_size(lab: &'static Lab) {
     let player = opening(lab);
+    // If the lab opens during a partition, the sides' headings and the gutter take room from the cards.
+    let least = if player.frame().cuts.is_empty() { Detail::Full } else { Detail::Compact };
     for size in SIZES {
-        assert_eq!(layout(&player, size).detail, Detail::Full, "{} on {size:?}", lab.about.id);
+        let detail = layout(&player, size).detail;
+        assert!(detail <= if size == SIZES[2] { least } else { Detail::Full }, "{detail:?} on {size:?}");
     }
 }
 

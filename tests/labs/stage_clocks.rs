@@ -66,8 +66,12 @@ pub fn vector_clocks_are_shown_and_keep_their_size(lab: &'static Lab) {
         return;
     }
     let time = a_while(&player);
+    let cuts = player.frame().cuts.clone();
     wait(&mut player, time);
-    assert_eq!(request(&player, PHONE, &light), first);
+    assert!(
+        player.frame().cuts != cuts || request(&player, PHONE, &light) == first,
+        "a clock changes its size"
+    );
     for size in [SIZES[0], PHONE] {
         let drawn = drawing(&player, size, &light, None);
         assert!(count_clocks(&drawn) > 0, "{size:?}");

@@ -17,8 +17,6 @@ pub struct ClockEntries {
     pub nodes: Vec<NodeId>,
     /// How many of them a row or a message shows. The others are clients for which there is no room.
     pub shown: usize,
-    /// Whether the cards have rows. Discs and the members of a crowd are too small for them.
-    pub has_rows: bool,
 }
 
 impl ClockEntries {
@@ -27,15 +25,18 @@ impl ClockEntries {
         let form = |node: &NodeId| picture.cards[node.index()].form;
         let is_client = |node: &NodeId| matches!(form(node), CardForm::Person | CardForm::Crowd);
         let all = (0..nodes.min(picture.cards.len())).map(NodeId::from);
-        let all: Vec<NodeId> = all.filter(|node| !picture.cards[node.index()].is_offstage).collect();
+        let all = all.filter(|node| !picture.cards[node.index()].is_offstage);
+        // Discs keep their own colours, which count from the first disc.
+        let (mut all, others): (Vec<NodeId>, Vec<NodeId>) =
+            all.partition(|node| form(node) == CardForm::Disc);
+        all.extend(others);
         let servers = all.iter().filter(|node| !is_client(node)).count();
         let has_clients = all.len() <= ONE_LINE || servers < FEW_SERVERS;
         let (mut nodes, left_out): (Vec<NodeId>, Vec<NodeId>) =
             all.into_iter().partition(|node| has_clients || !is_client(node));
         let shown = nodes.len();
-        let has_rows = shown <= ENTRIES_MAX && nodes.iter().all(|node| form(node) != CardForm::Disc);
         nodes.extend(left_out);
-        ClockEntries { nodes, shown, has_rows }
+        ClockEntries { nodes, shown }
     }
 
     pub fn is_crowd(&self) -> bool {

@@ -56,10 +56,13 @@ pub fn with_clocks(mut picture: Rc<Picture>, moment: &Moment, light: &Highlights
         return picture;
     }
     let entries = ClockEntries::new(&picture, moment.names.short.len());
-    if entries.has_rows {
+    if !entries.is_crowd() {
         let cards = &mut Rc::make_mut(&mut picture).cards;
         for (hue, node) in (1..).zip(&entries.nodes[..entries.shown]) {
             let card = &mut cards[node.index()];
+            if card.form == CardForm::Disc {
+                continue;
+            }
             card.clock_entries = entries.shown as u8;
             // A tint stands for a group. Such a card's own colour is only in its outlined entry.
             if !card.is_tinted {

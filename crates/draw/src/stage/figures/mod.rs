@@ -97,7 +97,7 @@ pub struct FigureContext<'a> {
 }
 
 pub fn draw(out: &mut Shapes, cx: FigureContext) {
-    for &(index, rect) in &cx.layout.figures {
+    for (nth, &(index, rect)) in cx.layout.figures.iter().enumerate() {
         let Some(figure) = cx.picture.figures.get(usize::from(index)) else { continue };
         let mut shapes = Shapes::default();
         match figure {
@@ -117,6 +117,10 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             // The stage draws these figures itself, because messages travel inside them.
             Figure::CausalOrder { .. } | Figure::Sequence(_) => {}
             Figure::StateTree(tree) => state_tree::draw(&mut shapes, tree, rect, cx.layout),
+            // Arrows join the cards wherever the figure stands, and an arrangement can repeat it to widen its gaps.
+            Figure::Arrows(_) if cx.layout.figures[..nth].iter().any(|(earlier, _)| *earlier == index) => {
+                continue;
+            }
             Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout, cx.cuts),
             Figure::Channels(all) => channels::draw(&mut shapes, all, cx),
             Figure::Stairs { since } => stairs::draw(&mut shapes, *since, cx),
