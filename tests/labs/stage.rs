@@ -279,7 +279,7 @@ fn cards_lose_detail_as_they_multiply_but_never_overlap() {
                 );
             }
         }
-        assert!(detail >= Detail::Header, "{size:?}");
+        assert!(detail >= Detail::Line, "{size:?}");
     }
 }
 

@@ -8,14 +8,19 @@ use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::staged;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, queries};
-use netsplit_sim::{Card, CardForm, Cell, Health, Input, NodeId, Part, STOPWATCH};
+use netsplit_lesson_format::Action;
+use netsplit_sim::{Card, CardForm, Cell, Figure, Health, Input, NodeId, Part, STOPWATCH};
 use netsplit_test_support::runs::{lab, player_of};
 use std::collections::BTreeSet;
 
 /// The size of the stage in presenter mode, in a window of 1280 × 720.
 const PROJECTOR: (f64, f64) = (1280.0, 524.0);
-/// The size of a lesson's stage on a phone of 390 × 664.
-const SMALL_PHONE: (f64, f64) = (390.0, 325.0);
+/// The size of a lesson's stage on a phone of 390 × 664, and of what a task's controls leave of it.
+const SMALL_PHONE: (f64, f64) = (390.0, 381.0);
+const SMALL_PHONE_IN_TASK: (f64, f64) = (390.0, 325.0);
+/// The lessons whose subject doesn't fit into a task's stage during a partition, each with the reason.
+const TOO_LARGE_FOR_ISLANDS: [(&str, &str); 1] =
+    [("acid", "two terminals, a table and its log need eleven lines, and two islands leave room for nine")];
 /// With more nodes than this, the subject is the pattern of their colours.
 const CROWD: usize = 12;
 /// A text counts as shown if this many of its letters are.
@@ -58,19 +63,36 @@ fn shows(card: &CardDrawing, words: &str) -> bool {
     drawn.contains(&letters(words).into_iter().take(LETTERS_MIN).collect::<String>())
 }
 
+/// Returns whether a figure is what its picture is about, so that the cards beside it need only their names.
+fn is_subject(figure: &Figure) -> bool {
+    !matches!(
+        figure,
+        Figure::Note(_)
+            | Figure::LogAxis { .. }
+            | Figure::Band { .. }
+            | Figure::Bus
+            | Figure::Arrows(_)
+            | Figure::Channels(_)
+    )
+}
+
 /// Describes whatever the stage leaves out of its subject.
 fn missing(player: &Player, layout: &Layout, light: &Highlights) -> Vec<String> {
     let frame = player.frame();
     if frame.is_swarm() || frame.nodes.len() > CROWD {
         return Vec::new();
     }
-    if !layout.detail.shows_subject() {
-        return vec![format!("only {:?}", layout.detail)];
-    }
     let picture = staged(&player.moment());
+    if !layout.detail.shows_subject() {
+        let has_figure =
+            layout.figures.iter().any(|(nth, _)| is_subject(&picture.figures[usize::from(*nth)]));
+        let is_enough = has_figure && layout.detail == Detail::Header;
+        return if is_enough { Vec::new() } else { vec![format!("only {:?}", layout.detail)] };
+    }
     let mut wrong = Vec::new();
     for (nth, (card, drawn)) in picture.cards.iter().zip(draw(player, layout, light).0.cards).enumerate() {
-        let Some(drawn) = drawn else { continue };
+        // A whole log that shows only its terms has a test of its own.
+        let Some(drawn) = drawn.filter(|it| it.log.is_none_or(|log| !log.has_only_terms)) else { continue };
         let health = frame.nodes.get(nth).map_or(Health::Up, |node| node.health);
         let lost = subject_words(card, health).into_iter().filter(|words| !shows(&drawn, words));
         wrong.extend(lost.map(|words| format!("{} lacks `{words}` at {:?}", card.title, layout.detail)));
@@ -113,25 +135,30 @@ pub fn every_lesson_shows_its_subject_on_a_small_phone(lab: &'static Lab) {
         let mut player = netsplit_lessons::player(&lesson).expect("it can be played");
         let sheets = netsplit_lessons::handout::sheets(lesson, &mut player, |guide, player| {
             let light = Highlights { hidden: guide.hidden().to_vec(), ..Highlights::default() };
-            let wanted = request(player, SMALL_PHONE, &light);
+            let moves = &guide.lesson().steps[guide.step()].moves;
+            let is_task = moves.iter().any(|one| matches!(one.what, Action::Task(_)));
+            let size = if is_task { SMALL_PHONE_IN_TASK } else { SMALL_PHONE };
+            let wanted = request(player, size, &light);
             let missing = missing(player, &wanted.arrange(), &light);
             let names = player.moment().names;
             let nodes = (0..names.short.len()).map(NodeId::from);
             let labels: Vec<_> =
                 nodes.filter_map(|node| Some((node, names.label(node)?.to_owned()))).collect();
-            (missing, wanted, queries::to_scenario(&player.timeline), labels, light)
+            (missing, wanted, queries::to_scenario(&player.timeline), labels, light, size)
         });
         let mut tried = Vec::new();
         for (step, sheet) in (1..).zip(sheets) {
-            let (whole, wanted, scenario, labels, light) = sheet.figure;
+            let (whole, wanted, scenario, labels, light, size) = sheet.figure;
             wrong.extend(whole.iter().map(|what| format!("{id}, step {step}: {what}")));
             // A step is replayed for the partition only if its layout is new.
-            if !tried.contains(&wanted) {
+            let is_excused =
+                size == SMALL_PHONE_IN_TASK && TOO_LARGE_FOR_ISLANDS.iter().any(|(it, _)| *it == id);
+            if !is_excused && !tried.contains(&wanted) {
                 tried.push(wanted);
                 let mut player = player_of(&scenario);
                 player.narrator.set_node_labels(&labels);
                 split(&mut player);
-                let missing = missing(&player, &request(&player, SMALL_PHONE, &light).arrange(), &light);
+                let missing = missing(&player, &request(&player, size, &light).arrange(), &light);
                 wrong.extend(missing.iter().map(|what| format!("{id}, step {step}, split: {what}")));
             }
         }

@@ -63,6 +63,8 @@ struct FigureSize {
     /// On a screen and in presenter mode.
     extents: [Extent; 2],
     is_log_axis: bool,
+    is_caption: bool,
+    role: FigureRole,
     /// Whether it stands apart from the cards, and can be left out when room is short.
     is_chart: bool,
 }
@@ -102,6 +104,8 @@ impl LayoutRequest {
         let size = |figure| FigureSize {
             extents: widths.map(|width| figures::extent(figure, width)),
             is_log_axis: matches!(figure, Figure::LogAxis { .. }),
+            is_caption: matches!(figure, Figure::Note(_)),
+            role: FigureRole::of(figure),
             is_chart: matches!(figure, Figure::Note(_)) || FigureRole::of(figure) == FigureRole::Chart,
         };
         let has_lanes = |figure: &Figure| matches!(figure, Figure::CausalOrder { .. } | Figure::Sequence(_));

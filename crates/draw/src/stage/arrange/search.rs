@@ -101,8 +101,14 @@ impl LayoutRequest {
             return roomy;
         }
         let (bare, _) = Search { request: self, home: None, strip: 0.0 }.run();
-        let is_as_detailed = roomy.detail == bare.detail && roomy.figures.len() == bare.figures.len();
-        if is_as_detailed || self.is_partitioned && roomy.detail.shows_figures() { roomy } else { bare }
+        let is_cheap =
+            roomy.detail == bare.detail || roomy.detail.shows_subject() && bare.detail != Detail::Full;
+        let keeps_figures = roomy.figures.len() == bare.figures.len();
+        if is_cheap && keeps_figures || self.is_partitioned && roomy.detail.shows_figures() {
+            roomy
+        } else {
+            bare
+        }
     }
 
     /// Returns the part of the stage that the picture can use, in CSS pixels.
@@ -259,11 +265,18 @@ impl Search<'_> {
         }
         let everything = Selection::everything(request, options);
         let mut all = everything.variants();
-        if options.detail == Detail::Line
-            && request.figures.iter().all(|it| it.is_chart && !options.has_charts)
-        {
-            let grids = all.first().map(|(_, first)| grids(&first.tree)).unwrap_or_default();
-            all.extend(grids.into_iter().map(|grid| (0, grid)));
+        // A caption matters less than what the cards hold.
+        let has_chart = options.has_charts && request.figures.iter().any(|it| it.is_chart && !it.is_caption);
+        if options.detail == Detail::Line && !request.is_fixed && !has_chart {
+            // As on islands, arrows follow the cards, and other figures that depend on their places are left out.
+            let arrows = (0..).zip(&request.figures).filter(|(_, it)| it.role == FigureRole::BetweenCards);
+            let arrows = arrows.map(|(figure, _)| Tree::Figure(figure));
+            for mut grid in all.first().map(|(_, first)| grids(&first.tree)).unwrap_or_default() {
+                if let Tree::Line(_, _, rows) = &mut grid.tree {
+                    rows.extend(arrows.clone());
+                }
+                all.push((0, grid));
+            }
         }
         all
     }

@@ -27,6 +27,8 @@ const BADGE: f64 = 16.0;
 const NAME_AND_TERM: f64 = 60.0;
 /// The least width of the subject's share.
 const SUBJECT_MIN: f64 = 74.0;
+/// The least width of a subject of several rows, which only their names tell apart.
+pub const ROWS_WIDTH_MIN: f64 = 116.0;
 /// The share of its usual width that the subject keeps, however long the name is.
 const SUBJECT_SHARE_MIN: f64 = 0.55;
 

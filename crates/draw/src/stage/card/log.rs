@@ -21,6 +21,8 @@ const CELL_MIN: f64 = 28.0;
 const STRETCH_MAX: f64 = 12.0;
 /// With this many terms in a log, their order says more than its commands.
 const MANY_TERMS: usize = 4;
+/// A label that takes more than this share of its cell is no short term, and can't stand for the cell.
+const TERM_SHARE_MAX: f64 = 0.6;
 /// The height of a mark's name below the card, and on its edge.
 const PILL: f64 = 20.0;
 const CRAMPED_PILL: f64 = 16.0;
@@ -52,11 +54,12 @@ impl LogGrid {
         let terms = |log: &Log| 1 + log.cells.windows(2).filter(|pair| pair[0].hue != pair[1].hue).count();
         let varied = logs().filter(|log| terms(log) >= MANY_TERMS).filter_map(|log| log.cells.last());
         let term = varied.map(|cell| Font::SmallBold.width(&cell.above)).fold(0.0, f64::max);
+        let cell_width = newest.map(cell_width).fold(CELL_MIN, f64::max);
         LogGrid {
-            term_width: (term > 0.0).then_some(term + GAP),
+            term_width: (term > 0.0 && term < TERM_SHARE_MAX * cell_width).then_some(term + GAP),
             last,
             first: starts.min().unwrap_or(1),
-            cell_width: newest.map(cell_width).fold(CELL_MIN, f64::max),
+            cell_width,
             has_axis: picture.figures.iter().any(|figure| matches!(figure, Figure::LogAxis { .. })),
         }
     }
@@ -65,7 +68,7 @@ impl LogGrid {
     /// first. A line is made wide in order to show more of them.
     fn window(&self, log: &Log, rect: Rect, is_line: bool) -> LogWindow {
         let least = if rect.width > WIDE.0 && !is_line { rect.width / WIDE.1 } else { 0.0 };
-        let step = (self.cell_width + GAP).max(least).min((rect.width - COUNT + GAP) / 2.0).max(GAP + 1.0);
+        let step = (self.cell_width + GAP).max(least).min(rect.width - COUNT + GAP).max(GAP + 1.0);
         let fitting = |width: f64| (((width + GAP) / step) as u64).clamp(1, Log::TAIL);
         let window = |first: u64, inset: f64, slots: u64| {
             // Spare room goes to the cells, up to a point.
@@ -89,12 +92,9 @@ impl LogGrid {
         let slots = fitting(rect.width - COUNT);
         // A long log keeps its last slot free for the next entry to land in.
         let common = (self.last + 1 + u64::from(slots > 5 && !is_line)).saturating_sub(slots).max(self.first);
-        // A log that ends well before the common range has nowhere for its next entry to land, so it shows its
-        // own last cell.
+        // A log that ends before the common range would look empty, so it shows its own last cell.
         let last = last_index(log);
-        // A line can have so few slots that it would show only empty ones.
-        let is_near = last + u64::from(!is_line) >= common;
-        window(if self.has_axis || is_near { common } else { last.max(1) }, COUNT, slots)
+        window(if self.has_axis || last >= common { common } else { last.max(1) }, COUNT, slots)
     }
 }
 
@@ -110,7 +110,7 @@ pub struct LogWindow {
     /// The distance from one cell to the next, in px.
     step: f64,
     /// Whether the cells leave out their commands, so that the whole log fits.
-    has_only_terms: bool,
+    pub has_only_terms: bool,
     /// The area of the cells, relative to the card.
     rect: Rect,
 }

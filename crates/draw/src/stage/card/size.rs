@@ -275,7 +275,8 @@ impl CardSize {
         let subject = if is_person(self.form) && contents < 0.0 && self.clock_entries == 0 {
             0.0
         } else {
-            line::subject_width(self.width.min(COMPACT_WIDTH_MAX), self.line_name, widen)
+            let least = if contents > TALL_ROW { line::ROWS_WIDTH_MIN.min(self.width) } else { 0.0 };
+            line::subject_width(self.width.min(COMPACT_WIDTH_MAX), self.line_name, widen).max(least)
         };
         let subject = subject.max(clock_room::width(self.clock_entries.min(clock_room::COLUMNS_MIN)));
         let clock = clock_room::added_to_line(self.clock_entries, subject, self.has_log);
