@@ -7,6 +7,7 @@ use netsplit_draw::stage::geometry::{Point, distance_to_segment};
 use netsplit_draw::stage::in_flight::Flight;
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::measures::PADDING;
 use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::shape::{Shape, Shapes};
 use netsplit_engine::player::Player;
@@ -87,7 +88,9 @@ fn a_message_is_at_least_ten_pixels_wide() {
 fn a_message_rides_on_a_line_that_touches_both_its_ends() {
     for_instants(SIZES[0], |drawing, layout, instant| {
         let lines = lines(&drawing.links.0);
-        let touches = |node: NodeId, at| layout.spots[node.index()].room.distance_to(at) < TOLERANCE;
+        // A line stops just short of a person's name or speech bubble.
+        let touches =
+            |node: NodeId, at| layout.spots[node.index()].room.inflated(PADDING).distance_to(at) < TOLERANCE;
         let is_in_card =
             |at| drawing.cards.iter().flatten().any(|card| card.body.distance_to(at) < TOLERANCE);
         for (flight, _) in drawing.flights.iter().filter(|(it, _)| it.name.copy == 0 && !it.is_lost()) {
