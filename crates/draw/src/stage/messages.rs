@@ -36,12 +36,14 @@ pub fn draw(stage: &Stage, out: &mut Drawing, figure_flights: Option<Vec<Flight>
 }
 
 /// Spreads the held messages on each way to a gutter evenly, oldest first, so that the reader can pick any of them.
+/// Only the oldest is labelled, or the labels of a long queue would pile up.
 fn line_up_held(flights: &mut [Flight], cuts: &Cuts) {
     let waits = |flight: &Flight| flight.due == Micros::MAX && flight.ends_in_gutter(cuts);
     let ways: Vec<Route> = flights.iter().filter(|flight| waits(flight)).map(|flight| flight.route).collect();
     for (nth, flight) in flights.iter_mut().filter(|flight| waits(flight)).enumerate() {
         let count = |ways: &[Route]| ways.iter().filter(|way| **way == flight.route).count() as f64;
         let share = count(&ways[nth..]) / (count(&ways) + 1.0);
+        flight.face.routine |= count(&ways[..nth]) > 0.0;
         flight.move_to(share);
     }
 }
@@ -127,8 +129,12 @@ impl Stage<'_> {
     /// Returns what a message shows, apart from a clock that the reader has switched on.
     fn content(&self, flight: &Flight) -> &PayloadContent {
         match self.payload(flight.number).map(|payload| &payload.content) {
-            // The cells of a futile repeat are no news.
-            Some(PayloadContent::Cells(_)) if flight.face.routine && flight.is_lost() => None,
+            // The cells of a futile repeat are no news, and a queue has no room for them.
+            Some(PayloadContent::Cells(_))
+                if flight.face.routine && (flight.is_lost() || self.is_blocked(flight)) =>
+            {
+                None
+            }
             content => content.or_else(|| self.words_of_twin(flight)),
         }
         .unwrap_or(&PayloadContent::Label)

@@ -42,15 +42,9 @@ pub fn picture(world: &World) -> Picture {
         if validators.len() > 4 { row.tight() } else { row }
     };
     let (above, below) = validators.split_at(validators.len().div_ceil(2));
-    // The gap keeps a cut between the two rows off the bus.
-    let gap =
-        Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..Note::default() })));
     picture.arrangements = vec![
-        // The gap leaves room for the captions of a partition, unless the stage is low.
-        Block::column([tree.clone(), Block::column([row(&validators), bus.clone()]).tight()]),
-        Block::column([tree.clone(), row(above), bus.clone(), gap, row(below)]).tight(),
-        Block::column([tree.clone(), row(above), bus.clone(), row(below)]).tight(),
-        Block::column([tree, row(&validators), bus]).tight(),
+        Block::column([tree.clone(), row(&validators), bus.clone()]).tight(),
+        Block::column([tree, row(above), bus, row(below)]).tight(),
     ];
     picture
 }

@@ -30,13 +30,8 @@ pub fn picture(world: &World) -> Picture {
     let row = |nodes: &[NodeId]| Block::row(nodes.iter().copied()).tight();
     let with_shop = |miners: Block| Block::row([miners, SHOP.into()]).tight();
     let (above, below) = miners.split_at((miners.len() + 1).div_ceil(2).min(miners.len()));
-    // The gap keeps a cut between the two rows off the bus.
-    let gap =
-        Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..Note::default() })));
     picture.arrangements = vec![
         Block::column([tree.clone(), with_shop(row(&miners).in_group(heading)), bus.clone()]).tight(),
-        Block::column([tree.clone(), row(above).in_group(heading), bus.clone(), gap, with_shop(row(below))])
-            .tight(),
         Block::column([tree, row(above).in_group(heading), bus, with_shop(row(below))]).tight(),
     ];
     picture

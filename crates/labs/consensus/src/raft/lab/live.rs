@@ -59,7 +59,7 @@ fn splits(world: &World) -> Vec<Split> {
     if members.len() < 3 {
         return Vec::new();
     }
-    // Each minority stays within one column of the picture, so that one line cuts it off.
+    // Each minority stays within one column of the picture, so that few cards have to move.
     let (left, right) = members.split_at(members.len() / 2);
     let is_on_the_left = leader.is_none_or(|leader| left.contains(&leader));
     let (near, far) = if is_on_the_left { (left, right) } else { (right, left) };

@@ -53,14 +53,6 @@ fn arrangements(servers: &[NodeId], clients: &[CardId]) -> Vec<Block> {
     let mut all = ring.with_clients(clients);
     // The room for a speech bubble already keeps a client away from the servers.
     all[0] = all[0].clone().tight();
-    // On a phone, a few clients keep to their sides, so that a cut can pass between them and the top server.
-    if (2..=4).contains(&clients.len()) {
-        let people = Block::row([0, 1].map(|first| Block::row(side(first)).tight()));
-        // The last servers stand at the bottom, where one line cuts them off.
-        let (first, last) = servers.split_at(servers.len() / 2);
-        let ring = Block::ring(first.iter().chain(last.iter().rev()).copied());
-        all.insert(1, Block::column([people, ring]).tight());
-    }
     if (3..=SERVERS_IN_COLUMNS_MAX).contains(&servers.len()) {
         // The scenes leave the second client with the first servers.
         let [left, right] = [1, 0].map(|first| Block::column(side(first)).tight());
@@ -69,7 +61,7 @@ fn arrangements(servers: &[NodeId], clients: &[CardId]) -> Vec<Block> {
     all
 }
 
-/// Stacks the logs in two columns, so that their entries line up and a straight cut divides the cluster.
+/// Stacks the logs in two columns, so that their entries line up.
 fn columns(servers: &[NodeId]) -> Block {
     // A column of bare cards could wrap.
     let column = |nodes: &[NodeId]| Block::column(nodes.iter().map(|node| Block::row([*node])));

@@ -41,7 +41,7 @@ pub fn picture(world: &World) -> Picture {
 
 fn arrange(picture: &mut Picture, mut servers: Vec<NodeId>, clients: Vec<NodeId>) {
     let group = picture.add_group(Group::new(t!("ZooKeeper ensemble")));
-    // In one column, the histories line up and a straight line cuts off a server.
+    // In one column, the histories line up.
     let stack = |nodes: &[NodeId]| Block::column(nodes.iter().rev().map(|node| Block::row([*node])));
     let stacked =
         (servers.len() <= 3).then(|| Block::row([stack(&clients).tight(), stack(&servers).in_group(group)]));
@@ -53,7 +53,7 @@ fn arrange(picture: &mut Picture, mut servers: Vec<NodeId>, clients: Vec<NodeId>
     let wide = Block::column([top.clone(), gap, Block::row(servers.clone())]).in_group(group);
     let tall = Block::column([top, Block::row(servers).tight()]).in_group(group);
 
-    // With clients on both flanks, one line can cut off any server together with a client.
+    // With clients on both flanks, their links to the servers are short.
     let (left, right) = clients.split_at(clients.len().div_ceil(2));
     let flank = |clients: &[NodeId]| Block::column(clients.to_vec()).tight();
     let flanked = Block::row([flank(left), wide, flank(right)]);

@@ -84,7 +84,7 @@ fn splits(world: &World) -> Vec<Split> {
         Some((holder, _)) => Split::new(t!("Isolate the lock holder"), [holder]),
         None => world.isolation_of(NodeId(0)),
     };
-    // One line can cut off a client at either end of the row.
+    // A client at either end of the row can move away without passing another.
     let ends = [NodeId(world.config.clients as u16 - 1), NodeId(0)];
     let other = ends.into_iter().find(|client| !first.side.contains(*client));
     let rest = other.into_iter().chain([world.config.service()]).map(|node| world.isolation_of(node));

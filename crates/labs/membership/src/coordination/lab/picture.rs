@@ -69,10 +69,7 @@ pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -
     let usual = nth_place(world, if world.config.recipe == Recipe::QueuedLock { client.0 } else { 0 });
     let place = path.and_then(|path| place_of(world, path)).unwrap_or(usual);
     let route = if from == client { (client.into(), place) } else { (place, client.into()) };
-    // Repeated requests pile up at a cut, and so would their labels.
-    let payload =
-        if world.network.blocks(from, to) { PayloadContent::Minor.into() } else { Payload::default() };
-    Payload { route: Some(route), ..payload }
+    Payload { route: Some(route), ..Payload::default() }
 }
 
 fn path_of(call: Call) -> Option<Path> {
@@ -125,7 +122,7 @@ fn watches(world: &World) -> Vec<LabelledArrow> {
 fn root_card(world: &World) -> Card {
     let path = if world.config.recipe == Recipe::Configuration { "/config" } else { "/lock" };
     let parts = vec![Part::Value(path.to_owned(), None)];
-    // A wide card blocks a vertical cut, which would put a znode on its client's side.
+    // The parent spans its children, so that their links to it are short.
     let width = (WIDTH + 10) * world.config.clients as u16;
     Card { status: t!("ensemble").to_owned(), width, parts, ..world.card(world.config.service()) }
 }

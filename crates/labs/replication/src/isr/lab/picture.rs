@@ -49,8 +49,7 @@ pub fn picture(world: &World) -> Picture {
         let leader = match world.node(node).state {
             Some(Isr::Producer(producer)) => producer.metadata.leader,
             Some(Isr::Consumer(consumer)) => consumer.metadata.leader,
-            // On a phone, this link would run through a broker that is cut off.
-            Some(Isr::Controller(_)) if world.network.cuts.is_empty() => partition(world).leader,
+            Some(Isr::Controller(_)) => partition(world).leader,
             _ => None,
         };
         if let Some(leader) = leader {
@@ -68,8 +67,6 @@ fn arrange(picture: &mut Picture, world: &World) {
         ..Group::new(t!("In-sync replicas"))
     });
     let axis = picture.add_figure(Figure::LogAxis { name: t!("offset").to_owned(), first: 0 });
-    let spacer =
-        Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..Note::default() })));
 
     // A column of bare cards could be wrapped, and then the offsets would no longer line up.
     let brokers = Block::column(world.config.broker_ids().map(|broker| Block::row([broker])));
@@ -84,8 +81,7 @@ fn arrange(picture: &mut Picture, world: &World) {
     let others = [&left[..], &right[..]].concat();
     let column = Block::column(others.clone()).tight();
     let stacked = Block::column([Block::row(others).tight(), logs.clone()]);
-    // The sides stay level with the upper brokers, so that a straight line can cut off the last one.
-    let side = |nodes: Vec<NodeId>| Block::column([Block::column(nodes).tight(), spacer.clone()]);
+    let side = |nodes: Vec<NodeId>| Block::column(nodes).tight();
     picture.arrangements = vec![
         Block::row([side(left), numbered(&logs), side(right)]),
         Block::row([column.clone(), numbered(&logs)]).tight(),

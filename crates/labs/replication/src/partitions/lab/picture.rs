@@ -49,7 +49,7 @@ fn arrange(picture: &mut Picture, world: &World) {
     let client_column = Block::column(clients_b.clone()).tight();
     let b_right = Block::row([server_column.clone(), client_column.clone()]).in_group(group_b);
     let b_below = if world.nodes.len() <= 2 * servers {
-        // Each client is level with its server, so that a straight line can cut off the last server.
+        // Each client is level with its server, so that no links cross.
         Block::column(servers_b.into_iter().map(|server| {
             Block::row(
                 clients_b.iter().copied().filter(|client| home(world, *client) == server).chain([server]),
@@ -60,7 +60,7 @@ fn arrange(picture: &mut Picture, world: &World) {
     };
 
     let verdicts = verdicts(world, picture);
-    // The verdicts stay on one side, or a partition would run between them.
+    // The smaller data centre leaves room for the verdicts above it.
     let wide = Block::row([Block::column([verdicts.clone(), a.clone()]).tight(), b_right]);
     let tall = Block::column([verdicts, Block::column([a, b_below.in_group(group_b)])]).tight();
     picture.arrangements = vec![wide.clone(), tall, wide.tight()];

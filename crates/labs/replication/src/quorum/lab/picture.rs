@@ -81,7 +81,7 @@ fn arrange(picture: &mut Picture, world: &World) {
         picture.arrangements[1] = Block::column([ring, client_row.tight()]);
     } else {
         picture.arrangements = ring(None).with_clients(clients);
-        // Two clients each stand above a server of their own, so a cut can run straight between them.
+        // Two clients each stand above a server of their own, so that their links don't cross.
         let rows = servers.chunks(2).map(|row| Block::row(row.to_vec()));
         let client_row = if clients.len() > 2 { client_row.tight() } else { client_row };
         picture.arrangements[1] = Block::column([client_row, Block::column(rows)]);

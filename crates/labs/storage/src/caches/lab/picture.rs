@@ -36,7 +36,7 @@ pub fn picture(world: &World) -> Picture {
     if config.web_servers == 2
         && let Some(cache) = config.cache()
     {
-        // In a square, one straight line can cut off any card or any two neighbours.
+        // In a square, each web server is next to both the cache and the database.
         // The figure takes no room itself, but it doubles a gap, which the labels need.
         let apart = |one: Block, other: Block| [one, arrows.clone(), other];
         let rows = apart(

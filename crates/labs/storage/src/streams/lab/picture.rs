@@ -33,10 +33,8 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
+pub fn payload(message: &Message, world: &World) -> Option<Payload> {
     let cell = match message.body {
-        // The gap has no room for both the partition and the messages that wait for it to heal.
-        _ if world.network.blocks(from, to) => return Some(PayloadContent::Hidden.into()),
         Body::Event(event) => {
             let is_late = windows(world).is_some_and(|windows| windows.has_fired(event.window()));
             let note = is_late.then(|| Note::toned(t!("late event"), Tone::Bad));

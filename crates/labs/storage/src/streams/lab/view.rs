@@ -72,8 +72,8 @@ impl ProtocolView for Task {
         Some(picture::picture(world))
     }
 
-    fn payload(message: &Message, link: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
-        picture::payload(message, link, world)
+    fn payload(message: &Message, _: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message, world)
     }
 
     fn setting_warnings(_: &Self::Config, network: &NetworkConfig) -> Vec<String> {

@@ -27,9 +27,7 @@ pub fn picture(world: &World) -> Picture {
 
     // Beside the banks, the sum leaves them the whole height of a wide stage.
     if !world.config.by_hand && world.config.banks > 2 {
-        // The sum stands low, out of the way of a cut below Bank A.
-        let low_sum = Block::column([add_gap(&mut picture), sum.clone()]);
-        picture.arrangements.push(Block::row([layouts[0].clone(), low_sum]).tight());
+        picture.arrangements.push(Block::row([layouts[0].clone(), sum.clone()]).tight());
     }
 
     // Below three banks, the gap has to hold a channel's tray.
@@ -39,10 +37,6 @@ pub fn picture(world: &World) -> Picture {
         picture.arrangements.push(if has_tray_below { column } else { column.tight() });
     }
     picture
-}
-
-fn add_gap(picture: &mut Picture) -> Block {
-    Block::Figure(picture.add_figure(Figure::Note(Note::default())))
 }
 
 /// Returns what `to` has recorded on its channel from `from`.
@@ -77,7 +71,7 @@ fn pairs(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
 fn add_channels(picture: &mut Picture, world: &World, snapshot: Option<&Snapshot>) -> Vec<Block> {
     let channels = pairs(world).map(|(from, to)| channel(world, from, to, snapshot)).collect();
     let channels = picture.add_figure(Figure::Channels(channels));
-    let gap = add_gap(picture);
+    let gap = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
     let bank = |nth: u16| Block::from(NodeId(nth));
     let middle = Block::Figure(channels);
     match world.config.banks {
@@ -97,7 +91,7 @@ fn add_channels(picture: &mut Picture, world: &World, snapshot: Option<&Snapshot
 fn channel(world: &World, from: NodeId, to: NodeId, snapshot: Option<&Snapshot>) -> LabelledArrow {
     let mut note = Note::default();
     if let Some(channel) = recorded_channel(snapshot, from, to) {
-        // Among more banks, trays would bury the messages. A tray would also lie across a partition's line.
+        // Among more banks, trays would bury the messages. A tray would also lie in a partition's gutter.
         let has_tray =
             world.config.banks <= TRAYS_MAX && !world.network.blocks(from, to) && !channel.amounts.is_empty();
         // A tray has room for one amount, however many payments have waited out a partition.
