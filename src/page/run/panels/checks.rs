@@ -53,9 +53,11 @@ pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
         "and {n} more, checked after every event",
         "and {n} more, checked after every event"
     );
+    let is_all_guaranteed = verdicts.iter().all(|verdict| verdict.given_up_by.is_empty());
+    let heading = if is_all_guaranteed { t!("What it guarantees") } else { t!("What it checks") };
     html! {
         <section class="sect guarantees" aria-label={t!("Checks")}>
-            <h3 title={t!("Checked after every event ({events} so far)", events = thousands(player.current_instant().events))}>{ t!("What it guarantees") }</h3>
+            <h3 title={t!("Checked after every event ({events} so far)", events = thousands(player.current_instant().events))}>{ heading }</h3>
             if verdicts.is_empty() { <p class="hint">{ t!("With these settings, the lab checks no properties.") }</p> }
             { broken_assumptions_view(&player) }
             { list(shown, false) }

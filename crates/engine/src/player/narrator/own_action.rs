@@ -89,7 +89,7 @@ impl<Line: Copy> Followed<Line> {
     }
 }
 
-impl<'a> OwnAction<'a> {
+impl<'a> Followed<&'a StoryRecord> {
     fn new(fate: Fate, headline: String, outcome: Option<&'a StoryRecord>, ended_by: u64) -> Self {
         Followed { fate, headline, outcome, step: None, requester: None, messages: Vec::new(), ended_by }
     }
