@@ -1,5 +1,6 @@
 //! Draws cuts: the islands, the tear between them, the marks on links, and the buttons that heal.
 
+use super::card::fitted_layout;
 use super::cut_line::{CutForm, CutLine};
 use super::gaps;
 use super::geometry::{Point, Rect, length, path, point_at};
@@ -60,7 +61,7 @@ impl CutsRequest {
                 .map(|(own, card)| card.host.unwrap_or(own))
                 .collect(),
             nodes: moment.frame.nodes.len(),
-            layout: layout.fitted(picture),
+            layout: fitted_layout(layout, picture),
         }
     }
 }

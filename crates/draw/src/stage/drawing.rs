@@ -1,7 +1,7 @@
 //! Turns a picture and its layout into shapes, for one instant. The page and the exports draw the same
 //! [`Drawing`], and differ only in that the page's is interactive.
 
-use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted};
+use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, fitted_layout};
 use super::clock_rows::ClockRows;
 use super::cut_line::CutForm;
 use super::cuts::Cuts;
@@ -220,7 +220,7 @@ impl Stage<'_> {
 
     /// Like [`Stage::draw`], but leaves out the figures and the messages if `figures` is `None`.
     pub fn draw_with(&self, figures: Option<DrawFigures>) -> Drawing {
-        let layout = self.layout.fitted(self.picture);
+        let layout = fitted_layout(self.layout, self.picture);
         Stage { layout: &layout, ..*self }.draw_fitted(figures)
     }
 

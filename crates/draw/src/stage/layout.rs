@@ -5,7 +5,7 @@
 
 use super::geometry::{Point, Rect};
 use super::measures::HAIR;
-use netsplit_sim::{Axis, CardId, Picture, SortedMap};
+use netsplit_sim::{Axis, CardId, SortedMap};
 
 /// The padding of a group at its sides and bottom, and the height of its label, in px.
 pub const GROUP_PADDING: (f64, f64) = (8.0, 26.0);
@@ -169,16 +169,6 @@ impl Layout {
         let near = self.shown().map(|(card, spot)| (card.index(), spot.body.distance_to(point)));
         let near = near.filter(|(card, distance)| *card < nodes && *distance <= slack);
         near.min_by(|a, b| a.1.total_cmp(&b.1)).map(|(card, _)| card)
-    }
-
-    /// Returns a copy in which each card's outline follows what the card shows at the moment.
-    #[must_use]
-    pub fn fitted(&self, picture: &Picture) -> Layout {
-        let mut layout = self.clone();
-        for (spot, card) in layout.spots.iter_mut().zip(&picture.cards) {
-            *spot = super::card::fitted(card, *spot, self.detail);
-        }
-        layout
     }
 
     /// Returns a copy in which the cards that the reader has dragged are moved by `offsets`.

@@ -19,7 +19,7 @@ mod table;
 pub use cells::{CELL_HEIGHT, COLOURS, cell, cell_width, clock_cells, clock_corner, clock_text, clock_width};
 pub use log::{LogGrid, LogWindow};
 pub use parts::note;
-pub use size::{CardSize, fitted};
+pub use size::{CardSize, fitted, fitted_layout};
 
 use super::geometry::{Point, Rect};
 use super::icons;

@@ -15,7 +15,7 @@ const RING: f64 = DIAMETER / 2.0 + GAP;
 /// The distance from the name to the lines above and below it.
 const LINE: f64 = 17.0;
 /// The width of the disc at those lines.
-const CHORD: f64 = 62.0;
+const LINE_WIDTH: f64 = 62.0;
 /// Lines end at a rectangle. One that is this much smaller than the disc is close to its edge in every direction.
 const PORT_INSET: f64 = 6.0;
 /// An arc that ends where it starts isn't drawn, so a full ring stops short.
@@ -37,14 +37,14 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     let style = (if card.hue.is_some() { "" } else { "toned" }, "");
     let (role, term) = card.status.split_once(" · ").unwrap_or((&card.status, ""));
     let has_badge = out.badge(card, middle - line - Point::new(0.0, GAP), cx);
-    if !has_badge && Font::Small.width(role) <= CHORD - GAP {
+    if !has_badge && Font::Small.width(role) <= LINE_WIDTH - GAP {
         out.contents.text(role, (middle - line, Align::Middle), Font::Small, style);
     }
     let status = status(card, cx);
     let value = card.parts[card.subject()].first().and_then(value).filter(|_| term.is_empty());
     let below = match value {
-        Some(value) if !value.is_empty() => Font::SmallBold.fitted(&value, CHORD),
-        _ if has_badge || !term.is_empty() => status_piece(&status, CHORD).to_owned(),
+        Some(value) if !value.is_empty() => Font::SmallBold.fitted(&value, LINE_WIDTH),
+        _ if has_badge || !term.is_empty() => status_piece(&status, LINE_WIDTH).to_owned(),
         _ => String::new(),
     };
     out.contents.text(&below, (middle + line, Align::Middle), Font::SmallBold, style);
@@ -53,7 +53,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
 /// Returns the one value that best stands for a part.
 fn value(part: &Part) -> Option<String> {
     let text = |cell: &Cell| cell.text.clone();
-    let if_it_fits = |text: String| (Font::SmallBold.width(&text) <= CHORD).then_some(text);
+    let if_it_fits = |text: String| (Font::SmallBold.width(&text) <= LINE_WIDTH).then_some(text);
     match part {
         Part::Value(value, _) => Some(value.clone()),
         Part::Row(row) if row.value.is_empty() => row.cells.first().map(text),

@@ -3,10 +3,10 @@
 use super::cells::{CELL_HEIGHT, clock_line_height, clock_lines};
 use super::{clock_room, line, outline};
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::layout::{Detail, Spot};
+use crate::stage::layout::{Detail, Layout, Spot};
 use crate::stage::measures::{GAP, HAIR};
 use crate::stage::text::Font;
-use netsplit_sim::{Card, CardForm, Part};
+use netsplit_sim::{Card, CardForm, Part, Picture};
 use std::borrow::Cow;
 use std::ops::Range;
 
@@ -139,6 +139,15 @@ pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
         }
         _ => spot,
     }
+}
+
+/// Returns a copy of `layout` in which each card's outline follows what the card shows at the moment.
+pub fn fitted_layout(layout: &Layout, picture: &Picture) -> Layout {
+    let mut layout = layout.clone();
+    for (spot, card) in layout.spots.iter_mut().zip(&picture.cards) {
+        *spot = fitted(card, *spot, layout.detail);
+    }
+    layout
 }
 
 /// Returns the height of a card's footer. Notes and tallies get the same room, so that one can replace the other.
