@@ -3,8 +3,8 @@
 use super::cuts::Cuts;
 use super::flight::{MessageDot, is_quick, is_shown, linger_max, message_dot, stepped};
 use super::geometry::Point;
+use super::measures::MARK;
 use super::route::{APPROACH, Route};
-use super::tokens::MARK;
 use crate::numbers::within;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{

@@ -13,3 +13,6 @@ pub const SPACE: f64 = 16.0;
 pub const SMALL_CORNER: f64 = 4.0;
 /// The corner radius of a region that holds cards.
 pub const LARGE_CORNER: f64 = 12.0;
+
+/// The width of a message's mark.
+pub const MARK: f64 = 13.0;

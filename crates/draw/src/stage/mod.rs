@@ -31,7 +31,6 @@ pub mod lifelines;
 pub mod links;
 pub mod look;
 pub mod measures;
-mod messages;
 pub mod picture;
 mod ring_scale;
 pub mod route;

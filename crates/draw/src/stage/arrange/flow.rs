@@ -2,7 +2,7 @@
 
 use super::LayoutRequest;
 use super::ring::{Ring, RingShape};
-use super::tree::Tree;
+use super::tree::{Options, Tree};
 use crate::stage::geometry::{Point, Rect, cheapest};
 use crate::stage::layout::{Detail, Extent, GROUP_PADDING, Island, Layout};
 use crate::stage::measures::{PADDING, SPACE};
@@ -25,15 +25,6 @@ const HEADING: (f64, f64) = (22.0, 36.0);
 const ISLAND_WIDTH: (f64, f64) = (116.0, 250.0);
 /// The share of the spare room that goes to the gutters, and to the margins inside an island.
 const SPARE_SHARE: f64 = 0.15;
-
-/// The choices that apply to all cards of a layout.
-#[derive(Clone, Copy, Debug)]
-pub struct Options {
-    pub detail: Detail,
-    /// The factor on each card's preferred width.
-    pub widen: f64,
-    pub has_charts: bool,
-}
 
 #[derive(Clone, Copy)]
 pub struct Flow<'a> {

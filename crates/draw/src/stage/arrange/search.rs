@@ -1,8 +1,8 @@
 //! Tries the ways to lay out a picture, from the most detailed down, and keeps the best one that fits.
 
-use super::flow::{Flow, Options};
+use super::flow::Flow;
 use super::islands::Splitter;
-use super::tree::{Selection, Tree, Variant, grids};
+use super::tree::{Options, Selection, Tree, Variant, grids};
 use super::{FigureRole, LayoutRequest};
 use crate::numbers::within;
 use crate::stage::geometry::{Point, Rect};

@@ -2,7 +2,6 @@
 //! several ways and with rings of several shapes.
 
 use super::LayoutRequest;
-use super::flow::Options;
 use super::ring::{RingShape, places_of_shown};
 use crate::stage::geometry::Point;
 use crate::stage::layout::Detail;
@@ -19,6 +18,15 @@ const GRID_COLUMNS_MAX: usize = 8;
 /// How much one column is liked instead of a ring, for low cards whose logs then line up.
 const ALIGNED_LOGS_LIKING: f64 = 1.6;
 const STACK_LIKING: f64 = 0.7;
+
+/// The choices that apply to all cards of a layout.
+#[derive(Clone, Copy, Debug)]
+pub struct Options {
+    pub detail: Detail,
+    /// The factor on each card's preferred width.
+    pub widen: f64,
+    pub has_charts: bool,
+}
 
 /// A [`Block`] in which every choice has been made.
 #[derive(Clone, Debug, PartialEq)]

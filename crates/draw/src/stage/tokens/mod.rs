@@ -12,7 +12,7 @@ mod words;
 
 use super::geometry::{Point, Rect};
 use super::in_flight::Flight;
-use super::measures::{GAP, HAIR, PADDING};
+use super::measures::{GAP, HAIR, MARK, PADDING};
 use super::shape::{Shape, Shapes, hue, tone_class};
 use crate::class::class;
 use crate::numbers::number;
@@ -21,8 +21,6 @@ use netsplit_sim::{MessageRole, PayloadContent, sorted_indices};
 pub use room::Placer;
 use words::{TONED, loss_words};
 
-/// The width of a message's mark, in px.
-pub const MARK: f64 = 13.0;
 /// The same for a minor message. Without its outline, it is still 10 px wide.
 const MINOR_MARK: f64 = 11.0;
 /// The most labels at the same time, on a wide and on a narrow stage.

@@ -1,6 +1,8 @@
 //! Turns a picture and its layout into shapes, for one instant. The page and the exports draw the same
 //! [`Drawing`], and differ only in that the page's is interactive.
 
+mod messages;
+
 use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, fitted_layout};
 use super::clock_rows::ClockRows;
 use super::cut_line::CutForm;
@@ -14,7 +16,7 @@ use super::look::Highlights;
 use super::picture::shows_clocks;
 use super::shape::{Shapes, Text};
 use super::waiting::with_waiting_time;
-use super::{groups, links, messages};
+use super::{groups, links};
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{CardId, Frame, Health, MessageRecord, NodeId, Part, PayloadContent, Picture};
 

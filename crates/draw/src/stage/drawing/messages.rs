@@ -1,18 +1,18 @@
 //! Finds the messages in flight, and draws them on their links. The page loads this after its first frame.
 
-use super::card::CardDrawing;
-use super::clock_entries::ClockEntries;
-use super::cuts::Cuts;
-use super::drawing::{Drawing, Stage};
-use super::flight::is_quick;
-use super::geometry::{Point, Rect};
-use super::in_flight::{self, Flight};
-use super::measures::{GAP, HAIR, PADDING, SPACE};
-use super::picture::shows_clocks;
-use super::route::Route;
-use super::shape::Text;
-use super::tokens::{self, MARK, Placer, Wanted};
-use super::{figures, links};
+use super::{Drawing, Stage};
+use crate::stage::card::CardDrawing;
+use crate::stage::clock_entries::ClockEntries;
+use crate::stage::cuts::Cuts;
+use crate::stage::flight::is_quick;
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::in_flight::{self, Flight};
+use crate::stage::measures::{GAP, HAIR, MARK, PADDING, SPACE};
+use crate::stage::picture::shows_clocks;
+use crate::stage::route::Route;
+use crate::stage::shape::Text;
+use crate::stage::tokens::{self, Placer, Wanted};
+use crate::stage::{figures, links};
 use netsplit_sim::{Health, MessageRecord, Micros, NodeId, Payload, PayloadContent, Tone};
 
 /// How far a duplicate keeps to the right of its original, in px.
