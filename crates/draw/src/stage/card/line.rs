@@ -1,5 +1,6 @@
 //! A card as one low line, for when room is short: its name on the left, and its subject on the right.
 
+use super::line_size::{BADGE, CORNER, name_width};
 use super::size::{PART_GAP, TALL_ROW, is_person, parts_height, shown_parts};
 use super::{
     CardContext, CardDrawing, CardSize, TIMEOUT, clock_room, edge_style, name_style, person, status,
@@ -8,60 +9,10 @@ use super::{
 use crate::numbers::px;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Detail;
-use crate::stage::measures::{GAP, HAIR, PADDING};
+use crate::stage::measures::{GAP, HAIR};
 use crate::stage::shape::Align;
 use crate::stage::text::Font;
-use netsplit_sim::{Card, CardForm, Part};
-
-/// The height of a person's bubble, which has room for two lines of text.
-pub const BUBBLE: f64 = 30.0;
-/// The most that a line without a log is widened, because it would only gain empty space.
-pub const WIDEN_MAX: f64 = 1.3;
-/// The share of its usual length that a queue keeps.
-pub const LANE_SHARE: f64 = 0.55;
-/// The radius of a line's corners, and the padding before its name.
-const CORNER: f64 = 6.0;
-/// The room for a badge, after the name.
-const BADGE: f64 = 16.0;
-/// The least width of the name's share beside a log, which leaves room for a term below the name.
-const NAME_AND_TERM: f64 = 60.0;
-/// The least width of the subject's share.
-const SUBJECT_MIN: f64 = 74.0;
-/// The least width of a subject of several rows, which only their names tell apart.
-pub const ROWS_WIDTH_MIN: f64 = 116.0;
-/// The share of its usual width that the subject keeps, however long the name is.
-const SUBJECT_SHARE_MIN: f64 = 0.55;
-
-/// Returns the width that a card's name needs.
-pub fn name_width(card: &Card, has_log: bool) -> f64 {
-    let name = libm::ceil(Font::Name.width(&card.title));
-    match card.form {
-        CardForm::Sheet => 0.0,
-        form if is_person(form) => person::SMALL_FIGURE + name + GAP,
-        _ => (CORNER + name + BADGE + HAIR).max(if has_log { NAME_AND_TERM } else { 0.0 }),
-    }
-}
-
-/// Returns the width of the subject's share, for a card that prefers to be `usual` px wide. A name can't shrink,
-/// so the subject gives up the name's part too.
-pub fn subject_width(usual: f64, name: f64, widen: f64) -> f64 {
-    let wanted = (name + usual - 2.0 * PADDING) * widen - name;
-    libm::round(wanted.max(usual * SUBJECT_SHARE_MIN).max(SUBJECT_MIN))
-}
-
-/// Returns a part in its lowest form.
-pub fn lowered(part: &Part) -> Part {
-    let mut part = part.clone();
-    match &mut part {
-        Part::Log(log) => log.marks.iter_mut().for_each(|mark| mark.label.clear()),
-        Part::Row(row) => row.is_large = false,
-        Part::Cells { lines, .. } | Part::Tags { lines, .. } => *lines = 1,
-        Part::Document { lines, .. } => *lines = (*lines).min(2),
-        Part::Table(table) => table.lines.truncate(2),
-        _ => {}
-    }
-    part
-}
+use netsplit_sim::{Card, CardForm};
 
 /// Draws the line. `room` is all the room that the card has, relative to its body.
 pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, cx: CardContext) {

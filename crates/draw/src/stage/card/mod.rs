@@ -7,6 +7,7 @@ pub mod clock_room;
 mod disc;
 mod document;
 mod line;
+mod line_size;
 mod log;
 mod meters;
 mod outline;

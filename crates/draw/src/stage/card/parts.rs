@@ -1,6 +1,6 @@
 //! Draws the parts of a card's body. The textual ones are here.
 
-use super::size::{PART_GAP, TAG_LINE};
+use super::size::{LOCK_SCALE, LOCK_WIDTH, PART_GAP, TAG_LINE};
 use super::{CardContext, CardDrawing, cells, log, meters};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::icons;
@@ -19,8 +19,6 @@ const NAME_SHARE: f64 = 1.0 / 3.0;
 /// The most that a value in large type takes of its card's width.
 const LARGE_SHARE: f64 = 0.6;
 const DIVIDER_HEIGHT: f64 = 20.0;
-pub const LOCK_SCALE: f64 = 0.85;
-pub const LOCK_WIDTH: f64 = 12.0;
 
 /// Draws a part in `rect`. `earlier` is the same part a moment ago.
 pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: Rect, cx: CardContext) {

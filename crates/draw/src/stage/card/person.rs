@@ -1,5 +1,6 @@
 //! Clients, drawn as people with a speech bubble.
 
+use super::line_size::SMALL_FIGURE;
 use super::size::{BUBBLE, PERSON, shown_parts};
 use super::{CardContext, CardDrawing, ICON_SCALE, clock_room};
 use crate::stage::geometry::{Point, Rect, path};
@@ -10,8 +11,7 @@ use crate::stage::shape::{Align, hue};
 use crate::stage::text::Font;
 use netsplit_sim::{Bubble, Card, CardForm, Health};
 
-/// The width that the figure takes in a line, and its scale there.
-pub const SMALL_FIGURE: f64 = 27.0;
+/// The scale of the figure in a line.
 const SMALL_SCALE: f64 = 0.62;
 /// The distance from the top of the body to the middle of the figure.
 const FIGURE_MIDDLE: f64 = 18.5;

@@ -1,7 +1,7 @@
 //! How much room a card takes at each level of detail.
 
 use super::cells::{CELL_HEIGHT, clock_line_height, clock_lines};
-use super::{clock_room, line, outline};
+use super::{clock_room, line_size, outline};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::{Detail, Layout, Spot};
 use crate::stage::measures::{GAP, HAIR};
@@ -38,17 +38,21 @@ pub const ROW: f64 = 22.0;
 pub const TALL_ROW: f64 = 34.0;
 /// The distance from one line of tags to the next.
 pub const TAG_LINE: f64 = 21.0;
+/// The height of a line in a table.
+pub const TABLE_LINE: f64 = 22.0;
 const VALUE: f64 = 26.0;
 const NOTE: f64 = 18.0;
 const LONG_NOTE: f64 = 32.0;
 const STRIP: f64 = 24.0;
 const CLOCK_FACE: f64 = 80.0;
+pub const LOCK_WIDTH: f64 = 12.0;
+pub const LOCK_SCALE: f64 = 0.85;
 
 /// Returns the height of a part, in px.
 fn part_height(part: &Part, card: &Card) -> f64 {
     match part {
         Part::Log(_) => TALL_ROW,
-        Part::Table(table) => (table.lines.len() + 1) as f64 * super::table::LINE,
+        Part::Table(table) => (table.lines.len() + 1) as f64 * TABLE_LINE,
         Part::Cells { lines, .. } => f64::from(*lines) * (CELL_HEIGHT + GAP) - HAIR,
         Part::Document { lines, .. } => f64::from(*lines) * super::document::LINE,
         Part::Tags { lines, .. } => f64::from(*lines) * TAG_LINE - HAIR,
@@ -75,7 +79,7 @@ pub fn at_detail(part: &Part, detail: Detail) -> Cow<'_, Part> {
                 changed: changed.clone(),
             })
         }
-        _ if detail == Detail::Line => Cow::Owned(line::lowered(part)),
+        _ if detail == Detail::Line => Cow::Owned(line_size::lowered(part)),
         _ => Cow::Borrowed(part),
     }
 }
@@ -204,7 +208,7 @@ impl CardSize {
             form: card.form,
             width,
             name_width: if card.form == CardForm::Sheet { width } else { name_width.max(PERSON.0) },
-            line_name: line::name_width(card, has_log),
+            line_name: line_size::name_width(card, has_log),
             parts: [Detail::Full, Detail::Compact, Detail::Line, Detail::Header].map(height),
             clock_entries: card.clock_entries,
             has_log,
@@ -278,20 +282,20 @@ impl CardSize {
     }
 
     fn line_spot(&self, middle: Point, widen: f64) -> Spot {
-        let widen = if self.has_log { widen } else { widen.min(line::WIDEN_MAX) };
+        let widen = if self.has_log { widen } else { widen.min(line_size::WIDEN_MAX) };
         let has_bubble = is_person(self.form) && !self.is_silent;
-        let contents = if has_bubble { line::BUBBLE } else { self.parts[2] - PART_GAP };
+        let contents = if has_bubble { line_size::BUBBLE } else { self.parts[2] - PART_GAP };
         let subject = if is_person(self.form) && contents < 0.0 && self.clock_entries == 0 {
             0.0
         } else {
-            let least = if contents > TALL_ROW { line::ROWS_WIDTH_MIN.min(self.width) } else { 0.0 };
-            line::subject_width(self.width.min(COMPACT_WIDTH_MAX), self.line_name, widen).max(least)
+            let least = if contents > TALL_ROW { line_size::ROWS_WIDTH_MIN.min(self.width) } else { 0.0 };
+            line_size::subject_width(self.width.min(COMPACT_WIDTH_MAX), self.line_name, widen).max(least)
         };
         let subject = subject.max(clock_room::width(self.clock_entries.min(clock_room::COLUMNS_MIN)));
         let clock = clock_room::added_to_line(self.clock_entries, subject, self.has_log);
         let width = self.line_name + subject + clock.x;
         let height = contents.max(ROW) + 2.0 * HAIR + clock.y;
-        let lane = libm::round(self.lane(widen) * line::LANE_SHARE);
+        let lane = libm::round(self.lane(widen) * line_size::LANE_SHARE);
         let room = Rect::around(middle, lane + width, height);
         let width = if is_person(self.form) { self.line_name } else { width };
         Spot { room, body: Rect::new(room.at.x + lane, room.at.y, width, height), port: room, is_shown: true }

@@ -1,6 +1,6 @@
 //! A table, with a rule above each line that is in use.
 
-use super::parts::{LOCK_SCALE, LOCK_WIDTH};
+use super::size::{LOCK_SCALE, LOCK_WIDTH, TABLE_LINE};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::icons;
 use crate::stage::measures::{GAP, HAIR};
@@ -8,15 +8,13 @@ use crate::stage::shape::{Align, Shapes, ink};
 use crate::stage::text::Font;
 use netsplit_sim::Table;
 
-/// The height of a line, in px.
-pub const LINE: f64 = 22.0;
 /// The sum of the columns' shares.
 const WHOLE: f64 = 100.0;
 
 pub fn draw(out: &mut Shapes, table: &Table, rect: Rect) {
-    let top = |line: usize| rect.at.y + LINE * (line + 1) as f64;
+    let top = |line: usize| rect.at.y + TABLE_LINE * (line + 1) as f64;
     for line in (0..table.lines.len()).filter(|line| !table.lines[*line].is_empty()) {
-        let strip = Rect::new(rect.at.x, top(line), rect.width, LINE).widened(GAP);
+        let strip = Rect::new(rect.at.x, top(line), rect.width, TABLE_LINE).widened(GAP);
         if table.lock.is_some_and(|(locked, _)| locked == line) {
             out.rect(strip, 0.0, ("soft", "tone-cand"));
         }
@@ -25,10 +23,15 @@ pub fn draw(out: &mut Shapes, table: &Table, rect: Rect) {
     let mut left = rect.at.x;
     for (column, (heading, share)) in table.columns.iter().enumerate() {
         let right = left + rect.width * f64::from(*share) / WHOLE;
-        out.text(heading, (Point::new(left, rect.at.y + LINE / 2.0), Align::Start), Font::Bold, ("", ""));
+        out.text(
+            heading,
+            (Point::new(left, rect.at.y + TABLE_LINE / 2.0), Align::Start),
+            Font::Bold,
+            ("", ""),
+        );
         for (line, cells) in table.lines.iter().enumerate() {
             let Some(cell) = cells.get(column) else { continue };
-            let mut at = Point::new(left, top(line) + LINE / 2.0);
+            let mut at = Point::new(left, top(line) + TABLE_LINE / 2.0);
             if table.lock == Some((line, column)) {
                 out.icon(
                     icons::LOCK,
