@@ -13,7 +13,7 @@ use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::shape::{Shape, Shapes};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
-use netsplit_sim::{Figure, Input, MS, NodeId, NodeSet};
+use netsplit_sim::{DeliveryStatus, Figure, Input, LossReason, MS, MessageRecord, NodeId, NodeSet};
 use netsplit_test_support::effort::{effort, first_seed};
 
 /// A laptop, an embed and a phone.
@@ -160,13 +160,21 @@ fn each_island_names_its_nodes_and_says_whether_it_has_a_majority() {
 fn blocked_messages_end_in_the_gutter_with_one_cross_for_each_sender() {
     let mut player = raft(&[]);
     cut(&mut player, |node| node == 1);
-    player.seek_time(600 * MS);
+    // The leader's next heartbeats are on their way.
+    player.seek_time(700 * MS);
+    let is_blocked = |it: &&MessageRecord| it.fate == DeliveryStatus::Lost(LossReason::Cut);
+    let latest =
+        player.trace().messages.iter().filter(is_blocked).filter(|it| it.name.from == NodeId(1)).last();
+    let sent = latest.expect("a lost heartbeat").sent;
+    player.seek_time(sent + 1);
     let layout = layout(&player, SIZES[0]);
     let (drawing, _) = draw(&player, &layout, &Highlights::default());
     let is_cross =
         |shape: &Shape| if let Shape::Icon(_, at, _, ("stub-cross", _)) = shape { Some(*at) } else { None };
     let crosses: Vec<Point> = drawing.backdrop.0.iter().filter_map(is_cross).collect();
-    assert_eq!(crosses.len(), 1, "only the leader has sent to the other side");
+    let own: Vec<_> = drawing.flights.iter().filter(|(flight, _)| flight.name.from == NodeId(1)).collect();
+    assert_eq!(own.len(), 1, "the copies of a broadcast fly as one");
+    assert_eq!(crosses.iter().filter(|at| **at == own[0].0.route.at(1.0)).count(), 1);
     assert!(
         layout.islands.iter().all(|island| island.area.distance_to(crosses[0]) >= GAP / 2.0 / layout.scale)
     );

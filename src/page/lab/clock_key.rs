@@ -90,7 +90,7 @@ impl Key<'_> {
         let is_client =
             |nth: &usize| self.picture.cards[self.entries.nodes[*nth].index()].form == CardForm::Person;
         let shown = (0..self.entries.shown).filter(|nth| self.has_numbers || !is_client(nth));
-        html! {
+        html! {<>
             if !self.entries.is_crowd() {
                 { t!("Entries:") }
                 { for shown.map(|nth| self.entry(nth, "", "")) }
@@ -99,7 +99,7 @@ impl Key<'_> {
                 <span class="own">{ t!("its own") }</span>
                 <span class="frozen">{ t!("down or cut off") }</span>
             }
-        }
+        </>}
     }
 
     fn selected(&self, stamp: &Stamp) -> Html {

@@ -67,6 +67,11 @@ impl CutLine {
         CutLine { cut: cut.clone(), form: CutForm::Borders, lines, links: Vec::new() }
     }
 
+    /// Returns whether the sides alternate, so that their borders would suggest more sides than there are.
+    pub fn is_scattered(&self) -> bool {
+        self.form == CutForm::Borders && self.lines.len() >= self.cut.sides.len()
+    }
+
     pub fn runs_through(&self, area: Rect) -> bool {
         self.lines.iter().any(|line| area.is_crossed_by(line))
     }

@@ -2,6 +2,7 @@
 
 use super::card::fitted_layout;
 use super::cut_line::{CutForm, CutLine};
+use super::flight::is_shown;
 use super::gaps;
 use super::geometry::{Point, Rect, length, path, point_at};
 use super::headings::Heading;
@@ -15,7 +16,8 @@ use super::text::Font;
 use crate::numbers::{px, translate};
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{
-    CardId, Cut, CutId, DeliveryStatus, Health, LossReason, NodeId, Picture, first_index_where,
+    CardId, Cut, CutId, DeliveryStatus, Health, LossReason, MessageId, NodeId, NodeSet, Picture,
+    first_index_where, sorted_indices,
 };
 use netsplit_text::t;
 
@@ -30,6 +32,7 @@ const CROSS: &str = "M-3 -3L3 3M3 -3L-3 3";
 const ONE_WAY: &str = "M-8 0H9M5.5 -3.5L9 0L5.5 3.5M-9 -9L9 9";
 /// A sender keeps its cross while one of this many latest messages is a blocked one of its own.
 const RECENT_MESSAGES: usize = 60;
+const LASTING_STUBS_MAX: usize = 3;
 
 /// Everything that the drawing of the cuts depends on.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -149,7 +152,14 @@ impl Cuts {
         let wanted: f64 = request.headings.iter().map(Heading::width).sum();
         let share = ((end - strip.at.x) / wanted).min(1.0);
         let mut room = strip;
-        for (side, heading) in request.sides.all.iter().enumerate().zip(&request.headings) {
+        // Where the sides stand beside each other, each heading is above its own.
+        let left_end = |side: &NodeSet| {
+            let lefts = side.iter().filter_map(|node| layout.spot(node)).map(|spot| spot.room.at.x as u64);
+            lefts.min().unwrap_or_default()
+        };
+        for nth in sorted_indices(request.sides.all.iter().map(left_end)) {
+            let heading = &request.headings[nth];
+            let side = (nth, &request.sides.all[nth]);
             room.width = heading.width() * share;
             heading.draw_in_strip((&mut self.shapes, &mut self.marks), side, room, layout);
             room.at.x += room.width;
@@ -202,17 +212,24 @@ impl Cuts {
     }
 
     /// Draws the way to the gutter, and one cross, for each sender whose messages have lately ended there.
-    pub fn draw_stubs(&self, out: &mut Shapes, moment: &Moment) {
+    pub fn draw_stubs(&self, out: &mut Shapes, moment: &Moment, layout: &Layout) {
         let messages = &moment.trace.messages;
         let is_later = |nth| messages.get(nth).is_some_and(|it| it.sent_by > moment.when.events);
         let end = if self.stubs.is_empty() { 0 } else { first_index_where(messages.len(), is_later) };
         let start = end.saturating_sub(RECENT_MESSAGES.max(self.stubs.len() * self.stubs.len()));
         let mut stubs: Vec<Route> = Vec::new();
-        for message in messages.iter_from(start).take(end - start) {
+        for nth in (start..end).rev() {
+            let Some(message) = messages.get(nth) else { continue };
+            let MessageId { from, to, .. } = message.name;
+            let Some(stub) = self.stub(from, to).filter(|stub| !stubs.contains(stub)) else { continue };
             let is_lost = message.fate == DeliveryStatus::Lost(LossReason::Cut);
-            let is_running = moment.frame.nodes[message.name.from.index()].health != Health::Crashed;
-            if is_lost && is_running || message.ends as f64 >= moment.time_us {
-                stubs.extend(self.stub(message.name.from, message.name.to).filter(|it| !stubs.contains(it)));
+            let is_running = moment.frame.nodes[from.index()].health != Health::Crashed;
+            // Only a few ways stay once their messages have gone, and none that has to wind past other cards.
+            let is_plain =
+                matches!(stub, Route::Straight(..)) && stub.avoids_cards(layout, (from.into(), from.into()));
+            let stays = is_lost && is_running && is_plain && stubs.len() < LASTING_STUBS_MAX;
+            if stays || is_shown(message, moment.time_us, moment.when.events) {
+                stubs.push(stub);
             }
         }
         for stub in stubs {
@@ -255,7 +272,7 @@ fn seam(line: &CutLine, button: Rect, gaps: &[Rect], layout: &Layout, selected: 
         out.path(link.path(), ("link is-cut", ""));
     }
     let mut shapes = Shapes::default();
-    for points in &line.lines {
+    for points in line.lines.iter().filter(|_| !line.is_scattered()) {
         let stroke = match line.form {
             CutForm::Gutters => {
                 let end = points[1] - (points[1] - points[0]).unit() * PADDING;

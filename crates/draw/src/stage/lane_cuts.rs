@@ -54,6 +54,11 @@ impl Bands {
         changes.map(|pair| self.line(pair[1].1).to_vec()).collect()
     }
 
+    /// Returns where the band of each of these nodes begins and ends, across the direction of time.
+    pub fn spans<'a>(&'a self, nodes: &'a NodeSet) -> impl Iterator<Item = (f64, f64)> + 'a {
+        self.all.iter().filter(|band| nodes.contains(band.0)).map(|band| (band.1, band.2))
+    }
+
     /// Returns the bands of these nodes as one polygon, joined along the edge of the stage.
     pub fn region(&self, nodes: &NodeSet) -> Vec<Point> {
         let corners = |&(_, start, end): &(NodeId, f64, f64)| {

@@ -14,10 +14,8 @@ const MIXED_LIKING: f64 = 0.85;
 const ALONG_FLOW_LIKING: f64 = 0.85;
 /// How much an island is liked if it keeps room for the columns or rows that only other islands have.
 const ALIGNED_LIKING: f64 = 1.1;
-/// How much an island is liked without the outlines of the groups that it shares with another.
-const UNGROUPED_LIKING: f64 = 0.9;
 /// How much it is liked if what is on no side has to change its place, or its links have to pass an island.
-const DISPLACED_LIKING: f64 = 0.85;
+const DISPLACED_LIKING: f64 = 0.7;
 /// More cards than this give up their secondary rows before they give up their arrangement.
 const FULL_GRID_MAX: usize = 4;
 
@@ -134,12 +132,10 @@ impl Splitter<'_> {
     fn island_variants(&self, side: usize, axis: Axis) -> Vec<Measured> {
         let caption = self.caption();
         let is_own = |card: CardId| self.side_of(card) == Some(side);
-        let is_whole = |group: u16, inner: &Block| {
-            Some(group) != caption && !self.has_chart(inner) && self.cards_in(inner).into_iter().all(is_own)
-        };
-        let is_labelled = |group: u16, inner: &Block| {
-            let is_heading = self.request().are_groups_headings.get(usize::from(group)) == Some(&true);
-            is_whole(group, inner) || Some(group) != caption && !is_heading && !self.has_chart(inner)
+        // The same outline on two islands would read as two groups, unless nodes join and leave it.
+        let keeps_group = |group: u16, inner: &Block| {
+            let is_whole = !self.has_chart(inner) && self.cards_in(inner).into_iter().all(is_own);
+            Some(group) != caption && (is_whole || self.request().changing_groups.contains(&group))
         };
         let space_for = |line: Axis, block: &Block| {
             let elsewhere = Selection { keeps_figure: &|_| false, ..self.everything() };
@@ -147,25 +143,16 @@ impl Splitter<'_> {
             let tree = elsewhere.tree(block, usize::MAX).filter(|_| line != axis)?;
             Some(along(line, Point::new(along(line, self.flow.extent(&tree).min).x, 0.0)))
         };
-        let grouped = Selection {
+        let own = Selection {
             keeps_card: &is_own,
             keeps_figure: &|figure| self.role(figure) == FigureRole::Repeated,
-            keeps_group: &is_labelled,
+            keeps_group: &keeps_group,
             ..self.everything()
         };
-        let ungrouped = Selection { keeps_group: &is_whole, ..grouped };
 
-        let mut all = Vec::new();
-        for (selection, factor) in [(grouped, 1.0), (ungrouped, UNGROUPED_LIKING)] {
-            let aligned = Selection { space_for: &space_for, ..selection }.tree(self.arrangement, usize::MAX);
-            all.extend(aligned.map(|tree| Variant { tree, liking: ALIGNED_LIKING * factor }));
-            all.extend(
-                selection.variants().into_iter().map(|(_, it)| Variant { liking: it.liking * factor, ..it }),
-            );
-            if self.request().are_groups_headings.is_empty() {
-                break;
-            }
-        }
+        let aligned = Selection { space_for: &space_for, ..own }.tree(self.arrangement, usize::MAX);
+        let mut all = Vec::from_iter(aligned.map(|tree| Variant { tree, liking: ALIGNED_LIKING }));
+        all.extend(own.variants().into_iter().map(|(_, variant)| variant));
         let wanted = all.first().map(|first| first.tree.cards()).unwrap_or_default();
         if wanted.len() <= FULL_GRID_MAX || self.flow.options.detail != Detail::Full {
             all.extend(all.first().map(|first| grids(&first.tree)).unwrap_or_default());
@@ -217,7 +204,9 @@ impl Splitter<'_> {
         let way = along(outer, area.middle() - self.home.bounds().middle());
 
         let has_nodes = cards.iter().any(|card| card.index() < self.request().nodes);
-        let is_displaced = if has_nodes { outer == axis } else { way.y.abs() > way.x.abs() };
+        let is_across_phone = outer == Axis::Row && self.home.size.0 < self.home.size.1;
+        let is_displaced =
+            is_across_phone || if has_nodes { outer == axis } else { way.y.abs() > way.x.abs() };
         let liking = islands.liking * rest.variant.liking * if is_displaced { DISPLACED_LIKING } else { 1.0 };
         let mut trees = vec![islands.tree, rest.variant.tree.clone()];
         if way.x < 1.0 {

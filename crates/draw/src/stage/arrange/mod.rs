@@ -78,8 +78,8 @@ pub struct LayoutRequest {
     arrangements: Vec<Block>,
     cards: Vec<CardSize>,
     figures: Vec<FigureSize>,
-    /// Indexed like the picture's groups.
-    are_groups_headings: Vec<bool>,
+    /// The indices of the groups that nodes join and leave.
+    changing_groups: Vec<u16>,
     has_curved_links: bool,
     /// The nodes that a lesson hides. They take no room.
     hidden: Vec<NodeId>,
@@ -114,7 +114,11 @@ impl LayoutRequest {
             arrangements: picture.arrangements.clone(),
             cards: CardSize::all(&picture.cards),
             figures: picture.figures.iter().map(size).collect(),
-            are_groups_headings: picture.groups.iter().map(|group| group.is_heading).collect(),
+            changing_groups: (0..)
+                .zip(&picture.groups)
+                .filter(|(_, it)| it.members.is_some())
+                .map(|(nth, _)| nth)
+                .collect(),
             has_curved_links: picture.has_curved_links,
             hidden: hidden.to_vec(),
             lane_figure: picture.figures.iter().position(has_lanes),

@@ -166,7 +166,7 @@ impl Search<'_> {
         }
     }
 
-    /// Gives spare width to the cards. On an island, they get no wider than they were.
+    /// Gives spare width to the cards.
     fn widened(&self, best: &Candidate, scale: f64) -> Options {
         let is_line = best.options.detail == Detail::Line;
         let has_room = |options: &Options| {
@@ -184,13 +184,8 @@ impl Search<'_> {
             .unwrap_or(best.options)
     }
 
-    /// Cards don't grow when they move to their islands.
     fn scale_max(&self) -> f64 {
-        match self.home {
-            _ if self.request.viewport.big => SCALE_MAX.1,
-            Some((home, _)) => home.scale,
-            None => SCALE_MAX.0,
-        }
+        if self.request.viewport.big { SCALE_MAX.1 } else { SCALE_MAX.0 }
     }
 
     fn best(&self) -> Option<Candidate> {

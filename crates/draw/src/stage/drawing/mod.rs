@@ -136,7 +136,7 @@ pub type DrawFigures = fn(&Stage, &mut Drawing);
 pub fn draw_figures(stage: &Stage, out: &mut Drawing) {
     let flights = draw_backdrop(stage, out);
     stage.cuts.draw_borders(&mut out.backdrop, stage.layout);
-    stage.cuts.draw_stubs(&mut out.backdrop, stage.moment);
+    stage.cuts.draw_stubs(&mut out.backdrop, stage.moment, stage.layout);
     if shows_clocks(stage.moment, stage.picture, stage.light) {
         draw_clocks(stage, out);
     }

@@ -7,7 +7,7 @@ use crate::stage::lane_cuts::Bands;
 use crate::stage::layout::Layout;
 use crate::stage::lifelines::Lifelines;
 use crate::stage::route::Route;
-use crate::stage::shape::Shapes;
+use crate::stage::shape::{Shapes, side_class};
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{Cut, CutId, DeliveryStatus, Input, LossReason, MessageRecord, Micros, NodeSet, When};
 
@@ -63,7 +63,29 @@ impl Partition {
         (self.span.0 > lanes.span.0).then(|| lanes.point(self.span.0, across))
     }
 
-    pub fn draw(&self, out: &mut Shapes, lanes: &Lifelines) {
+    /// Tints each lane in the colour of its side, from where the partition began.
+    fn tint(&self, out: &mut Shapes, lanes: &Lifelines, layout: &Layout) -> Option<()> {
+        let bands = Bands::of(layout, lanes.places.len())?;
+        let area = layout.lanes()?;
+        let [near, _, far, _] = area.corners().map(|corner| lanes.across(corner));
+        let Cut { sides, one_way, .. } = &self.line.cut;
+        for (nth, side) in sides.iter().enumerate() {
+            // The headings number the sides by their first nodes.
+            let rank = sides.iter().filter(|other| other.iter().next() < side.iter().next()).count();
+            for (from, to) in bands.spans(side).map(|(from, to)| (from.max(near), to.min(far))) {
+                let span = (self.span.0.max(lanes.span.0), self.span.1);
+                let style = ("lane-tint", side_class(if *one_way { nth } else { rank }));
+                out.rect(lanes.bar(span, f64::midpoint(from, to), to - from), 0.0, style);
+            }
+        }
+        Some(())
+    }
+
+    pub fn draw(&self, out: &mut Shapes, lanes: &Lifelines, layout: &Layout) {
+        if self.line.is_scattered() {
+            self.tint(out, lanes, layout);
+            return;
+        }
         let mut shapes = Shapes::default();
         for start in self.line.lines.iter().filter_map(|line| line.first()) {
             let points = [lanes.span.0, self.span.0.max(lanes.span.0), self.span.1]

@@ -58,7 +58,7 @@ pub fn draw(
     let trace = plan.moment.trace;
     let partitions = partitions::visible(plan.moment, &plan.lanes, layout, &|when| plan.place_of(when));
     for partition in &partitions {
-        partition.draw(&mut shapes, &plan.lanes);
+        partition.draw(&mut shapes, &plan.lanes, layout);
     }
     for placed in &plan.events {
         for (_, message) in trace.messages_sent_by(placed.number) {

@@ -91,7 +91,7 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &Cuts) -> Ve
     cut::draw(&mut lines, steps);
     let partitions = partitions::visible(steps.moment, &steps.lanes, layout, &|when| steps.place_of(when));
     for partition in &partitions {
-        partition.draw(&mut lines, &steps.lanes);
+        partition.draw(&mut lines, &steps.lanes, layout);
     }
     let time = steps.moment.time_us;
     let events = steps.moment.when.events;
