@@ -163,8 +163,7 @@ fn blocked_messages_end_in_the_gutter_with_one_cross_for_each_sender() {
     // The leader's next heartbeats are on their way.
     player.seek_time(700 * MS);
     let is_blocked = |it: &&MessageRecord| it.fate == DeliveryStatus::Lost(LossReason::Cut);
-    let latest =
-        player.trace().messages.iter().filter(is_blocked).filter(|it| it.name.from == NodeId(1)).last();
+    let latest = player.trace().messages.iter().filter(is_blocked).rfind(|it| it.name.from == NodeId(1));
     let sent = latest.expect("a lost heartbeat").sent;
     player.seek_time(sent + 1);
     let layout = layout(&player, SIZES[0]);

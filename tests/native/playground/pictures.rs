@@ -72,7 +72,7 @@ fn a_bus_runs_between_two_rows_of_cards() {
     let picture = picture("export const nodes = 4; export const figure = () => ({ bus: true });", 10);
     let viewport = Viewport { size: (800.0, 500.0), insets: (0.0, 0.0), big: false };
     let layout = LayoutRequest::new(&picture, viewport, &[]).arrange();
-    let bus = layout.figures[0].expect("the bus is on the stage");
+    let bus = layout.figure(0).expect("the bus is on the stage");
     let is_above: Vec<bool> = layout.spots.iter().map(|spot| spot.middle().y < bus.middle().y).collect();
     assert_eq!(is_above, [true, true, false, false]);
 }

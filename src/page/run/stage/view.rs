@@ -56,13 +56,15 @@ static SWARM: Lazy<fn(&StageProps) -> Html> =
 
 /// Returns the picture to draw, which has room for vector clocks once the code for those has loaded.
 #[hook]
-fn use_picture(props: &StageProps, extras: Option<Extras>) -> Rc<Rc<Picture>> {
-    use_memo((props.player.clone(), props.light.clone(), extras.is_some()), |(player, light, _)| {
-        let player = player.get();
-        let moment = player.moment();
-        let picture = staged(&moment);
-        if let Some(extras) = extras { (extras.with_clocks)(picture, &moment, light) } else { picture }
-    })
+fn use_picture(props: &StageProps, extras: Option<Extras>) -> Rc<Picture> {
+    let picture =
+        use_memo((props.player.clone(), props.light.clone(), extras.is_some()), |(player, light, _)| {
+            let player = player.get();
+            let moment = player.moment();
+            let picture = staged(&moment);
+            if let Some(extras) = extras { (extras.with_clocks)(picture, &moment, light) } else { picture }
+        });
+    Rc::clone(&*picture)
 }
 
 /// Returns the layout to draw, which follows changes smoothly and includes the nodes that have been dragged.

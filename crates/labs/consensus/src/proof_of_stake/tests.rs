@@ -15,7 +15,6 @@ pub const PLAN: TestPlan = TestPlan {
     status: Some(&status::TRIAL),
     // The cost of an event grows with the length of the chain.
     events_with_random_settings: (2_000, 8_000),
-    ..TestPlan::DEFAULT
 };
 
 fn scene(id: &str) -> Played {

@@ -16,7 +16,6 @@ pub const PLAN: TestPlan = TestPlan {
     status: Some(&status::TRIAL),
     // The cost of an event grows with the length of the note.
     events_with_random_settings: (2_000, 8_000),
-    ..TestPlan::DEFAULT
 };
 
 fn scene(id: &str) -> Played {
