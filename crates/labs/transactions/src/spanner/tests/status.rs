@@ -73,6 +73,7 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         Experience::of(clients, |it| is_served(&mut *world.fork(), *it, &transfer(*it, "y"), time));
     let was_impaired = lacks_time_master(world)
         || has_abandoned_lock(world)
+        || !experience.unserved.is_empty()
         || experience.served.iter().any(|client| is_any_request_late(world, client, time));
     Experience { was_impaired, ..experience }
 }
