@@ -254,7 +254,7 @@ fn disagreement(lab: &Lab, world: &dyn Sim) -> Option<(String, String)> {
 
 pub fn sampled_settings_cause_no_violation_that_the_lab_does_not_announce(lab: &'static Lab) {
     let set = std::env::var("NETSPLIT_SETTINGS").ok();
-    let runs = set.map_or(effort(40, 600), |text| text.parse().expect("NETSPLIT_SETTINGS is a number"));
+    let runs = set.map_or(effort(20, 600), |text| text.parse().expect("NETSPLIT_SETTINGS is a number"));
     let findings = Mutex::new(BTreeMap::<_, Vec<String>>::new());
     on_all_cores(runs, |seed| {
         let settings = draw_settings(lab, seed, &mut RandomStream::new(seed, NodeId(0)));

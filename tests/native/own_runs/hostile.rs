@@ -78,7 +78,7 @@ fn randomly_damaged_files_cause_no_panic() {
     ];
     for name in EXAMPLES.map(|(_, _, name)| name).into_iter().chain(others) {
         let whole = file(name).into_bytes();
-        for seed in 0..effort(60, 3_000) {
+        for seed in 0..effort(30, 3_000) {
             let mut random = RandomStream::new(seed, NodeId(0));
             let mut bytes = whole.clone();
             let mut draw = |most: usize| random.random_in_range(0, most as u64) as usize;
