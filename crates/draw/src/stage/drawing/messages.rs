@@ -231,7 +231,8 @@ impl Stage<'_> {
             flights.iter().filter(|flight| self.is_chosen(flight) || !self.is_redundant(flight, flights));
         let wanted: Vec<Wanted> =
             shown.map(|flight| self.wanted(flight, &out.cards, entries.as_ref())).collect();
-        let tokens = self.placer(out).tokens(&wanted);
+        let last_due = wanted.iter().filter(|it| it.is_notable()).map(|it| it.flight.due).max();
+        let tokens = self.placer(out, last_due.unwrap_or_default()).tokens(&wanted);
         for (flight, token) in wanted.iter().map(|wanted| wanted.flight).zip(tokens) {
             out.flights.push((flight.clone(), token.bounds));
             let layer = if token.is_dot() { &mut out.dots } else { &mut out.messages };
@@ -241,7 +242,7 @@ impl Stage<'_> {
         }
     }
 
-    fn placer<'a>(&self, out: &'a Drawing) -> Placer<'a> {
+    fn placer<'a>(&self, out: &'a Drawing, last_due: Micros) -> Placer<'a> {
         let headings = out.backdrop.texts().into_iter().chain(self.cuts.shapes.texts()).map(Text::bounds);
         // Headings and titles need more air than the words in a card.
         let mut texts: Vec<Rect> = headings.map(|bounds| bounds.inflated(GAP).widened(PADDING)).collect();
@@ -266,6 +267,7 @@ impl Stage<'_> {
             obstacles,
             texts,
             labels: Vec::new(),
+            last_due,
             is_still: !self.moment.is_playing,
             is_terse: self.layout.lanes().is_some() || self.attention.steps,
         }

@@ -68,6 +68,11 @@ impl Wanted<'_> {
         if let PayloadContent::Text(text) = self.content { text } else { &self.flight.label }
     }
 
+    /// Returns whether the message is still on its way, and worth following.
+    pub fn is_notable(&self) -> bool {
+        !self.is_minor() && !self.flight.message_dot.gone
+    }
+
     fn is_minor(&self) -> bool {
         self.flight.face.routine || *self.content == PayloadContent::Dot
     }

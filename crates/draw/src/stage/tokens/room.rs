@@ -8,6 +8,7 @@ use crate::numbers::within;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::in_flight::ARROWHEAD;
 use crate::stage::measures::{GAP, HAIR};
+use netsplit_sim::Micros;
 
 /// A stage is narrow if it is less wide than this, in px.
 const NARROW: f64 = 520.0;
@@ -48,6 +49,8 @@ pub struct Placer<'a> {
     pub is_terse: bool,
     /// Whether the run is paused, so that a label would stay half faded.
     pub is_still: bool,
+    /// When the last message that isn't minor arrives. No label waits for its place.
+    pub last_due: Micros,
 }
 
 impl<'a> Placer<'a> {
@@ -61,10 +64,11 @@ impl<'a> Placer<'a> {
             let clearance = if is_own || wanted.dodges() { gap } else { (gap + 1.0) / FADE };
             strength = strength.min(clearance.max(-earlier.strength));
         }
+        let is_last = wanted.is_notable() && wanted.flight.due == self.last_due;
         label.strength = match () {
             () if self.is_still && strength > FAINT => 1.0,
             () if self.is_still => -1.0,
-            () if wanted.is_chosen || wanted.slot.is_some() => strength,
+            () if is_last || wanted.is_chosen || wanted.slot.is_some() => strength,
             // A label gives up its place shortly before its message arrives, or the next one would appear abruptly.
             () => strength.min(wanted.time_left() - 1.0),
         };
