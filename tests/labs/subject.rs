@@ -19,8 +19,13 @@ const PROJECTOR: (f64, f64) = (1280.0, 524.0);
 const SMALL_PHONE: (f64, f64) = (390.0, 381.0);
 const SMALL_PHONE_IN_TASK: (f64, f64) = (390.0, 325.0);
 /// The lessons whose subject doesn't fit into a task's stage during a partition, each with the reason.
-const TOO_LARGE_FOR_ISLANDS: [(&str, &str); 1] =
-    [("acid", "two terminals, a table and its log need eleven lines, and two islands leave room for nine")];
+const TOO_LARGE_FOR_ISLANDS: [(&str, &str); 2] = [
+    ("acid", "two terminals, a table and its log need eleven lines, and two islands leave room for nine"),
+    (
+        "mapreduce",
+        "the master, four workers and their tasks are too wide for two columns, and too many for one",
+    ),
+];
 /// With more nodes than this, the subject is the pattern of their colours.
 const CROWD: usize = 12;
 /// A text counts as shown if this many of its letters are.

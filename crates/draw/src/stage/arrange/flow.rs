@@ -91,6 +91,7 @@ impl Flow<'_> {
     pub fn usual_gap(&self, axis: Axis, spacing: Spacing) -> (f64, f64) {
         match (spacing, axis) {
             (Spacing::Tight, Axis::Column) if self.options.detail == Detail::Line => (3.0, 16.0),
+            (Spacing::Open, Axis::Row) if self.options.detail == Detail::Line => (5.0, 120.0),
             (Spacing::Tight, _) if self.options.detail.is_cramped() => (5.0, 16.0),
             (Spacing::Tight, Axis::Row) => (8.0, 22.0),
             (Spacing::Tight, Axis::Column) => (8.0, 18.0),

@@ -266,11 +266,16 @@ impl Search<'_> {
             // As on islands, arrows follow the cards, and other figures that depend on their places are left out.
             let arrows = (0..).zip(&request.figures).filter(|(_, it)| it.role == FigureRole::BetweenCards);
             let arrows = arrows.map(|(figure, _)| Tree::Figure(figure));
-            for mut grid in all.first().map(|(_, first)| grids(&first.tree)).unwrap_or_default() {
-                if let Tree::Line(_, _, rows) = &mut grid.tree {
-                    rows.extend(arrows.clone());
+            // An arrangement for a phone can have fewer cards.
+            let mut firsts = all.clone();
+            firsts.dedup_by_key(|(_, variant)| variant.tree.cards().len());
+            for (nth, first) in firsts {
+                for mut grid in grids(&first.tree) {
+                    if let Tree::Line(_, _, rows) = &mut grid.tree {
+                        rows.extend(arrows.clone());
+                    }
+                    all.push((nth, grid));
                 }
-                all.push((0, grid));
             }
         }
         all

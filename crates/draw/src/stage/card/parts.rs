@@ -109,8 +109,9 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
     }
     let (name_font, value_font) =
         if row.is_large { (Font::Body, Font::Large) } else { (Font::Small, Font::Bold) };
-    // The value matters more than its name, but the name keeps at least a third of the row.
-    let kept = name_font.width(&row.name).min((right - left) * NAME_SHARE);
+    // The value matters more than its name, but the name keeps a third of the row, unless that shows no word.
+    let share = (right - left) * NAME_SHARE;
+    let kept = if share < NAME_WIDTH / 2.0 { 0.0 } else { name_font.width(&row.name).min(share) };
     let value = value_font.fitted(&row.value, right - left - kept - SPACER);
     right -= out.text(&value, (Point::new(right, y), Align::End), value_font, ink(row.tone, "")) + SPACER;
     // A large value can stand alone, which looks better than the stump of a name.
