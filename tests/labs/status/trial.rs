@@ -92,13 +92,15 @@ pub struct StatusTrial {
 }
 
 impl StatusTrial {
-    /// Judges the status at the end of some random runs, or of as many as `NETSPLIT_SCHEDULES` says.
+    /// Judges the status at the end of some random runs, or of as many as `NETSPLIT_SCHEDULES` says. `NETSPLIT_FIRST_RUN`
+    /// chooses other runs than those on which the status was tuned.
     pub fn check(&self, lab: &Lab) {
         let runs = schedules_or(effort(40, 500));
         let mut states = Vec::new();
         let mut complaints = Vec::new();
         let mut by_chance = 0;
-        for seed in 0..runs {
+        let first = std::env::var("NETSPLIT_FIRST_RUN").map_or(0, |text| text.parse().expect("a number"));
+        for seed in first..first + runs {
             let run = self.random_run(lab, seed);
             let status = run.world.status().expect("the lab has its own status");
             let report = format!("seed {seed}, {:?}: [{:?}] “{}”", run.inputs, status.state, status.text());
