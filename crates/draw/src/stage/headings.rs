@@ -12,9 +12,9 @@ use netsplit_text::{capital, t};
 
 /// A heading names at most this many nodes, and counts any more.
 const NAMES_MAX: usize = 2;
-/// The marks of the sides, so that they differ by more than their colour: a disc, a triangle, a square and a diamond.
-const MARKS: [&str; 4] =
-    ["M-6 0a6 6 0 1 0 12 0a6 6 0 1 0 -12 0Z", "M0 -7L7 6H-7Z", "M-5 -5H5V5H-5Z", "M0 -7L7 0L0 7L-7 0Z"];
+/// The marks of the sides, so that they differ by more than their colour: a square, a triangle, an upturned triangle
+/// and a bar. A disc or a diamond would look like a message.
+const MARKS: [&str; 4] = ["M-5 -5H5V5H-5Z", "M0 -7L7 6H-7Z", "M0 7L7 -6H-7Z", "M-7 -3H7V3H-7Z"];
 const MARK_SCALE: f64 = 1.25;
 
 #[derive(Clone, Debug, PartialEq)]

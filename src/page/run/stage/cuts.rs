@@ -1,7 +1,9 @@
 //! The interactive parts of cuts: the line that is being drawn, and the buttons that heal.
 
+use crate::page::widgets::memo::memo_view;
 use netsplit_draw::stage::cut::DrawnCut;
-use netsplit_draw::stage::cuts::{button_name, button_shapes, button_text, tint_sides};
+use netsplit_draw::stage::cut_line::{CutForm, CutLine};
+use netsplit_draw::stage::cuts::{Cuts, button_name, button_shapes, button_text, tint_sides};
 use netsplit_draw::stage::geometry::{Point, Rect, path};
 use netsplit_draw::stage::shape::{Align, Shapes};
 use netsplit_draw::stage::text::Font;
@@ -39,6 +41,15 @@ impl HealButton {
             <g class="pill" role="button" tabindex="0" aria-label={self.name.clone()} {onclick} {onkeydown}>{ self.shapes.view() }</g>
         }
     }
+}
+
+pub fn heal_buttons_view(cuts: &Cuts, names: &[String], dispatch: &Callback<Msg>) -> Html {
+    let has_text = |line: &CutLine| line.form != CutForm::Links;
+    let shown =
+        cuts.lines.iter().zip(&cuts.buttons).filter(|(line, _)| has_text(line) || !line.lines.is_empty());
+    let buttons =
+        shown.map(|(line, rect)| HealButton::new(&line.cut, *rect, has_text(line), names, dispatch));
+    html! { <g class="pills">{ for buttons.map(|button| memo_view(button, HealButton::view)) }</g> }
 }
 
 /// Shades the two sides of the cut that is being drawn.

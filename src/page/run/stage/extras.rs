@@ -1,16 +1,21 @@
 //! The parts of the stage that its first frame can do without. They load right after that frame.
 
 use super::action_bar::action_bar_view;
+use super::cuts::{heal_buttons_view, shading_view, stroke_view};
 use super::props::StageProps;
 use crate::page::widgets::lazy_view::load_error_view;
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
+use netsplit_draw::stage::cut::{DrawnCut, Stroke};
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{DrawFigures, Drawing, draw_figures};
-use netsplit_draw::stage::geometry::Rect;
+use netsplit_draw::stage::geometry::{Point, Rect};
+use netsplit_draw::stage::lane_cuts::divide;
 use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::links::nearest_link;
 use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::with_clocks;
+use netsplit_engine::controls::Msg;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{CutId, NodeId, Picture};
 use std::rc::Rc;
@@ -24,10 +29,28 @@ pub struct Extras {
     pub cuts: fn(&CutsRequest, Option<CutId>) -> Cuts,
     pub figures: DrawFigures,
     pub action_bar: fn(&StageProps, &Drawing, &Layout, Callback<Rect>) -> Html,
+    pub divide: fn(&Stroke, &Layout, usize) -> Option<DrawnCut>,
+    pub nearest_link: FindLink,
+    pub shading: fn(Option<&DrawnCut>, Rect) -> Html,
+    pub stroke: fn(Option<&DrawnCut>, &[String], Rect) -> Html,
+    pub heal_buttons: fn(&Cuts, &[String], &Callback<Msg>) -> Html,
 }
 
+type FindLink = fn(&Layout, usize, Point, f64) -> Option<(NodeId, NodeId)>;
+
 static EXTRAS: Lazy<Extras> = lazy!(
-    stage_extras: Extras = Extras { with_clocks, cuts_request: CutsRequest::new, cuts: Cuts::new, figures: draw_figures, action_bar: action_bar_view }
+    stage_extras: Extras = Extras {
+        with_clocks,
+        cuts_request: CutsRequest::new,
+        cuts: Cuts::new,
+        figures: draw_figures,
+        action_bar: action_bar_view,
+        divide,
+        nearest_link,
+        shading: shading_view,
+        stroke: stroke_view,
+        heal_buttons: heal_buttons_view,
+    }
 );
 
 /// Returns the extras once they have loaded, and the error to show if they can't be. Loading starts when

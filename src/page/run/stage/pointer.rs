@@ -1,15 +1,14 @@
 //! Input handling for the stage: clicking, dragging, drawing cuts, and moving between nodes with the
 //! keyboard.
 
+use super::extras::Extras;
 use super::props::StageProps;
 use gloo_events::{EventListener, EventListenerOptions};
 use netsplit_draw::stage::cut::{DrawnCut, Stroke};
 use netsplit_draw::stage::drawing::Drawing;
 use netsplit_draw::stage::geometry::{Point, Rect};
 use netsplit_draw::stage::in_flight::Flight;
-use netsplit_draw::stage::lane_cuts;
 use netsplit_draw::stage::layout::Layout;
-use netsplit_draw::stage::links::nearest_link;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
 use netsplit_engine::player::network_links::{command_for_drag, toggle_link_inputs};
 use netsplit_engine::player::queries;
@@ -38,6 +37,8 @@ pub struct PointerContext {
     pub tool: Tool,
     pub player: PlayerHandle,
     pub dispatch: Callback<Msg>,
+    /// Cutting needs these.
+    pub extras: Option<Extras>,
 }
 
 /// The stage's pointer event handlers, and the state of the current gesture.
@@ -130,7 +131,13 @@ const MOUSE_REACH_PX: f64 = 8.0;
 const FINGER_REACH_PX: f64 = 18.0;
 
 impl PointerContext {
-    pub fn new(props: &StageProps, svg: &NodeRef, layout: &Rc<Layout>, flights: &ClickableFlights) -> Self {
+    pub fn new(
+        props: &StageProps,
+        svg: &NodeRef,
+        layout: &Rc<Layout>,
+        flights: &ClickableFlights,
+        extras: Option<Extras>,
+    ) -> Self {
         PointerContext {
             svg: svg.clone(),
             layout: layout.clone(),
@@ -139,6 +146,7 @@ impl PointerContext {
             tool: props.tool,
             player: props.player.clone(),
             dispatch: props.dispatch.clone(),
+            extras,
         }
     }
 
@@ -171,7 +179,7 @@ impl PointerContext {
     }
 
     fn divide(&self, stroke: &Stroke) -> Option<DrawnCut> {
-        let mut cut = lane_cuts::divide(stroke, &self.layout, self.frame.nodes.len())?;
+        let mut cut = (self.extras?.divide)(stroke, &self.layout, self.frame.nodes.len())?;
         queries::adjust_cut(&self.player.get().timeline, &mut cut.sides);
         Some(cut)
     }
@@ -275,7 +283,11 @@ impl PointerContext {
 
     fn aim(&self, at: Point, reach: f64) -> Option<(NodeId, NodeId)> {
         let is_aiming = self.tool == Tool::Links && self.node_at(at, 0.0).is_none();
-        if is_aiming { nearest_link(&self.layout, self.frame.nodes.len(), at, reach) } else { None }
+        if is_aiming {
+            (self.extras?.nearest_link)(&self.layout, self.frame.nodes.len(), at, reach)
+        } else {
+            None
+        }
     }
 
     /// Sends a dragged card back to where it was picked up if it would cover another card.

@@ -1,6 +1,5 @@
 //! The stage component, which draws nodes, links, cuts and messages, and handles interaction with them.
 
-use super::cuts::{HealButton, shading_view, stroke_view};
 use super::extras::{Extras, use_extras};
 use super::layout_animation::use_animated_layout;
 use super::node::{NodeCallbacks, NodeCard, NodeFacts};
@@ -18,7 +17,6 @@ use netsplit_draw::numbers::{number, px};
 use netsplit_draw::stage::arrange::LayoutRequest;
 use netsplit_draw::stage::card::CardDrawing;
 use netsplit_draw::stage::cut::DrawnCut;
-use netsplit_draw::stage::cut_line::{CutForm, CutLine};
 use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::figure::card;
@@ -27,7 +25,7 @@ use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::picture::staged;
 use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::shape::{Shapes, side_class};
-use netsplit_engine::controls::{Msg, Selection, Tool};
+use netsplit_engine::controls::{Selection, Tool};
 use netsplit_sim::{Health, NodeId, Picture};
 use netsplit_text::t;
 use std::cell::RefCell;
@@ -118,7 +116,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let layout = use_layout(&picture, props, &offsets);
     let is_loading = width > 0.0 && extras.is_none() && failure.is_none();
     let cuts = use_cuts(props, &picture, &layout, extras);
-    let hands = use_pointer_handlers(PointerContext::new(props, &svg, &layout, &flights), offsets);
+    let hands = use_pointer_handlers(PointerContext::new(props, &svg, &layout, &flights, extras), offsets);
     let attention = Attention {
         node: if let Some(Selection::Node(node)) = props.selection { Some(node) } else { None },
         message: selected_message(props.selection),
@@ -142,7 +140,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
                 onpointercancel={&hands.cancel} onpointerleave={&hands.leave} onclick={&hands.click}>
                 <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
                     <g class="sides">{ memo_view(cuts.clone(), |cuts| cuts.shapes.view()) }</g>
-                    { shading_view(division, layout.bounds()) }
+                    <g>{ for extras.map(|it| (it.shading)(division, layout.bounds())) }</g>
                     { memo_view(drawing.backdrop, Shapes::view) }
                     { memo_view(drawing.links, Shapes::view) }
                     <g class="motes">{ drawing.dots.view() }</g>
@@ -152,8 +150,8 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     <g class="close-up" aria-hidden="true">{ for close_up.map(|(drawn, node)| card(&drawn, frame.nodes[node.index()].health)) }</g>
                     <g class="motes">{ drawing.messages.view() }</g>
                     <g class="sending">{ gesture_shapes(&hands, &layout).view() }</g>
-                    { heal_buttons_view(&cuts, names, &props.dispatch) }
-                    { stroke_view(division, player.node_titles(), layout.bounds()) }
+                    <g>{ for extras.map(|it| (it.heal_buttons)(&cuts, names, &props.dispatch)) }</g>
+                    <g>{ for extras.map(|it| (it.stroke)(division, player.node_titles(), layout.bounds())) }</g>
                 </g>
             </svg>
             { for bar }
@@ -191,15 +189,6 @@ fn cards_view(
         })
     };
     html! { <g class="nodes">{ for cards.into_iter().enumerate().filter_map(view) }</g> }
-}
-
-fn heal_buttons_view(cuts: &Cuts, names: &[String], dispatch: &Callback<Msg>) -> Html {
-    let has_text = |line: &CutLine| line.form != CutForm::Links;
-    let shown =
-        cuts.lines.iter().zip(&cuts.buttons).filter(|(line, _)| has_text(line) || !line.lines.is_empty());
-    let buttons =
-        shown.map(|(line, rect)| HealButton::new(&line.cut, *rect, has_text(line), names, dispatch));
-    html! { <g class="pills">{ for buttons.map(|button| memo_view(button, HealButton::view)) }</g> }
 }
 
 /// Draws the link that a click would cut, and the line of a message that is being dragged.
