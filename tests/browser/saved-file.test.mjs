@@ -33,7 +33,7 @@ async function visitTabs(page) {
   }
 }
 
-const links = (page) => page.locator("a:visible").evaluateAll((all) => all.map((link) => link.getAttribute("href")));
+const links = (page) => page.locator("a[href]:visible").evaluateAll((all) => all.map((link) => link.getAttribute("href")));
 
 async function assertHarmless(page, html) {
   assert.doesNotMatch(html, /hacked|[^\n -~]/);

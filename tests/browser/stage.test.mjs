@@ -139,14 +139,14 @@ pageTest(
   { route: "#/raft?seed=42", size: "phone", touch: true, chromium: "it needs real touch events" },
   async ({ page }) => {
     await oneLeader(page);
-    const [upper, lower] = await Promise.all([boxOf(node(page, "n3")), boxOf(node(page, "n4"))]);
+    const [upper, lower] = await Promise.all([boxOf(node(page, "n1")), boxOf(node(page, "n2"))]);
     const y = (upper.y + upper.height + lower.y) / 2;
     const session = await page.context().newCDPSession(page);
     const touch = (type, x) => session.send("Input.dispatchTouchEvent", { type, touchPoints: x ? [{ x, y }] : [] });
     await touch("touchStart", 20);
     for (let x = 50; x < 380; x += 30) await touch("touchMove", x);
     await touch("touchEnd");
-    await page.getByRole("button", { name: /^Heal partition between (n4 n5 and|.* and n4 n5$)/ }).waitFor();
+    await page.getByRole("button", { name: /^Heal partition between (n1 c1 c2 and|.* and n1 c1 c2$)/ }).waitFor();
   },
 );
 
