@@ -13,6 +13,7 @@ use netsplit_kit::lab::Settings;
 use netsplit_sim::{Input, MS, Margin, Micros, NodeId, NodeSet, Outcome, ServiceState, Setting, Sim, Status};
 use netsplit_test_support::effort::effort;
 use netsplit_test_support::runs::schedules_or;
+use std::collections::BTreeSet;
 
 const INPUTS_MAX: u64 = 6;
 const FUTURES: u64 = 3;
@@ -35,6 +36,15 @@ const KNOWN_DISAGREEMENTS: [(&str, &[u64]); 5] = [
     ("partitions", &[217]),
     ("pbft", &[105, 135, 286]),
     ("proof-of-stake", &[468]),
+];
+
+/// The labs and seeds in which the status or the judge was once wrong. Every trial includes them.
+const EARLIER_FAILURES: &[(&str, &[u64])] = &[
+    ("clock-sync", &[100_340]),
+    ("elections", &[100_014]),
+    ("flp", &[100_224]),
+    ("paxos", &[100_327]),
+    ("primary-backup", &[100_062]),
 ];
 
 /// How well a status agrees with what happens.
@@ -95,12 +105,14 @@ impl StatusTrial {
     /// Judges the status at the end of some random runs, or of as many as `NETSPLIT_SCHEDULES` says. `NETSPLIT_FIRST_RUN`
     /// chooses other runs than those on which the status was tuned.
     pub fn check(&self, lab: &Lab) {
-        let runs = schedules_or(effort(40, 500));
         let mut states = Vec::new();
         let mut complaints = Vec::new();
         let mut by_chance = 0;
         let first = std::env::var("NETSPLIT_FIRST_RUN").map_or(0, |text| text.parse().expect("a number"));
-        for seed in first..first + runs {
+        let random = first..first + schedules_or(effort(40, 500));
+        let seeds: BTreeSet<u64> = random.chain(earlier_failures(lab)).collect();
+        let runs = seeds.len();
+        for seed in seeds {
             let run = self.random_run(lab, seed);
             let status = run.world.status().expect("the lab has its own status");
             let report = format!("seed {seed}, {:?}: [{:?}] “{}”", run.inputs, status.state, status.text());
@@ -139,6 +151,10 @@ impl StatusTrial {
         }
         Run { trial: self, lab, world, inputs, seed }
     }
+}
+
+fn earlier_failures(lab: &Lab) -> impl Iterator<Item = u64> {
+    EARLIER_FAILURES.iter().filter(|(id, _)| *id == lab.about.id).flat_map(|(_, seeds)| seeds.iter().copied())
 }
 
 fn is_known_disagreement(lab: &Lab, seed: u64) -> bool {

@@ -29,6 +29,8 @@ pub const SERVICE: Service<Process> = Service {
 const STEPS_PER_FORECAST: u64 = 16;
 /// The adversary searches for the valence before every delivery, which takes longer the further a process is behind.
 const LAG_MAX: u64 = 2 * STEPS_PER_FORECAST;
+/// The votes that a fault has lost are all resent within this many timeouts.
+const TIMEOUTS_TO_SETTLE: u64 = 4;
 
 fn working(world: &World) -> impl Iterator<Item = NodeId> {
     world.ids().filter(|process| is_responsive(world, *process))
@@ -59,6 +61,14 @@ fn is_adversary_winning(world: &World) -> bool {
         && network.rules.is_empty()
         && network.config.loss == 0
         && is_in_control(world.nodes, world.config)
+        && outlasts_last_fault(world)
+}
+
+/// The valence doesn't know of votes that a fault has lost, and the adversary might not last until they are resent.
+fn outlasts_last_fault(world: &World) -> bool {
+    let settled_at = world.last_change_at.map_or(0, |at| at + TIMEOUTS_TO_SETTLE * world.config.patience);
+    world.now >= settled_at
+        || is_in_control(world.after(settled_at - world.now).live_context().nodes, world.config)
 }
 
 fn request(world: &World, need: Need) -> Request {

@@ -145,7 +145,10 @@ fn reserve(world: &World, observation: &Observation) -> (String, Option<Margin>)
         return (String::new(), None);
     }
     let reach = t!("Proposals reach {count} of the {all} acceptors and need {needed}.", count, all, needed);
-    (reach, are_replies_timely(world).then(|| Margin { crashes: count - needed, among }))
+    // A learner needs a quorum too, so it has fewer acceptors to spare if it can't hear one of them.
+    let hears_all = |learner| among.iter().all(|acceptor| !world.network.blocks(acceptor, learner));
+    let has_margin = are_replies_timely(world) && world.config.learners().all(hears_all);
+    (reach, has_margin.then(|| Margin { crashes: count - needed, among }))
 }
 
 fn are_replies_timely(world: &World) -> bool {

@@ -36,9 +36,10 @@ fn followers(world: &dyn Sim) -> (Vec<NodeId>, Vec<NodeId>) {
 fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
     let is_ring = RING.holds_in(world);
     let was_agreed = followers(world).1.is_empty();
-    let is_unreliable =
-        if is_ring { param::discard.off().holds_in(world) } else { !world.setting_warnings().is_empty() };
     let running = all_running(world);
+    // The warnings are about messages, which a lone process doesn't need.
+    let is_warned = running.len() > 1 && !world.setting_warnings().is_empty();
+    let is_unreliable = if is_ring { param::discard.off().holds_in(world) } else { is_warned };
     let mut doubted_at = vec![world.when().at; world.node_names().len()];
     let mut served = NodeSet::default();
     wait_until(world, time, |world| {

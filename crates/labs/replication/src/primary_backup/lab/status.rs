@@ -180,7 +180,9 @@ fn serving(world: &World, primary: NodeId) -> Description {
     }
     let needed = copies_needed(world).max(world.config.take_over_quorum());
     let crashes = (among.len() as u64).saturating_sub(needed);
-    available(world, &summary, Some(Margin { crashes, among }))
+    // A backup can take over only if the other servers' logs arrive before it times out again.
+    let can_fail_over = 2 * world.slowest_delay() < world.config.failover_timeout(1);
+    available(world, &summary, can_fail_over.then_some(Margin { crashes, among }))
 }
 
 /// Says what can go wrong although every write succeeds.

@@ -9,8 +9,8 @@ use netsplit_kit::script::set;
 use netsplit_kit::status_words::{names, outages};
 use netsplit_sim::ServiceState::{Recovering, Working};
 use netsplit_sim::{
-    Attempt, Condition, Description, FormattedMs, MS, Margin, Need, NodeId, NodeSet, Observation, Progress,
-    Repair, Request, Service, SideNote, Timing, sentences,
+    Attempt, Condition, Description, FormattedMs, MS, Margin, Micros, Need, NodeId, NodeSet, Observation,
+    Progress, Repair, Request, Service, SideNote, Timing, sentences,
 };
 use netsplit_text::{t, tn};
 
@@ -22,6 +22,9 @@ pub const SERVICE: Service<Node> = Service {
     describe,
     ..Service::new(needs, request, timing)
 };
+
+/// A forecast allows at most this long for a drifting time server to do harm.
+const DRIFT_WAIT_MAX: Micros = 30_000 * MS;
 
 /// Only the Berkeley master writes to its disk.
 fn computers(world: &World) -> NodeSet {
@@ -53,7 +56,13 @@ fn progress(world: &World, attempt: &Attempt) -> Progress {
 fn timing(world: &World) -> Timing {
     let config = world.config;
     let work = config.every * 9 / 8 + REPLY_DEADLINE + config.computers * config.processing;
-    Timing { hops: 3, work, timeout: 1_000 * MS }
+    Timing { hops: 3, work, timeout: time_to_mislead(world).clamp(1_000 * MS, DRIFT_WAIT_MAX) }
+}
+
+/// A drifting server does harm only once its share of the average exceeds the error bound, which is about one delay.
+fn time_to_mislead(world: &World) -> Micros {
+    let per_second = drift(world, &world.running(Kind::TimeServer).collect());
+    (world.config.time_servers() * world.slowest_delay() * 1_000 * MS).checked_div(per_second).unwrap_or(0)
 }
 
 fn condition(world: &World) -> Condition {
