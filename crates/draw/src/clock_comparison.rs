@@ -128,7 +128,7 @@ impl Comparison {
             truth if truth != self.relation.shown => {
                 t!("The clocks disagree, because a rule is switched off.")
             }
-            Causality::Concurrent => t!("Each clock is ahead in one entry."),
+            Causality::Concurrent => t!("Each clock is ahead in at least one entry."),
             Causality::Same => t!("The vectors are equal."),
             Causality::Before | Causality::After => t!("The first clock is ahead in no entry."),
         }

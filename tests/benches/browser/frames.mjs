@@ -1,7 +1,7 @@
 // Plays a lab and reports the time per frame that the browser spends on scripts, styles and layout, for docs/benchmarks.md:
-//   node tests/benches/browser/frames.mjs
+//   node tests/benches/browser/frames.mjs [part of a case's name]
 import { launch, newPage, open } from "../../browser/support/browser.mjs";
-import { button, select } from "../../browser/support/lab.mjs";
+import { button, select, split } from "../../browser/support/lab.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
 
 const cases = [
@@ -9,6 +9,8 @@ const cases = [
   ["5 servers, 1/10×", "#/raft?seed=1&rate=2", -1],
   ["5 servers, ongoing work, one killed", "#/raft", null, ["n1"]],
   ["5 servers, ongoing work, three killed", "#/raft", null, ["n1", "n2", "n3"]],
+  ["5 servers, ongoing work, partition", "#/raft?seed=1&rate=2", null, [], 5],
+  ["31 servers, ongoing work, partition", "#/raft?seed=1&servers=31&rate=2", null, [], 31],
   ["31 servers, ongoing work, one killed", "#/raft?seed=1&servers=31", null, ["n1"]],
   ["31 servers, Follow", "#/raft?seed=1&servers=31&rate=2", null],
   ["31 servers, 1/10×", "#/raft?seed=1&servers=31&rate=2", -1],
@@ -21,13 +23,15 @@ const seconds = 6;
 
 const server = await serve();
 const browser = await launch();
-for (const [name, route, speed, killed = []] of cases) {
+for (const [name, route, speed, killed = [], servers] of cases.filter(([name]) => name.includes(process.argv[2] ?? ""))) {
   const { context, page } = await newPage(browser, { size: "laptop", smooth: true });
   await open(page, `${server.url}/${route}`);
   for (const node of killed) {
     await button(await select(page, node), "Kill").click();
     await page.keyboard.press("Escape");
   }
+  // Every other server goes to the other side, so that no straight line divides them.
+  if (servers) await split(page, Object.fromEntries(Array.from({ length: servers }, (_, i) => [`n${i + 1}`, "AB"[i % 2]])));
   await page.getByRole("tab", { name: "Story" }).click();
   if (speed !== null) await page.getByRole("slider", { name: "Speed" }).fill(String(speed));
   await page.waitForTimeout(3000);
