@@ -72,7 +72,10 @@ pageTest("your request is followed, and its outcome stays until your next action
   await seek(page, 1_002);
   await stage(page).locator("[data-message].yours").first().waitFor({ state: "attached" });
   await seek(page, 1_950);
-  await page.locator('[data-yours="succeeded"]').getByText(/Your request “Write x←\d+” succeeded\./).waitFor();
+  await page
+    .locator('[data-yours="succeeded"]')
+    .getByText(/Your request “Write x←\d+” succeeded\./)
+    .waitFor();
   assert.deepEqual(await boxOf(stage(page)), before);
   assert.deepEqual(await axe(page, { within: [".narration"] }), []);
   await page.setViewportSize({ width: 390, height: 664 });

@@ -221,16 +221,16 @@ impl Cuts {
         for nth in (start..end).rev() {
             let Some(message) = messages.get(nth) else { continue };
             let MessageId { from, to, .. } = message.name;
-            let Some(stub) = self.stub(from, to).filter(|stub| !stubs.contains(stub)) else { continue };
+            let is_flying = is_shown(message, moment.time_us, moment.when.events);
             let is_lost = message.fate == DeliveryStatus::Lost(LossReason::Cut);
             let is_running = moment.frame.nodes[from.index()].health != Health::Crashed;
             // Only a few ways stay once their messages have gone, and none that has to wind past other cards.
-            let is_plain =
-                matches!(stub, Route::Straight(..)) && stub.avoids_cards(layout, (from.into(), from.into()));
-            let stays = is_lost && is_running && is_plain && stubs.len() < LASTING_STUBS_MAX;
-            if stays || is_shown(message, moment.time_us, moment.when.events) {
-                stubs.push(stub);
-            }
+            let can_stay = is_lost && is_running && stubs.len() < LASTING_STUBS_MAX;
+            let is_plain = |stub: &Route| {
+                matches!(stub, Route::Straight(..)) && stub.avoids_cards(layout, (from.into(), from.into()))
+            };
+            let stub = (is_flying || can_stay).then(|| self.stub(from, to)).flatten();
+            stubs.extend(stub.filter(|stub| !stubs.contains(stub) && (is_flying || is_plain(stub))));
         }
         for stub in stubs {
             out.path(
