@@ -72,8 +72,8 @@ fn every_example_shows_all_its_cards_and_figures_and_stays_in_place() {
             assert!(layout.spots.iter().all(|spot| spot.is_shown), "{name} on {size:?}");
             // A phone's stage is too low for a finger table below its ring.
             let has_room = (name, size) != ("chord", SIZES[1]);
-            let figures = staged(&player.moment()).figures.len();
-            assert!(!has_room || layout.figures.len() == figures, "{name} on {size:?}");
+            let mut figures = 0..staged(&player.moment()).figures.len();
+            assert!(!has_room || figures.all(|nth| layout.figure(nth).is_some()), "{name} on {size:?}");
         }
     }
 }
