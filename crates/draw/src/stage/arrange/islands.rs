@@ -77,7 +77,7 @@ impl Splitter<'_> {
     }
 
     fn role(&self, figure: u16) -> FigureRole {
-        self.request().figure_roles[usize::from(figure)]
+        self.request().figures[usize::from(figure)].role
     }
 
     fn everything(&self) -> Selection<'_> {

@@ -90,9 +90,8 @@ pub struct LayoutRequest {
     /// Whether large text matters more than detail.
     is_presenting: bool,
     is_outline: bool,
-    /// The cards on each side of the partition. This and the following fields are empty without islands.
+    /// The cards on each side of the partition. It is empty without islands.
     islands: Vec<Vec<CardId>>,
-    figure_roles: Vec<FigureRole>,
     /// The number of cards that are nodes.
     nodes: usize,
 }
@@ -127,7 +126,6 @@ impl LayoutRequest {
             is_presenting: false,
             is_outline: false,
             islands: Vec::new(),
-            figure_roles: Vec::new(),
             nodes: 0,
         }
     }
@@ -149,8 +147,7 @@ impl LayoutRequest {
                 islands[side].push(id);
             }
         }
-        let figure_roles = picture.figures.iter().map(FigureRole::of).collect();
-        LayoutRequest { islands, figure_roles, nodes: moment.frame.nodes.len(), ..whole }
+        LayoutRequest { islands, nodes: moment.frame.nodes.len(), ..whole }
     }
 
     /// Gives up detail, but not the subject, so that words are 20 px high.

@@ -148,9 +148,9 @@ impl Search<'_> {
         room.at.y += self.strip;
         room.height -= self.strip;
         self.flow(self.widened(&best, scale)).fill(&best.tree, room, &mut layout);
-        for (figure, role) in (0..).zip(&request.figure_roles) {
+        for (figure, size) in (0..).zip(&request.figures) {
             let was_shown = self.home.is_some_and(|(home, _)| home.figure(usize::from(figure)).is_some());
-            if *role == FigureRole::BetweenCards && was_shown {
+            if size.role == FigureRole::BetweenCards && was_shown {
                 layout.figures.push((figure, Rect::around(room.middle(), 0.0, 0.0)));
             }
         }
