@@ -16,6 +16,7 @@ mod judge;
 mod judge_command;
 mod lesson_guide;
 mod lesson_tasks;
+mod lesson_words;
 mod long_runs;
 mod ongoing_work;
 mod own_runs;

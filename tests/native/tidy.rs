@@ -14,6 +14,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("search", &["lab", "scenario"]),
     ("status", &["lab"]),
     ("moment", &["lab"]),
+    ("words", &[]),
     ("player", &["lab", "scenario", "status", "moment"]),
     ("controls", &["lab", "scenario", "search", "status", "player"]),
     ("why", &["lab", "scenario", "status", "player", "controls"]),

@@ -21,4 +21,5 @@ pub mod snippet;
 pub mod stage;
 pub mod text_export;
 pub mod tree;
-pub mod words;
+
+pub use netsplit_engine::words;

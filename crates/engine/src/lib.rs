@@ -11,3 +11,4 @@ pub mod scenario;
 pub mod search;
 pub mod status;
 pub mod why;
+pub mod words;

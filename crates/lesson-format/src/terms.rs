@@ -6,7 +6,7 @@ impl Lesson {
     /// Returns the terms that don't occur in any step. Matching ignores case, and a term may be part of a
     /// longer word, so that plurals and German compounds count.
     pub fn missing_terms(&self) -> impl Iterator<Item = &str> {
-        let lines = self.steps.iter().flat_map(|step| &step.moves).flat_map(|one| lines(&one.what));
+        let lines = self.steps.iter().flat_map(|step| &step.moves).flat_map(|one| one.what.lines());
         let lines: Vec<String> = lines.map(|line| comparable(&prose::plain(line))).collect();
         self.terms.iter().map(String::as_str).filter(move |term| {
             let term = comparable(term);
@@ -15,16 +15,18 @@ impl Lesson {
     }
 }
 
-/// Returns the lines of prose and question text that an action shows to the reader.
-fn lines(what: &Action) -> Vec<&Vec<Inline>> {
-    match what {
-        Action::Say(block) => block.lines().iter().collect(),
-        Action::Ask(Question { text, answers: Answers::Choose(choices) }) => {
-            choices.iter().flat_map(|choice| [&choice.text, &choice.feedback]).chain([text]).collect()
+impl Action {
+    /// Returns the lines of prose and question text that the action shows to the reader.
+    pub fn lines(&self) -> Vec<&Vec<Inline>> {
+        match self {
+            Action::Say(block) => block.lines().iter().collect(),
+            Action::Ask(Question { text, answers: Answers::Choose(choices) }) => {
+                choices.iter().flat_map(|choice| [&choice.text, &choice.feedback]).chain([text]).collect()
+            }
+            Action::Ask(Question { text, answers: Answers::Node { yes, no, .. } }) => vec![text, yes, no],
+            Action::Task(task) => vec![&task.text],
+            _ => Vec::new(),
         }
-        Action::Ask(Question { text, answers: Answers::Node { yes, no, .. } }) => vec![text, yes, no],
-        Action::Task(task) => vec![&task.text],
-        _ => Vec::new(),
     }
 }
 

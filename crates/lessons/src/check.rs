@@ -3,6 +3,7 @@
 use super::guide::{Guide, State};
 use super::moves::aim;
 use super::said::plain;
+use super::vocabulary::{self, Vocabulary};
 use super::{OpenError, TaskProgress, open};
 use netsplit_catalogue::examples;
 use netsplit_engine::player::Player;
@@ -59,7 +60,10 @@ pub fn findings(text: &str) -> Vec<Finding> {
                 warning: true,
             }));
             if readable && found.iter().all(|finding| finding.warning) {
-                found.extend(play_through(lesson, player).map(|(place, why)| error(place, why)));
+                let mut terms = UntaughtTerms::in_text(&lesson, &player);
+                let stuck = play_through(lesson, player, &mut terms);
+                found.extend(terms.found);
+                found.extend(stuck.map(|(place, why)| error(place, why)));
             }
         }
         Err(OpenError { place, why }) if place != SourcePos::default() => {
@@ -80,10 +84,60 @@ fn objections(lesson: &Lesson, player: &Player) -> Vec<Finding> {
     reasons.into_iter().map(|why| Finding { place: *place, why, warning: true }).collect()
 }
 
+/// The warnings about terms that the reader meets before they have been introduced.
+struct UntaughtTerms {
+    vocabularies: Vec<Rc<Vocabulary>>,
+    /// The terms that have been found on the stage, where most stay for many steps.
+    on_stage: Vec<&'static str>,
+    found: Vec<Finding>,
+}
+
+impl UntaughtTerms {
+    fn in_text(lesson: &Lesson, player: &Player) -> Self {
+        let vocabularies = vocabulary::by_step(lesson, player.lab());
+        let mut found = Vec::new();
+        for (step, vocabulary) in lesson.steps.iter().zip(&vocabularies) {
+            for one in &step.moves {
+                let lines = one.what.lines().into_iter().map(|line| netsplit_lesson_format::plain(line));
+                for term in vocabulary.untaught_in(&lines.collect::<Vec<_>>().join("\n")) {
+                    let why = format!(
+                        "`{term}` hasn't been introduced yet; explain it in this step or an earlier one and write \
+                         it in *emphasis* there, or use plain words"
+                    );
+                    found.push(Finding { place: one.place, why, warning: true });
+                }
+            }
+        }
+        found.dedup();
+        UntaughtTerms { vocabularies, on_stage: Vec::new(), found }
+    }
+
+    fn search_stage(&mut self, guide: &Guide, player: &Player) {
+        let Some(vocabulary) = self.vocabularies.get(guide.step()) else { return };
+        for label in vocabulary::lasting_labels(guide, player) {
+            for term in vocabulary.untaught_in(&label) {
+                if !self.on_stage.contains(&term) {
+                    self.on_stage.push(term);
+                    let why = format!(
+                        "the stage shows “{label}”, but `{term}` hasn't been introduced yet; introduce it in \
+                         *emphasis* by this step, or use `hide`, `name` or `detail outline` until then"
+                    );
+                    self.found.push(Finding { place: guide.place(), why, warning: true });
+                }
+            }
+        }
+    }
+}
+
 /// Plays a lesson without interference. If it gets stuck, returns the position and the reason.
-fn play_through(lesson: Lesson, mut player: Player) -> Option<(SourcePos, String)> {
+fn play_through(
+    lesson: Lesson,
+    mut player: Player,
+    terms: &mut UntaughtTerms,
+) -> Option<(SourcePos, String)> {
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     loop {
+        terms.search_stage(&guide, &player);
         if let Some(why) = guide.flaw_of_task(&player) {
             return Some((guide.place(), why.to_owned()));
         }

@@ -21,6 +21,7 @@ mod roles;
 mod said;
 mod task;
 pub mod transcript;
+pub mod vocabulary;
 
 pub use guide::{Answer, Guide, OffScript, State};
 pub use moves::ActionError;

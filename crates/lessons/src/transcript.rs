@@ -3,7 +3,8 @@
 use super::guide::{Guide, State};
 use super::said::{Said, plain, section_text};
 use super::task::TaskProgress;
-use netsplit_engine::player::{Player, queries};
+use super::vocabulary;
+use netsplit_engine::player::{Player, Wording, queries};
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_lesson_format::{Answers, Lesson};
 use netsplit_sim::{Micros, format_decimal};
@@ -60,6 +61,44 @@ pub fn print(lesson: Lesson, mut player: Player) -> String {
         player.timeline.playhead.digest(),
         player.current_instant().events
     );
+    out
+}
+
+/// Plays a lesson as one of our own. Wherever it waits for the reader, prints the status and what is left out for
+/// want of a term.
+pub fn print_wording(lesson: Lesson, mut player: Player) -> String {
+    let vocabularies = vocabulary::by_step(&lesson, player.lab());
+    let mut guide = Guide::begin(Rc::new(lesson), &mut player);
+    let mut out = String::new();
+    let mut before = String::new();
+    while let Some(vocabulary) = vocabularies.get(guide.step()) {
+        if !matches!(guide.state(), State::Moving(_)) {
+            let mut stop = format!("{}. {}\n", guide.step() + 1, guide.heading().unwrap_or_default());
+            if !guide.hides_status(&player)
+                && let Some(report) = player.status_report()
+            {
+                let own = report.status.text();
+                let shown = vocabulary.status(report).status.text();
+                let _ = writeln!(stop, "  status: {shown}");
+                if shown != own {
+                    let _ =
+                        writeln!(stop, "  instead of: {own} [{}]", vocabulary.untaught_in(&own).join(", "));
+                }
+            }
+            let left_out = vocabulary.left_out_of_cards(&player);
+            if !left_out.is_empty() {
+                let _ = writeln!(stop, "  left out of the cards: {}", left_out.join("; "));
+            }
+            if stop != before {
+                out += &stop;
+                before = stop;
+            }
+        }
+        if matches!(guide.state(), State::Over | State::Stuck(_)) {
+            break;
+        }
+        guide.press(&mut player);
+    }
     out
 }
 

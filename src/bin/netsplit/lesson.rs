@@ -22,6 +22,9 @@ pub struct Args {
     /// A built-in lesson's ID, a Markdown file or an example's link; leave it out to list the lessons.
     #[arg(value_name = "ID|FILE|LINK")]
     lesson: Option<String>,
+    /// Show each step's status instead, and what a built-in lesson leaves out until it has introduced a term.
+    #[arg(long, requires = "lesson")]
+    words: bool,
 }
 
 /// Returns a lesson's transcript, with times in milliseconds, or the list of lessons.
@@ -36,5 +39,5 @@ pub fn lesson(args: &Args) -> Result<String, String> {
     };
     let player =
         netsplit_lessons::player(&lesson).map_err(|why| format!("line {}: {why}", why.place.line))?;
-    Ok(transcript::print(lesson, player))
+    Ok(if args.words { transcript::print_wording(lesson, player) } else { transcript::print(lesson, player) })
 }

@@ -11,9 +11,10 @@ use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::presentation_messages::LessonStatus;
 use netsplit_engine::controls::{AdvanceOutcome, LessonAction, Msg, PlayerHandle, Selection};
 use netsplit_engine::lab::Settings;
-use netsplit_engine::player::{Player, is_slice_over};
+use netsplit_engine::player::{Player, Wording, is_slice_over};
 use netsplit_lesson_format::Answers;
 use netsplit_lessons::progress::Progress;
+use netsplit_lessons::vocabulary::{self, Vocabulary};
 use netsplit_lessons::{Answer, Guide, State};
 use netsplit_practice::slides::highlights;
 use netsplit_text::t;
@@ -72,6 +73,8 @@ struct GuidedLesson {
     /// Shared with the card's view, which is requested on every frame.
     guide: Rc<Guide>,
     source: LessonSource,
+    /// The terms that the reader knows in each step. Other people's lessons have none, and keep the lab's wording.
+    vocabularies: Vec<Rc<Vocabulary>>,
     /// The reason the lesson couldn't continue from the reader's position, if any.
     refused: Option<String>,
     highlights: Rc<Highlights>,
@@ -104,6 +107,10 @@ fn open(
     }
     // Our own lessons are known to be quick.
     let is_sliced = !matches!(source, LessonSource::Ours(_));
+    let vocabularies = match source {
+        LessonSource::Ours(_) => vocabulary::by_step(&lesson, player.lab()),
+        _ => Vec::new(),
+    };
     let mut guide = Guide::begin_on_page(Rc::new(lesson), &mut player, is_sliced);
     let has_arrived = skip_to_step(&mut guide, &mut player, step, is_sliced);
     // An author's lesson might have used up its slice, so it gets its pace with the first frame.
@@ -113,6 +120,7 @@ fn open(
     let mut active_lesson = GuidedLesson {
         guide: Rc::new(guide),
         source: source.clone(),
+        vocabularies,
         refused: None,
         highlights: Rc::default(),
         wants_all_controls: None,
@@ -155,6 +163,10 @@ impl GuidedLesson {
     /// Refreshes the status and the stage highlights from the guide, and invalidates the card.
     fn refresh(&mut self, player: &mut Player) {
         player.narrator.set_status_hidden(self.guide.hides_status(player));
+        // Whoever asks for all controls gets the whole lab.
+        let known =
+            self.vocabularies.get(self.guide.step()).filter(|_| self.wants_all_controls != Some(true));
+        player.narrator.set_wording(known.map(|known| Rc::<Vocabulary>::clone(known) as Rc<dyn Wording>));
         let highlights = highlights(&self.guide);
         if *self.highlights != highlights {
             self.highlights = Rc::new(highlights);

@@ -204,7 +204,7 @@ impl Found {
         for Translatable { text, usage } in translatable(kind, &document) {
             self.occurrences.push(Occurrence {
                 // A glossary term lists all its forms, so it gets its own context, separate from role and
-                // field names (crates/draw/src/words.rs).
+                // field names (crates/engine/src/words.rs).
                 context: (usage != Usage::Prose).then(|| "word".to_owned()),
                 text: Literal { text: text.value, range: text.range, is_id: false },
                 plural: None,

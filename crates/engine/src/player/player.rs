@@ -185,6 +185,9 @@ impl Player {
         if let (Some(filter), Some(picture)) = (&self.picture_filter, &mut picture) {
             filter(&self.timeline, Rc::make_mut(picture));
         }
+        if let (Some(wording), Some(picture)) = (self.narrator.wording(), &mut picture) {
+            wording.picture(Rc::make_mut(picture));
+        }
         picture
     }
 

@@ -251,7 +251,8 @@ impl Subject {
 /// While the run is paused, the status on the screen is exact, which saves another search for a remedy.
 fn status_at_playhead(player: &Player) -> Status {
     let is_exact = !player.pace.is_playing() && !player.timeline.is_catching_up();
-    let shown = if is_exact { player.status_report() } else { None };
+    // A lesson's wording can leave out the remedy.
+    let shown = if is_exact && player.narrator.wording().is_none() { player.status_report() } else { None };
     shown.map_or_else(|| service_status(player.world()), |report| Status::clone(&report.service))
 }
 

@@ -5,6 +5,7 @@ mod course;
 mod outage;
 mod own_action;
 mod own_action_cache;
+mod prospect;
 mod request_name;
 mod sampling;
 mod sentence;
@@ -19,11 +20,17 @@ pub use status::StatusReport;
 use super::pace::Pace;
 use super::timeline::{Stretch, Timeline};
 use crate::moment::NodeNames;
-use netsplit_sim::{NodeId, ServiceState, Status, StoryRecord};
+use netsplit_sim::{NodeId, Picture, ServiceState, Status, StoryRecord};
 use own_action_cache::OwnActionCache;
 use sentence::Narration;
 use status::StatusCache;
 use std::rc::Rc;
+
+/// Fits the status and the picture to the words that the reader of a lesson knows.
+pub trait Wording {
+    fn status(&self, report: Rc<StatusReport>) -> Rc<StatusReport>;
+    fn picture(&self, picture: &mut Picture);
+}
 
 #[derive(Default)]
 pub struct Narrator {
@@ -31,6 +38,7 @@ pub struct Narrator {
     status: StatusCache,
     own_action: OwnActionCache,
     is_status_hidden: bool,
+    wording: Option<Rc<dyn Wording>>,
     /// See [`Narrator::caveat`].
     old_caveats: Vec<String>,
     /// Friendly names that a lesson has given to nodes.
@@ -76,7 +84,7 @@ impl Narrator {
             return None;
         }
         let report = self.status_report(timeline, pace)?;
-        self.own_action.find(timeline, self.sentence(timeline), &report.service)
+        self.own_action.find(timeline, self.sentence(timeline), &report.service, self.status.reach())
     }
 
     /// Returns how far towards the time `target` (µs) a tick of `seconds` can go without rushing the reader.
@@ -122,6 +130,16 @@ impl Narrator {
         self.is_status_hidden = is_hidden;
     }
 
+    pub fn wording(&self) -> Option<&dyn Wording> {
+        self.wording.as_deref()
+    }
+
+    pub fn set_wording(&mut self, wording: Option<Rc<dyn Wording>>) {
+        let address = |wording: &Rc<dyn Wording>| Rc::as_ptr(wording).cast::<()>();
+        self.revision += u64::from(wording.as_ref().map(address) != self.wording.as_ref().map(address));
+        self.wording = wording;
+    }
+
     /// Returns the broken assumptions that the status line names. The line is about the present: once everything is
     /// repaired, the reader's next action clears them, and only a violation brings them back.
     pub fn caveat(&self, report: &StatusReport) -> String {
@@ -136,7 +154,14 @@ impl Narrator {
     }
 
     pub(super) fn status_report(&self, timeline: &Timeline, pace: &Pace) -> Option<Rc<StatusReport>> {
-        (!self.is_status_hidden).then(|| self.status.report(timeline, pace, self.names(timeline).titles))
+        if self.is_status_hidden {
+            return None;
+        }
+        let report = self.status.report(timeline, pace, self.names(timeline).titles);
+        Some(match &self.wording {
+            Some(wording) => wording.status(report),
+            None => report,
+        })
     }
 
     pub(super) fn status(&self, timeline: &Timeline, pace: &Pace) -> Rc<Status> {

@@ -16,13 +16,22 @@ pub enum Piece<'a> {
 /// Splits `text` at glossary terms. Terms match as whole words, ignoring ASCII case and allowing a plural
 /// `s`, and the longest match wins.
 pub fn split_at_terms<'a>(text: &'a str, glossary: &[(&str, &str)]) -> Vec<Piece<'a>> {
-    let forms: Vec<Vec<&str>> = glossary.iter().map(|(word, _)| forms(word).collect()).collect();
+    split_at_forms(text, &forms_in(glossary))
+}
+
+/// Returns the forms of each term in the reader's language.
+pub fn forms_in<'a>(glossary: &[(&'a str, &str)]) -> Vec<Vec<&'a str>> {
+    glossary.iter().map(|(word, _)| forms(word).collect()).collect()
+}
+
+/// Like [`split_at_terms`], for those who search many texts and look up the forms only once.
+pub fn split_at_forms<'a>(text: &'a str, forms: &[Vec<&str>]) -> Vec<Piece<'a>> {
     let mut pieces = Vec::new();
     let mut plain = 0;
     let mut at = 0;
     let mut inside = false;
     while let Some(letter) = text[at..].chars().next() {
-        if !inside && let Some((length, word)) = longest(&text[at..], &forms) {
+        if !inside && let Some((length, word)) = longest(&text[at..], forms) {
             if plain < at {
                 pieces.push(Piece::Plain(&text[plain..at]));
             }

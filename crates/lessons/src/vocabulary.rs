@@ -1,0 +1,283 @@
+//! The terms of a lab's glossary that the reader knows in each step of a lesson, and a status and cards that keep
+//! to them.
+//!
+//! A term is known from the step that first writes it in emphasis, and in every lesson that needs this one.
+
+use super::guide::Guide;
+use netsplit_catalogue::{labs, lessons};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::{Player, StatusReport, Wording};
+use netsplit_engine::status::ViolationSummary;
+use netsplit_engine::words::{Piece, contains, forms_in, split_at_forms};
+use netsplit_lesson_format::{Block, Inline, Lesson, Step};
+use netsplit_sim::{Card, CardForm, NodeId, Note, Part, Picture, Row, ServiceState, Status};
+use netsplit_text::t;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The glossary defines these too, but readers know them well enough from everyday life.
+const EVERYDAY: [&str; 8] =
+    ["client", "server", "message", "database", "majority", "member", "event", "step"];
+/// A term of this many letters also counts as part of a longer word. A shorter one would be there by chance.
+const STEM_MIN: usize = 6;
+
+/// What the reader knows in one step.
+pub struct Vocabulary {
+    /// The forms of each term in the glossary.
+    forms: Rc<[Vec<&'static str>]>,
+    is_known: Vec<bool>,
+    /// The latest report and its rewording, because every frame asks for it.
+    latest: RefCell<Option<[Rc<StatusReport>; 2]>>,
+}
+
+/// Returns the vocabulary of each step. There are none for an example, or if a lesson that this one needs is
+/// missing, as in a saved file.
+pub fn by_step(lesson: &Lesson, lab: &Lab) -> Vec<Rc<Vocabulary>> {
+    if lesson.is_example() {
+        return Vec::new();
+    }
+    let glossary = labs::words_of(lab);
+    let forms: Rc<[Vec<&'static str>]> = forms_in(glossary).into();
+    let mut is_known: Vec<bool> = glossary.iter().map(|(term, _)| EVERYDAY.contains(term)).collect();
+    let mut needs = lesson.needs.clone();
+    while let Some(id) = needs {
+        let Some(earlier) = lessons::find(&id) else { return Vec::new() };
+        let summary = earlier.summary.iter().flatten().flat_map(|section| &section.blocks);
+        learn(
+            &mut earlier.steps.iter().flat_map(lines_of).chain(summary.flat_map(Block::lines)),
+            &forms,
+            &mut is_known,
+        );
+        needs = earlier.needs;
+    }
+    let mut vocabularies = Vec::new();
+    for step in &lesson.steps {
+        learn(&mut lines_of(step), &forms, &mut is_known);
+        let vocabulary =
+            Vocabulary { forms: forms.clone(), is_known: is_known.clone(), latest: RefCell::default() };
+        vocabularies.push(Rc::new(vocabulary));
+    }
+    vocabularies
+}
+
+fn lines_of(step: &Step) -> impl Iterator<Item = &Vec<Inline>> {
+    step.moves.iter().flat_map(|one| one.what.lines())
+}
+
+fn learn(lines: &mut dyn Iterator<Item = &Vec<Inline>>, forms: &[Vec<&str>], is_known: &mut [bool]) {
+    for piece in lines.flatten() {
+        if let Inline::Emphasis(words) | Inline::Strong(words) = piece {
+            for (term, is_known) in forms.iter().zip(&mut *is_known) {
+                *is_known = *is_known || introduces(words, term);
+            }
+        }
+    }
+}
+
+/// Whether emphasised words introduce a term. *Commit* also introduces `committed`, and the other way round.
+fn introduces(words: &str, term: &Vec<&str>) -> bool {
+    let is_in = |long: &str, stem: &str| stem.len() >= STEM_MIN && contains(long, stem);
+    terms_in(words, std::slice::from_ref(term)).next().is_some()
+        || term.iter().any(|form| is_in(words, form) || !form.contains([' ', '-']) && is_in(form, words))
+}
+
+/// Returns the index of each term in `text`. A term in capitals, such as `W` or `STATE`, counts only in capitals.
+fn terms_in<'a>(text: &'a str, forms: &'a [Vec<&'a str>]) -> impl Iterator<Item = usize> {
+    let has_small_letters = |text: &str| text.bytes().any(|letter| letter.is_ascii_lowercase());
+    split_at_forms(text, forms).into_iter().filter_map(move |piece| match piece {
+        Piece::Word(written, term) => (has_small_letters(forms[term][0])
+            || !has_small_letters(written.trim_end_matches('s')))
+        .then_some(term),
+        Piece::Plain(_) => None,
+    })
+}
+
+impl Vocabulary {
+    /// Returns the headwords of the terms in `text` that haven't been introduced.
+    pub fn untaught_in(&self, text: &str) -> Vec<&'static str> {
+        terms_in(text, &self.forms)
+            .filter(|term| !self.is_known[*term])
+            .map(|term| self.forms[term][0])
+            .collect()
+    }
+
+    fn covers(&self, text: &str) -> bool {
+        terms_in(text, &self.forms).all(|term| self.is_known[term])
+    }
+
+    /// Returns the sentences before the first one with an untaught term. Those after it might refer to it.
+    fn known_sentences(&self, text: &str) -> String {
+        let known: String = text.split_inclusive(". ").take_while(|sentence| self.covers(sentence)).collect();
+        known.trim_end().to_owned()
+    }
+
+    fn plain_status(&self, own: &Status) -> Status {
+        let mut status = own.clone();
+        if !self.covers(&own.headline) {
+            plain_headline(own.state).clone_into(&mut status.headline);
+        }
+        if !self.covers(&own.detail) {
+            status.detail = self.known_sentences(&own.detail);
+            // The button would do something that the status no longer suggests.
+            status.remedy.clear();
+        }
+        for side in status.sides.iter_mut().filter(|side| !self.covers(&side.text)) {
+            let text = if side.is_working { t!("this side works") } else { t!("this side is stuck") };
+            text.clone_into(&mut side.text);
+        }
+        status
+    }
+
+    fn plain_report(&self, own: &StatusReport) -> StatusReport {
+        let service = Rc::new(self.plain_status(&own.service));
+        let violation = own.violation.as_ref().map(|own| {
+            let headline = if self.covers(&own.headline) {
+                own.headline.as_str()
+            } else {
+                plain_headline(ServiceState::Violated)
+            };
+            ViolationSummary {
+                when: own.when,
+                headline: headline.to_owned(),
+                detail: self.known_sentences(&own.detail),
+            }
+        });
+        StatusReport {
+            status: violation
+                .as_ref()
+                .map_or_else(|| service.clone(), |it| Rc::new(it.followed_by(&service))),
+            service,
+            violation,
+            is_violation_news: own.is_violation_news,
+            broken_assumptions: own
+                .broken_assumptions
+                .iter()
+                .filter(|line| self.covers(line))
+                .cloned()
+                .collect(),
+        }
+    }
+
+    /// Returns the labels that this vocabulary removes from the cards at the playhead.
+    pub fn left_out_of_cards(&self, player: &Player) -> Vec<String> {
+        let mut labels: Vec<String> = Vec::new();
+        for mut card in cards(player) {
+            trim(&mut card, &mut |label| {
+                if !self.covers(label) && !labels.iter().any(|known| known == label) {
+                    labels.push(label.to_owned());
+                }
+                true
+            });
+        }
+        labels
+    }
+}
+
+impl Wording for Vocabulary {
+    fn status(&self, report: Rc<StatusReport>) -> Rc<StatusReport> {
+        let mut latest = self.latest.borrow_mut();
+        latest.take_if(|[own, _]| !Rc::ptr_eq(own, &report));
+        let [_, plain] = latest.get_or_insert_with(|| [report.clone(), Rc::new(self.plain_report(&report))]);
+        plain.clone()
+    }
+
+    fn picture(&self, picture: &mut Picture) {
+        for card in &mut picture.cards {
+            trim(card, &mut |label| self.covers(label));
+        }
+    }
+}
+
+fn plain_headline(state: ServiceState) -> &'static str {
+    match state {
+        ServiceState::Working => t!("The system works."),
+        ServiceState::Recovering => t!("The system is recovering."),
+        ServiceState::Partial => t!("The system works only in part."),
+        ServiceState::Blocked => t!("The system is stuck."),
+        ServiceState::Violated => t!("A guarantee was broken."),
+        ServiceState::Finished => t!("The system has finished."),
+        ServiceState::Unknown => t!("Watch the stage to see what still works."),
+    }
+}
+
+/// Whether a card makes no sense without its part `nth`.
+fn is_essential(card: &Card, nth: usize) -> bool {
+    card.form == CardForm::Sheet || card.subject().contains(&nth) || matches!(card.parts[nth], Part::Table(_))
+}
+
+/// Blanks what a card can do without, unless `keeps` accepts its label. The parts stay, so that nothing moves.
+fn trim(card: &mut Card, keeps: &mut dyn FnMut(&str) -> bool) {
+    let pieces: Vec<&str> = card.status.split(" · ").filter(|piece| keeps(piece)).collect();
+    card.status = pieces.join(" · ");
+    for nth in 0..card.parts.len() {
+        if !is_essential(card, nth) {
+            trim_part(&mut card.parts[nth], keeps);
+        }
+    }
+    if let Some(footer) = &mut card.footer {
+        trim_part(footer, keeps);
+    }
+}
+
+fn trim_part(part: &mut Part, keeps: &mut dyn FnMut(&str) -> bool) {
+    match part {
+        Part::Row(row) => {
+            if ![&row.name, &row.value, &row.suffix].into_iter().all(|label| keeps(label)) {
+                *row = Row { is_large: row.is_large, ..Row::default() };
+            }
+        }
+        Part::Note(note) => {
+            if !keeps(&note.text) {
+                *note = Note { has_two_lines: note.has_two_lines, ..Note::default() };
+            }
+        }
+        Part::Tags { tags, .. } => tags.retain(|tag| keeps(&tag.text)),
+        _ => {
+            for label in labels_of(part) {
+                if !keeps(label) {
+                    label.clear();
+                }
+            }
+        }
+    }
+}
+
+fn labels_of(part: &mut Part) -> Vec<&mut String> {
+    match part {
+        Part::Row(row) => vec![&mut row.name, &mut row.value, &mut row.suffix],
+        Part::Value(text, _) | Part::Divider(text) | Part::Note(Note { text, .. }) => vec![text],
+        Part::Tags { tags, .. } => tags.iter_mut().map(|tag| &mut tag.text).collect(),
+        Part::Log(log) => log.marks.iter_mut().map(|mark| &mut mark.label).collect(),
+        Part::Table(table) => table.columns.iter_mut().map(|(heading, _)| heading).collect(),
+        Part::Tally(votes) => vec![&mut votes.label],
+        Part::Gauge(gauge) => vec![&mut gauge.label],
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the cards at the playhead. A swarm's nodes are plain dots.
+fn cards(player: &Player) -> Vec<Card> {
+    let picture = if player.frame().is_swarm() { None } else { player.timeline.playhead.picture() };
+    picture.map(|picture| picture.cards.clone()).unwrap_or_default()
+}
+
+/// Returns the words on the visible cards that no vocabulary removes: names, speech bubbles and essential parts.
+pub(super) fn lasting_labels(guide: &Guide, player: &Player) -> Vec<String> {
+    let mut labels = Vec::new();
+    for (place, mut card) in cards(player).into_iter().enumerate() {
+        let node = NodeId::from(place);
+        if card.is_offstage || guide.hidden().contains(&card.host.unwrap_or(node)) {
+            continue;
+        }
+        if !matches!(card.form, CardForm::Sheet | CardForm::Disc) {
+            labels.push(player.names().label(node).unwrap_or(&card.title).to_owned());
+        }
+        labels.extend(card.bubble.take().map(|bubble| bubble.text));
+        for nth in 0..card.parts.len() {
+            if !guide.is_outline() && is_essential(&card, nth) {
+                labels.extend(labels_of(&mut card.parts[nth]).into_iter().map(std::mem::take));
+            }
+        }
+    }
+    labels
+}

@@ -1,0 +1,54 @@
+//! Tests that a lesson keeps to the terms that it has introduced.
+
+use netsplit_engine::player::{Player, Wording};
+use netsplit_lessons::{Guide, State, check, vocabulary};
+use std::rc::Rc;
+
+const LESSON: &str = "---\nlab: raft\ntopic: T\nabout: A.\n---\n# T\n\
+    ```netsplit\ndetail outline\nwait for leader elected within 3 s\nwait 100 ms\ndo kill {all followers}\nwait 1 ms\n```\n\
+    One server is left.\n\n---\nIt's the *leader* of this *term*, and can't *commit* an *entry* to its *log*.\n";
+
+/// Returns the player at the end of a step, with that step's wording if `is_worded`.
+fn after_step(step: usize, is_worded: bool) -> Player {
+    let lesson = netsplit_lesson_format::read(LESSON).0;
+    let mut player = netsplit_lessons::player(&lesson).expect("the lab exists");
+    let wording: Rc<dyn Wording> = vocabulary::by_step(&lesson, player.lab()).remove(step);
+    let mut guide = Guide::begin(Rc::new(lesson), &mut player);
+    while guide.step() < step || matches!(guide.state(), State::Moving(_)) {
+        guide.press(&mut player);
+    }
+    player.narrator.set_wording(is_worded.then_some(wording));
+    player
+}
+
+fn card_headers(player: &Player) -> String {
+    let picture = (player.moment().picture)().expect("the lab has a picture");
+    picture.cards.iter().map(|card| card.status.as_str()).collect()
+}
+
+#[test]
+fn the_status_and_the_cards_use_a_term_only_once_it_has_been_introduced() {
+    let own = after_step(0, false);
+    let early = after_step(0, true);
+    assert_eq!(early.status().state, own.status().state);
+    assert_ne!(early.status().text(), own.status().text());
+    let shown = format!("{} {}", early.status().text(), card_headers(&early));
+    assert!(["leader", "term ", "commit"].iter().all(|term| !shown.contains(term)), "{shown}");
+
+    let late = after_step(1, true);
+    assert_eq!(late.status().headline, own.status().headline);
+    assert!(card_headers(&late).contains("leader · term"));
+}
+
+#[test]
+fn check_warns_of_a_term_that_comes_before_its_introduction() {
+    assert_eq!(check::findings(LESSON), []);
+    let early = LESSON.replace("One server", "The leader");
+    let found = check::findings(&early);
+    assert!(
+        matches!(&found[..], [one] if one.warning && one.why.contains("`leader`") && one.place.line == 14),
+        "{found:#?}"
+    );
+    assert_eq!(check::findings(&early.replace("about: A.", "about: A.\nneeds: log-replication")), []);
+    assert_eq!(check::findings(&early.replace("topic: T\n", "")), [], "an example can use any term");
+}
