@@ -5,8 +5,8 @@ use netsplit_lessons::{Guide, State, check, vocabulary};
 use std::rc::Rc;
 
 const LESSON: &str = "---\nlab: raft\ntopic: T\nabout: A.\n---\n# T\n\
-    ```netsplit\ndetail outline\nwait for leader elected within 3 s\nwait 100 ms\ndo kill {all followers}\nwait 1 ms\n```\n\
-    One server is left.\n\n---\nIt's the *leader* of this *term*, and can't *commit* an *entry* to its *log*.\n";
+    ```netsplit\ndetail outline\nwait for leader elected within 3 s\nwait 100 ms\ndo kill {leader}\nwait 1 ms\n```\n\
+    One server is down.\n\n---\nIt was the *leader* of this *term*, and the others are *followers*.\n";
 
 /// Returns the player at the end of a step, with that step's wording if `is_worded`.
 fn after_step(step: usize, is_worded: bool) -> Player {
@@ -33,11 +33,11 @@ fn the_status_and_the_cards_use_a_term_only_once_it_has_been_introduced() {
     assert_eq!(early.status().state, own.status().state);
     assert_ne!(early.status().text(), own.status().text());
     let shown = format!("{} {}", early.status().text(), card_headers(&early));
-    assert!(["leader", "term ", "commit"].iter().all(|term| !shown.contains(term)), "{shown}");
+    assert!(["leader", "follower", "term "].iter().all(|term| !shown.contains(term)), "{shown}");
 
     let late = after_step(1, true);
-    assert_eq!(late.status().headline, own.status().headline);
-    assert!(card_headers(&late).contains("leader · term"));
+    assert_eq!(late.status().text(), own.status().text());
+    assert!(card_headers(&late).contains("follower · term"));
 }
 
 #[test]

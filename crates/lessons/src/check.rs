@@ -60,9 +60,10 @@ pub fn findings(text: &str) -> Vec<Finding> {
                 warning: true,
             }));
             if readable && found.iter().all(|finding| finding.warning) {
-                let mut terms = UntaughtTerms::in_text(&lesson, &player);
+                let vocabularies = vocabulary::by_step(&lesson, player.lab());
+                let mut terms = UntaughtTerms { vocabularies, found: Vec::new() };
                 let stuck = play_through(lesson, player, &mut terms);
-                found.extend(terms.found);
+                found.extend(terms.found.into_iter().map(|(_, finding)| finding));
                 found.extend(stuck.map(|(place, why)| error(place, why)));
             }
         }
@@ -84,47 +85,42 @@ fn objections(lesson: &Lesson, player: &Player) -> Vec<Finding> {
     reasons.into_iter().map(|why| Finding { place: *place, why, warning: true }).collect()
 }
 
-/// The warnings about terms that the reader meets before they have been introduced.
+/// A warning for each term that the reader meets before it has been introduced.
 struct UntaughtTerms {
     vocabularies: Vec<Rc<Vocabulary>>,
-    /// The terms that have been found on the stage, where most stay for many steps.
-    on_stage: Vec<&'static str>,
-    found: Vec<Finding>,
+    /// Each term is reported only where it first occurs.
+    found: Vec<(&'static str, Finding)>,
 }
 
 impl UntaughtTerms {
-    fn in_text(lesson: &Lesson, player: &Player) -> Self {
-        let vocabularies = vocabulary::by_step(lesson, player.lab());
-        let mut found = Vec::new();
-        for (step, vocabulary) in lesson.steps.iter().zip(&vocabularies) {
-            for one in &step.moves {
-                let lines = one.what.lines().into_iter().map(|line| netsplit_lesson_format::plain(line));
-                for term in vocabulary.untaught_in(&lines.collect::<Vec<_>>().join("\n")) {
-                    let why = format!(
-                        "`{term}` hasn't been introduced yet; explain it in this step or an earlier one and write \
-                         it in *emphasis* there, or use plain words"
-                    );
-                    found.push(Finding { place: one.place, why, warning: true });
-                }
+    fn search(&mut self, step: usize, text: &str, place: SourcePos, why: impl Fn(&str) -> String) {
+        let Some(vocabulary) = self.vocabularies.get(step) else { return };
+        for term in vocabulary.untaught_in(text) {
+            if self.found.iter().all(|(known, _)| *known != term) {
+                self.found.push((term, Finding { place, why: why(term), warning: true }));
             }
         }
-        found.dedup();
-        UntaughtTerms { vocabularies, on_stage: Vec::new(), found }
     }
 
-    fn search_stage(&mut self, guide: &Guide, player: &Player) {
-        let Some(vocabulary) = self.vocabularies.get(guide.step()) else { return };
-        for label in vocabulary::lasting_labels(guide, player) {
-            for term in vocabulary.untaught_in(&label) {
-                if !self.on_stage.contains(&term) {
-                    self.on_stage.push(term);
-                    let why = format!(
-                        "the stage shows “{label}”, but `{term}` hasn't been introduced yet; introduce it in \
-                         *emphasis* by this step, or use `hide`, `name` or `detail outline` until then"
-                    );
-                    self.found.push(Finding { place: guide.place(), why, warning: true });
-                }
+    /// Searches the current step's text and the stage.
+    fn search_step(&mut self, guide: &Guide, player: &Player) {
+        for one in &guide.lesson().steps[guide.step()].moves {
+            for line in one.what.lines() {
+                self.search(guide.step(), &netsplit_lesson_format::plain(line), one.place, |term| {
+                    format!(
+                        "`{term}` hasn't been introduced yet; explain it in this step or an earlier one and write \
+                         it in *emphasis* there, or use plain words"
+                    )
+                });
             }
+        }
+        for label in vocabulary::lasting_labels(guide, player) {
+            self.search(guide.step(), &label, guide.place(), |term| {
+                format!(
+                    "the stage shows “{label}”, but `{term}` hasn't been introduced yet; introduce it in \
+                     *emphasis* by this step, or use `hide`, `name` or `detail outline` until then"
+                )
+            });
         }
     }
 }
@@ -137,7 +133,7 @@ fn play_through(
 ) -> Option<(SourcePos, String)> {
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     loop {
-        terms.search_stage(&guide, &player);
+        terms.search_step(&guide, &player);
         if let Some(why) = guide.flaw_of_task(&player) {
             return Some((guide.place(), why.to_owned()));
         }

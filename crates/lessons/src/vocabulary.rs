@@ -16,8 +16,21 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The glossary defines these too, but readers know them well enough from everyday life.
-const EVERYDAY: [&str; 8] =
-    ["client", "server", "message", "database", "majority", "member", "event", "step"];
+const EVERYDAY: &[&str] = &[
+    "available",
+    "bank",
+    "client",
+    "database",
+    "event",
+    "majority",
+    "member",
+    "message",
+    "retry",
+    "row",
+    "server",
+    "step",
+    "transfer",
+];
 /// A term of this many letters also counts as part of a longer word. A shorter one would be there by chance.
 const STEM_MIN: usize = 6;
 
