@@ -132,6 +132,14 @@ pub fn in_a_task_the_lesson_and_the_status_use_the_same_names(lab: &'static Lab)
 }
 
 #[test]
+fn the_first_lesson_has_at_most_14_steps_and_a_task_by_the_third() {
+    let steps = lessons::ids().next().and_then(lessons::find).expect("it was compiled").steps;
+    assert!(steps.len() <= 14, "it has {} steps", steps.len());
+    let mut opening = steps.iter().take(3).flat_map(|step| &step.moves);
+    assert!(opening.any(|one| matches!(one.what, Told::Task(_))), "the reader only watches");
+}
+
+#[test]
 fn the_example_in_the_authors_guide_passes_the_lesson_checker() {
     let guide = std::fs::read_to_string(root().join("docs/lessons.md")).expect("the guide can be read");
     let example = guide.split("````markdown\n").nth(1).and_then(|rest| rest.split("````").next());

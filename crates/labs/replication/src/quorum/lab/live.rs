@@ -77,6 +77,9 @@ fn is_conflict_settling(reach: &Reach) -> bool {
 
 fn splits(world: &World) -> Vec<Split> {
     let servers: Vec<NodeId> = main_key(world).servers().collect();
+    if let [only] = servers[..] {
+        return vec![world.isolation_of(only)];
+    }
     let (replicas, others) = servers.split_at(world.config.n as usize);
     let first_client = NodeId::from(servers.len());
     let with = |replicas: &[NodeId]| [replicas, others, &[first_client]].concat();

@@ -193,7 +193,7 @@ fn unreliable(reach: &Reach) -> Description {
     let world = reach.world;
     if has_rival_quorums(world) {
         let risk = t!("Each side has its own quorum for {key}, so writes can conflict.", key = reach.key);
-        Description::new(t!("Available, but diverging."), risk)
+        Description::new(t!("Available, but replicas can diverge."), risk)
     } else if world.network.config.loss > 0 {
         Description::new(
             t!("Unreliable."),
@@ -243,6 +243,7 @@ fn obstacle(reach: &Reach, unserved: &[&Access]) -> Option<String> {
     let all = reach.voters().count();
     Some(match (count < r, count < w) {
         _ if count == 0 && world.network.cuts.is_empty() => return None,
+        _ if count == 0 && all == 1 => t!("{clients} can't reach the server for {key}.", clients, key),
         _ if count == 0 => t!("{clients} can't reach any of the {all} servers for {key}.", clients, all, key),
         (true, true) => t!(
             "{clients} can reach only {count} of the {all} servers for {key}, but R = {r} and W = {w}.",
