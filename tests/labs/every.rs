@@ -64,6 +64,8 @@ macro_rules! common_tests {
             quick the_lab_has_a_status_a_main_button_and_splits_in_every_scene,
             quick the_main_buttons_request_is_followed_to_an_outcome_that_stays,
             slow the_status_agrees_with_what_goes_on_to_happen,
+            slow during_playback_the_status_is_that_of_the_frame,
+            slow under_a_fault_the_request_is_said_to_finish_only_if_it_does,
             slow with_a_minutes_delay_the_status_does_not_say_that_all_is_well,
             slow left_alone_the_lab_stays_busy_or_says_why_it_does_not,
             slow why_blames_the_fault_that_changed_the_status_and_no_harmless_action,

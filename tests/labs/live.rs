@@ -6,10 +6,11 @@ use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Cues, Fate, Player, queries};
 use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_engine::status::{service_status, service_status_without_remedy};
 use netsplit_engine::why::explain;
 use netsplit_kit::script::{drift, kill};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Unknown, Working};
-use netsplit_sim::{Health, Input, MS, Micros, NodeId, Sim, StoryLine};
+use netsplit_sim::{Health, Input, MS, Micros, NodeId, Sim, Status, StoryLine};
 use netsplit_test_support::effort::effort;
 use netsplit_test_support::runs::player_of;
 
@@ -138,6 +139,73 @@ pub fn the_main_buttons_request_is_followed_to_an_outcome_that_stays(lab: &'stat
 
 pub fn the_status_agrees_with_what_goes_on_to_happen(lab: &'static Lab) {
     plan_of(lab).status.expect("the lab's PLAN names a StatusTrial").check(lab);
+}
+
+/// Returns a crash of the first, the second and the last node, and each of the lab's partitions.
+fn faults(player: &Player) -> Vec<Input> {
+    let nodes = player.node_names().len();
+    let cuts = player.world().splits().into_iter().map(|split| {
+        let rest = (0..nodes).map(NodeId::from).filter(|node| !split.side.contains(*node)).collect();
+        Input::Cut { sides: vec![split.side, rest], one_way: false }
+    });
+    [0, 1, nodes - 1].map(|node| kill(NodeId::from(node))).into_iter().chain(cuts).collect()
+}
+
+pub fn during_playback_the_status_is_that_of_the_frame(lab: &'static Lab) {
+    let words = |status: &Status| (status.headline.clone(), status.sides.clone());
+    let mut frames_behind = 0;
+    for fault in faults(&after_opening(lab)).into_iter().step_by(3) {
+        let mut player = after_opening(lab);
+        let repair = if let Input::Crash(node) = fault { Input::Restart(node) } else { Input::HealAll };
+        for input in [fault, repair] {
+            player.act(&input).expect("the lab accepts any fault");
+            for _ in 0..50 {
+                let events = player.current_instant().events;
+                player.pace.set_playing(true);
+                player.advance_by_real_seconds(0.1);
+                let shown = player.status_report().expect("it isn't hidden").service.clone();
+                let has_events = player.current_instant().events > events;
+                if !has_events || words(&shown) == words(&service_status_without_remedy(player.world())) {
+                    continue;
+                }
+                let fresh = service_status(player.world());
+                // No frame shows the instant from which a new request would no longer be late.
+                if (shown.state, fresh.state) == (Recovering, Working) {
+                    frames_behind += 1;
+                } else {
+                    assert_eq!(words(&shown), words(&fresh), "after {input:?}");
+                }
+            }
+        }
+    }
+    assert!(frames_behind <= 2, "{frames_behind} frames show a recovery that is over");
+}
+
+pub fn under_a_fault_the_request_is_said_to_finish_only_if_it_does(lab: &'static Lab) {
+    for (nth, fault) in faults(&after_opening(lab)).into_iter().enumerate() {
+        let mut player = after_opening(lab);
+        let time = a_while(&player);
+        let is_fault_first = nth % 2 == 0;
+        if is_fault_first {
+            player.act(&fault).expect("the lab accepts any fault");
+            wait(&mut player, time);
+        }
+        let Some(work) = player.world().work() else { continue };
+        player.act(&work.input).expect("the lab accepts its own work");
+        if !is_fault_first {
+            player.act(&fault).expect("the lab accepts any fault");
+        }
+        let mut said = Vec::new();
+        for step in [0, time / 64, time / 16, time / 4, time, 4 * time] {
+            wait(&mut player, step);
+            said.extend(player.own_action().map(|own| own.headline));
+        }
+        let Some(own) = player.own_action() else { continue };
+        let was_given_up = said.iter().any(|it| it.contains("won't finish") || it.contains("is held up"));
+        let has_finished = matches!(own.fate, Fate::Succeeded | Fate::Told);
+        assert!(!(was_given_up && has_finished), "{fault:?}: {said:?}");
+        assert!(!own.headline.ends_with("is under way."), "{fault:?}: {said:?}");
+    }
 }
 
 pub fn with_a_minutes_delay_the_status_does_not_say_that_all_is_well(lab: &'static Lab) {

@@ -7,7 +7,7 @@ use super::command::CommandSpec;
 use super::history::{Operation, PrunedOperations};
 use super::ids::{FormattedMs, Micros, NodeId, When};
 use super::input::{Input, InputError, MessageId};
-use super::live::{Ending, Resizing, Split, Status, Work};
+use super::live::{Condition, Ending, Need, Outlook, Resizing, Split, Status, Work};
 use super::network::{Cut, NetworkConfig};
 use super::panel::Panel;
 use super::picture::Picture;
@@ -89,7 +89,7 @@ impl dyn Sim {
 
     /// Like [`Sim::status`], but skips the search for a remedy, which takes a forecast for each fault.
     pub fn status_without_remedy(&self) -> Option<Status> {
-        self.status_with_remedy_if(&mut |_| false)
+        self.status_from(&mut Outlook::default(), false)
     }
 
     /// If the run is stuck, returns a message that explains why and suggests a fix.
@@ -214,10 +214,14 @@ pub trait Sim: Any {
     /// Like [`Sim::fork`], but the copy delivers its held messages and holds no new ones.
     fn future(&self) -> Box<dyn Sim>;
     /// Returns the status, if the lab has a [service](crate::Live::service) or a [status](crate::Live::status).
-    fn status(&self) -> Option<Status>;
-    /// Like [`Sim::status`], but in an outage it asks `is_wanted` about the status without a remedy before it
-    /// searches for one.
-    fn status_with_remedy_if(&self, is_wanted: &mut dyn FnMut(&Status) -> bool) -> Option<Status>;
+    fn status(&self) -> Option<Status> {
+        self.status_from(&mut Outlook::default(), true)
+    }
+    /// Like [`Sim::status`], but runs copies of the world only for what `outlook` lacks, and adds that to it. The
+    /// outlook can be from an earlier instant with the same [premises](Sim::premises).
+    fn status_from(&self, outlook: &mut Outlook, wants_remedy: bool) -> Option<Status>;
+    /// Returns what an [`Outlook`] starts from, if the status needs one.
+    fn premises(&self) -> Option<(Condition, Vec<Need>)>;
     /// See [`Live::work`](crate::Live::work).
     fn work(&self) -> Option<Work>;
     /// See [`Live::endings`](crate::Live::endings).

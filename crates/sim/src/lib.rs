@@ -54,8 +54,8 @@ pub use input::{
 };
 pub use live::{
     Attempt, Condition, Description, Ending, FORECAST_EVENTS, Fault, Live, LiveContext, Margin, Need,
-    Observation, Progress, Repair, Request, Resizing, Service, ServiceState, SideNote, Split, Status, Timing,
-    Titles, Work, describe_faults, describe_partition, sentences,
+    Observation, Outlook, Progress, Reach, Repair, Request, Resizing, Service, ServiceState, SideNote, Split,
+    Status, Timing, Titles, Work, describe_faults, describe_partition, sentences,
 };
 pub use netsplit_text::{Label, label};
 pub use network::{Cut, CutId, DelayRule, LinkKind, Network, NetworkConfig, network_param};

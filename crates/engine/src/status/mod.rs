@@ -3,7 +3,7 @@
 mod general;
 
 use crate::lab::Lab;
-use netsplit_sim::{NodeId, ServiceState, Sim, Status, When, sentences};
+use netsplit_sim::{NodeId, Outlook, ServiceState, Sim, Status, When, sentences};
 use netsplit_text::t;
 
 /// The latest violation of a safety property, in words.
@@ -49,17 +49,17 @@ pub fn status_of(lab: &Lab, world: &dyn Sim) -> Status {
 
 /// Like [`status_of`], but ignores violations.
 pub fn service_status(world: &dyn Sim) -> Status {
-    stuck_status(world).or_else(|| world.status()).unwrap_or_else(|| general::status(world))
+    service_status_from(world, &mut Outlook::default(), true)
 }
 
 /// Like [`service_status`], but several times as fast during an outage.
 pub fn service_status_without_remedy(world: &dyn Sim) -> Status {
-    service_status_with_remedy_if(world, &mut |_| false)
+    service_status_from(world, &mut Outlook::default(), false)
 }
 
-/// See [`Sim::status_with_remedy_if`].
-pub fn service_status_with_remedy_if(world: &dyn Sim, is_wanted: &mut dyn FnMut(&Status) -> bool) -> Status {
-    let own = stuck_status(world).or_else(|| world.status_with_remedy_if(is_wanted));
+/// See [`Sim::status_from`].
+pub(crate) fn service_status_from(world: &dyn Sim, outlook: &mut Outlook, wants_remedy: bool) -> Status {
+    let own = stuck_status(world).or_else(|| world.status_from(outlook, wants_remedy));
     own.unwrap_or_else(|| general::status(world))
 }
 

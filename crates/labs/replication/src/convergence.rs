@@ -81,6 +81,17 @@ fn lags_since<P: Replicated>(world: &LiveContext<P>, node: NodeId, other: NodeId
     missing.any(|(dot, made)| world.true_time(host(dot.node), made) < time)
 }
 
+/// Returns the headline for replicas that a fault keeps apart. They differ only once one of them has a new update.
+pub fn divergence_headline<P: Replicated>(world: &LiveContext<P>) -> &'static str {
+    let working = working_replicas(world);
+    let lags = |node| working.iter().any(|other| P::lag(world.node(node).disk, world.node(other).disk) > 0);
+    if working.iter().any(lags) {
+        t!("Available, but diverging.")
+    } else {
+        t!("Available, but replicas can diverge.")
+    }
+}
+
 /// Describes a replica that exchanges no updates with those in `apart`. `consequence` says what that means.
 pub fn diverging<P: Replicated>(
     world: &LiveContext<P>,
@@ -106,10 +117,7 @@ pub fn diverging<P: Replicated>(
             to
         )
     });
-    Description {
-        evidence,
-        ..Description::new(t!("Available, but diverging."), format!("{cause} {consequence}"))
-    }
+    Description { evidence, ..Description::new(divergence_headline(world), format!("{cause} {consequence}")) }
 }
 
 /// Describes a replica that only anti-entropy would bring up to date.

@@ -1,6 +1,8 @@
 //! The needs and the words that the stores of [`crate::local_clients`] have in common.
 
-use crate::convergence::{converging, diverging, left_behind, replicas, working_replicas};
+use crate::convergence::{
+    converging, divergence_headline, diverging, left_behind, replicas, working_replicas,
+};
 use crate::local_clients::{Store, clients, home, key};
 use crate::observed::{is_in_reach, no_requests, with_outages};
 use netsplit_kit::reach::{components, delivers, is_responsive};
@@ -114,7 +116,7 @@ pub fn divergence<P: Store>(
     }
     let is_one_way = !observation.unmet.is_empty() && !world.network.cuts.is_empty();
     left_behind(world, observation)
-        .or_else(|| is_one_way.then(|| Description::new(t!("Available, but diverging."), "")))
+        .or_else(|| is_one_way.then(|| Description::new(divergence_headline(world), "")))
 }
 
 /// Describes a store in any state. `guarantee` is what it promises while it works, and `trouble` has the words for

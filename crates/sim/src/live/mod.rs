@@ -15,7 +15,8 @@ mod system;
 
 pub use context::LiveContext;
 pub use faults::{Fault, Titles, describe_faults, describe_partition, sentences};
-pub use observe::Observation;
+pub use observe::{Observation, Reach};
+pub use report::Outlook;
 pub use service::{
     Attempt, Condition, Description, FORECAST_EVENTS, Need, Progress, Repair, Request, Service, Timing,
 };
@@ -23,7 +24,7 @@ pub use status::{Margin, ServiceState, SideNote, Status};
 
 pub(crate) use faults::Faults;
 pub(crate) use observe::observe;
-pub(crate) use report::{status, status_with_remedy_if};
+pub(crate) use report::status;
 pub(crate) use system::System;
 
 use crate::{Config, Input, Micros, NetworkConfig, NodeId, NodeSet, Param, ProtocolView, StoryLine, Value};

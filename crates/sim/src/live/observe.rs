@@ -37,6 +37,17 @@ pub struct Observation {
     pub(super) violations: usize,
     /// How many events all the copies ran.
     pub(super) events: u64,
+    pub(super) reach: Reach,
+}
+
+/// How far a copy of the world is run to see whether a request finishes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Reach {
+    pub events: u64,
+    /// A copy that runs out of events sooner than this shows nothing, in µs.
+    pub shortest: Micros,
+    /// A request that hasn't finished after this long isn't going to, in µs.
+    pub longest: Micros,
 }
 
 impl Observation {
@@ -62,9 +73,10 @@ impl Observation {
 
 pub(crate) fn observe(world: &dyn System) -> Observation {
     let faults = world.faults();
+    let spans = Spans::new(world.timing(), &faults);
     let mut observer = Observer {
         world,
-        spans: Spans::new(world.timing(), &faults),
+        spans,
         observation: Observation {
             state: ServiceState::Unknown,
             met: Vec::new(),
@@ -76,6 +88,11 @@ pub(crate) fn observe(world: &dyn System) -> Observation {
             looked_ahead: None,
             violations: 0,
             events: 0,
+            reach: Reach {
+                events: world.events_max(),
+                shortest: POOR_CYCLES * spans.cycle,
+                longest: spans.horizon,
+            },
         },
         faults,
         stays_impaired: false,

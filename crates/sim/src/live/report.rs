@@ -3,7 +3,7 @@
 use super::faults::{Titles, describe_faults, describe_partition, sentence_about, sentences};
 use super::remedy::Advice;
 use super::{
-    Description, Fault, Observation, ServiceState, Status, System, default_delay_max, observe, remedy,
+    Description, Fault, Observation, Reach, ServiceState, Status, System, default_delay_max, observe, remedy,
 };
 use crate::{NodeId, NodeSet};
 use netsplit_text::{t, tn};
@@ -11,30 +11,31 @@ use netsplit_text::{t, tn};
 /// From this share of lost messages on, in hundredths of a per cent, no other reason matters.
 const OVERWHELMING_LOSS: i64 = 9_900;
 
-pub(crate) fn status(world: &dyn System) -> Status {
-    with_remedy(world, observe(world))
+/// What copies of a world have shown. Finding that out is slow, and putting it into words is quick.
+#[derive(Default)]
+pub struct Outlook {
+    observation: Option<Observation>,
+    advice: Option<Advice>,
 }
 
-/// See [`Sim::status_with_remedy_if`](crate::Sim::status_with_remedy_if).
-pub(crate) fn status_with_remedy_if(
-    world: &dyn System,
-    is_wanted: &mut dyn FnMut(&Status) -> bool,
-) -> Status {
-    let observation = observe(world);
-    let status = put_into_words(world, &observation, None);
-    if status.state.is_outage() && is_wanted(&status) { with_remedy(world, observation) } else { status }
+impl Outlook {
+    /// Returns how far the copies could run, if any did.
+    pub fn reach(&self) -> Option<Reach> {
+        Some(self.observation.as_ref()?.reach)
+    }
 }
 
-fn with_remedy(world: &dyn System, mut observation: Observation) -> Status {
-    if !observation.state.is_outage() {
-        return put_into_words(world, &observation, None);
+/// See [`Sim::status_from`](crate::Sim::status_from).
+pub(crate) fn status(world: &dyn System, outlook: &mut Outlook, wants_remedy: bool) -> Status {
+    let observation = outlook.observation.get_or_insert_with(|| observe(world));
+    if wants_remedy && outlook.advice.is_none() && observation.state.is_outage() {
+        let advice = outlook.advice.insert(remedy::find(world, observation));
+        // If every user is down, one is enough for the remedy, but all of them are the reason.
+        if !advice.undone().is_empty() && observation.has_users() {
+            observation.causes = advice.undone().to_vec();
+        }
     }
-    let advice = remedy::find(world, &observation);
-    // If every user is down, one is enough for the remedy, but all of them are the reason.
-    if !advice.undone().is_empty() && observation.has_users() {
-        observation.causes = advice.undone().to_vec();
-    }
-    put_into_words(world, &observation, Some(&advice))
+    put_into_words(world, observation, outlook.advice.as_ref())
 }
 
 fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<&Advice>) -> Status {

@@ -11,7 +11,7 @@ use crate::given_names::NameScope;
 use crate::history::{Operation, PrunedOperations};
 use crate::ids::{MS, Micros, NodeId, When};
 use crate::input::{Input, InputError, MessageId};
-use crate::live::{Ending, Resizing, Split, Status, Work};
+use crate::live::{Condition, Ending, Need, Outlook, Resizing, Split, Status, Work};
 use crate::network::NetworkConfig;
 use crate::panel::Panel;
 use crate::param::Config;
@@ -343,14 +343,15 @@ impl<P: ProtocolView> Sim for World<P> {
         Box::new(self.released())
     }
 
-    fn status(&self) -> Option<Status> {
+    fn status_from(&self, outlook: &mut Outlook, wants_remedy: bool) -> Option<Status> {
         let own = (P::LIVE.status)(&self.live_context());
-        own.or_else(|| P::LIVE.service.is_some().then(|| crate::live::status(self)))
+        own.or_else(|| P::LIVE.service.is_some().then(|| crate::live::status(self, outlook, wants_remedy)))
     }
 
-    fn status_with_remedy_if(&self, is_wanted: &mut dyn FnMut(&Status) -> bool) -> Option<Status> {
-        let own = (P::LIVE.status)(&self.live_context());
-        own.or_else(|| P::LIVE.service.is_some().then(|| crate::live::status_with_remedy_if(self, is_wanted)))
+    fn premises(&self) -> Option<(Condition, Vec<Need>)> {
+        let world = self.live_context();
+        let service = P::LIVE.service.filter(|_| (P::LIVE.status)(&world).is_none())?;
+        Some(((service.condition)(&world), (service.needs)(&world)))
     }
 
     fn work(&self) -> Option<Work> {

@@ -10,6 +10,7 @@ const LINES_MAX: usize = 4_000;
 pub struct Course<'a> {
     /// The ending that the request opened with.
     pub ending: &'static Ending,
+    pub opened_in: u64,
     /// The event in which it left its queue, if it has been in one.
     pub dequeued_in: Option<u64>,
     /// The number of events by which it had ended, or could no longer be told from another request.
@@ -38,13 +39,21 @@ pub fn follow_command(timeline: &Timeline, first: u64) -> Option<Course<'_>> {
 
 /// Follows the first request that opens in the events from `first` to `last`, if the lab has an ending for it.
 pub fn follow(timeline: &Timeline, first: u64, last: u64) -> Option<Course<'_>> {
-    let endings = timeline.world().endings();
+    follow_lines(timeline.world().endings(), &mut lines_from(timeline, first), last)
+}
+
+/// Like [`follow`], but in the given `lines`.
+pub fn follow_lines<'a>(
+    endings: &'static [Ending],
+    lines: &mut dyn Iterator<Item = &'a StoryRecord>,
+    last: u64,
+) -> Option<Course<'a>> {
     let ending_of = |told: &StoryRecord| endings.iter().find(|it| it.is_opening(&told.line));
-    let mut lines = lines_from(timeline, first);
-    let mut early = lines.by_ref().take_while(|told| told.when.events <= last);
+    let mut early = (&mut *lines).take_while(|told| told.when.events <= last);
     let (mut opening, mut ending) = early.find_map(|told| Some((told, ending_of(told)?)))?;
     let mut course = Course {
         ending,
+        opened_in: opening.when.events,
         dequeued_in: None,
         ended_by: None,
         outcome: None,

@@ -1,10 +1,11 @@
 //! What has become of the reader's latest request, or of whatever was waiting for their latest repair.
 //!
-//! It is worked out from the run up to the playhead and from nothing else, so a link shows what its maker saw, and
-//! nothing is foretold. Only a client's operation can succeed or fail. Without one, a line of the story tells the
+//! It is worked out from the run up to the playhead, so a link shows what its maker saw. All that is foretold is that
+//! a request won't finish. Only a client's operation can succeed or fail. Without one, a line of the story tells the
 //! outcome: the one that the lab names as the request's end, or else the last that its messages led to.
 
 use super::course::{Course, follow, follow_command, is_conclusion};
+use super::prospect::{Prospect, Subject};
 use super::request_name::RequestNames;
 use super::sentence::{is_still_true, items, share_an_item};
 use super::trail::{EVENTS_MAX, Trail, lines_of_events};
@@ -119,6 +120,7 @@ pub fn find<'a>(
     sentence: Option<&'a StoryRecord>,
     service: &Status,
     names: &RequestNames,
+    prospect_of: &dyn Fn(Subject) -> Prospect,
 ) -> Option<OwnAction<'a>> {
     let is_action =
         |timed: &TimedInput| !is_work(timed) && !matches!(timed.input, Input::Deliver(_) | Input::Hold(_));
@@ -131,7 +133,8 @@ pub fn find<'a>(
     // Whoever causes a fault in the middle of their request wants to know what that does to it.
     if let Some(&(place, timed)) = actions.iter().find(|(_, timed)| is_request(timeline, &timed.input))
         && let Some(name) = names.of(timeline, place, timed)
-        && let Some(action) = (Request { timeline, place, timed, name, sentence }).follow(service)
+        && let Some(action) =
+            (Request { timeline, place, timed, name, sentence, prospect_of }).follow(service)
         && (place == latest_place || action.ended_by > latest.when.events)
     {
         return Some(action);
@@ -155,15 +158,16 @@ fn is_request(timeline: &Timeline, input: &Input) -> bool {
 }
 
 /// The reader's request, which is the run's input number `place`.
-struct Request<'a> {
+struct Request<'a, 'b> {
     timeline: &'a Timeline,
     place: usize,
     timed: &'a TimedInput,
     name: String,
     sentence: Option<&'a StoryRecord>,
+    prospect_of: &'b dyn Fn(Subject) -> Prospect,
 }
 
-impl<'a> Request<'a> {
+impl<'a> Request<'a, '_> {
     fn follow(&self, service: &Status) -> Option<OwnAction<'a>> {
         let Request { timeline, timed, .. } = *self;
         let Some((node, command)) = timed.input.command() else { return self.follow_setting(service) };
@@ -212,7 +216,7 @@ impl<'a> Request<'a> {
             return self.end_of_trail(&trail).or_else(|| Some(self.verdict(Fate::Unknown, None, first)));
         }
         let is_unserved = holds_requests_up(service) || service.unserved.contains(node);
-        let is_queued = is_awaited && operation.is_none() || course.is_some_and(|course| course.is_queued);
+        let is_queued = is_awaited && operation.is_none() || course.as_ref().is_some_and(|it| it.is_queued);
         let headline = if is_queued {
             t!(
                 "Your request “{request}” is waiting for its turn at {node}.",
@@ -220,7 +224,12 @@ impl<'a> Request<'a> {
                 node = self.title(node)
             )
         } else {
-            self.progress(is_unserved && messages.is_empty())
+            let subject = operation.map(|it| Subject::Operation(it.client, it.events.0));
+            let subject = subject.or(course.map(|it| Subject::Course(it.opened_in)));
+            self.progress(
+                subject,
+                if messages.is_empty() { is_unserved } else { self.are_stalled(&messages) },
+            )
         };
         let step = self.step(&trail);
         Some(Followed { step, requester: Some(node), messages, ..OwnAction::under_way(headline) })
@@ -229,12 +238,21 @@ impl<'a> Request<'a> {
     /// A new setting shows in the protocol's next run.
     fn follow_setting(&self, service: &Status) -> Option<OwnAction<'a>> {
         let last = self.timed.when.events + EVENTS_MAX;
+        let endings = self.timeline.world().endings();
+        let lines = lines_of_events(self.timeline, self.timed.when.events + 1, last);
+        // The current run can end before the setting has had any effect.
+        let mut early =
+            lines.into_iter().take_while(|told| !endings.iter().any(|it| it.is_opening(&told.line)));
+        if let Some(end) = early.find(|told| is_conclusion(endings, &told.line)) {
+            return Some(self.verdict(Fate::Told, Some(end), end.when.events));
+        }
         let course = follow(self.timeline, self.timed.when.events + 1, last);
-        let open = OwnAction::under_way(self.progress(holds_requests_up(service)));
+        let open = |subject| OwnAction::under_way(self.progress(subject, holds_requests_up(service)));
         let Some(course) = course else {
-            return (self.timeline.current_instant().events <= last).then_some(open);
+            return (self.timeline.current_instant().events <= last).then(|| open(None));
         };
-        self.end_of_course(&course).or(Some(Followed { step: self.sentence, ..open }))
+        let subject = Some(Subject::Course(course.opened_in));
+        self.end_of_course(&course).or_else(|| Some(Followed { step: self.sentence, ..open(subject) }))
     }
 
     /// Describes a request that still waits in front of a paused node, or was lost with it.
@@ -244,8 +262,17 @@ impl<'a> Request<'a> {
             return None;
         }
         let is_paused = self.timeline.frame().nodes[node.index()].health == Health::Paused;
-        let waiting = Followed { requester: Some(node), ..OwnAction::under_way(self.progress(true)) };
+        let waiting = Followed { requester: Some(node), ..OwnAction::under_way(self.progress(None, true)) };
         self.interruption(node, None).or(is_paused.then_some(waiting))
+    }
+
+    /// Whether all these messages are overdue at a cut, where a reliable link keeps them until it heals.
+    fn are_stalled(&self, messages: &[u64]) -> bool {
+        let timeline = self.timeline;
+        messages.iter().filter_map(|number| timeline.trace().message(*number)).all(|it| {
+            timeline.frame().cuts.iter().any(|cut| cut.blocks(it.name.from, it.name.to))
+                && is_overdue(timeline, it.sent, timeline.current_instant())
+        })
     }
 
     fn title(&self, node: NodeId) -> &str {
@@ -260,11 +287,13 @@ impl<'a> Request<'a> {
         own_sentence.or_else(|| latest.filter(|told| !is_fault && is_still_true(self.timeline, told)))
     }
 
-    fn progress(&self, is_held_up: bool) -> String {
-        if is_held_up {
-            t!("Your request “{request}” is held up.", request = self.name)
-        } else {
-            t!("Your request “{request}” is under way.", request = self.name)
+    /// `seems_held_up` is a guess from the status, which counts only where a copy of the world doesn't tell.
+    fn progress(&self, subject: Option<Subject>, seems_held_up: bool) -> String {
+        let request = &self.name;
+        match subject.map_or(Prospect::Unclear, self.prospect_of) {
+            Prospect::NeverFinishes => t!("Your request “{request}” won't finish as things stand.", request),
+            Prospect::Unclear if seems_held_up => t!("Your request “{request}” is held up.", request),
+            Prospect::Unclear | Prospect::Finishes => t!("Your request “{request}” is under way.", request),
         }
     }
 
@@ -404,9 +433,9 @@ fn last_word<'a>(timeline: &'a Timeline, operation: &Operation) -> Option<&'a St
     lines.iter().rfind(|told| told.line.milestone.is_some()).or(lines.first()).copied()
 }
 
-/// Whether something that began at the time `since` (µs) had taken unusually long by the `repair`.
-fn is_overdue(timeline: &Timeline, since: Micros, repair: When) -> bool {
-    since + USUAL_DELAYS * timeline.world().network_config().delay_max < repair.at
+/// Whether something that began at the time `since` (µs) had taken unusually long by the instant `when`.
+fn is_overdue(timeline: &Timeline, since: Micros, when: When) -> bool {
+    since + USUAL_DELAYS * timeline.world().network_config().delay_max < when.at
 }
 
 /// Returns the first operation to end among those that were overdue at the `repair`.

@@ -1,15 +1,17 @@
 //! The stage, the sentence and the announcements all ask about the reader's action, so it is found once an instant.
 
 use super::own_action::{self, Followed, OwnAction};
+use super::prospect::{Prospect, ProspectCache, Subject};
 use super::request_name::RequestNames;
 use crate::player::timeline::Timeline;
-use netsplit_sim::{Status, StoryRecord, When};
+use netsplit_sim::{Reach, Status, StoryRecord, When};
 use std::cell::RefCell;
 use std::rc::Rc;
 
 #[derive(Default)]
 pub(super) struct OwnActionCache {
     names: RequestNames,
+    prospects: ProspectCache,
     latest: RefCell<Option<Entry>>,
 }
 
@@ -35,6 +37,7 @@ impl OwnActionCache {
         timeline: &'a Timeline,
         sentence: Option<&'a StoryRecord>,
         service: &Rc<Status>,
+        reach: Option<Reach>,
     ) -> Option<OwnAction<'a>> {
         let trace = timeline.trace();
         let index_of = |told: &StoryRecord| {
@@ -50,7 +53,10 @@ impl OwnActionCache {
         let mut latest = self.latest.borrow_mut();
         latest.take_if(|entry| entry.key != key);
         let entry = latest.get_or_insert_with(|| {
-            let action = own_action::find(timeline, sentence, service, &self.names);
+            let prospect_of = |subject: Subject| {
+                reach.map_or(Prospect::Unclear, |reach| self.prospects.of(subject, timeline, reach))
+            };
+            let action = own_action::find(timeline, sentence, service, &self.names, &prospect_of);
             Entry { key, action: action.map(|action| action.with_lines(index_of)) }
         });
         let line_at = |index: usize| trace.story_lines(index..index + 1).next().map(|(_, told)| told);

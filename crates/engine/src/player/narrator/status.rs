@@ -1,27 +1,36 @@
-//! The status at the playhead. Working it out can take a forecast, so it is cached: it is exact while the run is
-//! paused and after an action, and follows within a fraction of a second while the run plays.
+//! The status at the playhead. It rests on a forecast, which is too slow to make for every frame of playback.
+//!
+//! So each frame with new events gets its own words for the latest forecast, and that forecast is void as soon as
+//! its [premises](netsplit_sim::Sim::premises) change. Time renews only what no frame shows. While the run is paused
+//! and after an action, the forecast is exact.
 
 use super::outage::is_healthy;
 use crate::player::input_kinds::is_work;
 use crate::player::pace::Pace;
 use crate::player::slices::timed;
 use crate::player::timeline::Timeline;
-use crate::status::{ViolationSummary, is_on_failing_side, service_status_with_remedy_if};
-use netsplit_sim::{Frame, Health, Micros, NodeId, ServiceState, Status, TimedInput, When};
+use crate::status::{ViolationSummary, is_on_failing_side, service_status_from};
+use netsplit_sim::{
+    Condition, Frame, Health, Micros, Need, NodeId, Outlook, Reach, ServiceState, Status, TimedInput, When,
+};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The shortest real time between two updates during playback, in seconds.
+/// The shortest real time between two routine forecasts during playback, in seconds.
 const UPDATE_SECONDS: f64 = 0.1;
 /// The same for a large cluster, a program, or a speed above real time.
 const COSTLY_UPDATE_SECONDS: f64 = 0.4;
 const SMALL_CLUSTER_MAX: usize = 12;
-/// If neither the story nor a node's role has changed, an update waits this many times as long.
+/// If neither the story nor a node's role has changed, a forecast waits this many times as long.
 const UNEVENTFUL_FACTOR: f64 = 4.0;
-/// Each update that changes nothing doubles the waits, up to this factor. A milestone or a new role ends them.
+/// Each forecast that changes nothing doubles the waits, up to this factor. A milestone or a new role ends them.
 const BACKOFF_MAX: f64 = 4.0;
 /// After a slow forecast, the next one waits this many times as long as it took, which keeps the picture moving.
 const REST_FACTOR: f64 = 10.0;
+/// A void forecast is replaced without a rest, unless earlier ones have left more than this many seconds of it owing.
+const OWED_SECONDS_MAX: f64 = 2.0;
+/// If the words take longer than this many seconds, some frames keep the previous ones.
+const WORDS_SECONDS: f64 = 0.002;
 /// A remedy can stop working, as when a message is lost for good, so it's only kept for this many seconds.
 const REMEDY_SECONDS: f64 = 2.0;
 /// If the search was slow, its remedy is kept for this many times as long as it took.
@@ -79,12 +88,16 @@ pub(super) struct StatusCache(RefCell<Option<Entry>>);
 impl StatusCache {
     pub fn report(&self, timeline: &Timeline, pace: &Pace, titles: &[String]) -> Rc<StatusReport> {
         let mut entry = self.0.borrow_mut();
-        let outdated = entry.take_if(|entry| entry.is_outdated(timeline, pace));
+        let outdated = entry.take_if(|entry| !entry.keep_up(timeline, pace, titles));
         let previous = outdated.filter(|entry| entry.has_only_played_on(timeline, pace));
-        entry.get_or_insert_with(|| Entry::new(timeline, titles, previous)).report.clone()
+        entry.get_or_insert_with(|| Entry::new(timeline, pace, titles, previous)).report.clone()
     }
 
-    /// Returns the time of the latest update, if all updates since the time `at` have found the same state.
+    pub fn reach(&self) -> Option<Reach> {
+        self.0.borrow().as_ref()?.outlook.reach()
+    }
+
+    /// Returns the time of the latest forecast, if all forecasts since the time `at` have found the same state.
     pub fn steady_after(&self, at: Micros) -> Option<Micros> {
         self.0.borrow().as_ref().filter(|entry| entry.steady_since <= at).map(|entry| entry.when.at)
     }
@@ -109,13 +122,20 @@ impl StatusCache {
     }
 }
 
-/// A report, and the moment that it describes.
+/// A forecast, the moment at which it was made, and its latest report.
 struct Entry {
     report: Rc<StatusReport>,
+    outlook: Outlook,
+    premises: Option<(Condition, Vec<Need>)>,
+    standing: Standing,
+    /// The numbers of events and inputs that the report's words are about.
+    worded_at: (u64, usize),
+    /// By how much the latest words overran [`WORDS_SECONDS`], less the frames that have gone without since.
+    words_overrun: f64,
     without_remedy: Rc<Status>,
     jumps: u64,
     when: When,
-    /// The time of the first update that found this state, while the run has only played on.
+    /// The time of the first forecast that found this state, while the run has only played on.
     steady_since: Micros,
     inputs: usize,
     violations: usize,
@@ -123,46 +143,72 @@ struct Entry {
     frame: Rc<Frame>,
     age_seconds: f64,
     cost_seconds: f64,
+    /// The rest that earlier forecasts were still owed when this one was made.
+    owed_seconds: f64,
     /// The age at which the remedy has to be found again.
     remedy_seconds: f64,
     /// See [`BACKOFF_MAX`].
     backoff: f64,
 }
 
+/// What the frames since a forecast have shown of it.
+#[derive(Clone, Copy, PartialEq)]
+enum Standing {
+    Unchanged,
+    Reworded,
+    Void,
+}
+
 impl Entry {
     /// The search for a remedy is the slowest part, so an outage keeps that of the `previous` entry for a while.
-    fn new(timeline: &Timeline, titles: &[String], previous: Option<Entry>) -> Self {
-        let mut outage = None;
-        let fresh = previous.as_ref().filter(|it| it.age_seconds < it.remedy_seconds);
-        let mut is_new = |status: &Status| {
-            outage = Some(status.clone());
-            fresh.is_none_or(|fresh| *fresh.without_remedy != *status)
-        };
-        let (status, cost_seconds) =
-            timed(|| Rc::new(service_status_with_remedy_if(timeline.world(), &mut is_new)));
-        let without_remedy = outage.map_or_else(|| status.clone(), Rc::new);
-        let when = timeline.current_instant();
-        let same_state = previous.as_ref().filter(|previous| previous.report.service.state == status.state);
-        let steady_since = same_state.map_or(when.at, |previous| previous.steady_since);
-        let kept = fresh.filter(|fresh| fresh.without_remedy == without_remedy);
-        let service = kept.map_or(status, |kept| kept.report.service.clone());
+    fn new(timeline: &Timeline, pace: &Pace, titles: &[String], mut previous: Option<Entry>) -> Self {
+        let world = timeline.world();
+        let premises = world.premises();
+        let mut outlook = Outlook::default();
+        let (without_remedy, mut cost_seconds) =
+            timed(|| Rc::new(service_status_from(world, &mut outlook, false)));
+        let mut kept = previous.as_mut().filter(|it| {
+            it.age_seconds < it.remedy_seconds
+                && it.without_remedy == without_remedy
+                && it.premises == premises
+        });
+        let mut service = without_remedy.clone();
+        if service.state.is_outage() {
+            if let Some(kept) = &mut kept {
+                outlook = std::mem::take(&mut kept.outlook);
+            }
+            let (status, seconds) = timed(|| service_status_from(world, &mut outlook, true));
+            service = Rc::new(status);
+            cost_seconds += seconds;
+        }
         let full_time = REMEDY_SECONDS.max(REMEDY_REST_FACTOR * cost_seconds);
         let remedy_seconds = kept.map_or(full_time, |kept| kept.remedy_seconds - kept.age_seconds);
+        let when = timeline.current_instant();
+        let same_state = previous.as_ref().filter(|previous| previous.report.service.state == service.state);
+        let steady_since = same_state.map_or(when.at, |previous| previous.steady_since);
+        let owed_seconds =
+            previous.as_ref().map_or(0.0, |it| (it.rest_seconds() - it.age(timeline, pace)).max(0.0));
         let unchanged = previous.filter(|previous| previous.without_remedy == without_remedy);
         let is_about_to_change = matches!(service.state, ServiceState::Recovering | ServiceState::Unknown);
         let steady = unchanged.filter(|_| !is_about_to_change);
         Entry {
             report: Rc::new(StatusReport::new(timeline, titles, service)),
+            outlook,
+            premises,
+            standing: Standing::Unchanged,
+            worded_at: (when.events, timeline.applied_inputs().len()),
+            words_overrun: 0.0,
             without_remedy,
             jumps: timeline.playhead.jump_count(),
             when,
             steady_since,
             inputs: timeline.applied_inputs().len(),
-            violations: timeline.world().violation_count(),
+            violations: world.violation_count(),
             story_lines: timeline.story_line_count_at_playhead(),
             frame: timeline.frame().clone(),
             age_seconds: 0.0,
             cost_seconds,
+            owed_seconds,
             remedy_seconds,
             backoff: steady.map_or(1.0, |previous| BACKOFF_MAX.min(2.0 * previous.backoff)),
         }
@@ -176,31 +222,66 @@ impl Entry {
             && (pace.is_playing() || timeline.is_catching_up())
     }
 
-    fn is_outdated(&self, timeline: &Timeline, pace: &Pace) -> bool {
+    /// Not every owner of a player reports real time, but the speed gives an estimate.
+    fn age(&self, timeline: &Timeline, pace: &Pace) -> f64 {
+        let played = timeline.current_instant().at.abs_diff(self.when.at) as f64 / 1e6;
+        self.age_seconds.max(if pace.speed() > 0.0 { played / pace.speed() } else { 0.0 })
+    }
+
+    fn rest_seconds(&self) -> f64 {
+        self.owed_seconds + REST_FACTOR * self.cost_seconds
+    }
+
+    /// Brings the report up to the playhead, and returns `false` if that takes a new forecast.
+    fn keep_up(&mut self, timeline: &Timeline, pace: &Pace, titles: &[String]) -> bool {
         let now = timeline.current_instant();
-        let is_same_moment = self.jumps == timeline.playhead.jump_count()
-            && self.when == now
-            && self.inputs == timeline.applied_inputs().len();
-        if is_same_moment {
-            return false;
-        }
-        if !self.has_only_played_on(timeline, pace) {
+        let inputs = timeline.applied_inputs().len();
+        if self.jumps == timeline.playhead.jump_count() && self.when == now && self.inputs == inputs {
             return true;
         }
-        let speed = pace.speed();
+        if !self.has_only_played_on(timeline, pace) {
+            return false;
+        }
+        if self.worded_at != (now.events, inputs) {
+            self.worded_at = (now.events, inputs);
+            if self.words_overrun <= 0.0 {
+                self.words_overrun = timed(|| self.reword(timeline, titles)).1;
+            }
+            self.words_overrun -= WORDS_SECONDS;
+        }
+        !self.is_forecast_due(timeline, pace)
+    }
+
+    fn reword(&mut self, timeline: &Timeline, titles: &[String]) {
+        let world = timeline.world();
+        let service =
+            (world.premises() == self.premises).then(|| service_status_from(world, &mut self.outlook, true));
+        match service.filter(|service| service.state == self.report.service.state) {
+            None => self.standing = Standing::Void,
+            Some(service) if service == *self.report.service => {}
+            Some(service) => {
+                self.report = Rc::new(StatusReport::new(timeline, titles, Rc::new(service)));
+                self.standing = Standing::Reworded;
+            }
+        }
+    }
+
+    fn is_forecast_due(&self, timeline: &Timeline, pace: &Pace) -> bool {
         let is_costly = timeline.world().node_names().len() > SMALL_CLUSTER_MAX
             || timeline.current_branch().has_slow_events()
-            || speed > 1.0;
+            || pace.speed() > 1.0;
         let interval = if is_costly { COSTLY_UPDATE_SECONDS } else { UPDATE_SECONDS };
-        // Not every owner of a player reports real time, but the speed gives an estimate.
-        let played = if speed > 0.0 { now.at.abs_diff(self.when.at) as f64 / 1e6 / speed } else { 0.0 };
-        let age = self.age_seconds.max(played);
+        let age = self.age(timeline, pace);
+        if self.standing == Standing::Void {
+            return self.owed_seconds - age <= OWED_SECONDS_MAX;
+        }
         let wait = self.backoff * interval;
         let has_new_lines = self.story_lines != timeline.story_line_count_at_playhead();
         let is_due = age >= UNEVENTFUL_FACTOR * wait
             || age >= wait && has_new_lines
+            || self.standing == Standing::Reworded && (!is_costly || age >= interval)
             || age >= interval && self.has_missed_news(timeline);
-        is_due && age >= REST_FACTOR * self.cost_seconds
+        is_due && age >= self.rest_seconds()
     }
 
     /// A side that can't work keeps trying in vain, so what happens there isn't news.

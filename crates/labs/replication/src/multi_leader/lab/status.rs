@@ -2,7 +2,9 @@
 
 use super::live::World;
 use super::picture::leader_of;
-use crate::convergence::{Replicated, detour_time, is_out_of_step, replicas, working_replicas};
+use crate::convergence::{
+    Replicated, detour_time, divergence_headline, is_out_of_step, replicas, working_replicas,
+};
 use crate::local_clients::clients;
 use crate::local_status::{
     REPLICATION, WRITE, availability, describe_store, divergence, progress, refused, request,
@@ -76,7 +78,7 @@ fn trouble(world: &World, observation: &Observation) -> Option<Description> {
         return Some(Description::new(availability(world, observation), reason));
     }
     if world.config.links == Topology::Ring && is_leader_missing(world) && !observation.unmet.is_empty() {
-        return Some(Description::new(t!("Available, but diverging."), t!("The ring is broken.")));
+        return Some(Description::new(divergence_headline(world), t!("The ring is broken.")));
     }
     divergence(world, observation, conflict_rule(world.config))
         .or_else(|| failover(world))

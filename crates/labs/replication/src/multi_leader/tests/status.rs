@@ -43,6 +43,13 @@ fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
 }
 
 #[test]
+fn replicas_are_not_said_to_diverge_before_they_differ() {
+    let world = &mut *after_scene("multi-leader", "near");
+    apply(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
+    assert_status(world, Partial, "replicas can diverge");
+}
+
+#[test]
 fn writes_that_only_a_crashed_leader_has_are_reported() {
     let world = &mut *after_scene("multi-leader", "near");
     apply(world, &cut(&[&[0].map(NodeId), &[1, 2].map(NodeId)]));

@@ -80,7 +80,7 @@ fn small_quorums_serve_both_sides_of_a_partition() {
     let world = &mut *after_scene("quorum", "stale-read");
     apply(world, &cut(&[&[0, 3, 4, 5].map(NodeId), &[1, 2, 6].map(NodeId)]));
     work_for(world, 5_000 * MS);
-    assert_status(world, Partial, "diverging");
+    assert_status(world, Partial, "can diverge");
     apply(world, &heal());
     assert_status(world, Working, "with a conflict");
     work_for(world, 20_000 * MS);

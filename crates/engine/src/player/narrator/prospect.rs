@@ -1,0 +1,89 @@
+//! Whether the reader's request is going to finish if nothing else is done. A copy of the world shows that.
+
+use super::course::follow_lines;
+use super::trail::lines_from;
+use crate::player::input_kinds::is_work;
+use crate::player::timeline::Timeline;
+use netsplit_sim::{Micros, NodeId, Outcome, Reach, RunOutcome, Sim, Trace, When};
+use std::cell::Cell;
+
+const EVENTS_BETWEEN_CHECKS: u64 = 500;
+
+/// An open request, known by the event in which it began.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Subject {
+    Operation(NodeId, u64),
+    Course(u64),
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Prospect {
+    Finishes,
+    NeverFinishes,
+    /// No copy can look far enough, or the request fails, which it can do with or without a fault.
+    Unclear,
+}
+
+/// The subject, the playhead's number of jumps, and the place of the latest input that isn't work.
+type Key = (Subject, u64, Option<usize>);
+
+/// Keeps a prospect until something is done to the run, or the run gets as far as the copy did.
+#[derive(Default)]
+pub struct ProspectCache(Cell<Option<(Key, Micros, Prospect)>>);
+
+impl ProspectCache {
+    pub fn of(&self, subject: Subject, timeline: &Timeline, reach: Reach) -> Prospect {
+        let latest = timeline.applied_inputs().iter().rposition(|timed| !is_work(timed));
+        let key = (subject, timeline.playhead.jump_count(), latest);
+        let now = timeline.current_instant().at;
+        let known = self.0.get().filter(|(own, until, _)| *own == key && now <= *until);
+        let (until, prospect) = known.map_or_else(|| look_ahead(subject, timeline, reach), |it| (it.1, it.2));
+        self.0.set(Some((key, until, prospect)));
+        prospect
+    }
+}
+
+/// Returns how far the copy has run, and what it has shown.
+fn look_ahead(subject: Subject, timeline: &Timeline, reach: Reach) -> (Micros, Prospect) {
+    let now = timeline.current_instant();
+    let mut copy = timeline.world().future();
+    let mut trace = Trace::default();
+    loop {
+        let until = When { at: now.at + reach.longest, events: copy.when().events + EVENTS_BETWEEN_CHECKS };
+        let story = matches!(subject, Subject::Course(_));
+        while copy.run(until, story.then_some(&mut trace)) == RunOutcome::Violated {}
+        let When { at, events } = copy.when();
+        if let Some(prospect) = end_of(subject, timeline, &*copy, &trace) {
+            return (at, prospect);
+        }
+        if events < until.events || events >= now.events + reach.events {
+            let is_telling = at >= now.at + reach.shortest;
+            return (at, if is_telling { Prospect::NeverFinishes } else { Prospect::Unclear });
+        }
+    }
+}
+
+/// Says how the request has ended in `copy`, if it has. The `trace` begins at the playhead.
+fn end_of(subject: Subject, timeline: &Timeline, copy: &dyn Sim, trace: &Trace) -> Option<Prospect> {
+    match subject {
+        Subject::Operation(client, first) => {
+            let all = copy.client_operations();
+            let later = all.iter_from(all.first_index_where(|it| it.events.0 >= first));
+            let own = later.take_while(|it| it.events.0 == first).filter(|it| it.client == client).last()?;
+            own.ended.as_ref().map(|(_, outcome)| match outcome {
+                Outcome::Ok(_) => Prospect::Finishes,
+                Outcome::Fail(_) => Prospect::Unclear,
+                Outcome::Unknown => Prospect::NeverFinishes,
+            })
+        }
+        Subject::Course(first) => {
+            let mut lines = lines_from(timeline, first).chain(trace.story.iter());
+            let course = follow_lines(copy.endings(), &mut lines, first)?;
+            course.ended_by.map(|_| match course.outcome {
+                Some(_) => Prospect::Finishes,
+                None if course.is_superseded => Prospect::NeverFinishes,
+                None => Prospect::Unclear,
+            })
+        }
+    }
+}
