@@ -157,6 +157,19 @@ fn each_island_names_its_nodes_and_says_whether_it_has_a_majority() {
 }
 
 #[test]
+fn a_majority_is_not_said_to_commit_until_it_has_a_leader() {
+    let mut player = raft(&[]);
+    cut(&mut player, |node| node == 1);
+    for (time, heading) in
+        [(MS, "4 of 5: a majority, no leader"), (1_500 * MS, "4 of 5: a majority, can commit")]
+    {
+        wait(&mut player, time);
+        let drawn = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
+        assert_eq!(count(&texts(&drawn), heading), 1, "{heading}");
+    }
+}
+
+#[test]
 fn blocked_messages_end_in_the_gutter_with_one_cross_for_each_sender() {
     let mut player = raft(&[]);
     cut(&mut player, |node| node == 1);

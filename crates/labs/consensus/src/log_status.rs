@@ -207,9 +207,11 @@ fn side_note<P: LogStatus>(world: &LiveContext<P>, observation: &Observation, no
     let count = here().map(|member| reached_by(world, member, members).count()).max().unwrap_or(0);
     let all = members.count();
     let is_working = here().any(|member| could_lead(world, member));
+    let has_leader = leader(world).is_some_and(|leader| nodes.contains(leader));
     let text = match count {
         0 => t!("no working server").to_owned(),
         _ if is_working && observation.state == Blocked => t!("{count} of {all}: a majority", count, all),
+        _ if is_working && !has_leader => t!("{count} of {all}: a majority, no leader", count, all),
         _ if is_working => t!("{count} of {all}: a majority, can commit", count, all),
         _ if P::needs_simple_majority(world) => t!("{count} of {all}: can't commit", count, all),
         _ => t!("{count} of {all}: no majority", count, all),
