@@ -75,6 +75,16 @@ pub fn every_attribute_of_a_figure_works(lab: &'static Lab) {
 }
 
 #[test]
+fn an_outline_shows_long_names_whole_and_a_role_only_once() {
+    let words = |lab: &str| words_on_stage(&open(&format!("#/{lab}"), "").1.player(), true);
+    for (lab, word) in [("generals", "Commander"), ("generals", "Lieutenant 1"), ("streams", "operator")] {
+        assert!(words(lab).iter().any(|text| text == word), "{word}: {:?}", words(lab));
+    }
+    let roles = words("multi-paxos");
+    assert!(!roles.windows(2).any(|pair| pair == ["acceptor"; 2]), "{roles:?}");
+}
+
+#[test]
 fn a_hidden_part_is_gone_from_cards_and_messages() {
     let (_, playback) = open("#/raft?servers=3&clients=1", "hide=term");
     let (_, bare) = open("#/raft?servers=3&clients=1", "show=timer");

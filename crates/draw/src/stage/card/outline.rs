@@ -31,23 +31,44 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     let line = Point::new(0.0, LINE);
     out.corner = DIAMETER / 2.0;
     out.fill(name_style(card, cx), edge_style(card, cx));
-    let font = if Font::Name.width(&card.title) <= DIAMETER - GAP { Font::Name } else { Font::SmallBold };
-    out.contents.text(&fitted_name(&card.title, font), (middle, Align::Middle), font, ("", ""));
+    let has_badge = out.badge(card, middle - line - Point::new(0.0, GAP), cx);
+    let (name, font) = name_lines(&card.title);
+    // A second line takes the place of the role, or of the value if there is a badge.
+    let is_long = name.len() > 1;
+    let shift = (name.len() - 1) as f64 * if has_badge { 0.5 } else { -0.5 };
+    out.contents.lines(&name, middle + line * shift, font, ("", ""));
+    if is_long && has_badge {
+        return;
+    }
 
     let style = (if card.hue.is_some() { "" } else { "toned" }, "");
     let (role, term) = card.status.split_once(" · ").unwrap_or((&card.status, ""));
-    let has_badge = out.badge(card, middle - line - Point::new(0.0, GAP), cx);
-    if !has_badge && Font::Small.width(role) <= LINE_WIDTH - GAP {
+    let shows_role = !has_badge && !is_long && Font::Small.width(role) <= LINE_WIDTH - GAP;
+    if shows_role {
         out.contents.text(role, (middle - line, Align::Middle), Font::Small, style);
     }
     let status = status(card, cx);
     let value = card.parts[card.subject()].first().and_then(value).filter(|_| term.is_empty());
     let below = match value {
-        Some(value) if !value.is_empty() => Font::SmallBold.fitted(&value, LINE_WIDTH),
+        Some(value) if !value.is_empty() => value,
         _ if has_badge || !term.is_empty() => status_piece(&status, LINE_WIDTH).to_owned(),
         _ => String::new(),
     };
-    out.contents.text(&below, (middle + line, Align::Middle), Font::SmallBold, style);
+    if !shows_role || below != role {
+        let font = if Font::SmallBold.width(&below) <= LINE_WIDTH { Font::SmallBold } else { Font::Small };
+        out.contents.text(&font.fitted(&below, LINE_WIDTH), (middle + line, Align::Middle), font, style);
+    }
+}
+
+/// Returns a name in the largest font that fits, or else in two lines, or else shortened.
+fn name_lines(title: &str) -> (Vec<String>, Font) {
+    let fonts = [(Font::Name, GAP), (Font::SmallBold, HAIR), (Font::Small, HAIR)];
+    if let Some((font, _)) = fonts.into_iter().find(|(font, margin)| font.width(title) <= DIAMETER - margin) {
+        return (vec![title.to_owned()], font);
+    }
+    let font = Font::SmallBold;
+    let lines = font.two_lines(title, LINE_WIDTH);
+    (if lines.len() > 1 { lines } else { vec![fitted_name(title, font)] }, font)
 }
 
 /// Shortens a name but keeps its number, which tells the nodes apart.
