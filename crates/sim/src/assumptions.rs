@@ -15,14 +15,19 @@ crate::story! {
     DISK_LOST "assumption.disk" "{0} lost its disk, which the protocol doesn't allow for.";
     DISKS_LOST "assumption.disks" "{0} nodes lost their disks, which the protocol doesn't allow for.";
     CRASHED "assumption.crash" "{0} crashed in this run, which the protocol doesn't allow for.";
+    SEVERAL_CRASHED "assumption.crashes" "More than one node crashed in this run, and the protocol doesn't allow for crashes.";
     RESTARTED "assumption.restart" "{0} restarted, but the protocol assumes that crashes are final.";
+    SEVERAL_RESTARTED "assumption.restarts" "More than one node restarted, but the protocol assumes that crashes are final.";
     PAUSED "assumption.pause" "{0} was paused in this run, which the protocol doesn't allow for.";
+    SEVERAL_PAUSED "assumption.pauses" "More than one node was paused in this run, and the protocol doesn't allow for pauses.";
     PARTITIONED "assumption.partition" "The network was partitioned in this run, which the protocol doesn't allow for.";
     LOST "assumption.loss" "A message was lost, but the protocol assumes that every message arrives.";
     DUPLICATED "assumption.duplicate" "A message was duplicated, but the protocol assumes that no message arrives twice.";
     LATE "assumption.delay" "A message took longer than {0}, but the protocol assumes that every message arrives within that time.";
     JUMPED "assumption.clock-jump" "{0}'s clock jumped, but the protocol assumes that clocks run steadily.";
+    SEVERAL_JUMPED "assumption.clock-jumps" "More than one clock jumped, but the protocol assumes that clocks run steadily.";
     DRIFTED "assumption.clock-drift" "{0}'s clock drifted by {1} ppm, but the protocol assumes at most {2} ppm.";
+    SEVERAL_DRIFTED "assumption.clock-drifts" "More than one clock drifted by over {0} ppm, which the protocol doesn't allow for.";
 }
 
 /// The roles (see [`NodeSpec::role`](super::NodeSpec::role)) of the nodes that an assumption is about.
@@ -44,8 +49,8 @@ pub struct FaultHistory {
     pub byzantine: NodeSet,
     /// The nodes whose clocks were set forward or back after the start.
     pub clock_jumped: NodeSet,
-    /// The latest node whose timer was made to fire before it was due.
-    pub timed_out_early: Option<NodeId>,
+    /// The nodes whose timers were made to fire before they were due.
+    pub timed_out_early: NodeSet,
     pub was_partitioned: bool,
     /// Whether a message was dropped or lost at random, rather than to a partition or a crash.
     pub was_message_lost: bool,
@@ -94,6 +99,19 @@ impl Assumptions<'_> {
         self.add(line.id, Cause::BrokenAssumption(line), true);
     }
 
+    /// Like [`Assumptions::add_broken`], if there are `culprits`. It names a node only if it's the only one,
+    /// since nothing here tells which of several did the damage.
+    pub fn add_broken_by(
+        &mut self,
+        culprits: &NodeSet,
+        one: &dyn Fn(NodeId) -> StoryLine,
+        several: StoryLine,
+    ) {
+        let Some(first) = culprits.iter().next() else { return };
+        let line = one(first);
+        self.add(line.id, Cause::BrokenAssumption(if culprits.len() == 1 { line } else { several }), true);
+    }
+
     /// Like [`Assumptions::add_broken`], for a fault that leaves no damage once it has ended.
     pub fn add_broken_for_now(&mut self, line: StoryLine) {
         self.add(line.id, Cause::BrokenAssumption(line), false);
@@ -114,25 +132,21 @@ impl Assumptions<'_> {
     }
 
     pub fn assume_disks_survive(&mut self, roles: Roles) {
-        let wiped: Vec<_> = self.faults.wiped.iter().filter(|node| self.has_role(*node, roles)).collect();
-        let line = match wiped[..] {
-            [] => return,
-            [node] => DISK_LOST.fill_placeholders([node.into()]),
-            _ => DISKS_LOST.fill_placeholders([(wiped.len() as u64).into()]),
-        };
-        self.add(DISK_LOST.0.id, Cause::BrokenAssumption(line), true);
+        let wiped = self.with_role(&self.faults.wiped, roles);
+        let several = DISKS_LOST.fill_placeholders([(wiped.len() as u64).into()]);
+        self.add_broken_by(&wiped, &|node| DISK_LOST.fill_placeholders([node.into()]), several);
     }
 
     pub fn assume_no_crashes(&mut self, roles: Roles) {
-        self.assume_none_of(&self.faults.crashed, roles, &CRASHED);
+        self.assume_none_of(&self.faults.crashed, roles, &CRASHED, &SEVERAL_CRASHED);
     }
 
     pub fn assume_no_restarts(&mut self, roles: Roles) {
-        self.assume_none_of(&self.faults.restarted, roles, &RESTARTED);
+        self.assume_none_of(&self.faults.restarted, roles, &RESTARTED, &SEVERAL_RESTARTED);
     }
 
     pub fn assume_no_pauses(&mut self, roles: Roles) {
-        self.assume_none_of(&self.faults.paused, roles, &PAUSED);
+        self.assume_none_of(&self.faults.paused, roles, &PAUSED, &SEVERAL_PAUSED);
     }
 
     pub fn assume_no_partitions(&mut self) {
@@ -155,15 +169,18 @@ impl Assumptions<'_> {
 
     /// A jump changes what a clock reads, but not when timers fire.
     pub fn assume_no_clock_jumps(&mut self, roles: Roles) {
-        self.assume_none_of(&self.faults.clock_jumped, roles, &JUMPED);
+        self.assume_none_of(&self.faults.clock_jumped, roles, &JUMPED, &SEVERAL_JUMPED);
     }
 
     pub fn assume_drift_within(&mut self, roles: Roles, bound_ppm: u32) {
-        let nodes = (0..self.runtimes.len()).map(NodeId::from).filter(|node| self.has_role(*node, roles));
-        let worst = nodes.map(|node| (self.clock_drift(node).unsigned_abs(), node)).max();
-        if let Some((drift, node)) = worst.filter(|(drift, _)| *drift > bound_ppm) {
-            self.add_broken(DRIFTED.fill_placeholders([node.into(), drift.into(), bound_ppm.into()]));
-        }
+        let runtimes = self.runtimes;
+        let drift = |node: NodeId| runtimes[node.index()].skew.drift.unsigned_abs();
+        let drifting = (0..runtimes.len()).map(NodeId::from).filter(|node| drift(*node) > bound_ppm);
+        self.add_broken_by(
+            &self.with_role(&drifting.collect(), roles),
+            &|node| DRIFTED.fill_placeholders([node.into(), drift(node).into(), bound_ppm.into()]),
+            SEVERAL_DRIFTED.fill_placeholders([bound_ppm.into()]),
+        );
     }
 
     /// Returns how far a node's clock is ahead of true time, in µs.
@@ -186,10 +203,19 @@ impl Assumptions<'_> {
         }
     }
 
-    fn assume_none_of(&mut self, struck: &NodeSet, roles: Roles, sentence: &'static ArityCheckedTemplate<1>) {
-        if let Some(node) = struck.iter().find(|node| self.has_role(*node, roles)) {
-            self.add_broken(sentence.fill_placeholders([node.into()]));
-        }
+    fn assume_none_of(
+        &mut self,
+        struck: &NodeSet,
+        roles: Roles,
+        one: &'static ArityCheckedTemplate<1>,
+        several: &'static ArityCheckedTemplate<0>,
+    ) {
+        let one = |node: NodeId| one.fill_placeholders([node.into()]);
+        self.add_broken_by(&self.with_role(struck, roles), &one, several.fill_placeholders([]));
+    }
+
+    fn with_role(&self, nodes: &NodeSet, roles: Roles) -> NodeSet {
+        nodes.iter().filter(|node| self.has_role(*node, roles)).collect()
     }
 
     pub(crate) fn add(&mut self, id: &'static str, cause: Cause, is_lasting: bool) {

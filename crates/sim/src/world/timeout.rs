@@ -10,6 +10,7 @@ use crate::{Cause, Health, NodeId, StoryLine};
 templates! {
     SKIPPED "world.timeout" "{0} skips ahead to its next timeout.";
     EARLY "world.early-timeout" "{0} was made to time out early, but the protocol relies on timing.";
+    SEVERAL_EARLY "world.early-timeouts" "More than one node was made to time out early, but the protocol relies on timing.";
 }
 
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
@@ -25,7 +26,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         let Some((place, next)) = self.next_timer(node) else { return false };
         let gain = next.due.saturating_sub(self.now);
         if gain > 0 {
-            self.faults.timed_out_early = Some(node);
+            self.faults.timed_out_early.insert(node);
         }
         for index in 0..self.nodes[node.index()].timers.len() {
             if let Some(set) = self.nodes[node.index()].timers[index].set {
@@ -40,7 +41,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     /// An early timeout is harmless in most protocols, so it is blamed only for what has no other cause.
     pub(super) fn early_timeout_as_cause(&self) -> Option<Cause> {
-        let node = self.faults.timed_out_early?;
-        Some(Cause::BrokenAssumption(StoryLine::new(&EARLY, vec![node.into()])))
+        let nodes = &self.faults.timed_out_early;
+        Some(Cause::BrokenAssumption(match nodes.len() {
+            0 | 1 => StoryLine::new(&EARLY, vec![nodes.iter().next()?.into()]),
+            _ => StoryLine::new(&SEVERAL_EARLY, Vec::new()),
+        }))
     }
 }

@@ -81,8 +81,8 @@ pub struct Monitors {
     nodes: Vec<Watched>,
     /// The nodes that have been Byzantine at any time.
     liars: SortedSet<NodeId>,
-    /// The first miner that has altered a block.
-    rewriter: Option<NodeId>,
+    /// The miners that have altered a block.
+    rewriters: NodeSet,
     /// The payments for which the shop has delivered, and the confirmed payments between miners.
     confirmed: DurabilityMonitor<Payment>,
     /// The newest confirmed block of each chain that an honest node has lost.
@@ -380,7 +380,7 @@ impl Properties for Node {
         monitors.nodes.resize_with(seen.nodes.len(), Watched::default);
         let slot = &seen.nodes[seen.node.index()];
         if slot.disk.note.is_some() {
-            monitors.rewriter.get_or_insert(seen.node);
+            monitors.rewriters.insert(seen.node);
         }
         if slot.fault > 0 {
             monitors.liars.insert(seen.node, ());
@@ -471,10 +471,9 @@ fn assume_short_forks(run: &mut Assumptions, monitors: &Monitors, config: &Confi
     } else if byzantine > 0 && monitors.has_deep_fork {
         run.add_broken(story::LUCKY_MINORITY.fill_placeholders(percent));
     }
-    if monitors.has_deep_fork
-        && let Some(miner) = monitors.rewriter
-    {
-        run.add_broken(sentence!(story::REWRITTEN, miner));
+    if monitors.has_deep_fork {
+        let one = |miner: NodeId| sentence!(story::REWRITTEN, miner);
+        run.add_broken_by(&monitors.rewriters, &one, sentence!(story::SEVERAL_REWRITTEN));
     }
 
     let errors = || nodes().map(|node| run.clock_error(node));

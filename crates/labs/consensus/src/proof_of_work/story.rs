@@ -41,6 +41,7 @@ netsplit_sim::story! {
     SPREAD_SLOWLY "proof-of-work.spread-slowly" "A deep fork formed because blocks didn't reach all miners in time.";
     OUTWEIGHED "proof-of-work.outweighed" "The {0} has delivered the goods to {1}, but the chain with the most work now lacks the payment.";
     REWRITTEN "proof-of-work.rewritten" "{0} rewrote an old block instead of extending the longest chain.";
+    SEVERAL_REWRITTEN "proof-of-work.several-rewritten" "More than one miner rewrote an old block instead of extending the longest chain.";
     PLANS_LARGE "proof-of-work.plans-large" "{0} starts mining a large block, which only version 0.8 can process.";
     TOO_OLD "proof-of-work.too-old" "{0} runs version 0.7, so it can't mine a large block.";
     ALREADY_OLD "proof-of-work.already-old" "{0} already runs version 0.7.";

@@ -2,6 +2,7 @@
 
 use super::web_server::CLOCK_ALLOWANCE;
 use super::{Body, Cache, Config, Item, Job, Node, Scheme, Steps, WebServer, param, story};
+use netsplit_sim::NodeSet;
 use netsplit_sim::prelude::*;
 
 /// How long a stale copy can last once writes and faults have ended, in µs.
@@ -57,8 +58,8 @@ pub struct Monitors {
     pub is_stuck: bool,
     /// The database's price after the previous event.
     committed: Item,
-    /// The first web server that crashed in the middle of a write.
-    dead_writer: Option<NodeId>,
+    /// The web servers that crashed in the middle of a write.
+    dead_writers: NodeSet,
     /// The shared cache's copy after the previous event.
     cached: Option<Item>,
 }
@@ -78,7 +79,7 @@ impl Properties for Node {
             }
             None | Some(Node::Database) => {
                 if monitors.requests.remove(&seen.node).is_some_and(|request| request.is_writing) {
-                    monitors.dead_writer.get_or_insert(seen.node);
+                    monitors.dead_writers.insert(seen.node);
                 }
             }
         }
@@ -132,9 +133,8 @@ impl Properties for Node {
         match config.scheme {
             Scheme::Expiry => {}
             Scheme::LookAside => run.only_for(&[CONVERGES], |run| {
-                if let Some(writer) = monitors.dead_writer {
-                    run.add_broken(sentence!(story::WRITER_CRASHED, writer));
-                }
+                let one = |writer: NodeId| sentence!(story::WRITER_CRASHED, writer);
+                run.add_broken_by(&monitors.dead_writers, &one, sentence!(story::WRITERS_CRASHED));
             }),
             Scheme::Callbacks => run.only_for(&[CONVERGES], |run| {
                 run.assume_no_partitions();

@@ -47,4 +47,5 @@ netsplit_sim::story! {
     STILL_STALE "caches.still-stale" "The stale price {0} is still cached.";
     LOST "caches.lost" "The database committed the price of {0}, but has now lost it.";
     WRITER_CRASHED "caches.writer-crashed" "{0} crashed in the middle of a write.";
+    WRITERS_CRASHED "caches.writers-crashed" "More than one web server crashed in the middle of a write.";
 }

@@ -127,6 +127,16 @@ fn a_crash_breaks_an_assumption_but_a_pause_does_not() {
 }
 
 #[test]
+fn a_crash_is_named_only_if_it_is_the_only_one() {
+    let script = "1 kill b1; 2 restart b1; 3 kill b2; 4 b1 record; 100 restart b2";
+    assert_outcome(
+        &replay("snapshots", "rate=0 every=0", script, 3_000),
+        &["Termination"],
+        &["assumption.crashes"],
+    );
+}
+
+#[test]
 fn a_payment_to_a_crashed_bank_is_lost_when_it_arrives() {
     for settings in ["rate=0 every=0", "rate=0 by_hand=on"] {
         let played = replay("snapshots", settings, "1 kill b2; 2 b1 pay to=b2 amount=20", 100);

@@ -7,8 +7,8 @@ use super::{
     CLIENTS, CommitWait, Config, Interval, Job, Node, SHARDS, Timestamp, Txn, Version, account, client_index,
     other_shard,
 };
-use netsplit_sim::SharedMap;
 use netsplit_sim::prelude::*;
+use netsplit_sim::{NodeSet, SharedMap};
 
 netsplit_sim::properties! {
     EXTERNAL_CONSISTENCY "External Consistency":
@@ -43,8 +43,8 @@ pub struct Monitors {
     accounts: [History; 2],
     /// Each client's latest transaction that violates a property.
     pub wrong: [Option<Txn>; 2],
-    /// The first clock that was off by more than ε, and its error.
-    bad_clock: Option<(NodeId, i64)>,
+    /// The clocks that were off by more than ε, each with its latest such error.
+    bad_clocks: SortedMap<NodeId, i64>,
     /// The commit timestamp that each shard picked last.
     latest_s: [Timestamp; 2],
     /// The commit wait that began last.
@@ -94,14 +94,16 @@ impl Properties for Node {
             let ahead = run.clock_error(node);
             let local = (monitors.now + config.poll).saturating_add_signed(ahead);
             let error = slot.disk.daemon.excessive_error(local, ahead, config)?;
-            (slot.health == Health::Up).then_some((node, error))
+            (slot.health == Health::Up).then_some(error)
         };
-        let bad_clock = monitors.bad_clock.or_else(|| SHARDS.into_iter().chain(CLIENTS).find_map(bad_now));
+        let error = |node: NodeId| monitors.bad_clocks.get(&node).copied().or_else(|| bad_now(node));
+        let errors = SHARDS.into_iter().chain(CLIENTS).filter_map(|node| Some((node, error(node)?)));
+        let errors: Vec<(NodeId, i64)> = errors.collect();
+        let bad_clocks: NodeSet = errors.iter().map(|(node, _)| *node).collect();
+        let one = |node: NodeId| sentence!(story::BEYOND_EPSILON, node, ms(errors[0].1));
         // Locks and safe time keep transactions serializable, whatever the clocks show.
         run.only_for(&[EXTERNAL_CONSISTENCY, NO_DEADLOCK], |run| {
-            if let Some((node, error)) = bad_clock {
-                run.add_broken(sentence!(story::BEYOND_EPSILON, node, ms(error)));
-            }
+            run.add_broken_by(&bad_clocks, &one, sentence!(story::SEVERAL_BEYOND_EPSILON));
             run.assume_drift_within(&["shard", "client"], config.drift_bound as u32);
         });
     }
@@ -134,7 +136,7 @@ impl Monitors {
         let daemon = &seen.nodes[seen.node.index()].disk.daemon;
         let local = seen.local_time;
         if let Some(error) = daemon.excessive_error(local, local as i64 - seen.when.at as i64, seen.config) {
-            self.bad_clock.get_or_insert((seen.node, error));
+            self.bad_clocks.insert(seen.node, error);
         }
     }
 

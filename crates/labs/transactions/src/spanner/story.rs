@@ -40,6 +40,7 @@ netsplit_sim::story! {
     STALE "spanner.stale" "{0} started after a write to account {1} had committed at timestamp {2}, but didn't see that write.";
     LOST "spanner.lost" "{0}'s transaction committed at timestamp {1}, but the only copy of its write to account {2} has been lost.";
     BEYOND_EPSILON "spanner.beyond-epsilon" "{0}'s clock was off by {1} ms, more than its uncertainty ε.";
+    SEVERAL_BEYOND_EPSILON "spanner.several-beyond-epsilon" "More than one clock was off by more than its uncertainty ε.";
     UNFINISHED "spanner.unfinished" "{0}'s transaction still hasn't finished.";
 }
 
