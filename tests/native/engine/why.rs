@@ -176,6 +176,35 @@ fn either_of_two_causes_can_be_enough() {
     assert!(answer.detail.starts_with("Either"));
 }
 
+/// Kills and restarts banks, in order, and asks why the snapshot that Bank 1 then starts never ends.
+fn why_no_snapshot(outages: [(u16, u16); 2]) -> Answer {
+    let mut run = Cluster::with_settings("snapshots", &[("rate", 0), ("every", 0)]);
+    for (bank, initiator) in outages.map(|(bank, initiator)| (NodeId(bank), NodeId(initiator))) {
+        run.wait(500);
+        run.act(&kill(bank), 0);
+        run.act(&run_command(initiator, "record", &[]), 500);
+        run.act(&restart(bank), 0);
+    }
+    run.wait(10_000);
+    explain(&run.player, Question::Property("Termination")).unwrap()
+}
+
+#[test]
+fn a_cause_is_called_enough_only_if_a_replay_has_shown_that() {
+    let answer = why_no_snapshot([(1, 0), (2, 0)]);
+    assert_eq!(answer.causes.len(), 2, "{}", answer.text());
+    assert!(!answer.detail.contains("enough"), "without its restart, no deadline starts: {}", answer.text());
+}
+
+#[test]
+fn repeated_kills_of_one_node_are_told_apart() {
+    let headline = why_no_snapshot([(1, 0), (1, 0)]).headline;
+    assert!(
+        headline.contains("(at 500 ms) and you killed") && headline.ends_with("(at 1500 ms)."),
+        "{headline}"
+    );
+}
+
 #[test]
 fn the_crash_of_an_earlier_leader_is_not_blamed_for_a_later_election() {
     let mut run = Cluster::new("raft", 3);

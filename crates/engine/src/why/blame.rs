@@ -5,7 +5,7 @@
 //! meanwhile, because leaving one out would prolong a fault. They get their turn if no fault is to blame,
 //! or if the outcome had to wait for them.
 
-use super::actions::Change;
+use super::actions::{Action, Change};
 use super::case::Case;
 use super::outcome::Outcome;
 use super::replay::{self, Ending};
@@ -15,6 +15,8 @@ use netsplit_sim::{Input, NetworkConfig, ServiceState, Status};
 pub struct Blame {
     /// Minimal sets of actions, each of which is enough for the outcome.
     pub sets: Vec<Vec<usize>>,
+    /// Whether there are several sets, and each has led to the outcome in a replay without any other action.
+    pub is_each_enough: bool,
     /// Faults that didn't cause an outage, but make it wider or longer, or add to the repairs that it needs.
     pub aggravating: Vec<usize>,
     /// The actions that the replay behind `ending` lacks.
@@ -61,6 +63,23 @@ pub async fn find(case: &Case) -> Blame {
     let is_outdated =
         case.is_working() && case.present_faults().last() > by_repairs.sets.iter().flatten().max();
     if by_repairs.sets.is_empty() || is_outdated { by_faults } else { by_repairs }
+}
+
+/// Replays each of several sets on its own. The search kept the repairs and the old faults in its replays, and a set
+/// can depend on those.
+pub async fn is_each_enough(case: &Case, sets: &[Vec<usize>]) -> bool {
+    for set in sets.iter().filter(|_| sets.len() > 1) {
+        let mut others = case.actions_where(|action| action.is_readers || !is_command(action));
+        others.retain(|action| !set.contains(action));
+        if !replay::without(case, &others, set[0]).await.has_outcome {
+            return false;
+        }
+    }
+    sets.len() > 1
+}
+
+fn is_command(action: &Action) -> bool {
+    matches!(action.input(), Some(Input::Command { .. }))
 }
 
 async fn among_faults(case: &Case) -> Blame {
@@ -259,15 +278,14 @@ fn is_background(case: &Case, action: usize, trigger: usize) -> bool {
         && !matches!(earlier.input(), Some(Input::Wipe(_)));
     let is_protocol_setting = matches!(&earlier.change, Change::Settings { actual, .. }
         if actual.iter().all(|(key, _)| !NetworkConfig::has_setting(key)));
-    let is_command = |action: usize| matches!(case.actions[action].input(), Some(Input::Command { .. }));
     match &case.subject.outcome {
         // A script uses commands to choose who plays which role.
-        _ if !earlier.is_readers && is_command(action) => true,
+        _ if !earlier.is_readers && is_command(earlier) => true,
         // Damage can show long after the fault that did it.
         Outcome::Violation(_) | Outcome::MissedDeadline(_) => false,
         Outcome::State(ServiceState::Recovering, _) => earlier.at < trigger_at,
         // A node that has joined is among those that a later partition cuts off, but joining did no harm.
-        Outcome::State(..) if is_command(action) && !is_command(trigger) => true,
+        Outcome::State(..) if is_command(earlier) && !is_command(&case.actions[trigger]) => true,
         // A weak setting is as much to blame for the second anomaly as for the first.
         Outcome::Sentence(_) if is_protocol_setting => is_over,
         Outcome::Sentence(kind) if !is_over => {

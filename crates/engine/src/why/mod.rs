@@ -94,10 +94,11 @@ pub fn explain(player: &Player, question: Question) -> Option<Answer> {
 }
 
 async fn answer(case: Case, bug: Option<Bug>) -> Answer {
-    let blame = match recovery::find(&case).await {
+    let mut blame = match recovery::find(&case).await {
         Some(blame) => blame,
         None => blame::find(&case).await,
     };
+    blame.is_each_enough = blame::is_each_enough(&case, &blame.sets).await;
     let inputs = |set: &Vec<usize>| set.iter().flat_map(|action| case.actions[*action].inputs()).collect();
     let is_comparable = !blame.sets.is_empty() && !blame.left_out.is_empty();
     let mut answer = Answer {

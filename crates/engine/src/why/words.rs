@@ -74,10 +74,11 @@ fn relation(case: &Case, blame: &Blame) -> String {
         [] => anyway(case, blame),
         [set] if set.len() == 1 => String::new(),
         [_] => t!("These causes act together.").to_owned(),
+        _ if !blame.is_each_enough => String::new(),
         // Each set leads to the same state, but not always to the headline that the question quotes.
         sets if case.subject.outage.is_some() => {
-            let is_each_enough = sets.iter().all(|set| set.len() == 1);
-            if is_each_enough { t!("Each would have caused a disruption on its own.") } else { "" }.to_owned()
+            let are_single = sets.iter().all(|set| set.len() == 1);
+            if are_single { t!("Each would have caused a disruption on its own.") } else { "" }.to_owned()
         }
         [one, other] if one.len() + other.len() == 2 => t!("Either would have been enough.").to_owned(),
         sets if sets.iter().all(|set| set.len() == 1) => {
@@ -165,18 +166,33 @@ fn target(action: &Action) -> Option<NodeId> {
     }
 }
 
-/// Returns clauses that can follow *because*. Actions of one kind share a clause.
+/// Returns clauses that can follow *because*. Actions of one kind share a clause, except that an action
+/// that occurs twice in the run has its own, with its time.
 fn clauses(case: &Case, set: &[usize]) -> Vec<String> {
     let actions = || set.iter().map(|action| &case.actions[*action]);
     let kind = |action: &Action| (action.input().map(discriminant), action.is_readers);
+    let is_repeated = |action: &Action| {
+        action.input().is_some() && case.actions.iter().filter(|it| it.input() == action.input()).count() > 1
+    };
     let mut clauses = Vec::new();
     for action in actions() {
-        let alike = || actions().filter(|other| kind(other) == kind(action));
+        let is_alike = |other: &&Action| {
+            std::ptr::eq(*other, action)
+                || kind(other) == kind(action) && !is_repeated(other) && !is_repeated(action)
+        };
+        let alike = || actions().filter(is_alike);
         let nodes = alike().filter_map(target).collect();
         for input in action.inputs() {
             let count = alike().count() as u64;
             let own = action.is_readers.then(|| readers_clause(case, &input, &nodes, count)).flatten();
-            let clause = own.unwrap_or_else(|| clause(case, &input, &nodes, count));
+            let mut clause = own.unwrap_or_else(|| clause(case, &input, &nodes, count));
+            if is_repeated(action) {
+                clause = t!(
+                    "{action} (at {time})",
+                    action = clause,
+                    time = FormattedMs(action.at - action.at % MS)
+                );
+            }
             if !clauses.contains(&clause) {
                 clauses.push(clause);
             }
