@@ -240,10 +240,12 @@ impl<'a> Request<'a, '_> {
         let last = self.timed.when.events + EVENTS_MAX;
         let endings = self.timeline.world().endings();
         let lines = lines_of_events(self.timeline, self.timed.when.events + 1, last);
-        // The current run can end before the setting has had any effect.
+        // A node's own run can end before the setting has had any effect, and then there is no next one.
         let mut early =
             lines.into_iter().take_while(|told| !endings.iter().any(|it| it.is_opening(&told.line)));
-        if let Some(end) = early.find(|told| is_conclusion(endings, &told.line)) {
+        let is_own_end =
+            |told: &&StoryRecord| endings.iter().any(|it| it.is_at_requester() && it.is_closing(&told.line));
+        if let Some(end) = early.find(is_own_end) {
             return Some(self.verdict(Fate::Told, Some(end), end.when.events));
         }
         let course = follow(self.timeline, self.timed.when.events + 1, last);

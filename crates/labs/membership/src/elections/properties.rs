@@ -104,6 +104,15 @@ impl Properties for Process {
             report.add_story_line(sentence!(story::AGREED, highest));
         }
 
+        if let [one, .., other] = monitors.leaders[..]
+            && seen.config.algorithm != Algorithm::Ring
+            && before.is_some_and(Process::is_in_election)
+            && matches!(state, Some(Process::Follower(_)))
+            && !running(seen.nodes).any(|(_, process)| process.is_in_election())
+        {
+            report.add_story_line(sentence!(story::STILL_DIVIDED, one, other));
+        }
+
         if !monitors.was_waiting_in_vain
             && let Process::Outranked(winner) = top
         {

@@ -13,7 +13,10 @@ pub type World<'a> = LiveContext<'a, Process>;
 pub const LIVE: Live<Process> = Live {
     service: Some(SERVICE),
     work,
-    endings: &[Ending::new(&["election started"], &["all agree", "two leaders", "election started"])],
+    endings: &[Ending::new(
+        &["election started"],
+        &["all agree", "two leaders", "elections.still-divided", "election started"],
+    )],
     work_interval: |world| Some(world.config.timeout),
     ongoing_work,
     splits,
