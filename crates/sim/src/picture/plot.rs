@@ -8,8 +8,10 @@ use crate::{Micros, Tone};
 pub struct Plot {
     pub title: String,
     pub x: PlotAxis,
-    /// The values at the bottom and at the top. Curves are clamped to them.
+    /// The values at the bottom and at the top. Curves are clamped to them, unless the plot `zooms_out`.
     pub y: (f64, f64),
+    /// Whether `y` widens to fit a curve that outgrows it between two events.
+    pub zooms_out: bool,
     /// Horizontal lines, such as thresholds, each with the words that stand on it.
     pub levels: Vec<(f64, Note)>,
     pub curves: Vec<PlotCurve>,

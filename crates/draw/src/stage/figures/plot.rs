@@ -32,19 +32,19 @@ impl Frame {
         Point::new(area.at.x + share(x, self.x) * area.width, area.bottom() - share(y, self.y) * area.height)
     }
 
-    /// Returns the places of a curve's points, cut off at the left and right edges.
-    fn trace(&self, points: &[(f64, f64)]) -> Vec<Point> {
-        let mut places = Vec::new();
+    /// Returns a curve's points, cut off at the left and right edges.
+    fn visible(&self, points: &[(f64, f64)]) -> Vec<(f64, f64)> {
+        let mut visible = Vec::new();
         for (nth, (x, y)) in points.iter().copied().enumerate() {
             let (last_x, last_y) = points[nth.saturating_sub(1)];
             for edge in [self.x.0, self.x.1].into_iter().filter(|edge| last_x < *edge && *edge < x) {
-                places.push(self.place((edge, last_y + (y - last_y) * (edge - last_x) / (x - last_x))));
+                visible.push((edge, last_y + (y - last_y) * (edge - last_x) / (x - last_x)));
             }
             if (self.x.0..=self.x.1).contains(&x) {
-                places.push(self.place((x, y)));
+                visible.push((x, y));
             }
         }
-        places
+        visible
     }
 }
 
@@ -92,7 +92,12 @@ pub fn draw(out: &mut Shapes, plot: &Plot, rect: Rect, time: f64) {
         }
         PlotAxis::Range { name, start, end } => ((*start, *end), marked(number(*start, 2)), name.clone()),
     };
-    let frame = Frame { area, x, y: plot.y };
+    let mut frame = Frame { area, x, y: plot.y };
+    for curve in plot.curves.iter().filter(|_| plot.zooms_out) {
+        for (_, y) in frame.visible(&curve.points) {
+            frame.y = (frame.y.0.min(y), frame.y.1.max(y));
+        }
+    }
     let mut labels = Labels { room, taken: Vec::new(), shapes: Shapes::default() };
     let [top_left, _, bottom_right, origin] = area.corners();
     out.path(path(&[top_left, origin, bottom_right], false), ("rule", ""));
@@ -106,8 +111,11 @@ pub fn draw(out: &mut Shapes, plot: &Plot, rect: Rect, time: f64) {
     }
     let below = Point::new(0.0, TEXT_ROWS.1 - PADDING);
     let (events, words) = &plot.events;
-    let dots: Vec<Point> =
-        events.iter().filter(|at| (x.0..=x.1).contains(*at)).map(|at| frame.place((*at, plot.y.0))).collect();
+    let dots: Vec<Point> = events
+        .iter()
+        .filter(|at| (x.0..=x.1).contains(*at))
+        .map(|at| frame.place((*at, frame.y.0)))
+        .collect();
     for dot in &dots {
         out.circle(*dot, DOT.0, ("solid", "tone-follow"));
     }
@@ -126,7 +134,7 @@ pub fn draw(out: &mut Shapes, plot: &Plot, rect: Rect, time: f64) {
 }
 
 fn draw_curve(out: &mut Shapes, curve: &PlotCurve, frame: &Frame, labels: &mut Labels) {
-    let mut places = frame.trace(&curve.points);
+    let mut places: Vec<Point> = frame.visible(&curve.points).into_iter().map(|it| frame.place(it)).collect();
     let tone = tone_or_grey(curve.tone);
     let (Some(&start), Some(&end)) = (places.first(), places.last()) else { return };
     out.path(path(&places, false), ("curve", tone));

@@ -173,6 +173,11 @@ impl Monitors {
         let history = self.clocks.get_or_insert_default(seen.node);
         let new = hardware_clock(seen.node, seen);
         let (then, old) = std::mem::replace(&mut history.hardware, (seen.when.at, new));
+        if let Some((clock, _)) = history.previous.filter(|_| new != old) {
+            let at = new.map_or(seen.when.at, |dial| dial.at).max(then);
+            let reading = |hardware| clock.reading(at.saturating_add_signed(lead(hardware, at)));
+            history.note_recent(at, Some(reading(old)), reading(new));
+        }
         let back = match new {
             Some(dial) => lead(old, dial.at) - lead(new, dial.at),
             // An exact clock doesn't tell when it was set.
@@ -263,6 +268,13 @@ impl Monitors {
     /// Returns a computer's recent clock errors, as (true time, error) in µs.
     pub fn errors(&self, node: NodeId) -> impl Iterator<Item = (Micros, i64)> {
         self.clocks.get(&node).into_iter().flat_map(|clock| clock.recent.iter().copied())
+    }
+
+    /// Returns a computer's error at a true time if nothing has set its clock since its last event, in µs.
+    pub fn expected_error(&self, node: NodeId, at: Micros) -> Option<i64> {
+        let history = self.clocks.get(&node)?;
+        let hardware_time = at.saturating_add_signed(lead(history.hardware.1, at));
+        Some(history.previous?.0.reading(hardware_time) - at as i64)
     }
 
     pub fn restarted(&self, node: NodeId) -> Micros {

@@ -57,7 +57,7 @@ pub fn chart(field: &Field) -> Result<Plot, Mistake> {
         .map_or(PlotAxis::Range { name, start, end }, |seconds| PlotAxis::Recent(seconds * 1_000 * MS));
     // The words on the highest level stand above it.
     let y = (bottom, top + 0.08 * (top - bottom));
-    Ok(Plot { title: field.get("y").text(TEXT_CHARS_MAX), x, y, levels, curves, events })
+    Ok(Plot { title: field.get("y").text(TEXT_CHARS_MAX), x, y, zooms_out: false, levels, curves, events })
 }
 
 fn events(field: &Field, unit: f64) -> Result<(Vec<f64>, String), Mistake> {

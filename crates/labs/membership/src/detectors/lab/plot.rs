@@ -53,6 +53,7 @@ pub fn suspicion(world: &PictureContext<Member>) -> Plot {
         title,
         x: PlotAxis::Recent(SPAN),
         y: (0.0, top),
+        zooms_out: false,
         levels,
         curves: vec![PlotCurve { name: name.to_owned(), tone: Some(Tone::Follow), points, is_filled: true }],
         events: (heartbeats, t!("last heartbeat").to_owned()),

@@ -136,6 +136,7 @@ fn plot(world: &World) -> Plot {
         x: PlotAxis::Range { name: t!("{end} cycles", end), start: 0.0, end: end.into() },
         // The level's label needs room above it.
         y: (0.0, 1.1 * world.config.nodes as f64),
+        zooms_out: false,
         levels: vec![(all.into(), Note::new(tn!(u64::from(all), "{all} node", "{all} nodes", all)))],
         curves,
         events: (Vec::new(), String::new()),

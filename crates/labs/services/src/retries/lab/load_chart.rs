@@ -31,6 +31,7 @@ pub fn plot(traffic: &Traffic, config: &Config) -> Plot {
         title: t!("Calls per second, moving average").to_owned(),
         x: PlotAxis::Recent(PLOTTED),
         y: (0.0, chart.y.1),
+        zooms_out: false,
         levels: vec![(capacity, Note::new(t!("capacity")))],
         curves: shown.map(plot_curve).collect(),
         events: (switches.map(|(old, _)| old.at as f64).collect(), t!("shedding on").to_owned()),

@@ -4,8 +4,8 @@ use crate::clock_sync::properties::RECENT;
 use crate::clock_sync::story::clock;
 use crate::clock_sync::{FALSETICKER_OFFSET, Kind, LogEntry, MASTER, Method, Node};
 use netsplit_sim::{
-    Block, Card, ClockDial, Figure, Icon, NodeId, Note, Part, Picture, PictureContext, Plot, PlotAxis,
-    PlotCurve, Tone,
+    Block, Card, ClockDial, Figure, Health, Icon, Micros, NodeId, Note, Part, Picture, PictureContext, Plot,
+    PlotAxis, PlotCurve, Tone,
 };
 use netsplit_text::t;
 
@@ -15,6 +15,8 @@ type World<'a> = PictureContext<'a, Node>;
 const RANGE_MIN: f64 = 50_000.0;
 /// How far the plot reaches beyond its outer lines, as a factor.
 const HEADROOM: f64 = 1.3;
+/// How far a curve reaches beyond its computer's last event, in µs. A paused computer's clock keeps running.
+const FORECAST: Micros = 86_400_000_000;
 /// With more nodes than this, a phone has no room for the plot.
 const TALL_PLOT_NODES_MAX: usize = 4;
 /// The colours of the computers, on their cards and in the plot.
@@ -46,9 +48,14 @@ fn tone(world: &World, computer: NodeId) -> Tone {
 /// Returns a running node's clock, measured against the true time.
 pub fn dial(world: &World, me: NodeId) -> Option<ClockDial> {
     let node = world.node(me);
+    let is_paused = world.nodes[me.index()].health == Health::Paused;
     let local = match node.state? {
         Node::TimeServer(_) => {
             ClockDial { at: 0, shows: if node.fault.is_some() { FALSETICKER_OFFSET } else { 0 }, rate: 0 }
+        }
+        // A dial has one rate, so it would overshoot the end of the slew, which a paused computer has no event for.
+        Node::Computer(computer) if computer.clock.slewing.is_some() && is_paused => {
+            return None;
         }
         Node::Computer(computer) => computer.clock.dial(),
     };
@@ -104,15 +111,20 @@ fn plot(world: &World) -> Plot {
         // A line across the downtime would pass the lost corrections off as drift.
         let since = world.monitors.restarted(node);
         let mut points: Vec<_> = world.monitors.errors(node).filter(|(at, _)| *at >= since).collect();
-        let end = points.last().map_or(0, |(at, _)| *at) + RECENT;
-        if let Some(dial) = dial(world, node) {
-            points.push((end, dial.reading_at(end) - end as i64));
+        let last = points.last().map_or(0, |(at, _)| *at);
+        let dial = dial(world, node);
+        let error_at = |at: Micros| dial.map(|dial| (at, dial.reading_at(at) - at as i64));
+        // A clock can be set between its computer's events.
+        if let Some(set_at) = dial.map(|dial| dial.at).filter(|at| *at > last) {
+            points.extend(world.monitors.expected_error(node, set_at).map(|error| (set_at, error)));
+            points.extend(error_at(set_at));
         }
-        let points: Vec<_> = points.into_iter().map(|(at, error)| (at as f64, error as f64)).collect();
-        // The last point lies in the future. Doubling the range keeps the scale from changing often.
-        while points.iter().rev().skip(1).any(|(_, error)| error.abs() > HEADROOM * range) {
+        // Doubling the range keeps the scale from changing often.
+        while points.iter().any(|(_, error)| error.abs() as f64 > HEADROOM * range) {
             range *= 2.0;
         }
+        points.extend(error_at(last + FORECAST));
+        let points = points.into_iter().map(|(at, error)| (at as f64, error as f64)).collect();
         PlotCurve { name: world.title(node), tone: Some(tone(world, node)), points, is_filled: true }
     };
     let curves =
@@ -122,6 +134,7 @@ fn plot(world: &World) -> Plot {
         title: t!("Clock offset from the true time").to_owned(),
         x: PlotAxis::Recent(RECENT),
         y: (-HEADROOM * range, HEADROOM * range),
+        zooms_out: true,
         levels: vec![
             (range, Note::new(t!("{amount} ahead", amount = format!("{ms} ms")))),
             (-range, Note::new(t!("{amount} behind", amount = format!("{ms} ms")))),

@@ -3,7 +3,7 @@
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, running};
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{ClockDial, Figure, MS, Micros, NodeId, NodeSet, Part, Sim, Value};
+use netsplit_sim::{ClockDial, Figure, Input, MS, Micros, NodeId, NodeSet, Part, Sim, Value};
 use netsplit_test_support::inspect::field_value;
 use netsplit_time::clock_sync::{Adjustment, Method, param};
 
@@ -119,6 +119,30 @@ fn berkeley_clocks_that_have_drifted_too_far_need_a_larger_tolerance() {
     run_for(world, 30_000 * MS);
     apply(world, &restart(NodeId(0)));
     assert_status(world, Blocked, "Raise the tolerance");
+}
+
+#[test]
+fn the_plot_follows_a_clock_that_is_set_while_its_computer_is_paused() {
+    let world = &mut *after_scene("clock-sync", "again");
+    let node = NodeId(1);
+    apply(world, &Input::Pause(node));
+    run_for(world, 10_000 * MS);
+    let now = world.when().at as f64;
+    // The hardware clock has already gained 1.6 s, so this is a jump of 3.4 s.
+    apply(world, &Input::Skew { node, offset: 5_000_000, drift: 100_000 });
+    for step in [None, Some(Input::Resume(node))] {
+        if let Some(input) = &step {
+            apply(world, input);
+        }
+        run_for(world, MS);
+        let picture = world.picture().expect("a picture");
+        let Figure::Plot(plot) = &picture.figures[0] else { panic!("no plot") };
+        let jump: Vec<_> = plot.curves[0].points.iter().filter(|(at, _)| (at - now).abs() < 1.0).collect();
+        assert!(
+            (3.3e6..3.5e6).contains(&(jump[1].1 - jump[0].1)) && jump[1].1 < plot.y.1 && plot.zooms_out,
+            "{plot:?}"
+        );
+    }
 }
 
 #[test]
