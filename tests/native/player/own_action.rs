@@ -156,6 +156,41 @@ fn an_election_has_no_outcome_while_its_messages_can_still_start_another() {
 }
 
 #[test]
+fn an_election_on_one_side_of_a_split_brain_is_under_way_until_it_is_over() {
+    let playback = opened("elections");
+    let mut player = playback.player_mut();
+    player.seek_time(5_000 * MS);
+    let sides = [0..2, 2..5].map(|side| side.map(NodeId).collect()).into();
+    act(&mut player, &Input::Cut { sides, one_way: false });
+    wait(&mut player, 3_000);
+    press_main_button(&mut player);
+    for _ in 0..50 {
+        assert!(
+            fate(&player) == Some(Fate::Told) || text(&player).ends_with("is under way."),
+            "{}",
+            text(&player)
+        );
+        wait(&mut player, 10);
+    }
+    assert!(text(&player).contains("both"), "{}", text(&player));
+}
+
+#[test]
+fn a_move_or_a_snapshot_that_is_stuck_is_not_called_under_way() {
+    for lab in ["shards", "snapshots"] {
+        let playback = opened(lab);
+        let mut player = playback.player_mut();
+        player.seek_time(5_000 * MS);
+        let requester = press_main_button(&mut player);
+        isolate(&mut player, requester);
+        wait(&mut player, 200);
+        assert!(text(&player).ends_with("won't finish as things stand."), "{}", text(&player));
+        act(&mut player, &Input::HealAll);
+        assert!(text(&player).ends_with("is under way."), "{}", text(&player));
+    }
+}
+
+#[test]
 fn a_transfer_waits_for_a_busy_client_and_is_told_from_the_transaction_before_it() {
     for lab in ["optimistic", "spanner"] {
         let playback = opened(lab);
