@@ -19,6 +19,8 @@ const INPUTS_MAX: u64 = 6;
 const FUTURES: u64 = 3;
 /// With delays of this length, the status is allowed to say that it can't tell.
 const UNFORESEEABLE_DELAY: Micros = 1_000 * MS;
+/// A slow network that serves no user for this long is unavailable, even if it gets a request through later.
+const UNBEARABLE_WAIT: Micros = 60_000 * MS;
 /// How many message delays a judge waits for a prompt reply, and for one that needs retries.
 const PROMPT_DELAYS: u64 = 12;
 const PATIENT_DELAYS: u64 = 100;
@@ -28,29 +30,23 @@ const LATE_FACTOR: u64 = 4;
 /// How many rounds of requests show how often a user is served promptly.
 const SAMPLED_ROUNDS: usize = 4;
 
-/// The labs and seeds in which the status and the judge still disagree. In each, a system is at the edge of working,
-/// and collapses or gets a request through long after the forecast's end.
-const KNOWN_DISAGREEMENTS: [(&str, &[u64]); 5] = [
-    ("coordination", &[441]),
-    ("elections", &[143]),
-    ("partitions", &[217]),
-    ("pbft", &[105, 135, 286]),
-    ("proof-of-stake", &[468]),
-];
-
 /// The labs and seeds in which the status or the judge was once wrong. Every trial includes them.
 const EARLIER_FAILURES: &[(&str, &[u64])] = &[
     ("acid", &[100_012]),
     ("chain", &[100_123]),
     ("clock-sync", &[100_340]),
-    ("dfs", &[372, 100_024, 100_069, 100_223, 100_402, 100_580, 100_979]),
-    ("elections", &[100_014]),
+    ("coordination", &[441]),
+    ("dfs", &[372, 100_024, 100_069, 100_223, 100_402, 100_534, 100_580, 100_979]),
+    ("elections", &[143, 100_014]),
     ("flp", &[100_224]),
     ("load-balancing", &[100_486]),
     ("mapreduce", &[100_288]),
     ("messaging", &[100_276]),
+    ("partitions", &[217]),
     ("paxos", &[100_327]),
+    ("pbft", &[105, 135, 286]),
     ("primary-backup", &[100_062, 100_176]),
+    ("proof-of-stake", &[468, 100_134, 100_496]),
     ("proof-of-work", &[100_206]),
     ("spanner", &[100_389]),
     ("split-brain", &[100_010]),
@@ -131,7 +127,6 @@ impl StatusTrial {
             states.push(status.state);
             match run.compare(&status) {
                 Ok(agreement) => by_chance += u64::from(agreement == Agreement::UpToChance),
-                Err(why) if is_known_disagreement(lab, seed) => println!("known: {report}, but {why}"),
                 Err(why) => complaints.push(format!("{report}, but {why}")),
             }
         }
@@ -166,10 +161,6 @@ impl StatusTrial {
 
 fn earlier_failures(lab: &Lab) -> impl Iterator<Item = u64> {
     EARLIER_FAILURES.iter().filter(|(id, _)| *id == lab.about.id).flat_map(|(_, seeds)| seeds.iter().copied())
-}
-
-fn is_known_disagreement(lab: &Lab, seed: u64) -> bool {
-    KNOWN_DISAGREEMENTS.iter().any(|(id, seeds)| *id == lab.about.id && seeds.contains(&seed))
 }
 
 struct Run<'a> {
@@ -209,6 +200,14 @@ impl Run<'_> {
         let is_lossy = self.world.network_config().loss > 0;
         if !status.state.is_outage() || !is_lossy && self.added_delay() == 0 {
             return false;
+        }
+        if status.state == ServiceState::Blocked && self.added_delay() >= UNFORESEEABLE_DELAY {
+            let serves = |inputs: &[Input]| {
+                !self.judge(&*self.copy(future, inputs), UNBEARABLE_WAIT).served.is_empty()
+            };
+            if !serves(&[]) && serves(&status.remedy) {
+                return true;
+            }
         }
         let mut settled = self.settled(future, &[]);
         let lasting = self.judge(&*settled, self.patience());

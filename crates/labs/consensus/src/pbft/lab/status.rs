@@ -8,7 +8,7 @@ use crate::replies;
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::run_command;
 use netsplit_kit::status_words::{names, outages};
-use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{
     Condition, Description, Margin, Micros, Need, NodeId, NodeSet, Observation, Request, Service, SideNote,
     Sim, Timing, sentences,
@@ -46,8 +46,16 @@ fn timing(world: &World) -> Timing {
 
 /// A request that is nearly complete doesn't notice that the primary has failed, but the next one will.
 fn condition(world: &World) -> Condition {
-    let is_impaired = Group::largest(world).has_lost_primary(world) || slow_primary(world).is_some();
-    if is_impaired { Condition::Impaired } else { Condition::Normal }
+    let group = Group::largest(world);
+    let is_network_poor = world.network.config.loss > 0 || world.slowest_delay() > world.config.view_timeout;
+    if is_network_poor && group.voters.count() == world.config.quorum() {
+        // One replica that times out alone leaves the rest without a quorum, and luck decides when that happens.
+        Condition::Unpredictable
+    } else if group.has_lost_primary(world) || slow_primary(world).is_some() {
+        Condition::Impaired
+    } else {
+        Condition::Normal
+    }
 }
 
 /// Returns the longest view-change timeout of a working replica, which doubles with every view that fails.
@@ -73,6 +81,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
             let reason =
                 t!("The primary, {primary}, is Byzantine and is slowing every request down.", primary);
             Description::new(t!("Available, but slow."), reason)
+        }
+        (Unknown, _) => {
+            let reason = t!("A quorum needs every remaining replica, and messages can be lost or late.");
+            Description::new(t!("Requests might get stuck."), sentences(&[&faults(world), reason]))
         }
         (Blocked, _) => Description::new("", obstacle(world, group)),
         _ => Description::default(),

@@ -8,7 +8,7 @@ use netsplit_consensus::pbft::param;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{byzantine, cut, heal, kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Factory, Input, MS, Micros, NodeId, PropertyStatus, Sim};
+use netsplit_sim::{Factory, Health, Input, MS, Micros, NodeId, PropertyStatus, Sim};
 use netsplit_test_support::runs::lab;
 
 const R0: NodeId = NodeId(0);
@@ -30,7 +30,12 @@ pub static TRIAL: StatusTrial = StatusTrial {
 };
 
 fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
-    ask_every_client(world, |client| run_command(client, "write", &[("key", "y"), ("value", "7")]), time)
+    let frame = world.frame();
+    // A judge can't see slow links, but without a fault there is always a replica to spare.
+    let is_unpredictable = !frame.cuts.is_empty()
+        || frame.nodes.iter().any(|it| it.health != Health::Up || it.is_disk_stalled || it.fault.is_some());
+    let write = |client| run_command(client, "write", &[("key", "y"), ("value", "7")]);
+    Experience { is_unpredictable, ..ask_every_client(world, write, time) }
 }
 
 fn opening() -> Box<dyn Sim> {

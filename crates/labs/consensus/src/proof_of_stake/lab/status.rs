@@ -6,7 +6,7 @@ use crate::proof_of_stake::votes::USUAL_LAG;
 use crate::proof_of_stake::{Block, Config, Evidence, Validator};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::status_words::names;
-use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{
     Condition, Description, FORECAST_EVENTS, Margin, Micros, Need, NodeId, NodeSet, Observation, Progress,
     Request, Service, SideNote, Timing,
@@ -66,10 +66,32 @@ fn is_network_good(world: &World) -> bool {
 }
 
 fn condition(world: &World) -> Condition {
-    let waits_for_leak =
-        world.config.leak && Electorate::richest(world).is_some_and(|it| !it.has_supermajority());
-    let is_impaired = world.monitors.has_split || waits_for_leak || has_backlog(world);
-    if is_impaired { Condition::Impaired } else { Condition::Normal }
+    let leaking = world.config.leak.then(|| Electorate::richest(world)).flatten();
+    if world.monitors.has_split
+        || leaking.as_ref().is_some_and(|it| waits_for_leak(world, it))
+        || has_backlog(world)
+    {
+        Condition::Impaired
+    } else if leaking.is_some_and(|group| can_drift_apart(world, &group)) {
+        Condition::Unpredictable
+    } else {
+        Condition::Normal
+    }
+}
+
+/// Whether `group` has too little stake, even once the next block has slashed an absent offender.
+fn waits_for_leak(world: &World, group: &Electorate) -> bool {
+    let offender = evidence(world).map(|it| it.culprit()).filter(|node| !group.members.contains(node));
+    let total = group.head.total_stake(world.config) - offender.map_or(0, |node| group.stake(node));
+    !world.config.is_supermajority(group.stake_of(&group.members), total)
+}
+
+/// Whether late votes let the leak move the stake around, within a group in which some links are cut. Minutes later,
+/// a validator can depend on one that it can't hear.
+fn can_drift_apart(world: &World, group: &Electorate) -> bool {
+    !world.network.cuts.is_empty()
+        && 2 * world.slowest_delay() >= world.config.slot
+        && honest(world).all(|node| group.members.contains(&node))
 }
 
 /// Whether finality was lagging at the latest fault or repair, and hasn't made up for that. On a poor network,
@@ -180,6 +202,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
             Description::new(t!("Blocks can be finalized."), census(world, &stragglers))
         }
         Working => finalizing(world, &group),
+        Unknown => Description::new(
+            t!("Some validators might stop finalizing."),
+            t!("Validators whose votes are late lose stake to the leak, and some links are cut."),
+        ),
         _ => Description::default(),
     };
     Description { evidence, sides, ..description }

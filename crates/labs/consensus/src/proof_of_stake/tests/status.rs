@@ -51,7 +51,8 @@ pub static TRIAL: StatusTrial = StatusTrial {
     gap: 8_000 * MS,
     judge,
     prompt: 14_000 * MS,
-    patience: 160_000 * MS,
+    // At the default rate, the leak can need two minutes, and the trial judges after half of this time.
+    patience: 260_000 * MS,
     states: &[Working, Recovering, Partial, Blocked],
 };
 

@@ -4,7 +4,7 @@ use super::live::{World, client, is_connected, job, unlock};
 use super::picture::tree;
 use crate::coordination::{Kind, Node, PUBLISHER, Path, Phase, Recipe};
 use netsplit_kit::reach::is_responsive;
-use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown};
 use netsplit_sim::{
     Attempt, Condition, Description, Fault, MS, Need, NodeId, NodeSet, Observation, Progress, Request,
     Service, SideNote, Timing, sentences,
@@ -66,7 +66,13 @@ fn timing(world: &World) -> Timing {
 }
 
 fn condition(world: &World) -> Condition {
-    if session_trouble(world).is_some() { Condition::Impaired } else { Condition::Normal }
+    if world.config.recipe == Recipe::SimpleLock && is_too_slow(world, Fault::Delays(world.slowest_delay())) {
+        Condition::Unpredictable
+    } else if session_trouble(world).is_some() {
+        Condition::Impaired
+    } else {
+        Condition::Normal
+    }
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
@@ -74,6 +80,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Blocked => blocked(world, observation),
         Partial => stale_holder(world).or_else(|| needless_expiry(world, observation)).unwrap_or_default(),
         Recovering => session_trouble(world).unwrap_or_default(),
+        Unknown => Description::new(
+            t!("A client might never get the lock."),
+            t!("Slow messages can make a session expire, and the simple lock isn't fair."),
+        ),
         _ => working(world),
     };
     Description {
@@ -208,16 +218,18 @@ fn connections(world: &World) -> String {
 }
 
 fn side_note(world: &World, nodes: NodeSet, observation: &Observation) -> SideNote {
-    let is_served = observation.met.iter().any(|need| nodes.contains(need.user));
-    let text =
-        if world.config.all_clients().any(|client| nodes.contains(client) && is_connected(world, client)) {
-            t!("still connected")
-        } else if nodes.contains(world.config.service()) && !is_responsive(world, world.config.service()) {
-            t!("ZooKeeper isn't working")
-        } else if nodes.contains(world.config.service()) {
-            t!("reaches no clients")
-        } else {
-            t!("cut off from ZooKeeper")
-        };
+    let has_client =
+        world.config.all_clients().any(|client| nodes.contains(client) && is_connected(world, client));
+    let is_served = observation.state == Unknown && has_client
+        || observation.met.iter().any(|need| nodes.contains(need.user));
+    let text = if has_client {
+        t!("still connected")
+    } else if nodes.contains(world.config.service()) && !is_responsive(world, world.config.service()) {
+        t!("ZooKeeper isn't working")
+    } else if nodes.contains(world.config.service()) {
+        t!("reaches no clients")
+    } else {
+        t!("cut off from ZooKeeper")
+    };
     SideNote::new(nodes, is_served, text)
 }

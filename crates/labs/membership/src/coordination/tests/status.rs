@@ -56,7 +56,12 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
     let was_impaired = is_out_of_order(world, &clients, is_lock);
     let unserved =
         if is_lock { without_a_turn(world, &clients, time) } else { without_news(world, &clients, time) };
-    Experience { was_impaired, ..Experience::of(clients, |client| !unserved.contains(client)) }
+    let is_unpredictable = param::recipe.is(Recipe::SimpleLock).holds_in(world);
+    Experience {
+        was_impaired,
+        is_unpredictable,
+        ..Experience::of(clients, |client| !unserved.contains(client))
+    }
 }
 
 /// Asks for the lock, and returns the clients whose cards never show that they have got it.

@@ -54,11 +54,16 @@ fn progress(world: &World, attempt: &Attempt) -> Progress {
         Progress::served_if(is_agreed(world))
     } else if follows_highest(world, attempt.need.user) {
         Progress::served_if(world.now >= attempt.since + silence(world))
-    } else if is_electing(world, attempt.need.user) {
+    } else if is_electing(world, attempt.need.user) || is_only_slow(world) {
         Progress::Waiting
     } else {
         Progress::Failed
     }
+}
+
+/// Whether every message arrives, but some too late. Every process then follows the leader from time to time.
+fn is_only_slow(world: &World) -> bool {
+    is_unreliable(world) && world.network.config.loss == 0 && world.network.cuts.is_empty()
 }
 
 fn timing(world: &World) -> Timing {
@@ -97,7 +102,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let Some(top) = highest(world) else { return Description::new(t!("No process is running."), "") };
     let words = match observation.state {
         Partial | Blocked if is_ring(world) => ring_trouble(world),
-        Partial if observation.unmet.is_empty() => {
+        Partial if observation.unmet.is_empty() && leaders(world).len() < 2 => {
             Description::new(t!("A second leader can appear at any time."), "")
         }
         Partial | Blocked => bully_trouble(world, top),

@@ -10,7 +10,9 @@ use crate::local_status::{
 use crate::observed::{impaired_if, is_in_reach, needs_of};
 use crate::partitions::{Coordination, Register};
 use netsplit_kit::reach::can_talk;
-use netsplit_sim::{Condition, Description, Need, NodeId, NodeSet, Observation, Service, SideNote, Timing};
+use netsplit_sim::{
+    Condition, Description, Need, NodeId, NodeSet, Observation, Service, ServiceState, SideNote, Timing,
+};
 use netsplit_text::t;
 
 pub const SERVICE: Service<Register> =
@@ -30,7 +32,22 @@ fn timing(world: &World) -> Timing {
     }
 }
 
+/// Whether the quorum timeout lies between the fastest and the slowest two round trips, and nothing else is wrong.
+fn is_timeout_marginal(world: &World) -> bool {
+    let config = world.config;
+    let network = world.network;
+    config.is_cp()
+        && (4 * network.config.delay_min + 1..4 * network.config.delay_max).contains(&config.patience)
+        && network.config.loss == 0
+        && network.cuts.is_empty()
+        && network.rules.is_empty()
+        && replicas(world).count() == working_replicas(world).len()
+}
+
 fn condition(world: &World) -> Condition {
+    if is_timeout_marginal(world) {
+        return Condition::Unpredictable;
+    }
     let is_diverging = !world.config.is_cp() && is_out_of_step(world);
     impaired_if(is_diverging || minority_server(world).is_some() || is_site_deserted(world))
 }
@@ -58,6 +75,10 @@ fn minority_server(world: &World) -> Option<NodeId> {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let sides = world.sides().into_iter().map(|side| side_note(world, side)).collect();
+    if observation.state == ServiceState::Unknown {
+        let reason = t!("A quorum can take longer to reply than the quorum timeout allows.");
+        return Description { sides, ..Description::new(t!("Requests might be refused."), reason) };
+    }
     Description { sides, ..describe_store(world, observation, &guarantee(world), trouble) }
 }
 

@@ -23,7 +23,8 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         ask_every_client(world, |it| run_command(it, "write", &[("key", "x"), ("value", "0")]), time);
     reads.served.iter().for_each(|client| experience.record(client, true));
     reads.unserved.iter().for_each(|client| experience.record(client, false));
-    Experience { was_impaired, ..experience }
+    let is_unpredictable = world.setting("patience") < world.setting("delay_max").map(|delay| 4 * delay);
+    Experience { was_impaired, is_unpredictable, ..experience }
 }
 
 /// Returns how many servers a request needs, unless the store is an AP one.

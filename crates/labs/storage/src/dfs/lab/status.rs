@@ -53,7 +53,7 @@ fn timing(world: &World) -> Timing {
 }
 
 fn condition(world: &World) -> Condition {
-    if hidden_cut(world).is_some() {
+    if hidden_cut(world).is_some() || waits_for_a_write(world) {
         Condition::Unpredictable
     } else if fewest_replicas(world) < world.config.copies {
         Condition::Impaired
@@ -77,6 +77,16 @@ fn hidden_cut(world: &World) -> Option<(NodeId, NodeId)> {
     })
 }
 
+/// Whether replicas are missing, and a stalled server that the next append doesn't write to still sends heartbeats.
+/// It falls silent only if a later chunk happens to be placed on it.
+fn waits_for_a_write(world: &World) -> bool {
+    let current = world.node(MASTER).disk.chunks.last();
+    let is_spared = |server| current.is_some_and(|chunk| !chunk.members.contains(&server));
+    world.config.repair
+        && (1..world.config.copies).contains(&fewest_replicas(world))
+        && world.running(Kind::ChunkServer).any(|it| world.is_disk_stalled(it) && is_spared(it))
+}
+
 /// Returns the failed chunkservers on which the master would still place a chunk.
 fn unnoticed_failures(world: &World) -> Vec<NodeId> {
     let Some(Files::Master(master)) = world.node(MASTER).state else { return Vec::new() };
@@ -93,6 +103,10 @@ fn risk(world: &World) -> Description {
                 one = world.title(one),
                 other = world.title(other)
             ),
+        ),
+        None if waits_for_a_write(world) => (
+            t!("Missing replicas might not be replaced."),
+            t!("The master notices a stalled disk only after a write reaches it.").to_owned(),
         ),
         None => (
             t!("A new chunk might get too few replicas."),

@@ -36,7 +36,9 @@ fn depends_on_placement(world: &dyn Sim) -> bool {
     let is_cut = |one, other| frame.cuts.iter().any(|cut| cut.blocks(one, other) || cut.blocks(other, one));
     let in_use: Vec<NodeId> = frame.nodes.iter().map(|it| it.id).filter(|it| !is_cut(MASTER, *it)).collect();
     let has_failure = frame.nodes.iter().any(|it| it.health != Health::Up || it.is_disk_stalled);
+    let has_hidden_stall = frame.nodes.iter().any(|it| it.health == Health::Up && it.is_disk_stalled);
     has_failure && world.setting("repair") == Some(0)
+        || has_hidden_stall && lacks_replicas(world)
         || in_use.iter().any(|one| in_use.iter().any(|other| is_cut(*one, *other)))
 }
 
