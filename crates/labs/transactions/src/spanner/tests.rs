@@ -160,6 +160,9 @@ fn a_clock_is_named_once_it_is_off_by_more_than_epsilon() {
     let played = after("skew c2 offset=-50");
     assert_eq!((played.violated(), all_causes(&played)), (vec![EXTERNAL], vec!["assumption"]));
     assert_eq!(broken(&quiet("", &[(100, "skew s1 offset=50")], 100)), ["spanner.beyond-epsilon"]);
-    assert_eq!(broken(&quiet("poll=100", &[(1, "skew tm offset=50")], 200)), ["spanner.beyond-epsilon"]);
+    assert_eq!(
+        broken(&quiet("poll=100", &[(1, "skew tm offset=50")], 200)),
+        ["spanner.several-beyond-epsilon"]
+    );
     assert_eq!(all_causes(&scene("exact-clock-bug")), ["rule"]);
 }
