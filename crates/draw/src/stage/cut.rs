@@ -2,7 +2,7 @@
 
 use super::geometry::{Point, Rect, clipped, inside_polygon, length};
 use netsplit_sim::{Input, NodeId, NodeSet};
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 /// A stroke that the reader is drawing.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -35,6 +35,8 @@ const STRAIGHT: f64 = 1.04;
 /// The distance over which the direction at each end of a stroke is measured. Using only the last few pixels
 /// would mostly measure jitter.
 const TAIL: f64 = 24.0;
+/// A side with more nodes than this is counted instead of listed.
+const LISTED_MAX: usize = 10;
 
 impl Stroke {
     pub fn new(at: Point) -> Self {
@@ -134,10 +136,12 @@ fn around_outside(line: &[Point], size: (f64, f64)) -> Vec<Point> {
 }
 
 impl DrawnCut {
-    /// Formats the two sides as lists of node names, as in `n1 n2 | n3 n4 n5`.
+    /// Formats the two sides as lists of node names, as in `Oslo, Rome | Bern`.
     pub fn words(&self, names: &[String]) -> String {
-        let side = |side: &NodeSet| {
-            if side.is_empty() { t!("none").to_owned() } else { side.names_or_count(names) }
+        let side = |side: &NodeSet| match side.len() {
+            0 => t!("none").to_owned(),
+            count if count > LISTED_MAX => tn!(count as u64, "{count} node", "{count} nodes", count = count),
+            _ => side.iter().map(|node| &*names[node.index()]).collect::<Vec<_>>().join(", "),
         };
         format!("{} | {}", side(&self.sides[0]), side(&self.sides[1]))
     }
@@ -233,7 +237,7 @@ mod tests {
         let division = stroke(&ring).divide(SIZE, &nodes()).unwrap();
         assert!(division.closed);
         assert_eq!(division.sides[0].iter().collect::<Vec<_>>(), [NodeId(1)]);
-        assert_eq!(division.words(&["a", "b", "c", "d", "e"].map(str::to_owned)), "b | a c d e");
+        assert_eq!(division.words(&["a", "b", "c", "d", "e"].map(str::to_owned)), "b | a, c, d, e");
     }
 
     #[test]

@@ -5,6 +5,7 @@ use netsplit_draw::stage::cut::DrawnCut;
 use netsplit_draw::stage::cut_line::{CutForm, CutLine};
 use netsplit_draw::stage::cuts::{Cuts, button_name, button_shapes, button_text, tint_sides};
 use netsplit_draw::stage::geometry::{Point, Rect, path};
+use netsplit_draw::stage::layout::Spot;
 use netsplit_draw::stage::shape::{Align, Shapes};
 use netsplit_draw::stage::text::Font;
 use netsplit_engine::controls::Msg;
@@ -61,19 +62,21 @@ pub fn shading_view(division: Option<&DrawnCut>, stage: Rect) -> Html {
     shapes.view()
 }
 
-/// Draws the line of a cut in progress, with a label that names the nodes on each side.
-pub fn stroke_view(division: Option<&DrawnCut>, names: &[String], stage: Rect) -> Html {
+/// Draws the line of a cut in progress, with a label that names the nodes on each side if it can avoid the cards.
+pub fn stroke_view(division: Option<&DrawnCut>, names: &[String], stage: Rect, cards: &[Spot]) -> Html {
     let mut shapes = Shapes::default();
     if let Some(division) = division {
         let words = Font::Bold.fitted(&division.words(names), stage.width - 40.0);
-        let plate = Rect::around(
-            Point::new(stage.middle().x, stage.bottom() - 22.0),
-            Font::Bold.width(&words) + 24.0,
-            28.0,
-        );
+        let plate_at =
+            |y| Rect::around(Point::new(stage.middle().x, y), Font::Bold.width(&words) + 24.0, 28.0);
+        let is_free = |plate: &Rect| !cards.iter().any(|card| card.is_shown && card.room.overlaps(plate));
         shapes.path(path(&division.line, division.closed), ("", ""));
-        shapes.rect(plate, 14.0, ("", ""));
-        shapes.text(&words, (plate.middle(), Align::Middle), Font::Bold, ("", ""));
+        if let Some(plate) =
+            [stage.bottom() - 18.0, stage.at.y + 18.0].map(plate_at).into_iter().find(is_free)
+        {
+            shapes.rect(plate, 14.0, ("", ""));
+            shapes.text(&words, (plate.middle(), Align::Middle), Font::Bold, ("", ""));
+        }
     }
     html! { <g class="stroke">{ shapes.view() }</g> }
 }

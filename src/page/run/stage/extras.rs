@@ -11,7 +11,7 @@ use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{DrawFigures, Drawing, draw_figures};
 use netsplit_draw::stage::geometry::{Point, Rect};
 use netsplit_draw::stage::lane_cuts::divide;
-use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::layout::{Layout, Spot};
 use netsplit_draw::stage::links::nearest_link;
 use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::with_clocks;
@@ -32,10 +32,11 @@ pub struct Extras {
     pub divide: fn(&Stroke, &Layout, usize) -> Option<DrawnCut>,
     pub nearest_link: FindLink,
     pub shading: fn(Option<&DrawnCut>, Rect) -> Html,
-    pub stroke: fn(Option<&DrawnCut>, &[String], Rect) -> Html,
+    pub stroke: DrawStroke,
     pub heal_buttons: fn(&Cuts, &[String], &Callback<Msg>) -> Html,
 }
 
+type DrawStroke = fn(Option<&DrawnCut>, &[String], Rect, &[Spot]) -> Html;
 type FindLink = fn(&Layout, usize, Point, f64) -> Option<(NodeId, NodeId)>;
 
 static EXTRAS: Lazy<Extras> = lazy!(

@@ -14,10 +14,10 @@ use netsplit_engine::controls::{Msg, Permissions, PlayerHandle, Selection, Tool}
 use netsplit_engine::player::network_links::{command_for_drag, toggle_link_inputs};
 use netsplit_engine::player::queries;
 use netsplit_sim::{Frame, Health, Input, NodeId, SWARM_THRESHOLD};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::wasm_bindgen::JsCast;
-use web_sys::{Element, SvgElement};
+use web_sys::{Element, EventTarget, SvgElement};
 use yew::prelude::*;
 
 /// The offset by which each node has been dragged, keyed by node index.
@@ -128,6 +128,10 @@ struct Gesture {
 const SLACK: f64 = 5.0;
 /// How far the pointer must move across empty stage before it draws a cut, in pixels.
 const CUT_SLACK: f64 = 14.0;
+/// The same for a finger. It has to be less than the distance after which a browser starts to scroll.
+const FINGER_CUT_SLACK: f64 = 7.0;
+/// A finger scrolls the page if it sets off more steeply than this, which is within 30° of the vertical.
+const SCROLL_SLOPE: f64 = 1.73;
 /// How long a finger must rest on a node to grab it.
 const GRAB_MS: f64 = 250.0;
 const MOUSE_REACH_PX: f64 = 8.0;
@@ -215,13 +219,11 @@ impl PointerContext {
 
         let touch = event.pointer_type() == "touch";
         let reach = if touch { FINGER_REACH_PX } else { MOUSE_REACH_PX };
-        if let Some(number) = self.message_at(at, reach) {
-            if touch {
-                gesture.touched = Some(number);
-            } else {
-                gesture.skips_click = true;
-                self.pick(number);
-            }
+        let message = self.message_at(at, reach);
+        gesture.touched = message.filter(|_| touch);
+        if let Some(number) = message.filter(|_| !touch) {
+            gesture.skips_click = true;
+            self.pick(number);
         } else if let Some(node) = self.node_at(at, 2.0) {
             // A moving finger scrolls the page, unless dragging sends messages in this lab.
             if self.tool == Tool::Select && (!touch || self.drag_sends_message()) {
@@ -233,20 +235,18 @@ impl PointerContext {
         }
     }
 
-    /// Whether a finger that sets off in this direction scrolls the page. A figure that invites cuts takes diagonals.
-    fn is_scroll(&self, movement: Point) -> bool {
-        let steepness = if self.permissions == Permissions::ALL { 1.0 } else { 2.0 };
-        movement.y.abs() > steepness * movement.x.abs()
-    }
-
     /// Handles a pointer movement. Returns whether the stage needs to be redrawn.
     fn moved(&self, gesture: &mut Gesture, offsets: &mut NodeDragOffsets, event: &PointerEvent) -> bool {
         let at = self.point(event);
         match &mut gesture.action {
             PointerAction::Drawing(stroke) => stroke.to(at),
-            PointerAction::PressingStage(start, touched_ms) if start.distance(at) > CUT_SLACK => {
+            PointerAction::PressingStage(start, touched_ms) => {
+                let way = (at - *start) * self.layout.scale;
+                if way.length() <= if touched_ms.is_some() { FINGER_CUT_SLACK } else { CUT_SLACK } {
+                    return false;
+                }
                 let is_swipe = touched_ms.is_some_and(|since| event.time_stamp() - since < GRAB_MS);
-                if is_swipe && self.is_scroll(at - *start) {
+                if is_swipe && way.y.abs() > SCROLL_SLOPE * way.x.abs() {
                     gesture.action = PointerAction::Nothing;
                     return false;
                 }
@@ -348,7 +348,7 @@ impl PointerContext {
     /// Handles a click outside the nodes by selecting a tapped message, toggling a link or clearing the
     /// selection.
     fn click(&self, gesture: &mut Gesture, event: &MouseEvent) {
-        if let Some(number) = gesture.touched.take() {
+        if let Some(number) = gesture.touched.take().filter(|_| !gesture.skips_click) {
             self.pick(number);
             return;
         }
@@ -370,25 +370,34 @@ fn closest(event: &MouseEvent, selector: &str) -> Option<Element> {
 }
 
 /// Prevents a touch drag from also scrolling the page. CSS can't do this for part of an SVG, and Yew's own
-/// listeners are passive.
+/// listeners are passive. Scrolling has to wait for this listener, so a figure that takes no drags goes without.
 #[hook]
-fn use_hold(svg: &NodeRef, gesture: &Rc<RefCell<Gesture>>) {
+fn use_hold(svg: &NodeRef, gesture: &Rc<RefCell<Gesture>>, permissions: Permissions) {
     let gesture = gesture.clone();
-    use_effect_with(svg.clone(), move |svg| {
-        let listener = svg.cast::<Element>().map(|svg| {
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&svg, "touchmove", options, move |event| {
-                let holds = match &gesture.borrow().action {
-                    PointerAction::Pressing(press) => press.touched_ms.is_none(),
-                    PointerAction::Sending(_) | PointerAction::Drawing(_) => true,
-                    _ => false,
-                };
-                if holds {
-                    event.prevent_default();
-                }
-            })
+    let takes_drags = permissions.has(Permissions::SPLIT) || permissions.has(Permissions::WORK);
+    let hold = move |target: &EventTarget| {
+        let gesture = gesture.clone();
+        let options = EventListenerOptions::enable_prevent_default();
+        EventListener::new_with_options(target, "touchmove", options, move |event| {
+            let holds = match &gesture.borrow().action {
+                PointerAction::Pressing(press) => press.touched_ms.is_none(),
+                PointerAction::Sending(_) | PointerAction::Drawing(_) => true,
+                _ => false,
+            };
+            if holds {
+                event.prevent_default();
+            }
+        })
+    };
+    use_effect_with((svg.clone(), takes_drags), move |(svg, takes_drags)| {
+        let listeners = svg.cast::<Element>().filter(|_| *takes_drags).map(|svg| {
+            let on_svg = hold(&svg);
+            // A touch stays with the element that it began on, such as a message, even once that is removed.
+            let on_touched = Cell::new(None);
+            let follow = move |event: &Event| on_touched.set(event.target().map(|target| hold(&target)));
+            [on_svg, EventListener::new(&svg, "touchstart", follow)]
         });
-        move || drop(listener)
+        move || drop(listeners)
     });
 }
 
@@ -399,7 +408,7 @@ pub fn use_pointer_handlers(
     offsets: Rc<RefCell<NodeDragOffsets>>,
 ) -> PointerHandlers {
     let gesture = use_mut_ref(Gesture::default);
-    use_hold(&hit_test.svg, &gesture);
+    use_hold(&hit_test.svg, &gesture, hit_test.permissions);
     let update = use_force_update();
     let hit_test = Rc::new(hit_test);
     let (division, sending, busy) = match &gesture.borrow().action {
@@ -445,7 +454,10 @@ pub fn use_pointer_handlers(
             *gesture = Gesture::default();
             true
         }),
-        leave: pointer(|_, gesture, _, _| {
+        // A captured pointer never leaves, so a gesture that is still going on has lost its pointer.
+        leave: pointer(|hit_test, gesture, offsets, _| {
+            hit_test.drop_card(gesture, offsets);
+            gesture.action = PointerAction::Nothing;
             gesture.hovered = None;
             gesture.aimed = None;
             true

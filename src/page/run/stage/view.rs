@@ -131,8 +131,8 @@ pub fn SvgStage(props: &StageProps) -> Html {
     *flights.borrow_mut() = drawing.flights;
     let close_up = drawing.close_up.zip(attention.node);
     let division = hands.division.as_ref();
-    // Each optional element gets its own group so that its siblings aren't recreated. A touch drag is lost if
-    // the element it started on is replaced.
+    // Yew pairs unkeyed siblings from the last one backwards, so their number must never change. Otherwise it
+    // replaces the SVG, which loses its listeners and the drag in progress.
     html! {
         <div class={class!("stage-view", tool_css_class(props.tool), props.big.then_some("big"))} aria-busy={is_loading.then_some("true")}>
             <svg ref={svg} class="drawing" role="group" aria-label={t!("Stage")} width={px(width)} height={px(height)}
@@ -151,11 +151,11 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     <g class="motes">{ drawing.messages.view() }</g>
                     <g class="sending">{ gesture_shapes(&hands, &layout).view() }</g>
                     <g>{ for extras.map(|it| (it.heal_buttons)(&cuts, names, &props.dispatch)) }</g>
-                    <g>{ for extras.map(|it| (it.stroke)(division, player.node_titles(), layout.bounds())) }</g>
+                    <g>{ for extras.map(|it| (it.stroke)(division, player.node_titles(), layout.bounds(), &layout.spots)) }</g>
                 </g>
             </svg>
-            { for bar }
-            { for failure }
+            { bar.unwrap_or_default() }
+            { failure.unwrap_or_default() }
         </div>
     }
 }

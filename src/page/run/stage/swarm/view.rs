@@ -113,7 +113,7 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
                 { shading_view(division.as_deref(), stage) }
                 <g class="nodes">{ for here.picks(&frame, player.node_names(), &grid, (props.size, &listeners)) }</g>
                 { heal_buttons_view(&cuts, player.node_names(), &props.dispatch) }
-                { stroke_view(division.as_deref(), player.node_names(), stage) }
+                { stroke_view(division.as_deref(), player.node_names(), stage, &[]) }
             </svg>
             { bar }
         </div>
