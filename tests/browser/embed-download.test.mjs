@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { CSP, TYPES } from "../../xtask/scripts/server.mjs";
 import { DOWNLOADS, THOROUGH, assert, axe, open, pageTest, serve } from "./support/lib.mjs";
 import { download } from "./support/homework.mjs";
-import { breakIt, button, dialog, fromMenu, seek, tab } from "./support/lab.mjs";
+import { breakIt, button, dialog, fromMenu, seek, select, tab } from "./support/lab.mjs";
 import { unzip } from "./support/saved-file.mjs";
 
 const OPTIONS = { chromium: DOWNLOADS, fresh: true, route: "#/raft?seed=7" };
@@ -42,6 +42,25 @@ async function shown(page, id, selector) {
   await page.locator(`#${id}`).scrollIntoViewIfNeeded();
   await page.locator(`#${id}`).locator(selector).first().waitFor();
 }
+
+pageTest("the dialog writes a run in words unless the reader has acted, and resizes its cluster", OPTIONS, async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const form = await openDialog(page);
+  const code = () => form.getByRole("textbox", { name: "HTML code" }).inputValue();
+  assert.match(await code(), /<netsplit-lab lab="raft" seed="7">/);
+  const [frame, zip] = await Promise.all([form, form.getByRole("button", { name: /zip$/ })].map((part) => part.boundingBox()));
+  assert.ok(zip.y + zip.height <= frame.y + frame.height, "the download is in view");
+  await form.getByRole("checkbox", { name: "n5" }).uncheck();
+  await form.getByRole("spinbutton", { name: "Servers" }).fill("3");
+  await page.keyboard.press("Tab");
+  await form.getByRole("checkbox", { name: "n5" }).waitFor({ state: "detached" });
+  assert.match(await code(), /<netsplit-lab lab="raft" seed="7" servers="3">\s*<a /);
+
+  await form.getByRole("button", { name: "Close" }).click();
+  await button(await select(page, "n1"), "Kill").click();
+  await fromMenu(page, "Embed");
+  assert.match(await code(), /<netsplit-lab moment="/);
+});
 
 pageTest("a figure from the dialog runs from a download of at most 15 files and 2 MB", { ...OPTIONS, problems: /`paxos` isn't in/ }, async ({ page }) => {
   const form = await openDialog(page);
@@ -111,8 +130,8 @@ if (THOROUGH)
   });
 
 test("the types name every attribute of the element", () => {
-  const [script, types] = ["netsplit.js", "netsplit.d.ts"].map((name) => readFileSync(new URL(`../../static/${name}`, import.meta.url), "utf8"));
-  const names = [...script.matchAll(/^const (?:OURS|FIGURE) = ([^;]+);/gm)].flatMap(([, list]) => list.match(/(?<=")[a-z]+(?=")/g));
+  const [script, types] = ["element/attributes.js", "netsplit.d.ts"].map((name) => readFileSync(new URL(`../../static/${name}`, import.meta.url), "utf8"));
+  const names = [...script.matchAll(/^export const (?:OURS|FIGURE) = ([^;]+);/gm)].flatMap(([, list]) => list.match(/(?<=")[a-z]+(?=")/g));
   assert.ok(names.includes("lab") && names.includes("hide"), names.join());
   for (const name of names) assert.match(types, new RegExp(`^  ${name}\\?: `, "m"));
 });

@@ -761,6 +761,7 @@ if (THOROUGH)
     await fromMenu(page, "Embed");
     const form = dialog(page, "Embed");
     const snippet = form.getByRole("textbox", { name: "HTML code" });
+    await form.getByRole("combobox", { name: "Content", exact: true }).selectOption("This moment");
     const element = await snippet.inputValue();
     await form.getByRole("combobox", { name: "Format", exact: true }).selectOption({ index: 1 });
     const frame = await snippet.inputValue();

@@ -7,9 +7,14 @@ use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::{labs, languages, route};
 use netsplit_draw::snippet::{Form, Look, frame_address, snippet};
 use netsplit_engine::controls::PlayerHandle;
-use netsplit_engine::player::queries;
+use netsplit_engine::controls::resizing::resizing;
+use netsplit_engine::lab::Settings;
+use netsplit_engine::player::{Player, queries};
+use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_lessons::figure::part_names;
+use netsplit_sim::{Param, Sim};
 use netsplit_text::{msg, spoken, t, tr};
+use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -46,25 +51,61 @@ const FRAME_PARTS: Options = &[
 ];
 const ACTIONS: Options =
     &[("kill", msg!("Kill nodes")), ("split", msg!("Split the network")), ("work", msg!("Send requests"))];
+/// The parts whose word doesn't explain itself.
+const PART_LABELS: Options = &[
+    ("bubbles", msg!("bubbles (what clients say)")),
+    ("labels", msg!("labels (on messages)")),
+    ("routine-replies", msg!("routine-replies (to heartbeats)")),
+];
 
 /// A lab with more nodes than this gets no switch for each.
 const NODE_SWITCHES_MAX: usize = 16;
 
-/// Returns a label and a URL for each embedding option, with the default first.
-fn addresses(props: &Props) -> Vec<(&'static str, String)> {
+/// Returns a label and a URL for each embedding option. The last is the run from its start, and is the only one
+/// if the author has changed the numbers of nodes, which are in `sizes`.
+fn addresses(props: &Props, sizes: &Settings) -> Vec<(&'static str, String)> {
     let player = props.player.get();
-    let scenario = queries::to_scenario(&player.timeline);
+    let scenario =
+        if sizes.is_empty() { queries::to_scenario(&player.timeline) } else { resized(&player, sizes) };
     let lesson = props.lesson.clone().map(|address| (t!("The lesson, from this step"), address));
     let start = route::start_address(&scenario).ok().map(|address| (t!("The run, from its start"), address));
-    lesson.into_iter().chain([(t!("This moment"), route::address(&scenario))]).chain(start).collect()
+    match start {
+        Some(start) if !sizes.is_empty() => vec![start],
+        _ => {
+            lesson.into_iter().chain([(t!("This moment"), route::address(&scenario))]).chain(start).collect()
+        }
+    }
+}
+
+/// Returns a plain run with other numbers of nodes. A scene's script might name nodes that are gone.
+fn resized(player: &Player, sizes: &Settings) -> Scenario {
+    let setup = &player.current_branch().setup;
+    let mut settings = setup.settings.clone();
+    settings.retain(|(key, _)| setup.lab.params().any(|param| param.key == key));
+    for (key, value) in sizes {
+        preset::set(&mut settings, key, *value);
+    }
+    Scenario { settings, seed: setup.seed, ..preset::fresh(setup.lab) }
+}
+
+/// Returns the name and the title of each node.
+fn nodes(player: &Player, sizes: &Settings) -> Vec<(String, String)> {
+    let run = resized(player, sizes);
+    let built = player.lab().build(&run.settings, run.seed).ok().filter(|_| !sizes.is_empty());
+    let world: &dyn Sim = built.as_deref().unwrap_or(player.world());
+    world.node_names().iter().cloned().zip(world.node_titles()).collect()
 }
 
 /// Shows the HTML snippet that embeds the current run or lesson, and what readers will see.
 #[component]
 fn EmbedCodeForm(props: &Props) -> Html {
-    let addresses = use_memo((), |()| addresses(props));
+    let sizes = use_state(Settings::new);
+    let addresses = use_memo((*sizes).clone(), |sizes| addresses(props, sizes));
+    let nodes = use_memo((*sizes).clone(), |sizes| nodes(&props.player.get(), sizes));
     let parts = use_memo((), |()| part_names(&props.player.get().current_branch().setup));
-    let what = use_state(|| 0_usize);
+    // An author can read and edit a run's attributes but not a moment's, so a moment has to be worth it.
+    let is_plain = props.lesson.is_none() && !props.player.get().current_branch().is_readers_own();
+    let what = use_state(|| if is_plain { usize::MAX } else { 0 });
     let form = use_state(|| 0_usize);
     let attributes = use_state(Vec::new);
     let copied = use_state(String::new);
@@ -82,17 +123,18 @@ fn EmbedCodeForm(props: &Props) -> Html {
     if !*is_styled {
         return Html::default();
     }
+    let content = (*what).min(addresses.len() - 1);
+    let address = &addresses[content].1;
     let lab = props.player.get().lab();
     let title = tr(lab.about.title);
     let look = Look {
         attributes: (*attributes).clone(),
         language: spoken().code,
         title: t!("Netsplit: {title}", title),
-        still: lab.capabilities.is_listed.then_some(lab.about.id),
+        still: (lab.capabilities.is_listed && sizes.is_empty()).then_some(lab.about.id),
     };
     let home = platform::full_address("");
-    let at_home = ["//localhost", "//127.0.0.1", "//[::1]"].iter().any(|host| home.contains(host));
-    let text = snippet(FORMS[*form].0, &addresses[*what].1, &look, &home);
+    let text = snippet(FORMS[*form].0, address, &look, &home);
     let copy = {
         let text = text.clone();
         let copied = copied.setter();
@@ -110,27 +152,36 @@ fn EmbedCodeForm(props: &Props) -> Html {
     };
     let contents = addresses.iter().map(|(label, _)| *label).collect();
     let forms = FORMS.iter().map(|(_, label)| tr(label)).collect();
+    let fields = Fields { attributes, nodes };
     let source = html! { <>
-        { menu(t!("Content"), contents, *what, chooser(&what)) }
+        { menu(t!("Content"), contents, content, chooser(&what)) }
         { menu(t!("Format"), forms, *form, chooser(&form)) }
+        { fields.sizes(&props.player.get(), &sizes) }
     </> };
     html! {
         <div class="share-form embed-form">
-            { preview(&addresses[*what].1, &look, &home) }
-            { Fields(attributes).view(source, &props.player, &parts) }
+            { preview(address, &look, &home) }
+            { fields.view(source, &props.player, &parts) }
             <div class="share-form embed-code">
                 <p class="buttons">
                     <button class="btn primary" onclick={copy}>{ t!("Copy") }</button>
-                    <span class="hint">{ t!("Paste this code into a web page to show the lab there.") }</span>
+                    <span class="hint">{ advice(&home) }</span>
                     <span class="hint" role="status">{ if *copied == text { t!("Copied.") } else { "" } }</span>
                 </p>
                 <textarea class="field mono" rows="4" readonly={true} aria-label={t!("HTML code")} value={text.clone()} onfocus={select} />
-                if at_home {
-                    <p class="hint">{ t!("This code only works on your own computer. For a public page, open this dialog on the Netsplit website and copy the code there.") }</p>
-                }
                 if site_files::are_available() { <FolderForm lab={labs::card_of(lab).id} /> }
             </div>
         </div>
+    }
+}
+
+fn advice(home: &str) -> &'static str {
+    if ["//localhost", "//127.0.0.1", "//[::1]"].iter().any(|host| home.contains(host)) {
+        t!(
+            "This code only works on your own computer. For a public page, open this dialog on the Netsplit website and copy the code there."
+        )
+    } else {
+        t!("Paste this code into a web page to show the lab there.")
     }
 }
 
@@ -178,13 +229,21 @@ fn toggled<'a>(words: &[&'a str], word: &'a str) -> Vec<&'a str> {
 
 /// The controls for the embed's attributes.
 #[derive(Clone)]
-struct Fields(UseStateHandle<Vec<(&'static str, String)>>);
+struct Fields {
+    attributes: UseStateHandle<Vec<(&'static str, String)>>,
+    /// The name and the title of each node.
+    nodes: Rc<Vec<(String, String)>>,
+}
 
 impl Fields {
     fn view(&self, source: Html, player: &PlayerHandle, parts: &[String]) -> Html {
         let player = player.get();
-        let nodes =
-            Some(player.node_names()).filter(|all| all.len() <= NODE_SWITCHES_MAX).unwrap_or_default();
+        let nodes = if self.nodes.len() <= NODE_SWITCHES_MAX { &self.nodes[..] } else { &[] };
+        let titles: Vec<&str> = nodes.iter().map(|(_, title)| title.as_str()).collect();
+        let part = |part: &String| {
+            let label = PART_LABELS.iter().find(|(word, _)| word == part);
+            self.listed("hide", part, label.map_or(part.as_str(), |(_, label)| tr(label)))
+        };
         let typed = |name: &'static str| {
             let fields = self.clone();
             Callback::from(move |event: Event| {
@@ -207,15 +266,15 @@ impl Fields {
                         { for FRAME_PARTS.iter().map(|(word, label)| self.listed("hide", word, tr(label))) }
                         { self.listed("show", "clocks", t!("Vector clocks")) }
                     </p>
-                    <p lang="en">{ for parts.iter().map(|part| self.listed("hide", part, part)) }</p>
-                    <p>{ for nodes.iter().zip(player.node_titles()).map(|(node, title)| self.listed("hide", node, title)) }</p>
+                    <p>{ for parts.iter().map(part) }</p>
+                    <p>{ for nodes.iter().map(|(node, title)| self.listed("hide", node, title)) }</p>
                 </fieldset>
                 <fieldset>
                     <legend>{ t!("Readers can") }</legend>
                     <p>{ for ACTIONS.iter().map(|(word, label)| self.allowed(word, tr(label))) }</p>
                 </fieldset>
                 <label class="line">{ t!("Names of the nodes, in order") }
-                    <input class="field" autocomplete="off" placeholder={player.world().short_titles().join(" ")} onchange={typed("names")} />
+                    <input class="field" autocomplete="off" placeholder={titles.join(", ")} onchange={typed("names")} />
                 </label>
                 <div class="pair">
                     <label class="line">{ t!("Speed (1 is real time)") }
@@ -232,13 +291,47 @@ impl Fields {
         }
     }
 
+    /// Renders a field for the number of servers, or whatever the lab's nodes are, and one for its clients.
+    fn sizes(&self, player: &Player, sizes: &UseStateHandle<Settings>) -> Html {
+        let size = resizing(player).map(|resizing| resizing.setting);
+        let is_size = |param: &&Param| Some(param.key) == size || param.key == "clients";
+        let field = |param: &'static Param| {
+            let chosen = sizes.iter().find(|(key, _)| key == param.key).map(|(_, count)| *count);
+            let count = chosen.or(player.world().setting(param.key)).unwrap_or(param.default);
+            let (fields, sizes) = (self.clone(), sizes.clone());
+            let onchange = Callback::from(move |event: Event| {
+                let input = event.target_unchecked_into::<HtmlInputElement>();
+                if input.report_validity()
+                    && let Ok(count) = input.value().parse()
+                {
+                    let mut next = (*sizes).clone();
+                    preset::set(&mut next, param.key, count);
+                    sizes.set(next);
+                    fields.show_all_nodes();
+                }
+            });
+            html! {
+                <label class="line">{ tr(param.label) }
+                    <input class="field num" type="number" min={param.min.to_string()} max={param.max.to_string()} value={count.to_string()} {onchange} />
+                </label>
+            }
+        };
+        player.lab().params().filter(is_size).map(field).collect()
+    }
+
+    /// A hidden node that no longer exists would be an error, with no switch left to correct it.
+    fn show_all_nodes(&self) {
+        let is_part = |word: &&str| self.nodes.iter().all(|(node, _)| node != word);
+        self.set("hide", &self.get("hide").split_whitespace().filter(is_part).collect::<Vec<_>>().join(" "));
+    }
+
     fn get(&self, name: &str) -> &str {
-        self.0.iter().find(|(known, _)| *known == name).map_or("", |(_, value)| value.as_str())
+        self.attributes.iter().find(|(known, _)| *known == name).map_or("", |(_, value)| value.as_str())
     }
 
     fn set(&self, name: &'static str, value: &str) {
-        let others = self.0.iter().filter(|(known, _)| *known != name).cloned();
-        self.0.set(others.chain((!value.is_empty()).then(|| (name, value.to_owned()))).collect());
+        let others = self.attributes.iter().filter(|(known, _)| *known != name).cloned();
+        self.attributes.set(others.chain((!value.is_empty()).then(|| (name, value.to_owned()))).collect());
     }
 
     fn setter(&self, name: &'static str, value: String) -> Callback<Event> {
