@@ -86,17 +86,13 @@ function enableStyles() {
 function showFirstPage() {
   const copy = document.getElementById("first-page");
   if (page !== "" || embedded || language !== "en") return copy.remove();
-  copy.querySelector(".hero-line").textContent = say("Loading…", language);
+  copy.querySelector(".invitation").textContent = say("Loading…", language);
   copy.hidden = false;
   addEventListener("scroll", () => copy.classList.add("scrolled"), { once: true });
   // Mark the page as visited, so that the live page doesn't scroll the reader back to the top (`start_at_top` in src/platform).
   history.replaceState(true, "");
   addEventListener("hashchange", () => copy.remove(), { once: true });
-  // The code that draws cuts loads after the first frame. Until then, the still's cut shows through the live stage (map.css).
-  whenAppShows("[data-node]", () => {
-    for (const part of copy.querySelectorAll(".picture > :not(.still-cut)")) part.remove();
-  });
-  whenAppShows(":scope > :not([aria-busy]) .stage-view:not([aria-busy]), [role=alert]", () => {
+  whenAppShows(":scope > :not([aria-busy]) [data-node], [role=alert]", () => {
     const focused = [...copy.querySelectorAll("a")].indexOf(document.activeElement);
     copy.remove();
     document.querySelectorAll("#app a")[focused]?.focus({ preventScroll: true });
@@ -119,6 +115,7 @@ function whenAppShows(selector, act) {
 async function picture() {
   const [lab, query = ""] = location.hash.replace(/^#?\/?/, "").split("?");
   if (!names.labs?.split(" ").includes(lab)) return;
+  await styled;
   const still = document.getElementById("frame").content.firstElementChild.cloneNode(true);
   const app = document.getElementById("app");
   still.querySelector(".transport").textContent = document.getElementById("boot")?.textContent ?? "";

@@ -11,7 +11,6 @@ function recordStill(size) {
   const live = document.querySelector(".hero-stage .drawing");
   const picture = live.firstElementChild.cloneNode(true);
   for (const part of picture.querySelectorAll("defs, title, .hit, .pills")) part.remove();
-  picture.querySelector(".sides").classList.add("still-cut");
   const [width, height] = ["width", "height"].map((name) => live.getAttribute(name));
   return `<svg class="drawing for-${size}" viewBox="0 0 ${width} ${height}">${picture.outerHTML}</svg>`;
 }
@@ -30,7 +29,7 @@ function recordPage(stills) {
       if (!/^(id|role|tabindex|data-(?!service).*|aria-(?!current).*)$/.test(name)) element.setAttributeNode(attribute);
     }
   }
-  for (const control of all(".find, .menu, .groups, .hero-stage, .hero button")) Object.assign(control, { inert: true, ariaHidden: "true" });
+  for (const control of all(".find, .menu, .groups, .hero-stage, .first button")) Object.assign(control, { inert: true, ariaHidden: "true" });
   // Line breaks before blocks don't show, and keep the diffs readable.
   return `${page.outerHTML.replaceAll(/(?<=>)<(div|section|nav|li|footer|g)\b/g, "\n$&")}\n`;
 }
@@ -139,17 +138,7 @@ if (THOROUGH)
     release();
     await ready(page);
     await status(page, "n1", "crashed");
-  });
-
-if (THOROUGH)
-  pageTest("the still shows the cut until the live stage can draw it", { route: null, still: true }, async ({ page, url }) => {
-    const release = await openWithout(page, /-stage_extras\.wasm$/, url(""));
-    await page.locator("#app footer").waitFor({ state: "attached" });
-    assert.equal(await copy(page).locator(".still-cut:visible").count(), 1);
-    assert.equal(await copy(page).locator(".seat").count(), 0, "only the live servers show");
-    release();
-    await ready(page);
-    assert.ok((await page.locator("#app [data-cut]").count()) > 0);
+    await page.locator("dfn", { hasText: "majority" }).waitFor();
   });
 
 const WITHOUT_CATALOGUE = { before: (page) => page.route(/-catalogue\.wasm$/, (route) => route.abort()), problems: /wasm|fetch|ERR_FAILED/i };

@@ -1,40 +1,111 @@
+// Tests the first screen of the home page, and the story that the visitor's own actions tell on it.
 import { THOROUGH, assert, axe, pageTest, ready, sample } from "./support/lib.mjs";
 import { boxOf, button, eventually, frames, leaders, node, record, stage, state, status, unfreezeTime } from "./support/lab.mjs";
 
 const hero = (page) => page.getByRole("region", { name: "Try it" });
 const link = (page, name) => hero(page).getByRole("link", { name, exact: true });
+const says = (page, text) => hero(page).locator("[aria-live]", { hasText: text }).waitFor();
+const drawn = async (page) => (await stage(page).locator("text").allTextContents()).join(" ");
 
-pageTest("the home page demo runs with two leaders, and a click kills or restarts a node", { quick: true, still: true }, async ({ page }) => {
-  await hero(page).waitFor();
-  assert.equal((await leaders(page)).length, 2, "who is right?");
-  await page.locator("[data-cut]").first().waitFor();
+const SCREENS = [
+  { width: 1440, height: 900 },
+  { width: 1280, height: 720 },
+  { width: 390, height: 664 },
+];
+
+// Runs in the page: returns the words that can be seen without scrolling.
+function wordsOnScreen() {
+  const isOnScreen = (element) => {
+    const { top, width } = element.getBoundingClientRect();
+    return element.checkVisibility() && top < innerHeight && width > 1;
+  };
+  const ownText = (element) => element.placeholder ?? [...element.childNodes].map((child) => (child instanceof Text ? child.data : "")).join(" ");
+  const texts = [...document.querySelectorAll("#app *")].filter(isOnScreen).map(ownText);
+  return texts.flatMap((text) => text.split(/\s+/)).filter((word) => /\w/.test(word));
+}
+
+for (const size of SCREENS) {
+  pageTest(`at ${size.width}×${size.height}, the first screen has at most 90 words and a way in for everybody`, { size, still: true }, async ({ page }) => {
+    const words = await page.evaluate(wordsOnScreen);
+    assert.ok(words.length <= 90 && words.includes("Raft"), `${words.length} words: ${words.join(" ")}`);
+    const ways = ["Start the first lesson", "Teach with Netsplit", "Embed a lab"].map((name) => page.getByRole("link", { name }));
+    for (const way of [button(page, "Kill the leader"), ...ways]) {
+      const { y, height } = await boxOf(way);
+      assert.ok(y + height <= size.height, `${way} ends at ${y + height}`);
+    }
+  });
+}
+
+pageTest("the home page's links to the guides and the essay lead to pages", { still: true }, async ({ page }) => {
+  for (const name of ["Teach with Netsplit", "Embed a lab", "An essay with live figures"]) {
+    const address = await page.getByRole("link", { name }).evaluate((one) => one.href);
+    assert.ok((await fetch(address)).ok, address);
+  }
+});
+
+pageTest("the topics come before the outages, and their rows have no gaps at any width", { still: true }, async ({ page }) => {
+  const [topic, outages] = [page.locator("[data-topic]").last(), page.getByRole("region", { name: "Real outages" })];
+  assert.ok((await boxOf(topic)).y < (await boxOf(outages)).y);
+  for (const width of [320, 390, 700, 800, 1100, 1280, 1920]) {
+    await page.setViewportSize({ width, height: 800 });
+    const beforeGaps = await page.locator("[data-topic]").evaluateAll((cards) => {
+      const box = (element) => element?.getBoundingClientRect();
+      const endsRow = (card) => box(card.nextElementSibling)?.top !== box(card).top;
+      return cards.filter((card) => endsRow(card) && box(card.parentElement).right - box(card).right > 1).map((card) => card.dataset.topic);
+    });
+    assert.deepEqual(beforeGaps, [], `at ${width} px`);
+  }
+});
+
+pageTest("the home page demo starts healthy, and a click kills or restarts a node", { quick: true, still: true }, async ({ page }) => {
+  await says(page, "heartbeats");
+  assert.equal(await page.locator("[data-node][data-status=up]").count(), 5);
+  assert.equal((await leaders(page)).length, 1);
+  assert.ok((await page.locator("[data-message]").count()) > 0);
   const { time } = await state(page);
-  const [leader] = await leaders(page);
   await unfreezeTime(page);
-  await eventually("time passes by itself", async () => (await state(page)).time > time);
-  await node(page, leader.name).click();
-  await status(page, leader.name, "crashed");
-  await node(page, leader.name).click();
-  await status(page, leader.name, "up");
+  await node(page, "n3").click();
+  await says(page, "n1 still leads, with 4 of the 5 servers running.");
+  await node(page, "n3").click();
+  await says(page, "These five servers");
   await eventually("time goes on", async () => (await state(page)).time > time + 100);
   const times = await record(page, "time");
   await button(page, "Start over").click();
   await eventually("it begins again", async () => (await times()).some((now) => now < time + 100));
 });
 
-if (THOROUGH)
-  pageTest("the home page demo answers a crash with its status and its sentence", { route: "#/", reducedMotion: true }, async ({ page }) => {
-    await hero(page).locator("[data-status-state=partial]").waitFor();
-    const before = await boxOf(stage(page));
-    await node(page, "n4").click();
-    await hero(page).locator("[data-status-state=blocked]").waitFor();
-    await hero(page).locator("p", { hasText: "A crash takes down n4." }).waitFor();
-    assert.equal((await boxOf(stage(page))).height, before.height);
-  });
+pageTest("one button leads through the story, and the picture shows only what has been explained", { size: SCREENS[2] }, async ({ page }) => {
+  const { height } = await boxOf(stage(page));
+  const accept = async (name, outcome) => {
+    await hero(page).getByRole("button", { name, exact: true }).and(page.locator(":focus")).waitFor();
+    await page.keyboard.press("Enter");
+    await says(page, outcome);
+    assert.equal((await boxOf(stage(page))).height, height, "the caption fits");
+    assert.doesNotMatch(await drawn(page), /commit|stale|noop|Append|Request|T\d|←/);
+  };
+  assert.doesNotMatch(await drawn(page), /term/);
+  await button(page, "Kill the leader").focus();
+  await accept("Kill the leader", /won the election.*term/);
+  assert.match(await drawn(page), /term 2/);
+  await accept("Split the network", /still wears a crown.*majority/);
+  assert.equal((await leaders(page)).length, 2);
+  assert.equal(await page.locator("[data-cell]").count(), 0);
+  await accept("Save on both sides", /has saved A. The smaller can't save B.*log/);
+  assert.ok((await page.locator("[data-cell][data-committed=false]").count()) > 0);
+  await accept("Heal the network", "All running servers have the same log.");
+  assert.equal((await leaders(page)).length, 1);
+});
+
+pageTest("the home page demo says when too few servers are left, and offers to restart them", { reducedMotion: true }, async ({ page }) => {
+  for (const name of ["n2", "n3", "n4"]) await node(page, name).click();
+  await says(page, /Only 2 servers are left.*majority/);
+  for (const name of ["n1", "n5"]) await node(page, name).click();
+  await says(page, "Every server has crashed.");
+  for (const name of ["n1", "n2", "n3"]) await button(page, `Restart ${name}`).click();
+  await says(page, "won the election. 3 of the 5 servers are running.");
+});
 
 pageTest("a line dragged across the home page demo splits its network", { route: "#/", reducedMotion: true }, async ({ page }) => {
-  await hero(page).getByRole("button", { name: /^Heal/ }).click();
-  await page.locator("[data-cut]").first().waitFor({ state: "detached" });
   const [area, top] = [await boxOf(stage(page)), await boxOf(node(page, "n1"))];
   const y = top.y + top.height + 8;
   await page.mouse.move(area.x + 4, y);
@@ -42,6 +113,11 @@ pageTest("a line dragged across the home page demo splits its network", { route:
   await page.mouse.move(area.x + area.width - 4, y, { steps: 12 });
   await page.mouse.up();
   await page.locator("[data-cut]").first().waitFor();
+  await says(page, /The larger side has no leader.*majority/);
+  for (const name of ["n2", "n3"]) await node(page, name).press("Enter");
+  await says(page, "Neither side has enough servers");
+  await hero(page).getByRole("button", { name: "Heal the network", exact: true }).last().click();
+  await says(page, "n1 still leads, with 3 of the 5 servers running.");
 });
 
 pageTest("Open the lab continues the home page demo at the same moment", { route: "#/" }, async ({ page }) => {
@@ -86,7 +162,7 @@ pageTest("with reduced motion the home page demo stays paused until Play is pres
   await hero(page).waitFor();
   const { time, running } = await state(page);
   assert.equal(running, false);
-  assert.equal((await leaders(page)).length, 2);
+  assert.equal((await leaders(page)).length, 1);
   await frames(page);
   assert.equal((await state(page)).time, time);
   await button(page, "Play").click();

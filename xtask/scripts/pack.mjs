@@ -41,12 +41,12 @@ export function pack() {
   return FOLDER;
 }
 
-// Changes netsplit.js and the guide that links to the essay, and then each file that has the hash of one that has changed.
+// Changes netsplit.js and the pages that link to the essay, and then each file that has the hash of one that has changed.
 function adaptSite() {
   const hashOf = (text) => createHash("sha256").update(text).digest("base64");
-  const withoutEssay = (html) => html.replace(/<a href="..\/examples\/raft-essay\/">(.*?)<\/a>/g, "$1");
+  const withoutEssay = (html) => html.replace(/<a href="..\/examples\/raft-essay\/">(.*?)<\/a>/g, "$1").replace("<html ", "<html data-packaged ");
   const changes = [];
-  for (const name of ["netsplit.js", "guides/embedding.html", "files.json", "sw.js"]) {
+  for (const name of ["netsplit.js", "guides/embedding.html", "index.html", "files.json", "sw.js"]) {
     const file = join(FOLDER, "netsplit", name);
     const before = readFileSync(file, "utf8");
     const after = changes.reduce((text, [old, hash]) => text.replace(old, hash), name.endsWith(".html") ? withoutEssay(before) : withNamedPage(before));

@@ -1,21 +1,19 @@
-//! The demo on the home page: a small live cluster that is already in trouble. The reader can kill its nodes
-//! and cut its network.
+//! The demo on the home page: a small live cluster that the visitor breaks. Its lab's tour says what is
+//! happening, what to try next and how much the picture shows.
 
 use crate::page::run::stage::{StageProps, stage_view, unmeasured_stage_view};
-use crate::page::run::status_line::{Voice, status_line_view};
 use crate::page::widgets::lazy_view::load_error_view;
-use crate::page::widgets::memo::memo_view_by_version;
 use crate::platform::{self, FrameLoop, SizeObserver, VisibilityObserver};
-use netsplit_catalogue::labs::{self, Card};
+use netsplit_catalogue::labs::{self, tour};
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
-use netsplit_catalogue::{resolve, route};
 use netsplit_draw::icons::{self, icon};
-use netsplit_engine::controls::{AdvanceOutcome, Msg, Permissions, Playback, PlayerHandle, Tool};
-use netsplit_engine::player::{Cues, Player, Side, StepSize, StopReason, queries};
-use netsplit_engine::scenario::preset;
-use netsplit_sim::format_decimal;
+use netsplit_draw::stage::look::Highlights;
+use netsplit_engine::controls::{Msg, Permissions, PlayerHandle, Tool};
+use netsplit_engine::player::{Cues, Player, Setup, StopReason, queries};
+use netsplit_sim::{Input, When, format_decimal};
 use netsplit_text::t;
 use std::rc::Rc;
+use tour::{Caption, Ideas};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -23,37 +21,38 @@ use yew::prelude::*;
 static ADDRESS: Lazy<fn(&Player) -> String> =
     lazy!(controls: fn(&Player) -> String = |player| queries::address(&player.timeline));
 
-type StatusView = fn(&Player, bool) -> Html;
-
-/// As in a lab, the status line comes just after the first frame. The flag says whether the reader has acted.
-static STATUS_LINE: Lazy<StatusView> = lazy!(stage_extras: StatusView = |player, is_touched| status_line_view(player, Voice::Demo { is_touched }, None));
+/// The captions after the opening one come with the rest of the home page.
+static CAPTION: Lazy<fn(&Player) -> Caption> = lazy!(catalogue: fn(&Player) -> Caption = |player| {
+    tour::caption(player.world(), player.timeline.frame(), player.timeline.applied_inputs())
+});
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// Called when the demo is about to show its stage, or an error instead.
     pub on_shown: Callback<()>,
+    /// Whether the rest of the home page has loaded.
+    pub is_page_complete: bool,
 }
 
 pub enum Event {
     Loaded(Result<(), LoadError>),
     Retry,
-    /// The attempt to load the status line has ended.
-    StatusLoaded,
+    /// The attempt to load the captions has ended.
+    CaptionsLoaded,
     /// An animation frame, with the seconds elapsed since the previous one.
     Frame(f64),
     Size(f64, f64),
     Visible(bool),
     Stage(Msg),
+    /// The button of the caption's invitation was pressed.
+    Accept,
     Play(bool),
     StartOver,
     /// The link to the lab was clicked.
     Open(MouseEvent),
 }
 
-const SCENE: &str = "leader-in-minority";
-const OPENING_MILESTONE: &str = "two leaders at once";
-
-/// A small view of a scene from the first lab, with the kill tool selected.
+/// A small view of the first lab, with the kill tool selected.
 pub struct HomePageDemo {
     run: Option<Run>,
     failed: Option<LoadError>,
@@ -69,21 +68,29 @@ pub struct HomePageDemo {
 }
 
 struct Run {
-    playback: Playback,
+    player: PlayerHandle,
     /// Whether the run should play whenever it is in view.
     should_play: bool,
-    /// Whether the reader has interacted with the demo. Until then, nothing is announced to screen readers.
-    touched: bool,
-}
-
-/// Returns the lab used for the demo, which is the first in the catalogue.
-pub fn demo_lab() -> &'static Card {
-    labs::cards().next().expect("there are labs")
+    /// This is `None` if the visitor has acted before the captions have loaded.
+    caption: Option<Caption>,
+    /// The ideas that the captions have explained so far.
+    known: Ideas,
+    light: Rc<Highlights>,
 }
 
 fn load(ctx: &Context<HomePageDemo>) {
     let link = ctx.link().clone();
-    spawn_local(async move { link.send_message(Event::Loaded(labs::load(demo_lab().id).await)) });
+    spawn_local(async move { link.send_message(Event::Loaded(labs::load(tour::LAB).await)) });
+}
+
+/// The page reports a failed download, and tries again, because the captions are in the same file.
+fn load_captions(ctx: &Context<HomePageDemo>) {
+    if ctx.props().is_page_complete && CAPTION.get().is_none() {
+        ctx.link().send_future(async {
+            let _ = CAPTION.load().await;
+            Event::CaptionsLoaded
+        });
+    }
 }
 
 impl Component for HomePageDemo {
@@ -96,6 +103,7 @@ impl Component for HomePageDemo {
         if run.is_none() {
             load(ctx);
         }
+        load_captions(ctx);
         HomePageDemo {
             run,
             failed: None,
@@ -107,6 +115,11 @@ impl Component for HomePageDemo {
             observers: None,
             frames: None,
         }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        load_captions(ctx);
+        false
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
@@ -143,22 +156,11 @@ impl Component for HomePageDemo {
                 self.failed = None;
                 load(ctx);
             }
-            Event::Size(width, height) => {
-                self.size = Some((width, height));
-                if STATUS_LINE.get().is_none() {
-                    ctx.link().send_future(async {
-                        platform::next_paint().await;
-                        // The stage reports a failure, because its extras are in the same file.
-                        let _ = STATUS_LINE.load().await;
-                        Event::StatusLoaded
-                    });
-                }
-            }
-            Event::StatusLoaded => {}
+            Event::Size(width, height) => self.size = Some((width, height)),
             Event::Visible(is_visible) => self.is_visible = is_visible,
             Event::StartOver => self.run = Run::begin(self.run.as_ref().is_none_or(|run| run.should_play)),
             Event::Open(click) => self.open(&click),
-            Event::Stage(_) | Event::Play(_) => {
+            Event::Stage(_) | Event::Accept | Event::Play(_) | Event::CaptionsLoaded => {
                 if let Some(run) = &mut self.run {
                     run.handle_event(event);
                 }
@@ -175,25 +177,28 @@ impl Component for HomePageDemo {
         let Some(run) = &self.run else {
             return html! { <p class="hint loading" role="status">{ t!("Loading…") }</p> };
         };
-        let player = run.playback.player();
-        let throttled = run.playback.player_at_last_panel_refresh(Side::Left).clone();
-        let open = ctx.link().callback(Event::Open);
-        let lab_link = lab_link_view(&throttled, &open);
+        let player = run.player.get();
+        let link = ctx.link();
+        let invitation = run.caption.as_ref().and_then(|caption| caption.invitation.as_ref());
+        let is_waiting = invitation.is_none() && run.should_play;
+        let pause = if is_waiting { t!("Watch…") } else { t!("Continue") };
+        let should_play = run.should_play;
+        let (name, path) = if should_play { (t!("Pause"), icons::PAUSE) } else { (t!("Play"), icons::PLAY) };
         html! {
-            <section class="hero" aria-label={t!("Try it")} data-lab={demo_lab().id} data-time={format_decimal(player.current_instant().at as i64, 3)}
+            <section class="hero" aria-label={t!("Try it")} data-lab={tour::LAB} data-time={format_decimal(player.current_instant().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()} data-running={player.pace.is_playing().to_string()}>
-                <div class="hero-top">
-                    <p class="hero-hint">{ t!("Click a server to kill it, or drag a line across the picture to split the network.") }</p>
-                    <div class="status-place">{ STATUS_LINE.get().map(|view| view(&player, run.touched)) }</div>
-                </div>
+                <div class="hero-caption" aria-live="polite">{ for run.caption.as_ref().map(caption_view) }</div>
                 <div class="hero-stage" ref={self.stage.clone()}>{ self.drawing(run) }</div>
                 <div class="hero-buttons">
-                    { play_button(run.should_play, ctx) }
-                    <button type="button" class="btn" onclick={ctx.link().callback(|_| Event::StartOver)}>{ t!("Start over") }</button>
-                    { sentence(&player) }
-                    { lab_link }
+                    // One button serves every invitation, so that it keeps the focus.
+                    <button type="button" class="btn invitation" aria-disabled={is_waiting.then_some("true")} onclick={link.callback(|_| Event::Accept)}>
+                        { invitation.map_or(pause, |invitation| invitation.label.as_str()) }
+                    </button>
+                    <p class="hero-hint">{ invitation.map(|invitation| invitation.gesture) }</p>
+                    { round_button(name, path, link.callback(move |_| Event::Play(!should_play))) }
+                    { round_button(t!("Start over"), icons::RESTART, link.callback(|_| Event::StartOver)) }
+                    <a href={lab_address()} onclick={link.callback(Event::Open)}>{ t!("Open the lab") }</a>
                 </div>
-                <div class="unseen" role="status" aria-live="polite">{ run.touched.then_some(run.playback.screen_reader_text()) }</div>
             </section>
         }
     }
@@ -203,9 +208,9 @@ impl HomePageDemo {
     /// Plays the run and requests animation frames, but only while the demo is visible and not paused.
     fn sync_playback(&mut self, ctx: &Context<Self>) {
         let plays = self.is_visible && self.run.as_ref().is_some_and(|run| run.should_play);
-        if let Some(run) = self.run.as_mut().filter(|run| run.playback.is_playing() != plays) {
-            run.playback.set_playing(plays);
-            run.playback.refresh_after_change();
+        if let Some(run) = self.run.as_mut().filter(|run| run.player.get().pace.is_playing() != plays) {
+            run.player.get_mut().pace.set_playing(plays);
+            run.refresh();
         }
         if plays != self.frames.is_some() {
             let link = ctx.link().clone();
@@ -222,97 +227,133 @@ impl HomePageDemo {
         }
         click.prevent_default();
         run.should_play = false;
-        let player = run.playback.current_player(Side::Left).clone();
+        let player = run.player.clone();
         spawn_local(async move {
-            let start = || format!("#/{}", demo_lab().id);
-            platform::go(&ADDRESS.load().await.map_or_else(|_| start(), |address| address(&player.get())));
+            platform::go(
+                &ADDRESS.load().await.map_or_else(|_| lab_address(), |address| address(&player.get())),
+            );
         });
     }
 
     fn drawing(&self, run: &Run) -> Html {
         let Some(size) = self.size else { return unmeasured_stage_view() };
         stage_view(StageProps {
-            player: run.playback.current_player(Side::Left).clone(),
-            time: run.playback.playhead_time_us(),
+            player: run.player.clone(),
+            time: run.player.get().timeline.playhead.time_us(),
             selection: None,
             tool: Tool::Kill,
             size,
             big: false,
             is_presenting: false,
             reduced: self.reduced,
-            insets: Some((16.0, 8.0)),
-            light: Rc::default(),
+            insets: Some((8.0, 8.0)),
+            light: run.light.clone(),
             permissions: Permissions::ALL,
             dispatch: self.dispatch.clone(),
         })
     }
 }
 
-fn play_button(should_play: bool, ctx: &Context<HomePageDemo>) -> Html {
-    let (name, path) = if should_play { (t!("Pause"), icons::PAUSE) } else { (t!("Play"), icons::PLAY) };
-    let onclick = ctx.link().callback(move |_: MouseEvent| Event::Play(!should_play));
-    html! { <button type="button" class="round play" aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
+fn lab_address() -> String {
+    format!("#/{}", tour::LAB)
+}
+
+fn round_button(name: &'static str, path: &'static str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="round" aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
+}
+
+fn caption_view(caption: &Caption) -> Html {
+    let piece = |(nth, text): (usize, &'static str)| {
+        if nth % 2 == 1 {
+            html! { <dfn>{ text }</dfn> }
+        } else {
+            html! { text }
+        }
+    };
+    html! {
+        <>
+            <p class="hero-line">{ caption.headline.clone() }</p>
+            <p>{ for caption.explanation.split('*').enumerate().map(piece) }</p>
+        </>
+    }
 }
 
 impl Run {
-    /// Creates a new run, advanced to the demo's opening milestone.
     fn begin(should_play: bool) -> Option<Run> {
-        let scenario = preset::from_scene(labs::find(demo_lab().id)?, SCENE).ok()?;
-        let (mut player, _) = resolve::player(&scenario).ok()?;
-        let has_arrived = |player: &Player| {
-            queries::latest_story_line(&player.timeline)
-                .is_some_and(|line| line.line.has_id_or_milestone(OPENING_MILESTONE))
-        };
-        while !has_arrived(&player) && player.step_forward(StepSize::Milestone) {}
+        let settings = tour::SETTINGS.map(|(key, value)| (key.to_owned(), value)).to_vec();
+        let setup = Setup::new(labs::find(tour::LAB)?, settings, tour::SEED);
+        let mut player =
+            Player::from_recording(setup, Vec::new(), When::after_all_events_at(tour::OPENS)).ok()?;
         player.pace.set_cues(Cues::Pace);
-        player.pace.set_follows_reader(true);
-        player.timeline.start_work();
-        Some(Run { playback: Playback::from_player(player), should_play, touched: false })
+        // The status takes long to work out, and its words would come before their explanation.
+        player.narrator.set_status_hidden(true);
+        let mut run = Run {
+            player: PlayerHandle::new(player),
+            should_play,
+            caption: Some(tour::opening()),
+            known: Ideas::default(),
+            light: Rc::default(),
+        };
+        run.show(run.known);
+        Some(run)
+    }
+
+    /// Makes the picture show these ideas, and no others.
+    fn show(&mut self, known: Ideas) {
+        self.known = known;
+        let hidden = tour::CLIENTS.to_vec();
+        self.light = Rc::new(Highlights { hidden, is_outline: !known.logs, ..Highlights::default() });
+        self.player.get_mut().picture_filter = Some(Rc::new(move |timeline, picture| {
+            // A lost message stays on the stage for a while.
+            let messages = timeline.messages_in_flight(2 * timeline.world().network_config().delay_max);
+            tour::simplify(picture, timeline.frame(), &messages, known);
+        }));
+    }
+
+    /// Brings the stage and the caption up to date with the run.
+    fn refresh(&mut self) {
+        self.player = self.player.with_current_revision();
+        if self.player.get().timeline.applied_inputs().is_empty() {
+            return;
+        }
+        self.caption = CAPTION.get().map(|caption| caption(&self.player.get()));
+        let known = self.caption.as_ref().map_or(self.known, |caption| self.known.with(caption.introduces));
+        if known != self.known {
+            self.show(known);
+        }
     }
 
     /// Advances playback by `seconds` and returns whether it should continue.
     fn frame(&mut self, seconds: f64) -> bool {
-        match self.playback.play_for(seconds, platform::now) {
-            AdvanceOutcome::Stopped(StopReason::RecordingFull | StopReason::Stuck) => {
-                self.should_play = false;
-            }
-            // The demo has no reason to pause, so resume playback.
-            AdvanceOutcome::Stopped(_) => self.playback.set_playing(true),
-            AdvanceOutcome::Unchanged
-            | AdvanceOutcome::TimePassed
-            | AdvanceOutcome::PanelsDue
-            | AdvanceOutcome::Jumped => {}
+        let stop = self.player.get_mut().advance_by_real_seconds(seconds);
+        self.should_play &= stop == StopReason::NotStopped;
+        if self.player != self.player.with_current_revision() {
+            self.refresh();
         }
         self.should_play
     }
 
     fn handle_event(&mut self, event: Event) {
-        let input = match event {
-            Event::Play(should_play) => {
-                self.should_play = should_play;
-                self.touched = true;
-                return;
+        match event {
+            Event::Play(should_play) => self.should_play = should_play,
+            Event::Stage(Msg::Act(input)) => self.act(input),
+            Event::Accept => {
+                let invitation = self.caption.take().and_then(|caption| caption.invitation);
+                for input in invitation.map(|invitation| invitation.inputs).unwrap_or_default() {
+                    self.act(input);
+                }
+                self.should_play = true;
             }
-            Event::Stage(Msg::Act(input)) => input,
-            _ => return,
-        };
-        self.touched = true;
-        self.playback.handle_msg(Side::Left, Msg::Act(input));
-        self.playback.refresh_after_change();
+            _ => {}
+        }
+        self.refresh();
     }
-}
 
-fn sentence(player: &Player) -> Html {
-    let text = player.sentence().map(|record| record.line.plain_text(player.node_titles()));
-    html! { <p class="hero-line">{ text }</p> }
-}
-
-/// Renders the link that opens the lab at the current moment.
-fn lab_link_view(player: &PlayerHandle, open: &Callback<MouseEvent>) -> Html {
-    let player = player.clone();
-    let open = open.clone();
-    memo_view_by_version((player.revision(), 1), move || {
-        let address = route::address(&queries::to_scenario(&player.get().timeline));
-        html! { <a class="btn" href={address} onclick={open.clone()}>{ t!("Open the lab") }</a> }
-    })
+    fn act(&self, input: Input) {
+        let mut player = self.player.get_mut();
+        for input in tour::inputs_for(input, &player.frame()) {
+            // `Player::act` would start the lab's own writes. The stage and the tour offer only valid inputs.
+            let _ = player.timeline.act_without_undo(&input);
+        }
+    }
 }

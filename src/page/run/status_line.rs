@@ -24,10 +24,6 @@ const WIDE_ROOM: usize = 195;
 pub enum Voice<'a> {
     Silent,
     Plain,
-    /// Speaks once the visitor has touched the home page's demonstration.
-    Demo {
-        is_touched: bool,
-    },
     /// Starts with this name, because the page has more than one status.
     Named(&'a str),
 }
@@ -52,14 +48,13 @@ pub fn status_line_view(player: &Player, voice: Voice<'_>, dispatch: Option<&Cal
     let parts = (!player.timeline.is_catching_up())
         .then(|| line.as_ref().map(|line| spoken_parts(line, voice)).unwrap_or_default());
     let line = line.map(|line| memo_view(line, line_view)).unwrap_or_default();
-    let has_role = !matches!(voice, Voice::Demo { .. });
-    html! { <>{ line }<LiveRegions {parts} {has_role} /></> }
+    html! { <>{ line }<LiveRegions {parts} /></> }
 }
 
 /// Leaves out violations, which the page's main live region announces, and the count of failures, which keeps growing.
 fn spoken_parts(StatusLine { report, caveat, cost, .. }: &StatusLine, voice: Voice<'_>) -> [String; 3] {
     [report.service.text(), caveat.clone(), cost.duration.clone()].map(|part| match voice {
-        Voice::Silent | Voice::Demo { is_touched: false } => String::new(),
+        Voice::Silent => String::new(),
         Voice::Named(name) if !part.is_empty() => format!("{name}: {part}"),
         _ => part,
     })
@@ -69,8 +64,6 @@ fn spoken_parts(StatusLine { report, caveat, cost, .. }: &StatusLine, voice: Voi
 struct Speech {
     /// `None` keeps what was said last.
     parts: Option<[String; 3]>,
-    /// Whether this is the status of the page. On the home page, that role belongs to the catalogue.
-    has_role: bool,
 }
 
 /// One region for each part, so that a change in one doesn't repeat the others. They are there even while empty,
@@ -81,11 +74,10 @@ fn LiveRegions(speech: &Speech) -> Html {
     if let Some(parts) = &speech.parts {
         spoken.borrow_mut().clone_from(parts);
     }
-    let (role, live) = if speech.has_role { (Some("status"), None) } else { (None, Some("polite")) };
     let parts = spoken.borrow().clone();
     parts
         .into_iter()
-        .map(|part| html! { <div class="unseen" {role} aria-live={live} aria-atomic="true">{ part }</div> })
+        .map(|part| html! { <div class="unseen" role="status" aria-atomic="true">{ part }</div> })
         .collect()
 }
 

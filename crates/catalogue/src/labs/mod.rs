@@ -17,6 +17,8 @@ pub mod systems;
 pub use card::{Card, Contents, Summary, Title};
 pub use challenges::{ChallengeCard, challenges};
 pub use modules::register;
+/// The tour of the first lab, which the home page shows.
+pub use netsplit_consensus::raft::lab::tour;
 pub use programs::{PLAYGROUND, Playground, playground};
 pub use rules::RuleCard;
 

@@ -2,7 +2,7 @@
 //! the copy of the page in `index.html`.
 
 use super::{SURROUNDINGS, Surroundings};
-use crate::page::home::home_demo::{HomePageDemo, demo_lab};
+use crate::page::home::home_demo::HomePageDemo;
 use crate::page::widgets::lazy_view::load_error_view;
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
@@ -23,7 +23,7 @@ static HOME: Lazy<Draw> = lazy!(home: Draw = |key, _| html! { <HomePage {key} />
 /// Fails if the page can't be downloaded. The demo reports its own errors.
 pub async fn load_home_page(is_first_page: bool) -> Result<Draw, LoadError> {
     if is_first_page {
-        let _ = labs::load(demo_lab().id).await;
+        let _ = labs::load(labs::tour::LAB).await;
     } else {
         load_surroundings().await?;
     }
@@ -45,15 +45,16 @@ enum Event {
 struct HomePage {
     /// `None` while the surroundings are loading.
     surroundings: Option<Result<fn() -> Surroundings, LoadError>>,
+    on_shown: Callback<()>,
 }
 
 impl Component for HomePage {
     type Message = Event;
     type Properties = ();
 
-    fn create(_: &Context<Self>) -> Self {
+    fn create(ctx: &Context<Self>) -> Self {
         platform::set_title(t!("Netsplit: distributed systems, live"));
-        HomePage { surroundings: SURROUNDINGS.get().map(Ok) }
+        HomePage { surroundings: SURROUNDINGS.get().map(Ok), on_shown: ctx.link().callback(|()| Event::Load) }
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
@@ -91,13 +92,12 @@ impl Component for HomePage {
                     <div class="first">
                         <div class="first-words">
                             <h1>{ t!("Distributed systems you can break") }</h1>
-                            <p class="lede">
-                                { t!("Every server here runs the actual protocol. Kill one, split the network, \
-                                    rewind, and see which data survives.") }
-                            </p>
+                            <p class="lede">{ t!("Real algorithms, running live in your browser.") }</p>
                             { buttons }
                         </div>
-                        <div class="hero-place"><HomePageDemo on_shown={ctx.link().callback(|()| Event::Load)} /></div>
+                        <div class="hero-place">
+                            <HomePageDemo on_shown={self.on_shown.clone()} is_page_complete={matches!(self.surroundings, Some(Ok(_)))} />
+                        </div>
                     </div>
                     { map }
                 </main>

@@ -13,8 +13,10 @@ use crate::page::header::page_header;
 use crate::page::lesson::progress;
 use crate::platform;
 use card::{Topic, all_topics, topic_card_view};
+use netsplit_catalogue::labs::tour;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route;
+use netsplit_draw::icons::{self, icon};
 use netsplit_text::{msg, t, tn, tr};
 use yew::prelude::*;
 
@@ -27,6 +29,9 @@ struct Surroundings {
 }
 
 static SURROUNDINGS: Lazy<fn() -> Surroundings> = lazy!(catalogue: fn() -> Surroundings = surroundings);
+
+/// The element ID of the row above the topics.
+const TOPICS: &str = "topics";
 
 /// The subject areas in teaching order, each with its guiding question.
 const GROUPS: [(&str, &str); 8] = [
@@ -41,10 +46,13 @@ const GROUPS: [(&str, &str); 8] = [
 ];
 
 fn surroundings() -> Surroundings {
+    let to_topics = Callback::from(|_: MouseEvent| platform::show_element(TOPICS));
     let buttons = html! {
-        <p class="buttons">
+        <p class="ways-in">
             { begin() }
-            <a class="btn" href="#/lessons">{ tn!(netsplit_catalogue::lessons::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
+            <a href="guides/teaching.html">{ t!("Teach with Netsplit") }</a>
+            <a href="guides/embedding.html">{ t!("Embed a lab") }</a>
+            <button type="button" class="btn ghost to-topics" onclick={to_topics}>{ t!("All topics") }{ icon(icons::DOWN) }</button>
         </p>
     };
     Surroundings { header: page_header(), buttons, map: map() }
@@ -58,10 +66,14 @@ fn map() -> Html {
     let groups: Vec<_> = groups.filter(|(.., topics)| !topics.is_empty()).collect();
     html! {
         <>
-            <nav class="groups" aria-label={t!("Topics")}>{ for groups.iter().map(|(name, _, topics)| jump(name, topics.len())) }</nav>
+            <div id={TOPICS} class="topics-head" tabindex="-1">
+                <nav class="groups" aria-label={t!("Topics")}>{ for groups.iter().map(|(name, _, topics)| jump(name, topics.len())) }</nav>
+                <a href="#/lessons">{ tn!(netsplit_catalogue::lessons::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
+            </div>
+            { for groups.iter().map(group) }
             { outages::outages_view() }
-            <div class="field-map">{ for groups.iter().map(group) }</div>
             <footer>
+                <a class="essay" href={format!("examples/{}-essay/", tour::LAB)}>{ t!("An essay with live figures") }</a>
                 <a href="#/challenges">{ t!("Challenges") }</a>
                 <a href="#/split">{ t!("One network partition, eleven ways to handle it") }</a>
                 <a href="#/systems">{ t!("What's inside the systems you use") }</a>
@@ -110,7 +122,6 @@ fn id(name: &str) -> String {
 
 fn group((name, question, topics): &(&'static str, &'static str, Vec<&Topic>)) -> Html {
     html! {
-        // A group with only one or two cards leaves room for the next group beside it.
         <section key={*name} class="group" aria-labelledby={id(name)}>
             <div class="group-head"><h2 id={id(name)} tabindex="-1">{ tr(name) }</h2><p>{ tr(question) }</p></div>
             <ul class="cards">{ for topics.iter().map(|topic| topic_card_view(topic)) }</ul>

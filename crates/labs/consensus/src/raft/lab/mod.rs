@@ -8,6 +8,7 @@ mod live;
 mod messages;
 mod picture;
 mod status;
+pub mod tour;
 mod view;
 mod warnings;
 

@@ -1,0 +1,300 @@
+//! What the tour says. Visitors do things in any order, so a caption depends only on the state of the run, and
+//! defines every term that the opening hasn't.
+
+use super::picture::without_key;
+use super::{CLIENTS, Caption, FIRST_LEADER, Ideas, Invitation, SERVERS, servers};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{
+    Cell, CellState, Frame, GlyphShape, Health, Input, NodeId, Operation, Part, Picture, Sim, TimedInput,
+};
+use netsplit_text::{t, tn};
+
+const MAJORITY: usize = SERVERS / 2 + 1;
+
+/// Returns the caption of the healthy cluster. It is the only one that the first frame needs.
+pub fn opening() -> Caption {
+    Caption {
+        headline: t!("These five servers use Raft to act as one.").to_owned(),
+        explanation: t!(
+            "The *leader* wears the crown. It keeps sending *heartbeats*, which tell its *followers* that it's alive."
+        ),
+        invitation: Some(kill(FIRST_LEADER)),
+        introduces: Ideas::default(),
+    }
+}
+
+/// Returns the caption for a run to which the visitor has done `inputs`.
+pub fn caption(world: &dyn Sim, frame: &Frame, inputs: &[TimedInput]) -> Caption {
+    let has_logs = world.client_operations().iter().next().is_some();
+    let cluster = Cluster { world, frame, logs: has_logs.then(|| world.picture()).flatten() };
+    let sides = cluster.sides();
+    let Some(majority) = sides.iter().find(|side| side.running.len() >= MAJORITY) else {
+        return cluster.without_majority();
+    };
+    match (sides.iter().find(|side| side.client != majority.client), majority.leader) {
+        (Some(minority), _) => {
+            let has_just_saved = inputs.last().is_some_and(|last| last.input.command().is_some());
+            cluster.split(majority, minority, has_just_saved)
+        }
+        (None, None) => cluster.election(),
+        (None, Some(leader)) if has_logs => cluster.replication(leader),
+        (None, Some(leader)) => cluster.led_by(leader),
+    }
+}
+
+struct Cluster<'a> {
+    world: &'a dyn Sim,
+    frame: &'a Frame,
+    /// The lab's picture, once the visitor has saved something.
+    logs: Option<Picture>,
+}
+
+/// The servers that can reach each other.
+struct Side {
+    running: Vec<NodeId>,
+    /// The leader, unless another server on this side has a higher term.
+    leader: Option<NodeId>,
+    client: NodeId,
+}
+
+/// The situations.
+impl Cluster<'_> {
+    fn without_majority(&self) -> Caption {
+        let count = self.running().count();
+        let headline = match count {
+            0 => t!("Every server has crashed.").to_owned(),
+            1..MAJORITY => tn!(
+                count as u64,
+                "Only {n} server is left, so Raft has stopped.",
+                "Only {n} servers are left, so Raft has stopped."
+            ),
+            _ => t!("Neither side has enough servers, so both have stopped.").to_owned(),
+        };
+        Caption {
+            headline,
+            explanation: t!(
+                "Every decision needs a *majority*: at least 3 of the 5 servers. With fewer, Raft waits rather \
+                 than risk two decisions that conflict."
+            ),
+            invitation: if count < MAJORITY { self.restart() } else { Some(heal()) },
+            introduces: Ideas::default(),
+        }
+    }
+
+    fn election(&self) -> Caption {
+        let headline = match self.newest(GlyphShape::Hand, &self.running().collect::<Vec<_>>()) {
+            Some(candidate) => t!("{server} asks the others to vote for it.", server = self.name(candidate)),
+            None => t!("The servers need a new leader.").to_owned(),
+        };
+        Caption {
+            headline,
+            explanation: t!(
+                "Without heartbeats, a server's countdown runs out. It becomes a *candidate* in an *election*, and \
+                 needs a *majority* to win: 3 of the 5 votes."
+            ),
+            invitation: None,
+            introduces: Ideas { timeouts: true, ..Ideas::default() },
+        }
+    }
+
+    fn led_by(&self, leader: NodeId) -> Caption {
+        let count = self.running().count();
+        let server = self.name(leader);
+        let is_first = self.term(leader) == 1;
+        if is_first && count == SERVERS {
+            return opening();
+        }
+        let invitation = match () {
+            // Without this leader, the others would have no majority.
+            () if count == MAJORITY => self.restart(),
+            () if is_first => Some(kill(leader)),
+            () => Some(self.cut_off(leader)),
+        };
+        if is_first {
+            return Caption {
+                headline: t!("{server} still leads, with {count} of the 5 servers running.", server, count),
+                explanation: t!(
+                    "Raft carries on for as long as it has a *majority*: at least 3 of the 5 servers."
+                ),
+                invitation,
+                introduces: Ideas::default(),
+            };
+        }
+        Caption {
+            headline: t!("{server} won the election. {count} of the 5 servers are running.", server, count),
+            explanation: t!(
+                "It got a *majority*: at least 3 of the 5 votes. Each election starts a numbered *term*, and a \
+                 newer term overrules an older one."
+            ),
+            invitation,
+            introduces: Ideas { terms: true, ..Ideas::default() },
+        }
+    }
+
+    fn split(&self, majority: &Side, minority: &Side, has_just_saved: bool) -> Caption {
+        let headline = match (majority.leader, minority.leader) {
+            (None, _) => t!("The larger side has no leader, so it will elect one.").to_owned(),
+            (Some(leader), _) if has_just_saved => self.outcome(leader, majority.client, minority.leader),
+            (Some(_), Some(stale)) => {
+                t!("{server} still wears a crown, but its side has stopped.", server = self.name(stale))
+            }
+            (Some(_), None) => t!("The larger side carries on. The smaller side has stopped.").to_owned(),
+        };
+        let invitation = majority
+            .leader
+            .filter(|_| !self.is_waiting(majority.client))
+            .map(|_| if has_just_saved { heal() } else { self.save(&[majority, minority]) });
+        let explanation = if has_just_saved {
+            t!("Each server keeps a *log*, a list of values. A value is saved, and turns solid, only once a \
+                 *majority* has it: 3 of the 5 servers.")
+        } else {
+            t!("Every decision needs a *majority*: at least 3 of the 5 servers. Only one side can have that \
+                 many, so the two can't make conflicting decisions.")
+        };
+        Caption {
+            headline,
+            explanation,
+            invitation,
+            introduces: Ideas { logs: has_just_saved, ..Ideas::default() },
+        }
+    }
+
+    /// Says what has become of the values that the visitor sent to a split cluster.
+    fn outcome(&self, leader: NodeId, client: NodeId, stale: Option<NodeId>) -> String {
+        let newest = self.log(leader).last().filter(|cell| cell.state == CellState::Solid);
+        let Some(saved) = newest.filter(|_| !self.is_waiting(client)) else {
+            return t!("Only the larger side can save a value. Watch it try.").to_owned();
+        };
+        let value = without_key(&saved.text);
+        let is_stuck = |cell: &&Cell| {
+            cell.state == CellState::Pending && self.log(leader).iter().all(|other| other.text != cell.text)
+        };
+        match stale.and_then(|stale| self.log(stale).last()).filter(is_stuck) {
+            Some(stuck) => t!(
+                "The larger side has saved {value}. The smaller can't save {other}.",
+                value,
+                other = without_key(&stuck.text)
+            ),
+            None => t!("The larger side has saved {value}. The smaller can't save anything.", value),
+        }
+    }
+
+    fn replication(&self, leader: NodeId) -> Caption {
+        let entries = |server| self.log(server).iter().map(|cell| (cell.index, cell.hue));
+        let headline = if self.running().all(|server| entries(server).eq(entries(leader))) {
+            t!("All running servers have the same log.")
+        } else {
+            t!("The logs differ, and the leader's is the one that counts.")
+        };
+        let client = CLIENTS.into_iter().find(|client| !self.is_waiting(*client));
+        let side = client.map(|client| Side { running: Vec::new(), leader: Some(leader), client });
+        Caption {
+            headline: headline.to_owned(),
+            explanation: t!(
+                "A saved value is never lost. One that wasn't saved can be overwritten, and is then sent again. \
+                 That's how Raft keeps its servers in agreement."
+            ),
+            invitation: side.map(|side| self.save(&[&side])),
+            introduces: Ideas::default(),
+        }
+    }
+}
+
+/// The invitations.
+impl Cluster<'_> {
+    fn restart(&self) -> Option<Invitation> {
+        let server = servers().find(|server| !self.is_up(*server))?;
+        Some(Invitation {
+            label: t!("Restart {server}", server = self.name(server)),
+            inputs: vec![Input::Restart(server)],
+            gesture: t!("Or choose a crashed server in the picture."),
+        })
+    }
+
+    /// Leaves the leader with one other server. A majority of running servers is on the other side.
+    fn cut_off(&self, leader: NodeId) -> Invitation {
+        let others = self.running().filter(|server| *server != leader).take(MAJORITY).collect();
+        Invitation {
+            label: t!("Split the network").to_owned(),
+            inputs: vec![Input::Cut { sides: vec![others], one_way: false }],
+            gesture: t!("Or drag a line between the servers."),
+        }
+    }
+
+    /// Sends a value of its own to the leader of each side.
+    fn save(&self, sides: &[&Side]) -> Invitation {
+        let sent = self.world.client_operations().iter().count();
+        let letters = ('A'..='Z').cycle().skip(sent);
+        let ready = sides.iter().filter(|side| !self.is_waiting(side.client));
+        let write = |((client, leader), letter): ((NodeId, NodeId), char)| {
+            run_command(
+                client,
+                "write",
+                &[("key", "x"), ("value", &letter.to_string()), ("to", self.name(leader))],
+            )
+        };
+        let inputs: Vec<Input> =
+            ready.filter_map(|side| Some((side.client, side.leader?))).zip(letters).map(write).collect();
+        let label = if inputs.len() > 1 { t!("Save on both sides") } else { t!("Save a value") };
+        Invitation { label: label.to_owned(), inputs, gesture: "" }
+    }
+}
+
+fn kill(leader: NodeId) -> Invitation {
+    Invitation {
+        label: t!("Kill the leader").to_owned(),
+        inputs: vec![Input::Crash(leader)],
+        gesture: t!("Or choose a server in the picture."),
+    }
+}
+
+fn heal() -> Invitation {
+    Invitation { label: t!("Heal the network").to_owned(), inputs: vec![Input::HealAll], gesture: "" }
+}
+
+/// The facts.
+impl Cluster<'_> {
+    fn sides(&self) -> Vec<Side> {
+        let cut = self.frame.cuts.first();
+        let side = |(nth, client): (usize, NodeId)| {
+            let is_here = |server: &NodeId| cut.is_none_or(|cut| cut.sides[nth].contains(*server));
+            let running: Vec<NodeId> = self.running().filter(is_here).collect();
+            Side { leader: self.newest(GlyphShape::Crown, &running), running, client }
+        };
+        CLIENTS.into_iter().enumerate().take(if cut.is_some() { 2 } else { 1 }).map(side).collect()
+    }
+
+    /// Returns a server that has the role with this shape, and the highest term of all the `servers`.
+    fn newest(&self, shape: GlyphShape, servers: &[NodeId]) -> Option<NodeId> {
+        let highest = servers.iter().map(|server| self.term(*server)).max()?;
+        let has_role = |server: &NodeId| self.frame.nodes[server.index()].glyph.shape == shape;
+        servers.iter().copied().filter(has_role).find(|server| self.term(*server) == highest)
+    }
+
+    fn running(&self) -> impl Iterator<Item = NodeId> {
+        servers().filter(|server| self.is_up(*server))
+    }
+
+    fn is_up(&self, server: NodeId) -> bool {
+        self.frame.nodes[server.index()].health == Health::Up
+    }
+
+    fn term(&self, server: NodeId) -> u64 {
+        self.frame.nodes[server.index()].glyph.epoch.map_or(0, |term| term.number)
+    }
+
+    fn name(&self, server: NodeId) -> &str {
+        &self.world.node_names()[server.index()]
+    }
+
+    fn log(&self, server: NodeId) -> &[Cell] {
+        match self.logs.as_ref().and_then(|picture| picture.cards[server.index()].parts.first()) {
+            Some(Part::Log(log)) => &log.cells,
+            _ => &[],
+        }
+    }
+
+    fn is_waiting(&self, client: NodeId) -> bool {
+        Operation::latest_of(self.world.client_operations(), client).is_some_and(|it| it.ended.is_none())
+    }
+}

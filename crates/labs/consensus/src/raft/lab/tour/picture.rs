@@ -1,0 +1,61 @@
+//! Leaves out of the lab's picture whatever the tour hasn't explained yet.
+
+use super::{Ideas, SERVERS, servers};
+use netsplit_sim::{
+    Block, Card, Cell, Frame, Glyph, MessageRecord, MessageRole, Part, PayloadContent, Picture, Tone,
+};
+use netsplit_text::t;
+
+/// Narrow cards can stay where the discs were, even on a phone.
+const CARD_WIDTH: u16 = 136;
+
+/// `messages` are those on the stage, with their numbers.
+pub fn simplify(picture: &mut Picture, frame: &Frame, messages: &[(u64, &MessageRecord)], known: Ideas) {
+    for (card, node) in picture.cards.iter_mut().zip(&frame.nodes).take(SERVERS) {
+        let glyph = Glyph { epoch: node.glyph.epoch.filter(|_| known.terms), ..node.glyph };
+        card.status = Card::from_glyph(String::new(), glyph).status;
+        card.timeout.take_if(|_| !known.timeouts);
+        card.width = CARD_WIDTH;
+        card.parts.truncate(usize::from(known.logs));
+        if let [Part::Log(log)] = &mut card.parts[..] {
+            log.cells.iter_mut().for_each(keep_only_value);
+        }
+    }
+    picture.arrangements = vec![Block::ring(servers())];
+    picture.voters = Some(servers().collect());
+
+    let mut payloads = std::mem::take(&mut picture.payloads);
+    for (number, message) in messages {
+        let own = payloads.iter_mut().find(|(other, _)| other == number);
+        let content = match own.map(|(_, payload)| std::mem::take(&mut payload.content)) {
+            Some(PayloadContent::Cells(mut cells)) => {
+                cells.iter_mut().for_each(keep_only_value);
+                PayloadContent::Cells(cells)
+            }
+            _ => PayloadContent::Text(plain_words(message).to_owned()),
+        };
+        picture.payloads.push((*number, content.into()));
+    }
+}
+
+fn plain_words(message: &MessageRecord) -> &'static str {
+    let style = message.style;
+    match style.form {
+        MessageRole::Request if style.tone == Tone::Candidate => t!("vote for me"),
+        MessageRole::Request if style.routine => t!("heartbeat"),
+        MessageRole::Request => t!("new value"),
+        MessageRole::Rejection => t!("no"),
+        _ => t!("OK"),
+    }
+}
+
+fn keep_only_value(cell: &mut Cell) {
+    cell.text = without_key(&cell.text);
+    cell.above.clear();
+    cell.details.clear();
+}
+
+/// The tour writes to only one key, so `x←A` can be `A`.
+pub(super) fn without_key(text: &str) -> String {
+    text.replace("x←", "")
+}
