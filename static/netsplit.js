@@ -6,7 +6,13 @@
 // All labs on a page share one WebAssembly module, which loads when the first lab starts. A lab starts when it scrolls into view or, on
 // touch devices and in data-saver mode, when the reader asks. It is suspended while out of view and frees its resources when removed.
 
+// The build puts these files' text here (xtask/src/modules.rs), so all of them share one set of top-level names.
+import { COSMETIC, FIGURE, OURS, autoplayOf, isOn, isParameter, loopOf } from "./element/attributes.js";
+import { usualHeight } from "./element/heights.js";
+import { colourNames, connectProse } from "./element/prose.js";
 import { best, say } from "./words.js";
+
+export { autoplayOf, isOn, usualHeight };
 
 // The hashed names of the files next to this one, filled in by the build (xtask/src/modules.rs).
 const FILES = { module: "{module}", wasm: "{wasm}", loader: "{loader}", styles: "{styles}", pictures: "{pictures}", page: "./" };
@@ -37,14 +43,6 @@ export async function mount(place, address, language, asked, tell, example) {
   const figure = lines.length > 0 || example ? lines.join("\n") : undefined;
   const options = new EmbedAttributes(asked("controls") ?? "", autoplayOf(asked), loopOf(asked), isOn(asked("pseudocode")), figure, example);
   return embed(place, HOME, address, language, options, tell);
-}
-
-// Returns `undefined` if `autoplay` is absent, in which case only a moment starts paused.
-export const autoplayOf = (asked) => (asked("autoplay") === null ? undefined : !["off", "false", "no"].includes(asked("autoplay")));
-
-function loopOf(asked) {
-  if (!isOn(asked("loop"))) return undefined;
-  return ["", "on", "true", "loop"].includes(asked("loop")) ? LOOP : asked("loop");
 }
 
 async function start() {
@@ -127,71 +125,6 @@ const FRAME = sheet(`
   .still:has([role="alert"]) .begin { inset: 24px 0 auto; }
   @media print { .begin { display: none; } }
 `);
-
-// The default heights in pixels. A lesson is taller because its text goes below the stage.
-const HEIGHT = 452;
-const LESSON_HEIGHT = 560;
-// On a phone, a picture is arranged from top to bottom and needs this much more. tests/labs/stage.rs checks that it fits.
-const PHONE_EXTRA = 232;
-// There, the pseudocode goes below the lab.
-const PSEUDOCODE_EXTRA = 290;
-// How much lower a figure is in outline, without its status, without its sentence or its timeline, and without both. The second number of
-// each pair is for a phone.
-const SAVED = { outline: [0, 84], status: [32, 32], either: [36, 42], both: [40, 86] };
-// The attributes with which an author makes a figure (crates/lessons/src/figure).
-const FIGURE = ["detail", "hide", "show", "names", "allow", "speed"];
-// Attributes that aren't lab parameters. `OURS` belong to this element, and `HTML` to HTML or a framework.
-const OURS = new Set(["lab", "protocol", "lesson", "step", "moment", "theme", "controls", "pseudocode", "autoplay", "loop", "height", "slide", ...FIGURE]);
-const HTML = new Set([
-  "id",
-  "class",
-  "style",
-  "hidden",
-  "title",
-  "lang",
-  "dir",
-  "slot",
-  "part",
-  "role",
-  "tabindex",
-  "inert",
-  "is",
-  "nonce",
-  "translate",
-  "draggable",
-  "contenteditable",
-  "spellcheck",
-  "autofocus",
-  "popover",
-  "exportparts",
-  "accesskey",
-  "ref",
-  "key",
-]);
-const isParameter = (name) => !OURS.has(name) && !HTML.has(name) && !/^(data-|aria-|on|_|ng-|v-|x-|[^a-z])/.test(name);
-export const isOn = (value) => ![null, "off", "false"].includes(value);
-// Attributes that can change without restarting the run.
-const COSMETIC = new Set(["theme", "height"]);
-
-// The default loop length when `loop` has no value, in ms of simulated time.
-const LOOP = "10000";
-
-// Returns the default height in pixels.
-export function usualHeight(asked, isLesson, isPhone) {
-  // A slide has the same shape on every screen, and large type needs the room.
-  if (isOn(asked("slide"))) return LESSON_HEIGHT;
-  const [hidden, shown] = ["hide", "show"].map((name) => asked(name)?.match(/\b(status|sentence|hint|timeline)\b/g) ?? []);
-  const lacks = (part) => !isLesson && (hidden.includes(part) || (shown.length > 0 && !shown.includes(part)));
-  const saved = [
-    asked("detail") === "outline" && "outline",
-    lacks("status") && "status",
-    [false, "either", "both"][["sentence", "timeline"].filter(lacks).length],
-  ];
-  const hasPseudocode = isOn(asked("pseudocode"));
-  // Beside pseudocode, the stage is as narrow as on a phone.
-  const extra = hasPseudocode ? PHONE_EXTRA + (isPhone ? PSEUDOCODE_EXTRA : 0) : isPhone ? PHONE_EXTRA : 0;
-  return saved.filter(Boolean).reduce((height, part) => height - SAVED[part][Number(isPhone)], (isLesson ? LESSON_HEIGHT : HEIGHT) + extra);
-}
 
 // Returns whether a figure differs from the one that our picture of its lab shows. It then gets no picture.
 export function hasOwnLook(asked, address) {
@@ -643,93 +576,6 @@ const message = (error) => (error instanceof Error ? error.message : String(erro
 // After a panic, the module is unusable (src/platform/panic.rs).
 addEventListener("netsplit-broke", ({ detail }) => NetsplitLab.broke(String(detail)));
 
-// Matches inline controls, such as <a data-netsplit="id" data-do="kill leader">kill it</a>.
-const CONTROL = "[data-netsplit][data-do]";
-const isNative = (control) => control.matches("a[href], button, input, summary");
-
-// Makes controls that aren't native links or buttons accessible to keyboards and screen readers.
-function adorn(within) {
-  for (const control of within.querySelectorAll?.(CONTROL) ?? []) {
-    if (isNative(control)) continue;
-    if (!control.hasAttribute("role")) control.setAttribute("role", "button");
-    if (!control.hasAttribute("tabindex")) control.setAttribute("tabindex", "0");
-  }
-  // A tap then highlights a name's node, and the Tab key still skips the name.
-  for (const name of within.querySelectorAll?.(`span${NAME}:not([tabindex])`) ?? []) name.setAttribute("tabindex", "-1");
-}
-
-// Each lab's warm-up promise. Later presses also wait for it, so that they can't overtake the first.
-const warmUps = new WeakMap();
-
-async function press(control) {
-  const { netsplit: id, do: actions } = control.dataset;
-  const lab = document.getElementById(id);
-  if (!lab) return console.error(`netsplit: there is no element with the id \`${id}\` that \`data-netsplit\` names`);
-  const smooth = !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  lab.scrollIntoView({ block: "nearest", behavior: smooth ? "smooth" : "auto" });
-  const lines = actions.split(/;\s+/).filter(Boolean);
-  if (lab instanceof HTMLIFrameElement) {
-    for (const line of lines) lab.contentWindow?.postMessage({ netsplit: 1, type: "input", line, waits: true }, "*");
-    return;
-  }
-  if (!(lab instanceof NetsplitLab)) return console.error(`netsplit: the element with the id \`${id}\` is no <netsplit-lab>`);
-  // Let a new lab run briefly before injecting a fault, so that the reader sees it working first.
-  if (lab.state === undefined && /^(kill|cut|pause .|byzantine)/.test(actions)) {
-    warmUps.set(
-      lab,
-      lab
-        .play()
-        .catch(() => {})
-        .then(() => new Promise((resolve) => setTimeout(resolve, 1_500))),
-    );
-  }
-  await warmUps.get(lab);
-  // The lab displays its own errors.
-  for (const line of lines) await lab.input(line, { waits: true }).catch(() => {});
-}
-
-// Matches names in the prose, such as <span data-netsplit="id" data-node="n1">Oslo</span>.
-const NAME = "[data-netsplit][data-node]";
-
-// Returns the card that a name stands for, once its lab has started. A card's label begins with the name that its author has given it.
-function cardOf(name) {
-  const { netsplit: id, node } = name.dataset;
-  const cards = [...(document.getElementById(id)?.shadowRoot?.querySelectorAll(".seat > [data-node]") ?? [])];
-  return cards.find((card) => card.dataset.node === node) ?? cards.find((card) => card.getAttribute("aria-label").startsWith(`${node},`));
-}
-
-const recolouring = new Set();
-
-// Gives the names of a lab's nodes the colours of their cards.
-function colourNames(lab) {
-  if (!lab.id || recolouring.has(lab)) return;
-  recolouring.add(lab);
-  setTimeout(() => {
-    recolouring.delete(lab);
-    for (const name of document.querySelectorAll(`[data-netsplit="${CSS.escape(lab.id)}"][data-node]`)) {
-      const card = cardOf(name);
-      const hued = card?.parentNode.querySelector(".header.hued, .person.hued");
-      // Reading a style makes the browser work, so that is done only after a change.
-      const look = card && [lab.shadowRoot.querySelector(".frame").dataset.theme, card.parentNode.classList, hued?.classList].join();
-      if (!card || name.netsplitLook === look) continue;
-      name.netsplitLook = look;
-      const colours = getComputedStyle(hued ?? card);
-      name.style.setProperty("--netsplit-node-ink", colours.getPropertyValue(hued ? "--ink" : "--tone"));
-      name.style.setProperty("--netsplit-node-paper", colours.getPropertyValue(hued ? "--hue" : "--tone-soft"));
-    }
-  }, RECOLOUR_DELAY);
-}
-
-// A lab's names are recoloured at most once in this many ms.
-const RECOLOUR_DELAY = 60;
-
-// `:where` has zero specificity, so any rule in the host page overrides these. A name's colours take no room, so they never move the text.
-const PROSE = sheet(`
-  :where(a[data-netsplit][data-do]:not([href])) { text-decoration: underline; cursor: pointer; }
-  :where(${NAME}) { border-radius: 2px; color: var(--netsplit-node-ink); background: var(--netsplit-node-paper);
-    box-shadow: 0 0 0 2px var(--netsplit-node-paper); }
-`);
-
 // Gives one of our frames the height or the clicker that it asks for (frame.js). A height in the page's own CSS still wins.
 async function hearFrame({ source, data, ports }) {
   if (data?.netsplit !== 1 || !["height", "slide"].includes(data.type)) return;
@@ -741,32 +587,9 @@ async function hearFrame({ source, data, ports }) {
 }
 
 function install() {
+  connectProse();
   addEventListener("message", hearFrame);
-  document.adoptedStyleSheets = [...document.adoptedStyleSheets, PROSE];
-  for (const [kind, isNamed] of Object.entries({ pointerover: true, focusin: true, pointerout: false, focusout: false })) {
-    document.addEventListener(kind, ({ target }) => {
-      const name = target.closest?.(NAME);
-      if (name) cardOf(name)?.toggleAttribute("data-named", isNamed);
-    });
-  }
   addEventListener("scroll", () => (scrolledAt = performance.now()), { passive: true });
-  document.addEventListener("click", (event) => {
-    const control = event.target.closest?.(CONTROL);
-    if (!control) return;
-    event.preventDefault();
-    // Treat a double click as one click, so that it doesn't kill two leaders in a row.
-    if (event.detail < 2) press(control);
-  });
-  document.addEventListener("keydown", (event) => {
-    const control = event.target.closest?.(CONTROL);
-    if (!control || isNative(control) || (event.key !== "Enter" && event.key !== " ")) return;
-    event.preventDefault();
-    press(control);
-  });
-  adorn(document);
-  new MutationObserver((changes) => {
-    for (const { target, addedNodes } of changes) if (addedNodes.length > 0) adorn(target);
-  }).observe(document, { childList: true, subtree: true });
 }
 
 // Including this script twice is harmless.

@@ -400,21 +400,29 @@ pub fn with_loader(script: &str, modules: &Modules) -> Outcome<String> {
     }
 }
 
-/// Finishes the embed script by inlining its user-facing strings and filling in the names of the files that
-/// it loads.
+/// Finishes the embed script by inlining its imports and filling in the names of the files that it loads.
 pub fn tell_embed(page: &Path, modules: &Modules, styles: &str) -> Outcome {
-    let [script, words] = ["netsplit.js", "words.js"].map(|name| page.join(name));
-    let text = with_words(&read_text(&script)?, &read_text(&words)?)?;
+    let script = page.join("netsplit.js");
+    let text = with_imports_inlined(&read_text(&script)?, page)?;
+    let parts = page.join("element");
+    std::fs::remove_dir_all(&parts).map_err(|error| cannot("remove", &parts, &error))?;
     write(&script, embed_script(&text, modules, styles))
 }
 
-/// Inlines words.js into the embed script, so that a host page needn't wait for it before requesting a lab.
-fn with_words(script: &str, words: &str) -> Outcome<String> {
-    const IMPORT: &str = "import { best, say } from \"./words.js\";\n";
-    match script.split_once(IMPORT) {
-        Some((before, after)) => Ok(format!("{before}{}{after}", words.replace("\nexport ", "\n"))),
-        None => failed(format!("static/netsplit.js does not begin with {IMPORT}")),
+/// Replaces each import with its file's text, so that a host page needn't wait for it before requesting a lab.
+/// The files can import only from each other.
+fn with_imports_inlined(script: &str, page: &Path) -> Outcome<String> {
+    let mut text = String::new();
+    for line in script.lines() {
+        let Some(path) = line.strip_prefix("import ").and_then(|rest| rest.split('"').nth(1)) else {
+            text.extend([line, "\n"]);
+            continue;
+        };
+        for line in read_text(&page.join(path))?.lines().filter(|line| !line.starts_with("import ")) {
+            text.extend([line.trim_start_matches("export "), "\n"]);
+        }
     }
+    Ok(text)
 }
 
 /// Returns the embed script with its file names filled in.

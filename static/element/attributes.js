@@ -1,0 +1,61 @@
+// Reads the attributes of <netsplit-lab>. `asked` returns the text of an attribute, or `null` if it is absent.
+
+// The attributes with which an author makes a figure (crates/lessons/src/figure).
+export const FIGURE = ["detail", "hide", "show", "names", "allow", "speed"];
+// Attributes that aren't lab parameters. `OURS` belong to this element, and `HTML` to HTML or a framework.
+export const OURS = new Set([
+  "lab",
+  "protocol",
+  "lesson",
+  "step",
+  "moment",
+  "theme",
+  "controls",
+  "pseudocode",
+  "autoplay",
+  "loop",
+  "height",
+  "slide",
+  ...FIGURE,
+]);
+const HTML = new Set([
+  "id",
+  "class",
+  "style",
+  "hidden",
+  "title",
+  "lang",
+  "dir",
+  "slot",
+  "part",
+  "role",
+  "tabindex",
+  "inert",
+  "is",
+  "nonce",
+  "translate",
+  "draggable",
+  "contenteditable",
+  "spellcheck",
+  "autofocus",
+  "popover",
+  "exportparts",
+  "accesskey",
+  "ref",
+  "key",
+]);
+export const isParameter = (name) => !OURS.has(name) && !HTML.has(name) && !/^(data-|aria-|on|_|ng-|v-|x-|[^a-z])/.test(name);
+export const isOn = (value) => ![null, "off", "false"].includes(value);
+// Attributes that can change without restarting the run.
+export const COSMETIC = new Set(["theme", "height"]);
+
+// The default loop length when `loop` has no value, in ms of simulated time.
+const LOOP = "10000";
+
+// Returns `undefined` if `autoplay` is absent, in which case only a moment starts paused.
+export const autoplayOf = (asked) => (asked("autoplay") === null ? undefined : !["off", "false", "no"].includes(asked("autoplay")));
+
+export function loopOf(asked) {
+  if (!isOn(asked("loop"))) return undefined;
+  return ["", "on", "true", "loop"].includes(asked("loop")) ? LOOP : asked("loop");
+}
