@@ -93,7 +93,7 @@ impl Cluster<'_> {
                  needs a *majority* to win: 3 of the 5 votes."
             ),
             invitation: None,
-            introduces: Ideas { timeouts: true, ..Ideas::default() },
+            introduces: Ideas { elections: true, ..Ideas::default() },
         }
     }
 
@@ -138,7 +138,9 @@ impl Cluster<'_> {
             (Some(_), Some(stale)) => {
                 t!("{server} still wears a crown, but its side has stopped.", server = self.name(stale))
             }
-            (Some(_), None) => t!("The larger side carries on. The smaller side has stopped.").to_owned(),
+            (Some(_), None) => {
+                t!("The larger side carries on. The smaller can't elect a leader, so it stops.").to_owned()
+            }
         };
         let invitation = majority
             .leader

@@ -46,7 +46,7 @@ pub struct Invitation {
 /// The ideas that the picture leaves out until a caption has explained them.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub struct Ideas {
-    timeouts: bool,
+    elections: bool,
     terms: bool,
     pub logs: bool,
 }
@@ -55,7 +55,7 @@ impl Ideas {
     #[must_use]
     pub fn with(self, other: Ideas) -> Ideas {
         Ideas {
-            timeouts: self.timeouts || other.timeouts,
+            elections: self.elections || other.elections,
             terms: self.terms || other.terms,
             logs: self.logs || other.logs,
         }

@@ -2,7 +2,8 @@
 
 use super::{Ideas, SERVERS, servers};
 use netsplit_sim::{
-    Block, Card, Cell, Frame, Glyph, MessageRecord, MessageRole, Part, PayloadContent, Picture, Tone,
+    Block, Card, Cell, Frame, Glyph, GlyphShape, MessageRecord, MessageRole, Part, PayloadContent, Picture,
+    Tone,
 };
 use netsplit_text::t;
 
@@ -14,7 +15,12 @@ pub fn simplify(picture: &mut Picture, frame: &Frame, messages: &[(u64, &Message
     for (card, node) in picture.cards.iter_mut().zip(&frame.nodes).take(SERVERS) {
         let glyph = Glyph { epoch: node.glyph.epoch.filter(|_| known.terms), ..node.glyph };
         card.status = Card::from_glyph(String::new(), glyph).status;
-        card.timeout.take_if(|_| !known.timeouts);
+        if !known.elections {
+            card.timeout = None;
+            if glyph.shape == GlyphShape::Hand {
+                card.status.clear();
+            }
+        }
         card.width = CARD_WIDTH;
         card.parts.truncate(usize::from(known.logs));
         if let [Part::Log(log)] = &mut card.parts[..] {
