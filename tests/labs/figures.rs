@@ -85,6 +85,18 @@ fn an_outline_shows_long_names_whole_and_a_role_only_once() {
 }
 
 #[test]
+fn an_outline_names_a_role_that_has_a_badge() {
+    for attributes in ["detail=outline", "detail=outline\nhide=term"] {
+        let (_, playback) = open("#/raft?servers=3&clients=0&seed=2", attributes);
+        for (ms, role) in [(215, "candidate"), (300, "leader")] {
+            playback.player_mut().seek_time(ms * MS);
+            let words = words_on_stage(&playback.player(), true);
+            assert_eq!(words.iter().filter(|text| *text == role).count(), 1, "{role}: {words:?}");
+        }
+    }
+}
+
+#[test]
 fn a_hidden_part_is_gone_from_cards_and_messages() {
     let (_, playback) = open("#/raft?servers=3&clients=1", "hide=term");
     let (_, bare) = open("#/raft?servers=3&clients=1", "show=timer");

@@ -156,7 +156,12 @@ impl LabPage {
             Tool::Select => t!("Click or tap any node, then press “Kill”."),
             Tool::Cut | Tool::Links => return None,
         };
-        let split = t!("Drag a line across the picture to split the network.");
+        // A finger that moves up or down scrolls the page.
+        let split = if platform::media("(pointer: coarse)") {
+            t!("Drag sideways across the picture to split the network.")
+        } else {
+            t!("Drag a line across the picture to split the network.")
+        };
         let hint =
             match (permissions.has(Permissions::KILL), is_limited && permissions.has(Permissions::SPLIT)) {
                 (true, true) => format!("{kill} {split}"),

@@ -178,7 +178,7 @@ fn EmbedCodeForm(props: &Props) -> Html {
 fn advice(home: &str) -> &'static str {
     if ["//localhost", "//127.0.0.1", "//[::1]"].iter().any(|host| home.contains(host)) {
         t!(
-            "This code only works on your own computer. For a public page, open this dialog on the Netsplit website and copy the code there."
+            "This code points to your own computer, which readers can't reach. To publish it, download the zip below, unpack it on your site, and change the code's addresses to that folder."
         )
     } else {
         t!("Paste this code into a web page to show the lab there.")

@@ -132,7 +132,9 @@ impl LayoutRequest {
     fn room(&self) -> Rect {
         let (width, height) = self.viewport.size;
         let (top, bottom) = self.viewport.insets;
-        let on_phone = within((width - PHONE_ROOM) / 2.0, 2.0, MARGIN.0);
+        // Discs need less width than cards, so a figure in outline can keep its margin.
+        let least = if self.is_figure && self.is_outline { MARGIN.0 } else { 2.0 };
+        let on_phone = within((width - PHONE_ROOM) / 2.0, least, MARGIN.0);
         let margin = if width < PHONE_MAX { on_phone } else { MARGIN.1 };
         Rect::new(margin, top, width - 2.0 * margin, height - top - bottom)
     }

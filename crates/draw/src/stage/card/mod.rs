@@ -92,6 +92,8 @@ pub struct CardDrawing {
     pub tally: Option<Rect>,
     /// The bar of a timeout that has only just started, relative to the card.
     timeout_track: Option<Rect>,
+    /// Whether a timeout's ring has to leave room for a badge.
+    has_badge_on_rim: bool,
     /// Opaque areas outside the body, such as a speech bubble.
     pub attachments: Vec<Rect>,
     /// The room for the node's vector clock, relative to the card. It has no height if the card shows none.
@@ -140,7 +142,8 @@ impl CardDrawing {
         let Some(timeout) = card.timeout.filter(|_| card.form == CardForm::Box) else { return };
         let left = ((timeout.due as f64 - time) / timeout.whole.max(1) as f64).clamp(0.0, 1.0);
         if self.detail == Detail::Outline {
-            out.path(outline::timeout_ring(self.body.middle(), left), ("countdown", self.tone));
+            let ring = outline::timeout_ring(self.body.middle(), left, self.has_badge_on_rim);
+            out.path(ring, ("countdown", self.tone));
         } else if let Some(track) = self.timeout_track.filter(|_| !is_crowded || left <= AMPLE) {
             let bar = Rect { width: track.width * left, ..track.moved(self.body.at) };
             out.rect(bar, TIMEOUT / 2.0, (if left > AMPLE { "solid ample" } else { "solid" }, self.tone));

@@ -7,19 +7,23 @@ use crate::stage::layout::Spot;
 use crate::stage::measures::{GAP, HAIR};
 use crate::stage::shape::Align;
 use crate::stage::text::Font;
-use netsplit_sim::{Card, Cell, Part};
+use netsplit_sim::{Card, Cell, Health, Part};
 
 const DIAMETER: f64 = 76.0;
 /// The radius of the timeout's ring.
 const RING: f64 = DIAMETER / 2.0 + GAP;
+/// The radius of the plate behind a badge, which sits on the rim and so leaves the lines to the words.
+const BADGE_RADIUS: f64 = 10.0;
 /// The distance from the name to the lines above and below it.
 const LINE: f64 = 17.0;
 /// The width of the disc at those lines.
 const LINE_WIDTH: f64 = 62.0;
 /// Lines end at a rectangle. One that is this much smaller than the disc is close to its edge in every direction.
 const PORT_INSET: f64 = 6.0;
-/// An arc that ends where it starts isn't drawn, so a full ring stops short.
-const TURN_MAX: f64 = 0.995;
+/// The share of a turn that a ring leaves free on each side of the top. An arc that ends where it starts isn't drawn.
+const OPENING: f64 = 0.0025;
+/// The same on a disc with a badge.
+const BADGE_OPENING: f64 = 0.05;
 
 pub fn spot(middle: Point) -> Spot {
     let body = Rect::around(middle, DIAMETER, DIAMETER);
@@ -31,33 +35,37 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     let line = Point::new(0.0, LINE);
     out.corner = DIAMETER / 2.0;
     out.fill(name_style(card, cx), edge_style(card, cx));
-    let has_badge = out.badge(card, middle - line - Point::new(0.0, GAP), cx);
-    let (name, font) = name_lines(&card.title);
-    // A second line takes the place of the role, or of the value if there is a badge.
-    let is_long = name.len() > 1;
-    let shift = (name.len() - 1) as f64 * if has_badge { 0.5 } else { -0.5 };
-    out.contents.lines(&name, middle + line * shift, font, ("", ""));
-    if is_long && has_badge {
-        return;
+    let rim = middle - Point::new(0.0, DIAMETER / 2.0 - HAIR);
+    out.has_badge_on_rim = out.badge(card, rim, cx);
+    if out.has_badge_on_rim {
+        out.ground.circle(rim, BADGE_RADIUS, ("body", ""));
+        out.ground.circle(rim, BADGE_RADIUS, edge_style(card, cx));
     }
-
-    let style = (if card.hue.is_some() { "" } else { "toned" }, "");
     let (role, term) = card.status.split_once(" · ").unwrap_or((&card.status, ""));
-    let shows_role = !has_badge && !is_long && Font::Small.width(role) <= LINE_WIDTH - GAP;
-    if shows_role {
-        out.contents.text(role, (middle - line, Align::Middle), Font::Small, style);
-    }
+    let subject = card.parts[card.subject()].first();
+    // A role alone goes below the name. An empty value keeps its line, so the role stays put when it is filled.
+    let is_role_alone = term.is_empty() && subject.is_none();
+    let (name, font) = name_lines(&card.title);
+    // A second line takes the place of the role.
+    let is_long = name.len() > 1;
+    let middle = middle - Point::new(0.0, if is_role_alone && !is_long { GAP } else { 0.0 });
+    out.contents.lines(&name, middle + line * if is_long { -0.5 } else { 0.0 }, font, ("", ""));
+
     let status = status(card, cx);
-    let value = card.parts[card.subject()].first().and_then(value).filter(|_| term.is_empty());
-    let below = match value {
+    let below = match subject.and_then(value).filter(|_| term.is_empty()) {
         Some(value) if !value.is_empty() => value,
-        _ if has_badge || !term.is_empty() => status_piece(&status, LINE_WIDTH).to_owned(),
+        _ if is_role_alone || !term.is_empty() || status != card.status => {
+            status_piece(&status, LINE_WIDTH).to_owned()
+        }
         _ => String::new(),
     };
-    if !shows_role || below != role {
-        let font = if Font::SmallBold.width(&below) <= LINE_WIDTH { Font::SmallBold } else { Font::Small };
-        out.contents.text(&font.fitted(&below, LINE_WIDTH), (middle + line, Align::Middle), font, style);
+    let style = (if card.hue.is_some() { "" } else { "toned" }, "");
+    let has_room = !is_role_alone && !is_long && Font::Small.width(role) <= LINE_WIDTH - GAP;
+    if has_room && role != below && cx.health != Health::Crashed {
+        out.contents.text(role, (middle - line, Align::Middle), Font::Small, style);
     }
+    let font = if Font::SmallBold.width(&below) <= LINE_WIDTH { Font::SmallBold } else { Font::Small };
+    out.contents.text(&font.fitted(&below, LINE_WIDTH), (middle + line, Align::Middle), font, style);
 }
 
 /// Returns a name in the largest font that fits, or else in two lines, or else shortened.
@@ -94,15 +102,12 @@ fn value(part: &Part) -> Option<String> {
 }
 
 /// Returns the path of a ring around a disc, which runs clockwise from the top for the share that is `left`.
-pub fn timeout_ring(middle: Point, left: f64) -> String {
-    let end = middle + Point::clockwise(left.min(TURN_MAX)) * RING;
+pub fn timeout_ring(middle: Point, left: f64, has_badge: bool) -> String {
+    let opening = if has_badge { BADGE_OPENING } else { OPENING };
+    let turn = left * (1.0 - 2.0 * opening);
+    let start = middle + Point::clockwise(opening) * RING;
+    let end = middle + Point::clockwise(opening + turn) * RING;
     let radius = px(RING);
-    let is_long = u8::from(2.0 * left > 1.0);
-    format!(
-        "M{} {}A{radius} {radius} 0 {is_long} 1 {} {}",
-        px(middle.x),
-        px(middle.y - RING),
-        px(end.x),
-        px(end.y)
-    )
+    let is_long = u8::from(2.0 * turn > 1.0);
+    format!("M{} {}A{radius} {radius} 0 {is_long} 1 {} {}", px(start.x), px(start.y), px(end.x), px(end.y))
 }
