@@ -125,20 +125,24 @@ fn words(moment: &Moment, picture: &Picture, sides: &Sides, nth: usize) -> (Stri
     let voters =
         picture.voters.as_ref().filter(|voters| is_whole && side.iter().any(|it| voters.contains(it)));
     if let Some(voters) = voters {
-        let votes =
-            |node: &NodeId| voters.contains(*node) && moment.frame.nodes[node.index()].health == Health::Up;
-        return majority(side.iter().filter(votes).count(), voters.len());
+        let here = || side.iter().filter(|node| voters.contains(*node));
+        let count = here().filter(|node| moment.frame.nodes[node.index()].health == Health::Up).count();
+        return majority(count, voters.len(), count < here().count());
     }
     let is_unserved = side.iter().all(|node| status.unserved.contains(node) || is_down(node));
     (cut_off(moment, picture, sides, nth), is_unserved.then_some(false))
 }
 
-fn majority(count: usize, all: usize) -> (String, Option<bool>) {
-    if 2 * count > all {
-        (t!("{count} of {all}: a majority", count, all), Some(true))
-    } else {
-        (t!("{count} of {all}: no majority", count, all), Some(false))
-    }
+/// If a voter on the side is down, `count` is less than the reader sees, so the words say what it counts.
+fn majority(count: usize, all: usize, is_any_down: bool) -> (String, Option<bool>) {
+    let is_majority = 2 * count > all;
+    let text = match (is_majority, is_any_down) {
+        (true, false) => t!("{count} of {all}: a majority", count, all),
+        (true, true) => t!("{count} of {all} running: a majority", count, all),
+        (false, false) => t!("{count} of {all}: no majority", count, all),
+        (false, true) => t!("{count} of {all} running: no majority", count, all),
+    };
+    (text, Some(is_majority))
 }
 
 /// Says whom side `nth` can't reach, which is true in any lab.
