@@ -81,8 +81,16 @@ pageTest("one button leads through the story, and the picture shows only what ha
     await page.keyboard.press("Enter");
     await says(page, outcome);
     assert.equal((await boxOf(stage(page))).height, height, "the caption fits");
-    assert.doesNotMatch(await drawn(page), /commit|stale|noop|Append|Request|T\d|←/);
   };
+  // A message's label can come and go between two steps.
+  await stage(page).evaluate((picture) => {
+    window.jargon = new Set();
+    const look = () => {
+      for (const { textContent } of picture.querySelectorAll("text"))
+        if (/commit|stale|noop|Append|Request|T\d|←/.test(textContent)) window.jargon.add(textContent);
+    };
+    new MutationObserver(look).observe(picture, { subtree: true, childList: true, characterData: true });
+  });
   assert.doesNotMatch(await drawn(page), /term/);
   await button(page, "Kill the leader").focus();
   await accept("Kill the leader", /won the election.*term/);
@@ -90,9 +98,15 @@ pageTest("one button leads through the story, and the picture shows only what ha
   await accept("Split the network", /still wears a crown.*majority/);
   assert.equal((await leaders(page)).length, 2);
   assert.equal(await page.locator("[data-cell]").count(), 0);
+  assert.match(await drawn(page), /1 of 5 running: ?no majority/);
+  assert.match(await drawn(page), /3 of 5: ?a majority/);
   await accept("Save on both sides", /has saved A. The smaller can't save B.*log/);
   assert.ok((await page.locator("[data-cell][data-committed=false]").count()) > 0);
-  await accept("Heal the network", "All running servers have the same log.");
+  await accept("Heal the network", /The logs differ. n\d won the latest election/);
+  await says(page, /No running server has B now.*app/);
+  await says(page, "B has reached the leader");
+  await says(page, /All running servers have the same log.*first lesson/);
+  assert.deepEqual(await page.evaluate(() => [...window.jargon]), []);
   assert.equal((await leaders(page)).length, 1);
 });
 

@@ -14,9 +14,9 @@ const MAJORITY: usize = SERVERS / 2 + 1;
 /// Returns the caption of the healthy cluster. It is the only one that the first frame needs.
 pub fn opening() -> Caption {
     Caption {
-        headline: t!("These five servers use Raft to act as one.").to_owned(),
+        headline: t!("These five servers save the same data, in case some fail.").to_owned(),
         explanation: t!(
-            "The *leader* wears the crown. It keeps sending *heartbeats*, which tell its *followers* that it's alive."
+            "*Raft* is their method for agreeing. The *leader* wears the crown. Its *heartbeats* tell the *followers* that it's alive."
         ),
         invitation: Some(kill(FIRST_LEADER)),
         introduces: Ideas::default(),
@@ -31,13 +31,11 @@ pub fn caption(world: &dyn Sim, frame: &Frame, inputs: &[TimedInput]) -> Caption
     let Some(majority) = sides.iter().find(|side| side.running.len() >= MAJORITY) else {
         return cluster.without_majority();
     };
+    let has_just_saved = inputs.last().is_some_and(|last| last.input.command().is_some());
     match (sides.iter().find(|side| side.client != majority.client), majority.leader) {
-        (Some(minority), _) => {
-            let has_just_saved = inputs.last().is_some_and(|last| last.input.command().is_some());
-            cluster.split(majority, minority, has_just_saved)
-        }
+        (Some(minority), _) => cluster.split(majority, minority, has_just_saved),
         (None, None) => cluster.election(),
-        (None, Some(leader)) if has_logs => cluster.replication(leader),
+        (None, Some(leader)) if has_logs => cluster.replication(leader, has_just_saved),
         (None, Some(leader)) => cluster.led_by(leader),
     }
 }
@@ -65,16 +63,16 @@ impl Cluster<'_> {
             0 => t!("Every server has crashed.").to_owned(),
             1..MAJORITY => tn!(
                 count as u64,
-                "Only {n} server is left, so Raft has stopped.",
-                "Only {n} servers are left, so Raft has stopped."
+                "Only {n} server is left, so no new data can be saved.",
+                "Only {n} servers are left, so no new data can be saved."
             ),
-            _ => t!("Neither side has enough servers, so both have stopped.").to_owned(),
+            _ => t!("Neither side has enough servers to save new data.").to_owned(),
         };
         Caption {
             headline,
             explanation: t!(
-                "Every decision needs a *majority*: at least 3 of the 5 servers. With fewer, Raft waits rather \
-                 than risk two decisions that conflict."
+                "Saving needs a *majority*: at least 3 of the 5 servers. With fewer, Raft waits rather than \
+                 risk copies that disagree."
             ),
             invitation: if count < MAJORITY { self.restart() } else { Some(heal()) },
             introduces: Ideas::default(),
@@ -86,12 +84,17 @@ impl Cluster<'_> {
             Some(candidate) => t!("{server} asks the others to vote for it.", server = self.name(candidate)),
             None => t!("The servers need a new leader.").to_owned(),
         };
+        // A disc shows its timeout as a ring, and a card with a log as a bar.
+        let explanation = if self.logs.is_some() {
+            t!("Each bar is a countdown that heartbeats reset. At zero, a server becomes a *candidate* in \
+                 an *election*. It needs a *majority*: 3 of the 5 votes.")
+        } else {
+            t!("Each ring is a countdown that heartbeats reset. At zero, a server becomes a *candidate* in \
+                 an *election*. It needs a *majority*: 3 of the 5 votes.")
+        };
         Caption {
             headline,
-            explanation: t!(
-                "Without heartbeats, a server's countdown runs out. It becomes a *candidate* in an *election*, and \
-                 needs a *majority* to win: 3 of the 5 votes."
-            ),
+            explanation,
             invitation: None,
             introduces: Ideas { elections: true, ..Ideas::default() },
         }
@@ -114,7 +117,7 @@ impl Cluster<'_> {
             return Caption {
                 headline: t!("{server} still leads, with {count} of the 5 servers running.", server, count),
                 explanation: t!(
-                    "Raft carries on for as long as it has a *majority*: at least 3 of the 5 servers."
+                    "Raft can save data for as long as it has a *majority*: at least 3 of the 5 servers."
                 ),
                 invitation,
                 introduces: Ideas::default(),
@@ -136,11 +139,12 @@ impl Cluster<'_> {
             (None, _) => t!("The larger side has no leader, so it will elect one.").to_owned(),
             (Some(leader), _) if has_just_saved => self.outcome(leader, majority.client, minority.leader),
             (Some(_), Some(stale)) => {
-                t!("{server} still wears a crown, but its side has stopped.", server = self.name(stale))
+                t!(
+                    "{server} still wears a crown, but its side can't save new data.",
+                    server = self.name(stale)
+                )
             }
-            (Some(_), None) => {
-                t!("The larger side carries on. The smaller can't elect a leader, so it stops.").to_owned()
-            }
+            (Some(_), None) => t!("The larger side can still save new data. The smaller can't.").to_owned(),
         };
         let invitation = majority
             .leader
@@ -150,8 +154,8 @@ impl Cluster<'_> {
             t!("Each server keeps a *log*, a list of values. A value is saved, and turns solid, only once a \
                  *majority* has it: 3 of the 5 servers.")
         } else {
-            t!("Every decision needs a *majority*: at least 3 of the 5 servers. Only one side can have that \
-                 many, so the two can't make conflicting decisions.")
+            t!("Saving data or electing a leader needs a *majority*: 3 of the 5 servers. Only one side can \
+                 have that many, so their decisions can't conflict.")
         };
         Caption {
             headline,
@@ -165,7 +169,7 @@ impl Cluster<'_> {
     fn outcome(&self, leader: NodeId, client: NodeId, stale: Option<NodeId>) -> String {
         let newest = self.log(leader).last().filter(|cell| cell.state == CellState::Solid);
         let Some(saved) = newest.filter(|_| !self.is_waiting(client)) else {
-            return t!("Only the larger side can save a value. Watch it try.").to_owned();
+            return t!("The larger side is saving a value. The smaller can't.").to_owned();
         };
         let value = without_key(&saved.text);
         let is_stuck = |cell: &&Cell| {
@@ -181,24 +185,48 @@ impl Cluster<'_> {
         }
     }
 
-    fn replication(&self, leader: NodeId) -> Caption {
-        let entries = |server| self.log(server).iter().map(|cell| (cell.index, cell.hue));
-        let headline = if self.running().all(|server| entries(server).eq(entries(leader))) {
-            t!("All running servers have the same log.")
+    fn replication(&self, leader: NodeId, has_just_saved: bool) -> Caption {
+        let progress = self.progress(leader, has_just_saved);
+        let explanation = if progress.is_some() {
+            t!("The leader's log overwrites values that weren't saved. An app (not shown) sends each value \
+                 again until it is saved.")
         } else {
-            t!("The logs differ, and the leader's is the one that counts.")
+            t!(
+                "That's Raft: a saved value is never lost. To learn more, start the first lesson, or open the \
+                 lab and keep experimenting."
+            )
         };
         let client = CLIENTS.into_iter().find(|client| !self.is_waiting(*client));
         let side = client.map(|client| Side { running: Vec::new(), leader: Some(leader), client });
         Caption {
-            headline: headline.to_owned(),
-            explanation: t!(
-                "A saved value is never lost. One that wasn't saved can be overwritten, and is then sent again. \
-                 That's how Raft keeps its servers in agreement."
-            ),
+            headline: progress.unwrap_or_else(|| t!("All running servers have the same log.").to_owned()),
+            explanation,
             invitation: side.map(|side| self.save(&[&side])),
             introduces: Ideas::default(),
         }
+    }
+
+    /// Says what is still under way in a connected cluster, if anything.
+    fn progress(&self, leader: NodeId, has_just_saved: bool) -> Option<String> {
+        let server = self.name(leader);
+        let entries = |server| self.log(server).iter().map(|cell| (cell.index, cell.hue));
+        let is_behind = |other| !entries(other).eq(entries(leader));
+        let has_leftovers = |other| entries(other).any(|entry| entries(leader).all(|own| own != entry));
+        let differs = || t!("The logs differ. {server} won the latest election, so its log counts.", server);
+        if self.running().any(has_leftovers) {
+            return Some(differs());
+        }
+        let waiting = self.world.client_operations().iter().rfind(|write| write.ended.is_none());
+        let Some(value) = waiting.and_then(|write| write.value.as_deref()) else {
+            return self.running().any(is_behind).then(differs);
+        };
+        Some(if self.log(leader).iter().any(|cell| without_key(&cell.text) == value) {
+            t!("{value} has reached the leader, {server}, which copies it to the others.", value, server)
+        } else if has_just_saved {
+            t!("{value} is on its way to the leader, {server}.", value, server)
+        } else {
+            t!("No running server has {value} now. It wasn't saved, so the app will resend it.", value)
+        })
     }
 }
 
@@ -209,7 +237,7 @@ impl Cluster<'_> {
         Some(Invitation {
             label: t!("Restart {server}", server = self.name(server)),
             inputs: vec![Input::Restart(server)],
-            gesture: t!("Or choose a crashed server in the picture."),
+            gesture: t!("Or choose a crashed server to restart it."),
         })
     }
 
@@ -246,7 +274,7 @@ fn kill(leader: NodeId) -> Invitation {
     Invitation {
         label: t!("Kill the leader").to_owned(),
         inputs: vec![Input::Crash(leader)],
-        gesture: t!("Or choose a server in the picture."),
+        gesture: t!("Or choose any server to crash it."),
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::{Ideas, SERVERS, servers};
 use netsplit_sim::{
-    Block, Card, Cell, Frame, Glyph, GlyphShape, MessageRecord, MessageRole, Part, PayloadContent, Picture,
-    Tone,
+    Block, Card, Cell, DeliveryStatus, Frame, Glyph, GlyphShape, MessageRecord, MessageRole, Note, Part,
+    PayloadContent, Picture, Tone,
 };
 use netsplit_text::t;
 
@@ -34,8 +34,12 @@ pub fn simplify(picture: &mut Picture, frame: &Frame, messages: &[(u64, &Message
     for (number, message) in messages {
         let own = payloads.iter_mut().find(|(other, _)| other == number);
         let content = match own.map(|(_, payload)| std::mem::take(&mut payload.content)) {
-            Some(PayloadContent::Cells(mut cells)) => {
-                cells.iter_mut().for_each(keep_only_value);
+            // The stage falls back on the protocol's own words for cells that get lost or have no note.
+            Some(PayloadContent::Cells(mut cells)) if !matches!(message.fate, DeliveryStatus::Lost(_)) => {
+                for cell in &mut cells {
+                    keep_only_value(cell);
+                    cell.note = Some(Note::new(plain_words(message)));
+                }
                 PayloadContent::Cells(cells)
             }
             _ => PayloadContent::Text(plain_words(message).to_owned()),
