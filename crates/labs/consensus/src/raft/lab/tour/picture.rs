@@ -55,7 +55,7 @@ fn plain_words(message: &MessageRecord) -> &'static str {
         MessageRole::Request if style.routine => t!("heartbeat"),
         MessageRole::Request => t!("new value"),
         MessageRole::Rejection => t!("no"),
-        _ => t!("OK"),
+        MessageRole::Reply => t!("OK"),
     }
 }
 
