@@ -298,7 +298,8 @@ impl Fields {
         let field = |param: &'static Param| {
             let chosen = sizes.iter().find(|(key, _)| key == param.key).map(|(_, count)| *count);
             let count = chosen.or(player.world().setting(param.key)).unwrap_or(param.default);
-            let (fields, sizes) = (self.clone(), sizes.clone());
+            let fields = self.clone();
+            let sizes = sizes.clone();
             let onchange = Callback::from(move |event: Event| {
                 let input = event.target_unchecked_into::<HtmlInputElement>();
                 if input.report_validity()
