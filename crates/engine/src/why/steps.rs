@@ -170,40 +170,27 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<(NodeId, Step)> {
     let has_both_directions = lost.iter().any(|it| it.name.from != sender);
     let from = &case.names[sender.index()];
     let to = nodes_in_words(case, &receivers);
-    let is_pruned = case.trace.events.first_kept_index() as u64 > case.instant_of(cause).events;
-    let count = if is_pruned { t!("at least {count}", count = lost.len()) } else { lost.len().to_string() };
     let text = match fate {
         _ if has_both_directions && cause.is_readers => {
-            t!(
-                "Your partition drops messages from {from} to {to}, and back ({count} so far).",
-                from,
-                to,
-                count
-            )
+            t!("Your partition drops messages from {from} to {to}, and back.", from, to)
         }
         _ if has_both_directions => {
-            t!(
-                "The partition drops messages from {from} to {to}, and back ({count} so far).",
-                from,
-                to,
-                count
-            )
+            t!("The partition drops messages from {from} to {to}, and back.", from, to)
         }
         DeliveryStatus::Lost(LossReason::Cut) if cause.is_readers => {
-            t!("Your partition drops messages from {from} to {to} ({count} so far).", from, to, count)
+            t!("Your partition drops messages from {from} to {to}.", from, to)
         }
         DeliveryStatus::Lost(LossReason::Cut) => {
-            t!("The partition drops messages from {from} to {to} ({count} so far).", from, to, count)
+            t!("The partition drops messages from {from} to {to}.", from, to)
         }
         DeliveryStatus::Lost(LossReason::Dead) => tn!(
             receivers.len() as u64,
-            "{to} is down, so messages to it from {from} are lost ({count} so far).",
-            "{to} are down, so messages to them from {from} are lost ({count} so far).",
+            "{to} is down, so messages to it from {from} are lost.",
+            "{to} are down, so messages to them from {from} are lost.",
             from,
-            to,
-            count
+            to
         ),
-        _ => t!("Some messages from {from} to {to} are lost at random ({count} so far).", from, to, count),
+        _ => t!("Some messages from {from} to {to} are lost at random.", from, to),
     };
     let first =
         lost.iter().map(|message| message.ends).filter(|at| *at >= cause.at).min().unwrap_or(cause.at);

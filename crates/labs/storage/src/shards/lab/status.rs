@@ -73,18 +73,19 @@ fn describe(world: &World, observation: &Observation) -> Description {
     };
     let coverage = Coverage::new(observation, all, &|_| 1);
     let sides =
-        coverage.side_notes(world.sides(), &|client, count| usable(world, client, count, all), unused);
+        coverage.side_notes(world.sides(), &|client, count| reachable(world, client, count, all), unused);
     Description { sides, ..because(world, "", &why) }
 }
 
-fn usable(world: &World, client: NodeId, count: usize, all: usize) -> String {
+/// A shard that is reachable can still be frozen for a moment.
+fn reachable(world: &World, client: NodeId, count: usize, all: usize) -> String {
     if count == all {
-        return t!("all shards are usable").to_owned();
+        return t!("all shards are reachable").to_owned();
     }
     tn!(
         count as u64,
-        "{client} can use {n} shard",
-        "{client} can use {n} shards",
+        "{client} can reach {n} shard",
+        "{client} can reach {n} shards",
         client = world.title(client)
     )
 }
@@ -152,7 +153,7 @@ fn availability(world: &World, all: usize) -> String {
     if !world.config.group_ids().any(|group| delivers(world, CONTROLLER, group)) {
         t!("Clients find every shard with cached maps, but no move can start.").to_owned()
     } else if is_a_group_stuck(world) {
-        t!("Every shard is available, but a group can't apply the latest configuration.").to_owned()
+        t!("Every shard is reachable, but a group can't apply the latest configuration.").to_owned()
     } else if world.config.freeze {
         t!("Clients can use all {all} shards, except for a short freeze during a hand-over.", all)
     } else {

@@ -82,5 +82,5 @@ fn every_affected_client_is_named() {
 fn a_side_is_captioned_with_the_client_that_is_worst_off() {
     let world = &mut *after_scene("shards", "two-clients");
     apply(world, &cut(&[&[CONTROLLER], &[1, 2, 3, 4, 5].map(NodeId)]));
-    assert!(world.status().unwrap().sides.iter().any(|side| side.text == "Ben can use 4 shards"));
+    assert!(world.status().unwrap().sides.iter().any(|side| side.text == "Ben can reach 4 shards"));
 }

@@ -73,6 +73,11 @@ fn describe(world: &World, observation: &Observation) -> Description {
             Description::new(t!("Catching up."), reason)
         }
         Partial | Blocked if !observation.unmet.is_empty() => interrupted(world, observation),
+        // A lone member still broadcasts, although the status has no receiver to try.
+        Blocked if members(world).count() == 1 => {
+            let member = world.in_words(members(world));
+            Description::new(t!("No other member hears {member}.", member), "")
+        }
         _ => Description::default(),
     };
     let sides = world.sides().into_iter().map(|side| side_note(world, observation, side)).collect();

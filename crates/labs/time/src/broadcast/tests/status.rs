@@ -108,3 +108,11 @@ fn a_member_is_catching_up_even_before_its_lost_message_is_overdue() {
     apply(world, &restart(NodeId(2)));
     assert_status(world, Recovering, "Catching up");
 }
+
+#[test]
+fn a_lone_member_is_unheard_rather_than_idle() {
+    let world = &mut *after_scene("broadcast", "causal-is-not-total");
+    apply(world, &kill(NodeId(1)));
+    apply(world, &kill(NodeId(2)));
+    assert_status(world, Blocked, "No other member hears Ann.");
+}

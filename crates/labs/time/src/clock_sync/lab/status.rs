@@ -136,6 +136,7 @@ fn wrong_servers(world: &World) -> String {
     tn!(count, "{nodes} is a falseticker.", "{nodes} are falsetickers.", nodes)
 }
 
+/// The drift is a forecast, because a clock might still be slewing towards its latest correction.
 fn unsynchronised(world: &World, unserved: &NodeSet) -> Description {
     let count = unserved.len() as u64;
     let nodes = names(world, unserved.iter());
@@ -146,12 +147,12 @@ fn unsynchronised(world: &World, unserved: &NodeSet) -> Description {
     } else if has_falseticker || rate.0 == 0 {
         tn!(count, "{nodes} isn't kept in sync.", "{nodes} aren't kept in sync.", nodes)
     } else if unserved.len() > 1 && *unserved == computers(world) {
-        t!("The clocks are drifting by up to {rate} a second.", rate)
+        t!("The clocks will drift by up to {rate} a second.", rate)
     } else {
         tn!(
             count,
-            "{nodes} is drifting by {rate} a second.",
-            "{nodes} are drifting by up to {rate} a second.",
+            "{nodes} will drift by {rate} a second.",
+            "{nodes} will drift by up to {rate} a second.",
             nodes,
             rate
         )

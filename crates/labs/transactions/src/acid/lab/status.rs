@@ -3,7 +3,7 @@
 use super::live::{World, database, is_connected, is_idle};
 use crate::acid::{Acid, Config, Kind, Level, Row, Transaction};
 use crate::database_service::{headline, side_notes};
-use crate::status::{because, separate_needs};
+use crate::status::because;
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::Working;
 use netsplit_sim::{
@@ -21,8 +21,13 @@ pub const SERVICE: Service<Acid> = Service {
     are_parts_exclusive: true,
     repairs,
     describe,
-    ..Service::new(|world| separate_needs(world, world.running(Kind::Terminal)), request, timing)
+    ..Service::new(needs, request, timing)
 };
+
+/// Clients don't use their disks, so a stall doesn't stop them.
+fn needs(world: &World) -> Vec<Need> {
+    world.running(Kind::Terminal).map(|user| Need { user, part: user.0.into() }).collect()
+}
 
 fn commit(client: NodeId) -> Input {
     run_command(client, "commit", &[])

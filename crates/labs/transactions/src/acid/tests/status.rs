@@ -1,13 +1,13 @@
 //! Tests the status against what becomes of new transactions.
 
 use crate::status::{
-    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, wait_until,
-    work_for,
+    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, running,
+    wait_until, work_for,
 };
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting, Sim};
-use netsplit_test_support::inspect::{has_succeeded, responsive};
+use netsplit_test_support::inspect::has_succeeded;
 use netsplit_transactions::acid::parameters::Dataset;
 use netsplit_transactions::acid::{Level, param};
 
@@ -32,7 +32,7 @@ fn can_write(world: &mut dyn Sim, client: NodeId, row: &str, time: Micros) -> bo
 }
 
 fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
-    Experience::of(responsive(world, "client"), |client| {
+    Experience::of(running(world, "client"), |client| {
         ["alice", "bob"].iter().all(|row| can_write(&mut *world.fork(), *client, row, time))
     })
 }

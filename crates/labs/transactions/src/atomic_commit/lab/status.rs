@@ -138,6 +138,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     // With lost messages, luck decides what becomes of a bank in doubt.
     let is_foreseeable = world.network.config.loss == 0;
     let fate = if is_foreseeable && observation.state != Working { Fate::of(world) } else { Fate::default() };
+    let are_all_banks_out = !banks(world).any(|bank| is_responsive(world, bank));
     let description = match (observation.state, coordinator_of_all(world)) {
         _ if let Some(warning) = three_phase::disagreement(world, &fate) => warning,
         (Working, Some(coordinator)) => available(world, coordinator),
@@ -147,7 +148,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
         (_, Some(_)) if is_impatient(world) => {
             Description::new("", t!("The coordinator might time out before a vote comes back."))
         }
-        (state, None) if is_foreseeable => out_of_service(world, &fate, state == Blocked),
+        (state, None) if is_foreseeable || are_all_banks_out => {
+            out_of_service(world, &fate, state == Blocked)
+        }
         _ => Description::default(),
     };
     Description {
