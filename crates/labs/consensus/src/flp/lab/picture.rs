@@ -132,9 +132,12 @@ fn card(world: &World, process: NodeId) -> Card {
         Some(_) => (t!("decided {value}", value), Tone::Good),
         None => (t!("value {value}", value), Tone::Follow),
     };
+    let has_joined = world.node(process).disk.instance >= world.monitors.instance;
+    let round =
+        if has_joined { t!("round {round}", round = shown_round(disk)) } else { t!("not joined").to_owned() };
     let parts = vec![
         Part::Document { stretches: vec![Cell::new(text.replace(' ', "\u{a0}"), value + 1)], lines: 1 },
-        Part::Note(Note::new(t!("round {round}", round = shown_round(disk)))),
+        Part::Note(Note::new(round)),
     ];
     let card = world.card(process);
     // A process that hasn't joined the latest instance still has the tick of the one before.

@@ -4,9 +4,9 @@ use crate::status::{
     Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until, work_for,
 };
 use netsplit_consensus::flp::param;
-use netsplit_kit::script::{cut, kill, restart};
+use netsplit_kit::script::{cut, kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Unknown, Working};
-use netsplit_sim::{Health, Input, MS, Micros, NodeId, Sim, Tone};
+use netsplit_sim::{Health, Input, MS, Micros, NodeId, Part, Sim, Tone};
 
 /// Divides the working processes by whether their cards show a decision.
 fn deciders(world: &dyn Sim) -> Experience {
@@ -95,4 +95,14 @@ fn no_side_is_singled_out_if_none_has_a_quorum() {
     let world = &mut *after_scene("flp", "for-ever");
     apply(world, &cut(&[&[NodeId(0)], &[NodeId(1)], &[NodeId(2)]]));
     assert_status(world, Blocked, "no side has that many");
+}
+
+#[test]
+fn a_crashed_process_is_in_no_round_of_a_new_instance() {
+    let world = &mut *after_scene("flp", "coin");
+    apply(world, &kill(NodeId(2)));
+    apply(world, &run_command(NodeId(0), "start-again", &[]));
+    run_for(world, MS);
+    let picture = world.picture().expect("the lab has a picture");
+    assert!(matches!(&picture.cards[2].parts[1], Part::Note(note) if note.text == "not joined"));
 }
