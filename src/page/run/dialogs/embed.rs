@@ -240,9 +240,9 @@ impl Fields {
         let player = player.get();
         let nodes = if self.nodes.len() <= NODE_SWITCHES_MAX { &self.nodes[..] } else { &[] };
         let titles: Vec<&str> = nodes.iter().map(|(_, title)| title.as_str()).collect();
-        let part = |part: &String| {
-            let label = PART_LABELS.iter().find(|(word, _)| word == part);
-            self.listed("hide", part, label.map_or(part.as_str(), |(_, label)| tr(label)))
+        let part = |part: &String| match PART_LABELS.iter().find(|(word, _)| word == part) {
+            Some((_, label)) => self.listed("hide", part, tr(label)),
+            None => html! { <span lang="en">{ self.listed("hide", part, part) }</span> },
         };
         let typed = |name: &'static str| {
             let fields = self.clone();
