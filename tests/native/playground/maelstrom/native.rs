@@ -52,7 +52,8 @@ fn a_program_that_starts_slowly_and_is_paused_passes() {
 #[test]
 fn files_survive_a_kill_and_a_saved_failure_fits_the_next_build() {
     let folder = folder("kill");
-    let options = "-w unique-ids --node-count 1 --concurrency 3 --time-limit 3 --rate 30 --nemesis kill --nemesis-interval 1.5";
+    // On a busy machine, a process takes seconds to start, and it has to answer both before and after a kill.
+    let options = "-w unique-ids --node-count 1 --concurrency 3 --time-limit 8 --rate 30 --nemesis kill --nemesis-interval 1.5";
     assert_eq!(report(&folder, options, "forgetful", 1)["failure"]["kind"], "duplicate-id");
     report(&folder, "--replay netsplit-failure.json", "durable", 0);
 }
