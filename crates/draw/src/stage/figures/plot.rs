@@ -32,7 +32,7 @@ impl Frame {
         Point::new(area.at.x + share(x, self.x) * area.width, area.bottom() - share(y, self.y) * area.height)
     }
 
-    /// Returns a curve's points, cut off at the left and right edges.
+    /// Returns the points of a curve, clipped to the width of the plot.
     fn visible(&self, points: &[(f64, f64)]) -> Vec<(f64, f64)> {
         let mut visible = Vec::new();
         for (nth, (x, y)) in points.iter().copied().enumerate() {
