@@ -21,5 +21,3 @@ pub mod snippet;
 pub mod stage;
 pub mod text_export;
 pub mod tree;
-
-pub use netsplit_engine::words;

@@ -2,7 +2,7 @@
 
 use crate::page::widgets::prose::text_with_glossary_tooltips_view;
 use crate::platform::saved_file;
-use netsplit_draw::words::Glossary;
+use netsplit_engine::words::Glossary;
 use netsplit_lessons::{Said, Speech};
 use yew::prelude::*;
 

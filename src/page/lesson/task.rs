@@ -1,8 +1,8 @@
 //! The part of the lesson card that sets a task and says how the reader is getting on.
 
 use super::rich_text::{inline_text_view, text_block_view};
-use netsplit_draw::words::Glossary;
 use netsplit_engine::player::Player;
+use netsplit_engine::words::Glossary;
 use netsplit_lesson_format::Answers;
 use netsplit_lessons::{Answer, Guide, TaskProgress};
 use netsplit_text::t;

@@ -7,7 +7,7 @@ use netsplit_catalogue::labs::find::plain;
 use netsplit_catalogue::labs::{self, Card};
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route::Route;
-use netsplit_draw::words::head;
+use netsplit_engine::words::head;
 use netsplit_sim::SortedMap;
 use netsplit_text::{t, tr};
 use std::rc::Rc;

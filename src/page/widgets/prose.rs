@@ -3,7 +3,7 @@
 
 use crate::platform;
 use netsplit_draw::numbers::fixed;
-use netsplit_draw::words::{Glossary, Piece, split_at_formulas, split_at_terms};
+use netsplit_engine::words::{Glossary, Piece, split_at_formulas, split_at_terms};
 use netsplit_sim::SentencePart;
 use netsplit_text::tr;
 use std::cell::Cell;

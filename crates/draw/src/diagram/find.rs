@@ -1,6 +1,6 @@
 //! Searches events by node name, message label, timer or role.
 
-use crate::words::contains;
+use netsplit_engine::words::contains;
 use netsplit_sim::{EventKind, EventRecord, Trace};
 use netsplit_text::{t, tr};
 

@@ -4,7 +4,7 @@ use netsplit_catalogue::labs::find::{SearchEntry, plain};
 use netsplit_catalogue::labs::systems::names::NAMES;
 use netsplit_catalogue::labs::{self, Card, Title};
 use netsplit_catalogue::{incidents, lessons, route};
-use netsplit_draw::words::head;
+use netsplit_engine::words::head;
 use netsplit_text::{t, tr};
 
 #[derive(Clone)]

@@ -4,10 +4,10 @@
 use super::action_button;
 use super::message::DELAY_MS;
 use netsplit_draw::describe::{condition, name};
-use netsplit_draw::words::contains;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
 use netsplit_engine::player::network_links::{cut_link_input, is_link_cut, restore_link_inputs};
 use netsplit_engine::player::{Player, queries};
+use netsplit_engine::words::contains;
 use netsplit_sim::{Cut, Health, Input, MS, NodeFrame, NodeId};
 use netsplit_text::{t, tn};
 use web_sys::{Element, HtmlInputElement};
