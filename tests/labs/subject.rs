@@ -1,6 +1,6 @@
 //! Tests that a lab's subject is the last thing to go when room is short.
 
-use crate::stage::{LOW_EMBEDS, PHONE_EMBED, SIZES, draw, drawn_scenes, opening, request};
+use crate::stage::{LOW_EMBEDS, PHONE_EMBED, SIZES, draw, drawn_scenes, opening, request, texts};
 use netsplit_catalogue::lessons;
 use netsplit_draw::stage::card::CardDrawing;
 use netsplit_draw::stage::layout::{Detail, Layout};
@@ -183,6 +183,29 @@ pub fn in_outline_no_text_overlaps_other_text(lab: &'static Lab) {
     for (nth, text) in texts.iter().enumerate() {
         assert!(!text.inflated(-1.0).overlaps_any(&texts[..nth]), "{text:?}");
     }
+}
+
+pub fn in_outline_no_heading_is_clipped(lab: &'static Lab) {
+    let mut wrong = BTreeSet::new();
+    for (scene, mut player) in drawn_scenes(lab).take(3) {
+        player.seek_time(scene.opens.midpoint(scene.until));
+        let picture = staged(&player.moment());
+        let nodes = (0..player.node_names().len()).map(NodeId::from);
+        // A lesson can hide all but one node of a group.
+        for hidden in [Vec::new(), nodes.skip(1).collect()] {
+            let light = Highlights { is_outline: true, hidden, ..Highlights::default() };
+            for size in [SIZES[0], LOW_EMBEDS[1]] {
+                let layout = request(&player, size, &light).arrange();
+                for (text, _) in texts(&draw(&player, &layout, &light)) {
+                    let is_start = |start| picture.groups.iter().any(|group| group.label.starts_with(start));
+                    if text.strip_suffix('…').is_some_and(is_start) {
+                        wrong.insert(format!("{} on {size:?}: {text}", scene.id));
+                    }
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]

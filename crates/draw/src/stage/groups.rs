@@ -8,12 +8,24 @@ use super::shape::{Align, Shapes, ink, side_class, tone_class};
 use super::text::Font;
 use netsplit_sim::{Axis, Group, NodeId, NodeSet};
 
+/// The distance from a region's left edge to its heading, in px.
+const INSET: f64 = 11.0;
+
+/// Returns the width of a region whose heading has the same margin on both sides, in px.
+pub fn heading_width(group: &Group) -> f64 {
+    Font::SmallBold.width(&group.label) + 2.0 * INSET
+}
+
 pub fn draw(out: &mut Shapes, groups: &[Group], layout: &Layout) {
     for &(index, rect) in &layout.groups {
         let Some(group) = groups.get(usize::from(index)) else { continue };
-        let patches =
+        let mut patches =
             group.members.as_ref().map_or_else(|| vec![rect], |members| patches(members, rect, layout));
         let mut shapes = Shapes::default();
+        if let Some(first) = patches.first_mut() {
+            let missing = heading_width(group).min(rect.width) - first.width;
+            *first = first.widened(missing.max(0.0) / 2.0);
+        }
         if let Some(first) = patches.first() {
             let island = layout.islands.iter().find(|island| island.area.overlaps(&rect));
             // A region around the islands would hide them.
@@ -30,7 +42,7 @@ pub fn draw(out: &mut Shapes, groups: &[Group], layout: &Layout) {
 }
 
 fn label(out: &mut Shapes, group: &Group, rect: Rect, layout: &Layout) {
-    let inset = if group.is_heading { GROUP_PADDING.0 } else { 11.0 };
+    let inset = if group.is_heading { GROUP_PADDING.0 } else { INSET };
     let text = Font::SmallBold.fitted(&group.label, rect.width - inset - 4.0);
     let mut at = rect.at + Point::new(inset, GROUP_PADDING.1 / 2.0 + 0.5);
     // Lines that flow downwards reach a card in the middle of its top edge, so the label steps aside.

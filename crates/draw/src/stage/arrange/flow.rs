@@ -14,6 +14,8 @@ const RESERVE: f64 = 72.0;
 const EXTRA_GAP: (f64, f64) = (90.0, 56.0);
 /// How much larger than it has to be a group can get, in px.
 const GROUP_AIR: Point = Point::new(8.0, 4.0);
+/// The share of the stage's width that a group can insist on for its heading.
+const HEADING_SHARE: f64 = 0.5;
 /// The widest that a card without a log gets, as a factor on its preferred width.
 const WIDEN_MAX: f64 = 1.3;
 /// The least distance between an island's edge and its cards, in px.
@@ -115,11 +117,17 @@ impl Flow<'_> {
                 self.request.figures[usize::from(*figure)].extents[usize::from(self.request.is_presenting)]
             }
             Tree::Ring { cards, places, shape, .. } => self.ring(cards, places, *shape).extent(),
-            Tree::Group(_, inner) => {
+            Tree::Group(group, inner) => {
                 let inner = self.extent(inner);
                 let (side, top) = GROUP_PADDING;
                 let padding = Point::new(2.0 * side, top + side);
-                Extent { min: inner.min + padding, max: inner.max + padding + GROUP_AIR }
+                let heading = self.request.heading_widths.get(usize::from(*group)).copied().unwrap_or(0.0);
+                // On a phone, a long heading mustn't cost the nodes their discs.
+                let least = heading.min(self.request.viewport.size.0 * HEADING_SHARE);
+                Extent {
+                    min: (inner.min + padding).max(Point::new(least, 0.0)),
+                    max: (inner.max + padding + GROUP_AIR).max(Point::new(heading, 0.0)),
+                }
             }
             Tree::Line(axis, spacing, trees) => {
                 let extents: Vec<Extent> = trees.iter().map(|tree| self.extent(tree)).collect();

@@ -11,6 +11,7 @@ mod tree;
 
 use super::card::CardSize;
 use super::figures;
+use super::groups::heading_width;
 use super::layout::Extent;
 use super::look::Highlights;
 use super::sides::Sides;
@@ -80,6 +81,9 @@ pub struct LayoutRequest {
     figures: Vec<FigureSize>,
     /// The indices of the groups that nodes join and leave.
     changing_groups: Vec<u16>,
+    /// The width that each group needs for its heading, in px. It is empty unless the nodes are in outline. A heading
+    /// can change during a run, and is written to fit above cards, which are wider than discs.
+    heading_widths: Vec<f64>,
     has_curved_links: bool,
     /// The nodes that a lesson hides. They take no room.
     hidden: Vec<NodeId>,
@@ -122,6 +126,7 @@ impl LayoutRequest {
                 .filter(|(_, it)| it.members.is_some())
                 .map(|(nth, _)| nth)
                 .collect(),
+            heading_widths: Vec::new(),
             has_curved_links: picture.has_curved_links,
             hidden: hidden.to_vec(),
             lane_figure: picture.figures.iter().position(has_lanes),
@@ -141,6 +146,7 @@ impl LayoutRequest {
         let sides = Sides::of(moment, picture, &light.hidden);
         let whole = LayoutRequest {
             is_outline: light.is_outline,
+            heading_widths: picture.groups.iter().filter(|_| light.is_outline).map(heading_width).collect(),
             is_figure: light.is_figure,
             is_state_given: moment.world.is_state_given(),
             is_partitioned: !sides.all.is_empty(),
