@@ -1,5 +1,6 @@
 //! Tests that a lesson keeps to the terms that it has introduced.
 
+use netsplit_draw::stage::figure;
 use netsplit_engine::player::{Player, Wording};
 use netsplit_lessons::{Guide, State, check, vocabulary};
 use std::rc::Rc;
@@ -42,13 +43,20 @@ fn the_status_and_the_cards_use_a_term_only_once_it_has_been_introduced() {
 
 #[test]
 fn check_warns_of_a_term_that_comes_before_its_introduction() {
-    assert_eq!(check::findings(LESSON), []);
+    assert_eq!(check::findings(LESSON, figure::texts), []);
     let early = LESSON.replace("One server", "The leader");
-    let found = check::findings(&early);
+    let found = check::findings(&early, figure::texts);
     assert!(
         matches!(&found[..], [one] if one.warning && one.why.contains("`leader`") && one.place.line == 14),
         "{found:#?}"
     );
-    assert_eq!(check::findings(&early.replace("about: A.", "about: A.\nneeds: log-replication")), []);
-    assert_eq!(check::findings(&early.replace("topic: T\n", "")), [], "an example can use any term");
+    assert_eq!(
+        check::findings(&early.replace("about: A.", "about: A.\nneeds: log-replication"), figure::texts),
+        []
+    );
+    assert_eq!(
+        check::findings(&early.replace("topic: T\n", ""), figure::texts),
+        [],
+        "an example can use any term"
+    );
 }

@@ -35,6 +35,8 @@ pub struct Moment<'a> {
     /// The nodes that take part in the run.
     pub on_stage: OnDemand<'a, NodeSet>,
     pub status: OnDemand<'a, Rc<Status>>,
+    /// Whether the reader knows every term in a text. Outside a lesson, that is taken for granted.
+    pub is_understood: Box<dyn Fn(&str) -> bool + 'a>,
 }
 
 impl Moment<'_> {

@@ -3,7 +3,7 @@
 use super::guide::{Guide, State};
 use super::moves::aim;
 use super::said::plain;
-use super::vocabulary::{self, Vocabulary};
+use super::vocabulary::{self, StageTexts, Vocabulary};
 use super::{OpenError, TaskProgress, open};
 use netsplit_catalogue::examples;
 use netsplit_engine::player::Player;
@@ -40,7 +40,7 @@ impl Finding {
 
 /// Returns all problems in a lesson's source, in source order. A lesson without errors is also played once
 /// from start to finish.
-pub fn findings(text: &str) -> Vec<Finding> {
+pub fn findings(text: &str, stage: StageTexts) -> Vec<Finding> {
     let (lesson, problems) = read(text);
     let error = Finding::error;
     let mut found: Vec<Finding> = problems.into_iter().map(|p| error(p.place, p.wrong.to_string())).collect();
@@ -61,7 +61,7 @@ pub fn findings(text: &str) -> Vec<Finding> {
             }));
             if readable && found.iter().all(|finding| finding.warning) {
                 let vocabularies = vocabulary::by_step(&lesson, player.lab());
-                let mut terms = UntaughtTerms { vocabularies, found: Vec::new() };
+                let mut terms = UntaughtTerms { vocabularies, stage, found: Vec::new() };
                 let stuck = play_through(lesson, player, &mut terms);
                 found.extend(terms.found.into_iter().map(|(_, finding)| finding));
                 found.extend(stuck.map(|(place, why)| error(place, why)));
@@ -88,6 +88,7 @@ fn objections(lesson: &Lesson, player: &Player) -> Vec<Finding> {
 /// A warning for each term that the reader meets before it has been introduced.
 struct UntaughtTerms {
     vocabularies: Vec<Rc<Vocabulary>>,
+    stage: StageTexts,
     /// Each term is reported only where it first occurs.
     found: Vec<(&'static str, Finding)>,
 }
@@ -103,7 +104,7 @@ impl UntaughtTerms {
     }
 
     /// Searches the current step's text and the stage.
-    fn search_step(&mut self, guide: &Guide, player: &Player) {
+    fn search_step(&mut self, guide: &Guide, player: &mut Player) {
         for one in &guide.lesson().steps[guide.step()].moves {
             for line in one.what.lines() {
                 self.search(guide.step(), &netsplit_lesson_format::plain(line), one.place, |term| {
@@ -114,7 +115,8 @@ impl UntaughtTerms {
                 });
             }
         }
-        for label in vocabulary::lasting_labels(guide, player) {
+        let Some(vocabulary) = self.vocabularies.get(guide.step()) else { return };
+        for label in vocabulary.on_stage(self.stage, guide, player) {
             self.search(guide.step(), &label, guide.place(), |term| {
                 format!(
                     "the stage shows “{label}”, but `{term}` hasn't been introduced yet; introduce it in \
@@ -133,7 +135,7 @@ fn play_through(
 ) -> Option<(SourcePos, String)> {
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     loop {
-        terms.search_step(&guide, &player);
+        terms.search_step(&guide, &mut player);
         if let Some(why) = guide.flaw_of_task(&player) {
             return Some((guide.place(), why.to_owned()));
         }

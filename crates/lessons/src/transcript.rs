@@ -3,11 +3,12 @@
 use super::guide::{Guide, State};
 use super::said::{Said, plain, section_text};
 use super::task::TaskProgress;
-use super::vocabulary;
+use super::vocabulary::{self, StageTexts};
 use netsplit_engine::player::{Player, Wording, queries};
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_lesson_format::{Answers, Lesson};
 use netsplit_sim::{Micros, format_decimal};
+use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::rc::Rc;
 
@@ -64,9 +65,9 @@ pub fn print(lesson: Lesson, mut player: Player) -> String {
     out
 }
 
-/// Plays a lesson as one of our own. Wherever it waits for the reader, prints the status and what is left out for
-/// want of a term.
-pub fn print_wording(lesson: Lesson, mut player: Player) -> String {
+/// Plays a lesson as one of our own. Wherever it waits for the reader, prints the status, the text on the stage,
+/// and what is left out for want of a term.
+pub fn print_wording(lesson: Lesson, mut player: Player, stage: StageTexts) -> String {
     let vocabularies = vocabulary::by_step(&lesson, player.lab());
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     let mut out = String::new();
@@ -85,9 +86,12 @@ pub fn print_wording(lesson: Lesson, mut player: Player) -> String {
                         writeln!(stop, "  instead of: {own} [{}]", vocabulary.untaught_in(&own).join(", "));
                 }
             }
-            let left_out = vocabulary.left_out_of_cards(&player);
-            if !left_out.is_empty() {
-                let _ = writeln!(stop, "  left out of the cards: {}", left_out.join("; "));
+            let shown = BTreeSet::from_iter(vocabulary.on_stage(stage, &guide, &mut player));
+            let all = BTreeSet::from_iter(stage(&player.moment(), guide.hidden(), guide.is_outline()));
+            for (name, texts) in [("left out", &all - &shown), ("stage", shown)] {
+                if !texts.is_empty() {
+                    let _ = writeln!(stop, "  {name}: {}", Vec::from_iter(texts).join("; "));
+                }
             }
             if stop != before {
                 out += &stop;

@@ -1,4 +1,4 @@
-//! The terms of a lab's glossary that the reader knows in each step of a lesson, and a status and cards that keep
+//! The terms of a lab's glossary that the reader knows in each step of a lesson, and a status and a picture that keep
 //! to them.
 //!
 //! A term is known from the step that first writes it in emphasis, and in every lesson that needs this one.
@@ -6,11 +6,12 @@
 use super::guide::Guide;
 use netsplit_catalogue::{labs, lessons};
 use netsplit_engine::lab::Lab;
+use netsplit_engine::moment::Moment;
 use netsplit_engine::player::{Player, StatusReport, Wording};
 use netsplit_engine::status::ViolationSummary;
 use netsplit_engine::words::{Piece, contains, forms_in, split_at_forms};
 use netsplit_lesson_format::{Block, Inline, Lesson, Step};
-use netsplit_sim::{Card, CardForm, NodeId, Note, Part, Picture, Row, ServiceState, Status};
+use netsplit_sim::{Card, CardForm, Figure, NodeId, Note, Part, Picture, Row, ServiceState, Status};
 use netsplit_text::t;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -33,6 +34,10 @@ const EVERYDAY: &[&str] = &[
 ];
 /// A term of this many letters also counts as part of a longer word. A shorter one would be there by chance.
 const STEM_MIN: usize = 6;
+
+/// Returns the text that the stage draws, without the hidden nodes, and in outline if the flag is set. The caller
+/// supplies this, because lessons don't depend on the drawings.
+pub type StageTexts = fn(&Moment, &[NodeId], bool) -> Vec<String>;
 
 /// What the reader knows in one step.
 pub struct Vocabulary {
@@ -114,8 +119,12 @@ impl Vocabulary {
             .collect()
     }
 
-    fn covers(&self, text: &str) -> bool {
-        terms_in(text, &self.forms).all(|term| self.is_known[term])
+    /// Returns the text that the stage draws for a reader with this vocabulary.
+    pub fn on_stage(self: &Rc<Self>, texts: StageTexts, guide: &Guide, player: &mut Player) -> Vec<String> {
+        player.narrator.set_wording(Some(Rc::<Self>::clone(self)));
+        let shown = texts(&player.moment(), guide.hidden(), guide.is_outline());
+        player.narrator.set_wording(None);
+        shown
     }
 
     /// Returns the sentences before the first one with an untaught term. Those after it might refer to it.
@@ -170,23 +179,13 @@ impl Vocabulary {
                 .collect(),
         }
     }
-
-    /// Returns the labels that this vocabulary removes from the cards at the playhead.
-    pub fn left_out_of_cards(&self, player: &Player) -> Vec<String> {
-        let mut labels: Vec<String> = Vec::new();
-        for mut card in cards(player) {
-            trim(&mut card, &mut |label| {
-                if !self.covers(label) && !labels.iter().any(|known| known == label) {
-                    labels.push(label.to_owned());
-                }
-                true
-            });
-        }
-        labels
-    }
 }
 
 impl Wording for Vocabulary {
+    fn covers(&self, text: &str) -> bool {
+        terms_in(text, &self.forms).all(|term| self.is_known[term])
+    }
+
     fn status(&self, report: Rc<StatusReport>) -> Rc<StatusReport> {
         let mut latest = self.latest.borrow_mut();
         latest.take_if(|[own, _]| !Rc::ptr_eq(own, &report));
@@ -196,7 +195,15 @@ impl Wording for Vocabulary {
 
     fn picture(&self, picture: &mut Picture) {
         for card in &mut picture.cards {
-            trim(card, &mut |label| self.covers(label));
+            trim(card, &|label| self.covers(label));
+        }
+        // A region means nothing without its heading.
+        for group in picture.groups.iter_mut().filter(|group| !self.covers(&group.label)) {
+            group.label.clear();
+            group.is_heading = true;
+        }
+        for label in picture.figures.iter_mut().flat_map(captions_of).filter(|label| !self.covers(label)) {
+            label.clear();
         }
     }
 }
@@ -219,7 +226,7 @@ fn is_essential(card: &Card, nth: usize) -> bool {
 }
 
 /// Blanks what a card can do without, unless `keeps` accepts its label. The parts stay, so that nothing moves.
-fn trim(card: &mut Card, keeps: &mut dyn FnMut(&str) -> bool) {
+fn trim(card: &mut Card, keeps: &dyn Fn(&str) -> bool) {
     let pieces: Vec<&str> = card.status.split(" · ").filter(|piece| keeps(piece)).collect();
     card.status = pieces.join(" · ");
     for nth in 0..card.parts.len() {
@@ -232,7 +239,7 @@ fn trim(card: &mut Card, keeps: &mut dyn FnMut(&str) -> bool) {
     }
 }
 
-fn trim_part(part: &mut Part, keeps: &mut dyn FnMut(&str) -> bool) {
+fn trim_part(part: &mut Part, keeps: &dyn Fn(&str) -> bool) {
     match part {
         Part::Row(row) => {
             if ![&row.name, &row.value, &row.suffix].into_iter().all(|label| keeps(label)) {
@@ -255,42 +262,20 @@ fn trim_part(part: &mut Part, keeps: &mut dyn FnMut(&str) -> bool) {
     }
 }
 
-fn labels_of(part: &mut Part) -> Vec<&mut String> {
-    match part {
-        Part::Row(row) => vec![&mut row.name, &mut row.value, &mut row.suffix],
-        Part::Value(text, _) | Part::Divider(text) | Part::Note(Note { text, .. }) => vec![text],
-        Part::Tags { tags, .. } => tags.iter_mut().map(|tag| &mut tag.text).collect(),
-        Part::Log(log) => log.marks.iter_mut().map(|mark| &mut mark.label).collect(),
-        Part::Table(table) => table.columns.iter_mut().map(|(heading, _)| heading).collect(),
-        Part::Tally(votes) => vec![&mut votes.label],
-        Part::Gauge(gauge) => vec![&mut gauge.label],
+/// Returns the words that a figure can do without.
+fn captions_of(figure: &mut Figure) -> Vec<&mut String> {
+    match figure {
+        Figure::Note(Note { text, .. }) | Figure::LogAxis { name: text, .. } => vec![text],
         _ => Vec::new(),
     }
 }
 
-/// Returns the cards at the playhead. A swarm's nodes are plain dots.
-fn cards(player: &Player) -> Vec<Card> {
-    let picture = if player.frame().is_swarm() { None } else { player.timeline.playhead.picture() };
-    picture.map(|picture| picture.cards.clone()).unwrap_or_default()
-}
-
-/// Returns the words on the visible cards that no vocabulary removes: names, speech bubbles and essential parts.
-pub(super) fn lasting_labels(guide: &Guide, player: &Player) -> Vec<String> {
-    let mut labels = Vec::new();
-    for (place, mut card) in cards(player).into_iter().enumerate() {
-        let node = NodeId::from(place);
-        if card.is_offstage || guide.hidden().contains(&card.host.unwrap_or(node)) {
-            continue;
-        }
-        if !matches!(card.form, CardForm::Sheet | CardForm::Disc) {
-            labels.push(player.names().label(node).unwrap_or(&card.title).to_owned());
-        }
-        labels.extend(card.bubble.take().map(|bubble| bubble.text));
-        for nth in 0..card.parts.len() {
-            if !guide.is_outline() && is_essential(&card, nth) {
-                labels.extend(labels_of(&mut card.parts[nth]).into_iter().map(std::mem::take));
-            }
-        }
+fn labels_of(part: &mut Part) -> Vec<&mut String> {
+    match part {
+        Part::Value(text, _) | Part::Divider(text) => vec![text],
+        Part::Log(log) => log.marks.iter_mut().map(|mark| &mut mark.label).collect(),
+        Part::Tally(votes) => vec![&mut votes.label],
+        Part::Gauge(gauge) => vec![&mut gauge.label],
+        _ => Vec::new(),
     }
-    labels
 }

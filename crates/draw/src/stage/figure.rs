@@ -3,20 +3,23 @@
 use super::arrange::{LayoutRequest, Viewport};
 use super::card::CardDrawing;
 use super::cuts::{Cuts, CutsRequest, way_words};
-use super::drawing::{Attention, Stage};
+use super::drawing::{Attention, Drawing, Stage};
 use super::look::{Highlights, spoken};
 use super::picture::{staged, with_clocks};
+use super::shape::Shapes;
 use super::swarm;
 use crate::class::class;
 use crate::describe;
 use crate::numbers::{number, translate};
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{Cut, Health, NodeSet};
+use netsplit_sim::{Cut, Health, NodeId, NodeSet};
 use netsplit_text::{t, tn};
 use yew::prelude::*;
 
 /// The top and bottom margins of a figure. They are small because no controls overlay the figure.
 pub const INSETS: (f64, f64) = (8.0, 8.0);
+/// The size of the stage in a laptop's window.
+const LAPTOP: (f64, f64) = (1108.0, 668.0);
 
 /// Describes the stage in words, leaving out anything that the lesson hides.
 pub fn about(moment: &Moment, light: &Highlights) -> String {
@@ -65,23 +68,12 @@ pub fn drawing(moment: &Moment, size: (f64, f64), insets: (f64, f64), big: bool,
     if frame.is_swarm() {
         return swarm::figure::figure(moment, size, insets, big);
     }
-    let picture = with_clocks(staged(moment), moment, light);
-    let layout = LayoutRequest::of(moment, &picture, Viewport { size, insets, big }, light).arrange();
-    let cuts = Cuts::new(&CutsRequest::new(moment, &picture, &layout, &light.hidden), None);
-    let stage = Stage {
-        moment,
-        picture: &picture,
-        layout: &layout,
-        cuts: &cuts,
-        light,
-        attention: Attention::default(),
-    };
-    let drawing = stage.draw();
+    let (drawing, cuts, scale) = draw(moment, Viewport { size, insets, big }, light);
     let health = |nth: usize| frame.nodes.get(nth).map_or(Health::Up, |node| node.health);
     let cards =
         drawing.cards.iter().enumerate().filter_map(|(nth, drawn)| Some(card(drawn.as_ref()?, health(nth))));
     html! {
-        <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
+        <g class="picture" transform={format!("scale({})", number(scale, 3))}>
             { cuts.shapes.view() }
             { drawing.backdrop.view() }
             { drawing.links.view() }
@@ -93,6 +85,35 @@ pub fn drawing(moment: &Moment, size: (f64, f64), insets: (f64, f64), big: bool,
             { for cuts.signs().map(|sign| html! { <g class="pill">{ sign.view() }</g> }) }
         </g>
     }
+}
+
+/// Returns every line of text on a laptop's stage, without the `hidden` nodes. A swarm's nodes are plain dots.
+pub fn texts(moment: &Moment, hidden: &[NodeId], is_outline: bool) -> Vec<String> {
+    if moment.frame.is_swarm() {
+        return Vec::new();
+    }
+    let light = Highlights { hidden: hidden.to_vec(), is_outline, ..Highlights::default() };
+    let (drawing, cuts, _) = draw(moment, Viewport { size: LAPTOP, insets: INSETS, big: false }, &light);
+    let cards = drawing.cards.iter().flatten().flat_map(|card| [&card.ground, &card.contents]);
+    let layers = cards.chain([&drawing.backdrop, &drawing.messages, &cuts.shapes]);
+    layers.flat_map(Shapes::texts).map(|text| text.text.clone()).collect()
+}
+
+/// Returns the shapes of the stage and of its cuts, and their scale.
+fn draw(moment: &Moment, viewport: Viewport, light: &Highlights) -> (Drawing, Cuts, f64) {
+    let picture = with_clocks(staged(moment), moment, light);
+    let layout = LayoutRequest::of(moment, &picture, viewport, light).arrange();
+    let cuts = Cuts::new(&CutsRequest::new(moment, &picture, &layout, &light.hidden), None);
+    let stage = Stage {
+        moment,
+        picture: &picture,
+        layout: &layout,
+        cuts: &cuts,
+        light,
+        attention: Attention::default(),
+    };
+    let drawing = stage.draw();
+    (drawing, cuts, layout.scale)
 }
 
 pub fn card(card: &CardDrawing, health: Health) -> Html {

@@ -178,6 +178,7 @@ impl Player {
             earlier_picture: Box::new(|| self.filtered(timeline.playhead.earlier_picture(branch))),
             on_stage: Box::new(|| nodes_on_stage(timeline)),
             status: Box::new(|| self.status()),
+            is_understood: Box::new(|text| self.narrator.wording().is_none_or(|it| it.covers(text))),
         }
     }
 

@@ -240,7 +240,12 @@ impl Stage<'_> {
         let wanted: Vec<Wanted> =
             shown.map(|flight| self.wanted(flight, &out.cards, entries.as_ref())).collect();
         let last_due = wanted.iter().filter(|it| it.is_notable()).map(|it| it.flight.due).max();
-        let tokens = self.placer(out, last_due.unwrap_or_default()).tokens(&wanted, self.light.hides_labels);
+        let is_clear = |it: &Wanted| {
+            let has_vector = it.clock.is_some() || matches!(it.content, PayloadContent::VectorClock(_));
+            it.is_chosen || has_vector || (moment.is_understood)(it.name())
+        };
+        let can_name = |it: &Wanted| !self.light.hides_labels && is_clear(it);
+        let tokens = self.placer(out, last_due.unwrap_or_default()).tokens(&wanted, &can_name);
         for (flight, token) in wanted.iter().map(|wanted| wanted.flight).zip(tokens) {
             out.flights.push((flight.clone(), token.bounds));
             let layer = if token.is_dot() { &mut out.dots } else { &mut out.messages };

@@ -69,7 +69,7 @@ pub struct Wanted<'a> {
 }
 
 impl Wanted<'_> {
-    fn name(&self) -> &str {
+    pub fn name(&self) -> &str {
         if let PayloadContent::Text(text) = self.content { text } else { &self.flight.label }
     }
 
@@ -121,11 +121,11 @@ impl Wanted<'_> {
 
 impl<'a> Placer<'a> {
     /// Returns one token per message, in the same order.
-    pub fn tokens(mut self, wanted: &'a [Wanted], hides_labels: bool) -> Vec<Token> {
+    pub fn tokens(mut self, wanted: &'a [Wanted], can_name: &dyn Fn(&Wanted) -> bool) -> Vec<Token> {
         let mut tokens: Vec<Token> = wanted.iter().map(bare).collect();
         let mut owners = Vec::new();
         let mut order = by_importance(wanted);
-        order.retain(|nth| !hides_labels || wanted[*nth].carries_cells());
+        order.retain(|nth| wanted[*nth].carries_cells() || can_name(&wanted[*nth]));
         order.truncate(TRIED_MAX);
         if self.is_still && self.has_channels {
             put_followers_first(&mut order, wanted);

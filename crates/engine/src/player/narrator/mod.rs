@@ -28,6 +28,8 @@ use std::rc::Rc;
 
 /// Fits the status and the picture to the words that the reader of a lesson knows.
 pub trait Wording {
+    /// Whether the reader knows every term in `text`.
+    fn covers(&self, text: &str) -> bool;
     fn status(&self, report: Rc<StatusReport>) -> Rc<StatusReport>;
     fn picture(&self, picture: &mut Picture);
 }
