@@ -55,7 +55,7 @@ macro_rules! common_tests {
             quick every_lesson_shows_its_subject_on_a_small_phone,
             quick the_lab_shows_its_subject_in_small_embeds,
             quick in_outline_no_text_overlaps_other_text,
-            quick in_outline_no_heading_is_clipped,
+            quick no_heading_is_clipped_in_outline_or_over_few_nodes,
         }
         tests_from! { stage_clocks, $id:
             quick vector_clocks_are_shown_and_keep_their_size,

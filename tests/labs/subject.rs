@@ -185,15 +185,16 @@ pub fn in_outline_no_text_overlaps_other_text(lab: &'static Lab) {
     }
 }
 
-pub fn in_outline_no_heading_is_clipped(lab: &'static Lab) {
+pub fn no_heading_is_clipped_in_outline_or_over_few_nodes(lab: &'static Lab) {
     let mut wrong = BTreeSet::new();
     for (scene, mut player) in drawn_scenes(lab).take(3) {
         player.seek_time(scene.opens.midpoint(scene.until));
         let picture = staged(&player.moment());
         let nodes = (0..player.node_names().len()).map(NodeId::from);
         // A lesson can hide all but one node of a group.
-        for hidden in [Vec::new(), nodes.skip(1).collect()] {
-            let light = Highlights { is_outline: true, hidden, ..Highlights::default() };
+        let others: Vec<NodeId> = nodes.skip(1).collect();
+        for (is_outline, hidden) in [(true, Vec::new()), (true, others.clone()), (false, others)] {
+            let light = Highlights { is_outline, hidden, ..Highlights::default() };
             for size in [SIZES[0], LOW_EMBEDS[1]] {
                 let layout = request(&player, size, &light).arrange();
                 for (text, _) in texts(&draw(&player, &layout, &light)) {

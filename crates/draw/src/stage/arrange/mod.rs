@@ -81,8 +81,8 @@ pub struct LayoutRequest {
     figures: Vec<FigureSize>,
     /// The indices of the groups that nodes join and leave.
     changing_groups: Vec<u16>,
-    /// The width that each group needs for its heading, in px. It is empty unless the nodes are in outline. A heading
-    /// can change during a run, and is written to fit above cards, which are wider than discs.
+    /// The width that each group needs for its heading, in px. A heading can change during a run, and is written to
+    /// fit above all of its cards, so this is empty unless they are hidden or in outline.
     heading_widths: Vec<f64>,
     has_curved_links: bool,
     /// The nodes that a lesson hides. They take no room.
@@ -144,9 +144,10 @@ impl LayoutRequest {
     /// Requests the layout of a run's picture, in which the sides of a partition are islands.
     pub fn of(moment: &Moment, picture: &Picture, viewport: Viewport, light: &Highlights) -> Self {
         let sides = Sides::of(moment, picture, &light.hidden);
+        let is_narrowed = light.is_outline || !light.hidden.is_empty();
         let whole = LayoutRequest {
             is_outline: light.is_outline,
-            heading_widths: picture.groups.iter().filter(|_| light.is_outline).map(heading_width).collect(),
+            heading_widths: picture.groups.iter().filter(|_| is_narrowed).map(heading_width).collect(),
             is_figure: light.is_figure,
             is_state_given: moment.world.is_state_given(),
             is_partitioned: !sides.all.is_empty(),
