@@ -23,3 +23,26 @@ exampleTest("every figure of the Raft essay starts, and its text names and contr
   await page.getByRole("button", { name: "Crash both" }).click();
   await eventually("both followers have crashed", async () => (await page.locator("#commit [data-status=crashed]").count()) === 2);
 });
+
+for (const touch of [true, false]) {
+  const name = touch ? "on a touch screen, a figure waits while its page scrolls" : "with a mouse, a figure plays on while its page scrolls";
+  exampleTest(name, "raft-essay/", { size: "phone", touch, chromium: "it needs a coarse pointer" }, async ({ page }) => {
+    const figure = page.locator("#heartbeat");
+    const time = () => figure.evaluate((lab) => lab.time);
+    await figure.scrollIntoViewIfNeeded();
+    await eventually("it plays", async () => (await time()) > 0);
+    const [before, after] = await figure.evaluate(async (lab) => {
+      // On a busy machine, real scroll events could be far enough apart to count as a pause.
+      const scrolls = setInterval(() => dispatchEvent(new Event("scroll")), 10);
+      const timeAfter = async (frames) => {
+        for (let i = 0; i < frames; i++) await new Promise(requestAnimationFrame);
+        return lab.time;
+      };
+      const times = [await timeAfter(2), await timeAfter(5)];
+      clearInterval(scrolls);
+      return times;
+    });
+    assert.equal(after === before, touch);
+    await eventually("it plays on", async () => (await time()) > after);
+  });
+}

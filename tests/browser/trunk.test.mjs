@@ -18,6 +18,7 @@ test("a lab runs in the page that Trunk builds", { timeout: LIMIT }, async () =>
     const { page, problems } = await newPage(browser);
     await open(page, server.url);
     await page.getByRole("heading", { name: "Foundations" }).waitFor();
+    assert.equal(await page.getByRole("link", { name: "An essay with live figures" }).count(), 0, "this build has no essay");
     await go(page, `${server.url}/#/raft?seed=7`);
     const { time } = await state(page);
     await eventually("time passes", async () => (await state(page)).time > time);

@@ -7,7 +7,7 @@ use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::staged;
 use netsplit_engine::controls::{Msg, Playback, Tool};
 use netsplit_engine::lab::Lab;
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, Side};
 use netsplit_lessons::embed_command::parse_embed_command;
 use netsplit_lessons::figure::{Figure, InlineExample, part_names};
 use netsplit_sim::{Input, MS, NodeId, Part};
@@ -118,6 +118,18 @@ fn show_hides_only_the_others_of_the_kinds_that_it_mentions() {
     assert_eq!(figure.hidden_nodes, [NodeId(1), NodeId(2)]);
     let (figure, playback) = open("#/raft", "show=clocks");
     assert!(!figure.hides("status") && playback.shows_vector_clocks);
+}
+
+#[test]
+fn a_figure_without_a_status_searches_for_no_remedy() {
+    let status = |attributes: &str| {
+        let (_, mut playback) = open("#/raft?servers=3", attributes);
+        playback.handle_msg(Side::Left, Msg::ActAll(vec![Input::Crash(NodeId(0)), Input::Crash(NodeId(1))]));
+        playback.player().status()
+    };
+    let [shown, hidden] = ["", "hide=status"].map(status);
+    assert!(!shown.remedy.is_empty() && hidden.remedy.is_empty());
+    assert_eq!(shown.state, hidden.state);
 }
 
 #[test]

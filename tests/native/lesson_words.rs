@@ -3,6 +3,7 @@
 use netsplit_draw::stage::figure;
 use netsplit_engine::player::{Player, Wording};
 use netsplit_lessons::{Guide, State, check, vocabulary};
+use netsplit_sim::MS;
 use std::rc::Rc;
 
 const LESSON: &str = "---\nlab: raft\ntopic: T\nabout: A.\n---\n# T\n\
@@ -39,6 +40,33 @@ fn the_status_and_the_cards_use_a_term_only_once_it_has_been_introduced() {
     let late = after_step(1, true);
     assert_eq!(late.status().text(), own.status().text());
     assert!(card_headers(&late).contains("follower · term"));
+}
+
+#[test]
+fn headings_charts_and_messages_wait_for_their_terms() {
+    for (lab, term) in
+        [("isr", "In-sync"), ("isr", "epoch"), ("chord", "Finger table"), ("raft", "heartbeat")]
+    {
+        let text = format!("---\nlab: {lab}\ntopic: T\nabout: A.\n---\n# T\nLook.\n");
+        let lesson = netsplit_lesson_format::read(&text).0;
+        let mut player = netsplit_lessons::player(&lesson).expect("the lab exists");
+        let wording: Rc<dyn Wording> = vocabulary::by_step(&lesson, player.lab()).remove(0);
+        for (wording, is_expected) in [(None, true), (Some(wording), false)] {
+            player.narrator.set_wording(wording);
+            let is_drawn = (0..50).any(|nth| {
+                player.seek_time(500 * MS + nth * 3 * MS);
+                figure::texts(&player.moment(), &[], false).iter().any(|text| text.contains(term))
+            });
+            assert_eq!(is_drawn, is_expected, "{lab}: {term}");
+        }
+    }
+}
+
+#[test]
+fn check_warns_of_a_term_that_the_stage_cannot_do_without() {
+    let text = "---\nlab: isr\ntopic: T\nabout: A.\n---\n# T\nLook.\n";
+    let found = check::findings(text, figure::texts);
+    assert!(found.iter().any(|one| one.why.contains("the stage shows “Broker 1”")), "{found:#?}");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 //!
 //! A term is known from the step that first writes it in emphasis, and in every lesson that needs this one.
 
+use super::figure::leave_out_figures;
 use super::guide::Guide;
 use netsplit_catalogue::{labs, lessons};
 use netsplit_engine::lab::Lab;
@@ -11,7 +12,10 @@ use netsplit_engine::player::{Player, StatusReport, Wording};
 use netsplit_engine::status::ViolationSummary;
 use netsplit_engine::words::{Piece, contains, forms_in, split_at_forms};
 use netsplit_lesson_format::{Block, Inline, Lesson, Step};
-use netsplit_sim::{Card, CardForm, Figure, NodeId, Note, Part, Picture, Row, ServiceState, Status};
+use netsplit_sim::{
+    Card, CardForm, Figure, FingerTable, IntervalChart, NodeId, Note, Part, Picture, Plot, Row, ServiceState,
+    Status,
+};
 use netsplit_text::t;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -194,16 +198,18 @@ impl Wording for Vocabulary {
     }
 
     fn picture(&self, picture: &mut Picture) {
+        let keeps = |label: &str| self.covers(label);
         for card in &mut picture.cards {
-            trim(card, &|label| self.covers(label));
+            trim(card, &keeps);
         }
-        // A region means nothing without its heading.
         for group in picture.groups.iter_mut().filter(|group| !self.covers(&group.label)) {
             group.label.clear();
-            group.is_heading = true;
+            // Without its heading, a region that nodes join and leave would be a riddle.
+            group.is_heading |= group.members.is_some();
         }
-        for label in picture.figures.iter_mut().flat_map(captions_of).filter(|label| !self.covers(label)) {
-            label.clear();
+        leave_out_figures(picture, &|figure| !can_be_read(figure, &keeps));
+        for figure in &mut picture.figures {
+            trim_figure(figure, &keeps);
         }
     }
 }
@@ -262,11 +268,46 @@ fn trim_part(part: &mut Part, keeps: &dyn Fn(&str) -> bool) {
     }
 }
 
-/// Returns the words that a figure can do without.
-fn captions_of(figure: &mut Figure) -> Vec<&mut String> {
+/// Whether `keeps` accepts the title of a chart, and something that it shows.
+fn can_be_read(figure: &Figure, keeps: &dyn Fn(&str) -> bool) -> bool {
     match figure {
-        Figure::Note(Note { text, .. }) | Figure::LogAxis { name: text, .. } => vec![text],
-        _ => Vec::new(),
+        Figure::Plot(Plot { title, curves, .. }) => {
+            keeps(title) && (curves.is_empty() || curves.iter().any(|curve| keeps(&curve.name)))
+        }
+        Figure::Intervals(IntervalChart { title, .. }) | Figure::FingerTable(FingerTable { title, .. }) => {
+            keeps(title)
+        }
+        _ => true,
+    }
+}
+
+/// Blanks a figure's captions, and removes its curves and arrows, unless `keeps` accepts their labels.
+fn trim_figure(figure: &mut Figure, keeps: &dyn Fn(&str) -> bool) {
+    let blank = |label: &mut String| {
+        if !keeps(label) {
+            label.clear();
+        }
+    };
+    match figure {
+        Figure::Note(Note { text, .. }) | Figure::LogAxis { name: text, .. } => blank(text),
+        Figure::Chain { captions, cells } => {
+            if !keeps(&captions[1].text) {
+                cells.clear();
+            }
+            captions.iter_mut().map(|caption| &mut caption.text).for_each(blank);
+        }
+        Figure::Plot(plot) => {
+            plot.curves.retain(|curve| keeps(&curve.name));
+            plot.levels.retain(|(_, note)| keeps(&note.text));
+        }
+        Figure::Arrows(arrows) => arrows.retain(|arrow| keeps(&arrow.label.text)),
+        Figure::Sequence(diagram) => diagram.phases.iter_mut().map(|phase| &mut phase.name).for_each(blank),
+        Figure::BlockTree { tree, .. } => tree.nodes.iter_mut().map(|block| &mut block.label).for_each(blank),
+        // The captions contrast with each other, so they stay or go together.
+        Figure::StateTree(tree) if !tree.branches.iter().flatten().all(|it| keeps(&it.caption)) => {
+            tree.branches.iter_mut().flatten().for_each(|branch| branch.caption.clear());
+        }
+        _ => {}
     }
 }
 

@@ -19,7 +19,7 @@ pub fn staged(moment: &Moment) -> Rc<Picture> {
             let noun = label.rsplit(' ').next().unwrap_or(label);
             let kind = card.title.split(' ').next().unwrap_or_default();
             let is_known = card.title.eq_ignore_ascii_case(label) || kind.eq_ignore_ascii_case(noun);
-            card.title = if card.form == CardForm::Box && !is_known {
+            card.title = if card.form == CardForm::Box && !is_known && (moment.is_understood)(&card.title) {
                 format!("{} · {label}", card.title)
             } else {
                 capital(label)

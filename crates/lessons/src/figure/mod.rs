@@ -5,6 +5,7 @@ mod inline;
 mod parts;
 
 pub use inline::InlineExample;
+pub(crate) use parts::leave_out_figures;
 pub use parts::part_names;
 
 use netsplit_catalogue::labs::find_lab;
@@ -93,6 +94,9 @@ impl Figure {
         let mut player = playback.player_mut();
         player.pace.lock_mode(self.speed);
         player.picture_filter.clone_from(&self.filter);
+        if self.hides("status") {
+            player.narrator.omit_remedy();
+        }
         if self.script.is_some() {
             player.timeline.treat_inputs_as_script();
         }

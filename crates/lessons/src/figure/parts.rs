@@ -187,15 +187,7 @@ impl Omissions {
         for card in &mut picture.cards {
             self.trim_card(card);
         }
-        for (nth, figure) in (0..).zip(&mut picture.figures) {
-            if kind_of_figure(figure).is_some_and(|kind| self.hides(&[kind])) {
-                // The other figures keep their indices.
-                *figure = Figure::Note(Note::default());
-                for arrangement in &mut picture.arrangements {
-                    remove_figure(arrangement, nth);
-                }
-            }
-        }
+        leave_out_figures(picture, &|figure| kind_of_figure(figure).is_some_and(|kind| self.hides(&[kind])));
         self.trim_messages(timeline, &mut picture.payloads);
     }
 
@@ -301,6 +293,18 @@ fn is_numbered(text: &str, name: &str) -> bool {
 /// Whether cells belong to no log.
 fn is_loose(cells: &[Cell]) -> bool {
     cells.iter().all(|cell| cell.index.is_none())
+}
+
+pub(crate) fn leave_out_figures(picture: &mut Picture, is_left_out: &dyn Fn(&Figure) -> bool) {
+    for (nth, figure) in (0..).zip(&mut picture.figures) {
+        if is_left_out(figure) {
+            // The other figures keep their indices.
+            *figure = Figure::Note(Note::default());
+            for arrangement in &mut picture.arrangements {
+                remove_figure(arrangement, nth);
+            }
+        }
+    }
 }
 
 fn remove_figure(block: &mut Block, figure: u16) {
