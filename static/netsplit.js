@@ -186,11 +186,12 @@ let before = Promise.resolve();
 // Starting a lab takes a slow phone several frames. So it waits for a pause in scrolling of this many ms, but not for longer than this.
 const SCROLL_PAUSE = 100;
 const SCROLL_PATIENCE = 600;
-let scrolledAt = -Infinity;
+// While the page scrolls, this is the timer that notices the pause.
+let scrolling;
 
 async function pauseInScrolling() {
   const end = performance.now() + SCROLL_PATIENCE;
-  while (performance.now() < Math.min(scrolledAt + SCROLL_PAUSE, end)) await new Promise((resolve) => setTimeout(resolve, SCROLL_PAUSE / 2));
+  while (scrolling && performance.now() < end) await new Promise((resolve) => setTimeout(resolve, SCROLL_PAUSE / 2));
 }
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 
@@ -414,7 +415,21 @@ class NetsplitLab extends HTMLElement {
   }
 
   #rest() {
-    this.#engine?.rest(!this.#visible || this.#isOffSlide);
+    // A phone can be too slow to play and scroll at once, and nobody follows a picture that is sliding past.
+    this.#engine?.rest(!this.#visible || this.#isOffSlide || (FINGER.matches && scrolling !== undefined));
+  }
+
+  static hearScroll() {
+    const restAll = () => {
+      for (const lab of labs) lab.#rest();
+    };
+    const hasBegun = scrolling === undefined;
+    clearTimeout(scrolling);
+    scrolling = setTimeout(() => {
+      scrolling = undefined;
+      restAll();
+    }, SCROLL_PAUSE);
+    if (hasBegun) restAll();
   }
 
   #change(names) {
@@ -589,7 +604,7 @@ async function hearFrame({ source, data, ports }) {
 function install() {
   connectProse();
   addEventListener("message", hearFrame);
-  addEventListener("scroll", () => (scrolledAt = performance.now()), { passive: true });
+  addEventListener("scroll", NetsplitLab.hearScroll, { passive: true });
 }
 
 // Including this script twice is harmless.

@@ -77,7 +77,7 @@ pub enum Event {
     HostCommand(HostCommand),
     /// Resumes catching up, and continues to run the host page's queued commands.
     ResumeHostCommands,
-    /// The embed was scrolled out of view (`true`) or back into view.
+    /// Suspends the animation (`true`), as while the embed is out of view, or resumes it.
     Suspend(bool),
     /// Turns screen reader announcements on or off, so that only one embed on a page makes them.
     SetSpeaking(bool),

@@ -44,7 +44,10 @@ impl LabPage {
             }
             Event::HostCommand(command) => self.receive_host_command(ctx, command),
             Event::ResumeHostCommands => self.run_host_commands(ctx),
-            Event::Suspend(rests) => self.set_animation_suspended(ctx, rests),
+            Event::Suspend(rests) => {
+                self.set_animation_suspended(ctx, rests);
+                return false;
+            }
             Event::SetSpeaking(voice) => self.voice = voice,
         }
         true

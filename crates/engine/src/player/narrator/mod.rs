@@ -82,7 +82,8 @@ impl Narrator {
     }
 
     pub(super) fn own_action<'a>(&self, timeline: &'a Timeline, pace: &Pace) -> Option<OwnAction<'a>> {
-        if timeline.is_catching_up() {
+        // The status takes a forecast, which a figure might need for nothing else.
+        if timeline.is_catching_up() || own_action::recent_actions(timeline).is_empty() {
             return None;
         }
         let report = self.status_report(timeline, pace)?;
@@ -130,6 +131,11 @@ impl Narrator {
     pub fn set_status_hidden(&mut self, is_hidden: bool) {
         self.revision += u64::from(is_hidden != self.is_status_hidden);
         self.is_status_hidden = is_hidden;
+    }
+
+    /// Leaves the remedy out of the status, which saves the slowest part of a forecast.
+    pub fn omit_remedy(&mut self) {
+        self.status.omits_remedy = true;
     }
 
     pub fn wording(&self) -> Option<&dyn Wording> {

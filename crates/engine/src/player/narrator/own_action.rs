@@ -114,6 +114,15 @@ impl<'a> Followed<&'a StoryRecord> {
     }
 }
 
+/// Returns the reader's recent actions with their places among the inputs, latest first.
+pub fn recent_actions(timeline: &Timeline) -> Vec<(usize, &TimedInput)> {
+    let is_action =
+        |timed: &TimedInput| !is_work(timed) && !matches!(timed.input, Input::Deliver(_) | Input::Hold(_));
+    let inputs = timeline.applied_inputs().iter().enumerate().rev();
+    let recent = inputs.filter(|(_, timed)| is_action(timed)).take(INPUTS_SEARCHED);
+    recent.filter(|(_, timed)| timeline.is_by_reader(timed)).collect()
+}
+
 /// `sentence` is the one that would be shown anyway.
 pub fn find<'a>(
     timeline: &'a Timeline,
@@ -122,12 +131,7 @@ pub fn find<'a>(
     names: &RequestNames,
     prospect_of: &dyn Fn(Subject) -> Prospect,
 ) -> Option<OwnAction<'a>> {
-    let is_action =
-        |timed: &TimedInput| !is_work(timed) && !matches!(timed.input, Input::Deliver(_) | Input::Hold(_));
-    let inputs = timeline.applied_inputs().iter().enumerate().rev();
-    let recent = inputs.filter(|(_, timed)| is_action(timed)).take(INPUTS_SEARCHED);
-    let actions: Vec<(usize, &TimedInput)> =
-        recent.filter(|(_, timed)| timeline.is_by_reader(timed)).collect();
+    let actions = recent_actions(timeline);
     let &(latest_place, latest) = actions.first()?;
 
     // Whoever causes a fault in the middle of their request wants to know what that does to it.

@@ -83,28 +83,32 @@ fn is_violation_news(timeline: &Timeline, violation: When) -> bool {
 }
 
 #[derive(Default)]
-pub(super) struct StatusCache(RefCell<Option<Entry>>);
+pub(super) struct StatusCache {
+    entry: RefCell<Option<Entry>>,
+    pub omits_remedy: bool,
+}
 
 impl StatusCache {
     pub fn report(&self, timeline: &Timeline, pace: &Pace, titles: &[String]) -> Rc<StatusReport> {
-        let mut entry = self.0.borrow_mut();
+        let mut entry = self.entry.borrow_mut();
         let outdated = entry.take_if(|entry| !entry.keep_up(timeline, pace, titles));
         let previous = outdated.filter(|entry| entry.has_only_played_on(timeline, pace));
-        entry.get_or_insert_with(|| Entry::new(timeline, pace, titles, previous)).report.clone()
+        let forecast = || Entry::new(timeline, pace, titles, previous, !self.omits_remedy);
+        entry.get_or_insert_with(forecast).report.clone()
     }
 
     pub fn reach(&self) -> Option<Reach> {
-        self.0.borrow().as_ref()?.outlook.reach()
+        self.entry.borrow().as_ref()?.outlook.reach()
     }
 
     /// Returns the time of the latest forecast, if all forecasts since the time `at` have found the same state.
     pub fn steady_after(&self, at: Micros) -> Option<Micros> {
-        self.0.borrow().as_ref().filter(|entry| entry.steady_since <= at).map(|entry| entry.when.at)
+        self.entry.borrow().as_ref().filter(|entry| entry.steady_since <= at).map(|entry| entry.when.at)
     }
 
     /// Returns the latest report, if it found the system working and every crash or cut repaired.
     pub fn latest_if_whole(&self) -> Option<Rc<StatusReport>> {
-        let entry = self.0.borrow();
+        let entry = self.entry.borrow();
         let Entry { report, frame, .. } = entry.as_ref()?;
         let is_whole = is_healthy(report.service.state)
             && frame.cuts.is_empty()
@@ -116,7 +120,7 @@ impl StatusCache {
     }
 
     pub fn age(&mut self, seconds: f64) {
-        if let Some(entry) = self.0.get_mut() {
+        if let Some(entry) = self.entry.get_mut() {
             entry.age_seconds += seconds;
         }
     }
@@ -132,6 +136,7 @@ struct Entry {
     worded_at: (u64, usize),
     /// By how much the latest words overran [`WORDS_SECONDS`], less the frames that have gone without since.
     words_overrun: f64,
+    wants_remedy: bool,
     without_remedy: Rc<Status>,
     jumps: u64,
     when: When,
@@ -161,7 +166,13 @@ enum Standing {
 
 impl Entry {
     /// The search for a remedy is the slowest part, so an outage keeps that of the `previous` entry for a while.
-    fn new(timeline: &Timeline, pace: &Pace, titles: &[String], mut previous: Option<Entry>) -> Self {
+    fn new(
+        timeline: &Timeline,
+        pace: &Pace,
+        titles: &[String],
+        mut previous: Option<Entry>,
+        wants_remedy: bool,
+    ) -> Self {
         let world = timeline.world();
         let premises = world.premises();
         let mut outlook = Outlook::default();
@@ -173,7 +184,7 @@ impl Entry {
                 && it.premises == premises
         });
         let mut service = without_remedy.clone();
-        if service.state.is_outage() {
+        if wants_remedy && service.state.is_outage() {
             if let Some(kept) = &mut kept {
                 outlook = std::mem::take(&mut kept.outlook);
             }
@@ -198,6 +209,7 @@ impl Entry {
             standing: Standing::Unchanged,
             worded_at: (when.events, timeline.applied_inputs().len()),
             words_overrun: 0.0,
+            wants_remedy,
             without_remedy,
             jumps: timeline.playhead.jump_count(),
             when,
@@ -254,8 +266,8 @@ impl Entry {
 
     fn reword(&mut self, timeline: &Timeline, titles: &[String]) {
         let world = timeline.world();
-        let service =
-            (world.premises() == self.premises).then(|| service_status_from(world, &mut self.outlook, true));
+        let service = (world.premises() == self.premises)
+            .then(|| service_status_from(world, &mut self.outlook, self.wants_remedy));
         match service.filter(|service| service.state == self.report.service.state) {
             None => self.standing = Standing::Void,
             Some(service) if service == *self.report.service => {}

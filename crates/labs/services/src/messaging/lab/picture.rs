@@ -130,7 +130,7 @@ fn timeout_gauge(world: &World, job: &Job) -> Option<Gauge> {
     let serial = job.order.serial;
     Some(Gauge {
         hue: cell(world, job.order).hue,
-        label: t!("order {serial}: visibility timer", serial),
+        label: t!("order {serial}: visibility timeout", serial),
         ..progress(world, QUEUE, Timer::Overdue(serial))?
     })
 }
