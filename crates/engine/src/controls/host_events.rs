@@ -36,6 +36,8 @@ pub struct EmbedHostReporter {
     running: bool,
     /// The state, the text and the broken assumptions of the last status reported.
     status: Option<(ServiceState, String, Vec<String>)>,
+    /// Whether to report no status, which saves a forecast if nothing else needs one.
+    pub skips_status: bool,
     error: Option<String>,
 }
 
@@ -98,7 +100,9 @@ impl EmbedHostReporter {
                 tell(EmbedHostEvent::Violation(label.id(), &describe_violation(label.text(), &how, player)));
             }
         }
-        self.emit_new_status(player, tell);
+        if !self.skips_status {
+            self.emit_new_status(player, tell);
+        }
         if (now, running) != (self.when, self.running) {
             self.when = now;
             self.running = running;

@@ -301,7 +301,9 @@ impl Pace {
         seconds: f64,
         service: impl FnOnce(&Timeline, &Pace) -> Rc<Status>,
     ) {
-        if self.hurry.count_seconds(timeline, seconds) && self.follows_reader {
+        // A fixed speed never hurries, so it can do without the forecast.
+        let can_hurry = self.follows_reader && self.mode == SpeedMode::Automatic;
+        if self.hurry.count_seconds(timeline, seconds) && can_hurry {
             let status = service(timeline, self);
             self.hurry.reconsider(timeline, status);
         }
