@@ -3,7 +3,7 @@
 use super::cuts::Cuts;
 use super::geometry::Point;
 use super::in_flight::{Flight, LinkTraffic};
-use super::layout::Layout;
+use super::layout::{Detail, Layout};
 use super::look::Highlights;
 use super::route::Route;
 use super::shape::{Shapes, hue};
@@ -102,7 +102,10 @@ pub fn draw(
         let is_dimmed = light.dims_link((a, b));
         let is_open = !is_dimmed && !is_blocked;
         if is_open && link.is_arrow && !is_down(a) && !is_down(b) {
-            bold_arrow(&mut out, &route);
+            let disc = layout.spot(link.ends.1).filter(|_| layout.detail == Detail::Outline);
+            let depth =
+                disc.map_or(0.0, |disc| disc.body.width / 2.0 - disc.middle().distance(route.at(1.0)));
+            bold_arrow(&mut out, &route, depth.max(0.0));
             continue;
         }
         let kind = match () {
@@ -121,20 +124,22 @@ pub fn draw(
         out.path(route.path(), (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
         for (route, has_arrow) in [(route, goes), (route.reversed(), returns)] {
             if has_arrow && is_open && !is_idle {
-                arrowhead(&mut out, &route, HEAD);
+                arrowhead(&mut out, &route);
             }
         }
     }
     out
 }
 
-fn arrowhead(out: &mut Shapes, route: &Route, size: (f64, f64)) {
+fn arrowhead(out: &mut Shapes, route: &Route) {
     let tip = route.at(1.0);
-    out.arrowhead(tip - route.direction_at(1.0), tip, size, ("link-head", ""));
+    out.arrowhead(tip - route.direction_at(1.0), tip, HEAD, ("link-head", ""));
 }
 
-fn bold_arrow(out: &mut Shapes, route: &Route) {
-    let base = route.at(1.0) - route.direction_at(1.0) * BOLD_HEAD.0;
+/// `depth` is how far the route reaches under a disc, which would hide the tip, in px.
+fn bold_arrow(out: &mut Shapes, route: &Route, depth: f64) {
+    let tip = route.at(1.0) - route.direction_at(1.0) * depth;
+    let base = tip - route.direction_at(1.0) * BOLD_HEAD.0;
     // The line ends inside the head, or it would blunt the tip.
     let line = match *route {
         Route::Straight(start, _) => Route::Straight(start, base),
@@ -142,7 +147,7 @@ fn bold_arrow(out: &mut Shapes, route: &Route) {
         Route::Corners(_) => *route,
     };
     out.path(line.path(), ("link arrow", ""));
-    arrowhead(out, route, BOLD_HEAD);
+    out.arrowhead(base, tip, BOLD_HEAD, ("link-head", ""));
 }
 
 /// Returns the pair of nodes whose route is nearest to `at`, if any is within `radius`.
