@@ -13,7 +13,7 @@ use netsplit_engine::status::ViolationSummary;
 use netsplit_engine::words::{Piece, contains, forms_in, split_at_forms};
 use netsplit_lesson_format::{Block, Inline, Lesson, Step};
 use netsplit_sim::{
-    Card, CardForm, Figure, FingerTable, IntervalChart, NodeId, Note, Part, Picture, Plot, Row, ServiceState,
+    Card, Figure, FingerTable, Gauge, IntervalChart, NodeId, Note, Part, Picture, Plot, Row, ServiceState,
     Status,
 };
 use netsplit_text::t;
@@ -228,7 +228,7 @@ fn plain_headline(state: ServiceState) -> &'static str {
 
 /// Whether a card makes no sense without its part `nth`.
 fn is_essential(card: &Card, nth: usize) -> bool {
-    card.form == CardForm::Sheet || card.subject().contains(&nth) || matches!(card.parts[nth], Part::Table(_))
+    card.subject().contains(&nth) || matches!(card.parts[nth], Part::Table(_))
 }
 
 /// Blanks what a card can do without, unless `keeps` accepts its label. The parts stay, so that nothing moves.
@@ -257,6 +257,11 @@ fn trim_part(part: &mut Part, keeps: &dyn Fn(&str) -> bool) {
                 *note = Note { has_two_lines: note.has_two_lines, ..Note::default() };
             }
         }
+        Part::Gauge(gauge) => {
+            if !keeps(&gauge.label) {
+                *gauge = Gauge::default();
+            }
+        }
         Part::Tags { tags, .. } => tags.retain(|tag| keeps(&tag.text)),
         _ => {
             for label in labels_of(part) {
@@ -277,6 +282,7 @@ fn can_be_read(figure: &Figure, keeps: &dyn Fn(&str) -> bool) -> bool {
         Figure::Intervals(IntervalChart { title, .. }) | Figure::FingerTable(FingerTable { title, .. }) => {
             keeps(title)
         }
+        Figure::StateTree(tree) => tree.branches.iter().flatten().all(|branch| keeps(&branch.caption)),
         _ => true,
     }
 }
@@ -302,10 +308,9 @@ fn trim_figure(figure: &mut Figure, keeps: &dyn Fn(&str) -> bool) {
         }
         Figure::Arrows(arrows) => arrows.retain(|arrow| keeps(&arrow.label.text)),
         Figure::Sequence(diagram) => diagram.phases.iter_mut().map(|phase| &mut phase.name).for_each(blank),
-        Figure::BlockTree { tree, .. } => tree.nodes.iter_mut().map(|block| &mut block.label).for_each(blank),
-        // The captions contrast with each other, so they stay or go together.
-        Figure::StateTree(tree) if !tree.branches.iter().flatten().all(|it| keeps(&it.caption)) => {
-            tree.branches.iter_mut().flatten().for_each(|branch| branch.caption.clear());
+        Figure::BlockTree { tree, remarks, .. } => {
+            tree.nodes.iter_mut().map(|block| &mut block.label).for_each(blank);
+            remarks.retain(|(_, note)| keeps(&note.text));
         }
         _ => {}
     }
@@ -316,7 +321,6 @@ fn labels_of(part: &mut Part) -> Vec<&mut String> {
         Part::Value(text, _) | Part::Divider(text) => vec![text],
         Part::Log(log) => log.marks.iter_mut().map(|mark| &mut mark.label).collect(),
         Part::Tally(votes) => vec![&mut votes.label],
-        Part::Gauge(gauge) => vec![&mut gauge.label],
         _ => Vec::new(),
     }
 }
