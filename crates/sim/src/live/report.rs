@@ -125,10 +125,15 @@ fn is_slowed(world: &dyn System, observation: &Observation) -> bool {
 }
 
 fn general_headline(observation: &Observation) -> &'static str {
+    let has_stall = observation.causes.iter().any(|fault| matches!(fault, Fault::Stall(_)));
     match observation.state {
         ServiceState::Working => t!("Available."),
         ServiceState::Recovering => t!("Recovering."),
         ServiceState::Partial => t!("Partly available."),
+        // A lab might not count a node with a stalled disk as a user, but it keeps running until it has to write.
+        ServiceState::Blocked if !observation.has_users() && has_stall => {
+            t!("No requests from healthy nodes.")
+        }
         // The servers might be in perfect health.
         ServiceState::Blocked if !observation.has_users() => t!("No requests."),
         ServiceState::Blocked => t!("Unavailable."),

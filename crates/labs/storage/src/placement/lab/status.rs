@@ -4,7 +4,7 @@ use super::live::World;
 use super::picture::{map, storage_nodes};
 use crate::coverage::{Coverage, because, faults, needs_of, parts_of};
 use crate::placement::{KEEPER, Kind, Map, Placement, key_name, owners};
-use netsplit_kit::reach::{can_talk, is_responsive};
+use netsplit_kit::reach::can_talk;
 use netsplit_kit::script::run_command;
 use netsplit_kit::status_words::names;
 use netsplit_sim::{
@@ -36,8 +36,9 @@ fn holders(world: &World, key: u16) -> impl Iterator<Item = NodeId> {
     storage_nodes(world.config).filter(move |node| world.node(*node).disk.keys.contains(&key))
 }
 
+/// A client writes only when it gets a new map, so it keeps reading with a stalled disk.
 fn clients(world: &World) -> impl Iterator<Item = NodeId> {
-    world.running(Kind::Client).filter(|client| is_responsive(world, *client))
+    world.running(Kind::Client)
 }
 
 fn needs(world: &World) -> Vec<Need> {

@@ -1,11 +1,13 @@
 //! Tests the lab's status.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, ask, assert_status, work_for};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, ask, assert_status, run_for, running, work_for,
+};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{MS, Micros, NodeId, Outcome, Setting, Sim};
+use netsplit_sim::{Input, MS, Micros, NodeId, Outcome, Setting, Sim};
 use netsplit_storage::placement::{KEEPER, Scheme, param};
-use netsplit_test_support::inspect::responsive;
+use netsplit_test_support::runs;
 
 const QUIET: Setting = param::rate.per_second(0);
 
@@ -26,7 +28,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 /// Each client tries to read every key, until it has had both a success and a failure.
 fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
-    let mut clients = responsive(world, "client");
+    let mut clients = running(world, "client");
     let mut experience = Experience::default();
     for key in (1..=40).map(|number| format!("k{number}")) {
         let read = |client| run_command(client, "read", &[("key", &key)]);
@@ -62,4 +64,14 @@ fn a_read_that_is_pending_at_a_repair_succeeds() {
         let read = world.client_operations().get(latest).unwrap();
         assert!(matches!(read.ended, Some((_, Outcome::Ok(_)))), "after {outage} ms");
     }
+}
+
+#[test]
+fn clients_with_stalled_disks_still_read() {
+    let world = &mut *runs::world(runs::lab("placement"), &[("rate", 0)], 1);
+    run_for(world, 100 * MS);
+    for client in running(world, "client") {
+        apply(world, &Input::Stall(client));
+    }
+    assert_status(world, Working, "Available.");
 }
