@@ -1,6 +1,6 @@
 // Tests the status line and the coloured timeline.
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { boxOf, button, eventually, frames, hurry, mainButton, seek, select, stage } from "./support/lab.mjs";
+import { boxOf, button, eventually, frames, hurry, mainButton, play, seek, select, split, stage } from "./support/lab.mjs";
 
 const line = (page, state) => page.locator(`[data-status-state="${state}"]`);
 
@@ -84,6 +84,16 @@ pageTest("your request is followed, and its outcome stays until your next action
   await frames(page, 2);
   await button(await select(page, "n1"), "Kill").click();
   await page.locator("[data-yours]").waitFor({ state: "detached" });
+});
+
+pageTest("a violation leaves your request on the screen", { route: "#/elections?seed=1" }, async ({ page }) => {
+  await seek(page, 1_000);
+  await split(page, { P1: "B", P2: "B", P3: "A", P4: "A", P5: "A" });
+  await mainButton(page).click();
+  await play(page);
+  const banner = await boxOf(page.locator(".stays .banner"));
+  const yours = await boxOf(page.locator("[data-yours]:visible"));
+  assert.ok(yours.y >= banner.y + banner.height, "the request is below the banner");
 });
 
 pageTest("while the run plays, the outcome of your request is announced only once", { route: "#/raft?seed=42" }, async ({ page }) => {

@@ -1,5 +1,6 @@
 //! Checks that a lab answers people who leave its script.
 
+use crate::status::{apply, work_for};
 use crate::{frames, plan_of};
 use netsplit_engine::controls::Question;
 use netsplit_engine::controls::splits::suggested_splits;
@@ -201,11 +202,24 @@ pub fn under_a_fault_the_request_is_said_to_finish_only_if_it_does(lab: &'static
             said.extend(player.own_action().map(|own| own.headline));
         }
         let Some(own) = player.own_action() else { continue };
-        let was_given_up = said.iter().any(|it| it.contains("won't finish") || it.contains("is held up"));
+        let was_given_up = said.iter().any(|it| it.contains("be given up") || it.contains("is held up"));
         let has_finished = matches!(own.fate, Fate::Succeeded | Fate::Told);
         assert!(!(was_given_up && has_finished), "{fault:?}: {said:?}");
         assert!(!own.headline.ends_with("is under way."), "{fault:?}: {said:?}");
     }
+}
+
+/// A node with a stalled disk keeps running until it has to write.
+pub fn with_stalled_disks_the_status_denies_requests_only_if_there_are_none(lab: &'static Lab) {
+    let mut world = after_opening(lab).world().fork();
+    for node in world.frame().nodes {
+        apply(&mut *world, &Input::Stall(node.id));
+    }
+    let status = world.status().expect("the lab has a status");
+    let before = world.client_operations().len();
+    work_for(&mut *world, 3_000 * MS);
+    let denies = ["No requests.", "No requests arrive.", "No orders arrive."].contains(&&*status.headline);
+    assert!(!denies || world.client_operations().len() == before, "{status:?}");
 }
 
 pub fn with_a_minutes_delay_the_status_does_not_say_that_all_is_well(lab: &'static Lab) {

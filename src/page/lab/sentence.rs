@@ -61,10 +61,11 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     let titles = player.node_titles();
     let own = player.own_action();
     let record = shown_line(&player, own.as_ref());
+    let label = record.and_then(|record| label_of(&player, own.as_ref(), record));
     let letters = record.map_or(0, |record| record.line.plain_text(titles).chars().count());
+    let letters = letters + label.map_or(0, str::len);
     let sentence = if let Some(record) = record {
-        let is_aside = own.as_ref().is_some_and(|own| is_aside(own, record));
-        line_view(&player, record, is_aside, props.dispatch.as_ref())
+        line_view(&player, record, label, props.dispatch.as_ref())
     } else {
         let text = queries::latest_story_line(&player.timeline).is_none().then(|| before_the_story(&player));
         html! { <p class="quiet">{ text }</p> }
@@ -93,9 +94,17 @@ fn own_action_view(own: &OwnAction<'_>, sentence: Option<&StoryRecord>, titles: 
     }
 }
 
-/// Whether a line beneath the reader's request isn't known to be about it. It still can be, so its label is neutral.
-fn is_aside(own: &OwnAction<'_>, record: &StoryRecord) -> bool {
-    record.event.is_some() && !own.step.into_iter().chain(own.outcome).any(|told| std::ptr::eq(told, record))
+/// Labels a line that could be mistaken for a part of the reader's request.
+fn label_of(player: &Player, own: Option<&OwnAction<'_>>, record: &StoryRecord) -> Option<&'static str> {
+    let mut own_lines = own.iter().flat_map(|own| own.step.into_iter().chain(own.outcome));
+    if record.event.is_none() || own_lines.any(|told| std::ptr::eq(told, record)) {
+        None
+    } else if queries::is_about_automatic_request(&player.timeline, record) {
+        Some(t!("Automatic request:"))
+    } else {
+        // The line can still be about the reader's request, so this label is neutral.
+        own.map(|_| t!("Now:"))
+    }
 }
 
 /// Writes each node's name in `text` in the colours of its card, so that the eye finds it on the stage.
@@ -137,7 +146,7 @@ fn colours(card: &Card, node: &NodeFrame) -> Style {
 fn line_view(
     player: &Player,
     record: &StoryRecord,
-    is_aside: bool,
+    label: Option<&'static str>,
     dispatch: Option<&Callback<Msg>>,
 ) -> Html {
     // A set of nodes arrives as a value, but its names should look like any others.
@@ -158,7 +167,7 @@ fn line_view(
         let onclick = dispatch.reform(move |_: MouseEvent| Msg::Why(Question::Sentence(index)));
         html! { <button type="button" class="ask" {onclick}>{ t!("Why?") }</button> }
     });
-    let aside = is_aside.then(|| html! { <small class="quiet">{ t!("Now:") }{ " " }</small> });
+    let aside = label.map(|label| html! { <small class="quiet">{ label }{ " " }</small> });
     html! {
         <p><span>{ aside }{ for record.line.sentence_parts(player.node_titles()).into_iter().map(part) }</span>{ " " }{ why }</p>
     }

@@ -4,7 +4,7 @@ use super::{opened, with_role};
 use netsplit_engine::controls::requests::main_work_refusal;
 use netsplit_engine::controls::resizing::size_changes;
 use netsplit_engine::controls::{Msg, Playback};
-use netsplit_engine::player::{Fate, Player, Side};
+use netsplit_engine::player::{Fate, Player, Side, queries};
 use netsplit_sim::{Health, Input, MS, NodeId, NodeSet};
 
 fn node(player: &Player, name: &str) -> NodeId {
@@ -184,7 +184,7 @@ fn a_move_or_a_snapshot_that_is_stuck_is_not_called_under_way() {
         let requester = press_main_button(&mut player);
         isolate(&mut player, requester);
         wait(&mut player, 200);
-        assert!(text(&player).ends_with("won't finish as things stand."), "{}", text(&player));
+        assert!(text(&player).ends_with("is held up, with no end in sight."), "{}", text(&player));
         act(&mut player, &Input::HealAll);
         assert!(text(&player).ends_with("is under way."), "{}", text(&player));
     }
@@ -321,6 +321,24 @@ fn a_read_that_is_given_up_has_failed() {
 }
 
 #[test]
+fn a_call_that_can_still_take_effect_is_only_said_to_be_given_up() {
+    let playback = opened("rpc");
+    let mut player = playback.player_mut();
+    player.seek_time(3_000 * MS);
+    let customer = press_main_button(&mut player);
+    isolate(&mut player, customer);
+    let mut last_forecast = String::new();
+    for _ in 0..200 {
+        if fate(&player) == Some(Fate::UnderWay) {
+            last_forecast = text(&player);
+        }
+        wait(&mut player, 25);
+    }
+    assert_eq!(fate(&player), Some(Fate::Unknown), "{}", text(&player));
+    assert!(last_forecast.ends_with("will probably be given up."), "{last_forecast}");
+}
+
+#[test]
 fn a_broadcast_names_the_member_that_it_missed() {
     let playback = opened("broadcast");
     let mut player = playback.player_mut();
@@ -328,7 +346,47 @@ fn a_broadcast_names_the_member_that_it_missed() {
     isolate(&mut player, cat);
     assert_ne!(press_main_button(&mut player), cat);
     wait(&mut player, 500);
-    assert!(text(&player).contains("didn't reach Cat at the first attempt."), "{}", text(&player));
+    assert!(text(&player).contains("its message to Cat was lost."), "{}", text(&player));
+}
+
+#[test]
+fn a_request_stays_on_the_screen_if_a_later_fault_loses_its_messages() {
+    for lab in ["broadcast", "clocks", "crdt"] {
+        let playback = opened(lab);
+        let mut player = playback.player_mut();
+        player.seek_time(3_000 * MS);
+        let sender = press_main_button(&mut player);
+        wait(&mut player, 1);
+        isolate(&mut player, sender);
+        wait(&mut player, 1_000);
+        assert!(text(&player).contains("was made, but its message"), "{lab}: {}", text(&player));
+        act(&mut player, &Input::HealAll);
+        assert!(!text(&player).starts_with("Your request"), "{lab}: {}", text(&player));
+    }
+}
+
+#[test]
+fn work_leaves_the_outcome_on_the_stage_and_is_then_told_from_the_readers_request() {
+    let playback = opened("two-phase-commit");
+    let mut player = playback.player_mut();
+    let is_automatic = |player: &Player| {
+        let latest = queries::latest_story_line(&player.timeline).expect("the story has begun");
+        queries::is_about_automatic_request(&player.timeline, latest)
+    };
+    player.seek_time(5_000 * MS);
+    assert!(!is_automatic(&player), "the reader hasn't acted yet");
+    press_main_button(&mut player);
+    let work = work_count(&player);
+    let mut told_at = 0;
+    while work_count(&player) == work {
+        assert!(!is_automatic(&player));
+        told_at = queries::latest_story_line(&player.timeline).map_or(0, |told| told.when.at);
+        wait(&mut player, 1);
+    }
+    let interval = player.world().work_interval().expect("the lab gives itself work");
+    assert!(player.current_instant().at >= told_at + 2 * interval);
+    wait(&mut player, 30);
+    assert!(is_automatic(&player));
 }
 
 #[test]

@@ -46,7 +46,7 @@ pub struct Reach {
     pub events: u64,
     /// A copy that runs out of events sooner than this shows nothing, in µs.
     pub shortest: Micros,
-    /// A request that hasn't finished after this long isn't going to, in µs.
+    /// No copy runs for longer than this, in µs.
     pub longest: Micros,
 }
 

@@ -1,7 +1,7 @@
 //! What has become of the reader's latest request, or of whatever was waiting for their latest repair.
 //!
 //! It is worked out from the run up to the playhead, so a link shows what its maker saw. All that is foretold is that
-//! a request won't finish. Only a client's operation can succeed or fail. Without one, a line of the story tells the
+//! a request is stuck. Only a client's operation can succeed or fail. Without one, a line of the story tells the
 //! outcome: the one that the lab names as the request's end, or else the last that its messages led to.
 
 use super::course::{Course, follow, follow_command, is_conclusion};
@@ -16,7 +16,7 @@ use netsplit_sim::{
     CommandCall, EventKind, Health, Input, Micros, NodeId, Operation, Outcome, ServiceState, Status,
     StoryRecord, TimedInput, When, names_in_words,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 /// How many of the latest inputs, apart from work and deliveries, are searched for the reader's request.
 const INPUTS_SEARCHED: usize = 32;
@@ -217,7 +217,8 @@ impl<'a> Request<'a, '_> {
         trail.lines.retain(|told| start == first || !is_earlier_end(told));
         let messages = trail.messages(timeline);
         if !is_awaited && course.is_none() && messages.is_empty() {
-            return self.end_of_trail(&trail).or_else(|| Some(self.verdict(Fate::Unknown, None, first)));
+            let end = self.end_of_trail(&trail).unwrap_or_else(|| self.verdict(Fate::Unknown, None, first));
+            return Some(Followed { ended_by: end.ended_by.max(self.outlasted_inputs(&trail)), ..end });
         }
         let is_unserved = holds_requests_up(service) || service.unserved.contains(node);
         let is_queued = is_awaited && operation.is_none() || course.as_ref().is_some_and(|it| it.is_queued);
@@ -297,7 +298,8 @@ impl<'a> Request<'a, '_> {
     fn progress(&self, subject: Option<Subject>, seems_held_up: bool) -> String {
         let request = &self.name;
         match subject.map_or(Prospect::Unclear, self.prospect_of) {
-            Prospect::NeverFinishes => t!("Your request “{request}” won't finish as things stand.", request),
+            Prospect::StaysOpen => t!("Your request “{request}” is held up, with no end in sight.", request),
+            Prospect::IsGivenUp => t!("Your request “{request}” will probably be given up.", request),
             Prospect::Unclear if seems_held_up => t!("Your request “{request}” is held up.", request),
             Prospect::Unclear | Prospect::Finishes => t!("Your request “{request}” is under way.", request),
         }
@@ -339,6 +341,14 @@ impl<'a> Request<'a, '_> {
         Some(self.verdict(fate, course.outcome, ended_by))
     }
 
+    /// Returns a number of events beyond every input that came while one of the request's messages was in flight. A
+    /// lost message has no event or line that would mark its end.
+    fn outlasted_inputs(&self, trail: &Trail<'a>) -> u64 {
+        let end = trail.sent(self.timeline).map(|message| message.ends).max();
+        let inputs = self.timeline.applied_inputs()[self.place..].iter();
+        inputs.take_while(|it| Some(it.when.at) <= end).last().map_or(0, |it| it.when.events + 1)
+    }
+
     /// Tells how far the request's messages have got, once none of them is in flight.
     fn end_of_trail(&self, trail: &Trail<'a>) -> Option<OwnAction<'a>> {
         let lines = &trail.lines;
@@ -351,8 +361,10 @@ impl<'a> Request<'a, '_> {
         let missed = trail.missed_nodes(self.timeline);
         if !missed.is_empty() {
             let titles: Vec<String> = missed.iter().map(|node| self.title(node).to_owned()).collect();
-            let headline = t!(
-                "Your request “{request}” didn't reach {nodes} at the first attempt.",
+            let headline = tn!(
+                titles.len() as u64,
+                "Your request “{request}” was made, but its message to {nodes} was lost.",
+                "Your request “{request}” was made, but its messages to {nodes} were lost.",
                 request = self.name,
                 nodes = names_in_words(&titles)
             );

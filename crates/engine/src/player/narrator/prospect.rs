@@ -1,4 +1,5 @@
-//! Whether the reader's request is going to finish if nothing else is done. A copy of the world shows that.
+//! What a copy of the world shows of the reader's request, if nothing else is done. The copy gets no ongoing work and
+//! runs only so far, so it proves nothing about the run itself.
 
 use super::course::follow_lines;
 use super::trail::lines_from;
@@ -19,7 +20,10 @@ pub enum Subject {
 #[derive(Clone, Copy, PartialEq)]
 pub enum Prospect {
     Finishes,
-    NeverFinishes,
+    /// The request is still open when the copy stops.
+    StaysOpen,
+    /// The requester stops waiting, although the request might have taken effect.
+    IsGivenUp,
     /// No copy can look far enough, or the request fails, which it can do with or without a fault.
     Unclear,
 }
@@ -58,7 +62,7 @@ fn look_ahead(subject: Subject, timeline: &Timeline, reach: Reach) -> (Micros, P
         }
         if events < until.events || events >= now.events + reach.events {
             let is_telling = at >= now.at + reach.shortest;
-            return (at, if is_telling { Prospect::NeverFinishes } else { Prospect::Unclear });
+            return (at, if is_telling { Prospect::StaysOpen } else { Prospect::Unclear });
         }
     }
 }
@@ -73,7 +77,7 @@ fn end_of(subject: Subject, timeline: &Timeline, copy: &dyn Sim, trace: &Trace) 
             own.ended.as_ref().map(|(_, outcome)| match outcome {
                 Outcome::Ok(_) => Prospect::Finishes,
                 Outcome::Fail(_) => Prospect::Unclear,
-                Outcome::Unknown => Prospect::NeverFinishes,
+                Outcome::Unknown => Prospect::IsGivenUp,
             })
         }
         Subject::Course(first) => {
@@ -81,7 +85,7 @@ fn end_of(subject: Subject, timeline: &Timeline, copy: &dyn Sim, trace: &Trace) 
             let course = follow_lines(copy.endings(), &mut lines, first)?;
             course.ended_by.map(|_| match course.outcome {
                 Some(_) => Prospect::Finishes,
-                None if course.is_superseded => Prospect::NeverFinishes,
+                None if course.is_superseded => Prospect::IsGivenUp,
                 None => Prospect::Unclear,
             })
         }

@@ -2,7 +2,9 @@
 
 use super::sentence::{items, share_an_item};
 use crate::player::timeline::Timeline;
-use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, GlyphShape, NodeId, NodeSet, StoryRecord, Trace};
+use netsplit_sim::{
+    DeliveryStatus, EventKind, EventRecord, GlyphShape, MessageRecord, NodeId, NodeSet, StoryRecord, Trace,
+};
 
 /// How far a request is followed, which bounds a frame's work.
 pub const EVENTS_MAX: u64 = 2_000;
@@ -72,14 +74,22 @@ impl<'a> Trail<'a> {
         flights.into_iter().map(|(number, _)| number).collect()
     }
 
+    fn events(&self) -> impl Iterator<Item = u64> {
+        (self.first..).zip(&self.is_member).filter(|(_, it)| **it).map(|(event, _)| event)
+    }
+
+    /// Iterates over all the messages that the request has set off.
+    pub fn sent<'t>(&self, timeline: &'t Timeline) -> impl Iterator<Item = &'t MessageRecord> {
+        let sent = self.events().flat_map(move |event| timeline.trace().messages_sent_by(event));
+        sent.map(|(_, message)| message).filter(|message| !message.style.routine)
+    }
+
     /// Returns the nodes to which the request's messages were sent, but at which none has arrived.
     pub fn missed_nodes(&self, timeline: &Timeline) -> NodeSet {
         let trace = timeline.trace();
-        let events = || (self.first..).zip(&self.is_member).filter(|(_, it)| **it).map(|(event, _)| event);
-        let reached: NodeSet = events().filter_map(|event| Some(trace.event(event)?.node)).collect();
-        let sent = events().flat_map(|event| trace.messages_sent_by(event));
-        let lost = sent.filter(|(_, it)| !it.style.routine && matches!(it.fate, DeliveryStatus::Lost(_)));
-        lost.map(|(_, it)| it.name.to).filter(|node| !reached.contains(*node)).collect()
+        let reached: NodeSet = self.events().filter_map(|event| Some(trace.event(event)?.node)).collect();
+        let lost = self.sent(timeline).filter(|it| matches!(it.fate, DeliveryStatus::Lost(_)));
+        lost.map(|it| it.name.to).filter(|node| !reached.contains(*node)).collect()
     }
 }
 

@@ -1,5 +1,6 @@
 //! Questions about a run, which change nothing that the reader can see.
 
+mod automatic;
 mod axis;
 mod causes;
 mod goal;
@@ -11,6 +12,7 @@ mod share;
 mod so_far;
 mod stats;
 
+pub use automatic::is_about_automatic_request;
 pub use axis::TimeAxis;
 pub(crate) use causes::{USUAL_DELAYS, recorded_verdicts, snapshots, was_under_way};
 pub use causes::{causes_to_replay, event_behind, recorded_operations, waiting_since};

@@ -14,8 +14,10 @@ const UNATTENDED_WORK_MAX: usize = 5_000;
 const BUSY_INPUTS_MAX: usize = INPUTS_MAX / 2;
 /// Work waits for the reader's request for at most this many message delays or this many intervals of work,
 /// whichever is longer.
-const PATIENCE_DELAYS: u64 = 30;
-const PATIENCE_INTERVALS: u64 = 3;
+const PATIENCE_DELAYS: u64 = 60;
+const PATIENCE_INTERVALS: u64 = 5;
+/// The outcome of the reader's request stays on the stage for this many intervals of work.
+const QUIET_INTERVALS: u64 = 2;
 
 /// When a branch asks its lab for work. Both times are in µs.
 #[derive(Clone, Copy, Debug)]
@@ -71,7 +73,8 @@ pub fn waits_for(request: &TimedInput, head: &dyn Sim, trace: &Trace) -> bool {
     let latest =
         request.input.command().and_then(|(node, _)| Operation::latest_of(head.client_operations(), node));
     let told_at = trace.story.last().map_or(0, |told| told.when.at).max(request.when.at);
-    let is_busy = latest.is_some_and(|it| it.ended.is_none()) || now < told_at + interval.max(2 * delay);
+    let quiet = QUIET_INTERVALS * interval.max(2 * delay);
+    let is_busy = latest.is_some_and(|it| it.ended.is_none()) || now < told_at + quiet;
     is_busy && now < request.when.at + patience
 }
 
