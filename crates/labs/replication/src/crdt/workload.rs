@@ -4,6 +4,9 @@ use super::{Context, Edit};
 
 pub const WORDS: [&str; 8] =
     ["cake ", "music ", "garden ", "friends ", "tea ", "games ", "cheese ", "candles "];
+/// No scene or random edit uses these words, so the reader can recognise their own.
+pub const READERS_WORDS: [&str; 8] =
+    ["pizza ", "salad ", "dance ", "cards ", "gifts ", "hats ", "cocoa ", "jazz "];
 pub const THINGS: [&str; 4] = ["juice", "bread", "chairs", "cups"];
 pub const TITLES: [&str; 3] = ["Party", "Picnic", "Friday"];
 /// When the text is longer than this, random edits delete words instead of inserting them.
@@ -31,9 +34,10 @@ pub fn random_edit(cx: &mut Context) -> Edit {
     }
 }
 
-/// Returns an edit that deletes the word beginning at `start`.
+/// Returns an edit that deletes the word beginning at `start`, unless the reader has typed it.
 fn word_at(text: &str, start: usize) -> Edit {
-    let rest = text.chars().skip(start);
-    let length = rest.take_while(|letter| *letter != ' ').count() + 1;
-    Edit::Delete(start, length)
+    let word: String = text.chars().skip(start).take_while(|letter| *letter != ' ').collect();
+    // If the reader's own word went, it would look as if a merge had lost it.
+    let is_readers = READERS_WORDS.iter().any(|own| own.trim_end() == word);
+    if is_readers { Edit::Increment(1) } else { Edit::Delete(start, word.chars().count() + 1) }
 }

@@ -135,10 +135,17 @@ pub fn status_without_forecast(world: &World) -> Option<Status> {
 fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
         Blocked => blocked(world, observation),
+        // A quorum can have to sit out a timeout, and then looks as stuck as the rest.
+        Partial if decision(world).is_none() && !observation.unmet.is_empty() => {
+            let [deciders, nodes] =
+                [observation.served(), observation.unserved()].map(|it| names(world, it.iter()));
+            Description::new(t!("{deciders} will decide, but {nodes} can't.", deciders, nodes), "")
+        }
         Partial => divided(world, &observation.unserved()),
         // The cards have just lost the decision that the reader saw.
         _ if world.monitors.instance > Instance(0) && decision(world).is_none() => {
-            Description::new(progress(world), sentences(&[t!("This is a new instance."), &census(world)]))
+            let instance = t!("This is instance {number}.", number = world.monitors.instance.0 + 1);
+            Description::new(progress(world), sentences(&[&instance, &census(world)]))
         }
         _ => Description::new(progress(world), census(world)),
     };

@@ -74,9 +74,18 @@ fn fee(number: u64) -> String {
     format!("fee {}", number + 1)
 }
 
-/// Whether ongoing work gave this value with one of the latest commands. It gives up to two at the same time.
-pub fn is_fresh_test(world: &World, value: &str) -> bool {
-    (world.commands_given.saturating_sub(2)..world.commands_given).any(|number| fee(number) == value)
+/// Whether a proposer is busy with a value from the latest commands, and ongoing work gave them. It gives up to two
+/// at the same time.
+pub fn is_testing(world: &World, proposer: NodeId) -> bool {
+    let wishes = |node: NodeId, age: u64| {
+        world
+            .commands_given
+            .checked_sub(age)
+            .is_some_and(|number| *world.node(node).disk.wish == *fee(number))
+    };
+    is_busy(world, proposer)
+        && (wishes(proposer, 1) || wishes(proposer, 2))
+        && world.config.proposers().any(|node| wishes(node, 1))
 }
 
 pub fn propose(world: &World, proposer: NodeId) -> Work {
@@ -91,10 +100,13 @@ pub fn is_busy(world: &World, proposer: NodeId) -> bool {
     matches!(step(world, proposer), Step::Prepares { .. } | Step::Proposes { .. })
 }
 
-/// Picking the lowest proposal number makes the proposers take turns.
+/// The reader's proposal replaces a test that would outbid it. Otherwise, picking the lowest proposal number makes the
+/// proposers take turns.
 fn work(world: &World) -> Option<Work> {
-    let running = world.running(Kind::Proposer);
-    let next = running.min_by_key(|node| (is_busy(world, *node), world.node(*node).disk.highest))?;
+    let running = || world.running(Kind::Proposer);
+    let next = running()
+        .find(|node| is_testing(world, *node) && can_finish(world, *node))
+        .or_else(|| running().min_by_key(|node| (is_busy(world, *node), world.node(*node).disk.highest)))?;
     Some(propose(world, next))
 }
 

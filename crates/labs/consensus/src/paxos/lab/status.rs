@@ -1,7 +1,7 @@
 //! Paxos's status: what has become of the value, and which proposals are still possible.
 
 use super::live::{
-    World, has_quorum, is_busy, is_done, is_fresh_test, ongoing_work, propose, proposers, reached_by,
+    World, has_quorum, is_busy, is_done, is_testing, ongoing_work, propose, proposers, reached_by,
     working_acceptors,
 };
 use crate::paxos::{Kind, Paxos};
@@ -124,9 +124,9 @@ fn is_safe(world: &World, value: &str) -> bool {
 /// Announces the proposal that follows a fault, because the protocol seemed to have finished.
 fn test_proposal(world: &World) -> Option<String> {
     world.last_change_at?;
-    let node = proposers(world).find(|node| is_busy(world, *node))?;
+    let node = proposers(world).find(|node| is_testing(world, *node))?;
     let value = &*world.node(node).disk.wish;
-    let is_rival = *world.monitors.chosen.as_ref()?.v != *value && is_fresh_test(world, value);
+    let is_rival = *world.monitors.chosen.as_ref()?.v != *value;
     is_rival.then(|| {
         t!("As a test, {proposer} was asked to propose {value}.", proposer = world.title(node), value)
     })

@@ -2,7 +2,7 @@
 
 use super::status::SERVICE;
 use crate::convergence::{Replicated, versions_missing};
-use crate::crdt::workload::{THINGS, TITLES};
+use crate::crdt::workload::{READERS_WORDS, THINGS, TITLES};
 use crate::crdt::{Config, Disk, Replica, Update, param};
 use crate::local_clients::request_interval;
 use netsplit_kit::dotted_versions::Dot;
@@ -13,10 +13,6 @@ use netsplit_text::t;
 const LAPTOP: NodeId = NodeId(0);
 const PHONE: NodeId = NodeId(1);
 const TABLET: NodeId = NodeId(2);
-
-/// No scene or random edit uses these words, so the reader can recognise their own.
-const READERS_WORDS: [&str; 8] =
-    ["pizza ", "salad ", "dance ", "cards ", "gifts ", "hats ", "cocoa ", "jazz "];
 
 pub type World<'a> = LiveContext<'a, Replica>;
 

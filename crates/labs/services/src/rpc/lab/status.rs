@@ -7,11 +7,13 @@ use netsplit_kit::script::{run_command, set};
 use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{
-    Description, FormattedMs, MS, Micros, Need, NodeId, Observation, Repair, Request, Service, Timing,
+    Condition, Description, FormattedMs, MS, Micros, Need, NodeId, Observation, Repair, Request, Service,
+    Timing,
 };
 use netsplit_text::t;
 
-pub const SERVICE: Service<Rpc> = Service { repairs, describe, ..Service::new(needs, request, timing) };
+pub const SERVICE: Service<Rpc> =
+    Service { condition, repairs, describe, ..Service::new(needs, request, timing) };
 
 fn needs(world: &World) -> Vec<Need> {
     needs_of(world, customers(world))
@@ -113,13 +115,29 @@ fn guarantee(world: &World) -> &'static str {
     }
 }
 
-fn stale_binding(world: &World) -> Option<String> {
-    let Rpc::Callee(server) = world.node(PAYMENT).state? else { return None };
+/// A call that has met an old binding is going to fail, or waits for a new one.
+fn condition(world: &World) -> Condition {
+    let is_calling = |node: NodeId| caller(world, node).is_some_and(|it| it.pending.is_some());
+    if unbound_by_restart(world).into_iter().any(is_calling) {
+        Condition::Impaired
+    } else {
+        Condition::Normal
+    }
+}
+
+/// Returns the customers that have no binding to the restarted server yet.
+fn unbound_by_restart(world: &World) -> Vec<NodeId> {
+    let Some(Rpc::Callee(server)) = world.node(PAYMENT).state else { return Vec::new() };
     let is_stale = |node: &NodeId| {
-        caller(world, *node).and_then(|it| it.export).is_some_and(|export| export != server.export)
+        caller(world, *node).is_some_and(|it| it.export.map_or(it.sequence > 0, |own| own != server.export))
     };
-    let nodes = names(world, customers(world).filter(is_stale));
-    (world.config.semantics == Semantics::AtMostOnce && world.config.epoch && !nodes.is_empty()).then(|| {
+    let refuses = world.config.semantics == Semantics::AtMostOnce && world.config.epoch && server.export > 1;
+    customers(world).filter(|node| refuses && is_stale(node)).collect()
+}
+
+fn stale_binding(world: &World) -> Option<String> {
+    let nodes = names(world, unbound_by_restart(world));
+    (!nodes.is_empty()).then(|| {
         t!("The restarted server refuses calls over old bindings, so {nodes} must bind again.", nodes)
     })
 }

@@ -87,7 +87,10 @@ fn next_command(world: &World) -> Option<Input> {
     if is_calm && world.node(CONTROLLER).disk.configuration().number == 1 {
         return resizing(world).join;
     }
-    let is_move_due = is_calm && (world.commands_given + 1).is_multiple_of(COMMANDS_PER_MOVE);
+    // After a fault, a move would be mistaken for its effect.
+    let is_move_due = is_calm
+        && world.last_change_at.is_none()
+        && (world.commands_given + 1).is_multiple_of(COMMANDS_PER_MOVE);
     match (move_shard(world), world.latest_operation(client)) {
         (Some(work), _) if is_move_due => Some(work.input),
         (_, Some(latest)) if is_calm && latest.f == "write" => Some(inputs::read(client, &latest.key)),

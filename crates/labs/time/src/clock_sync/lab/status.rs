@@ -25,6 +25,8 @@ pub const SERVICE: Service<Node> = Service {
 
 /// A forecast allows at most this long for a drifting time server to do harm.
 const DRIFT_WAIT_MAX: Micros = 30_000 * MS;
+/// For this long, the status mentions a restart.
+const RESTART_NEWS: Micros = 5_000 * MS;
 
 /// Only the Berkeley master writes to its disk.
 fn computers(world: &World) -> NodeSet {
@@ -90,13 +92,23 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Recovering if condition(world) == Condition::Impaired => {
             let bound = FormattedMs(usual_skew(world, &computers(world)));
             let reason = t!("A clock is more than {bound} off, but polling will correct it.", bound);
-            Description::new(t!("Synchronising."), reason)
+            Description::new(t!("Synchronising."), sentences(&[&recent_restarts(world), &reason]))
         }
         Recovering => Description::new(t!("Synchronising."), ""),
         _ => Description::default(),
     };
     let sides = world.sides().into_iter().filter_map(|side| side_note(observation, side)).collect();
     Description { sides, ..description }
+}
+
+/// Explains why a clock is suddenly further off than its drift since the crash would make it.
+fn recent_restarts(world: &World) -> String {
+    let is_recent = |node: &NodeId| {
+        let at = world.monitors.restarted(*node);
+        at > 0 && world.now < at + RESTART_NEWS
+    };
+    let nodes = names(world, world.running(Kind::Computer).filter(is_recent));
+    if nodes.is_empty() { nodes } else { t!("The restart erased the corrections on {nodes}.", nodes) }
 }
 
 fn synchronised(world: &World) -> Description {

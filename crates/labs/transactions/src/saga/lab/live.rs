@@ -15,7 +15,9 @@ const ORDERS_PER_REFUSAL: u32 = 3;
 pub const LIVE: Live<Shop> = Live {
     service: Some(SERVICE),
     work: |world| {
-        let customer = next_idle_customer(world).or_else(|| world.running(Kind::Customer).next())?;
+        let customer = customer_being_served(world)
+            .or_else(|| next_idle_customer(world))
+            .or_else(|| world.running(Kind::Customer).next())?;
         Some(Work { label: t!("Order a lamp").to_owned(), input: buys(customer) })
     },
     work_interval: |world| Some((5 * world.network.config.delay_max).max(50 * MS)),
@@ -32,6 +34,13 @@ pub const LIVE: Live<Shop> = Live {
     resizing: |_| Some(Resizing::by_new_run("customers")),
     ..Live::NONE
 };
+
+/// The picture follows the oldest open saga. The reader's order queues behind it, or else it would run out of sight.
+fn customer_being_served(world: &World) -> Option<NodeId> {
+    world
+        .running(Kind::Customer)
+        .find(|node| pending_order(world, *node).is_some() && can_order(world, *node))
+}
 
 fn next_idle_customer(world: &World) -> Option<NodeId> {
     world.next_in_turn(world.running(Kind::Customer).filter(|node| pending_order(world, *node).is_none()))
