@@ -39,6 +39,9 @@ macro_rules! common_tests {
             slow trials_depend_on_nothing_but_their_number,
             quick fault_models_target_only_roles_that_exist,
         }
+        tests_from! { scripts, $id:
+            quick every_script_gets_the_expected_answers,
+        }
         tests_from! { stage, $id:
             quick the_layout_does_not_shift_during_a_scene,
             quick no_text_overlaps_other_text_or_leaves_the_stage,
@@ -64,6 +67,7 @@ macro_rules! common_tests {
         tests_from! { live, $id:
             quick the_lab_has_a_status_a_main_button_and_splits_in_every_scene,
             quick the_main_buttons_request_is_followed_to_an_outcome_that_stays,
+            quick with_stalled_disks_the_status_denies_requests_only_if_there_are_none,
             slow the_status_agrees_with_what_goes_on_to_happen,
             slow during_playback_the_status_is_that_of_the_frame,
             slow under_a_fault_the_request_is_said_to_finish_only_if_it_does,

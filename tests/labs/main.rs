@@ -28,6 +28,7 @@ mod record;
 mod replay;
 mod rules;
 mod scenes;
+mod scripts;
 mod sequences;
 mod settings;
 mod stage;

@@ -7,7 +7,7 @@ pub use inputs::{Dice, random_fault};
 pub use trial::{Experience, StatusTrial, assert_a_minutes_delay_is_noticed};
 
 use netsplit_engine::scenario::preset;
-use netsplit_sim::{Health, Input, MS, Micros, NodeId, RunOutcome, ServiceState, Setting, Sim, When};
+use netsplit_sim::{Health, Input, MS, Micros, NodeId, RunOutcome, ServiceState, Setting, Sim, Trace, When};
 use netsplit_test_support::inspect::has_succeeded;
 use netsplit_test_support::runs;
 
@@ -47,18 +47,21 @@ pub fn assert_status(world: &dyn Sim, state: ServiceState, words: &str) {
 
 /// Runs the world with the lab's ongoing work, as the player does.
 pub fn work_for(world: &mut dyn Sim, time: Micros) {
+    traced_work_for(world, time, None);
+}
+
+pub fn traced_work_for(world: &mut dyn Sim, time: Micros, mut trace: Option<&mut Trace>) {
     let end = world.when().at + time;
     while let Some(every) = world.work_interval()
         && (world.when().at / every + 1) * every <= end
     {
-        let wait = every - world.when().at % every;
-        run_for(world, wait);
+        let next = When::after_all_events_at((world.when().at / every + 1) * every);
+        while world.run(next, trace.as_deref_mut()) == RunOutcome::Violated {}
         for work in world.ongoing_work() {
-            apply(world, &work);
+            world.apply_input(&work, trace.as_deref_mut()).expect("the input is valid");
         }
     }
-    let rest = end - world.when().at;
-    run_for(world, rest);
+    while world.run(When::after_all_events_at(end), trace.as_deref_mut()) == RunOutcome::Violated {}
 }
 
 /// Lets the ongoing work go on for `looks` intervals, and asserts the status after each.
