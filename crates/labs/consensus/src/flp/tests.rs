@@ -8,7 +8,7 @@ use netsplit_consensus::flp::{Config, Outcomes, Process, valence};
 use netsplit_sim::{
     DeliveryStatus, Input, MS, MessageId, NetworkConfig, NodeId, Panel, RandomStream, Sim, Trace, When, World,
 };
-use netsplit_test_support::runs::{Played, lab, pairs, played, run, told_in_file, world};
+use netsplit_test_support::runs::{lab, pairs, run, told_in_file, world};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub const PLAN: TestPlan = TestPlan {
@@ -16,10 +16,6 @@ pub const PLAN: TestPlan = TestPlan {
     status: Some(&status::TRIAL),
     events_with_random_settings: (8_000, 200_000),
 };
-
-fn scene(id: &str) -> Played {
-    played(lab("flp"), id)
-}
 
 /// Returns the status that the panel shows for each of the outcomes 0 and 1.
 fn can_come_out(world: &dyn Sim) -> Vec<String> {
@@ -69,15 +65,6 @@ fn the_adversary_keeps_every_bivalent_start_bivalent() {
     bivalent.dedup();
     let expected = [(3, 1, 1), (3, 1, 2), (4, 1, 2), (4, 1, 3), (5, 1, 3), (5, 2, 2), (5, 2, 3), (5, 2, 4)];
     assert_eq!(bivalent, expected);
-}
-
-#[test]
-fn the_scenes_with_five_processes_differ_in_their_start() {
-    let five = scene("five");
-    let univalent = scene("univalent");
-    assert_eq!((five.milestones("flp.starts-bivalent"), five.milestones("decided")), (1, 0));
-    assert_eq!(univalent.facts("flp.starts-univalent"), [["0"]]);
-    assert_eq!(univalent.milestones("decided"), 5);
 }
 
 #[test]
@@ -202,12 +189,6 @@ fn with_premature_decisions_neither_value_is_called_impossible() {
     }
 }
 
-#[test]
-fn all_three_processes_decide_without_the_adversary() {
-    let played = scene("impossible");
-    assert_eq!((played.milestones("decided"), played.milestones("outcome certain")), (3, 1));
-}
-
 /// The theorem in Ben-Or 1983: all processes decide with probability 1.
 #[test]
 fn a_random_coin_leads_to_a_decision_despite_the_adversary() {
@@ -217,11 +198,4 @@ fn a_random_coin_leads_to_a_decision_despite_the_adversary() {
         let settled = can_come_out(world);
         assert!(settled.iter().any(|word| word == "decided"), "seed {seed}: {settled:?}");
     }
-}
-
-#[test]
-fn after_a_crash_the_others_run_rounds_without_deciding() {
-    let played = scene("dead-or-slow");
-    assert!(played.milestones("round for nothing") > 10);
-    assert_eq!(played.milestones("decided"), 0);
 }

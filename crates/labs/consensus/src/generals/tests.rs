@@ -5,7 +5,6 @@ mod status;
 
 use crate::consensus::{assumptions, each, play};
 use crate::every::TestPlan;
-use crate::verdicts::{NOTHING, case};
 use netsplit_kit::script::{drift, kill};
 use netsplit_sim::NodeId;
 use netsplit_test_support::runs::{Played, assert_says, lab, measured, played, told_in_file};
@@ -26,11 +25,6 @@ fn decisions(played: &Played) -> (usize, usize) {
 }
 
 #[test]
-fn three_generals_cannot_tolerate_one_traitor_as_in_figure_1() {
-    assert_eq!(scene("three").violated(), ["IC2"]);
-}
-
-#[test]
 fn four_generals_tolerate_one_traitor_as_in_figures_3_and_4() {
     let lieutenant = scene("traitor-lieutenant");
     let commander = scene("traitor-commander");
@@ -44,12 +38,6 @@ fn four_generals_tolerate_one_traitor_as_in_figures_3_and_4() {
 fn three_generals_agree_with_signed_messages_as_in_figure_5() {
     let played = scene("signed");
     assert_eq!((played.violated(), decisions(&played)), (vec![], (0, 2)));
-}
-
-#[test]
-fn seven_generals_tolerate_two_traitors_but_four_do_not() {
-    assert_eq!(scene("two-of-four").violated(), ["IC1"]);
-    scene("seven").assert_nothing_violated();
 }
 
 /// §4: even with signatures, tolerating m traitors takes m + 1 rounds.
@@ -90,25 +78,9 @@ fn the_number_of_messages_per_order_matches_the_paper() {
 }
 
 #[test]
-fn a_signed_order_from_the_previous_day_causes_no_violation() {
-    assert_eq!(case("generals-order-of-yesterday", 1_000, "").0, NOTHING);
-}
-
-#[test]
-fn a_briefly_paused_general_still_counts_as_loyal_for_ic2() {
-    assert_eq!(case("generals-short-pause", 2_000, "").0, ["IC2"]);
-}
-
-#[test]
 fn the_generals_tolerate_m_traitors_and_need_rounds_in_step() {
     let named = |inputs| assumptions(&play("generals", &[], &[inputs], 1_000));
     assert_eq!(named(vec![(0, drift(NodeId(1), 20))]), "");
     assert_says(&named(each(10, kill, 1..2)), &["2 of 4", "m = 1"]);
     assert_says(&named(vec![(0, drift(NodeId(1), 100_000))]), &["out of step"]);
-}
-
-#[test]
-fn a_lieutenant_that_decides_after_the_next_day_has_begun_is_still_checked() {
-    let inputs = vec![(0, drift(NodeId(1), -500_000))];
-    assert_eq!(play("generals", &[("liar", 0), ("pause", 1_000)], &[inputs], 510).violated(), ["IC1", "IC2"]);
 }

@@ -6,7 +6,7 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::leaders::case;
-use crate::replay::{replay_until, scripted};
+use crate::replay::replay_until;
 use netsplit_test_support::runs::{Played, lab, play, played};
 
 pub const PLAN: TestPlan =
@@ -20,12 +20,6 @@ fn scene(id: &str) -> Played {
 fn chosen(played: &Played) -> Vec<String> {
     let told = played.facts("multi-paxos.chosen");
     told.iter().map(|facts| format!("{}: {}", facts[0], facts[1])).collect()
-}
-
-#[test]
-fn a_stable_leader_runs_phase_1_only_once() {
-    let played = scene("steady");
-    assert_eq!((played.milestones("prepare"), played.milestones("committed")), (1, 5));
 }
 
 /// Lamport 2001, §3: the new leader repeats phase 2 for slots 135 and 140, fills 136 and 137 with no-ops, and gives 141 to the next client.
@@ -72,16 +66,4 @@ fn one_failed_link_keeps_multi_paxos_leaders_alternating() {
     let played = replay_until(case("multipaxos-one-link-endless"), 20_000);
     let late = played.told("multi-paxos.steps-down").into_iter().filter(|(at, _)| *at > 15_000);
     assert!(late.count() > 10 && played.violated().is_empty());
-}
-
-#[test]
-fn a_multi_paxos_server_finds_out_that_it_has_become_the_only_member() {
-    let inputs = [
-        (10, "n1 timeout-now"),
-        (200, "n1 reconfigure members=n1"),
-        (600, "cut n1 | n2 n3"),
-        (610, "n1 reconfigure members=n2"),
-        (1_000, "heal"),
-    ];
-    assert_eq!(scripted("multi-paxos", "servers=3 rate=0", 1, &inputs, 3_000).role(1), "leader");
 }

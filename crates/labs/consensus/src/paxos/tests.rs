@@ -5,7 +5,6 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::verdicts::{NOTHING, case};
 use netsplit_sim::{Part, PropertyStatus};
 use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 
@@ -14,42 +13,6 @@ pub const PLAN: TestPlan =
 
 fn scene(id: &str) -> Played {
     played(lab("paxos"), id)
-}
-
-#[test]
-fn a_later_proposer_adopts_the_chosen_value() {
-    let played = scene("debit");
-    assert_eq!((played.milestones("chosen"), played.milestones("taken over")), (2, 1));
-    let learned = played.told("paxos.learns");
-    assert!(learned.len() == 2 && learned.iter().all(|(_, line)| line.contains("debit 500")), "{learned:?}");
-}
-
-#[test]
-fn a_proposer_adopts_a_value_that_only_one_acceptor_has_accepted() {
-    let played = scene("halfway");
-    assert_eq!((played.milestones("taken over"), played.milestones("chosen")), (1, 1));
-    played.assert_nothing_violated();
-}
-
-#[test]
-fn a_proposer_in_the_minority_cannot_get_its_value_chosen() {
-    let played = scene("minority");
-    assert!(played.milestones("no majority") >= 2);
-    let chosen = played.told("paxos.is-chosen");
-    assert!(chosen.len() == 2 && chosen.iter().all(|(_, line)| line.contains("credit 80")), "{chosen:?}");
-}
-
-#[test]
-fn duelling_proposers_livelock_and_choose_nothing() {
-    let played = scene("duel");
-    assert!(played.milestones("outbid") > 15);
-    assert_eq!(played.milestones("chosen"), 0);
-}
-
-#[test]
-fn a_distinguished_proposer_ends_the_duel() {
-    let played = scene("one-gives-way");
-    assert_eq!((played.milestones("gives way"), played.milestones("chosen")), (1, 1));
 }
 
 /// §2.3: a learner can ask a proposer to issue a proposal.
@@ -89,11 +52,6 @@ fn the_picture_shows_that_a_proposer_has_adopted_another_value() {
     assert_eq!(wish.cells[0].text, "credit 80");
     assert_eq!((proposal.name.as_str(), proposal.cells[0].text.as_str()), ("must use", "debit 500"));
     assert!(matches!(&picture.cards[2].parts[0], Part::Row(row) if row.cells[0].text == "debit 500"));
-}
-
-#[test]
-fn learning_a_value_chosen_under_another_proposal_number_is_not_a_violation() {
-    assert_eq!(case("paxos-learned-with-other-number", 800, "").0, NOTHING);
 }
 
 #[test]

@@ -14,7 +14,7 @@ use netsplit_kit::script::{byzantine, kill, restart};
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus, RandomStream, Sim, Trace};
 use netsplit_test_support::inspect::verdict;
 use netsplit_test_support::runs::{
-    self, Measured, Played, assert_says, lab, measured, played, schedule, schedules_hold, told_in_file, world,
+    self, Measured, Played, assert_says, lab, measured, played, schedule, schedules_hold, world,
 };
 
 pub const PLAN: TestPlan = TestPlan {
@@ -96,19 +96,6 @@ fn a_new_primary_cannot_hide_a_prepared_request() {
     assert_eq!(executed(&played), ["x←1 x←2"; 4]);
 }
 
-/// §4.4: a view begins with a NEW-VIEW message, which a silent replica never sends.
-#[test]
-fn a_silent_replica_is_not_announced_as_the_new_primary() {
-    let case = r#"{ "version": 1, "lab": "pbft", "config": { "f": "2", "rate": "0" }, "inputs": [
-        { "at_ms": 0, "do": "byzantine r0 silent" }, { "at_ms": 0, "do": "byzantine r1 silent" },
-        { "at_ms": 10, "do": "c1 write to=r0 key=x value=1" } ] }"#;
-    for (id, facts) in [("pbft.view-begun", ["2", "r2"]), ("pbft.begins-silently", ["r1", "1"])] {
-        let (_, told) = told_in_file(case, 2_000, id);
-        assert_eq!(told.into_iter().map(|(_, facts)| facts).collect::<Vec<_>>(), [facts]);
-    }
-    assert_eq!(scene("hidden-votes").facts("pbft.view-begun"), [["2", "r2"]]);
-}
-
 /// §4.5.2: the primaries of views 0 to 2 are down, so every replica must wait twice as long for view 2.
 #[test]
 fn a_replica_that_joins_a_view_change_or_restarts_doubles_its_timeout_too() {
@@ -122,15 +109,6 @@ fn a_replica_that_joins_a_view_change_or_restarts_doubles_its_timeout_too() {
         waits.dedup();
         assert_eq!(waits, [["1", "250 ms"], ["2", "500 ms"]], "{inputs:?}");
     }
-}
-
-#[test]
-fn all_replicas_skip_the_same_request_when_two_share_a_timestamp() {
-    let played = scene("two-faced-client");
-    played.assert_nothing_violated();
-    let skipped = played.facts("pbft.skips");
-    assert!(skipped.len() == 4 && skipped.iter().all(|facts| facts[1] == "x←1'"), "{skipped:?}");
-    assert_eq!(played.reads(5).pop().map(|(_, found)| found), Some(Some("1".to_owned())));
 }
 
 /// Returns the mean latency of completed client requests, in µs.

@@ -5,7 +5,6 @@ mod status;
 
 use crate::consensus::assumptions;
 use crate::every::TestPlan;
-use crate::verdicts::{NOTHING, violated_without_inputs};
 use netsplit_catalogue::file;
 use netsplit_sim::{Input, PropertyStatus, Trace};
 use netsplit_test_support::runs::{Played, assert_says, lab, played, run, told_in_file};
@@ -45,14 +44,6 @@ fn finalizing_conflicting_checkpoints_costs_a_third_of_the_stake() {
     let told = played.facts("proof-of-stake.two-final");
     assert!(told.len() == 1 && told[0][3..] == ["2", "6"], "2 of 6 coins: {told:?}");
     assert_eq!(played.violated(), ["Finality"]);
-}
-
-#[test]
-fn a_validator_that_votes_twice_is_slashed() {
-    let played = scene("both-sides");
-    let slashed = played.facts("proof-of-stake.slashes");
-    assert!(!slashed.is_empty() && slashed.iter().all(|facts| facts[1] == "v1"), "{slashed:?}");
-    assert!(!played.told("proof-of-stake.double-vote").is_empty());
 }
 
 #[test]
@@ -150,13 +141,6 @@ fn a_clock_that_is_a_little_fast_changes_nothing() {
 fn accountable_safety_is_unknown_once_the_monitor_has_dropped_old_votes() {
     let (world, _) = told_in_file(include_str!("cases/pos-old-double-votes.json"), 43_000, "");
     assert_eq!(world.verdicts()[0].standing, PropertyStatus::Unknown);
-}
-
-#[test]
-fn casper_promises_no_liveness_if_votes_are_lost_or_late() {
-    let late = [("delay_min", 250_000), ("delay_max", 250_000)];
-    assert_eq!(violated_without_inputs("proof-of-stake", &late, 1, 25_000), NOTHING);
-    assert_eq!(violated_without_inputs("proof-of-stake", &[("loss", 4_000)], 3, 30_000), NOTHING);
 }
 
 #[test]

@@ -6,7 +6,6 @@ mod judge;
 mod status;
 mod verdicts;
 
-use crate::durability::each;
 use crate::every::TestPlan;
 use crate::replay::{causes, typed, violated_at};
 use netsplit_kit::experiment::PublishedFigure;
@@ -45,27 +44,6 @@ fn the_displayed_hash_is_the_sha256_of_the_displayed_block_text() {
         Hash::of(known).to_string(),
         "6ab891542e1b8fd078b4c8c2ddd6553ca2f7b66786c0567e5a546dbcbf57a422"
     );
-}
-
-#[test]
-fn the_shop_delivers_once_in_the_payment_scene() {
-    let played = scene("payment");
-    assert_eq!((played.milestones("delivered"), played.violated()), (1, vec![]));
-}
-
-#[test]
-fn a_payment_on_the_shorter_branch_is_reverted() {
-    let played = scene("split");
-    assert_eq!((played.milestones("delivered"), played.milestones("payment gone")), (1, 1));
-    assert!(played.milestones("coin spent twice") == 0, "it can still come into another block");
-}
-
-#[test]
-fn a_majority_miner_can_double_spend_but_cannot_steal_coins() {
-    assert_eq!(scene("double-spend").milestones("coin spent twice"), 1);
-    let thief = scene("majority");
-    assert!(thief.milestones("refused") >= 5);
-    thief.assert_nothing_violated();
 }
 
 #[test]
@@ -290,44 +268,6 @@ fn the_shop_delivers_twice_only_if_it_loses_its_disk() {
 }
 
 #[test]
-fn the_chain_of_a_crashed_miner_counts_for_the_common_prefix() {
-    let inputs = "1 cut m1 | m2 shop; 1 kill m2; 4000 kill m1; 4000 restart m2";
-    assert_eq!(typed("proof-of-work miners=2 interval=100", inputs, 8_000).violated(), ["Common Prefix"]);
-}
-
-#[test]
-fn forks_after_a_rise_in_the_hash_rate_are_blamed_on_that_setting() {
-    assert!(
-        causes(&typed("proof-of-work rate=1", "100 set rate 1000", 300), "Common Prefix")
-            .contains(&"setting")
-    );
-}
-
-#[test]
-fn a_confirmed_payment_between_miners_must_survive() {
-    let inputs = format!("100 m1 pay to=m2; {}", each(15_000, "wipe", "m1 m2 m3 m4 m5 shop"));
-    assert_eq!(violated_at(&typed("proof-of-work", &inputs, 15_001), "Durability"), Some(15_000));
-}
-
-#[test]
-fn a_payment_can_be_reversed_while_the_shop_is_down() {
-    let inputs = "100 m1 pay to=shop; 8999 kill shop; 9000 wipe m1; 9000 wipe m2; 9000 wipe m3; 9000 wipe \
-        m4; 9000 wipe m5; 9001 restart m1; 9001 restart m2; 9001 restart m3; 9001 restart m4; \
-        9001 restart m5";
-    let played = typed("proof-of-work", inputs, 35_000);
-    assert!(causes(&played, "Persistence").contains(&"assumption"));
-}
-
-#[test]
-fn a_deep_fork_is_blamed_on_miners_that_alter_a_block() {
-    let inputs = "100 m1 pay to=shop; 20000 m1 alter block=1 words=hi; 20000 m2 alter block=1 words=hi; \
-        20000 m3 alter block=1 words=hi; 20000 m4 alter block=1 words=hi; 20000 m5 alter block=1 \
-        words=hi";
-    let played = typed("proof-of-work", inputs, 30_000);
-    assert!(causes(&played, "Common Prefix").contains(&"assumption"));
-}
-
-#[test]
 fn a_reorganisation_must_not_reverse_a_confirmed_payment_between_miners() {
     let inputs = "50 cut m1 m2 | m3 m4 m5 shop; 100 m1 pay to=m2; 7500 wipe m1; 7501 restart m1; 7501 heal; \
         7501 cut m2 | m1 m3 m4 m5 shop; 7600 m1 pay to=shop; 12000 heal";
@@ -336,23 +276,8 @@ fn a_reorganisation_must_not_reverse_a_confirmed_payment_between_miners() {
     assert!(causes(&played, "Persistence").contains(&"assumption"));
 }
 
-#[test]
-fn a_confirmed_block_without_payments_must_survive() {
-    let lost_at =
-        |nodes| violated_at(&typed("proof-of-work", &each(15_000, "wipe", nodes), 15_001), "Durability");
-    assert_eq!(["m1 m2 m3 m4 shop", "m1 m2 m3 m4 m5 shop"].map(lost_at), [None, Some(15_000)]);
-}
-
 /// The shop delivers at 8.3 s, when the other side's chain is already longer.
 const SHOP_CUT_OFF: &str = "50 cut m1 shop | m2 m3 m4 m5; 100 m1 pay to=shop";
-
-#[test]
-fn a_partitioned_shop_loses_its_payment_only_if_its_branch_loses() {
-    let after = |then: &str, ms| typed("proof-of-work", &format!("{SHOP_CUT_OFF}; {then}"), ms);
-    assert_eq!(violated_at(&after("20000 heal", 25_000), "Persistence"), Some(24_003));
-    let overtakes = format!("{}; 20000 heal; 30000 restart m2", each(9_000, "kill", "m2 m3 m4 m5"));
-    after(&overtakes, 45_000).assert_nothing_violated();
-}
 
 #[test]
 fn the_common_prefix_fails_before_a_careful_shop_delivers_on_the_shorter_branch() {

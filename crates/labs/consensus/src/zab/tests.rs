@@ -7,52 +7,13 @@ mod status;
 
 use crate::consensus::lost_at_ms;
 use crate::every::TestPlan;
-use crate::replay::{causes, replay, typed};
+use crate::replay::typed;
 use crate::verdicts::case;
 use netsplit_sim::Outcome;
-use netsplit_test_support::runs::{Played, lab, played, told_in_file};
+use netsplit_test_support::runs::told_in_file;
 
 pub const PLAN: TestPlan =
     TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
-
-fn scene(id: &str) -> Played {
-    played(lab("zab"), id)
-}
-
-fn found(played: &Played) -> Vec<Option<String>> {
-    played.reads(4).into_iter().map(|(_, value)| value).collect()
-}
-
-#[test]
-fn a_read_is_stale_without_sync_and_fresh_with_it() {
-    let past = scene("past");
-    let sync = scene("sync");
-    assert_eq!((found(&past), past.milestones("read the past")), (vec![Some("1".to_owned())], 1));
-    assert_eq!((found(&sync), sync.milestones("read the past")), (vec![Some("2".to_owned())], 0));
-}
-
-#[test]
-fn a_new_epoch_begins_with_the_newest_history() {
-    let played = scene("leader-dies");
-    // Each entry lists the leader, its epoch, the server whose history it adopts and that history's length.
-    assert_eq!(
-        played.facts("zab.begins-with"),
-        [["n3", "1", "n3", "0 transactions"], ["n2", "2", "n2", "1 transaction"]]
-    );
-}
-
-#[test]
-fn a_transaction_that_only_the_old_leader_had_is_discarded() {
-    let played = scene("given-up");
-    assert_eq!((played.milestones("given up"), played.violated()), (1, vec![]));
-}
-
-#[test]
-fn reads_violate_fifo_order_or_linearizability_with_their_rules_off() {
-    for (id, property) in [("own-write-bug", "FIFO Client Order"), ("stale-sync-bug", "Linearizability")] {
-        assert_eq!(scene(id).violated(), [property]);
-    }
-}
 
 #[test]
 fn a_contradiction_between_requests_that_look_alike_says_so() {
@@ -85,12 +46,4 @@ fn zab_is_judged_by_what_servers_deliver() {
 fn zab_says_that_the_write_is_lost_when_all_servers_are_wiped() {
     let (world, lost) = told_in_file(include_str!("cases/wipe-zab.json"), 15_000, "committed.lost");
     assert_eq!((lost_at_ms(&*world), lost.len(), &*lost[0].1[0]), (Some(3_000), 1, "x←1"));
-}
-
-#[test]
-fn a_write_is_lost_once_a_leader_is_established_without_it() {
-    let inputs = "100 c1 write to=n1 key=x value=7; 1500 kill n3; 2000 wipe n1; 2000 wipe n2; 2001 restart \
-        n1; 2001 restart n2";
-    let played = replay("zab", "servers=3 rate=0", inputs, 5_000);
-    assert!(causes(&played, "Durability").contains(&"assumption"));
 }

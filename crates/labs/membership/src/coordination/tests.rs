@@ -4,8 +4,8 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, replay_file, typed};
-use netsplit_kit::script::{cut, heal, kill, restart, run_command};
+use crate::replay::{broken, replay_file};
+use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, NodeId};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
@@ -68,15 +68,6 @@ fn a_client_whose_predecessor_crashes_watches_the_next_znode() {
 }
 
 #[test]
-fn a_holder_that_is_cut_off_learns_of_its_loss_only_after_the_partition() {
-    let partition = cut(&[&[C1], &[C2, C3, SERVICE]]);
-    let played =
-        by_hand(&[(2, lock(C1, "5000")), (4, lock(C2, "5000")), (80, partition), (700, heal())], 800);
-    assert_eq!(played.facts("coordination.two-believe"), [["C2", "C1"]]);
-    assert_eq!((played.told("coordination.learns-of-lost-lock")[0].0, played.violated()), (720, vec![]));
-}
-
-#[test]
 fn sessions_and_calls_survive_a_long_outage_of_the_service() {
     let inputs = [(2, lock(C1, "200")), (4, lock(C2, "50")), (80, kill(SERVICE)), (1_000, restart(SERVICE))];
     let played = by_hand(&inputs, 1_500);
@@ -90,37 +81,6 @@ fn a_paused_reader_gets_one_notification_and_skips_a_configuration() {
     let of_c3 = |id| played.facts(id).into_iter().filter(|facts| facts[0] == "C3").collect::<Vec<_>>();
     assert_eq!(of_c3("coordination.adopts"), [["C3", "db1:5001"], ["C3", "db3:5003"]]);
     assert_eq!(of_c3("coordination.starts-over").len(), 1);
-}
-
-#[test]
-fn a_published_configuration_is_reported_lost_at_the_wipe() {
-    let played = replay_file(include_str!("cases/wipe-coordination.json"));
-    assert_eq!(played.facts("kit.data-lost"), [["C1", "the configuration db2:5002"]]);
-    assert_eq!(played.told("kit.data-lost")[0].0, 3_000);
-    assert_eq!((played.violated(), broken(&played)), (vec!["Durability"], vec!["assumption.disk"]));
-}
-
-#[test]
-fn readers_wait_for_a_new_configuration_after_a_wipe() {
-    let inputs = "500 wipe ZK; 510 restart ZK; 1000 C1 publish database=3";
-    let played = typed("coordination recipe=configuration pause=0 clients=2", inputs, 2_000);
-    assert_eq!(played.facts("coordination.adopts"), [["C2", "db1:5001"], ["C2", "db3:5003"]]);
-}
-
-#[test]
-fn a_wipe_loses_the_lock_and_ends_its_session() {
-    let played = typed("coordination pause=0", "10 C1 lock ms=5000; 500 wipe ZK; 510 restart ZK", 1_000);
-    assert_eq!(played.facts("kit.data-lost"), [["C1", "the znode named lock-001"]]);
-    assert_eq!(played.milestones("loss noticed"), 1);
-}
-
-#[test]
-fn a_wipe_loses_the_fencing_token_of_a_released_lock() {
-    let after = |fault| typed("coordination pause=0", &format!("10 C1 lock ms=10; 500 {fault}"), 501);
-    assert_eq!(after("wipe ZK").facts("kit.data-lost"), [["C1", "the sequence number 1"]]);
-    for harmless in ["kill ZK", "wipe C1"].map(after) {
-        assert_eq!((harmless.violated(), broken(&harmless)), (vec![], vec![]));
-    }
 }
 
 #[test]

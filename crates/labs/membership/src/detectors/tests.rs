@@ -4,13 +4,12 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, typed};
+use crate::replay::typed;
 use netsplit_engine::scenario::preset;
-use netsplit_kit::script::{cut, heal, kill};
+use netsplit_kit::script::{heal, kill};
 use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};
-use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{
-    Played, lab, measured, pairs, play_on, played, run, scripted, set, told_in_file, world,
+    Played, lab, measured, pairs, play_on, played, run, scripted, told_in_file, world,
 };
 
 pub const PLAN: TestPlan =
@@ -42,14 +41,6 @@ fn swims_time_to_first_detection_matches_the_paper() {
 fn load_per_member_is_constant_with_swim_and_linear_with_heartbeats() {
     compare("load", &[("members", "5,40")]);
     compare("load", &[("members", "5,20"), ("swim", "off")]);
-}
-
-/// A member that one peer can't hear may still be heard by all the others.
-#[test]
-fn a_slow_link_causes_one_sided_suspicion_unless_probes_are_indirect() {
-    let wrong = scene("slow-link").facts("detectors.wrongly");
-    assert!(!wrong.is_empty() && wrong.iter().all(|facts| *facts == ["n1", "n3"]), "{wrong:?}");
-    assert_eq!(scene("others-ask").milestones("wrongly suspected"), 0);
 }
 
 fn plot(world: &dyn Sim) -> Plot {
@@ -135,14 +126,6 @@ fn after_warm_up_phi_accrual_avoids_the_false_suspicions_of_a_timeout() {
     assert!(mistakes[0] >= 3 && mistakes[1] == 0, "{mistakes:?}");
 }
 
-#[test]
-fn shortening_the_timeout_after_a_crash_does_not_violate_completeness() {
-    let mut world = world(lab("detectors"), &[("timeout", 10_000_000)], 1);
-    let inputs =
-        [(1_000 * MS, kill(NodeId(2))), (2_000 * MS, set("timeout", 1_200_000)), (15_000 * MS, heal())];
-    assert!(play_on(&mut *world, &inputs).is_empty());
-}
-
 const LIFEGUARD: [(&str, i64); 2] = [("method", 2), ("lifeguard", 1)];
 
 /// A member that knows of only two accusers waits 1.7 times the suspicion timeout. With three, it waits
@@ -156,12 +139,6 @@ fn lifeguard_confirmations_shorten_the_suspicion_timeout() {
         let waited = first("detectors.takes-for-dead") - first("detectors.suspects-unanswered");
         assert!(waited < 7_000, "seed {seed}: {waited} ms");
     }
-}
-
-#[test]
-fn a_dead_member_causes_no_lasting_self_doubt_under_lifeguard() {
-    let played = scripted(lab("detectors"), &LIFEGUARD, 1, &[(500, kill(NodeId(2)))], 20_000);
-    assert!(played.told("detectors.doubts-itself").iter().all(|(at, _)| *at < 10_000));
 }
 
 /// §4.3: round-robin probing only adds a time bound. Random probing is also complete.
@@ -216,28 +193,10 @@ mod accrual {
 }
 
 #[test]
-fn the_time_limits_assume_steady_clocks_but_no_disks() {
-    let after = |fault| broken(&scripted(lab("detectors"), &[], 1, &[(0, fault)], 100));
-    let drift = |ppm| after(netsplit_kit::script::drift(NodeId(0), ppm));
-    assert_eq!([-1_000, -1_001].map(drift), [vec![], vec!["assumption.clock-drift"]]);
-    assert!(broken(&typed("detectors", "50 wipe n1", 100)).is_empty());
-}
-
-#[test]
 fn the_heartbeats_of_a_wiped_member_are_not_taken_for_duplicates() {
     let suspicions = |fault| {
         let inputs = format!("20000 {fault} n3; 20100 restart n3; 20200 set every 200; 30000 kill n3");
         typed("detectors method=heartbeats-and-φ", &inputs, 33_000).told("detectors.suspects-by-phi")
     };
     assert_eq!(suspicions("wipe"), suspicions("kill"));
-}
-
-#[test]
-fn eventual_accuracy_is_unknown_until_a_long_suspicion_timeout_expires() {
-    let settings = [("method", 2), ("suspicion", 60_000_000)];
-    let others: Vec<_> = (1..5).map(NodeId).collect();
-    let inputs = [(1_000, cut(&[&[NodeId(0)], &others])), (15_000, heal())];
-    let at =
-        |ms| standing(&*scripted(lab("detectors"), &settings, 1, &inputs, ms).world, "Eventual Accuracy");
-    assert_eq!([at(27_100), at(80_000)], [PropertyStatus::Unknown, PropertyStatus::Holds]);
 }

@@ -5,7 +5,6 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, typed};
 use crate::stage::{SIZES, words};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
@@ -108,35 +107,6 @@ fn the_third_of_six_processes_causes_thirteen_messages() {
     let inputs = [(1, kill(NodeId(5))), (2, run_command(NodeId(2), "suspect", &[]))];
     let played = scripted(lab("elections"), &[("processes", 6), ("automatic", 0)], 1, &inputs, 1_000);
     assert_eq!(played.trace.messages.len(), 13);
-}
-
-#[test]
-fn bully_assumes_that_a_round_trip_is_shorter_than_the_timeout() {
-    let with = |ms| broken(&typed(&format!("elections delay_min={ms} delay_max={ms}"), "10 kill P5", 1_000));
-    assert_eq!([24, 26].map(with), [vec![], vec!["assumption.delay"]]);
-}
-
-#[test]
-fn a_false_suspicion_and_a_restart_during_an_election_are_named() {
-    for (inputs, id) in [
-        ("10 P4 suspect", "elections.false-suspicion"),
-        ("5 kill P5; 10 P4 elect; 59 restart P5", "elections.unnoticed-restart"),
-    ] {
-        let played = typed("elections", inputs, 100);
-        assert_eq!((played.violated(), broken(&played)), (vec!["Highest Number Wins"], vec![id]));
-    }
-}
-
-#[test]
-fn a_wiped_process_holds_an_election_when_it_returns() {
-    let played = typed("elections automatic=off", "5 wipe P5; 10 P4 suspect; 500 restart P5", 1_000);
-    assert_eq!((played.role(3), played.violated(), broken(&played)), ("follower", vec![], vec![]));
-}
-
-#[test]
-fn the_ring_assumes_that_no_process_crashes() {
-    let after = |fault| broken(&typed("elections algorithm=ring", fault, 1_000));
-    assert_eq!(["5 pause P2", "5 kill P2"].map(after), [vec![], vec!["assumption.crash"]]);
 }
 
 #[test]

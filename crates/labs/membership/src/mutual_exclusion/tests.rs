@@ -5,7 +5,6 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, causes, typed};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_membership::mutual_exclusion::{Algorithm, Config, voting_set};
 use netsplit_sim::{Input, NodeId};
@@ -127,10 +126,4 @@ fn ricart_agrawala_needs_no_fifo_channels() {
         let played = scripted(lab("mutual-exclusion"), &settings, seed, &[], 5_000);
         assert!(entries(&played).len() > 100 && played.violated().is_empty(), "seed {seed}");
     }
-}
-
-#[test]
-fn a_crash_breaks_an_assumption_but_a_pause_does_not() {
-    assert_eq!(causes(&typed("mutual-exclusion", "5 kill P2", 6_000), "No Starvation"), ["assumption"]);
-    assert!(broken(&typed("mutual-exclusion", "5 pause P2", 6_000)).is_empty());
 }

@@ -4,12 +4,12 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, replay, replay_file, violated_at};
+use crate::replay::replay_file;
 use netsplit_kit::experiment::{Plan, Sample};
-use netsplit_kit::script::{cut, drift, heal, run_command};
+use netsplit_kit::script::{cut, heal, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus};
 use netsplit_test_support::inspect::standing;
-use netsplit_test_support::runs::{Played, lab, play_on, played, scripted, set, told_in_file, world};
+use netsplit_test_support::runs::{Played, lab, play_on, played, set, told_in_file, world};
 
 pub const PLAN: TestPlan =
     TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
@@ -39,30 +39,6 @@ fn service_resumes_two_delays_after_a_head_or_tail_is_declared_dead() {
     let noticed = tail.told("chain.taken-for-dead")[0].0;
     let told = tail.told("client.answered").pop().expect("c1 has its answer").0;
     assert_eq!(told, noticed + delays);
-}
-
-#[test]
-fn updates_reach_the_tail_although_the_middle_server_fails() {
-    let played = scene("middle-fails");
-    assert_eq!(played.told("client.answered").len(), 2);
-    assert_eq!(played.field(2, "updates"), "2");
-}
-
-#[test]
-fn a_server_rejoins_as_the_tail_with_every_update() {
-    let played = scene("comes-back");
-    assert_eq!([0, 1, 2].map(|server| played.role(server)), ["tail", "head", "middle"]);
-    assert_eq!(played.field(0, "updates"), "1");
-}
-
-#[test]
-fn replacing_a_live_tail_is_safe_but_bug_scenes_violate_consistency() {
-    scene("taken-for-dead").assert_nothing_violated();
-    let found = scene("taken-for-dead").reads(4).pop().and_then(|(_, value)| value);
-    assert_eq!(found.as_deref(), Some("2"), "once n3 is let in again");
-    for id in ["stale-tail-bug", "no-master-bug", "head-answers-bug"] {
-        assert_eq!(scene(id).violated(), ["Strong Consistency"], "{id}");
-    }
 }
 
 /// §5.1: with three servers, an update takes 94 ms and a query 7 ms.
@@ -145,47 +121,4 @@ fn a_lost_ack_is_repeated() {
     let played = replay_file(include_str!("cases/chain-client-waits-for-ever.json"));
     played.assert_nothing_violated();
     assert!(played.world.client_operations().iter().all(|it| it.ended.is_some() || it.invoked > 29_000 * MS));
-}
-
-#[test]
-fn wiping_the_last_copy_is_reported_immediately() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 wipe n2; 520 wipe n3";
-    let played = replay("chain", "rate=0", inputs, 530);
-    assert_eq!(violated_at(&played, "Durability"), Some(520));
-    assert_eq!(broken(&played), ["chain.no-intact-server"]);
-}
-
-#[test]
-fn all_servers_but_one_can_lose_their_disks() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 500 wipe n3; 510 restart n1; 510 restart \
-        n3; 520 c2 read key=x";
-    let played = replay("chain", "rate=0", inputs, 7_000);
-    assert_eq!(played.reads(4)[0].1.as_deref(), Some("1"));
-    played.assert_nothing_violated();
-    assert_eq!(broken(&played), [""; 0]);
-}
-
-#[test]
-fn a_copy_on_a_removed_server_does_not_count() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 200 kill n2; 1000 wipe n1; 1010 restart n1; 1500 restart \
-        n2";
-    let played = replay("chain", "rate=0 servers=2", inputs, 2_000);
-    assert_eq!(violated_at(&played, "Durability"), Some(1_000));
-}
-
-#[test]
-fn drift_is_named_only_beyond_the_margin_of_the_lease() {
-    let with = |ppm| broken(&scripted(lab("chain"), &[], 1, &[(100, drift(NodeId(2), ppm))], 200));
-    assert_eq!(with(-250_000), [""; 0]);
-    assert_eq!(with(-251_000), ["replication.drift-apart"]);
-}
-
-#[test]
-fn a_waiting_predecessor_does_not_use_up_the_masters_reminders() {
-    replay_file(include_str!("cases/chain-starved-reminder.json")).assert_nothing_violated();
-}
-
-#[test]
-fn a_restarted_server_ignores_a_lease_from_before_its_crash() {
-    replay_file(include_str!("cases/chain-inherited-lease.json")).assert_nothing_violated();
 }

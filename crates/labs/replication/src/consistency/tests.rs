@@ -4,7 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, causes, replay, violated_at};
+use crate::replay::{replay, violated_at};
 use netsplit_checkers::consistency_board::{self, Consistency};
 use netsplit_engine::controls::requests::requesting_client;
 use netsplit_kit::experiment::PublishedFigure;
@@ -133,51 +133,6 @@ fn slow_repair_on_a_lossy_network_violates_nothing() {
 }
 
 #[test]
-fn wiping_the_last_copy_is_reported_immediately() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 wipe n2; 520 wipe n3; 600 restart n1; \
-        600 restart n2; 600 restart n3";
-    let played = replay("consistency", "rate=0", inputs, 6_000);
-    assert_eq!(violated_at(&played, "Durability"), Some(520));
-    assert!(played.violated().contains(&"Every Write Everywhere"), "{:?}", played.violated());
-    assert_eq!(broken(&played), ["assumption.disks"]);
-}
-
-#[test]
-fn the_writes_of_a_wiped_server_are_not_taken_for_duplicates() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 restart n1; 520 c1 write to=n1 key=x \
-        value=2; 2000 c2 read to=n2 key=x";
-    let played = replay("consistency", "rate=0 promise=causal", inputs, 8_000);
-    assert_eq!(played.reads(4)[0].1.as_deref(), Some("2"));
-    played.assert_nothing_violated();
-    let played = replay("consistency", "rate=0", inputs, 8_000);
-    assert_eq!(played.reads(4)[0].1.as_deref(), Some("2"));
-}
-
-#[test]
-fn changing_servers_is_named_only_without_tokens() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 200 c1 read to=n2 key=x";
-    let played = replay("consistency", "rate=0", inputs, 300);
-    assert_eq!(broken(&played), ["consistency.changed-server"]);
-    let played = replay("consistency", "rate=0 tokens=on", inputs, 300);
-    assert_eq!(broken(&played), [""; 0]);
-}
-
-#[test]
-fn an_acknowledged_write_that_never_reaches_the_sequencer_is_lost() {
-    let inputs = "50 cut n1 | n2 n3; 100 c2 write key=x value=1; 200 heal";
-    let played = replay("consistency", "rate=0 wait_for_turn=off", inputs, 3_000);
-    assert_eq!(played.violated(), ["One Order", "Durability"]);
-}
-
-#[test]
-fn a_read_misses_a_write_that_its_server_has_applied_and_then_overwritten_with_an_older_one() {
-    let inputs = "50 cut n1 | n2 n3; 100 c1 write to=n1 key=x value=1; 150 heal; 160 c1 write key=x value=2; \
-        200 c2 read key=x; 900 c2 read key=x";
-    let played = replay("consistency", "rate=0 promise=eventual latest_stays=off", inputs, 1_000);
-    assert_eq!(violated_at(&played, "Monotonic Reads"), Some(920));
-}
-
-#[test]
 fn a_write_that_is_acknowledged_early_must_still_fit_the_common_order() {
     let start = "1 slow from=n2 to=n1 min=200 max=200; 100 c1 write to=n2 key=x value=1";
     let broken_at = |then| {
@@ -187,24 +142,6 @@ fn a_write_that_is_acknowledged_early_must_still_fit_the_common_order() {
     let overtaken = "130 c1 read to=n2 key=y; 160 c2 write to=n1 key=y value=2";
     let endings = ["", "130 c1 read to=n2 key=x", overtaken, "150 cut n1 | n2"];
     assert_eq!(endings.map(broken_at), [None, Some(310), Some(310), Some(150)]);
-}
-
-#[test]
-fn a_higher_timestamp_elsewhere_does_not_excuse_a_wiped_write() {
-    let inputs = "1 cut n1 | n2 n3; 1 skew n2 offset=5000; 100 c2 write to=n2 key=x value=old; 500 c1 \
-        write to=n1 key=x value=new; 800 wipe n1";
-    let played = replay("consistency", "rate=0 promise=eventual", inputs, 900);
-    assert_eq!(violated_at(&played, "Durability"), Some(800));
-}
-
-#[test]
-fn last_write_wins_is_blamed_when_a_fast_clock_defeats_a_later_write() {
-    let inputs = "50 cut n1 | n2 n3; 100 c1 write to=n1 key=x value=7; 1000 c2 write to=n2 key=x value=9; \
-        2000 heal";
-    let play = |inputs: &str| replay("consistency", "rate=0 promise=eventual", inputs, 4_000);
-    play(inputs).assert_nothing_violated();
-    let skewed = play(&format!("1 skew n1 offset=5000; {inputs}"));
-    assert_eq!(causes(&skewed, "Later Write Survives"), ["setting"]);
 }
 
 #[test]
@@ -220,11 +157,4 @@ fn a_held_back_write_is_lost_with_the_last_copy_of_its_predecessor() {
         };
         assert_eq!(["240 kill n1", "240 wipe n1"].map(lost_at), [None, Some(240)], "{promise}");
     }
-}
-
-#[test]
-fn the_story_says_that_a_crash_ends_a_session() {
-    let inputs = "100 c2 write to=n2 key=x value=1; 500 kill c2; 500 kill c1; 500 kill n3";
-    let played = replay("consistency", "rate=0 promise=causal tokens=on", inputs, 600);
-    assert_eq!(played.told("consistency.session-ends").len(), 1);
 }

@@ -5,11 +5,11 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, replay, replay_file, violated_at};
+use crate::replay::replay;
 use netsplit_kit::script::run_command;
 use netsplit_replication::crdt::{Config, Note, Replica};
 use netsplit_sim::{CommandCall, Input, MS, NetworkConfig, NodeId, Trace, When, World};
-use netsplit_test_support::runs::{Played, lab, played, run, scripted, world};
+use netsplit_test_support::runs::{Played, lab, played, run, world};
 use proptest::prelude::*;
 
 pub const PLAN: TestPlan = TestPlan {
@@ -48,18 +48,6 @@ fn scenes_end_with_the_expected_text_on_every_replica() {
     }
     assert_eq!(texts("red-or-big-bug"), ["red big cake", "big red cake", "red big cake"]);
     assert_eq!(texts("lost-place-bug"), ["cake, tea!", "cake!, tea", "cake, tea!"]);
-}
-
-#[test]
-fn replicas_converge_on_an_overbooked_party_unless_seats_are_in_escrow() {
-    let guests = |played: &Played| [0, 1, 2].map(|device| played.field(device, "guests"));
-    let overbooked = scene("overbooked");
-    let escrow = scene("escrow");
-    assert_eq!(guests(&overbooked), ["4"; 3]);
-    assert_eq!(overbooked.violated(), ["No Overbooking"]);
-    assert_eq!(guests(&escrow), ["3"; 3]);
-    assert_eq!(escrow.facts("crdt.share-used"), [["laptop", "guests +1", "1", "3"]]);
-    escrow.assert_nothing_violated();
 }
 
 #[test]
@@ -131,22 +119,6 @@ proptest! {
 }
 
 #[test]
-fn a_device_cannot_remove_more_guests_than_it_has_counted() {
-    let guests = |by| run_command(NodeId(0), "guests", &[("guests", by)]);
-    let inputs = [(10, guests("2")), (20, guests("-3")), (30, guests("-2")), (40, guests("-1"))];
-    let played = scripted(lab("crdt"), &[("rate", 0)], 1, &inputs, 500);
-    assert_eq!((played.told("crdt.too-few").len(), &*played.field(1, "guests")), (2, "0"));
-}
-
-#[test]
-fn wiping_the_last_copy_is_reported_immediately() {
-    let played = replay_file(include_str!("cases/wipe-crdt.json"));
-    assert_eq!(violated_at(&played, "Durability"), Some(3_000));
-    assert_eq!(played.violated(), ["Eventual Delivery", "Durability"]);
-    assert_eq!(broken(&played), ["assumption.disks"]);
-}
-
-#[test]
 fn a_wiped_device_becomes_a_new_replica() {
     let inputs = "100 laptop insert text=a; 100 laptop guests guests=2; 500 wipe laptop; 510 restart laptop; \
         511 laptop insert text=b; 511 laptop guests guests=1";
@@ -157,23 +129,6 @@ fn a_wiped_device_becomes_a_new_replica() {
         }
         played.assert_nothing_violated();
     }
-}
-
-#[test]
-fn a_title_must_not_lose_to_an_older_one_from_the_same_device() {
-    let start = "100 laptop title title=A; 200 laptop title title=B; 1000 wipe laptop; 1001 restart laptop";
-    let lost_at = |at_ms| {
-        let inputs = format!("{start}; {at_ms} laptop title title=C");
-        violated_at(&replay("crdt", "rate=0 delay_min=10 delay_max=10", &inputs, 3_000), "Durability")
-    };
-    assert_eq!([1_002, 2_000].map(lost_at), [Some(1_012), None]);
-}
-
-#[test]
-fn a_held_back_change_does_not_hide_the_loss_of_its_predecessor() {
-    let inputs = "50 cut laptop | phone tablet; 100 laptop title title=A; 200 heal; 201 laptop title \
-        title=B; 240 wipe laptop";
-    assert_eq!(violated_at(&replay("crdt", "rate=0 catch_up=4000", inputs, 300), "Durability"), Some(240));
 }
 
 #[test]

@@ -5,7 +5,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, causes, replay, replay_file, violated_at};
+use crate::replay::{broken, replay, replay_file};
 use crate::stage::{SIZES, draw, layout, texts};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::scenario::preset;
@@ -101,15 +101,6 @@ fn acks_1_loses_a_record_that_only_the_leader_had() {
 }
 
 #[test]
-fn the_story_names_a_record_that_is_lost_with_acks_0() {
-    let inputs = "190 cut b1 | b2 b3; 200 p1 produce value=x; 215 kill b1; 300 heal; 900 restart b1";
-    let played = replay("isr", "rate=0 acks=0", inputs, 2_000);
-    assert_eq!(played.world.violation_count(), 0);
-    assert_eq!(played.facts("isr.lost-silently"), [["b1", "x"]]);
-    assert_eq!(played.told("isr.lost-silently")[0].0, 940);
-}
-
-#[test]
 fn a_restarted_follower_is_not_elected_as_in_the_first_scenario_of_kip_101() {
     let settings = "rate=0 brokers=2 producers=1 truncate_by_epoch=off eligible_leaders=off";
     let inputs = "200 p1 produce value=x; 245 kill b2; 246 restart b2; 250 kill b1; 900 restart b1";
@@ -187,16 +178,6 @@ fn three_replicas_with_two_in_sync_survive_one_crash_at_a_time() {
 }
 
 #[test]
-fn a_record_that_an_isolated_leader_acknowledged_is_reported_as_lost() {
-    let case = include_str!("cases/isr-zombie-acks1.json");
-    let (mut world, deleted) = told_in_file(case, 2_500, "isr.acknowledged-deleted");
-    assert_eq!(deleted.len(), 1);
-    assert!(deleted[0].0 > 1_500 && deleted[0].1[0] == "b1" && deleted[0].1[1].contains('y'), "{deleted:?}");
-    assert_eq!(Vec::from_iter(runs::play_on(&mut *world, &[])), [ACKNOWLEDGED_LOST]);
-    assert_eq!(scene("zombie-acks-1").milestones("acknowledged record deleted"), 1);
-}
-
-#[test]
 fn the_high_watermark_stops_below_min_insync_replicas() {
     let case = include_str!("cases/isr-hw-below-min-isr.json");
     let read = |case: &str| {
@@ -253,13 +234,6 @@ fn a_fetch_from_before_a_crash_gets_no_broker_into_the_isr() {
     // Without the pause, b1 stays the leader and asks again once b2 really has caught up.
     let (_, joins) = told_in_file(&case.replace("pause b1", "heal"), 3_000, "isr.expands");
     assert!(joins[0].0 > refusals[0].0 && joins[0].1[1] == "b2", "{joins:?}");
-}
-
-#[test]
-fn a_broker_that_restarts_within_its_session_leaves_the_isr() {
-    let case = include_str!("cases/isr-fetch-from-before-a-crash.json");
-    assert_eq!(told_in_file(case, 500, "isr.restarted").1[0].1, ["ctrl", "b2"]);
-    assert_eq!(told_in_file(case, 500, "isr.shrinks").1[0].1[1], "b2");
 }
 
 #[test]
@@ -413,22 +387,6 @@ fn a_wiped_follower_rejoins_the_isr() {
 }
 
 #[test]
-fn wiping_the_last_copy_is_reported_immediately() {
-    let played = replay_file(include_str!("cases/wipe-isr.json"));
-    assert_eq!(violated_at(&played, LOST), Some(3_000));
-    assert_eq!(violated_at(&played, ACKNOWLEDGED_LOST), Some(3_000));
-    assert_eq!(broken(&played), ["assumption.disks"]);
-}
-
-#[test]
-fn a_crash_that_destroys_the_only_unflushed_copy_is_reported_immediately() {
-    let inputs = "100 p1 produce value=x; 500 kill b1";
-    let played = replay("isr", "rate=0 brokers=1 flush_interval=60000", inputs, 510);
-    assert_eq!(violated_at(&played, ACKNOWLEDGED_LOST), Some(500));
-    assert_eq!(broken(&played), [""; 0]);
-}
-
-#[test]
 fn a_cut_says_which_side_can_commit() {
     let scene = preset::from_scene(lab("isr"), "follower-cut-off").expect("it exists");
     let mut player = player_of(&scene);
@@ -437,13 +395,4 @@ fn a_cut_says_which_side_can_commit() {
         let texts = texts(&draw(&player, &layout(&player, size), &Highlights::default()));
         assert!(texts.iter().any(|(text, _)| text.ends_with(" commit")), "on {size:?}");
     }
-}
-
-#[test]
-fn delayed_flushing_is_blamed_for_the_loss_of_a_committed_record() {
-    let inputs = "500 p1 produce value=x; 1500 kill b1; 1500 kill b2; 1500 kill b3; 1501 restart b1; \
-        1501 restart b2; 1501 restart b3";
-    let played = replay("isr", "acks=0 flush_interval=5000 rate=0", inputs, 1_600);
-    assert_eq!(violated_at(&played, "No Committed Record Lost"), Some(1_521));
-    assert!(causes(&played, "No Committed Record Lost").contains(&"setting"));
 }

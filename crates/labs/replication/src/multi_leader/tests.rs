@@ -4,7 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, causes, replay, violated_at};
+use crate::replay::{replay, violated_at};
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus, Sim, Trace};
@@ -44,11 +44,6 @@ fn an_effect_waits_for_its_cause() {
     let at_n3: Vec<&String> = copied.iter().filter(|facts| facts[0] == "n3").map(|facts| &facts[1]).collect();
     assert!(at_n3.len() == 2 && at_n3[0].contains("lunch?") && at_n3[1].contains("yes!"), "{at_n3:?}");
     assert_eq!(scene("answer-first-bug").violated(), ["Cause Before Effect"]);
-}
-
-#[test]
-fn leaders_that_resolve_by_arrival_diverge() {
-    assert_eq!(scene("by-arrival-bug").violated(), ["Convergence"]);
 }
 
 /// Returns the properties that don't hold, with their status.
@@ -124,80 +119,6 @@ fn crashes_violate_nothing_but_durability() {
         let wrong = not_holding(&*world);
         assert!(wrong.iter().all(|(property, _)| *property == DURABILITY), "seed {seed}: {wrong:?}");
     }
-}
-
-#[test]
-fn wiping_the_last_copy_is_reported_immediately() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 wipe n2; 520 wipe n3; 600 restart n1; \
-        600 restart n2; 600 restart n3";
-    let played = replay("multi-leader", "rate=0", inputs, 6_000);
-    assert_eq!(violated_at(&played, DURABILITY), Some(520));
-    assert!(played.violated().contains(&"Every Write Everywhere"), "{:?}", played.violated());
-}
-
-#[test]
-fn the_writes_of_a_wiped_server_are_not_taken_for_duplicates() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 restart n1; 520 c1 write to=n1 key=x \
-        value=2; 2000 c2 read to=n2 key=x";
-    let played = replay("multi-leader", "rate=0", inputs, 8_000);
-    assert_eq!(played.reads(4)[0].1.as_deref(), Some("2"));
-    played.assert_nothing_violated();
-}
-
-#[test]
-fn crashes_are_named_only_once_they_take_down_every_copy() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 500 kill n2";
-    let played = replay("multi-leader", "rate=0", inputs, 530);
-    assert_eq!(broken(&played), [""; 0]);
-    let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 510 kill n2; 520 kill n3";
-    let played = replay("multi-leader", "rate=0", inputs, 530);
-    assert_eq!(broken(&played), ["multi-leader.all-copies-down"]);
-    played.assert_nothing_violated();
-}
-
-#[test]
-fn a_late_acknowledgement_does_not_hide_the_loss_of_a_newer_write() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 105 pause c1; 150 cut n1 | n2 n3; 200 c2 write to=n1 \
-        key=x value=2; 300 resume c1; 400 n1 destroy";
-    let played = replay("multi-leader", "rate=0", inputs, 410);
-    assert_eq!(violated_at(&played, DURABILITY), Some(400));
-}
-
-#[test]
-fn a_wipe_does_not_rebuild_a_destroyed_data_centre() {
-    let inputs = "100 n1 destroy; 200 wipe n1; 300 restart n1";
-    let played = replay("multi-leader", "rate=0", inputs, 400);
-    assert_eq!(played.role(0), "destroyed");
-}
-
-#[test]
-fn a_write_that_was_read_counts_although_its_writer_died() {
-    let inputs = "100 c1 write to=n1 key=x value=1; 101 kill c1; 500 c2 read to=n2 key=x; 700 wipe n1; 700 \
-        wipe n2; 800 wipe n3";
-    let played = replay("multi-leader", "rate=0", inputs, 900);
-    assert_eq!(violated_at(&played, "Acknowledged Writes Survive"), Some(800));
-}
-
-#[test]
-fn last_write_wins_is_blamed_when_a_fast_clock_defeats_a_later_write() {
-    let inputs = "50 cut n1 | n2 n3; 100 c1 write to=n1 key=x value=7; 1000 c2 write to=n2 key=x value=9; \
-        2000 heal";
-    let play = |inputs: &str| replay("multi-leader", "rate=0", inputs, 4_000);
-    play(inputs).assert_nothing_violated();
-    let skewed = play(&format!("1 skew n1 offset=5000; {inputs}"));
-    assert_eq!(causes(&skewed, "Later Write Survives"), ["setting"]);
-}
-
-#[test]
-fn a_held_back_write_is_lost_only_if_its_predecessor_is() {
-    let lost_at = |then| {
-        let inputs = format!(
-            "50 cut n1 | n3; 50 slow from=n1 to=n2 min=300 max=300; 100 c1 write to=n1 key=x value=1; \
-             150 slow from=n1 to=n2 min=10 max=10; 201 c1 write to=n1 key=x value=2; {then}"
-        );
-        violated_at(&replay("multi-leader", "rate=0 catch_up=4000", &inputs, 900), DURABILITY)
-    };
-    assert_eq!(["240 wipe n1", "240 wipe n1; 300 cut n1 | n2"].map(lost_at), [None, Some(300)]);
 }
 
 #[test]

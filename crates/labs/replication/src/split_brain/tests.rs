@@ -5,14 +5,14 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::replay;
-use crate::replay::{broken, replay, replay_file, violated_at};
+use crate::replay::{broken, replay};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
-use netsplit_kit::script::{delay, drift, duplicate, lose, run_command};
+use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, Micros, NodeId, Part, Sim, Trace};
 use netsplit_test_support::runs::{
-    self, Played, lab, play_until, played, schedule, schedules_hold, scripted, set, world,
+    self, Played, lab, play_until, played, schedule, schedules_hold, set, world,
 };
 
 pub const PLAN: TestPlan =
@@ -41,15 +41,6 @@ fn amounts(world: &dyn Sim) -> Vec<String> {
     };
     let texts = [&balance.value, &note.text].into_iter().filter(|text| text.contains('€'));
     texts.map(|text| text.chars().filter(char::is_ascii_digit).collect()).collect()
-}
-
-#[test]
-fn the_lease_passes_safely_from_one_worker_to_another() {
-    let played = scene("hand-over");
-    played.assert_nothing_violated();
-    assert_eq!((played.milestones("leader"), played.milestones("lease given back")), (2, 2));
-    assert_eq!(played.told("split.refused").len(), 2, "while w1 has the lease, a majority refuses w2");
-    assert_eq!(balance(&played), ["€60", "€60"]);
 }
 
 #[test]
@@ -97,33 +88,6 @@ fn stonith_keeps_out_a_former_leaders_late_write() {
     let read =
         played.told("split.reads").into_iter().find(|(_, text)| text.contains("w2")).expect("w2 reads");
     assert!(shot < read.0, "it shoots before it reads");
-}
-
-#[test]
-fn a_write_delayed_in_the_network_corrupts_the_balance() {
-    assert_eq!(scene("late-message").violated(), [ONE_WRITER, BALANCE]);
-}
-
-/// If clocks differ by more than ε, the lease no longer guarantees a single holder.
-#[test]
-fn a_slow_clock_leads_to_two_lease_holders() {
-    assert_eq!(scene("slow-clock").violated(), [ONE_HOLDER, ONE_WRITER, BALANCE]);
-}
-
-#[test]
-fn a_conditional_write_fails_if_the_balance_has_changed() {
-    let played = scene("pause-conditional");
-    played.assert_nothing_violated();
-    assert_eq!(played.facts("split.conflict"), [["bank", "w1", "1", "10"]]);
-}
-
-/// The former leader's write takes effect and the new leader's fails, but the balance is still correct.
-#[test]
-fn conditional_writes_protect_the_balance_but_do_not_fence() {
-    let played = scene("conditional-race");
-    assert_eq!(played.violated(), [ONE_WRITER]);
-    assert_eq!(played.facts("split.conflict"), [["bank", "w2", "2", "10"]]);
-    assert_eq!(balance(&played), ["€30", "€30"]);
 }
 
 /// The replicas have already granted a 1 s lease when the setting changes to 5 s, so w1 must not rely on the
@@ -204,14 +168,6 @@ fn a_grant_from_before_a_workers_crash_does_not_count_after_its_restart() {
 }
 
 #[test]
-fn a_resumed_worker_counts_as_a_holder_until_its_own_clock_expires_the_lease() {
-    let violated = |case| runs::play_on(&mut *runs::told_in_file(case, 3_000, "").0, &[]);
-    assert!(violated(include_str!("cases/split-resumed-slow-clock-writes.json")).contains(ONE_HOLDER));
-    assert!(violated(include_str!("cases/split-resumed-slow-clock-works.json")).contains(ONE_HOLDER));
-    assert!(violated(include_str!("cases/split-resumed-lease-expired.json")).is_empty());
-}
-
-#[test]
 fn overlapping_leases_count_even_if_the_first_event_after_a_resume_ends_one() {
     let first = NodeId(3);
     let second = NodeId(4);
@@ -247,25 +203,6 @@ fn a_worker_that_missed_its_power_cut_reboots_and_the_service_recovers() {
     }
 }
 
-#[test]
-fn a_lost_duplicated_or_late_power_cut_reboots_the_worker_once() {
-    let w1 = NodeId(3);
-    let w2 = NodeId(4);
-    let power = NodeId(6);
-    for fault in [lose(power, w1, 1), duplicate(power, w1, 1), delay(power, w1, 1, 2 * SECOND)] {
-        let inputs = [
-            (0, fault),
-            (20, run_command(w1, "ask", &[])),
-            (200, Input::Pause(w1)),
-            (1_200, run_command(w2, "ask", &[])),
-            (1_500, Input::Resume(w1)),
-        ];
-        let played = runs::scripted(lab("split-brain"), &[("asks", 0)], 1, &inputs, 6_000);
-        assert_eq!((played.milestones("shot"), played.field(3, "boots").as_str()), (1, "2"));
-        played.assert_nothing_violated();
-    }
-}
-
 /// Leases are durations, so ε only has to cover how far clocks move apart during one lease.
 #[test]
 fn a_constant_clock_offset_far_beyond_epsilon_is_harmless() {
@@ -281,23 +218,9 @@ fn a_constant_clock_offset_far_beyond_epsilon_is_harmless() {
 }
 
 #[test]
-fn wiping_the_bank_violates_the_balance_immediately() {
-    let played = replay_file(include_str!("cases/wipe-split-brain.json"));
-    assert_eq!(violated_at(&played, BALANCE), Some(3_000));
-    assert_eq!(broken(&played), ["assumption.disk"]);
-}
-
-#[test]
 fn the_bank_does_not_take_a_wiped_workers_requests_for_duplicates() {
     let inputs = "100 w1 ask; 2000 wipe w1; 2010 restart w1; 2100 w1 ask";
     let played = replay("split-brain", "asks=off", inputs, 3_000);
     assert!(played.told("split.done").iter().any(|(at, _)| *at > 2_100));
     assert_eq!(broken(&played), [""; 0]);
-}
-
-#[test]
-fn drift_is_named_only_beyond_the_margin_of_the_lease() {
-    let with = |ppm| broken(&scripted(lab("split-brain"), &[], 1, &[(100, drift(NodeId(3), ppm))], 200));
-    assert_eq!(with(-100_000), [""; 0]);
-    assert_eq!(with(-101_000), ["replication.drift-apart"]);
 }

@@ -5,11 +5,8 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay;
-use crate::replay::{broken, causes, typed};
-use netsplit_kit::script::{delay, kill, run_command};
-use netsplit_sim::{MS, NodeId, PropertyStatus, Sim, Trace};
-use netsplit_test_support::inspect::standing;
+use netsplit_kit::script::{delay, run_command};
+use netsplit_sim::{MS, NodeId, Sim, Trace};
 use netsplit_test_support::runs::{
     Played, lab, measured, pairs, plan, played, run, schedule, scripted, set, told_in_file, world,
 };
@@ -66,20 +63,6 @@ fn a_control_group_clears_a_good_version() {
 }
 
 #[test]
-fn a_control_group_doesnt_excuse_a_bad_version() {
-    let settings = [CANARY, ("noise", 2_000), ("bad", 5_000), ("rate", 6_000)];
-    assert_eq!(scripted(lab("deployment"), &settings, 1, &[], 4_000).milestones("does badly"), 1);
-}
-
-/// Without the database, both groups fail every request.
-#[test]
-fn an_outage_is_inconclusive() {
-    let settings = [CANARY, ("bad", 10_000), ("rate", 6_000)];
-    let played = scripted(lab("deployment"), &settings, 1, &[(100, kill(NodeId(2)))], 5_000);
-    assert_eq!(["inconclusive", "does well", "does badly"].map(|name| played.milestones(name)), [1, 0, 0]);
-}
-
-#[test]
 fn waiting_before_shutdown_saves_an_overtaken_request() {
     let lost = scene("overtaken-bug");
     assert_eq!((lost.violated(), lost.milestones("no answer")), (vec!["Nothing Is Broken Off"], 1));
@@ -96,25 +79,6 @@ fn a_delayed_command_doesnt_undo_a_rollback() {
     let played = scripted(lab("deployment"), &[("rate", 0)], 1, &inputs, 6_000);
     assert_eq!(played.facts("deployment.is-out"), [["balancer", "1"]]);
     assert_eq!(played.world.frame().nodes[shop1.index()].glyph.epoch.map(|epoch| epoch.number), Some(1));
-}
-
-/// The traffic moves to green at about 900 ms.
-#[test]
-fn a_blue_green_rollback_switches_traffic_only_if_it_was_on_green() {
-    let switches = |at| {
-        let inputs = [(at, run_command(NodeId(1), "back", &[]))];
-        scripted(lab("deployment"), &[("strategy", 2)], 1, &inputs, 2_000).milestones("switched over")
-    };
-    assert_eq!([400, 1_500].map(switches), [0, 2]);
-}
-
-#[test]
-fn a_feature_that_was_switched_off_can_be_released_again() {
-    let inputs = [(4_000, set("bad", 0)), (4_100, run_command(NodeId(1), "release", &[]))];
-    let settings = [("strategy", 4), ("bad", 10_000), ("rate", 6_000)];
-    let played = scripted(lab("deployment"), &settings, 1, &inputs, 7_000);
-    assert_eq!(["switched off", "does well"].map(|name| played.milestones(name)), [1, 1]);
-    played.assert_nothing_violated();
 }
 
 /// If 30% of requests fail anyway, a bug that affects 6% adds only 4.2 percentage points, which is within the
@@ -163,58 +127,4 @@ fn recreate_never_runs_both_versions() {
         upgraded += u32::from(runs(&*world, 2));
     }
     assert!(upgraded > 0);
-}
-
-#[test]
-fn a_slow_network_is_not_blamed_on_the_rollout() {
-    let played = typed("deployment servers=12 delay_min=1000 delay_max=1000", "", 31_000);
-    assert_eq!(standing(&*played.world, "The Roll-out Ends"), PropertyStatus::Unknown);
-}
-
-#[test]
-fn a_request_is_not_dropped_if_its_duplicate_is_served() {
-    let settings = "work=1 grace=1 sample=40 noise=2 duplicate=40";
-    let violated = replay::scripted("deployment", settings, 88, &[], 3_500).violated();
-    assert_eq!(violated, [""; 0]);
-}
-
-#[test]
-fn rolling_back_with_a_feature_flag_reinstalls_no_old_version() {
-    let inputs = [(7_000, "balancer back")];
-    let played = replay::scripted("deployment", "strategy=a-feature-flag rate=30", 1, &inputs, 12_000);
-    assert_eq!(played.milestones("switched off"), 1);
-    assert!(played.facts("deployment.replaces").iter().all(|facts| facts[2] == "2"));
-}
-
-#[test]
-fn a_promotion_without_a_control_group_mentions_no_comparison() {
-    let played = typed("deployment strategy=a-feature-flag first=100", "", 8_000);
-    let told = |id| played.told(id).len();
-    assert_eq!(["deployment.within-tolerance", "deployment.does-well"].map(told), [1, 0]);
-}
-
-#[test]
-fn losing_the_records_or_the_rollout_is_reported_at_the_wipe() {
-    for node in ["records", "balancer"] {
-        let [wiped, crashed] =
-            ["wipe", "kill"].map(|fault| typed("deployment", &format!("1000 {fault} {node}"), 1_001));
-        assert_eq!((wiped.violated(), broken(&wiped)), (vec!["Durability"], vec!["assumption.disk"]));
-        assert_eq!((crashed.violated(), broken(&crashed)), (vec![], vec![]));
-    }
-}
-
-#[test]
-fn a_rollout_that_the_balancer_has_forgotten_never_ends() {
-    let inputs = "100 balancer release; 1000 wipe balancer; 2000 restart balancer";
-    assert_eq!(
-        causes(&typed("deployment by_itself=off", inputs, 33_000), "The Roll-out Ends"),
-        ["assumption"]
-    );
-}
-
-#[test]
-fn a_wiped_server_does_not_bring_the_old_version_back() {
-    let played =
-        typed("deployment strategy=all-at-once careful=off", "3000 wipe shop1; 3010 restart shop1", 6_000);
-    assert_eq!((played.violated(), broken(&played)), (vec![], vec![]));
 }

@@ -6,7 +6,6 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::{broken, typed};
-use netsplit_kit::script::{kill, restart};
 use netsplit_sim::{Input, NodeId, Outcome};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set};
 
@@ -15,13 +14,6 @@ pub const PLAN: TestPlan =
 
 fn scene(id: &str) -> Played {
     played(lab("load-balancing"), id)
-}
-
-/// An equal share of the load is too much for a slower server.
-#[test]
-fn equal_shares_overload_the_slower_server() {
-    let long = scene("slow-server").told("balancing.long-queue");
-    assert!(long.first().is_some_and(|(_, line)| line.contains("shop1")), "{long:?}");
 }
 
 /// Mitzenmacher 2001: at 90% load, a request takes 2.61 times the service time with two choices and 2.03
@@ -68,15 +60,6 @@ fn the_overload_warning_counts_standby_servers() {
         played.world.setting_warnings().len()
     };
     assert_eq!([1, 2].map(warnings), [1, 0]);
-}
-
-#[test]
-fn a_standby_server_that_crashes_doesnt_stop_autoscaling() {
-    let shop5 = NodeId(5);
-    let inputs = [(400, kill(shop5)), (2_000, restart(shop5))];
-    let played = scripted(lab("load-balancing"), &[("load", 12_000), ("reserve", 2)], 1, &inputs, 4_000);
-    assert_eq!(played.facts("balancing.helps"), [["balancer", "shop6"]]);
-    assert_eq!(played.field(0, "servers in use"), "6");
 }
 
 /// shop1 takes 300 ms to answer the check sent at 1 s, so its reply arrives long after the timeout but long

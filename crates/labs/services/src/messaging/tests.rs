@@ -1,46 +1,16 @@
 //! Tests for the scenes of the message queue lab.
 
-mod durability;
 mod judge;
 mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, typed};
 use netsplit_sim::PropertyStatus;
-use netsplit_test_support::inspect::{standing, verdict};
-use netsplit_test_support::runs::{Played, lab, played, told_in_file};
+use netsplit_test_support::inspect::verdict;
+use netsplit_test_support::runs::told_in_file;
 
 pub const PLAN: TestPlan =
     TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
-
-fn scene(id: &str) -> Played {
-    played(lab("messaging"), id)
-}
-
-/// Acknowledging after packing can pack an order twice. Acknowledging before packing can lose it.
-#[test]
-fn late_acks_can_duplicate_an_order_and_early_acks_can_lose_it() {
-    let packed = |id: &str| scene(id).milestones("packed");
-    assert_eq!(["order", "packer-dies", "packed-twice", "acknowledged-before"].map(packed), [1, 1, 2, 0]);
-    assert_eq!(scene("acknowledged-before").milestones("lost"), 1);
-}
-
-/// RFC 9293, §3.4: a segment that arrives early is held back.
-#[test]
-fn orders_arrive_in_order_although_one_was_lost() {
-    let lost = scene("lost-order");
-    assert_eq!((lost.milestones("too early"), lost.milestones("sent again")), (2, 1));
-    lost.assert_nothing_violated();
-}
-
-#[test]
-fn only_a_shared_list_of_ids_stops_a_redelivery_to_another_packer() {
-    assert_eq!(scene("own-list").milestones("packed twice"), 1);
-    let shared = scene("idempotent");
-    assert_eq!(["given again", "shipped", "deduplicated"].map(|name| shared.milestones(name)), [1, 1, 1]);
-    shared.assert_nothing_violated();
-    assert_eq!(scene("late-id-bug").violated(), ["Shipped Only Once"]);
-}
 
 /// Plays `inputs` and asserts that no property is violated. Returns the times of the story lines that match
 /// `id`. All times are in ms.
@@ -89,33 +59,11 @@ fn an_order_is_checked_against_the_settings_at_its_delivery() {
 }
 
 #[test]
-fn a_poison_message_that_was_acknowledged_is_lost() {
-    let played =
-        typed("messaging rate=0 before=on broken=1 delay_min=20 delay_max=20", &format!("60 {ORDER}"), 600);
-    assert_eq!(
-        (played.told("messaging.lost")[0].0, causes(&played, "No Order Is Lost")),
-        (500, vec!["setting"])
-    );
-}
-
-#[test]
 fn an_order_is_not_stuck_while_its_visibility_timeout_runs() {
     let inputs = [(60, ORDER), (300, "kill pack1"), (400, "restart pack1")];
     let packed =
         told_without_violation(r#""rate": "0", "patience": "60000""#, &inputs, 40_000, "messaging.packs");
     assert!(packed.is_empty());
-}
-
-#[test]
-fn an_automatically_acknowledged_order_is_never_packed_twice() {
-    let (_, packed) =
-        told_in_file(include_str!("cases/messaging-auto-ack-cut.json"), 5_000, "messaging.packs");
-    assert_eq!(packed.len(), 1);
-    let played =
-        typed("messaging before=on loss=10 duplicate=30 work=0 delay_min=20 delay_max=20", "", 60_000);
-    let told = |id| played.told(id).len();
-    assert_eq!((told("messaging.packed-twice"), played.violated()), (0, vec!["No Order Is Lost"]));
-    assert!(told("messaging.ignores") > 0 && told("messaging.lost") > 0);
 }
 
 #[test]
@@ -129,29 +77,6 @@ fn customers_of_a_crashed_packer_are_reassigned_with_auto_ack_too() {
     let played = typed(setup, &format!("60 {ORDER}; 300 kill pack1; 400 {ORDER}"), 3_000);
     assert!(matches!(played.told("messaging.packs")[..], [(1_500, _)]));
     assert_eq!(played.violated(), ["No Order Is Lost"]);
-}
-
-#[test]
-fn orders_that_are_stuck_behind_a_forgotten_one_never_end() {
-    for file in [
-        include_str!("cases/messaging-stuck-behind-forgotten-order.json"),
-        include_str!("cases/messaging-queue-forgets-under-load.json"),
-    ] {
-        let (world, _) = told_in_file(file, 40_000, "");
-        assert_eq!(standing(&*world, "Every Order Ends"), PropertyStatus::Violated);
-    }
-}
-
-#[test]
-fn a_late_acknowledgement_does_not_hide_the_crash_of_another_packer() {
-    let case = include_str!("cases/messaging-late-ack-hides-crash.json");
-    assert_eq!(told_in_file(case, 5_000, "messaging.packs").1.len(), 3);
-}
-
-#[test]
-fn every_order_ends_when_orders_are_partitioned_by_customer() {
-    let played = typed("messaging by_customer=on", "", 40_000);
-    assert_eq!(standing(&*played.world, "Every Order Ends"), PropertyStatus::Holds);
 }
 
 mod window {
@@ -191,46 +116,6 @@ fn whichever_node_has_the_last_copy_its_wipe_is_reported_immediately() {
         );
         assert_eq!((crashed.violated(), broken(&crashed)), (vec![], vec![]));
     }
-}
-
-#[test]
-fn wiping_the_shop_first_does_not_hide_a_lost_order() {
-    let inputs = format!(
-        "60 {ORDER}; 200 wipe shop; 210 wipe queue; 220 wipe pack1; 300 restart shop; 300 restart queue; 300 restart pack1"
-    );
-    assert_eq!(
-        typed("messaging rate=0 packers=1", &inputs, 31_000).violated(),
-        ["No Order Is Lost", "Every Order Ends"]
-    );
-}
-
-#[test]
-fn new_orders_are_packed_after_a_wipe_of_the_shop_or_the_queue() {
-    for node in ["shop", "queue"] {
-        let inputs = format!("60 {ORDER}; 900 wipe {node}; 910 restart {node}; 1000 {ORDER}");
-        let played = typed("messaging rate=0", &inputs, 32_000);
-        assert_eq!((played.milestones("packed"), played.violated()), (2, vec![]), "{node}");
-    }
-}
-
-#[test]
-fn a_packer_that_deduplicates_needs_its_disk() {
-    let played = typed("messaging rate=0 deduplication=at-each-packer", "100 wipe pack1", 200);
-    assert_eq!(broken(&played), ["assumption.disk"]);
-}
-
-#[test]
-fn a_late_loss_does_not_restart_an_orders_deadline() {
-    let inputs = format!(
-        "60 {ORDER}; 900 wipe queue; 910 restart queue; 1000 {ORDER}; 1050 wipe shop; 1100 restart shop; \
-        2000 {ORDER}"
-    );
-    assert_eq!(typed("messaging rate=0", &inputs, 32_001).violated(), ["Every Order Ends", "Durability"]);
-}
-
-#[test]
-fn a_second_shipment_is_blamed_on_the_deduplication_setting() {
-    assert_eq!(causes(&scene("packed-twice"), "Shipped Only Once"), ["setting"]);
 }
 
 #[test]

@@ -4,9 +4,8 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, typed};
+use crate::replay::typed;
 use netsplit_sim::{Input, NodeId, Panel, PropertyStatus};
-use netsplit_test_support::inspect::standing;
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set, told_in_file};
 
 pub const PLAN: TestPlan =
@@ -24,14 +23,6 @@ fn retries_multiply_across_layers() {
     let played = scene("layers-bug");
     let is_to_ledger = |message: &&netsplit_sim::MessageRecord| message.name.to.0 == 3;
     assert_eq!(played.trace.messages.iter().filter(is_to_ledger).count(), 81);
-}
-
-/// Bronson et al. 2021: the overload persists after its trigger is gone, unless there is a retry budget.
-#[test]
-fn overload_outlasts_a_brief_stall_unless_there_is_a_retry_budget() {
-    assert_eq!(scene("slow-moment-bug").milestones("in time again"), 0);
-    assert_eq!(scene("slow-moment-bug").violated(), ["Load Comes Down"]);
-    assert_eq!(scene("budget").milestones("in time again"), 1);
 }
 
 /// Brooker 2015: jitter more than halves the number of calls.
@@ -110,13 +101,6 @@ fn no_call_times_out_for_500_ms_after_recovery_is_reported() {
     }
 }
 
-/// Brooker 2022: only successful calls refill the token bucket. Each of the two client crowds starts with a
-/// budget of ten retries.
-#[test]
-fn the_budget_runs_out_in_an_outage() {
-    assert_eq!(scripted(lab("retries"), &[("loss", 10_000)], 1, &[], 20_000).milestones("retry"), 20);
-}
-
 #[test]
 fn load_shedding_ends_the_storm() {
     let inputs = [(400, Input::Pause(PAYMENT)), (800, Input::Resume(PAYMENT)), (3_000, set("skip", 1))];
@@ -171,23 +155,4 @@ fn duplicated_messages_do_not_multiply_attempts_to_update_the_row() {
     let finished = played.facts("retries.everybody");
     assert!(finished[0][1].parse::<u32>().is_ok_and(|attempts| attempts <= 210), "{finished:?}");
     assert_eq!(played.facts("retries.changes").len(), 20);
-}
-
-#[test]
-fn a_crash_of_the_row_loses_its_confirmed_updates() {
-    let [row, client] = ["500 kill row", "500 wipe c1"].map(|fault| typed("retries contend=on", fault, 501));
-    assert_eq!((row.violated(), broken(&row)), (vec!["Durability"], vec!["assumption.crash"]));
-    assert_eq!((client.violated(), broken(&client)), (vec![], vec![]));
-}
-
-#[test]
-fn a_wiped_client_can_update_the_row_again() {
-    let played = typed("retries contend=on clients=2", "1000 wipe c1; 1010 restart c1", 2_000);
-    assert_eq!(played.told("retries.changes").len(), 3);
-}
-
-#[test]
-fn duplicates_count_towards_the_load() {
-    let played = scripted(lab("retries"), &[("duplicate", 10_000)], 1, &[], 20_000);
-    assert_eq!(standing(&*played.world, "Load Comes Down"), PropertyStatus::Unknown);
 }

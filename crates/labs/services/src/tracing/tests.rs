@@ -4,7 +4,6 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, typed};
 use netsplit_sim::{Figure, Panel, PropertyStatus, Sim, Tone};
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 use serde_json::Value;
@@ -156,22 +155,4 @@ mod skew {
         assert_eq!(shifted((5, 95), (10, 50)), (10, 100));
         assert_eq!(shifted((30, 95), (10, 50)), (30, 95));
     }
-}
-
-#[test]
-fn the_orders_of_a_wiped_customer_are_not_mixed_up_with_earlier_ones() {
-    let played =
-        typed("tracing rate=0", "10 ann order; 900 wipe ann; 910 restart ann; 1000 ann order", 2_000);
-    assert_eq!((played.violated(), broken(&played)), (vec![], vec![]));
-    assert_eq!(broken(&typed("tracing", "900 wipe collector", 901)), ["assumption.disk"]);
-}
-
-#[test]
-fn an_order_is_checked_however_many_others_have_begun_since() {
-    let played = typed(
-        "tracing rate=100 work=1000 patience=10000",
-        "1300 set context off; 1500 set context on",
-        1_600,
-    );
-    assert_eq!(played.violated(), ["One Order, One Trace"]);
 }

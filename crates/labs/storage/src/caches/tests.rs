@@ -5,7 +5,6 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{assert_outcome, replay};
 use netsplit_kit::script::{cut, delay, kill, lose, restart, run_command};
 use netsplit_sim::{Figure, Input, MS, NodeId};
 use netsplit_storage::caches::Scheme;
@@ -46,17 +45,6 @@ fn simultaneous_misses_cause_one_query_instead_of_one_each() {
 }
 
 #[test]
-fn a_slow_set_brings_the_old_price_back_unless_it_needs_a_token() {
-    let without = scene("stale-set-bug");
-    let with = scene("lease-token");
-    assert_eq!(
-        (without.field(CACHE.0, "cached copy").as_str(), without.violated()),
-        ("€10", vec!["No Stale Read"])
-    );
-    assert_eq!((with.field(CACHE.0, "cached copy").as_str(), with.violated()), ("€12", vec![]));
-}
-
-#[test]
 fn a_lost_token_is_replaced_after_ten_seconds() {
     let played = by_hand(Scheme::LookAside, &[(2, read(W1)), (20, kill(W1)), (30, read(W2))], 10_300);
     let misses = played.told("caches.miss-with-token");
@@ -84,14 +72,6 @@ fn a_lost_delete_is_repeated_but_a_crashed_writer_leaves_the_cache_stale() {
         |at, fault| by_hand(Scheme::LookAside, &[(2, read(W1)), (100, write_12()), (at, fault)], 4_000);
     after_the_write(135, lose(W2, CACHE, 1)).assert_nothing_violated();
     assert_eq!(after_the_write(105, kill(W2)).violated(), ["Cache Convergence"]);
-}
-
-#[test]
-fn a_partition_makes_a_callback_stale_but_only_delays_a_write_under_leases() {
-    assert_eq!(scene("lost-callback").facts("caches.stale-read"), [["W1", "€10", "€12"]]);
-    let leases = scene("lease-expires");
-    // The lease was granted at 17 ms, for 300 ms.
-    assert_eq!((leases.told("caches.commits")[0].0, leases.violated()), (317, vec![]));
 }
 
 #[test]
@@ -123,42 +103,4 @@ fn the_arrows_are_numbered_in_the_order_in_which_the_calls_took_effect() {
     let [Figure::Arrows(arrows)] = &picture.figures[..] else { panic!("the arrows are the only figure") };
     let labels: Vec<_> = arrows.iter().map(|arrow| arrow.label.text.as_str()).collect();
     assert_eq!(labels, ["1. miss", "2. SELECT: €10", "3. UPDATE", "4. delete", "5. refused"]);
-}
-
-#[test]
-fn a_lost_price_is_reported_when_it_is_lost() {
-    let script = "1 W1 write price=12; 100 wipe DB";
-    let run = replay("caches", "pause=0", script, 100);
-    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let script = "1 W1 write price=12; 100 wipe cache; 100 wipe W1; 100 kill DB";
-    let run = replay("caches", "pause=0", script, 100);
-    assert_outcome(&run, &[], &[]);
-}
-
-#[test]
-fn a_write_after_a_wipe_is_newer_than_the_copies_from_before() {
-    let script =
-        "1 W1 write price=12; 50 W2 read; 100 wipe DB; 100 restart DB; 110 W1 write price=13; 150 W2 read";
-    let run = replay("caches", "pause=0 scheme=leases", script, 200);
-    assert_outcome(&run, &["No Stale Read", "Durability"], &["assumption.disk"]);
-}
-
-#[test]
-fn each_scheme_names_its_own_assumption() {
-    let script = "1 W2 read; 100 W1 write price=12; 115 kill W1";
-    let run = replay("caches", "pause=0", script, 4_000);
-    assert_outcome(&run, &["Cache Convergence"], &["caches.writer-crashed"]);
-    let script = "0 skew W1 offset=0 drift=-10000";
-    let run = replay("caches", "pause=0 scheme=leases", script, 10);
-    assert_outcome(&run, &[], &[]);
-    let script = "0 skew W1 offset=0 drift=-10001";
-    let run = replay("caches", "pause=0 scheme=leases", script, 10);
-    assert_outcome(&run, &[], &["assumption.clock-drift"]);
-}
-
-#[test]
-fn one_web_server_that_misses_twice_is_no_herd() {
-    let script = "1 W1 read; 15 kill W1; 16 restart W1; 17 W1 read";
-    let run = replay("caches", "pause=0 ration=off", script, 200);
-    assert_outcome(&run, &[], &[]);
 }

@@ -7,11 +7,10 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::replay;
-use crate::replay::{assert_outcome, typed};
 use netsplit_engine::scenario::preset;
 use netsplit_kit::script::{heal, kill, run_command};
 use netsplit_sim::{Figure, MS, NodeId, PropertyStatus, When};
-use netsplit_test_support::runs::{lab, measured, pairs, play_on, played, scripted, set, world};
+use netsplit_test_support::runs::{lab, measured, pairs, play_on, played, set, world};
 
 pub const PLAN: TestPlan =
     TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
@@ -21,11 +20,6 @@ pub const PLAN: TestPlan =
 fn two_rings_merge_only_if_nodes_contact_former_neighbours() {
     let closed = |id: &str| played(lab("chord"), id).violated().is_empty();
     assert_eq!(["ring-split", "two-rings-bug"].map(closed), [true, false]);
-}
-
-#[test]
-fn the_lookup_of_bird_takes_three_hops() {
-    assert_eq!(played(lab("chord"), "look-up").facts("chord.found")[0], ["n8", "n5", "3", "bird"]);
 }
 
 /// Zave 2012: under the original rules, these joins and crashes leave a node without a live successor. Under
@@ -109,22 +103,6 @@ fn a_lookup_takes_half_of_log_n_hops_on_average() {
     }
 }
 
-#[test]
-fn timers_left_from_a_long_interval_cause_no_violation() {
-    let inputs = [(100, run_command(NodeId(8), "join", &[])), (500, set("period", 200_000))];
-    let played =
-        scripted(lab("chord"), &[("rate", 0), ("outside", 1), ("period", 100_000_000)], 1, &inputs, 14_000);
-    played.assert_nothing_violated();
-}
-
-#[test]
-fn a_lookup_routes_around_only_the_crashed_node() {
-    let inputs = [(100, "kill n2"), (150, "n1 look-up key=lamp")];
-    let played = replay::scripted("chord", "rate=0 successors=1", 1, &inputs, 3_000);
-    let detours = played.facts("chord.goes-round");
-    assert!(!detours.is_empty() && detours.iter().all(|facts| facts[1] == "n2"), "{detours:?}");
-}
-
 mod ring {
     use netsplit_storage::chord::ring::*;
 
@@ -145,21 +123,4 @@ mod ring {
         assert!(within(4, 4, 4) && within(5, 4, 4) && !between(4, 4, 4) && between(5, 4, 4));
         assert!(!between(8, 3, 8) && between(7, 3, 8));
     }
-}
-
-#[test]
-fn a_wiped_node_joins_again_unless_no_ring_is_left() {
-    let script = "10 n9 join; 2000 wipe n9; 2000 wipe n2; 2010 restart n9; 2010 restart n2";
-    let run = typed("chord outside=1", script, 15_000);
-    assert_outcome(&run, &[], &[]);
-    assert!(run.told("chord.joins").len() >= 3);
-    let script = "100 wipe n1; 100 wipe n2; 110 restart n1; 110 restart n2";
-    let run = typed("chord nodes=2", script, 15_000);
-    assert_outcome(&run, &["One Ring"], &["chord.forgotten"]);
-}
-
-#[test]
-fn lookups_go_round_a_wiped_node_that_has_yet_to_join_again() {
-    let run = typed("chord rate=20", "10 kill n5; 10 wipe n6; 10 restart n6", 1_000);
-    assert!(run.facts("chord.goes-round").iter().any(|facts| facts[1] == "n6"));
 }

@@ -4,10 +4,9 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{assert_outcome, typed};
 use netsplit_kit::script::kill;
 use netsplit_sim::{CellState, MS, NodeId, Panel, Part, Trace, Value};
-use netsplit_test_support::runs::{lab, measured, played, run, scripted, set, told_in_file, world};
+use netsplit_test_support::runs::{lab, measured, played, run, scripted, told_in_file, world};
 
 pub const PLAN: TestPlan =
     TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
@@ -91,13 +90,6 @@ fn the_last_worker_finishes_the_job_alone() {
     assert!(told(&trace, "counted") && world.violation_count() == 0);
 }
 
-#[test]
-fn tasks_begun_at_a_slower_setting_cause_no_violation() {
-    let played =
-        scripted(lab("mapreduce"), &[("word", 10_000_000)], 1, &[(500, set("word", 40_000))], 32_000);
-    played.assert_nothing_violated();
-}
-
 mod word_count {
     use netsplit_storage::mapreduce::word_count::*;
 
@@ -107,19 +99,4 @@ mod word_count {
         let count = |word: &str| counted.0.iter().find(|(known, _)| known == word).map(|(_, count)| *count);
         assert_eq!(["humpty", "it's", "king's", "hum"].map(count), [Some(2), Some(1), Some(1), None]);
     }
-}
-
-#[test]
-fn the_master_notices_that_a_wiped_worker_has_lost_its_files() {
-    let run = typed("mapreduce workers=1 next=0", "600 wipe w1; 601 restart w1", 31_000);
-    assert_outcome(&run, &[], &[]);
-}
-
-#[test]
-fn a_job_whose_text_is_wiped_is_reported_lost() {
-    let run = typed("mapreduce", "10 master count text=la; 20 wipe master", 20);
-    assert_outcome(&run, &["Every Job Ends"], &["assumption.disk"]);
-    let script = "10 master count text=la; 20 kill master; 30 restart master";
-    let run = typed("mapreduce", script, 31_000);
-    assert_outcome(&run, &[], &[]);
 }

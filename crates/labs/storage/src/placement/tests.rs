@@ -5,7 +5,6 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{assert_outcome, typed};
 use crate::scenes::opened;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::controls::Msg;
@@ -13,9 +12,7 @@ use netsplit_engine::player::Side;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Figure, MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
-use netsplit_test_support::runs::{
-    Measured, lab, measured, play_on, played, player_of, scripted, set, world,
-};
+use netsplit_test_support::runs::{Measured, lab, measured, play_on, played, player_of, world};
 
 pub const PLAN: TestPlan =
     TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
@@ -120,28 +117,6 @@ fn load_imbalance_with_10_and_100_virtual_nodes_is_as_published() {
         let tally = &row.tallies[0];
         agrees(&row, tally.mean().expect("something was measured"), tally.error().unwrap_or(0.0));
     }
-}
-
-#[test]
-fn timers_left_from_a_long_interval_cause_no_violation() {
-    let inputs = [(50, run_command(NodeId(0), "take-in", &[("node", "n6")])), (100, set("look", 200_000))];
-    let played = scripted(lab("placement"), &[("rate", 0), ("look", 10_000_000)], 1, &inputs, 6_200);
-    played.assert_nothing_violated();
-}
-
-#[test]
-fn a_wipe_loses_keys_immediately_unless_other_replicas_can_refill_the_node() {
-    let run = typed("placement rate=0", "100 wipe n1", 100);
-    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let script = "100 wipe n1; 110 restart n1; 2000 wipe n2; 2010 restart n2";
-    let run = typed("placement replicas=2", script, 9_000);
-    assert_outcome(&run, &[], &[]);
-}
-
-#[test]
-fn a_wiped_keeper_loses_its_map_but_does_not_use_an_epoch_twice() {
-    let run = typed("placement", "10 keeper take-in node=n6; 1000 wipe keeper; 1010 restart keeper", 8_000);
-    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
 }
 
 #[test]

@@ -4,7 +4,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{assert_outcome, causes, replay, scripted, violated_at};
+use crate::replay::{assert_outcome, causes, replay, scripted};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, NodeId, PropertyStatus};
 use netsplit_storage::shards::Config;
@@ -60,40 +60,10 @@ fn no_even_spread_takes_fewer_moves_than_rebalancing() {
 }
 
 #[test]
-fn a_client_with_a_stale_map_finds_its_write_at_the_new_owner() {
-    let run = scene("group-joins");
-    assert_eq!(run.facts("shards.wrong-group"), [["g1", "c1", "K–O"]]);
-    assert_eq!(values(&run), [Some("5".to_owned())]);
-}
-
-#[test]
 fn each_bug_shows_the_client_a_wrong_value() {
     assert_eq!(values(&scene("copy-bug")), [None]);
     assert_eq!(values(&scene("old-copy-bug")), [Some("1".to_owned())]);
     assert_eq!(scene("table-bug").facts("shards.stores")[1], ["g3", "c1", "K\u{a0}=\u{a0}77"]);
-}
-
-#[test]
-fn a_shard_that_moves_on_before_it_has_arrived_keeps_its_data() {
-    let inputs = [
-        (1, "c1 write key=k value=5"),
-        (40, "ctl move key=K group=g3"),
-        (41, "ctl split-shard key=K"),
-        (42, "ctl move key=K group=g2"),
-        (43, "ctl leave group=g2"),
-        (70, "c1 read key=K"),
-    ];
-    let run = scripted("shards", QUIET, 1, &inputs, 2_000);
-    assert_eq!((values(&run), run.violated()), (vec![Some("5".to_owned())], vec![]));
-    assert_eq!(run.facts("shards.settled"), [["5"]]);
-}
-
-#[test]
-fn a_hot_shard_splits_between_its_busy_keys_but_a_hot_key_does_not() {
-    assert_eq!(scene("hot-shard").facts("shards.splits-hot"), [["2", "I–K", "L–M", "g2"]]);
-    let inputs = [(1, "c1 read key=K"), (2, "c2 read key=K"), (100, "c1 read key=K")];
-    let run = scripted("shards", &format!("{QUIET} hot=3"), 1, &inputs, 500);
-    assert_eq!((run.milestones("hot key"), run.milestones("shard split")), (1, 0));
 }
 
 #[test]
@@ -115,31 +85,6 @@ fn impossible_changes_make_no_configuration() {
 }
 
 #[test]
-fn a_lost_value_is_reported_when_it_is_lost_even_if_its_client_has_died() {
-    let script = "1 c1 write key=K value=5; 100 wipe g1";
-    let run = replay("shards", "rate=0", script, 100);
-    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let script = "1 c1 write key=K value=5; 5 kill c1; 100 wipe g1";
-    let run = replay("shards", "rate=0", script, 100);
-    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let script = "1 c1 write key=K value=5; 50 ctl move key=K group=g3; 900 wipe g1";
-    let run = replay("shards", "rate=0", script, 900);
-    assert_outcome(&run, &[], &["assumption.disk"]);
-    let script = "1 c1 write key=K value=5; 100 kill g1";
-    let run = replay("shards", "rate=0", script, 100);
-    assert_outcome(&run, &[], &[]);
-}
-
-#[test]
-fn a_wiped_clients_new_write_is_not_taken_for_a_duplicate() {
-    let script =
-        "1 c1 write key=K value=5; 50 wipe c1; 60 restart c1; 70 c1 write key=K value=6; 150 c1 read key=K";
-    let run = replay("shards", "rate=0", script, 300);
-    assert_outcome(&run, &[], &[]);
-    assert_eq!(values(&run), [Some("6".to_owned())]);
-}
-
-#[test]
 fn a_second_execution_is_noticed_however_many_updates_lie_between() {
     let busy: Vec<_> = (0..70).map(|nth| format!("{} c2 write key=Z value=1", 100 + 30 * nth)).collect();
     let script = [
@@ -149,13 +94,6 @@ fn a_second_execution_is_noticed_however_many_updates_lie_between() {
     ];
     let run = replay("shards", "rate=0", &script.join("; "), 4_000);
     assert_outcome(&run, &["No Update Executed Twice", "Durability"], &["assumption.disk"]);
-}
-
-#[test]
-fn a_published_configuration_is_lost_with_the_controllers_disk() {
-    let inputs = "10 wipe ctl; 20 restart ctl; 100 ctl move key=K group=g3; 500 wipe ctl";
-    let played = replay("shards", "rate=0", inputs, 600);
-    assert_eq!(violated_at(&played, "Durability"), Some(500));
 }
 
 #[test]
@@ -176,15 +114,6 @@ fn a_long_backlog_of_hand_overs_misses_no_deadline() {
     let inputs = "100 ctl move key=A group=g3; 100 ctl move key=A group=g1;".repeat(100);
     let busy = verdict(&*replay("shards", "rate=0", &inputs, 5_200).world, HANDED_OVER);
     assert_eq!((busy.standing, busy.awaited.is_some()), (PropertyStatus::Holds, true));
-}
-
-#[test]
-fn no_deadline_passes_while_a_shard_is_postponed() {
-    let inputs = "100 ctl move key=A group=g3; 115 delay g1>g3#1 10000; 120 c1 read key=A";
-    for property in [ANSWERED, HANDED_OVER] {
-        let at = |ms| verdict(&*replay("shards", "rate=0 resend=off", inputs, ms).world, property).standing;
-        assert_eq!([9_000, 14_000].map(at), [PropertyStatus::Pending, PropertyStatus::Holds], "{property}");
-    }
 }
 
 #[test]

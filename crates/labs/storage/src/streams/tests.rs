@@ -7,7 +7,7 @@ use crate::every::TestPlan;
 use crate::replay::{assert_outcome, scripted, typed};
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
-use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file, world};
+use netsplit_test_support::runs::{Played, lab, measured, played, world};
 
 pub const PLAN: TestPlan =
     TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
@@ -36,13 +36,6 @@ fn both_arrival_orders_end_with_the_sums_of_streaming_102() {
         assert_eq!(means, [14.0, 22.0, 3.0, 12.0].map(Some));
     }
     assert!(scene("reversed").milestones("late event") > scene("windows").milestones("late event"));
-}
-
-#[test]
-fn the_late_nine_corrects_the_first_sum_from_5_to_14() {
-    let run = scene("windows");
-    assert_eq!(run.facts("streams.fires")[0], ["12:02", "12:00–12:02", "5"]);
-    assert_eq!(run.facts("streams.late"), [["op", "9", "12:01", "14"]]);
 }
 
 #[test]
@@ -89,45 +82,9 @@ fn an_event_needs_a_digit_and_a_time_inside_the_windows() {
 }
 
 #[test]
-fn a_wiped_source_stops_the_job_instead_of_counting_events_again() {
-    let case = include_str!("cases/streams-wiped-source.json");
-    assert_eq!(told_in_file(case, 6_000, "streams.cannot-restore").1.len(), 1);
-    assert!(told_in_file(case, 6_000, "streams.publishes").1.iter().all(|(at, _)| *at < 500));
-    let run = typed("streams", "450 wipe s1; 470 restart s1", 6_000);
-    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-}
-
-#[test]
-fn a_lost_checkpoint_is_reported_when_it_is_lost() {
-    let run = typed("streams", "450 wipe s1", 450);
-    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let run = typed("streams", "450 wipe op", 450);
-    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let run = typed("streams", "450 wipe out", 450);
-    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
-    let run = typed("streams", "450 kill op; 470 restart op", 6_000);
-    assert_outcome(&run, &[], &[]);
-}
-
-#[test]
 fn a_wipe_before_the_first_checkpoint_rolls_the_job_back() {
     let script = "10 s1 add value=6 time=12:01; 60 wipe s1; 60 wipe op; 70 restart s1; 70 restart op";
     let run = typed("streams", script, 6_000);
     assert_outcome(&run, &[], &["assumption.disks"]);
     assert_eq!(final_sums(&run), ["20", "22", "3", "12"]);
-}
-
-#[test]
-fn a_wiped_sink_is_caught_publishing_its_results_again() {
-    let run = typed("streams", "1000 wipe out; 1010 restart out", 6_000);
-    assert_outcome(&run, &["No Output Twice", "Durability"], &["assumption.disk"]);
-}
-
-#[test]
-fn a_lost_checkpoint_stops_a_job_that_had_published_everything() {
-    let after = |fault| {
-        typed("streams", &format!("5000 {fault} s1; 5001 restart s1; 6000 s2 add value=6 time=12:01"), 9_000)
-    };
-    assert_outcome(&after("wipe"), &["Every Event Counts", "Durability"], &["assumption.disk"]);
-    assert_outcome(&after("kill"), &[], &[]);
 }

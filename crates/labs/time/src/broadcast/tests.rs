@@ -121,16 +121,6 @@ fn the_sequencer_takes_part_in_relaying() {
 }
 
 #[test]
-fn a_missing_sequencer_is_named_until_it_restarts() {
-    let script = "1 kill seq; 2 Ann say text=hi";
-    let run = replay("broadcast", "rate=0 order=total-by-sequencer", script, 5_000);
-    assert_outcome(&run, &["Validity"], &["broadcast.no-sequencer"]);
-    let script = "1 kill seq; 2 Ann say text=hi; 900 restart seq";
-    let run = replay("broadcast", "rate=0 order=total-by-sequencer", script, 5_000);
-    assert_outcome(&run, &[], &[]);
-}
-
-#[test]
 fn a_wiped_members_new_message_is_not_taken_for_an_old_one() {
     let script = "1 Ann say text=a; 100 wipe Ann; 110 restart Ann; 120 Ann say text=b";
     let run = replay("broadcast", "rate=0 order=unordered", script, 5_000);

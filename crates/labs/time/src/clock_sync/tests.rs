@@ -57,34 +57,6 @@ fn asymmetric_delays_offset_a_clock_by_half_their_difference() {
     }
 }
 
-/// An inaccurate time server is outvoted by three others, but misleads every computer if it is the only
-/// server.
-#[test]
-fn a_wrong_time_server_misleads_alone_but_is_outvoted_among_four() {
-    assert_eq!(scene("wrong-server").violated(), ["Within Its Bound"]);
-    let four = scene("one-of-four");
-    assert!(four.violated().is_empty() && four.milestones("left out") > 0);
-}
-
-/// 120 ms is below NTP's step threshold and 160 ms is above it. The step puts the log out of order but
-/// doesn't extend the lease.
-#[test]
-fn ntp_slews_a_small_offset_and_steps_a_large_one() {
-    let step = scene("step");
-    assert_eq!(step.facts("clock-sync.runs-faster"), [["n1", "120 ms"]]);
-    assert_eq!(step.facts("clock-sync.sets-back"), [["n2", "160 ms"]]);
-    assert_eq!(step.facts("clock-sync.logs-out-of-order"), [["n2", "2", "60 ms"]]);
-    assert_eq!(step.told("clock-sync.ends-job")[0].0, 550);
-    assert_eq!(step.violated(), ["Time Goes Forward"]);
-}
-
-#[test]
-fn a_step_stretches_a_lease_on_the_wall_clock() {
-    let bug = scene("wall-clock-lease-bug");
-    assert_eq!(bug.told("clock-sync.ends-job")[0].0, 750);
-    assert_eq!(bug.violated(), ["Time Goes Forward", "No Work After Expiry"]);
-}
-
 /// The 20 ms step is shorter than the round trip, so the clock still shows a later time than it did when the
 /// request was sent.
 #[test]
@@ -111,13 +83,6 @@ fn a_slow_server_delays_each_reply_but_breaks_no_error_bound() {
     assert_eq!(exact.facts("clock-sync.sets-forward"), [["n1", "120 ms"]]);
     let drifting = scripted("clock-sync", "processing=100 delay_min=10 delay_max=10 drift=10", 1, &[], 3_000);
     assert!(exact.violated().is_empty() && drifting.violated().is_empty(), "{:?}", drifting.violated());
-}
-
-#[test]
-fn a_berkeley_master_averages_once_per_poll_despite_duplicates() {
-    let file = r#"{"version": 1, "lab": "clock-sync", "seed": 1, "inputs": [],
-        "config": {"method": "each other", "duplicate": "100"}}"#;
-    assert_eq!(told_in_file(file, 1_900, "clock-sync.average").1.len(), 2);
 }
 
 #[test]
@@ -156,13 +121,6 @@ fn dead_servers_have_no_vote() {
 }
 
 #[test]
-fn the_falseticker_is_named_although_another_server_is_dead() {
-    let inputs = [(500, "kill time1"), (500, "byzantine time2 ahead")];
-    let played = scripted("clock-sync", "method=several-servers computers=1", 1, &inputs, 3_000);
-    assert_eq!(played.facts("clock-sync.left-out"), [["n1", "time2"]; 2]);
-}
-
-#[test]
 fn one_dead_server_stops_neither_fast_polls_nor_slow_replies() {
     for setting in ["every=100", "back=300"] {
         let settings = format!("method=several-servers computers=1 {setting}");
@@ -170,14 +128,6 @@ fn one_dead_server_stops_neither_fast_polls_nor_slow_replies() {
         let corrections = played.milestones("clock set") + played.milestones("runs slower");
         assert!(corrections > 0 && played.violated().is_empty(), "{setting}");
     }
-}
-
-#[test]
-fn on_slow_links_the_master_goes_on_averaging_without_a_dead_computer() {
-    let settings = "method=each-other computers=5 delay_min=80 delay_max=80";
-    let played = scripted("clock-sync", settings, 1, &[(1_500, "kill n5")], 10_000);
-    assert_eq!(played.milestones("no majority"), 0);
-    assert!(played.told("clock-sync.average").len() >= 9 && played.violated().is_empty());
 }
 
 #[test]
@@ -252,29 +202,6 @@ mod software_clock {
         assert_eq!(clock.slew(1_200, 90), 100);
         assert_eq!([1_200, 1_240, 1_400].map(|at| clock.reading(at)), [1_240, 1_300, 1_490]);
     }
-}
-
-#[test]
-fn a_clock_that_is_set_back_between_two_events_is_noticed() {
-    let run = typed("clock-sync", "500 skew n1 offset=-20 drift=0", 1_500);
-    assert_outcome(&run, &["Time Goes Forward"], &["assumption.clock-jump"]);
-}
-
-#[test]
-fn wrong_time_servers_are_named_once_they_are_half_of_all() {
-    let run = typed("clock-sync method=NTP", "0 skew time1 offset=400 drift=0", 10);
-    assert_outcome(&run, &[], &[]);
-    let script = "0 skew time1 offset=400 drift=0; 0 skew time2 offset=400 drift=0";
-    let run = typed("clock-sync method=NTP", script, 10);
-    assert_outcome(&run, &[], &["clock-sync.wrong-servers"]);
-    let run = typed("clock-sync", "0 skew time offset=400 drift=0", 500);
-    assert_outcome(&run, &["Within Its Bound"], &["clock-sync.wrong-server"]);
-}
-
-#[test]
-fn a_message_that_beats_the_minimum_delay_is_named() {
-    let run = typed("clock-sync", "1 slow from=time to=n1 min=1 max=1", 500);
-    assert_outcome(&run, &["Within Its Bound"], &["clock-sync.too-fast"]);
 }
 
 #[test]

@@ -7,7 +7,6 @@ mod status;
 
 use crate::challenges::play;
 use crate::every::TestPlan;
-use crate::replay::{assert_outcome, replay};
 use netsplit_catalogue::labs::find;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
@@ -164,14 +163,6 @@ fn last_write_wins_loses_a_concurrent_write() {
     let c: Vec<_> = played.table("Carts").into_iter().filter(|row| row[0] == "C").collect();
     assert_eq!(c.len(), 1);
     assert!(!c[0][1].contains("eggs"), "{c:?}");
-}
-
-#[test]
-fn bug_scenes_violate_the_expected_clock_conditions() {
-    assert_eq!(played("no-tick-bug").violated(), ["Clock Condition", "Strong Clock Condition"]);
-    assert_eq!(played("no-maximum-bug").violated(), ["Clock Condition"]);
-    assert_eq!(played("no-merge-bug").violated(), ["Strong Clock Condition"]);
-    assert_eq!(played("forgets-bug").violated(), ["Clock Condition", "Strong Clock Condition"]);
 }
 
 /// Causes are ordered before their effects even though A's clock is ahead, and the counters return to 0 once
@@ -369,18 +360,6 @@ fn each_card_shows_its_vector_and_what_the_latest_event_changed() {
     };
     assert_eq!(picture.cards[1].parts, [clock([1, 2, 0], [false, true, false])]);
     assert_eq!(picture.cards[2].parts, [clock([1, 2, 1], [true, true, true])]);
-}
-
-#[test]
-fn a_wipe_loses_the_cart_immediately_and_the_next_event_is_checked() {
-    let run = replay("clocks", "rate=0", "1 A add item=tea; 10 wipe A", 10);
-    assert_outcome(&run, &["No Write Lost"], &["assumption.disk"]);
-    let script = "1 A local; 10 wipe A; 11 restart A; 12 A local";
-    let run = replay("clocks", "rate=0", script, 20);
-    assert_outcome(&run, &["Clock Condition", "Strong Clock Condition"], &["assumption.disk"]);
-    let script = "1 A add item=tea; 10 kill A; 11 restart A; 12 A local";
-    let run = replay("clocks", "rate=0", script, 20);
-    assert_outcome(&run, &[], &[]);
 }
 
 #[test]

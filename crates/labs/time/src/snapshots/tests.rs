@@ -5,7 +5,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{assert_outcome, broken, replay, scripted, typed, violated_at};
+use crate::replay::{broken, replay, scripted};
 use crate::stage::{LOW_EMBEDS, PHONE_EMBED, SIZES, count, words};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::run_command;
@@ -35,13 +35,6 @@ fn the_recorded_state_of_figure_8_never_occurred() {
 }
 
 #[test]
-fn a_state_that_did_occur_is_not_said_to_be_invented() {
-    let run = scene("count-the-money");
-    assert_eq!(run.facts("snapshots.complete"), [["€270", "€30", "€300"]]);
-    assert_eq!(run.milestones("state never occurred"), 0);
-}
-
-#[test]
 fn a_snapshot_costs_one_marker_per_channel() {
     let rows = measured(lab("snapshots"), "markers", &[]);
     assert_eq!(rows.len(), 5);
@@ -56,14 +49,6 @@ fn two_initiators_take_one_snapshot_with_no_extra_markers() {
     let run = scene("two-initiators");
     assert_eq!(run.facts("snapshots.complete"), [["€280", "€20", "€300"]]);
     assert_eq!(run.trace.messages.iter().filter(|sent| sent.style.kind.id() == "Marker").count(), 6);
-}
-
-#[test]
-fn each_bug_miscounts_the_money_by_the_payment() {
-    for (id, total) in [("balances-only-bug", "€270"), ("late-marker-bug", "€320"), ("overtaken-bug", "€220")]
-    {
-        assert_eq!(scene(id).facts("snapshots.complete")[0][2], total, "{id}");
-    }
 }
 
 #[test]
@@ -85,18 +70,6 @@ fn a_cut_by_hand_is_inconsistent_exactly_if_the_payment_crosses_it_backwards() {
 }
 
 #[test]
-fn a_snapshot_can_start_while_another_bank_is_still_recording_the_previous_one() {
-    let inputs = [
-        (1, "slow from=b3 to=b2 min=300 max=300"),
-        (2, "b3 pay to=b2 amount=30"),
-        (10, "b1 record"),
-        (100, "b1 record"),
-    ];
-    let run = scripted("snapshots", QUIET, 1, &inputs, 1_000);
-    assert_eq!(run.facts("snapshots.complete"), [["€270", "€30", "€300"]; 2]);
-}
-
-#[test]
 fn a_bank_pays_only_what_it_has_and_only_to_another_bank() {
     let run =
         scripted("snapshots", QUIET, 1, &[(1, "b1 pay to=b2 amount=101"), (2, "b1 pay to=b1 amount=1")], 100);
@@ -104,46 +77,6 @@ fn a_bank_pays_only_what_it_has_and_only_to_another_bank() {
     for amount in ["0", "-5", "ten", "1000"] {
         let input = run_command(NodeId(0), "pay", &[("to", "b2"), ("amount", amount)]);
         assert!(world(lab("snapshots"), &[], 1).check_input(&input).is_err(), "{amount}");
-    }
-}
-
-#[test]
-fn a_wiped_bank_loses_its_money_and_its_next_snapshot_shows_that() {
-    let run = replay("snapshots", "rate=0 every=0", "10 wipe b1", 10);
-    assert_outcome(&run, &["Durability"], &["assumption.disk", "assumption.crash"]);
-    let script = "1 b1 record; 100 wipe b1; 110 restart b1; 120 b1 record";
-    let run = replay("snapshots", "rate=0 every=0", script, 3_000);
-    assert_outcome(&run, &["Money Adds Up", "Durability"], &["assumption.disk", "assumption.crash"]);
-}
-
-#[test]
-fn a_crash_breaks_an_assumption_but_a_pause_does_not() {
-    let script = "1 kill b2; 2 b1 record; 100 restart b2";
-    let run = replay("snapshots", "rate=0 every=0", script, 3_000);
-    assert_outcome(&run, &["Termination"], &["assumption.crash"]);
-    let script = "1 pause b2; 2 b1 record; 100 resume b2";
-    let run = replay("snapshots", "rate=0 every=0", script, 3_000);
-    assert_outcome(&run, &[], &[]);
-}
-
-#[test]
-fn a_crash_is_named_only_if_it_is_the_only_one() {
-    let script = "1 kill b1; 2 restart b1; 3 kill b2; 4 b1 record; 100 restart b2";
-    assert_outcome(
-        &replay("snapshots", "rate=0 every=0", script, 3_000),
-        &["Termination"],
-        &["assumption.crashes"],
-    );
-}
-
-#[test]
-fn a_payment_to_a_crashed_bank_is_lost_when_it_arrives() {
-    for settings in ["rate=0 every=0", "rate=0 by_hand=on"] {
-        let played = replay("snapshots", settings, "1 kill b2; 2 b1 pay to=b2 amount=20", 100);
-        assert_eq!(
-            (violated_at(&played, "Durability"), broken(&played)),
-            (Some(12), vec!["assumption.crash"])
-        );
     }
 }
 
@@ -174,19 +107,4 @@ fn a_duplicated_payment_creates_money() {
     let played =
         replay("snapshots", "rate=0 every=0 duplicate=100 fifo=off", "100 b1 pay to=b2 amount=20", 900);
     assert_eq!((played.violated(), broken(&played).len()), (vec!["Durability"], 1));
-}
-
-#[test]
-fn a_lost_payment_is_not_in_transit() {
-    let inputs =
-        "1 kill b2; 2 b1 pay to=b2 amount=20; 50 restart b2; 60 b1 record; 60 b2 record; 60 b3 record";
-    let played = replay("snapshots", "rate=0 by_hand=on", inputs, 100);
-    assert_eq!(played.told("snapshots.consistent").len(), 1);
-}
-
-#[test]
-fn a_dropped_payment_is_reported_although_it_is_the_first_fault() {
-    let inputs = "100 b1 pay to=b2 amount=20; 101 drop b1>b2#1";
-    let played = typed("snapshots rate=0 by_hand=on", inputs, 200);
-    assert_eq!(violated_at(&played, "Durability"), Some(101));
 }

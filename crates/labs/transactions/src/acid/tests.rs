@@ -5,7 +5,7 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{all_causes, broken, scripted, typed};
+use crate::replay::scripted;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
 use netsplit_sim::{MS, Micros};
@@ -50,14 +50,6 @@ fn the_experiment_fills_table_4_as_it_was_published() {
             }
         }
     }
-}
-
-#[test]
-fn crash_recovery_undoes_one_transaction_and_redoes_another() {
-    let played = scene("crash");
-    assert_eq!((played.milestones("undone"), played.milestones("redone")), (1, 1));
-    assert_eq!((played.field(0, "alice"), played.field(0, "bob")), ("€100".to_owned(), "€120".to_owned()));
-    played.assert_nothing_violated();
 }
 
 #[test]
@@ -126,13 +118,6 @@ fn schedules_of_faults_violate_nothing() {
     );
 }
 
-#[test]
-fn a_one_way_cut_breaks_the_connection_in_both_directions() {
-    let inputs = [(100, "c1 write row=alice value=7"), (300, "cut-one-way db | c1"), (400, "c1 commit")];
-    let played = scripted("acid", "rate=0", 1, &inputs, 1_000);
-    assert_eq!((played.milestones("committed"), played.told("acid.interrupted").len()), (0, 1));
-}
-
 /// Table 4, A5B: the constraint check must not prevent an anomaly that the isolation level allows.
 #[test]
 fn the_doctors_show_write_skew_at_every_level_that_allows_it() {
@@ -162,13 +147,6 @@ fn the_doctors_show_write_skew_at_every_level_that_allows_it() {
 }
 
 #[test]
-fn a_read_waits_at_read_committed_but_not_with_snapshots() {
-    let waits = |file| told_in_file(file, 200, "acid.waits").1.len();
-    assert_eq!(waits(include_str!("cases/acid-who-waits-read-committed.json")), 1);
-    assert_eq!(waits(include_str!("cases/acid-who-waits-snapshot.json")), 0);
-}
-
-#[test]
 fn the_read_only_anomaly_is_reported_and_counted() {
     let file = include_str!("cases/acid-read-only-anomaly.json");
     let (world, told) = told_in_file(file, 200, "acid.read-only-anomaly");
@@ -176,23 +154,6 @@ fn the_read_only_anomaly_is_reported_and_counted() {
     let counted: Vec<_> = table(&*world, "Phenomena").into_iter().filter(|row| row[1] != "0").collect();
     assert!(matches!(&counted[..], [row] if row[..2] == ["read-only anomaly", "1"]), "{counted:?}");
     assert!(verdict(&*world, "Isolated").violation.is_none(), "snapshot isolation allows it");
-}
-
-#[test]
-fn write_skew_among_three_transactions_is_a_serialization_anomaly() {
-    let inputs = [
-        (10, "c1 read row=alice"),
-        (10, "c2 read row=bob"),
-        (10, "c3 read row=carol"),
-        (100, "c1 write row=bob value=1"),
-        (100, "c2 write row=carol value=1"),
-        (100, "c3 write row=alice value=1"),
-        (200, "c1 commit"),
-        (200, "c2 commit"),
-        (200, "c3 commit"),
-    ];
-    let played = scripted("acid", "rate=0 clients=3 isolation=snapshot", 1, &inputs, 400);
-    assert_eq!((played.milestones("serialization anomaly"), played.milestones("read-only anomaly")), (1, 0));
 }
 
 /// Hermitage found that real databases offer snapshot isolation under two other names.
@@ -215,19 +176,6 @@ fn a_stale_snapshot_cannot_lock_a_row_but_its_retry_can() {
     let played = scene("retry");
     assert_eq!(played.facts("acid.stale-snapshot"), [["db", "T2", "alice", "T1"]]);
     assert_eq!(played.reads(2), [(215, Some("0".to_owned()))]);
-}
-
-#[test]
-fn with_snapshots_a_writer_waits_for_a_row_that_is_locked_for_update() {
-    let inputs = [
-        (10, "c1 lock row=alice"),
-        (100, "c2 write row=alice value=1"),
-        (100, "c2 commit"),
-        (300, "c1 write row=alice value=2"),
-        (300, "c1 commit"),
-    ];
-    let played = scripted("acid", "rate=0 isolation=snapshot", 1, &inputs, 600);
-    assert_eq!(played.facts("acid.too-late"), [["db", "T2", "alice", "T1"]]);
 }
 
 /// T2 ends before T3 begins, but a dependency path leads from T3 through T1 back to T2. The cycle must be
@@ -279,42 +227,6 @@ fn cursor_stability_is_violated_if_a_row_changes_under_a_cursor() {
     }
 }
 
-/// Pages are flushed 100 ms after a change, so changes made before 100 ms reach the disk and changes made
-/// after 300 ms don't.
-#[test]
-fn a_damaged_database_violates_every_property_that_it_contradicts() {
-    let check = |settings: &str, inputs: &[(u64, &str)], violated: &[&str]| {
-        let settings = format!("rate=0 delay_min=5 delay_max=5 {settings}");
-        let inputs = [inputs, &[(390, "kill db"), (450, "restart db")]].concat();
-        assert_eq!(
-            scripted("acid", &settings, 1, &inputs, 600).violated(),
-            violated,
-            "{settings}: {inputs:?}"
-        );
-    };
-    let pay = "c1 add row=alice more=-50";
-    let receive = "c1 add row=bob more=50";
-    let commit = "c1 commit";
-    let half = ["Atomic", "Total Money", "Durable"];
-    check("redo=off", &[(10, pay), (300, receive), (320, commit)], &half);
-    check("redo=off", &[(10, pay), (300, pay), (320, commit)], &half);
-    // The partially applied transaction isn't the last one to have written the lost row.
-    check("redo=off", &[(10, pay), (300, receive), (300, commit), (330, receive), (330, commit)], &half);
-    check("redo=off", &[(300, pay), (300, receive), (320, commit)], &["Durable"]);
-    check("redo=off", &[(300, receive), (320, commit)], &["Total Money", "Durable"]);
-    // A rolled-back version reappears in place of a committed one.
-    check(
-        "redo=off",
-        &[(10, pay), (300, "c1 abort"), (320, "c1 add row=alice more=1"), (320, commit)],
-        &half,
-    );
-    check("undo=off", &[(10, pay)], &["Atomic", "Total Money"]);
-    check("undo=off", &[(10, "c1 add row=alice more=-150")], &["Atomic", "Consistent", "Total Money"]);
-    let leave = [(10, "c1 write row=alice value=off"), (10, "c1 write row=bob value=off")];
-    check("undo=off keeps=doctors", &leave, &["Atomic", "Consistent"]);
-    check("", &[(10, pay), (300, receive), (320, commit)], &[]);
-}
-
 #[test]
 fn an_atomic_addition_is_not_a_second_read() {
     let case = include_str!("cases/acid-read-then-add.json");
@@ -353,70 +265,4 @@ mod locks {
         locks.release(ONE, LockDuration::Transaction);
         assert_eq!(locks.iter().count(), 0);
     }
-}
-
-#[test]
-fn losing_a_committed_write_is_reported_before_the_database_restarts() {
-    let inputs = [
-        (10, "c1 add row=alice more=5"),
-        (11, "c1 commit"),
-        (200, "kill db"),
-        (210, "restart db"),
-        (300, "wipe db"),
-    ];
-    let wiped = scripted("acid", "rate=0", 1, &inputs, 300);
-    assert_eq!((wiped.violated(), broken(&wiped)), (vec!["Total Money", "Durable"], vec!["assumption.disk"]));
-    for (rule, violated) in [("on", vec![]), ("off", vec!["Durable"])] {
-        let crashed =
-            scripted("acid", &format!("rate=0 write_after=1000 force_log={rule}"), 1, &inputs[..3], 200);
-        assert_eq!((crashed.violated(), broken(&crashed)), (violated, vec![]));
-    }
-}
-
-#[test]
-fn a_non_repeatable_read_counts_although_its_client_crashes() {
-    let read = "c1 read row=alice";
-    let inputs =
-        [(10, read), (60, "c2 add row=alice more=5"), (61, "c2 commit"), (200, read), (300, "kill c1")];
-    assert_eq!(scripted("acid", "rate=0 two_phase=off", 1, &inputs, 400).violated(), ["Isolated"]);
-}
-
-#[test]
-fn lost_updates_and_write_skew_are_blamed_on_the_isolation_level() {
-    for id in ["lost-update", "write-skew"] {
-        assert_eq!(all_causes(&scene(id)), ["setting"], "{id}");
-    }
-}
-
-#[test]
-fn a_restarted_client_inherits_neither_a_statement_nor_a_reply() {
-    let inputs =
-        [(10, "c1 add row=bob more=5"), (11, "kill c1"), (12, "restart c1"), (13, "c1 read row=bob")];
-    let reads = scripted("acid", "rate=0", 1, &inputs, 200).reads(1);
-    assert_eq!(reads[0].1.as_deref(), Some("100"));
-}
-
-#[test]
-fn a_lost_update_is_not_also_called_write_skew() {
-    let inputs = [
-        (10, "c1 read row=alice"),
-        (10, "c2 read row=alice"),
-        (100, "c1 write row=alice value=50"),
-        (200, "c1 add row=bob more=50"),
-        (300, "c1 commit"),
-        (400, "c2 write row=alice value=50"),
-        (500, "c2 add row=bob more=50"),
-        (600, "c2 commit"),
-    ];
-    let played = scripted("acid", "rate=0 isolation=read-committed", 1, &inputs, 800);
-    assert_eq!(["acid.lost-update", "acid.write-skew"].map(|id| played.told(id).len()), [1, 0]);
-}
-
-#[test]
-fn a_crash_between_two_statements_cannot_commit_half_of_a_transfer() {
-    let lines = "100 c1 add row=alice more=-50; 400 kill db; 450 restart db; 600 c1 add row=bob more=50; \
-                 800 c1 commit; 1000 c2 read row=bob";
-    let played = typed("acid rate=0", lines, 1_200);
-    assert_eq!(played.told("acid.interrupted").len(), 1);
-    assert_eq!(played.reads(2)[0].1.as_deref(), Some("100"));
 }

@@ -6,7 +6,7 @@ mod settings;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{all_causes, broken, replay, scripted, typed, violated_at};
+use crate::replay::{all_causes, broken, scripted, typed};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::preset;
 use netsplit_kit::script::{delay, kill, restart, run_command};
@@ -27,7 +27,6 @@ pub const THREE_PHASE_COMMIT_PLAN: TestPlan = TestPlan {
     ..TestPlan::DEFAULT
 };
 
-const AC1: &str = "AC1 Agreement";
 const SECOND: Micros = 1_000 * MS;
 
 fn two() -> &'static Lab {
@@ -201,35 +200,11 @@ fn clients_are_answered_when_the_coordinator_has_decided() {
 }
 
 #[test]
-fn a_bank_that_recovers_in_doubt_still_commits() {
-    let played = played(two(), "bank-recovers");
-    assert_eq!(played.milestones("recovered in doubt"), 1);
-    assert_eq!(balances(&played, 1), ["€70", "€130"]);
-    played.assert_nothing_violated();
-}
-
-#[test]
-fn a_bank_that_crashes_before_voting_causes_an_abort() {
-    let played = played(two(), "bank-crashes-before-vote");
-    assert_eq!((played.milestones("votes missing"), played.milestones("aborted")), (1, 1));
-    assert_eq!(balances(&played, 1), ["€100", "€100"]);
-}
-
-#[test]
 fn cooperative_termination_commits_without_the_coordinator() {
     let played = played(two(), "cooperative");
     assert_eq!(balances(&played, 1), ["€70", "€130"]);
     assert_eq!(played.milestones("helped"), 1);
     assert!(played.world.frame().nodes[0].health.as_str() == "crashed", "without the coordinator");
-}
-
-#[test]
-fn a_transaction_missing_from_the_log_is_presumed_aborted() {
-    let played = played(two(), "presumed-abort");
-    assert_eq!(played.milestones("presumed abort"), 2);
-    assert_eq!(played.told("commit.forgets").len(), 1);
-    assert_eq!(balances(&played, 1), ["€120", "€80"]);
-    played.assert_nothing_violated();
 }
 
 #[test]
@@ -306,16 +281,6 @@ fn quorums_survive_the_four_scenes_that_break_three_phase_commit() {
     }
 }
 
-#[test]
-fn an_unjustified_abort_violates_ac3() {
-    assert_eq!(played(two(), "impatient").violated(), ["AC3 Abort Justified"]);
-}
-
-#[test]
-fn deciding_unilaterally_violates_agreement_and_conservation_of_money() {
-    assert_eq!(played(two(), "alone-bug").violated(), [AC1, "Money Conserved"]);
-}
-
 /// Uses the same crash, at the same time, as the two-phase commit scene.
 #[test]
 fn three_phase_commit_does_not_block_when_the_coordinator_crashes() {
@@ -327,39 +292,11 @@ fn three_phase_commit_does_not_block_when_the_coordinator_crashes() {
 }
 
 #[test]
-fn a_new_coordinator_makes_uncertain_banks_committable_and_commits() {
-    let played = played(three(), "crash-between");
-    assert_eq!((played.told("commit.tr4").len(), played.told("commit.committable").len()), (1, 2));
-    assert_eq!(balances(&played, 1), ["€70", "€130"]);
-    played.assert_nothing_violated();
-}
-
-#[test]
-fn a_recovered_bank_commits_in_three_phase_commit() {
-    let played = played(three(), "bank-recovers");
-    assert_eq!(balances(&played, 1), ["€70", "€130"]);
-    played.assert_nothing_violated();
-}
-
-#[test]
 fn after_a_total_failure_the_decision_waits_for_recovery() {
     let played = played(three(), "total-failure");
     let decided = told_at(&played, "commit.total-failure");
     assert!(decided.len() == 1 && decided[0] > 1_400, "{decided:?}");
     played.assert_nothing_violated();
-}
-
-/// With faults other than crashes, three-phase commit can commit at one bank and abort at another, and the
-/// checker reports it.
-#[test]
-fn partitions_pauses_and_delays_break_agreement_in_three_phase_commit() {
-    for scene in ["split", "pause", "late", "late-pre-commit"] {
-        let played = played(three(), scene);
-        assert!(played.violated().contains(&AC1), "{scene}: {:?}", played.violated());
-    }
-    for scene in ["split", "late-pre-commit"] {
-        assert_eq!(balances(&played(three(), scene), 1), ["€70", "€100"]);
-    }
 }
 
 /// The late message is what causes the violation: without it, the scene's crashes are harmless.
@@ -464,21 +401,6 @@ fn termination_is_unknown_during_a_long_timeout() {
     }
 }
 
-/// When tm crashes, the PRE-COMMIT for p2 is still in its outbox, so tm must not have committed yet.
-#[test]
-fn the_wait_for_acks_allows_for_unsent_pre_commits() {
-    let inputs = [(50, "tm transfer from=p1 to=p2 amount=30"), (300, "kill tm"), (300, "kill p1")];
-    let played = scripted("three-phase-commit", "rate=0 send_gap=120", 1, &inputs, 3_000);
-    assert_eq!((played.milestones("committed"), played.violated().len()), (0, 0));
-}
-
-#[test]
-fn the_wait_for_votes_allows_for_unsent_requests() {
-    let inputs = [(50, "tm transfer from=p1 to=p2 amount=30")];
-    let played = scripted("two-phase-commit", "rate=0 send_gap=350", 1, &inputs, 3_000);
-    assert_eq!((played.milestones("committed"), played.milestones("aborted")), (1, 0));
-}
-
 #[test]
 fn a_bank_is_not_called_blocked_while_a_reply_can_still_be_on_its_way() {
     let settings = "rate=0 delay_min=300 delay_max=300 vote_timeout=1000 decision_timeout=200";
@@ -489,14 +411,6 @@ fn a_bank_is_not_called_blocked_while_a_reply_can_still_be_on_its_way() {
     assert!(slow.world.setting_warnings().iter().any(|warning| warning.contains("already on its way")));
     let crashed = scripted("two-phase-commit", settings, 1, &[transfer, (500, "kill tm")], 3_000);
     assert_eq!(told_at(&crashed, "commit.blocked"), [1_400, 1_402]);
-}
-
-#[test]
-fn tr3_is_told_as_a_conclusion_that_rests_on_an_assumption() {
-    let inputs = [(100, "tm transfer from=p1 to=p2 amount=10"), (150, "cut tm p1 | p2")];
-    let played = scripted("three-phase-commit", "rate=0 delay_min=20 delay_max=20", 1, &inputs, 2_000);
-    assert_eq!(told_at(&played, "commit.decides-commit"), [244]);
-    assert_says(&played.told("commit.tr3")[0].1, &["p2 assumes", "concludes"]);
 }
 
 const STEADY: &str = "rate=0 delay_min=20 delay_max=20";
@@ -514,12 +428,6 @@ fn only_three_phase_commit_without_quorums_assumes_that_silence_means_a_crash() 
     assert_eq!(after("three-phase-commit", "delay tm>p1#1 28"), [""; 0]);
     assert_eq!(after("three-phase-commit", "delay tm>p1#1 29"), ["assumption.delay"]);
     assert_eq!(after("two-phase-commit", "delay tm>p1#1 500"), [""; 0]);
-}
-
-#[test]
-fn a_needless_abort_is_blamed_on_the_short_timeout() {
-    let played = scripted("two-phase-commit", &format!("{STEADY} vote_timeout=30"), 1, &[(100, PAY)], 300);
-    assert_eq!((played.violated(), all_causes(&played)), (vec!["AC3 Abort Justified"], vec!["setting"]));
 }
 
 #[test]
@@ -546,57 +454,7 @@ fn losing_a_banks_part_of_a_committed_transfer_is_reported_immediately() {
 }
 
 #[test]
-fn a_crashed_bystander_does_not_hide_that_money_was_created() {
-    let inputs = "50 kill p3; 50 kill p1; 100 tm transfer from=p1 to=p2 amount=30; 2050 restart p1";
-    let played = typed("two-phase-commit rate=0 participants=3 all_yes=off", inputs, 5_000);
-    assert!(played.violated().contains(&"Money Conserved"));
-}
-
-#[test]
 fn slow_sending_is_named_if_it_makes_timeouts_expire() {
     let verdicts = typed("three-phase-commit send_gap=400 participants=5", "", 25_000).world.verdicts();
     assert!(verdicts.iter().any(|verdict| format!("{:?}", verdict.causes).contains("send_gap")));
-}
-
-#[test]
-fn a_commit_that_the_client_knows_of_is_lost_with_the_coordinators_disk() {
-    let start = "100 tm transfer from=p1 to=p2 amount=30";
-    let lost_at = |then| {
-        violated_at(
-            &replay("two-phase-commit", "rate=0 send_gap=0", &format!("{start}; {then}"), 200),
-            "Durability",
-        )
-    };
-    let endings =
-        ["115 wipe tm", "125 wipe tm", "125 kill tm; 126 cut tm | p1 p2", "125 wipe tm; 126 cut tm | p1 p2"];
-    assert_eq!(endings.map(lost_at), [None, None, None, Some(126)]);
-}
-
-#[test]
-fn an_unforced_commit_is_lost_with_the_last_process_that_knows_it() {
-    let inputs = "10 tm transfer from=p1 to=p2 amount=100; 500 kill p1; 600 kill tm; 700 kill p2";
-    let played = replay("two-phase-commit", "rate=0 force_decision=off", inputs, 800);
-    assert_eq!(violated_at(&played, "Durability"), Some(700));
-}
-
-#[test]
-fn an_empty_account_does_not_hide_the_loss_of_a_commit() {
-    let inputs = "10 tm transfer from=p1 to=p2 amount=100; 500 wipe p1";
-    let played = replay("two-phase-commit", "rate=0", inputs, 600);
-    assert_eq!(violated_at(&played, "Durability"), Some(500));
-}
-
-#[test]
-fn paxos_commit_loses_a_decision_with_its_last_acceptor() {
-    let inputs = "10 tm transfer from=p1 to=p2 amount=100; 35 kill p1; 35 kill p2; 300 wipe tm; 300 wipe \
-        tm2; 400 wipe tm3";
-    let played = replay("two-phase-commit", "rate=0 send_gap=0 replicated=on coordinators=3", inputs, 500);
-    assert_eq!(violated_at(&played, "Durability"), Some(400));
-}
-
-#[test]
-fn three_phase_commit_loses_a_decision_that_no_bank_has_logged() {
-    let inputs = "10 tm transfer from=p1 to=p2 amount=100; 55 kill p1; 55 kill p2; 100 wipe tm";
-    let played = replay("three-phase-commit", "rate=0 send_gap=0", inputs, 200);
-    assert_eq!(violated_at(&played, "Durability"), Some(100));
 }

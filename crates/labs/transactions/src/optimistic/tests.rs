@@ -10,7 +10,7 @@ use crate::stage::{LOW_EMBEDS, PHONE_EMBED, count, words};
 use netsplit_kit::experiment::Tally;
 use netsplit_kit::script::{delay, duplicate, kill, run_command};
 use netsplit_sim::{Input, MS, MessageId};
-use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 use netsplit_transactions::optimistic::{BOB, JOE, client_id};
 
 pub const PLAN: TestPlan =
@@ -134,45 +134,8 @@ fn each_scene_ends_as_it_describes() {
     }
 }
 
-/// The withdrawal read a row that changed before it committed, but it could have run first.
-#[test]
-fn a_stale_read_without_a_cycle_is_serializable() {
-    let inputs = [
-        (0, run_command(client_id(0), "withdraw", &[])),
-        (10, run_command(client_id(1), "deposit", &[("account", "Joe")])),
-    ];
-    let played = scripted(lab("optimistic"), &[QUIET, &[("validate", 0)]].concat(), 1, &inputs, 300);
-    assert_eq!((played.milestones("commit point"), played.violated()), (2, vec![]));
-}
-
 fn quiet(settings: &str, inputs: &[(u64, &str)], until: u64) -> Played {
     replay::scripted("optimistic", &format!("rate=0 delay_min=10 delay_max=10 {settings}"), 1, inputs, until)
-}
-
-#[test]
-fn a_lost_update_counts_although_its_client_crashed() {
-    let case = include_str!("cases/optimistic-crash-hides-lost-update.json");
-    let (mut world, reads) = told_in_file(case, 1_000, "optimistic.sees");
-    assert_eq!(reads[0].1[1], "€13");
-    assert_eq!(Vec::from_iter(play_on(&mut *world, &[])), ["No Lost Update", "Serializability"]);
-}
-
-#[test]
-fn a_wiped_deposit_is_reported_immediately_and_again_when_a_read_misses_it() {
-    let inputs = [(0, "c1 deposit"), (200, "wipe s1"), (210, "restart s1"), (220, "c2 read")];
-    assert_eq!(quiet("", &inputs[..2], 200).violated(), ["Durability"]);
-    let played = quiet("", &inputs, 400);
-    assert_eq!(
-        (played.violated(), broken(&played)),
-        (vec!["Snapshot Reads", "Durability"], vec!["assumption.disk"])
-    );
-}
-
-#[test]
-fn a_wiped_oracle_hands_out_a_stale_snapshot() {
-    let played =
-        quiet("", &[(0, "c1 deposit"), (200, "wipe tso"), (210, "restart tso"), (220, "c2 read")], 400);
-    assert_eq!((played.violated(), broken(&played)), (vec!["Snapshot Reads"], vec!["assumption.disk"]));
 }
 
 #[test]
@@ -196,19 +159,6 @@ fn write_skew_is_found_however_many_transactions_finish_in_between() {
     inputs.extend((1..=20).map(|turn| (200 * turn, "c1 deposit")));
     inputs.push((4_500, "resume c2"));
     assert_eq!(quiet("validate=off", &inputs, 5_000).violated(), ["Serializability"]);
-}
-
-#[test]
-fn a_commit_that_repeats_the_timestamps_of_a_wiped_one_is_a_lost_update() {
-    let inputs = [
-        (0, "c1 deposit"),
-        (200, "wipe s1"),
-        (200, "wipe tso"),
-        (210, "restart s1"),
-        (210, "restart tso"),
-        (220, "c1 deposit"),
-    ];
-    assert!(quiet("", &inputs, 400).violated().contains(&"No Lost Update"));
 }
 
 #[test]

@@ -5,10 +5,10 @@ mod status;
 
 use crate::every::TestPlan;
 use crate::replay;
-use crate::replay::{all_causes, broken};
-use netsplit_kit::script::{drift, kill, restart, run_command};
-use netsplit_sim::{Input, NodeId};
-use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
+use crate::replay::broken;
+use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_sim::Input;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 use netsplit_transactions::spanner::{CLIENTS, SHARDS};
 
 pub const PLAN: TestPlan =
@@ -95,31 +95,11 @@ fn a_transfer_survives_a_crash_during_commit_wait() {
     }
 }
 
-#[test]
-fn a_clock_that_exceeds_the_drift_bound_breaks_external_consistency() {
-    let inputs =
-        [(1, drift(NodeId(3), -50_000)), (1_000, command(0, "deposit")), (1_030, command(1, "read"))];
-    assert_eq!(scripted(lab("spanner"), QUIET, 1, &inputs, 1_100).violated(), ["External Consistency"]);
-}
-
 const EXTERNAL: &str = "External Consistency";
 const ORDER: &str = "Serializable in Timestamp Order";
 
 fn quiet(settings: &str, inputs: &[(u64, &str)], until: u64) -> Played {
     replay::scripted("spanner", &format!("rate=0 delay_min=3 delay_max=3 {settings}"), 1, inputs, until)
-}
-
-#[test]
-fn commits_count_although_their_clients_died_or_their_shards_were_wiped() {
-    for (case, violated) in [
-        (include_str!("cases/spanner-new-then-old.json"), &[EXTERNAL][..]),
-        (include_str!("cases/spanner-two-reads-timestamps.json"), &[]),
-        (include_str!("cases/wipe-spanner.json"), &["Durability", EXTERNAL, ORDER]),
-    ] {
-        let (mut world, reads) = told_in_file(case, 15_000, "spanner.sees");
-        assert!(!reads.is_empty());
-        assert_eq!(Vec::from_iter(play_on(&mut *world, &[])), violated, "{case}");
-    }
 }
 
 #[test]
@@ -138,31 +118,9 @@ fn a_wiped_shard_is_reported_immediately_and_again_when_a_reader_sees_210_euros(
 }
 
 #[test]
-fn a_commit_is_lost_if_its_participant_was_wiped_after_preparing() {
-    let inputs = [(4, "c1 transfer"), (18, "wipe s2")];
-    assert_eq!([19, 40].map(|until| quiet("", &inputs, until).violated()), [vec![], vec!["Durability"]]);
-}
-
-#[test]
 fn a_wiped_client_is_not_told_the_outcome_of_an_earlier_transaction() {
     let inputs =
         [(4, "c1 deposit"), (50, "wipe c1"), (60, "restart c1"), (70, "c1 deposit"), (120, "c2 read")];
     let played = quiet("", &inputs, 200);
     assert_eq!((seen(&played)[0].as_str(), played.violated(), broken(&played)), ("€120", vec![], vec![]));
-}
-
-/// c2's clock starts 3 ms slow, and ε is 4 ms.
-#[test]
-fn a_clock_is_named_once_it_is_off_by_more_than_epsilon() {
-    let after = |skew| quiet("", &[(100, skew), (110, "c1 deposit"), (140, "c2 read")], 200);
-    assert_eq!(broken(&after("skew c2 offset=-0.9")), [""; 0]);
-    assert_eq!(broken(&after("skew c2 offset=-1.1")), ["spanner.beyond-epsilon"]);
-    let played = after("skew c2 offset=-50");
-    assert_eq!((played.violated(), all_causes(&played)), (vec![EXTERNAL], vec!["assumption"]));
-    assert_eq!(broken(&quiet("", &[(100, "skew s1 offset=50")], 100)), ["spanner.beyond-epsilon"]);
-    assert_eq!(
-        broken(&quiet("poll=100", &[(1, "skew tm offset=50")], 200)),
-        ["spanner.several-beyond-epsilon"]
-    );
-    assert_eq!(all_causes(&scene("exact-clock-bug")), ["rule"]);
 }

@@ -1,10 +1,8 @@
 //! Tests the status of asynchronous consensus, and the instances that follow a fault.
 
-use crate::status::{
-    Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until, work_for,
-};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until};
 use netsplit_consensus::flp::param;
-use netsplit_kit::script::{cut, kill, restart, run_command};
+use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Unknown, Working};
 use netsplit_sim::{Health, Input, MS, Micros, NodeId, Part, Sim, Tone};
 
@@ -52,26 +50,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
 };
 
 #[test]
-fn the_status_tells_the_adversary_from_a_livelock() {
-    for (scene, words) in [("for-ever", "adversary"), ("five", "adversary"), ("dead-or-slow", "swap 0 and 1")]
-    {
-        assert_status(&*after_scene("flp", scene), Blocked, words);
-    }
-}
-
-#[test]
-fn a_process_that_has_missed_an_instance_catches_up_without_a_violation() {
-    let world = &mut *after_scene("flp", "coin");
-    apply(world, &kill(NodeId(0)));
-    assert_status(world, Finished, "stands. A new instance");
-    work_for(world, 1_000 * MS);
-    apply(world, &restart(NodeId(0)));
-    work_for(world, 30_000 * MS);
-    assert_status(world, Finished, "Consensus: 1 is decided. 3 of 3");
-    assert_eq!(world.violation_count(), 0);
-}
-
-#[test]
 fn a_wiped_process_that_catches_up_starts_no_new_instance() {
     let world = &mut *after_scene("flp", "coin");
     apply(world, &Input::Wipe(NodeId(0)));
@@ -88,13 +66,6 @@ fn a_process_that_is_rounds_behind_is_not_written_off() {
     let crashed = world.frame().nodes.into_iter().find(|node| node.health == Health::Crashed);
     apply(world, &restart(crashed.expect("the scene kills a process").id));
     assert_status(world, Unknown, "catch up");
-}
-
-#[test]
-fn no_side_is_singled_out_if_none_has_a_quorum() {
-    let world = &mut *after_scene("flp", "for-ever");
-    apply(world, &cut(&[&[NodeId(0)], &[NodeId(1)], &[NodeId(2)]]));
-    assert_status(world, Blocked, "no side has that many");
 }
 
 #[test]

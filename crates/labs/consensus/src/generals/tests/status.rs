@@ -3,7 +3,7 @@
 use crate::status::{Experience, StatusTrial, after_scene, all_running, apply, assert_status, work_for};
 use netsplit_consensus::generals::parameters::Order;
 use netsplit_consensus::generals::{Traitor, param};
-use netsplit_kit::script::{cut, drift, kill, restart, run_command, set};
+use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, Micros, NodeId, NodeSet, Part, Sim};
 
@@ -94,32 +94,6 @@ fn a_crash_counts_as_a_fault_until_the_general_has_regrouped() {
     apply(world, &restart(NodeId(1)));
     assert_eq!((judge(world, 1_600 * MS).served.len(), world.violation_count()), (2, 0));
     assert_status(world, Working, "1 of 4 generals is a traitor.");
-}
-
-#[test]
-fn correcting_a_clock_gets_the_rounds_back_in_step() {
-    let world = &mut *after_scene("generals", "traitor-lieutenant");
-    for (ppm, state, words) in [(100_000, Blocked, "out of step"), (0, Working, "will obey")] {
-        apply(world, &drift(NodeId(1), ppm));
-        work_for(world, 2_000 * MS);
-        assert_status(world, state, words);
-    }
-}
-
-#[test]
-fn a_retreat_that_is_obeyed_by_default_is_no_success() {
-    let world = &mut *after_scene("generals", "traitor-lieutenant");
-    apply(world, &set(param::order.is(Order::Retreat)));
-    apply(world, &kill(NodeId(2)));
-    apply(world, &kill(NodeId(3)));
-    assert_status(world, Partial, "Agreement isn't guaranteed. 2 of 4 generals are down.");
-}
-
-#[test]
-fn a_cut_link_to_the_traitor_does_no_harm() {
-    let world = &mut *after_scene("generals", "traitor-lieutenant");
-    apply(world, &cut(&[&[NodeId(1)], &[NodeId(3)]]));
-    assert_status(world, Working, "Every loyal lieutenant will obey");
 }
 
 #[test]

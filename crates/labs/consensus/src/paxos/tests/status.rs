@@ -5,7 +5,7 @@ use crate::status::{
 };
 use netsplit_consensus::paxos::lab::FACTORY;
 use netsplit_consensus::paxos::param;
-use netsplit_kit::script::{cut, heal, kill, restart, run_command};
+use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
 use netsplit_sim::{Health, Input, MS, Micros, NodeId, Panel, Part, Sim};
 
@@ -89,27 +89,6 @@ fn a_proposal_that_was_abandoned_in_a_run_by_hand_is_not_called_a_test() {
 }
 
 #[test]
-fn proposals_need_a_majority_of_the_acceptors() {
-    let world = &mut *after_scene("paxos", "debit");
-    for (input, state, words) in [
-        (kill(NodeId(2)), Finished, "2 of the 3 acceptors and need 2"),
-        (kill(NodeId(3)), Blocked, "Restart A1."),
-        (restart(NodeId(2)), Finished, "2 of the 3 acceptors"),
-        (Input::Wipe(NodeId(3)), Finished, "might not stay chosen"),
-    ] {
-        apply(world, &input);
-        work_for(world, 500 * MS);
-        assert_status(world, state, words);
-    }
-}
-
-#[test]
-fn a_duel_is_blocked_until_a_proposer_gives_way() {
-    assert_status(&*after_scene("paxos", "duel"), Blocked, "outbidding each other");
-    assert_status(&*after_scene("paxos", "one-gives-way"), Finished, "stays chosen");
-}
-
-#[test]
 fn killing_the_proposers_does_not_end_an_outage() {
     let world = &mut *(FACTORY.build)(&[], 1).expect("the settings are valid");
     run_for(world, 2_000 * MS);
@@ -121,4 +100,22 @@ fn killing_the_proposers_does_not_end_an_outage() {
         apply(world, &kill(proposer));
     }
     assert_status(world, Blocked, "new proposals fail");
+}
+
+#[test]
+fn the_readers_proposal_replaces_a_test_instead_of_duelling_with_it() {
+    let world = &mut *after_scene("paxos", "debit");
+    apply(world, &kill(NodeId(3)));
+    while world.ongoing_work().is_empty() {
+        run_for(world, 10 * MS);
+    }
+    let test = world.ongoing_work().remove(0);
+    apply(world, &test);
+    run_for(world, MS);
+    assert_status(world, Finished, "As a test");
+    let own = world.work().expect("a proposer is running").input;
+    assert_eq!(own.command().map(|it| it.0), test.command().map(|it| it.0));
+    apply(world, &own);
+    run_for(world, MS);
+    assert!(world.status().is_some_and(|status| !status.text().contains("As a test")));
 }

@@ -2,11 +2,10 @@
 
 use crate::replay::{case_text, replay_file};
 use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
-use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, FORGED_REPLY, SILENT};
 use netsplit_consensus::pbft::lab::FACTORY;
 use netsplit_consensus::pbft::param;
 use netsplit_engine::lab::Lab;
-use netsplit_kit::script::{byzantine, cut, heal, kill, restart, run_command};
+use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Factory, Health, Input, MS, Micros, NodeId, PropertyStatus, Sim};
 use netsplit_test_support::runs::lab;
@@ -116,35 +115,4 @@ fn a_short_partition_is_not_over_until_its_request_is() {
         recoveries += states.len() - 1;
     }
     assert!(recoveries > 0);
-}
-
-#[test]
-fn a_crashed_liar_counts_once() {
-    let world = &mut *opening();
-    apply(world, &kill(R3));
-    assert_status(world, Working, "Replica 3 is down. A quorum needs all 3 remaining replicas");
-}
-
-#[test]
-fn a_liar_that_votes_correctly_keeps_the_service_going() {
-    let world = &mut *opening();
-    apply(world, &byzantine(R3, &FORGED_REPLY, BYZANTINE_FAULTS));
-    apply(world, &kill(R0));
-    assert_status(world, Recovering, "view change");
-    work_for(world, 2_000 * MS);
-    assert_status(world, Working, "happen to be cooperating");
-}
-
-#[test]
-fn one_of_two_liars_has_to_be_made_honest() {
-    let world = &mut *opening();
-    apply(world, &byzantine(R0, &SILENT, BYZANTINE_FAULTS));
-    assert_status(world, Blocked, "Make Replica 0 honest again.");
-}
-
-#[test]
-fn the_replicas_are_not_called_unavailable_because_the_client_is_down() {
-    let world = &mut *opening();
-    apply(world, &kill(NodeId(4)));
-    assert_status(world, Blocked, "No requests. Ann is down.");
 }

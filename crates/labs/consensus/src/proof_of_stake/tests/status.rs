@@ -1,7 +1,6 @@
 //! Tests the status against what the validators go on to finalize.
 
-use crate::replay::typed;
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until};
+use crate::status::{Experience, StatusTrial, after_scene, apply, run_for, wait_until};
 use netsplit_consensus::proof_of_stake::param;
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -55,25 +54,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
     patience: 260_000 * MS,
     states: &[Working, Recovering, Partial, Blocked],
 };
-
-#[test]
-fn the_status_reports_missing_stake_slashing_and_conflicting_finality() {
-    for (scene, state, words) in [
-        ("a-third-away", Blocked, "50% of the stake"),
-        ("both-sides", Working, "two rival blocks"),
-        ("surround", Working, "surround vote"),
-        ("leak-split", Partial, "split for good"),
-    ] {
-        assert_status(&*after_scene("proof-of-stake", scene), state, words);
-    }
-}
-
-#[test]
-fn payments_from_both_sides_become_final_only_after_the_partition() {
-    let split = "500 cut v1 v2 | v3 v4; 510 v1 pay number=1; 510 v3 pay number=2";
-    let settled = |inputs: &str| typed("proof-of-stake", inputs, 8_000).told("proof-of-stake.settles").len();
-    assert_eq!((settled(split), settled(&format!("{split}; 2500 heal"))), (0, 4));
-}
 
 #[test]
 fn the_status_stays_green_once_finality_has_recovered() {

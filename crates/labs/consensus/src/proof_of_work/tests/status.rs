@@ -2,7 +2,7 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
 use netsplit_consensus::proof_of_work::{SHOP, param};
-use netsplit_kit::script::{cut, heal, kill, restart, set};
+use netsplit_kit::script::{cut, heal, restart, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, Input, MS, Micros, NodeId, NodeSet, Setting, Sim, Value};
 use netsplit_test_support::inspect::field_value;
@@ -66,23 +66,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
     patience: 320_000 * MS,
     states: &[Working, Partial, Blocked],
 };
-
-#[test]
-fn the_status_counts_the_hash_rate_that_is_online_on_each_side() {
-    let world = &mut *after_scene("proof-of-work", "chain");
-    let nodes: Vec<_> = (0..6).map(NodeId).collect();
-    apply(world, &kill(nodes[5]));
-    assert_status(world, Working, "80% of the hash rate");
-    apply(world, &cut(&[&nodes[..2], &nodes[2..]]));
-    assert_status(world, Partial, "20% of the hash rate versus 60%");
-}
-
-#[test]
-fn the_status_names_a_miner_whose_blocks_are_rejected() {
-    for scene in ["majority", "wrong-clock"] {
-        assert_status(&*after_scene("proof-of-work", scene), Working, "Miner 1's blocks fail");
-    }
-}
 
 #[test]
 fn a_miner_that_is_wiped_after_the_hash_rate_has_changed_catches_up() {

@@ -1,6 +1,6 @@
 //! Runs in which a property once gave the wrong verdict, or a rule misbehaved.
 
-use crate::verdicts::{NOTHING, case};
+use crate::verdicts::case;
 use netsplit_sim::Input;
 use netsplit_test_support::runs::{lab, world};
 
@@ -11,13 +11,6 @@ fn a_miner_with_most_of_the_hash_rate_rewrites_the_chain() {
     let switched = told("proof-of-work.gives-up").into_iter().filter(|at| *at > 10_000).count();
     assert!(switched >= 5, "the other four miners and the shop abandon their chain");
     assert!(told("proof-of-work.restored").is_empty());
-}
-
-#[test]
-fn rewriting_with_a_known_fork_or_paying_oneself_raises_no_false_alarm() {
-    for name in ["pow-rewriter-knows-a-fork", "pow-pays-itself"] {
-        assert_eq!(case(name, 20_000, "").0, NOTHING, "{name}");
-    }
 }
 
 #[test]

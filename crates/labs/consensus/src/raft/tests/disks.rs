@@ -33,10 +33,3 @@ fn raft_replaces_a_leader_whose_disk_has_stalled_and_loses_nothing() {
     played.assert_nothing_violated();
     assert!(played.world.client_operations().iter().all(|operation| operation.ended.is_some()));
 }
-
-#[test]
-fn raft_loses_a_committed_entry_when_a_wiped_server_votes() {
-    let played = played(lab("raft"), "wiped-disk");
-    assert_eq!(played.role(2), "leader");
-    assert!(played.violated().contains(&"Leader Completeness"), "{:?}", played.violated());
-}

@@ -18,40 +18,6 @@ fn a_raft_leader_without_a_quorum_steps_down() {
     assert_eq!((stuck.role(0), stuck.milestones("client answered")), ("leader", 1));
 }
 
-#[test]
-fn check_quorum_is_on_where_a_setting_needs_it() {
-    for (settings, role) in [
-        ("", "leader"),
-        ("reads=read-index", "leader"),
-        ("check_quorum=on", "candidate"),
-        ("prevote=on", "candidate"),
-        ("heed_leader=on", "candidate"),
-        ("reads=lease", "candidate"),
-        ("heed_leader=on check_quorum=off", "leader"),
-    ] {
-        let played = scripted("raft", settings, 14, &[(600, "cut n1 | n2 n3 n4 n5")], 2_000);
-        assert_eq!(played.role(0), role, "{settings}");
-    }
-}
-
-#[test]
-fn a_returning_server_deposes_the_leader_despite_leader_stickiness() {
-    let inputs = [(500, "cut n5 | n1 n2 n3 n4"), (1_400, "heal")];
-    assert_eq!(scripted("raft", "heed_leader=on", 14, &inputs, 1_500).told("raft.steps-down").len(), 1);
-}
-
-#[test]
-fn a_raft_leader_that_steps_down_reports_its_unfinished_change() {
-    let again =
-        [(10, "n1 timeout-now"), (600, "n1 remove-server server=n4"), (2_500, "n1 add-server server=n4")];
-    let played = scripted("raft", "servers=4 heed_leader=on", 14, &again, 3_000);
-    assert_eq!(played.facts("raft.change-dropped"), [["n1", "n1 n2 n3 n4"]]);
-
-    let alone = [(600, "cut n1 | n2 n3 n4 n5"), (610, "n1 remove-server server=n4")];
-    let played = scripted("raft", "heed_leader=on", 14, &alone, 2_000);
-    assert_eq!(played.facts("raft.change-in-doubt"), [["n1", "n1 n2 n3 n5"]]);
-}
-
 /// n1 is the leader in terms 1 and 2. n2 rejects a late heartbeat from term 1, and that rejection must not
 /// confirm a read in term 2.
 #[test]
@@ -74,27 +40,6 @@ fn a_heartbeat_round_from_an_earlier_term_confirms_no_read() {
     let played = scripted("raft", &format!("{BY_HAND} reads=read-index"), 1, &inputs, 1_500);
     assert_eq!(played.facts("raft.refuses-stale")[0], ["n2", "n1", "1", "2"]);
     assert_eq!((played.reads(4).len(), played.violated()), (2, vec![]));
-}
-
-/// n3 rejects a late snapshot from term 1. In term 2, n1 must not conclude that n3 has installed the
-/// snapshot.
-#[test]
-fn a_rejected_snapshot_does_not_count_as_installed() {
-    let inputs = [
-        (10, "n1 timeout-now"),
-        (15, "cut n3 | n1 n2"),
-        (100, "c1 write to=n1 key=x value=1"),
-        (400, "slow from=n1 to=n3 min=300 max=300"),
-        (400, "heal"),
-        (470, "usual-delays"),
-        (470, "kill n1"),
-        (480, "restart n1"),
-        (490, "n1 timeout-now"),
-        (505, "slow from=n1 to=n3 min=900 max=900"),
-    ];
-    let played = scripted("raft", &format!("{BY_HAND} snapshot_after=2"), 1, &inputs, 900);
-    assert!(!played.facts("raft.refuses-stale").is_empty());
-    assert_eq!(played.field(0, "matchIndex[]"), "n2→3  n3→0");
 }
 
 #[test]

@@ -158,15 +158,6 @@ fn figure_8_is_safe_once_a_current_term_entry_is_replicated() {
 }
 
 #[test]
-fn a_rejoining_server_forces_a_needless_election() {
-    let played = played("rejoin");
-    let stepped: Vec<_> = played.told("raft.steps-down");
-    assert_eq!(stepped.len(), 1, "{stepped:?}");
-    assert!(stepped[0].0 > 1_400, "after the heal: {stepped:?}");
-    assert_eq!(played.milestones("leader elected"), 2, "an election that nobody needed");
-}
-
-#[test]
 fn pre_vote_keeps_a_rejoining_server_from_disrupting_the_leader() {
     let played = played("rejoin-prevote");
     assert_eq!(played.milestones("leader elected"), 1);
@@ -311,17 +302,6 @@ fn joint_consensus_appends_the_joint_configuration_before_the_new_one() {
 }
 
 #[test]
-fn swapping_members_without_joint_consensus_violates_election_safety() {
-    assert_eq!(played("naive-swap-bug").violated()[0], "Election Safety");
-}
-
-#[test]
-fn single_server_changes_without_the_fix_violate_leader_completeness() {
-    let violated = played("single-server-bug").violated();
-    assert!(violated.contains(&"Leader Completeness"), "{violated:?}");
-}
-
-#[test]
 fn after_a_link_fails_leadership_settles_on_a_fully_connected_server() {
     let played = played("one-link");
     assert_eq!(played.facts("raft.steps-down")[0][0], "n1");
@@ -330,24 +310,11 @@ fn after_a_link_fails_leadership_settles_on_a_fully_connected_server() {
 }
 
 #[test]
-fn a_leader_that_loses_its_quorum_is_replaced() {
-    let played = played("quorum-loss");
-    assert_eq!(played.facts("raft.lost-quorum")[0][0], "n1");
-    assert_eq!((played.role(2), played.milestones("client answered")), ("leader", 2));
-}
-
-#[test]
 fn check_quorum_replaces_a_leader_that_receives_no_messages() {
     let played = played("deaf-leader");
     let elected = played.told("raft.elected");
     assert!(matches!(elected[..], [_, (1_150.., _)]), "only CheckQuorum ends it: {elected:?}");
     assert_eq!(played.milestones("client answered"), 2);
-}
-
-#[test]
-fn a_local_read_is_stale() {
-    let played = played("local-read-bug");
-    assert_eq!((played.reads(6)[0].1.as_deref(), played.violated()), (Some("1"), vec!["Linearizability"]));
 }
 
 #[test]

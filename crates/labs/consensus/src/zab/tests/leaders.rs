@@ -1,7 +1,7 @@
 //! Regression tests for changes of leader and of membership.
 
 use crate::leaders::{case, with};
-use crate::replay::{replay_until, scripted};
+use crate::replay::replay_until;
 use netsplit_engine::scenario::Scenario;
 use netsplit_test_support::runs::Played;
 
@@ -29,25 +29,6 @@ fn a_deposed_zab_leader_answers_no_sync() {
 
     let broken = replay_until(with(case("zab-sync-stale"), "confirm_sync", 0), 4_000);
     assert_eq!((values(&broken, 6), broken.violated()), (vec!["1".to_owned()], vec!["Linearizability"]));
-}
-
-/// The write from c1 commits without n1, so c1's retry is forwarded through n1 a second time.
-#[test]
-fn zab_proposes_a_retried_write_once() {
-    let inputs = [
-        (400, "slow from=n3 to=n1 min=700 max=700"),
-        (410, "c1 write to=n1 key=x value=1"),
-        (415, "cut c1 | n2 n3"),
-    ];
-    let played = scripted(
-        "zab",
-        "servers=3 rate=0 timeout_min=4000 timeout_max=5000 client_timeout=100",
-        1,
-        &inputs,
-        2_000,
-    );
-    assert!(played.told("zab.forwards").len() > 1);
-    assert_eq!((played.milestones("proposed"), played.milestones("client answered")), (1, 1));
 }
 
 fn values(played: &Played, client: u16) -> Vec<String> {

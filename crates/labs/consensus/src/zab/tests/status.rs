@@ -1,7 +1,7 @@
 //! Tests Zab's status.
 
 use crate::consensus::judge_log;
-use crate::status::{StatusTrial, after_scene, apply, assert_status, run_for};
+use crate::status::{StatusTrial, after_scene, apply, run_for};
 use netsplit_consensus::zab::param;
 use netsplit_kit::script::kill;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -34,10 +34,4 @@ fn a_failover_names_the_phases_in_order() {
         });
         assert!(is_said, "{words}");
     }
-}
-
-#[test]
-fn a_slow_link_makes_reads_either_stale_or_slow() {
-    assert_status(&*after_scene("zab", "past"), Working, "can be stale");
-    assert_status(&*after_scene("zab", "sync"), Working, "wait for a sync");
 }

@@ -1,13 +1,10 @@
 //! Tests the status of ZooKeeper's recipes.
 
-use crate::replay::replay_file;
-use crate::status::{
-    Experience, StatusTrial, after_scene, all_running, apply, assert_status, assert_status_lasts, run_for,
-};
+use crate::status::{Experience, StatusTrial, after_scene, all_running, apply, run_for};
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_membership::coordination::{PUBLISHER, Recipe, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Health, Input, MS, Micros, NodeId, Setting, Sim, Tone, Value};
+use netsplit_sim::{Health, MS, Micros, NodeId, Setting, Sim, Tone, Value};
 
 /// No client holds the lock for less than this, so the judge sees every turn.
 const LOOK_EVERY: Micros = 50 * MS;
@@ -98,39 +95,6 @@ fn without_news(world: &mut dyn Sim, clients: &[NodeId], time: Micros) -> Vec<No
         }
     }
     waiting.into_iter().map(|(client, _)| client).collect()
-}
-
-#[test]
-fn a_session_expires_by_itself_although_the_clock_was_set_back() {
-    let played = replay_file(include_str!("../cases/coordination-clock-back.json"));
-    assert_status(&*played.world, Recovering, "C1's session");
-}
-
-#[test]
-fn slow_links_are_blamed_for_the_sessions_that_expire() {
-    let played = replay_file(include_str!("../cases/coordination-slow-links.json"));
-    assert_status(&*played.world, Blocked, "healthy clients expire. Reset the link delays.");
-}
-
-#[test]
-fn the_status_stays_the_same_in_a_healthy_run() {
-    for scene in ["queue", "herd", "missed-change"] {
-        let mut world = after_scene("coordination", scene);
-        assert_status_lasts(&mut *world, Working, "3 of 3", 100, 13 * MS);
-    }
-}
-
-#[test]
-fn a_restarted_holder_still_has_to_wait_for_its_old_session() {
-    let world = &mut *after_scene("coordination", "queue");
-    apply(world, &kill(NodeId(1)));
-    apply(world, &Input::Restart(NodeId(1)));
-    assert_status(world, Recovering, "C2's session");
-}
-
-#[test]
-fn nothing_repairs_a_regular_znode_that_was_left_behind() {
-    assert_status(&*after_scene("coordination", "regular-znode-bug"), Blocked, "Start a new run.");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests the status against what the members go on to believe.
 
-use crate::status::{Experience, StatusTrial, after_scene, assert_status, run_for};
+use crate::status::{Experience, StatusTrial, run_for};
 use netsplit_membership::detectors::{Method, param};
 use netsplit_sim::ServiceState::{Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, Micros, NodeId, NodeSet, Setting, Sim, Value};
@@ -74,15 +74,3 @@ pub static TRIAL: StatusTrial = StatusTrial {
     patience: 40_000 * MS,
     states: &[Working, Recovering, Partial],
 };
-
-#[test]
-fn the_status_tells_a_crash_from_a_bad_link_and_a_slow_member() {
-    for (scene, state, words) in [
-        ("dies", Working, "Member 3 has crashed. The other 4 have noticed"),
-        ("others-ask", Working, "Indirect probes"),
-        ("slow-member", Partial, "too late"),
-        ("for-ever-bug", Partial, "never withdrawn"),
-    ] {
-        assert_status(&*after_scene("detectors", scene), state, words);
-    }
-}

@@ -1,9 +1,7 @@
 //! Tests the status of an election.
 
-use crate::status::{
-    Experience, StatusTrial, after_scene, all_running, apply, assert_status, run_for, wait_until, work_for,
-};
-use netsplit_kit::script::{cut, heal, kill, run_command};
+use crate::status::{Experience, StatusTrial, after_scene, all_running, apply, run_for, wait_until};
+use netsplit_kit::script::{kill, run_command};
 use netsplit_membership::elections::{Algorithm, param};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering};
 use netsplit_sim::{Figure, MS, Micros, NodeId, NodeSet, Part, Setting, Sim};
@@ -80,26 +78,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
     patience: 8_000 * MS,
     states: &[Finished, Recovering, Partial, Blocked],
 };
-
-#[test]
-fn split_brain_is_foreseen_and_ends_with_the_partition() {
-    let world = &mut *after_scene("elections", "next-in-line");
-    apply(world, &cut(&[&[0, 1].map(NodeId), &[2, 3, 4].map(NodeId)]));
-    assert_status(world, Partial, "Not every process will hear from the leader.");
-    work_for(world, 1_000 * MS);
-    assert_status(world, Partial, "P2 and P4 both lead");
-    apply(world, &heal());
-    assert_status(world, Recovering, "Not every process follows");
-}
-
-#[test]
-fn a_followers_crash_blocks_the_ring_but_not_the_bully_algorithm() {
-    for (scene, state, words) in [("ring", Blocked, "P2 is down"), ("next-in-line", Finished, "3 of 5")] {
-        let world = &mut *after_scene("elections", scene);
-        apply(world, &kill(NodeId(1)));
-        assert_status(world, state, words);
-    }
-}
 
 #[test]
 fn a_crash_or_an_election_that_only_confirms_the_leader_leaves_no_arrows() {

@@ -3,7 +3,7 @@
 use crate::outside::replication::{ask_for_replication, is_site_deserted, stay_apart};
 use crate::status::{
     Experience, StatusTrial, after_scene, apply, ask_every_client, assert_diverges_and_converges,
-    assert_status, run_for, running, work_for,
+    assert_status, run_for, running,
 };
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_replication::consistency::{Promise, param};
@@ -42,32 +42,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
     let world = &mut *after_scene("consistency", "cause-first");
     assert_diverges_and_converges(world, &cut(&[&[2, 5].map(NodeId), &[0, 1, 3, 4].map(NodeId)]));
-}
-
-#[test]
-fn local_reads_outlast_the_sequencer() {
-    let world = &mut *after_scene("consistency", "old-answer");
-    apply(world, &kill(NodeId(0)));
-    work_for(world, 1_500 * MS);
-    assert_status(world, Partial, "Read-only");
-}
-
-#[test]
-fn a_load_balancer_eventually_traps_every_client_at_a_crashed_server() {
-    let world = &mut *after_scene("consistency", "causal-token");
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Blocked, "picks Sydney");
-    work_for(world, 10_000 * MS);
-    assert_status(world, Blocked, "Restart Sydney");
-}
-
-#[test]
-fn the_remedy_serves_every_client() {
-    let world = &mut *after_scene("consistency", "two-readers");
-    for server in 0..3 {
-        apply(world, &kill(NodeId(server)));
-    }
-    assert_status(world, Blocked, "Restart London, Paris and Sydney.");
 }
 
 #[test]

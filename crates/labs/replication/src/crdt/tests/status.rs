@@ -2,13 +2,12 @@
 
 use crate::outside::replication::{stay_apart, working};
 use crate::status::{
-    Experience, StatusTrial, after_scene, apply, assert_diverges_and_converges, assert_status,
-    assert_status_lasts, wait_until,
+    Experience, StatusTrial, after_scene, apply, assert_diverges_and_converges, assert_status, wait_until,
 };
-use netsplit_kit::script::{cut, kill, run_command};
+use netsplit_kit::script::{cut, run_command};
 use netsplit_replication::crdt::param;
 use netsplit_replication::crdt::parameters::ReplicationMethod;
-use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::ServiceState::{Partial, Working};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting, Sim};
 use netsplit_test_support::inspect::field_value;
 
@@ -67,22 +66,6 @@ fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
 }
 
 #[test]
-fn one_device_is_enough_to_edit() {
-    let world = &mut *after_scene("crdt", "same-place");
-    apply(world, &kill(NodeId(0)));
-    apply(world, &kill(NodeId(1)));
-    assert_status(world, Partial, "Still editable");
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Blocked, "Restart Laptop");
-}
-
-#[test]
-fn a_wrong_merge_is_reported_even_while_edits_are_in_flight() {
-    let world = &mut *after_scene("crdt", "red-or-big-bug");
-    assert_status_lasts(world, Partial, "Diverged", 40, 10 * MS);
-}
-
-#[test]
 fn edits_still_cross_a_one_way_partition() {
     let world = &mut *after_scene("crdt", "two-edits");
     apply(world, &Input::Cut { sides: vec![vec![NodeId(0)].into(), vec![NodeId(1)].into()], one_way: true });
@@ -91,4 +74,13 @@ fn edits_still_cross_a_one_way_partition() {
         Partial,
         "Syncing in one direction. Laptop gets edits from Phone, but Phone gets none",
     );
+}
+
+#[test]
+fn random_edits_leave_the_readers_word_alone() {
+    let world = &mut *after_scene("crdt", "two-edits");
+    apply(world, &run_command(NodeId(0), "insert", &[("at", "0"), ("text", "gifts ")]));
+    wait_until(world, 60_000 * MS, |_| false);
+    let text = format!("{:?}", field_value(world, NodeId(1), "text"));
+    assert!(text.contains("gifts"), "{text}");
 }

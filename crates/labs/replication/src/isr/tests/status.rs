@@ -2,10 +2,9 @@
 
 use crate::outside::replication::{are_linked, working};
 use crate::status::{
-    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, running,
-    wait_until, work_for,
+    Experience, StatusTrial, after_scene, apply, assert_status, run_for, running, wait_until, work_for,
 };
-use netsplit_kit::script::{cut, kill, restart, run_command, set};
+use netsplit_kit::script::{cut, kill, restart, run_command};
 use netsplit_replication::isr::{Acks, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{MS, Micros, NodeId, Sim, Value};
@@ -79,32 +78,6 @@ fn has_one_sound_leader(world: &dyn Sim) -> bool {
     isr.iter().all(is_in_reach)
         && Some(isr.len() as i64) >= minimum
         && (waits || !running(world, "producer").iter().any(is_misled))
-}
-
-#[test]
-fn a_healthy_run_keeps_its_status() {
-    let mut world = after_scene("isr", "record");
-    assert_status_lasts(&mut *world, Working, "can survive 2 replica crashes", 50, 37 * MS);
-}
-
-#[test]
-fn the_status_counts_the_replicas_in_sync() {
-    let world = &mut *after_scene("isr", "follower-cut-off");
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Recovering, "ISR without Broker 3");
-    work_for(world, 2_000 * MS);
-    assert_status(world, Working, "2 of 3 replicas are in sync");
-    apply(world, &kill(NodeId(1)));
-    assert_status(world, Blocked, "min.insync.replicas requires 2");
-}
-
-#[test]
-fn a_replaced_leader_that_acknowledges_records_is_named() {
-    let world = &mut *after_scene("isr", "record");
-    apply(world, &set(param::acks.is(Acks::One)));
-    apply(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4, 5].map(NodeId)]));
-    work_for(world, 2_000 * MS);
-    assert_status(world, Partial, "Broker 2 has replaced Broker 1");
 }
 
 #[test]

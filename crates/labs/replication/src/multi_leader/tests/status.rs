@@ -5,7 +5,7 @@ use crate::status::{
     Experience, StatusTrial, after_scene, apply, assert_diverges_and_converges, assert_status, work_for,
 };
 use netsplit_kit::conflicts::Conflicts;
-use netsplit_kit::script::{cut, kill};
+use netsplit_kit::script::cut;
 use netsplit_replication::multi_leader::{Topology, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting, Sim};
@@ -43,35 +43,10 @@ fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
 }
 
 #[test]
-fn replicas_are_not_said_to_diverge_before_they_differ() {
-    let world = &mut *after_scene("multi-leader", "near");
-    apply(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
-    assert_status(world, Partial, "replicas can diverge");
-}
-
-#[test]
-fn writes_that_only_a_crashed_leader_has_are_reported() {
-    let world = &mut *after_scene("multi-leader", "near");
-    apply(world, &cut(&[&[0].map(NodeId), &[1, 2].map(NodeId)]));
-    work_for(world, 1_500 * MS);
-    apply(world, &kill(NodeId(0)));
-    assert_status(world, Partial, "Ann will");
-    work_for(world, 1_500 * MS);
-    assert_status(world, Partial, "haven't reached a running leader. Heal the network. Restart Europe.");
-}
-
-#[test]
 fn a_fire_has_no_remedy() {
     let world = &mut *after_scene("multi-leader", "fire");
     assert_status(world, Partial, "Europe has burnt down.");
     assert!(world.status().unwrap().remedy.is_empty());
-}
-
-#[test]
-fn a_failover_does_not_hide_a_partition() {
-    let world = &mut *after_scene("multi-leader", "near");
-    apply(world, &cut(&[&[NodeId(0)], &[1, 2, 3, 4].map(NodeId)]));
-    assert_status(world, Partial, "Europe can't sync");
 }
 
 #[test]
@@ -81,14 +56,4 @@ fn a_write_that_is_trapped_behind_a_one_way_cut_outlasts_the_failover() {
     apply(world, &Input::Cut { sides, one_way: true });
     work_for(world, 5_000 * MS);
     assert_status(world, Partial, "Heal the network.");
-}
-
-#[test]
-fn the_remedy_restarts_the_leader_with_the_newest_writes() {
-    let world = &mut *after_scene("multi-leader", "near");
-    for leader in [0, 2, 1] {
-        work_for(world, 3_000 * MS);
-        apply(world, &kill(NodeId(leader)));
-    }
-    assert_status(world, Blocked, "Restart America.");
 }

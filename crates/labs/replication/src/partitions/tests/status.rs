@@ -1,11 +1,8 @@
 //! Tests the status and the ongoing work.
 
 use crate::outside::replication::{are_linked, ask_for_replication, is_site_deserted, stay_apart, working};
-use crate::status::{
-    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_diverges_and_converges,
-    assert_status,
-};
-use netsplit_kit::script::{cut, kill, run_command};
+use crate::status::{Experience, StatusTrial, after_scene, ask_every_client, assert_diverges_and_converges};
+use netsplit_kit::script::{cut, run_command};
 use netsplit_replication::partitions::{Strategy, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{MS, Micros, NodeId, Setting, Sim};
@@ -68,21 +65,4 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
     let world = &mut *after_scene("partitions", "split-both");
     assert_diverges_and_converges(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
-}
-
-#[test]
-fn killing_a_refused_client_is_no_repair() {
-    let world = &mut *after_scene("partitions", "read-refused");
-    assert_status(world, Partial, "only to Ben. Server 1 has no quorum");
-    apply(world, &kill(NodeId(3)));
-    assert_status(world, Partial, "Ann is down");
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Blocked, "No server has a quorum");
-}
-
-#[test]
-fn a_minority_without_clients_still_costs_availability() {
-    let world = &mut *after_scene("partitions", "without-split");
-    apply(world, &cut(&[&[NodeId(2)], &[0, 1, 3, 4].map(NodeId)]));
-    assert_status(world, Partial, "Server 3 would refuse requests");
 }

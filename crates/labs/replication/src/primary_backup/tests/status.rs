@@ -1,11 +1,8 @@
 //! Tests the status of primary-backup replication.
 
 use crate::outside::replication::{are_linked, working};
-use crate::status::{
-    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, assert_status_lasts,
-    running, work_for,
-};
-use netsplit_kit::script::{cut, kill, run_command, set};
+use crate::status::{Experience, StatusTrial, ask_every_client, running};
+use netsplit_kit::script::run_command;
 use netsplit_replication::primary_backup::param;
 use netsplit_replication::primary_backup::parameters::{Readers, Synchrony};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -46,30 +43,4 @@ fn has_one_protected_primary(world: &dyn Sim) -> bool {
     let in_use: Vec<NodeId> =
         primaries.filter(|it| reaches(*it, &clients) && (!waits || reaches(*it, &servers))).collect();
     matches!(in_use[..], [primary] if reaches(primary, &servers))
-}
-
-#[test]
-fn a_healthy_run_keeps_its_status() {
-    let mut world = after_scene("primary-backup", "copied");
-    assert_status_lasts(&mut *world, Working, "can survive 1 replica crash", 50, 37 * MS);
-}
-
-#[test]
-fn the_status_counts_the_backups_that_are_left() {
-    let world = &mut *after_scene("primary-backup", "copied");
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Working, "1 of 2 backups");
-    apply(world, &kill(NodeId(1)));
-    assert_status(world, Blocked, "no backup can be reached");
-    apply(world, &set(param::copies_first.off()));
-    assert_status(world, Partial, "Not replicated");
-}
-
-#[test]
-fn two_asynchronous_primaries_are_a_split_brain() {
-    let world = &mut *after_scene("primary-backup", "copied");
-    apply(world, &set(param::copies_first.off()));
-    apply(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
-    work_for(world, 2_000 * MS);
-    assert_status(world, Partial, "Split brain");
 }

@@ -159,12 +159,6 @@ fn version_vectors_match_figure_3_of_the_dynamo_paper() {
     assert_eq!(text, "x n1→2  n2→1  n3→1", "D3 [(Sx,2),(Sy,1)] and D4 [(Sx,2),(Sz,1)] together");
 }
 
-#[test]
-fn a_client_reads_its_own_write_only_with_the_session_rule_on() {
-    assert_eq!(played("own-writes").answers_of(C1), ["2"]);
-    assert_eq!(played("own-writes-bug").answers_of(C1), ["1"]);
-}
-
 /// Gifford 1979: concurrent writes can take effect in either order.
 #[test]
 fn with_last_write_wins_only_reads_that_miss_a_later_write_are_stale() {

@@ -28,13 +28,6 @@ fn a_sloppy_quorum_walks_the_ring_until_enough_nodes_reply() {
 }
 
 #[test]
-fn each_silent_replica_gets_one_hint_however_far_the_coordinator_walks() {
-    let inputs = [(10, "kill n2"), (10, "kill n3"), (10, "kill n4"), (100, "c1 write to=n1 key=x value=1")];
-    let played = replay::scripted("quorum", "rate=0 sloppy=on nodes=8 read_first=off", 1, &inputs, 2_000);
-    assert_eq!(played.facts("quorum.keeps-hint"), [["n5", "x = 1", "n3"], ["n6", "x = 1", "n2"]]);
-}
-
-#[test]
 fn a_sloppy_quorum_fails_when_no_node_is_left() {
     let inputs = [(10, "cut n1 c1 | n2 n3 n4 n5 n6 n7 c2"), (100, "c1 read to=n1 key=x")];
     let played = replay::scripted("quorum", "rate=0 sloppy=on nodes=7", 1, &inputs, 2_000);

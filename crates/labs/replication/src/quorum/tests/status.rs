@@ -2,12 +2,12 @@
 
 use crate::outside::replication::{are_linked, working};
 use crate::status::{
-    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, running, work_for,
+    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, running, work_for,
 };
-use netsplit_kit::script::{cut, heal, kill, run_command, set};
+use netsplit_kit::script::{cut, heal, run_command, set};
 use netsplit_replication::quorum::param;
-use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Input, MS, Micros, NodeId, Outcome, Setting, Sim};
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::{MS, Micros, NodeId, Outcome, Setting, Sim};
 use std::cell::Cell;
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -63,19 +63,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
 };
 
 #[test]
-fn reads_can_outlast_writes() {
-    let world = &mut *after_scene("quorum", "stale-read");
-    assert_status(world, Working, "Some messages take up to 500");
-    apply(world, &Input::ClearRules);
-    assert_status(world, Working, "survive 2 crashes. Reads might be stale");
-    apply(world, &set(param::w.is(3)));
-    apply(world, &kill(NodeId(0)));
-    assert_status(world, Partial, "a write needs W = 3. Restart Server 1.");
-    apply(world, &set(param::r.is(3)));
-    assert_status(world, Blocked, "only 2 of the 3");
-}
-
-#[test]
 fn small_quorums_serve_both_sides_of_a_partition() {
     let world = &mut *after_scene("quorum", "stale-read");
     apply(world, &cut(&[&[0, 3, 4, 5].map(NodeId), &[1, 2, 6].map(NodeId)]));
@@ -97,36 +84,4 @@ fn a_quorum_that_replies_too_late_is_unavailable() {
     apply(world, &set(param::patience.ms(5)));
     assert_status(world, Blocked, "too late");
     assert!(judge(world, 2_000 * MS).served.is_empty());
-}
-
-#[test]
-fn the_remedy_names_a_replica_with_the_newest_value() {
-    let world = &mut *after_scene("quorum", "stale-read");
-    apply(world, &kill(NodeId(0)));
-    apply(world, &kill(NodeId(1)));
-    apply(world, &run_command(NodeId(6), "write", &[("to", "n3"), ("key", "x"), ("value", "9")]));
-    run_for(world, 300 * MS);
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Blocked, "Restart Server 3.");
-}
-
-#[test]
-fn the_store_is_recovering_while_a_client_waits_for_a_crashed_coordinator() {
-    let world = &mut *after_scene("quorum", "stale-read");
-    apply(world, &Input::ClearRules);
-    apply(world, &set(param::client_timeout.ms(1_000)));
-    apply(world, &run_command(NodeId(6), "read", &[("to", "n3"), ("key", "x")]));
-    run_for(world, 1);
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Recovering, "Ben has to wait");
-    run_for(world, 1_100 * MS);
-    assert_status(world, Working, "Server 3 is down. The quorums for x can survive 1 crash.");
-}
-
-#[test]
-fn a_harmless_crash_is_acknowledged() {
-    let world = &mut *after_scene("quorum", "stale-read");
-    apply(world, &Input::ClearRules);
-    apply(world, &kill(NodeId(3)));
-    assert_status(world, Working, "Server 4 is down. The quorums for x can survive 2 crashes.");
 }

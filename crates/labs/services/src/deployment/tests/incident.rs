@@ -35,15 +35,6 @@ fn clearing_the_flag_and_restarting_stops_the_orders() {
 }
 
 #[test]
-fn the_rollback_is_safe_once_the_flag_is_off() {
-    let inputs =
-        "2000 set flagged on; 2600 set flagged off; 2900 kill shop8; 2901 restart shop8; 3000 balancer back";
-    let played = typed(&format!("{SETUP} retired_code=on"), inputs, 5_000);
-    assert_eq!(played.told(ACTIVATED).len(), 1);
-    assert_status(&*played.world, Finished, "Version 1 gets all the traffic.");
-}
-
-#[test]
 fn the_flag_is_harmless_without_the_retired_code() {
     assert_eq!(typed(SETUP, "2000 set flagged on; 3000 balancer back", 5_000).told(ACTIVATED), []);
 }

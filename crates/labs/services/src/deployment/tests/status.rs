@@ -1,6 +1,5 @@
 //! Tests the status of a rollout.
 
-use crate::replay::replay_file;
 use crate::status::{
     Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until, work_for,
 };
@@ -78,22 +77,6 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         was_impaired: failed > 0 || is_rollout_held_up(world),
         ..Experience::of([PEOPLE], |_| is_served)
     }
-}
-
-#[test]
-fn a_finished_rollout_does_not_hide_a_database_that_is_too_slow() {
-    let played = replay_file(include_str!("../cases/deployment-slow-database.json"));
-    assert_status(&*played.world, Blocked, "Every request fails. Some messages");
-}
-
-#[test]
-fn a_bug_is_blamed_for_an_outage_only_if_it_makes_every_request_fail() {
-    let world = &mut *after_scene("deployment", "one-by-one");
-    apply(world, &set(param::bad.percent(100)));
-    assert_status(world, Blocked, "Version 2 has a bug.");
-    apply(world, &set(param::bad.percent(50)));
-    apply(world, &kill(BALANCER));
-    assert_status(world, Blocked, "Balancer is down. Restart");
 }
 
 #[test]

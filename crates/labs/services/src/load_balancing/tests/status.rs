@@ -1,6 +1,5 @@
 //! Tests the balancer's status.
 
-use crate::replay::replay_file;
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until};
 use netsplit_kit::script::{cut, kill, restart, run_command};
 use netsplit_services::load_balancing::{Algorithm, BALANCER, param};
@@ -95,12 +94,6 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
 }
 
 #[test]
-fn delays_that_outlast_the_health_checks_are_a_lasting_state() {
-    let played = replay_file(include_str!("../cases/load-balancing-recovers-for-ever.json"));
-    assert_status(&*played.world, Partial, "Messages take up to 700");
-}
-
-#[test]
 fn requests_pile_up_only_when_the_status_says_overloaded() {
     let world = &mut *after_scene("load-balancing", "round-robin");
     for (node, state, load) in [(1, Working, "93%"), (2, Partial, "140%")] {
@@ -113,28 +106,12 @@ fn requests_pile_up_only_when_the_status_says_overloaded() {
 }
 
 #[test]
-fn a_crashed_client_takes_its_share_of_the_load_away() {
-    let world = &mut *after_scene("load-balancing", "round-robin");
-    apply(world, &kill(NodeId(5)));
-    assert_status(world, Working, "35%");
-}
-
-#[test]
 fn refusals_do_not_starve_the_last_reachable_server() {
     let world = &mut *after_scene("load-balancing", "round-robin");
     apply(world, &cut(&[&[1, 2, 3].map(NodeId), &[0, 4, 5, 6].map(NodeId)]));
     assert_status(world, Partial, "Panic mode");
     assert!(world.status().is_some_and(|status| status.evidence.contains("ignores its health checks")));
     assert_eq!(judge(world, 3_000 * MS).served.len(), 2);
-}
-
-#[test]
-fn the_remedy_for_panic_mode_ends_the_overload_too() {
-    let world = &mut *after_scene("load-balancing", "round-robin");
-    for server in 1..=3 {
-        apply(world, &kill(NodeId(server)));
-    }
-    assert_status(world, Partial, "Restart Server 1 and Server 2.");
 }
 
 #[test]

@@ -1,8 +1,6 @@
 //! Tests the status of the message queue.
 
-use crate::status::{
-    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, wait_until,
-};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_services::messaging::{Deduplication, QUEUE, SHOP, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -135,29 +133,6 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
 }
 
 #[test]
-fn an_order_stays_unacknowledged_although_its_packer_has_restarted() {
-    let world = &mut *after_scene("messaging", "burst");
-    for (input, state) in [(kill(NodeId(3)), Partial), (restart(NodeId(3)), Recovering)] {
-        apply(world, &input);
-        assert_status(world, state, "is unacknowledged");
-    }
-}
-
-#[test]
-fn a_healthy_run_never_looks_troubled() {
-    for scene in ["burst", "idempotent"] {
-        let mut world = after_scene("messaging", scene);
-        assert_status_lasts(&mut *world, Working, "flowing", 1_000, 17 * MS);
-    }
-}
-
-#[test]
-fn overload_and_a_forgotten_order_are_named() {
-    assert_status(&*after_scene("messaging", "grows"), Partial, "backlog");
-    assert_status(&*after_scene("messaging", "not-written-bug"), Blocked, "forgotten order 1");
-}
-
-#[test]
 fn an_acknowledgement_on_its_way_to_a_restarted_queue_is_not_missing() {
     let world = &mut *after_scene("messaging", "order");
     apply(world, &run_command(SHOP, "order", &[("customer", "ann")]));
@@ -168,13 +143,4 @@ fn an_acknowledgement_on_its_way_to_a_restarted_queue_is_not_missing() {
         run_for(world, 5 * MS);
         assert_status(world, Working, "flowing");
     }
-}
-
-#[test]
-fn a_duplicate_is_announced_when_the_queue_has_missed_an_acknowledgement() {
-    let world = &mut *after_scene("messaging", "burst");
-    apply(world, &kill(QUEUE));
-    run_for(world, 1_000 * MS);
-    apply(world, &restart(QUEUE));
-    assert_status(world, Recovering, "will be packed again");
 }

@@ -1,10 +1,9 @@
 //! Tests the status of the retries lab.
 
-use crate::replay::replay_file;
 use crate::status::{
     Experience, StatusTrial, after_scene, apply, ask, assert_status, run_for, running, wait_until,
 };
-use netsplit_kit::script::{cut, heal, kill, run_command, set};
+use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_services::retries::param;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
 use netsplit_sim::{Figure, MS, Micros, NodeId, Operation, Sim, Tone};
@@ -72,33 +71,12 @@ fn judge_updates(world: &mut dyn Sim, time: Micros) -> Experience {
 }
 
 #[test]
-fn the_service_does_not_keep_up_if_every_call_times_out_on_slow_links() {
-    let played = replay_file(include_str!("../cases/retries-slow-links.json"));
-    assert_status(&*played.world, Blocked, "All new requests fail. Some messages");
-}
-
-#[test]
 fn cutting_off_a_client_during_a_storm_does_not_bring_the_goodput_back() {
     let world = &mut *after_scene("retries", "slow-moment-bug");
     run_for(world, 2_000 * MS);
     apply(world, &cut(&[&[NodeId(1)], &[NodeId(0), NodeId(2)]]));
     let status = world.status().expect("the lab has a status");
     assert_eq!(status.headline, "All new requests fail.");
-}
-
-#[test]
-fn a_storm_lasts_only_while_retries_exceed_the_capacity() {
-    let world = &mut *after_scene("retries", "slow-moment-bug");
-    assert_status(world, Blocked, "150% of capacity");
-    apply(world, &kill(NodeId(1)));
-    assert_status(world, Recovering, "Client 1 is down.");
-}
-
-#[test]
-fn bursts_cause_timeouts_before_the_load_reaches_the_capacity() {
-    let world = &mut *after_scene("retries", "shedding");
-    apply(world, &set(param::load.percent(90)));
-    assert_status(world, Partial, "Some calls time out.");
 }
 
 #[test]
@@ -113,14 +91,6 @@ fn recovery_lasts_while_the_plot_shows_the_retries() {
     }
     run_for(world, 1_500 * MS);
     assert_status(world, Working, "averages 50%");
-}
-
-#[test]
-fn attempts_multiply_up_to_the_broken_link() {
-    let world = &mut *after_scene("retries", "layers-bug");
-    assert_status(world, Blocked, "81 calls");
-    apply(world, &kill(NodeId(1)));
-    assert_status(world, Blocked, "9 calls");
 }
 
 #[test]

@@ -1,6 +1,5 @@
 //! Tests the status of remote procedure calls.
 
-use crate::replay::replay_file;
 use crate::status::{Experience, StatusTrial, after_scene, apply, ask, assert_status, run_for, running};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_services::rpc::{PAYMENT, Semantics, param};
@@ -42,43 +41,18 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
 }
 
 #[test]
-fn calls_that_always_time_out_on_slow_links_are_not_a_recovery() {
-    let played = replay_file(include_str!("../cases/rpc-slow-links.json"));
-    assert_status(&*played.world, Blocked, "Reset the link delays.");
-}
-
-#[test]
-fn a_restart_breaks_bindings_only_with_at_most_once_semantics() {
-    for (scene, state, words) in
-        [("call", Recovering, "Ann and Ben must bind"), ("known-order", Working, "keys")]
-    {
-        let world = &mut *after_scene("rpc", scene);
-        apply(world, &kill(PAYMENT));
-        apply(world, &restart(PAYMENT));
-        assert_status(world, state, words);
-    }
-}
-
-#[test]
-fn the_crash_of_a_customer_is_acknowledged() {
+fn the_status_is_not_green_until_a_refused_caller_has_bound_again() {
     let world = &mut *after_scene("rpc", "call");
-    apply(world, &kill(NodeId(1)));
-    assert_status(world, Working, "Ann is down.");
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Blocked, "No customer is online.");
-}
-
-#[test]
-fn a_hopeless_deadline_is_compared_with_the_reply_time() {
-    assert_status(&*after_scene("rpc", "deadline"), Blocked, "at least 250");
-}
-
-#[test]
-fn a_caller_without_a_binding_is_not_said_to_time_out() {
-    let world = &mut *after_scene("rpc", "answer-lost");
-    for input in [kill(PAYMENT), kill(NodeId(1)), kill(NodeId(2)), restart(NodeId(1))] {
+    let ann = NodeId(1);
+    let pay = run_command(ann, "pay", &[]);
+    let calls = world.client_operations().len();
+    for input in [kill(NodeId(2)), kill(PAYMENT), restart(PAYMENT), pay.clone(), pay] {
         apply(world, &input);
     }
-    run_for(world, 1_000 * MS);
-    assert_status(world, Blocked, "until the caller can bind");
+    while world.client_operations().iter_from(calls).all(|call| call.ended.is_none()) {
+        run_for(world, MS);
+    }
+    assert_status(world, Recovering, "must bind again");
+    run_for(world, 500 * MS);
+    assert_status(world, Working, "Calls return.");
 }

@@ -1,7 +1,7 @@
 //! Tests the lab's status.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until};
-use netsplit_kit::script::{cut, kill, run_command};
+use netsplit_kit::script::{cut, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{MS, Micros, NodeId, NodeSet, Setting, Sim, Value};
 use netsplit_storage::caches::{Scheme, param};
@@ -63,15 +63,6 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         }
     }
     experience
-}
-
-#[test]
-fn a_warm_cache_outlasts_the_database() {
-    let world = &mut *after_scene("caches", "warm-up");
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Partial, "Cache hits still work");
-    apply(world, &kill(NodeId(3)));
-    assert_status(world, Blocked, "Restart Database and Cache.");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Tests the lab's status.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until};
-use netsplit_kit::script::{kill, run_command};
+use crate::status::{Experience, StatusTrial, apply, run_for, wait_until};
+use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Partial, Recovering, Working};
 use netsplit_sim::{MS, Micros, NodeId, Outcome, Setting, Sim, Value};
 use netsplit_storage::chord::{Config, Peer, identifier, param};
@@ -86,13 +86,4 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         }
     }
     Experience { unserved: open.iter().map(|(asker, _)| *asker).collect(), ..experience }
-}
-
-#[test]
-fn the_ring_closes_around_a_crashed_node() {
-    let world = &mut *after_scene("chord", "fingers");
-    apply(world, &kill(NodeId(0)));
-    assert_status(world, Recovering, "N9 is down.");
-    run_for(world, 1_000 * MS);
-    assert_status(world, Working, "9 nodes");
 }

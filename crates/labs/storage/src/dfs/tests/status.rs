@@ -1,11 +1,9 @@
 //! Tests the file system's status.
 
-use crate::status::{
-    Experience, StatusTrial, after_scene, apply, ask, assert_status, assert_status_lasts, run_for,
-};
-use netsplit_kit::script::{cut, kill, restart, run_command, set};
-use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
-use netsplit_sim::{Health, MS, Micros, NodeFrame, NodeId, Setting, Sim, Value};
+use crate::status::{Experience, StatusTrial, after_scene, apply, ask, assert_status, run_for};
+use netsplit_kit::script::{kill, restart, run_command, set};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Health, Input, MS, Micros, NodeFrame, NodeId, Setting, Sim, Value};
 use netsplit_storage::dfs::param;
 use netsplit_storage::dfs::parameters::System;
 use netsplit_test_support::inspect::{field_value, responsive};
@@ -69,41 +67,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
 };
 
 #[test]
-fn the_status_counts_the_replicas_that_are_left() {
-    let world = &mut *after_scene("dfs", "append");
-    for (server, state, words) in
-        [(3, Recovering, "2 of 3"), (5, Recovering, "1 of 3"), (6, Blocked, "Restart Server 1.")]
-    {
-        apply(world, &kill(NodeId(server)));
-        assert_status(world, state, words);
-    }
-}
-
-#[test]
-fn an_old_chunk_can_be_unavailable_while_appends_work() {
-    let world = &mut *after_scene("dfs", "three-chunks");
-    for server in [4, 7, 8] {
-        apply(world, &kill(NodeId(server)));
-    }
-    assert_status(world, Partial, "replica of chunk 2");
-}
-
-#[test]
-fn a_cut_that_the_master_cannot_see_promises_nothing() {
-    let world = &mut *after_scene("dfs", "append");
-    apply(world, &cut(&[&[NodeId(1)], &[NodeId(8)]]));
-    assert_status(world, Unknown, "might get stuck. The master doesn't know about the cut between Ann and");
-    apply(world, &cut(&[&[NodeId(3)], &[NodeId(5)]]));
-    assert_status(world, Blocked, "Heal the network.");
-}
-
-#[test]
-fn new_chunks_do_not_make_the_status_flicker() {
-    let world = &mut *after_scene("dfs", "three-chunks");
-    assert_status_lasts(world, Working, "Every chunk has 3 replicas.", 500, 9 * MS);
-}
-
-#[test]
 fn replicas_that_were_never_created_are_not_counted() {
     let world = &mut *after_scene("dfs", "chunks");
     for _ in 0..2 {
@@ -121,10 +84,10 @@ fn replicas_that_were_never_created_are_not_counted() {
 }
 
 #[test]
-fn a_client_cannot_append_until_the_lease_has_moved_to_its_side() {
+fn clients_that_can_still_read_are_not_said_to_make_no_requests() {
     let world = &mut *after_scene("dfs", "append");
-    apply(world, &cut(&[&[1, 3, 4].map(NodeId), &[0, 2, 5, 6, 7, 8].map(NodeId)]));
-    assert_status(world, Partial, "Ben must wait for a new primary.");
-    run_for(world, 3_000 * MS);
-    assert_status(world, Partial, "Only Ben can append.");
+    for client in responsive(world, "client") {
+        apply(world, &Input::Stall(client));
+    }
+    assert_status(world, Blocked, "No requests from healthy nodes.");
 }

@@ -1,11 +1,8 @@
 //! Tests MapReduce's status, and the job that follows a fault.
 
-use crate::status::{
-    Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until, work_for,
-};
-use netsplit_kit::script::{kill, restart, run_command};
+use crate::status::{Experience, StatusTrial, wait_until};
 use netsplit_sim::ServiceState::{Blocked, Finished, Recovering, Working};
-use netsplit_sim::{Health, MS, Micros, NodeId, Setting, Sim};
+use netsplit_sim::{Health, MS, Micros, Setting, Sim};
 use netsplit_storage::mapreduce::{MASTER, param};
 
 const ONE_JOB: Setting = param::next.ms(0);
@@ -46,29 +43,3 @@ pub static TRIAL: StatusTrial = StatusTrial {
     patience: 30_000 * MS,
     states: &[Working, Recovering, Blocked, Finished],
 };
-
-#[test]
-fn the_job_runs_once_more_after_a_late_fault() {
-    let world = &mut *after_scene("mapreduce", "three-lines");
-    apply(world, &kill(NodeId(1)));
-    assert_status(world, Finished, "runs again");
-    work_for(world, 250 * MS);
-    assert_status(world, Recovering, "Worker 1 is down.");
-    work_for(world, 3_000 * MS);
-    assert_status(world, Finished, "every reduce task");
-}
-
-#[test]
-fn no_repair_brings_back_map_output_without_re_execution() {
-    assert_status(&*after_scene("mapreduce", "not-again-bug"), Blocked, "is off. Start a new job.");
-}
-
-#[test]
-fn a_worker_that_was_declared_dead_is_not_counted_until_the_master_hears_from_it() {
-    let world = &mut *after_scene("mapreduce", "three-lines");
-    apply(world, &kill(NodeId(3)));
-    run_for(world, 2_000 * MS);
-    apply(world, &restart(NodeId(3)));
-    apply(world, &run_command(MASTER, "count", &[("text", "a b c")]));
-    assert_status(world, Working, "waiting to hear from Worker 3");
-}

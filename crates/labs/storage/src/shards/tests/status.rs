@@ -1,12 +1,11 @@
 //! Tests the lab's status.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, ask, assert_status, run_for};
+use crate::status::{Experience, StatusTrial, after_scene, apply, ask, work_for};
 use netsplit_kit::script::{cut, kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Input, MS, Micros, NodeId, Setting, Sim};
+use netsplit_sim::{MS, Micros, NodeId, Setting, Sim};
 use netsplit_storage::shards::{CONTROLLER, param};
-use netsplit_test_support::inspect::responsive;
-use netsplit_test_support::runs;
+use netsplit_test_support::inspect::{field_value, responsive};
 
 const QUIET: Setting = param::rate.per_second(0);
 const FIVE: Setting = param::shards.is(5);
@@ -46,41 +45,22 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
 }
 
 #[test]
-fn a_network_that_loses_nearly_everything_makes_the_store_unavailable() {
-    let world = &mut *runs::world(runs::lab("shards"), &[], 1);
-    run_for(world, 1_000 * MS);
-    apply(world, &runs::set("loss", 9_900));
-    run_for(world, 2_000 * MS);
-    assert_status(world, Blocked, "Set the loss to 0%.");
-}
-
-#[test]
-fn a_shard_that_moves_to_a_crashed_group_becomes_unavailable() {
-    let world = &mut *after_scene("shards", "two-clients");
-    apply(world, &kill(NodeId(3)));
-    assert_status(world, Partial, "shard K–O. Restart Group 3.");
-    apply(world, &run_command(CONTROLLER, "move", &[("key", "A"), ("group", "g3")]));
-    assert_status(world, Partial, "A–E and K–O. A hand-over is stuck.");
-}
-
-#[test]
-fn a_group_with_a_stalled_disk_cannot_take_writes() {
-    let world = &mut *after_scene("shards", "two-clients");
-    apply(world, &Input::Stall(NodeId(3)));
-    assert_status(world, Partial, "End the disk stall on Group 3.");
-}
-
-#[test]
-fn every_affected_client_is_named() {
-    let world = &mut *after_scene("shards", "two-clients");
-    apply(world, &kill(CONTROLLER));
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Partial, "Ann and Ben");
-}
-
-#[test]
 fn a_side_is_captioned_with_the_client_that_is_worst_off() {
     let world = &mut *after_scene("shards", "two-clients");
     apply(world, &cut(&[&[CONTROLLER], &[1, 2, 3, 4, 5].map(NodeId)]));
     assert!(world.status().unwrap().sides.iter().any(|side| side.text == "Ben can reach 4 shards"));
+}
+
+#[test]
+fn shards_move_by_themselves_only_until_the_first_fault() {
+    let world = &mut *after_scene("shards", "two-clients");
+    let has_moves = |world: &mut dyn Sim| {
+        let before = field_value(world, CONTROLLER, "configuration");
+        work_for(world, 5_000 * MS);
+        field_value(world, CONTROLLER, "configuration") != before
+    };
+    assert!(has_moves(world) && has_moves(world));
+    apply(world, &kill(NodeId(3)));
+    apply(world, &restart(NodeId(3)));
+    assert!(!has_moves(world));
 }

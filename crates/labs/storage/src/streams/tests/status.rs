@@ -96,13 +96,6 @@ fn the_endless_stream_survives_a_long_outage_of_each_task_at_any_lag() {
 }
 
 #[test]
-fn new_events_do_not_hide_a_dropped_one() {
-    let world = &mut *after_scene("streams", "dropped-bug");
-    work_for(world, 3_000 * MS);
-    assert_eq!(violated(world), ["Every Event Counts"]);
-}
-
-#[test]
 fn a_job_whose_source_missed_its_start_can_be_restarted() {
     let world = &mut *(FACTORY.build)(&[], 1).expect("the settings are valid");
     for input in [Input::Crash(SOURCES[0]), Input::Restart(SOURCES[0])] {

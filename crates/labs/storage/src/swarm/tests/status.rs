@@ -1,7 +1,6 @@
 //! Tests the swarm's status, and the new file that follows a fault.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, wait_until, work_for};
-use netsplit_kit::script::kill;
+use crate::status::{Experience, StatusTrial, wait_until};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
 use netsplit_sim::{MS, Micros, NodeId, NodeSet, Setting, Sim};
 use netsplit_storage::swarm::{PieceOrder, param};
@@ -43,20 +42,3 @@ pub static TRIAL: StatusTrial = StatusTrial {
     patience: 50_000 * MS,
     states: &[Working, Partial, Blocked, Finished],
 };
-
-#[test]
-fn the_status_names_what_holds_a_download_up() {
-    assert_status(&*after_scene("swarm", "too-early"), Blocked, "No reachable uploader has piece");
-    assert_status(&*after_scene("swarm", "waits-for-ever-bug"), Partial, "Repeat requests");
-}
-
-#[test]
-fn one_new_file_follows_a_late_fault() {
-    let world = &mut *after_scene("swarm", "spreads");
-    apply(world, &kill(NodeId(1)));
-    assert_status(world, Finished, "Peer 1 is down. Next,");
-    work_for(world, 1_300 * MS);
-    assert_status(world, Working, "depend on the seed");
-    work_for(world, 10_000 * MS);
-    assert_status(world, Finished, "whole file");
-}

@@ -1,10 +1,10 @@
 //! Tests the status against what the members go on to deliver.
 
 use crate::replay::{case_text, replay_file};
-use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
-use netsplit_kit::script::{cut, heal, kill, restart, run_command};
-use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Health, Input, MS, Micros, NodeId, Setting, Sim};
+use crate::status::{Experience, StatusTrial, apply, assert_status, run_for};
+use netsplit_kit::script::run_command;
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::{Health, MS, Micros, NodeId, Setting, Sim};
 use netsplit_time::broadcast::{Order, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -61,12 +61,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
 };
 
 #[test]
-fn without_relaying_only_the_crashed_sender_can_fill_a_gap() {
-    let world = after_scene("broadcast", "best-effort-bug");
-    assert_status(&*world, Partial, "behind a missing one. Restart Ann.");
-}
-
-#[test]
 fn the_remedy_for_a_lost_message_is_to_resend_it() {
     let mut world = replay_file(&case_text("broadcast-rule-would-mend")).world;
     let status = world.status().expect("the lab has a status");
@@ -76,43 +70,4 @@ fn the_remedy_for_a_lost_message_is_to_resend_it() {
     }
     run_for(&mut *world, 2_000 * MS);
     assert_status(&*world, Working, "causal order");
-}
-
-#[test]
-fn only_new_messages_are_said_to_stay_on_their_side() {
-    let world = &mut *after_scene("broadcast", "causal-is-not-total");
-    let [ann, ben, cat] = [0, 1, 2].map(NodeId);
-    apply(world, &cut(&[&[ann, ben], &[cat]]));
-    work_for(world, 1_000 * MS);
-    // Ben now passes Ann's earlier messages on to Cat.
-    apply(world, &heal());
-    apply(world, &cut(&[&[ann], &[ben, cat]]));
-    assert_status(world, Partial, "New messages don't cross the partition.");
-}
-
-#[test]
-fn a_member_that_has_lost_its_disk_never_catches_up() {
-    let world = &mut *after_scene("broadcast", "causal-is-not-total");
-    apply(world, &Input::Wipe(NodeId(2)));
-    apply(world, &Input::Restart(NodeId(2)));
-    work_for(world, 500 * MS);
-    assert_status(world, Partial, "Start a new run");
-}
-
-#[test]
-fn a_member_is_catching_up_even_before_its_lost_message_is_overdue() {
-    let world = &mut *after_scene("broadcast", "causal-is-not-total");
-    apply(world, &kill(NodeId(2)));
-    apply(world, &run_command(NodeId(0), "say", &[("text", "Hi")]));
-    run_for(world, 100 * MS);
-    apply(world, &restart(NodeId(2)));
-    assert_status(world, Recovering, "Catching up");
-}
-
-#[test]
-fn a_lone_member_is_unheard_rather_than_idle() {
-    let world = &mut *after_scene("broadcast", "causal-is-not-total");
-    apply(world, &kill(NodeId(1)));
-    apply(world, &kill(NodeId(2)));
-    assert_status(world, Blocked, "No other member hears Ann.");
 }

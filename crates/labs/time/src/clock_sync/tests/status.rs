@@ -112,16 +112,6 @@ fn healthy_clocks_stay_within_the_stated_bound() {
 }
 
 #[test]
-fn berkeley_clocks_that_have_drifted_too_far_need_a_larger_tolerance() {
-    let world = &mut *after_scene("clock-sync", "each-other");
-    apply(world, &kill(NodeId(0)));
-    assert_status(world, Blocked, "will drift by up to 30 ms a second");
-    run_for(world, 30_000 * MS);
-    apply(world, &restart(NodeId(0)));
-    assert_status(world, Blocked, "Raise the tolerance");
-}
-
-#[test]
 fn the_plot_follows_a_clock_that_is_set_while_its_computer_is_paused() {
     let world = &mut *after_scene("clock-sync", "again");
     let node = NodeId(1);

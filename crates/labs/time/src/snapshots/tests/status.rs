@@ -1,10 +1,8 @@
 //! Tests the status against the snapshots that the stage goes on to show.
 
-use crate::status::{
-    Experience, StatusTrial, after_scene, all_running, apply, assert_status, run_for, work_for,
-};
-use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
+use crate::status::{Experience, StatusTrial, all_running, apply, run_for};
+use netsplit_kit::script::run_command;
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{MS, Micros, NodeId, RunOutcome, Sim, Trace, When};
 use netsplit_test_support::inspect::verdict;
 use netsplit_time::snapshots::param;
@@ -77,26 +75,3 @@ pub static TRIAL: StatusTrial = StatusTrial {
     patience: 2_000 * MS,
     states: &[Working, Partial, Blocked],
 };
-
-#[test]
-fn a_new_snapshot_replaces_one_whose_markers_a_crash_has_lost() {
-    let world = &mut *after_scene("snapshots", "two-initiators");
-    assert_status(world, Finished, "€280 in the banks and €20 in transit");
-    apply(world, &kill(NodeId(2)));
-    work_for(world, 500 * MS);
-    assert_status(world, Blocked, "Restart Bank C.");
-    apply(world, &restart(NodeId(2)));
-    assert_status(world, Recovering, "A marker is missing");
-    work_for(world, 1_000 * MS);
-    assert_status(world, Finished, "Snapshot 3 is complete. It found €300");
-}
-
-#[test]
-fn a_restart_does_not_bring_lost_payments_back() {
-    let world = &mut *after_scene("snapshots", "count-the-money");
-    for input in [kill(NodeId(2)), restart(NodeId(2))] {
-        apply(world, &input);
-        work_for(world, 1_000 * MS);
-    }
-    assert_status(world, Partial, "money has changed. The banks started with €300.");
-}

@@ -1,12 +1,9 @@
 //! Tests the status against what becomes of new transactions.
 
-use crate::status::{
-    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, running,
-    wait_until, work_for,
-};
-use netsplit_kit::script::{kill, restart, run_command};
+use crate::status::{Experience, StatusTrial, after_scene, apply, running, wait_until, work_for};
+use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Input, MS, Micros, NodeId, Setting, Sim};
+use netsplit_sim::{MS, Micros, NodeId, Setting, Sim};
 use netsplit_test_support::inspect::has_succeeded;
 use netsplit_transactions::acid::parameters::Dataset;
 use netsplit_transactions::acid::{Level, param};
@@ -53,33 +50,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
     patience: 4_000 * MS,
     states: &[Working, Partial, Blocked],
 };
-
-#[test]
-fn ongoing_work_never_changes_the_state() {
-    let world = &mut *after_scene("acid", "retry");
-    assert_status_lasts(world, Working, "Available.", 500, 13 * MS);
-    assert_eq!(world.violation_count(), 0);
-}
-
-#[test]
-fn a_paused_client_keeps_its_locks_but_a_crashed_one_loses_them() {
-    let world = &mut *after_scene("acid", "transfer");
-    apply(world, &run_command(NodeId(1), "sum", &[]));
-    apply(world, &Input::Pause(NodeId(1)));
-    assert_status(world, Blocked, "T2 keeps its locks. Resume Client 1.");
-    apply(world, &kill(NodeId(1)));
-    assert_status(world, Working, "Client 1 is down.");
-}
-
-#[test]
-fn a_statement_that_outlives_its_client_keeps_a_lock() {
-    let world = &mut *after_scene("acid", "transfer");
-    apply(world, &run_command(NodeId(1), "lock", &[("row", "alice")]));
-    apply(world, &kill(NodeId(1)));
-    apply(world, &restart(NodeId(1)));
-    run_for(world, 100 * MS);
-    assert_status(world, Partial, "Commit or abort T2.");
-}
 
 #[test]
 fn no_work_disturbs_a_transaction_that_is_being_typed() {

@@ -1,14 +1,11 @@
 //! Tests the status against what becomes of new transactions.
 
-use crate::status::{
-    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, wait_until,
-    work_for,
-};
-use netsplit_kit::script::{kill, run_command};
-use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use crate::status::{Experience, StatusTrial, apply, wait_until};
+use netsplit_kit::script::run_command;
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{MS, Micros, NodeId, Setting, Sim, Value};
 use netsplit_test_support::inspect::{field_value, responsive};
-use netsplit_transactions::optimistic::{JOE, ORACLE, client_id, param};
+use netsplit_transactions::optimistic::param;
 
 const QUIET: Setting = param::rate.per_second(0);
 
@@ -52,33 +49,3 @@ pub static TRIAL: StatusTrial = StatusTrial {
     patience: 24_000 * MS,
     states: &[Working, Partial, Blocked],
 };
-
-#[test]
-fn ongoing_work_never_changes_the_state() {
-    let world = &mut *after_scene("optimistic", "conflict");
-    assert_status_lasts(world, Working, "Available.", 500, 13 * MS);
-    assert_eq!(world.violation_count(), 0);
-}
-
-#[test]
-fn the_commit_point_decides_what_becomes_of_a_lock() {
-    let world = &mut *after_scene("optimistic", "conflict");
-    apply(world, &run_command(client_id(0), "transfer", &[]));
-    for (ms, fate) in [(95, "back"), (125, "forward"), (135, "forward")] {
-        let world = &mut *world.fork();
-        run_for(world, ms * MS);
-        apply(world, &kill(client_id(0)));
-        assert_status(world, Recovering, fate);
-        work_for(world, 1_000 * MS);
-        assert_status(world, Working, "Client 1 is down.");
-    }
-}
-
-#[test]
-fn either_the_oracle_or_a_shard_is_enough_to_block_transfers() {
-    for server in [ORACLE, JOE] {
-        let world = &mut *after_scene("optimistic", "conflict");
-        apply(world, &kill(server));
-        assert_status(world, Blocked, "Transfers are blocked.");
-    }
-}

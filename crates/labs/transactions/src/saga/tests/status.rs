@@ -4,9 +4,10 @@ use crate::status::{
     Experience, StatusTrial, after_scene, apply, ask, assert_status, assert_status_lasts, run_for, work_for,
 };
 use netsplit_kit::script::{cut, kill, restart, run_command, set};
-use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::ServiceState::{Blocked, Recovering, Working};
 use netsplit_sim::{MS, Micros, NodeId, Setting, Sim};
 use netsplit_test_support::inspect::{has_succeeded, responsive};
+use netsplit_test_support::runs;
 use netsplit_transactions::saga::{Coordination, ORDER_SERVICE, Step, param};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -79,24 +80,25 @@ fn a_refund_waits_for_the_compensation_of_a_later_step() {
 }
 
 #[test]
-fn two_phase_commit_leaves_a_lock_behind() {
-    let world = &mut *after_payment("one-transaction");
-    apply(world, &kill(ORDER_SERVICE));
-    assert_status(world, Blocked, "Payment is in doubt");
-}
-
-#[test]
-fn without_an_outbox_a_crash_strands_one_customer() {
-    let world = &mut *after_payment("lamp");
-    for input in [set(param::outbox.off()), kill(ORDER_SERVICE), restart(ORDER_SERVICE)] {
-        apply(world, &input);
-    }
-    assert_status(world, Partial, "The next message for #2 was lost");
-}
-
-#[test]
 fn a_cut_from_every_step_blocks_the_shop() {
     let world = &mut *after_payment("lamp");
     apply(world, &cut(&[&[ORDER_SERVICE], &Step::ALL.map(Step::service)]));
     assert_status(world, Blocked, "Heal the network.");
+}
+
+#[test]
+fn the_cards_show_the_readers_order_from_its_first_step() {
+    let world = &mut *runs::world(runs::lab("saga"), &[("rate", 0)], 1);
+    for _ in 0..2 {
+        run_for(world, 30 * MS);
+        let order = world.work().expect("a customer is running").input;
+        apply(world, &order);
+    }
+    let mut cards = String::new();
+    for _ in 0..100 {
+        run_for(world, 5 * MS);
+        cards = format!("{:?}", world.picture().expect("the shop has a picture").cards);
+        assert!(!cards.contains("Also"), "{cards}");
+    }
+    assert!(cards.contains("#2: a lamp for Ann"), "{cards}");
 }

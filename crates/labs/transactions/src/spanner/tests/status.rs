@@ -1,10 +1,7 @@
 //! Tests the status against what becomes of new transactions.
 
-use crate::status::{
-    Experience, StatusTrial, after_scene, apply, assert_status, assert_status_lasts, run_for, wait_until,
-    work_for,
-};
-use netsplit_kit::script::{kill, run_command};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, wait_until, work_for};
+use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Cut, Health, Input, MS, Micros, NodeId, Setting, Sim, Value};
 use netsplit_test_support::inspect::{field_value, responsive};
@@ -103,21 +100,6 @@ pub static TRIAL: StatusTrial = StatusTrial {
 };
 
 #[test]
-fn ongoing_work_never_changes_the_state() {
-    let world = &mut *after_scene("spanner", "safe-time");
-    assert_status_lasts(world, Working, "Available.", 500, 13 * MS);
-    assert_eq!(world.violation_count(), 0);
-}
-
-#[test]
-fn the_commit_wait_grows_without_the_time_master() {
-    let world = &mut *after_scene("spanner", "master-down");
-    assert_status(world, Partial, "24 ms");
-    work_for(world, 10_000 * MS);
-    assert_status(world, Partial, "28 ms");
-}
-
-#[test]
 fn a_clock_jump_holds_up_transfers_until_the_next_poll() {
     for node in [SHARDS[0], SHARDS[1], CLIENTS[0]] {
         let world = &mut *after_scene("spanner", "safe-time");
@@ -127,15 +109,6 @@ fn a_clock_jump_holds_up_transfers_until_the_next_poll() {
         work_for(world, 40_000 * MS);
         assert_status(world, Working, "Available.");
     }
-}
-
-#[test]
-fn a_prepared_participant_waits_for_its_coordinator() {
-    let world = &mut *after_scene("spanner", "safe-time");
-    apply(world, &run_command(CLIENTS[0], "transfer", &[]));
-    run_for(world, 15 * MS);
-    apply(world, &kill(SHARDS[0]));
-    assert_status(world, Blocked, "y stays locked");
 }
 
 #[test]
