@@ -217,7 +217,6 @@ class NetsplitLab extends HTMLElement {
   #visible = false;
   #isOffSlide = false; // a deck can hide a slide without moving it out of view
   #deck; // aborted when the lab gives up the clicker
-  #isStatusHeard = false;
   #watchers = [];
 
   constructor() {
@@ -282,13 +281,6 @@ class NetsplitLab extends HTMLElement {
       this.#visible = false;
       this.#close();
     });
-  }
-
-  // A status takes a forecast, which is the slowest work in a figure. So a hidden one is worked out only once somebody listens for it.
-  addEventListener(type, ...rest) {
-    super.addEventListener(type, ...rest);
-    this.#isStatusHeard ||= type === "status";
-    this.#engine?.hear_status(this.#isStatusHeard);
   }
 
   // Whether the simulation is playing.
@@ -525,7 +517,6 @@ class NetsplitLab extends HTMLElement {
         return await this.#overtaken();
       }
       this.#engine = engine;
-      engine.hear_status(this.#isStatusHeard);
       this.#rest();
       const focused = this.shadowRoot.activeElement === this.#button;
       this.#still.hidden = true;

@@ -210,11 +210,6 @@ impl Engine {
         self.app.send_message(Event::SetSpeaking(speaks));
     }
 
-    /// Says whether anybody listens for the `status` event. If not, a figure that hides its status needn't work it out.
-    pub fn hear_status(&self, is_heard: bool) {
-        self.app.send_message(Event::SetStatusHeard(is_heard));
-    }
-
     /// Destroys the embed and frees its resources.
     pub fn end(self) {
         self.app.destroy();

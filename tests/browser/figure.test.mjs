@@ -12,23 +12,6 @@ const ARTICLE = `<!doctype html><html lang="en"><head><title>Figures</title><lin
   </script>
 </netsplit-lab></main></body></html>`;
 
-hostTest("a figure that hides its status reports it only once the page listens", ARTICLE, {}, async ({ page }) => {
-  const figure = page.locator("#one");
-  await figure.getByRole("button", { name: "Start over" }).waitFor();
-  const [unasked, asked] = await figure.evaluate(async (lab) => {
-    const states = [];
-    // The element can't know of a listener on its parent.
-    lab.parentNode.addEventListener("status", ({ detail }) => states.push(detail.state), { capture: true });
-    await lab.input("kill Rome");
-    const unasked = states.splice(0);
-    lab.addEventListener("status", () => {});
-    await lab.input("kill Bern");
-    return [unasked, states];
-  });
-  assert.deepEqual(unasked, []);
-  assert.equal(asked.length, 1);
-});
-
 hostTest("a figure shows and allows only what its author has chosen", ARTICLE, {}, async ({ page }) => {
   const figure = page.locator("#one");
   const node = (name) => figure.locator(`[data-node="${name}"]`);

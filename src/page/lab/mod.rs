@@ -81,8 +81,6 @@ pub enum Event {
     Suspend(bool),
     /// Turns screen reader announcements on or off, so that only one embed on a page makes them.
     SetSpeaking(bool),
-    /// Says whether the host page listens for the status.
-    SetStatusHeard(bool),
 }
 
 /// The part of an address that asks for the outline.

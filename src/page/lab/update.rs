@@ -49,10 +49,6 @@ impl LabPage {
                 return false;
             }
             Event::SetSpeaking(voice) => self.voice = voice,
-            Event::SetStatusHeard(is_heard) => {
-                self.host_reporter.skips_status = !is_heard && self.place.hides("status");
-                return false;
-            }
         }
         true
     }

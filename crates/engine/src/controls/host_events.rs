@@ -36,8 +36,6 @@ pub struct EmbedHostReporter {
     running: bool,
     /// The state, the text and the broken assumptions of the last status reported.
     status: Option<(ServiceState, String, Vec<String>)>,
-    /// Whether to report no status, which saves a forecast if nothing else needs one.
-    pub skips_status: bool,
     error: Option<String>,
 }
 
@@ -100,9 +98,7 @@ impl EmbedHostReporter {
                 tell(EmbedHostEvent::Violation(label.id(), &describe_violation(label.text(), &how, player)));
             }
         }
-        if !self.skips_status {
-            self.emit_new_status(player, tell);
-        }
+        self.emit_new_status(player, tell);
         if (now, running) != (self.when, self.running) {
             self.when = now;
             self.running = running;
