@@ -4,6 +4,7 @@
 mod page;
 mod platform;
 
+use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::{labs, languages, resolve};
 use netsplit_engine::search::Job;
 use page::{App, BEGIN_TEST};
@@ -29,10 +30,18 @@ pub async fn start(root: web_sys::Element, language: String) {
 async fn begin(message: Vec<u8>) -> Option<platform::Work> {
     let ((language, kind), job): ((String, JobKind), _) = postcard::take_from_bytes(&message).ok()?;
     let _ = languages::learn(&language).await;
-    let job: Job = match kind {
-        JobKind::Search => postcard::from_bytes(job).ok()?,
-        JobKind::Test => return BEGIN_TEST.load().await.ok()?(job.to_vec()).await,
+    let begin = match kind {
+        JobKind::Search => &BEGIN_SEARCH,
+        JobKind::Test => &BEGIN_TEST,
     };
+    begin.load().await.ok()?(job.to_vec()).await
+}
+
+static BEGIN_SEARCH: Lazy<platform::Begin> =
+    lazy!(search: platform::Begin = |job| Box::pin(begin_search(job)));
+
+async fn begin_search(job: Vec<u8>) -> Option<platform::Work> {
+    let job: Job = postcard::from_bytes(&job).ok()?;
     labs::load(&resolve::lab_id(&job)?).await.ok()?;
     let mut session = resolve::BEGIN.load().await.ok()?(job);
     Some(Box::new(move |enough| {

@@ -24,9 +24,19 @@ use web_sys::Element;
 use yew::AppHandle;
 use yew::prelude::*;
 
-/// The command interpreter, loaded lazily because only embeds need it.
-static INTERPRETER: Lazy<EmbedCommandInterpreter> =
-    lazy!(embed: EmbedCommandInterpreter = interpret_embed_command);
+/// The code that only a host page's calls need.
+#[derive(Clone, Copy)]
+struct HostApi {
+    interpret: EmbedCommandInterpreter,
+    address: fn(&Player) -> String,
+}
+
+static HOST_API: Lazy<HostApi> =
+    lazy!(embed: HostApi = HostApi { interpret: interpret_embed_command, address });
+
+fn address(player: &Player) -> String {
+    route::address(&queries::to_scenario(&player.timeline))
+}
 
 type ReadFigure = fn(&str, &mut Route) -> Result<Figure, String>;
 
@@ -41,7 +51,7 @@ thread_local! {
 #[wasm_bindgen]
 pub struct Engine {
     app: AppHandle<LabPage>,
-    interpreter: EmbedCommandInterpreter,
+    api: HostApi,
     /// The URL that the embed was opened with, if it points to a lesson. This URL never changes.
     lesson: Option<String>,
 }
@@ -148,14 +158,14 @@ pub async fn embed(
     let app = yew::Renderer::<LabPage>::with_root_and_props(root, props).render();
     JsFuture::from(mounted).await.map_err(|_| JsError::new(t!("the lab didn't start. Reload the page")))?;
 
-    let interpreter = match INTERPRETER.load().await {
-        Ok(interpreter) => interpreter,
+    let api = match HOST_API.load().await {
+        Ok(api) => api,
         Err(why) => {
             app.destroy();
             return Err(why.into());
         }
     };
-    Ok(Engine { app, interpreter, lesson })
+    Ok(Engine { app, api, lesson })
 }
 
 /// Returns a new promise and its `resolve` function.
@@ -178,14 +188,14 @@ impl Engine {
                     Some(why) => reject.call1(&JsValue::NULL, &js_sys::Error::new(&why)),
                 };
             });
-            let command = HostCommand { line: line.to_owned(), read: self.interpreter, waits, answer };
+            let command = HostCommand { line: line.to_owned(), read: self.api.interpret, waits, answer };
             self.app.send_message(Event::HostCommand(command));
         })
     }
 
     /// Returns the URL that opens the current moment on a standalone page.
     pub fn link(&self) -> String {
-        let address = self.with_player(|player| route::address(&queries::to_scenario(&player.timeline)));
+        let address = self.with_player(self.api.address);
         platform::full_address(self.lesson.as_ref().unwrap_or(&address))
     }
 

@@ -7,10 +7,14 @@ use super::playground::FETCH_CODE;
 use super::programs::{LOAD_LAB, Obstacle};
 use crate::page::teaching::exercise_pages::PREPARE_EXERCISES;
 use crate::platform::saved_file;
-use netsplit_catalogue::lazy::LoadError;
-use netsplit_catalogue::route::{self, Route, playground};
+use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
+use netsplit_catalogue::route::{self, Route, RouteError, playground};
 use netsplit_catalogue::{labs, languages, lessons};
 use netsplit_engine::lab::MODULE_PREFIX;
+
+/// A valid address doesn't need the words for all that can be wrong with one.
+static EXPLAIN: Lazy<fn(&RouteError) -> String> =
+    lazy!(links: fn(&RouteError) -> String = RouteError::to_string);
 
 pub enum RouteLoadResult {
     /// The address is valid, and the route's resources are loaded.
@@ -56,7 +60,7 @@ pub async fn parse_and_load_route(hash: &str) -> Result<RouteLoadResult, LoadErr
         Ok(route) => route,
         Err(why) => {
             load_lab_names().await;
-            return Ok(RouteLoadResult::Refused(why.to_string()));
+            return Ok(RouteLoadResult::Refused(EXPLAIN.load().await?(&why)));
         }
     };
     Ok(load_route_resources(&route).await?.map_or(RouteLoadResult::Route(route), RouteLoadResult::Refused))

@@ -16,7 +16,7 @@ const SWARMS_ONLY = /^crowd$/;
 const SWARM_LABS = ["detectors", "gossip", "proof-of-work", "retries"];
 
 // Files are unpacked in order, so the parts that a reader waits for come directly after the lab.
-export const FIRST = ["page", "embed", "links", "stage_extras", "controls"];
+export const FIRST = ["page", "playback", "embed", "links", "stage_extras", "controls"];
 const NEXT = ["playground_editor", "lessons", "embed_example", "markdown", "words", "desk"];
 
 const partOfLab = (id) => id.replaceAll("-", "_");

@@ -1,6 +1,6 @@
 // Tests that modules load only when needed, and that a failed load is reported and can be retried.
 import { THOROUGH, assert, pageTest, sample } from "./support/lib.mjs";
-import { breakIt, button, dialog, eventually, go, lab, state } from "./support/lab.mjs";
+import { breakIt, button, dialog, eventually, go, lab, node, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Returns the names of the modules fetched in addition to the main one.
@@ -107,6 +107,17 @@ pageTest("a lab that fails to load shows an error, and Try again loads it", { pr
   await page.unroute(/-quorum\.wasm$/);
   await page.getByRole("link", { name: "Try again" }).click();
   await lab(page).waitFor();
+});
+
+const WITHOUT_PLAYBACK = { route: null, fresh: true, problems: /wasm|fetch|ERR_FAILED/i };
+pageTest("if the code for playing fails to load, Try again loads it and no click is lost", WITHOUT_PLAYBACK, async ({ page, url }) => {
+  await page.route(/-playback\.wasm$/, (route) => route.abort());
+  await page.goto(url("#/raft"));
+  await page.getByRole("alert").getByText("could not be loaded").waitFor();
+  await node(page, "n1").click();
+  await page.unroute(/-playback\.wasm$/);
+  await button(page, "Try again").click();
+  await page.getByRole("toolbar", { name: "n1", exact: true }).waitFor();
 });
 
 if (THOROUGH)

@@ -208,6 +208,9 @@ const EXAMPLE: &str = "example";
 /// The parts that some first frames need, and that therefore must not wait for the parts that load later.
 const EARLY: [&str; 2] = ["home", "links"];
 
+/// The part that sets a run in motion after its first frame. It mustn't wait for the code of the panels.
+const PLAYBACK: &str = "playback";
+
 /// The file for code that labs other than the first share with the parts that load later.
 const SHARED: &str = "shared";
 
@@ -330,6 +333,8 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
             &mut plan.with_main
         } else if let [part] = early[..] {
             plan.common.entry(format!("{part}_common")).or_default()
+        } else if wanted == 0 && users.iter().any(|user| user == PLAYBACK) {
+            plan.common.entry(format!("{PLAYBACK}_common")).or_default()
         } else if is_for_examples && users.len() <= 1 {
             // A file called `split_brain_common` would pass for one of the splitter's parts.
             plan.common

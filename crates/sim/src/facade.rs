@@ -7,7 +7,7 @@ use super::command::CommandSpec;
 use super::history::{Operation, PrunedOperations};
 use super::ids::{FormattedMs, Micros, NodeId, When};
 use super::input::{Input, InputError, MessageId};
-use super::live::{Condition, Ending, Need, Outlook, Resizing, Split, Status, Work};
+use super::live::{Condition, Ending, Need, Outlook, Resizing, Split, Status, System, Work};
 use super::network::{Cut, NetworkConfig};
 use super::panel::Panel;
 use super::picture::Picture;
@@ -87,7 +87,19 @@ impl dyn Sim {
         (self as &dyn Any).downcast_ref().expect("a lab is only asked about its own worlds")
     }
 
-    /// Like [`Sim::status`], but skips the search for a remedy, which takes a forecast for each fault.
+    /// Returns the status, if the lab has a [service](crate::Live::service) or a [status](crate::Live::status).
+    pub fn status(&self) -> Option<Status> {
+        self.status_from(&mut Outlook::default(), true)
+    }
+
+    /// Like `status`, but runs copies of the world only for what `outlook` lacks, and adds that to it. The
+    /// outlook can be from an earlier instant with the same [premises](Sim::premises).
+    // As a method of the trait, this would be in the vtable, and so in the first download of every lab.
+    pub fn status_from(&self, outlook: &mut Outlook, wants_remedy: bool) -> Option<Status> {
+        self.own_status().or_else(|| Some(crate::live::status(self.service()?, outlook, wants_remedy)))
+    }
+
+    /// Like `status`, but skips the search for a remedy, which takes a forecast for each fault.
     pub fn status_without_remedy(&self) -> Option<Status> {
         self.status_from(&mut Outlook::default(), false)
     }
@@ -213,13 +225,11 @@ pub trait Sim: Any {
     fn next_timer_name(&self, node: NodeId) -> Option<&'static str>;
     /// Like [`Sim::fork`], but the copy delivers its held messages and holds no new ones.
     fn future(&self) -> Box<dyn Sim>;
-    /// Returns the status, if the lab has a [service](crate::Live::service) or a [status](crate::Live::status).
-    fn status(&self) -> Option<Status> {
-        self.status_from(&mut Outlook::default(), true)
-    }
-    /// Like [`Sim::status`], but runs copies of the world only for what `outlook` lacks, and adds that to it. The
-    /// outlook can be from an earlier instant with the same [premises](Sim::premises).
-    fn status_from(&self, outlook: &mut Outlook, wants_remedy: bool) -> Option<Status>;
+    /// See [`Live::status`](crate::Live::status).
+    fn own_status(&self) -> Option<Status>;
+    /// Returns this world as a system to observe, if the lab has a [service](crate::Live::service).
+    #[doc(hidden)]
+    fn service(&self) -> Option<&dyn System>;
     /// Returns what an [`Outlook`] starts from, if the status needs one.
     fn premises(&self) -> Option<(Condition, Vec<Need>)>;
     /// See [`Live::work`](crate::Live::work).

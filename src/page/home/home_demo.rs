@@ -21,6 +21,9 @@ use yew::prelude::*;
 static ADDRESS: Lazy<fn(&Player) -> String> =
     lazy!(controls: fn(&Player) -> String = |player| queries::address(&player.timeline));
 
+/// The code that plays the run and reacts to the visitor. It loads right after the first frame.
+static HANDLE_EVENT: Lazy<fn(&mut Run, Event)> = lazy!(playback: fn(&mut Run, Event) = Run::handle_event);
+
 /// The captions after the opening one come with the rest of the home page.
 static CAPTION: Lazy<fn(&Player) -> Caption> = lazy!(catalogue: fn(&Player) -> Caption = |player| {
     tour::caption(player.world(), player.timeline.frame(), player.timeline.applied_inputs())
@@ -28,7 +31,7 @@ static CAPTION: Lazy<fn(&Player) -> Caption> = lazy!(catalogue: fn(&Player) -> C
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// Called when the demo is about to show its stage, or an error instead.
+    /// Called once the demo is ready to play, or shows an error instead.
     pub on_shown: Callback<()>,
     /// Whether the rest of the home page has loaded.
     pub is_page_complete: bool,
@@ -36,6 +39,8 @@ pub struct Props {
 
 pub enum Event {
     Loaded(Result<(), LoadError>),
+    /// The attempt to load the code that plays the run has ended.
+    Ready(Result<(), LoadError>),
     Retry,
     /// The attempt to load the captions has ended.
     CaptionsLoaded,
@@ -56,6 +61,8 @@ pub enum Event {
 pub struct HomePageDemo {
     run: Option<Run>,
     failed: Option<LoadError>,
+    /// The events that came before the code that handles them.
+    unhandled: Vec<Event>,
     /// The size of the stage, once it has been measured.
     size: Option<(f64, f64)>,
     reduced: bool,
@@ -107,6 +114,7 @@ impl Component for HomePageDemo {
         HomePageDemo {
             run,
             failed: None,
+            unhandled: Vec::new(),
             size: None,
             reduced,
             is_visible: false,
@@ -136,20 +144,19 @@ impl Component for HomePageDemo {
             VisibilityObserver::new(&element, move |seen| link.send_message(Event::Visible(seen)));
         self.is_visible |= visibility.is_none();
         self.observers = size.map(|size| (size, visibility));
-        ctx.props().on_shown.emit(());
-        self.sync_playback(ctx);
+        ctx.link().send_future(async {
+            platform::next_paint().await;
+            Event::Ready(HANDLE_EVENT.load().await.map(drop))
+        });
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         match event {
-            Event::Frame(seconds) => {
-                if self.run.as_mut().is_some_and(|run| run.frame(seconds)) {
-                    return true;
-                }
-            }
             Event::Loaded(Ok(())) => self.run = Run::begin(!self.reduced),
-            Event::Loaded(Err(why)) => {
+            Event::Ready(Ok(())) => ctx.props().on_shown.emit(()),
+            Event::Loaded(Err(why)) | Event::Ready(Err(why)) => {
                 self.failed = Some(why);
+                self.observers = None;
                 ctx.props().on_shown.emit(());
             }
             Event::Retry => {
@@ -160,10 +167,13 @@ impl Component for HomePageDemo {
             Event::Visible(is_visible) => self.is_visible = is_visible,
             Event::StartOver => self.run = Run::begin(self.run.as_ref().is_none_or(|run| run.should_play)),
             Event::Open(click) => self.open(&click),
-            Event::Stage(_) | Event::Accept | Event::Play(_) | Event::CaptionsLoaded => {
-                if let Some(run) = &mut self.run {
-                    run.handle_event(event);
-                }
+            Event::Frame(_) | Event::Stage(_) | Event::Accept | Event::Play(_) | Event::CaptionsLoaded => {
+                self.unhandled.push(event);
+            }
+        }
+        if let (Some(run), Some(handle_event)) = (&mut self.run, HANDLE_EVENT.get()) {
+            for event in self.unhandled.drain(..) {
+                handle_event(run, event);
             }
         }
         self.sync_playback(ctx);
@@ -207,7 +217,9 @@ impl Component for HomePageDemo {
 impl HomePageDemo {
     /// Plays the run and requests animation frames, but only while the demo is visible and not paused.
     fn sync_playback(&mut self, ctx: &Context<Self>) {
-        let plays = self.is_visible && self.run.as_ref().is_some_and(|run| run.should_play);
+        let plays = self.is_visible
+            && HANDLE_EVENT.get().is_some()
+            && self.run.as_ref().is_some_and(|run| run.should_play);
         if let Some(run) = self.run.as_mut().filter(|run| run.player.get().pace.is_playing() != plays) {
             run.player.get_mut().pace.set_playing(plays);
             run.refresh();
@@ -323,18 +335,17 @@ impl Run {
         }
     }
 
-    /// Advances playback by `seconds` and returns whether it should continue.
-    fn frame(&mut self, seconds: f64) -> bool {
+    fn frame(&mut self, seconds: f64) {
         let stop = self.player.get_mut().advance_by_real_seconds(seconds);
         self.should_play &= stop == StopReason::NotStopped;
         if self.player != self.player.with_current_revision() {
             self.refresh();
         }
-        self.should_play
     }
 
     fn handle_event(&mut self, event: Event) {
         match event {
+            Event::Frame(seconds) => return self.frame(seconds),
             Event::Play(should_play) => self.should_play = should_play,
             Event::Stage(Msg::Act(input)) => self.act(input),
             Event::Accept => {

@@ -26,8 +26,7 @@ use netsplit_catalogue::route;
 use netsplit_draw::icons::{self, icon};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::{
-    AdvanceOutcome, DescribeOutcome, Dialog, ExplainAction, Msg, Notice, Permissions, Playback, Tool,
-    explain_action,
+    DescribeOutcome, Dialog, ExplainAction, Msg, Notice, Permissions, Playback, Tool, explain_action,
 };
 use netsplit_engine::player::{Player, Side, queries};
 use netsplit_text::t;
@@ -58,7 +57,6 @@ pub struct ControlSlots {
 /// The code that a lab's first frame can do without.
 pub struct Controls {
     pub render: fn(&LabPage, &Context<LabPage>) -> ControlSlots,
-    pub catch_up: fn(&mut Playback, f64) -> AdvanceOutcome,
     pub extend_status_logs: fn(&mut Playback) -> bool,
     pub highlight_sentence: fn(&Player, &mut Highlights),
     pub highlight_comparison: fn(&Playback, &mut Highlights),
@@ -67,7 +65,7 @@ pub struct Controls {
     pub explain_action: ExplainAction,
 }
 
-pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls = const { &Controls { url_fragment: Playback::url_fragment, render: LabPage::control_slots, catch_up: Playback::catch_up, extend_status_logs: |playback| playback.extend_status_logs(platform::now), highlight_sentence, highlight_comparison, explain_action, describe_outcome } });
+pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls = const { &Controls { url_fragment: Playback::url_fragment, render: LabPage::control_slots, extend_status_logs: |playback| playback.extend_status_logs(platform::now), highlight_sentence, highlight_comparison, explain_action, describe_outcome } });
 
 impl LabPage {
     fn control_slots(&self, ctx: &Context<Self>) -> ControlSlots {

@@ -66,7 +66,7 @@ impl LabPage {
 
     /// Runs as many queued commands as fit in the current time slice.
     pub(super) fn run_host_commands(&mut self, ctx: &Context<Self>) {
-        if self.playback.is_catching_up() && self.catch_up(0.0) == AdvanceOutcome::Jumped {
+        if self.playback.is_catching_up() && self.playback.catch_up(0.0) == AdvanceOutcome::Jumped {
             self.refresh_after_change();
         }
         while !self.playback.is_catching_up() {

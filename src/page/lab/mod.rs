@@ -38,6 +38,7 @@ use netsplit_sim::format_decimal;
 use netsplit_text::{t, tr};
 use pending_commands::CommandWaitingForRole;
 use std::rc::Rc;
+use update::HANDLERS;
 use yew::prelude::*;
 
 #[derive(Properties)]
@@ -62,8 +63,7 @@ pub enum Event {
     Size(f64, f64),
     /// The page is in the document, and its stage has been measured.
     Mounted,
-    /// The stage has been painted for the first time.
-    Painted,
+    HandlersFailed(LoadError),
     Key(KeyboardEvent),
     CloseNotice,
     CloseCaption,
@@ -71,7 +71,7 @@ pub enum Event {
     Loaded(Result<lab_panels::CreateLabPanels, LoadError>),
     /// The controls of an embed finished loading, or failed to load.
     ControlsLoaded(Result<(), LoadError>),
-    /// Tries to load the panels or controls again.
+    /// Tries again to load whatever is missing.
     Again,
     Panels(lab_panels::Event),
     HostCommand(HostCommand),
@@ -96,6 +96,8 @@ pub struct LabPage {
     panels: Option<Box<dyn LabPanels>>,
     /// The error from loading the panels, if any.
     unloaded: Option<LoadError>,
+    /// The events that came before the code that handles them.
+    unhandled: Vec<Event>,
     dialog: Option<Dialog>,
     reduced: bool,
     /// Tracks which events have been reported to the host page.
@@ -146,6 +148,7 @@ impl Component for LabPage {
             active_lesson,
             panels: None,
             unloaded: None,
+            unhandled: Vec::new(),
             dialog: None,
             reduced: platform::media("(prefers-reduced-motion: reduce)"),
             voice: !place.is_embedded(),
@@ -198,7 +201,7 @@ impl Component for LabPage {
         }
         start_slice(platform::now);
         let is_frame = matches!(event, Event::Frame(_));
-        let has_changed = self.handle_event(ctx, event);
+        let has_changed = self.receive(ctx, event);
         // Any other event can set something in motion, which the next frame finds out.
         let needs_frames = !is_frame
             || has_changed
@@ -387,7 +390,7 @@ impl LabPage {
         crate::page::run::keys::listen(
             root.as_ref(),
             ctx.link().clone(),
-            |page, key| page.msg_for_key(key).is_some(),
+            |page, key| HANDLERS.get().is_some_and(|handlers| (handlers.msg_for_key)(page, key).is_some()),
             Event::Key,
         )
     }

@@ -7,34 +7,64 @@ use crate::page::lab::lab_panels::{self, LAB_PANELS};
 use crate::page::run::{keys, solved_challenges};
 use crate::platform;
 use netsplit_catalogue::labs;
-use netsplit_catalogue::lazy::LoadError;
+use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
 use netsplit_engine::controls::{AdvanceOutcome, ComparisonTarget, Dialog, LessonAction, Msg, Notice};
 use netsplit_engine::player::{Side, queries};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+/// The code that plays a run and reacts to the reader. It loads right after the first frame, before the controls.
+#[derive(Clone, Copy)]
+pub struct Handlers {
+    handle_event: fn(&mut LabPage, &Context<LabPage>, Event) -> bool,
+    pub msg_for_key: fn(&LabPage, &KeyboardEvent) -> Option<Msg>,
+}
+
+pub static HANDLERS: Lazy<Handlers> = lazy!(
+    playback: Handlers = Handlers { handle_event: LabPage::handle_event, msg_for_key: LabPage::msg_for_key }
+);
+
 impl LabPage {
-    /// Handles an event and returns whether the page needs to re-render.
-    pub(super) fn handle_event(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+    /// Handles an event, or keeps it until the handlers have loaded. Returns whether the page needs to re-render.
+    pub(super) fn receive(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        match event {
+            Event::Size(width, height) => self.size = Some((width, height)),
+            Event::Mounted | Event::Again if HANDLERS.get().is_none() => {
+                self.unloaded = None;
+                ctx.link().send_future(async {
+                    // Even requesting the rest of the page would delay the first frame on a slow phone.
+                    platform::next_paint().await;
+                    HANDLERS.load().await.map_or_else(Event::HandlersFailed, |_| Event::Mounted)
+                });
+            }
+            Event::HandlersFailed(why) => {
+                self.unloaded = Some(why);
+                self.report_mounted();
+            }
+            event => {
+                self.unhandled.push(event);
+                let Some(handlers) = HANDLERS.get() else { return false };
+                let mut has_changed = false;
+                for event in std::mem::take(&mut self.unhandled) {
+                    has_changed |= (handlers.handle_event)(self, ctx, event);
+                }
+                return has_changed;
+            }
+        }
+        true
+    }
+
+    fn handle_event(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         match event {
             Event::Frame(passed) => return self.frame(passed),
-            Event::Size(width, height) => self.size = Some((width, height)),
-            // Even requesting the rest of the page would delay the first frame on a slow phone.
-            Event::Mounted if CONTROLS.get().is_none() => ctx.link().send_future(async {
-                platform::next_paint().await;
-                Event::Painted
-            }),
-            Event::Mounted | Event::Painted => self.start(ctx),
+            Event::Size(..) | Event::HandlersFailed(_) => {}
+            Event::Mounted | Event::Again => self.start(ctx),
             Event::CloseNotice => self.playback.notice = None,
             Event::CloseCaption => self.playback.is_caption_hidden = true,
             Event::Key(key) => return self.key(&key),
             Event::Loaded(Ok(set_up)) => self.install_panels(ctx, set_up),
             Event::Loaded(Err(why)) => self.unloaded = Some(why),
             Event::ControlsLoaded(loaded) => self.unloaded = loaded.err(),
-            Event::Again => {
-                self.unloaded = None;
-                self.load_surroundings(ctx);
-            }
             Event::Panels(event) => return self.handle_panels_event(event),
             Event::Do(msg) if !self.is_allowed(&msg) => return false,
             Event::Do(Msg::Compare(with)) => self.compare(&with),
@@ -55,15 +85,9 @@ impl LabPage {
 
     /// Starts the animation and everything else that the first frame can do without.
     fn start(&mut self, ctx: &Context<Self>) {
+        self.unloaded = None;
         self.frames = Some(frames(ctx));
-        if let HostMode::Embedded(embedding) = &self.place {
-            (embedding.on_mounted)();
-        }
-        self.load_surroundings(ctx);
-    }
-
-    /// Starts loading whatever is still missing around the stage.
-    fn load_surroundings(&self, ctx: &Context<Self>) {
+        self.report_mounted();
         let link = ctx.link().clone();
         if self.place.is_embedded() {
             spawn_local(
@@ -71,6 +95,12 @@ impl LabPage {
             );
         } else if self.panels.is_none() {
             spawn_local(async move { link.send_message(Event::Loaded(panels().await)) });
+        }
+    }
+
+    fn report_mounted(&self) {
+        if let HostMode::Embedded(embedding) = &self.place {
+            (embedding.on_mounted)();
         }
     }
 
@@ -111,13 +141,8 @@ impl LabPage {
             .is_some_and(|panels| panels.on_animation_frame(passed, lesson, &mut self.playback));
         let by_lesson =
             self.active_lesson.as_mut().and_then(|it| it.pass_time(passed, &self.playback.player()));
-        let passed = if let Some(outcome) = by_lesson {
-            outcome
-        } else if self.playback.is_catching_up() {
-            self.catch_up(passed)
-        } else {
-            self.playback.play_for(passed, platform::now)
-        };
+        let passed =
+            by_lesson.unwrap_or_else(|| self.playback.advance_by_real_seconds(passed, platform::now));
         match passed {
             AdvanceOutcome::Unchanged | AdvanceOutcome::TimePassed => {}
             AdvanceOutcome::PanelsDue => {
@@ -134,13 +159,6 @@ impl LabPage {
         let is_recoloured =
             controls.is_some_and(|controls| (controls.extend_status_logs)(&mut self.playback));
         self.run_next_pending_command() || around || is_recoloured || passed != AdvanceOutcome::Unchanged
-    }
-
-    /// Continues a seek that didn't fit into its time slice, once the code for that has loaded.
-    pub(super) fn catch_up(&mut self, seconds: f64) -> AdvanceOutcome {
-        CONTROLS
-            .get()
-            .map_or(AdvanceOutcome::Unchanged, |controls| (controls.catch_up)(&mut self.playback, seconds))
     }
 
     /// Brings the lesson, the panels, the host page and the URL up to date with the run.
@@ -177,7 +195,7 @@ impl LabPage {
         platform::set_address(&address);
     }
 
-    pub(super) fn msg_for_key(&self, event: &KeyboardEvent) -> Option<Msg> {
+    fn msg_for_key(&self, event: &KeyboardEvent) -> Option<Msg> {
         if self.place == HostMode::Measured || self.dialog.is_some() || !keys::should_handle_keys(&self.root)
         {
             return None;

@@ -43,7 +43,7 @@ pub use no_effect::{ExplainAction, explain_action};
 pub use notice::{Notice, caption_of_run, current_challenge};
 pub use permissions::Permissions;
 pub use questions::OpenQuestion;
-pub use runs::{RunController, SingleRun};
+pub use runs::RunController;
 pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
 
 use crate::lab::{Lab, SearchMethod};
@@ -53,6 +53,7 @@ use announcements::{Announcer, on_side};
 use netsplit_sim::{Micros, SortedSet, When};
 use netsplit_text::{t, tr};
 use questions::StepReplay;
+use runs::SingleRun;
 use std::cell::{Ref, RefMut};
 use std::rc::Rc;
 
@@ -89,7 +90,9 @@ fn goal_status(player: &Player) -> GoalStatus {
 /// One run, or two runs in lockstep, along with the user's selection, tool and notices.
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Playback {
-    runs: Box<dyn RunController>,
+    /// `None` for a single run.
+    pair: Option<Box<dyn RunController>>,
+    single: SingleRun,
     current_players: Vec<PlayerHandle>,
     /// Handles to the players as of the last panel refresh. The panels are refreshed ten times a second
     /// during playback.
@@ -141,10 +144,15 @@ pub struct Playback {
 impl Playback {
     pub fn new(runs: Box<dyn RunController>) -> Self {
         let players = runs.player_handles();
+        Playback { pair: Some(runs), ..Playback::of(players) }
+    }
+
+    fn of(players: Vec<PlayerHandle>) -> Self {
         let first = players[0].clone();
         let first = first.get();
         Playback {
-            runs,
+            pair: None,
+            single: SingleRun(players[0].clone()),
             throttled: players.clone(),
             announcer: Announcer::new(players.len()),
             describe_outcome: None,
@@ -182,7 +190,12 @@ impl Playback {
     }
 
     pub fn from_player(player: Player) -> Self {
-        Playback::new(Box::new(SingleRun::new(player)))
+        Playback::of(vec![PlayerHandle::new(player)])
+    }
+
+    /// A single run becomes a trait object only here, so that a page can open it without the code for playing it.
+    fn runs(&self) -> &dyn RunController {
+        self.pair.as_deref().unwrap_or(&self.single)
     }
 
     /// Opens the scenario from a URL. The run starts playing, unless the URL links to a specific moment.
@@ -294,7 +307,7 @@ impl Playback {
     }
 
     pub fn url_fragment(&self) -> String {
-        self.runs.comparison_address().unwrap_or_else(|| queries::address(&self.player().timeline))
+        self.runs().comparison_address().unwrap_or_else(|| queries::address(&self.player().timeline))
     }
 
     /// Returns whether the URL is due for an update, and restarts the timer if so.
@@ -313,9 +326,7 @@ impl Playback {
         if self.is_catching_up() { self.catch_up(seconds) } else { self.play_for(seconds, clock) }
     }
 
-    /// Like [`Playback::advance_by_real_seconds`], but never catches up. A page that calls this doesn't need
-    /// the code for catching up before its first frame.
-    pub fn play_for(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
+    fn play_for(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
         self.announcer.age_seconds += seconds;
         self.for_each_player(|player| player.narrator.age_status(seconds));
         if self.question.is_some() && self.is_playing() {
@@ -338,7 +349,7 @@ impl Playback {
 
         let had_work = queries::work_limit(&self.player().timeline).is_none();
         let start_ms = clock();
-        let stops = self.runs.tick(seconds);
+        let stops = self.runs().tick(seconds);
         let took_ms = clock() - start_ms;
         self.for_each_player(|player| player.pace.adapt_event_budget(took_ms, seconds));
         for (stop, side) in stops.into_iter().zip(Side::BOTH) {
@@ -360,7 +371,7 @@ impl Playback {
             return AdvanceOutcome::Jumped;
         }
 
-        self.current_players = self.runs.player_handles();
+        self.current_players = self.runs().player_handles();
         self.address_age += seconds;
         self.announcer.announce_news(&self.current_players, self.describe_outcome);
         self.throttled_age += seconds;
@@ -432,7 +443,7 @@ impl Playback {
     pub fn refresh_after_change(&mut self) -> bool {
         let reached = self.update_goal();
         self.drop_past_cue();
-        self.current_players = self.runs.player_handles();
+        self.current_players = self.runs().player_handles();
         self.update_throttled();
         self.address_age = f64::INFINITY;
         self.announcer.announce_news(&self.current_players, self.describe_outcome);

@@ -38,13 +38,7 @@ pub trait RunController {
     }
 }
 
-pub struct SingleRun(PlayerHandle);
-
-impl SingleRun {
-    pub fn new(player: Player) -> Self {
-        SingleRun(PlayerHandle::new(player))
-    }
-}
+pub(super) struct SingleRun(pub PlayerHandle);
 
 impl RunController for SingleRun {
     fn player_handles(&self) -> Vec<PlayerHandle> {

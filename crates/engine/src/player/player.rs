@@ -11,7 +11,8 @@ use crate::lab::{Lab, RejectedInput};
 use crate::moment::{Moment, NodeNames};
 use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
 use netsplit_sim::{
-    Frame, Input, Micros, Picture, SettingError, Sim, Status, StoryRecord, TimedInput, Trace, When,
+    Frame, Input, Micros, Picture, ServiceState, SettingError, Sim, Status, StoryRecord, TimedInput, Trace,
+    When,
 };
 use std::rc::Rc;
 
@@ -158,6 +159,12 @@ impl Player {
 
     /// Returns the instant at the playhead, for the stage to draw.
     pub fn moment(&self) -> Moment<'_> {
+        Moment { status: Box::new(|| self.status()), ..self.moment_without_status() }
+    }
+
+    /// Like [`Player::moment`], with a blank status. Only the headings of a partition's sides need the status, so a
+    /// page can draw the rest before it has loaded the code for forecasts.
+    pub fn moment_without_status(&self) -> Moment<'_> {
         let timeline = &self.timeline;
         let branch = timeline.current_branch();
         let is_playing = self.pace.is_playing();
@@ -177,7 +184,7 @@ impl Player {
             picture: Box::new(|| self.filtered(timeline.playhead.picture())),
             earlier_picture: Box::new(|| self.filtered(timeline.playhead.earlier_picture(branch))),
             on_stage: Box::new(|| nodes_on_stage(timeline)),
-            status: Box::new(|| self.status()),
+            status: Box::new(|| Rc::new(Status::new(ServiceState::Unknown, "", ""))),
             is_understood: Box::new(|text| self.narrator.wording().is_none_or(|it| it.covers(text))),
         }
     }

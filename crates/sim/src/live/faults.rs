@@ -62,7 +62,7 @@ impl Fault {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Faults {
+pub struct Faults {
     pub in_force: Vec<Fault>,
     pub cuts: Vec<Cut>,
     /// The nodes whose disks have been wiped, which can't be undone.

@@ -25,7 +25,7 @@ impl Outlook {
     }
 }
 
-/// See [`Sim::status_from`](crate::Sim::status_from).
+/// See `status_from` of [`Sim`](crate::Sim).
 pub(crate) fn status(world: &dyn System, outlook: &mut Outlook, wants_remedy: bool) -> Status {
     let observation = outlook.observation.get_or_insert_with(|| observe(world));
     if wants_remedy && outlook.advice.is_none() && observation.state.is_outage() {

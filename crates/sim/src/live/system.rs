@@ -3,7 +3,7 @@
 use super::{Attempt, Condition, Description, Faults, Need, Observation, Progress, Repair, Request, Timing};
 use crate::{NodeId, Sim};
 
-pub(crate) trait System: Sim {
+pub trait System: Sim {
     /// Like [`Sim::future`].
     fn copy(&self) -> Box<dyn System>;
     fn faults(&self) -> Faults;

@@ -11,7 +11,7 @@ use crate::given_names::NameScope;
 use crate::history::{Operation, PrunedOperations};
 use crate::ids::{MS, Micros, NodeId, When};
 use crate::input::{Input, InputError, MessageId};
-use crate::live::{Condition, Ending, Need, Outlook, Resizing, Split, Status, Work};
+use crate::live::{Condition, Ending, Need, Resizing, Split, Status, System, Work};
 use crate::network::NetworkConfig;
 use crate::panel::Panel;
 use crate::param::Config;
@@ -162,6 +162,13 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     pub fn setting(&self, key: &str) -> Option<i64> {
         self.protocol.setting(key).or_else(|| self.network.config.get(key))
+    }
+}
+
+impl<P: ProtocolView> World<P> {
+    /// Returns the status, if the lab has a [service](crate::Live::service) or a [status](crate::Live::status).
+    pub fn status(&self) -> Option<Status> {
+        (self as &dyn Sim).status()
     }
 }
 
@@ -343,9 +350,12 @@ impl<P: ProtocolView> Sim for World<P> {
         Box::new(self.released())
     }
 
-    fn status_from(&self, outlook: &mut Outlook, wants_remedy: bool) -> Option<Status> {
-        let own = (P::LIVE.status)(&self.live_context());
-        own.or_else(|| P::LIVE.service.is_some().then(|| crate::live::status(self, outlook, wants_remedy)))
+    fn own_status(&self) -> Option<Status> {
+        (P::LIVE.status)(&self.live_context())
+    }
+
+    fn service(&self) -> Option<&dyn System> {
+        P::LIVE.service.is_some().then_some(self)
     }
 
     fn premises(&self) -> Option<(Condition, Vec<Need>)> {

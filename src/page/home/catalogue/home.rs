@@ -61,10 +61,7 @@ impl Component for HomePage {
         match event {
             Event::Load if matches!(self.surroundings, Some(Ok(_))) => false,
             Event::Load => {
-                ctx.link().send_future(async {
-                    platform::next_paint().await;
-                    Event::Loaded(load_surroundings().await)
-                });
+                ctx.link().send_future(async { Event::Loaded(load_surroundings().await) });
                 false
             }
             Event::Loaded(loaded) => {

@@ -17,6 +17,7 @@ use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::with_clocks;
 use netsplit_engine::controls::Msg;
 use netsplit_engine::moment::Moment;
+use netsplit_engine::player::Player;
 use netsplit_sim::{CutId, NodeId, Picture};
 use std::rc::Rc;
 use yew::platform::spawn_local;
@@ -25,7 +26,7 @@ use yew::prelude::*;
 #[derive(Clone, Copy)]
 pub struct Extras {
     pub with_clocks: fn(Rc<Picture>, &Moment, &Highlights) -> Rc<Picture>,
-    pub cuts_request: fn(&Moment, &Picture, &Layout, &[NodeId]) -> CutsRequest,
+    pub cuts_request: fn(&Player, &Picture, &Layout, &[NodeId]) -> CutsRequest,
     pub cuts: fn(&CutsRequest, Option<CutId>) -> Cuts,
     pub figures: DrawFigures,
     pub action_bar: fn(&StageProps, &Drawing, &Layout, Callback<Rect>) -> Html,
@@ -42,7 +43,7 @@ type FindLink = fn(&Layout, usize, Point, f64) -> Option<(NodeId, NodeId)>;
 static EXTRAS: Lazy<Extras> = lazy!(
     stage_extras: Extras = Extras {
         with_clocks,
-        cuts_request: CutsRequest::new,
+        cuts_request,
         cuts: Cuts::new,
         figures: draw_figures,
         action_bar: action_bar_view,
@@ -53,6 +54,10 @@ static EXTRAS: Lazy<Extras> = lazy!(
         heal_buttons: heal_buttons_view,
     }
 );
+
+fn cuts_request(player: &Player, picture: &Picture, layout: &Layout, hidden: &[NodeId]) -> CutsRequest {
+    CutsRequest::new(&player.moment(), picture, layout, hidden)
+}
 
 /// Returns the extras once they have loaded, and the error to show if they can't be. Loading starts when
 /// `is_shown` says that the stage has drawn its nodes.

@@ -58,7 +58,7 @@ fn use_picture(props: &StageProps, extras: Option<Extras>) -> Rc<Picture> {
     let picture =
         use_memo((props.player.clone(), props.light.clone(), extras.is_some()), |(player, light, _)| {
             let player = player.get();
-            let moment = player.moment();
+            let moment = player.moment_without_status();
             let picture = staged(&moment);
             if let Some(extras) = extras { (extras.with_clocks)(picture, &moment, light) } else { picture }
         });
@@ -68,7 +68,12 @@ fn use_picture(props: &StageProps, extras: Option<Extras>) -> Rc<Picture> {
 /// Returns the layout to draw, which follows changes smoothly and includes the nodes that have been dragged.
 #[hook]
 fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDragOffsets>>) -> Rc<Layout> {
-    let request = LayoutRequest::of(&props.player.get().moment(), picture, props.viewport(), &props.light);
+    let request = LayoutRequest::of(
+        &props.player.get().moment_without_status(),
+        picture,
+        props.viewport(),
+        &props.light,
+    );
     let request = if props.is_presenting { request.for_presenter() } else { request };
     let wanted = use_memo(request, LayoutRequest::arrange);
     let animated = use_animated_layout(&wanted, props.reduced);
@@ -79,7 +84,7 @@ fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDr
 #[hook]
 fn use_cuts(props: &StageProps, picture: &Picture, layout: &Layout, extras: Option<Extras>) -> Rc<Cuts> {
     let player = props.player.get();
-    let request = extras.map(|it| (it.cuts_request)(&player.moment(), picture, layout, &props.light.hidden));
+    let request = extras.map(|it| (it.cuts_request)(&player, picture, layout, &props.light.hidden));
     use_memo((request, selected_cut(props.selection)), |(request, selected)| match (extras, request) {
         (Some(extras), Some(request)) => (extras.cuts)(request, *selected),
         _ => Cuts::default(),
@@ -106,7 +111,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let placed = use_callback(bar_place.setter(), |place: Rect, bar_place| bar_place.set(Some(place)));
     let (stop, callbacks) = use_node_callbacks(props, &svg);
     let player = &*props.player.get();
-    let moment = &player.moment();
+    let moment = &player.moment_without_status();
     let light = &*props.light;
     let (width, height) = props.size;
     let frame = player.frame();
