@@ -4,7 +4,7 @@
 import { say, wanted } from "./words.js";
 
 // Only the published build has parts. It replaces this line with an import from static/modules.js (xtask/src/modules.rs).
-const preload = null;
+const preloadPage = null;
 
 restrict();
 
@@ -31,7 +31,7 @@ const names = document.querySelector('meta[name="netsplit"]').dataset;
 const [page] = location.hash.replace(/^#?\/?/, "").split(/[/?]/);
 // An embed on a touch device waits for a tap, so frame.js starts its downloads.
 const compiled = embedded || compile();
-if (preload && !embedded) preloadParts();
+preloadPage?.(language);
 const styled = (page !== "" || embedded) && enableStyles();
 addEventListener("hashchange", enableStyles);
 showFirstPage();
@@ -60,19 +60,6 @@ function restrict() {
   policy.httpEquiv = "Content-Security-Policy";
   policy.content = `default-src ${origin}; script-src ${origin} 'wasm-unsafe-eval'; style-src ${origin}; img-src ${origin} data: blob:`;
   document.head.append(policy);
-}
-
-// Preloads the parts that the current address needs, since the module would request them only once it runs. The home page shows the first
-// lab and the names of the others. Most other pages have a part of their own name. The module retries and reports any that fail to load.
-function preloadParts() {
-  const parts = new Map([
-    ["", ["home", names.labs.split(" ")[0], `${language}_catalogue`]],
-    ["lesson", ["lessons", "lessons_en", "words"]],
-    ["lessons", ["course"]],
-    ["m", ["links"]],
-    ["compare", ["links", "compare"]],
-  ]);
-  preload(parts.get(page) ?? [page], language);
 }
 
 // Loads the style sheet that the home page's first frame doesn't need. Without it the page is ugly, but still works.

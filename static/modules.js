@@ -42,6 +42,27 @@ export function preload(names, language) {
   mainScript();
 }
 
+// In index.html, preloads the parts that the address needs, since the module would request them only once it runs. The home page shows the
+// first lab and the names of the others. Most other pages have a part of their own name. The module retries and reports any that fail to load.
+export function preloadPage(language) {
+  const labs = globalThis.document?.querySelector('meta[name="netsplit"]')?.dataset.labs;
+  // An embed on a touch device waits for a tap.
+  if (!labs || new URLSearchParams(location.search).has("embed")) return;
+  const [page] = location.hash.replace(/^#?\/?/, "").split(/[/?]/);
+  const needed = new Map([
+    ["", ["home", labs.split(" ")[0], `${language}_catalogue`]],
+    ["lesson", ["lessons", "lessons_en", "words"]],
+    ["lessons", ["course"]],
+    ["m", ["links"]],
+    ["compare", ["links", "compare"]],
+  ]);
+  preload(needed.get(page) ?? [page], language);
+}
+
+// index.html runs this script as soon as it arrives, while boot.js still waits for the rest of the HTML and the style sheet. boot.js then adds
+// the translations. The microtask lets the appended lines list the parts first.
+queueMicrotask(() => preloadPage("en"));
+
 // Creates the loader for a part. The loader reports success or failure by calling `callback`, an index into the module's function table,
 // with `argument`.
 // biome-ignore lint/correctness/noUnusedVariables: the lines that the build appends call it.

@@ -305,7 +305,7 @@ struct Plan {
     with_panels: Vec<Shared>,
     /// Chunks that are needed only once a lab is running.
     afterwards: Vec<Shared>,
-    /// Chunks that users' modules, examples or the early parts share with few other parts, by the name of their file.
+    /// Chunks that few parts share, and that are merged into a file of their own, by the name of that file.
     common: BTreeMap<String, Vec<Shared>>,
     /// Chunks that keep their own files.
     alone: Vec<Shared>,
@@ -320,8 +320,9 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
         let is_usual = |user: &&String| !user.starts_with(PROGRAMS) && !user.starts_with(EXAMPLE);
         one.users.iter().filter(is_usual).cloned().collect::<Vec<_>>()
     };
-    // They can also cut a chunk in two. A piece of a large chunk mustn't be merged like a small one.
-    let large: BTreeSet<_> = shared.iter().filter(|one| one.size >= SHARED_MIN).map(usual_users).collect();
+    // They can also cut a chunk in two. The pieces of a large chunk are put together again.
+    let large = shared.iter().filter(|one| one.size >= SHARED_MIN);
+    let mut pieces: BTreeMap<_, Vec<Shared>> = large.map(|one| (usual_users(one), Vec::new())).collect();
     for one in shared {
         let users = usual_users(&one);
         let wanted = users.iter().filter(|user| labs.contains(user)).count();
@@ -335,7 +336,7 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
             plan.common.entry(format!("{part}_common")).or_default()
         } else if wanted == 0 && users.iter().any(|user| user == PLAYBACK) {
             plan.common.entry(format!("{PLAYBACK}_common")).or_default()
-        } else if is_for_examples && users.len() <= 1 {
+        } else if is_for_examples && users.len() <= 1 && !users.iter().any(is_first) {
             // A file called `split_brain_common` would pass for one of the splitter's parts.
             plan.common
                 .entry(format!("common_{}", users.first().map_or(EXAMPLE, String::as_str)))
@@ -347,8 +348,10 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
             plan.common.entry(name).or_default()
         } else if others == 0 {
             &mut plan.with_playground
-        } else if large.contains(&users) && wanted <= labs.len() / 2 {
-            &mut plan.alone
+        } else if wanted <= labs.len() / 2
+            && let Some(pieces) = pieces.get_mut(&users)
+        {
+            pieces
         } else if users.iter().any(is_first) {
             &mut plan.with_main
         } else if wanted + for_exercises == users.len() && wanted <= labs.len() / 4 {
@@ -363,6 +366,12 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
             &mut plan.afterwards
         };
         place.push(one);
+    }
+    for pieces in pieces.into_values() {
+        match &pieces[..] {
+            [] | [_] => plan.alone.extend(pieces),
+            [first, ..] => drop(plan.common.insert(format!("{}_joined", first.name), pieces)),
+        }
     }
     plan
 }
@@ -395,10 +404,10 @@ fn loads(parts: &[String], shared: &[Shared]) -> String {
 /// Makes the boot script import the loader, if there is one. With a dynamic import, a slow phone would draw the
 /// placeholder before it requests the parts.
 pub fn with_loader(script: &str, modules: &Modules) -> Outcome<String> {
-    const STAND_IN: &str = "const preload = null;";
+    const STAND_IN: &str = "const preloadPage = null;";
     match script.split_once(STAND_IN) {
         Some((before, after)) if modules.is_split => {
-            Ok(format!("{before}import {{ preload }} from \"{}\";{after}", modules.loader()))
+            Ok(format!("{before}import {{ preloadPage }} from \"{}\";{after}", modules.loader()))
         }
         Some(_) => Ok(script.to_owned()),
         None => failed(format!("static/boot.js does not contain `{STAND_IN}`")),
@@ -483,6 +492,20 @@ mod tests {
         let plan = plan(chunks.to_vec(), &["a", "b", "c", "d"].map(str::to_owned));
         assert_eq!(Vec::from_iter(plan.common.keys()), ["common_b", "home_common"]);
         assert_eq!(plan.with_labs, chunks[2..]);
+    }
+
+    #[test]
+    fn neither_examples_nor_playback_cost_a_first_frame_another_request() {
+        let chunks = vec![
+            shared("large", &["a", "b"], SHARED_MIN),
+            shared("piece", &["a", "b", "example_code"], 9),
+            shared("first", &["a", "example_code"], 9),
+            shared("tick", &["controls", "playback"], SHARED_MIN),
+        ];
+        let plan = plan(chunks.clone(), &["a", "b", "c", "d"].map(str::to_owned));
+        assert_eq!(plan.common["large_joined"], chunks[..2]);
+        assert_eq!(plan.with_main, chunks[2..3]);
+        assert_eq!(plan.common["playback_common"], chunks[3..]);
     }
 
     #[test]

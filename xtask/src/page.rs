@@ -165,17 +165,17 @@ fn names(modules: &Modules) -> String {
     let name = &modules.name;
     let loader = modules.loader();
     let labs = modules.labs.join(" ");
-    let split = if modules.is_split { preloaded(&loader, "all") } else { String::new() };
-    let script = preloaded(&format!("./{name}.js"), PRELOAD_MEDIA);
+    // The loader comes first, and requests the parts as soon as it runs.
+    let loader = if modules.is_split {
+        format!("<script type=\"module\" async fetchpriority=\"high\" src=\"{loader}\"></script>\n  ")
+    } else {
+        String::new()
+    };
     format!(
         "  <meta name=\"netsplit\" data-module=\"./{name}.js\" data-wasm=\"./{name}_bg.wasm\" data-labs=\"{labs}\">\n  \
-           <link rel=\"preload\" media=\"{PRELOAD_MEDIA}\" href=\"./{name}_bg.wasm\" crossorigin=\"anonymous\" as=\"fetch\" type=\"application/wasm\">\n\
-         {script}{split}"
+           {loader}<link rel=\"preload\" media=\"{PRELOAD_MEDIA}\" href=\"./{name}_bg.wasm\" crossorigin=\"anonymous\" as=\"fetch\" type=\"application/wasm\">\n  \
+           <link rel=\"modulepreload\" media=\"{PRELOAD_MEDIA}\" href=\"./{name}.js\" crossorigin=\"anonymous\">\n"
     )
-}
-
-fn preloaded(script: &str, media: &str) -> String {
-    format!("  <link rel=\"modulepreload\" media=\"{media}\" href=\"{script}\" crossorigin=\"anonymous\">\n")
 }
 
 fn attribute<'a>(tag: &'a str, key: &str) -> Option<&'a str> {
