@@ -67,7 +67,7 @@ pageTest("the home page demo starts healthy, and a click kills or restarts a nod
   await node(page, "n3").click();
   await says(page, "n1 still leads, with 4 of the 5 servers running.");
   await node(page, "n3").click();
-  await says(page, "These five servers");
+  await says(page, "Five computers");
   await eventually("time goes on", async () => (await state(page)).time > time + 100);
   const times = await record(page, "time");
   await button(page, "Start over").click();

@@ -14,9 +14,9 @@ const MAJORITY: usize = SERVERS / 2 + 1;
 /// Returns the caption of the healthy cluster. It is the only one that the first frame needs.
 pub fn opening() -> Caption {
     Caption {
-        headline: t!("These five servers save the same data, in case some fail.").to_owned(),
+        headline: t!("Five computers, called servers, save the same data in case some fail.").to_owned(),
         explanation: t!(
-            "*Raft* is their method for agreeing. The *leader* wears the crown. Its *heartbeats* tell the *followers* that it's alive."
+            "*Raft* is how they agree on it. The *leader* wears the crown. Its *heartbeats* tell the *followers* that it's alive."
         ),
         invitation: Some(kill(FIRST_LEADER)),
         introduces: Ideas::default(),
@@ -247,7 +247,7 @@ impl Cluster<'_> {
         Invitation {
             label: t!("Split the network").to_owned(),
             inputs: vec![Input::Cut { sides: vec![others], one_way: false }],
-            gesture: t!("Or drag a line between the servers."),
+            gesture: t!("Or draw a line that separates the servers."),
         }
     }
 
