@@ -620,3 +620,17 @@ fn a_replay_without_the_coin_does_not_excuse_one_of_two_crashes() {
     );
     assert_eq!(run.why(Question::Status).causes, [run.nodes(["p1", "p3"]).map(kill)]);
 }
+
+#[test]
+fn the_loss_of_all_users_does_not_hide_the_cause_that_the_status_names() {
+    let mut cluster = Cluster::plain("split-brain");
+    cluster.player.timeline.start_work();
+    cluster.wait(2_000);
+    for node in cluster.nodes(["w2", "r1", "w1", "r3"]) {
+        cluster.act(&kill(node), 100);
+    }
+    cluster.wait(1_000);
+    assert!(cluster.player.status().text().contains("a new lease needs 2"));
+    let answer = format!("{:?}", cluster.why(Question::Status).steps);
+    assert!(answer.contains("You kill Replica 3"), "{answer}");
+}

@@ -129,7 +129,10 @@ fn a_request_without_an_operation_is_under_way_until_its_ending_or_a_crash() {
     let process = press_main_button(&mut player);
     assert_eq!(fate(&player), Some(Fate::UnderWay));
     act(&mut player, &Input::Crash(process));
-    assert_eq!(text(&player), format!("A crash has interrupted your request “{label}”."));
+    assert!(
+        text(&player)
+            .ends_with(&format!(" crashed before it learned the outcome of your request “{label}”."))
+    );
     act(&mut player, &Input::Restart(process));
     wait(&mut player, 5_000);
     assert!(!text(&player).starts_with("Your request"), "the lab's own work isn't the reader's");
@@ -397,4 +400,17 @@ fn the_main_button_says_so_if_every_client_is_down() {
     let client = node(&player, "c1");
     act(&mut player, &Input::Crash(client));
     assert!(main_work_refusal(&player).is_some_and(|it| it.starts_with("No client is running.")));
+}
+
+#[test]
+fn a_broadcast_has_reached_every_node_although_relayed_copies_are_in_flight() {
+    let playback = opened("broadcast");
+    let mut player = playback.player_mut();
+    player.seek_time(5_000 * MS);
+    press_main_button(&mut player);
+    while fate(&player) == Some(Fate::UnderWay) {
+        wait(&mut player, 1);
+    }
+    assert!(text(&player).contains("has reached every node"), "{}", text(&player));
+    assert!(player.timeline.messages_in_flight(0).iter().any(|(_, message)| !message.style.routine));
 }

@@ -87,6 +87,11 @@ fn goal_status(player: &Player) -> GoalStatus {
     queries::goal_progress(&player.timeline).map_or((None, false), |now| (now.reached, now.missed))
 }
 
+/// A single run stands for both sides.
+fn of_side(players: &[PlayerHandle], side: Side) -> &PlayerHandle {
+    &players[(side as usize).min(players.len() - 1)]
+}
+
 /// One run, or two runs in lockstep, along with the user's selection, tool and notices.
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Playback {
@@ -238,11 +243,11 @@ impl Playback {
     }
 
     pub fn current_player(&self, side: Side) -> &PlayerHandle {
-        &self.current_players[self.index_of(side)]
+        of_side(&self.current_players, side)
     }
 
     pub fn player_at_last_panel_refresh(&self, side: Side) -> &PlayerHandle {
-        &self.throttled[self.index_of(side)]
+        of_side(&self.throttled, side)
     }
 
     /// Returns the player handles that the controls should use. They are throttled during playback and up to
@@ -258,10 +263,6 @@ impl Playback {
     /// The time advances even when there are no events.
     pub fn time_at_last_panel_refresh(&self) -> Micros {
         self.throttled_at
-    }
-
-    fn index_of(&self, side: Side) -> usize {
-        (side as usize).min(self.current_players.len() - 1)
     }
 
     pub fn playhead_time_us(&self) -> f64 {
@@ -323,10 +324,9 @@ impl Playback {
     /// Advances playback by `seconds` of real time. `clock` returns the time in ms, and is used to limit how
     /// long a tick takes.
     pub fn advance_by_real_seconds(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
-        if self.is_catching_up() { self.catch_up(seconds) } else { self.play_for(seconds, clock) }
-    }
-
-    fn play_for(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
+        if self.is_catching_up() {
+            return self.catch_up(seconds);
+        }
         self.announcer.age_seconds += seconds;
         self.for_each_player(|player| player.narrator.age_status(seconds));
         if self.question.is_some() && self.is_playing() {

@@ -136,6 +136,9 @@ fn otherwise(case: &Case, blame: &Blame) -> Option<String> {
             let is_similar = status.state == state
                 || status.state == ServiceState::Finished && !status.unserved.is_empty();
             let status = if is_similar { status.text() } else { status.headline.clone() };
+            if case.subject.outage.as_ref().is_some_and(|it| it.text().starts_with(&status)) {
+                return None;
+            }
             t!("Otherwise, the status would have been “{status}”.", status = status.trim_end_matches('.'))
         }
         Outcome::Violation(_) | Outcome::MissedDeadline(_) => {

@@ -216,7 +216,8 @@ impl<'a> Request<'a, '_> {
         let is_earlier_end = |told: &StoryRecord| told.event == Some(start) && told.line.milestone.is_some();
         trail.lines.retain(|told| start == first || !is_earlier_end(told));
         let messages = trail.messages(timeline);
-        if !is_awaited && course.is_none() && messages.is_empty() {
+        // Relayed copies can still be in flight after every node has had the first.
+        if !is_awaited && course.is_none() && (messages.is_empty() || self.has_reached_all(&trail)) {
             let end = self.end_of_trail(&trail).unwrap_or_else(|| self.verdict(Fate::Unknown, None, first));
             return Some(Followed { ended_by: end.ended_by.max(self.outlasted_inputs(&trail)), ..end });
         }
@@ -319,14 +320,18 @@ impl<'a> Request<'a, '_> {
     }
 
     /// Reports a crash of the `requester` before event `end`, for as long as the reader does nothing but crash other
-    /// nodes.
+    /// nodes. The others might still carry the request out.
     fn interruption(&self, requester: NodeId, end: Option<u64>) -> Option<OwnAction<'a>> {
         let mut later = self.timeline.applied_inputs()[self.place..].iter();
         let crash = later
             .find(|it| matches!(it.input, Input::Crash(node) | Input::Wipe(node) if node == requester))?;
         let is_current = later.all(|timed| is_work(timed) || matches!(timed.input, Input::Crash(_)));
         let ended_by = if is_current { u64::MAX } else { crash.when.events };
-        let headline = t!("A crash has interrupted your request “{request}”.", request = self.name);
+        let headline = t!(
+            "{node} crashed before it learned the outcome of your request “{request}”.",
+            node = self.title(requester),
+            request = self.name
+        );
         end.is_none_or(|end| crash.when.events < end)
             .then(|| OwnAction::new(Fate::Unknown, headline, None, ended_by))
     }
@@ -349,12 +354,16 @@ impl<'a> Request<'a, '_> {
         inputs.take_while(|it| Some(it.when.at) <= end).last().map_or(0, |it| it.when.events + 1)
     }
 
-    /// Tells how far the request's messages have got, once none of them is in flight.
+    fn has_reached_all(&self, trail: &Trail<'a>) -> bool {
+        let mut nodes = (0..self.timeline.world().node_names().len()).map(NodeId::from);
+        nodes.all(|node| trail.lines.iter().any(|told| told.node == Some(node)))
+    }
+
+    /// Tells how far the request's messages have got, once they can get no further.
     fn end_of_trail(&self, trail: &Trail<'a>) -> Option<OwnAction<'a>> {
         let lines = &trail.lines;
         let outcome = *lines.iter().rfind(|told| told.line.milestone.is_some()).or(lines.last())?;
-        let mut nodes = (0..self.timeline.world().node_names().len()).map(NodeId::from);
-        if nodes.all(|node| lines.iter().any(|told| told.node == Some(node))) {
+        if self.has_reached_all(trail) {
             let headline = t!("Your request “{request}” has reached every node.", request = self.name);
             return Some(OwnAction::told(headline, outcome));
         }

@@ -58,10 +58,16 @@ fn trouble(world: &World) -> Option<Words> {
     lasting_trouble(world).or_else(|| troubled_order(world)).or_else(|| reduced_capacity(world))
 }
 
+/// If there is no room for a single order's own reason, the faults and their remedy would pass for its explanation.
+fn cause_of_partial_service(world: &World) -> Option<Words> {
+    let explained_order = || troubled_order(world).filter(|(_, why)| !reason(world, why).is_empty());
+    lasting_trouble(world).or_else(explained_order).or_else(|| reduced_capacity(world))
+}
+
 fn describe(world: &World, observation: &Observation) -> Description {
     let (headline, why) = match observation.state {
         Blocked => outage(world, observation),
-        Partial => trouble(world).unwrap_or_default(),
+        Partial => cause_of_partial_service(world).unwrap_or_default(),
         Recovering => troubled_order(world).unwrap_or_default(),
         _ => words(t!("Orders are flowing."), guarantee(world)),
     };

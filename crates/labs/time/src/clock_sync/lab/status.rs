@@ -108,7 +108,11 @@ fn recent_restarts(world: &World) -> String {
         at > 0 && world.now < at + RESTART_NEWS
     };
     let nodes = names(world, world.running(Kind::Computer).filter(is_recent));
-    if nodes.is_empty() { nodes } else { t!("The restart erased the corrections on {nodes}.", nodes) }
+    let others: NodeSet = computers(world).iter().filter(|node| !is_recent(node)).collect();
+    if nodes.is_empty() || skew(world, &others) > usual_skew(world, &computers(world)) {
+        return String::new();
+    }
+    t!("The restart erased the corrections on {nodes}.", nodes)
 }
 
 fn synchronised(world: &World) -> Description {
