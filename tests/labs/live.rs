@@ -100,7 +100,6 @@ fn is_last_word(lab: &Lab, world: &dyn Sim, line: &StoryLine) -> bool {
         "crdt" => &["copied", "merged"],
         "detectors" => &["detectors.reports-none"],
         "snapshots" => &["snapshot complete", "state never occurred"],
-        "streams" => &["streams.adds", "streams.waits", "window fires"],
         _ => &[],
     };
     by_messages.iter().any(|id| line.has_id_or_milestone(id))

@@ -60,6 +60,8 @@ pub struct Monitors {
     committed: Item,
     /// The web servers that crashed in the middle of a write.
     dead_writers: NodeSet,
+    /// Those of them that might have left a stale copy behind. The other crashes did no harm.
+    harmful_writers: NodeSet,
     /// The shared cache's copy after the previous event.
     cached: Option<Item>,
 }
@@ -134,7 +136,7 @@ impl Properties for Node {
             Scheme::Expiry => {}
             Scheme::LookAside => run.only_for(&[CONVERGES], |run| {
                 let one = |writer: NodeId| sentence!(story::WRITER_CRASHED, writer);
-                run.add_broken_by(&monitors.dead_writers, &one, sentence!(story::WRITERS_CRASHED));
+                run.add_broken_by(&monitors.harmful_writers, &one, sentence!(story::WRITERS_CRASHED));
             }),
             Scheme::Callbacks => run.only_for(&[CONVERGES], |run| {
                 run.assume_no_partitions();
@@ -242,6 +244,12 @@ impl Monitors {
         let previous = self.stale.filter(|stale| stale.version == truth.version);
         let since = previous.map_or(seen.when.at, |stale| stale.since);
         self.stale = Some(Staleness { copy, version: truth.version, since });
+
+        let is_its_writer =
+            |node: &Node| matches!(node, Node::WebServer(web) if web.job == Job::Writing(truth.price));
+        if !states().any(is_its_writer) {
+            self.harmful_writers = self.dead_writers.clone();
+        }
 
         let is_writing =
             |node: &Node| matches!(node, Node::WebServer(WebServer { job: Job::Writing(_), .. }));

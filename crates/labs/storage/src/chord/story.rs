@@ -3,7 +3,7 @@ netsplit_sim::story! {
     LOOKS_UP "chord.looks-up" "{0} looks up the key “{1}”.";
     HEARS_OF_CLOSER "chord.closer" "{1} refers {0} to {2}, which is closer to the key.";
     GOES_ROUND "chord.goes-round" "{1} doesn't answer, so {0} asks {2} instead." => "went round" => "detour taken";
-    FOUND "chord.found" "{0} finds that “{3}” belongs to {1} (requests sent: {2})." => "found";
+    FOUND "chord.found" "{0} concludes that “{3}” belongs to {1} (requests sent: {2})." => "found";
     FOUND_EARLIER "chord.found-earlier" "An earlier lookup by {0} ends at {1}." => "found";
     NOT_FOUND "chord.not-found" "{0} can't find a route to the key and gives up." => "not found" => "lookup failed";
     JOINS "chord.joins" "{0} wants to join the ring. It looks for its successor, starting at {1}." => "joins" => "node joins";

@@ -9,8 +9,8 @@ netsplit_sim::story! {
     HAS "placement.has" "{0} receives {1} from {2}.";
     ASKS "placement.asks" "{0} asks {1} for {2}, because the cached map places the key there.";
     LEARNS "placement.learns" "{0} gets a newer cluster map (epoch {1})." => "new map";
-    TRIES_NEXT "placement.tries-next" "{0} didn't get {3} from {1}, so it asks {2}, which should have another replica." => "next replica";
-    ASKS_AGAIN "placement.asks-again" "{0} is still waiting for {2}, so it asks {1} again." => "no reply";
+    TRIES_NEXT "placement.tries-next" "{0} didn't get {3} from {1} and asks {2}, which should have another replica." => "next replica";
+    ASKS_AGAIN "placement.asks-again" "{0} is still waiting for {2} and asks {1} again." => "no reply";
     GIVES_UP "placement.gives-up" "{0} stops waiting for {1}, so that read has failed." => "no reply";
     READS "placement.reads" "{0} reads {2} from {1}." => "read";
     // Reported by the monitors, since no single node can detect these events.

@@ -7,11 +7,11 @@ netsplit_sim::story! {
     REACHES "streams.reaches" "{0} reaches the event that was waiting in its log, with value {2} and event time {1}, and sends it on.";
     ANNOUNCES "streams.announces" "{0} sends the watermark {1}, because it expects no more events from before that time.";
     LOG_FULL "streams.log-full" "{0} has no room for more events. Start a new run.";
-    ADDS "streams.adds" "{0} adds {1} to the {2} window, bringing that window's total to {3}.";
+    ADDS "streams.adds" "{0}'s event from {1} adds {2} to the {3} window, bringing that window's total to {4}.";
     WAITS "streams.waits" "{0} receives the watermark {2} from {1}, but the other input is behind, so the combined watermark stays at {3}.";
     FIRES "streams.fires" "The watermark reaches {0}, so the {1} window fires and emits a sum of {2}." => "window fires";
-    LATE "streams.late" "{0} gets a late event with value {1} and event time {2}, so it corrects that window's sum to {3}." => "late event";
-    DROPS "streams.drops" "{0} drops the event with value {1} and event time {2}, because that window has already fired." => "late event dropped";
+    LATE "streams.late" "{0}'s event from {1}, with value {2}, is a late event, so the operator corrects that window's sum to {3}." => "late event";
+    DROPS "streams.drops" "The operator drops {0}'s event from {1}, with value {2}, because that window has already fired." => "late event dropped";
     INJECTS "streams.injects" "{0} saves its log position, offset {1}, and puts barrier {2} into the stream." => "barrier injected";
     FIRST_BARRIER "streams.first-barrier" "{0} has received barrier {1} from {2} and waits for the barrier on its other input.";
     HOLDS "streams.holds" "{0} holds back the value {1}, which arrived after {2}'s barrier and must stay out of this checkpoint." => "event held back";

@@ -32,17 +32,19 @@ impl Windows {
         ran!(cx, "on-event", event.value, clock(event.time));
         ran!(cx, "check-late", clock(self.watermark()));
         let window = event.window();
-        let is_late = self.has_fired(event.window());
+        let (source, _) = event.id;
+        let is_late = self.has_fired(window);
         if is_late && !cx.config.late {
-            return ran!(cx, "late", self.sum(window) => story::DROPS, event.value, clock(event.time));
+            return ran!(cx, "late", self.sum(window) => story::DROPS; source, clock(event.time), event.value);
         }
         self.events.push(event);
         if is_late {
             ran!(cx, "late", self.sum(window));
-            narrate!(cx, story::LATE, event.value, clock(event.time), self.sum(window));
+            narrate!(cx, story::LATE; source, clock(event.time), event.value, self.sum(window));
             self.emit(window, attempt, cx);
         } else {
-            ran!(cx, "add", self.sum(window) => story::ADDS, event.value, span(window), self.sum(window));
+            ran!(cx, "add", self.sum(window));
+            narrate!(cx, story::ADDS; source, clock(event.time), event.value, span(window), self.sum(window));
         }
     }
 

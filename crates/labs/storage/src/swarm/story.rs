@@ -8,7 +8,7 @@ netsplit_sim::story! {
     RECIPROCATES "swarm.reciprocates" "{1} has recently uploaded to {0}, so {0} unchokes it in return: tit-for-tat." => "tit-for-tat";
     UNCHOKES_AT_RANDOM "swarm.unchokes-at-random" "{0} picks {1} at random and lets it request pieces: an optimistic unchoke." => "optimistic unchoke";
     UNCHOKES_IN_TURN "swarm.unchokes-in-turn" "{0} serves the peers in turn, and now unchokes {1}.";
-    CHOKES "swarm.chokes" "{0} chokes {1} and stops uploading to it for now.";
+    CHOKES "swarm.chokes" "{0} chokes {1}, which can't download from it for now.";
     // Reported by the monitors, which can see all peers.
     IS_OUT "swarm.is-out" "Every piece is now held by at least one peer besides the seed." => "all out" => "seed not needed";
     PIECE_GONE "swarm.piece-gone" "Part of the file is now unavailable: no running peer has piece {0}." => "piece gone" => "piece missing";

@@ -9,9 +9,10 @@ pub const MARKER_DELAY: Micros = 30 * MS;
 
 /// Starts a snapshot without having received a marker (§3.3). Banks that do so concurrently choose the same
 /// number, so they take one snapshot together.
-pub fn initiate(cx: &mut Context) {
+pub fn initiate(is_periodic: bool, cx: &mut Context) {
     if cx.disk.is_recording() {
-        return ran!(cx, "still-recording" => story::STILL_RECORDING);
+        let sentence = if is_periodic { &story::SKIPS } else { &story::STILL_RECORDING };
+        return ran!(cx, "still-recording" => sentence);
     }
     ran!(cx, "initiate" => story::STARTS, money(cx.disk.balance));
     record_state(incoming_channels(cx), cx);

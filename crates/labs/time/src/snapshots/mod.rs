@@ -93,7 +93,7 @@ impl Protocol for Bank {
             Timer::Payment => payments::pay_at_random(cx),
             Timer::Snapshot => {
                 schedule_snapshot(cx);
-                markers::initiate(cx);
+                markers::initiate(true, cx);
             }
             Timer::Markers => markers::send_markers(cx),
         }
@@ -103,7 +103,7 @@ impl Protocol for Bank {
         match command {
             Command::Pay { to, amount } => payments::pay(to, amount, cx),
             Command::Record if cx.config.by_hand => markers::record_without_markers(cx),
-            Command::Record => markers::initiate(cx),
+            Command::Record => markers::initiate(false, cx),
         }
     }
 

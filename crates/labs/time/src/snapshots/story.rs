@@ -11,6 +11,7 @@ netsplit_sim::story! {
     RECEIVES "snapshots.receives" "{0} receives {2} from {1} and now has {3}.";
     STARTS "snapshots.starts" "{0} starts a snapshot: it records its balance of {1} and begins to record its incoming channels." => "snapshot started";
     STILL_RECORDING "snapshots.still-recording" "{0} doesn't start another snapshot, because it's still waiting for a marker." => "marker overdue";
+    SKIPS "snapshots.skips" "{0} skips its periodic snapshot, because it's still waiting for a marker." => "marker overdue";
     FIRST_MARKER "snapshots.first-marker" "{0} gets its first marker from {1}. It records its balance of {2} and records that incoming channel as empty." => "first marker";
     CATCHES "snapshots.catches" "{0} receives {2} before {1}'s marker arrives, so it records the payment as in transit." => "payment in transit";
     CLOSES_EMPTY "snapshots.closes-empty" "{0} gets a marker from {1} and records that channel as empty.";

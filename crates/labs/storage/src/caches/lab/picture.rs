@@ -84,7 +84,9 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
         let Step { web_server: web, server, .. } = *step;
         let is_calling =
             web_server(world, web).and_then(|web| web.call).is_some_and(|call| call.to == server);
-        let is_obsolete = is_severed(world, web, server) || stuck_on(world, web).is_some();
+        // What is left of a request whose other steps are hidden would look like a request that is stuck.
+        let is_obsolete = stuck_on(world, web).is_some()
+            || steps.iter().any(|other| other.web_server == web && is_severed(world, web, other.server));
         let is_crowded_out =
             is_crowded && steps[nth + 1..].iter().any(|next| next.web_server == web && next.server == server);
         if is_calling || is_obsolete || is_crowded_out {
@@ -231,14 +233,15 @@ fn web_card(world: &World, me: NodeId) -> Card {
     };
     let (headline, tone, detail) = match web.map_or(Job::None, |web| web.job) {
         _ if world.node(me).state.is_none() => ("–", None, String::new()),
-        Job::None => ("–", None, t!("no request yet").to_owned()),
+        Job::None => ("–", None, t!("idle").to_owned()),
         _ if web.is_some_and(WebServer::has_query_failed) => {
             (t!("ERROR"), Some(Tone::Bad), t!("query failed").to_owned())
         }
         Job::Failed => (t!("ERROR"), Some(Tone::Bad), t!("invalid price").to_owned()),
         Job::Reading => (t!("READ"), None, progress.to_owned()),
+        Job::Writing(_) if stuck_on(world, me).is_some() => (t!("WRITE"), None, progress.to_owned()),
         Job::Writing(price) => (t!("WRITE"), None, t!("writes {price}", price)),
-        Job::Written(item) => (t!("WRITE"), Some(Tone::Candidate), outcome(item)),
+        Job::Written(item) => (t!("WRITTEN"), Some(Tone::Candidate), outcome(item)),
         Job::Read { item, .. } if world.monitors.has_read_stale(me) => {
             (t!("STALE"), Some(Tone::Bad), outcome(item))
         }

@@ -99,6 +99,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
         Working => because(world, "", &availability(world)),
         _ if world.config.admitted == 0 => Description::new(t!("The site is switched off."), turned_away),
+        _ if world.running(Kind::WebServer).next().is_none() => {
+            Description::new(t!("No web server is running."), "")
+        }
         _ if is_price_invalid(world) => {
             because(world, t!("Reads fail."), t!("The database holds an invalid price."))
         }
@@ -147,7 +150,8 @@ fn disconnection(world: &World, observation: &Observation) -> &'static str {
 /// Says why reads keep failing, unless an outage or a partition might be to blame.
 fn overload(world: &World, observation: &Observation) -> Option<&'static str> {
     let do_reads_fail = !observation.poorly_served.is_empty() || !observation.unmet.is_empty();
-    if !do_reads_fail || database(world).failures == 0 || !faults(world).is_empty() {
+    let has_other_cause = world.network.config.loss > 0 || !faults(world).is_empty();
+    if !do_reads_fail || database(world).failures == 0 || has_other_cause {
         None
     } else if world.config.delete_on_error && world.config.cache().is_some() {
         Some(t!("Each failed query deletes the key, causing more queries."))
@@ -188,10 +192,13 @@ fn holdup(world: &World) -> Option<String> {
     }
     let Node::Cache(cache) = world.node(config.cache()?).state? else { return None };
     let (filler, _) = cache.filler.filter(|_| config.scheme == Scheme::LookAside && config.ration)?;
-    Some(t!(
-        "{server} hasn't filled the cache, so reads wait for its lease token to expire or for a write.",
-        server = world.title(filler)
-    ))
+    let is_filling = is_connected(world, filler) && web_server(world, filler)?.job == Job::Reading;
+    (!is_filling).then(|| {
+        t!(
+            "{server} hasn't filled the cache, so reads wait for its lease token to expire or for a write.",
+            server = world.title(filler)
+        )
+    })
 }
 
 fn availability(world: &World) -> String {

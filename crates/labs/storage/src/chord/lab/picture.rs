@@ -40,6 +40,8 @@ fn hash_ring(world: &World, places: &[u16], trail: Option<&Trail>) -> HashRing {
     let id = identifier(&trail.key, world.config);
     ring.wanted_keys.push((id, t!("key {key}", key = key_number(world, id))));
     ring.path.clone_from(&trail.path);
+    // A request to a node that is out of reach will never become a hop.
+    ring.path.pop_if(|last| !is_in_reach(world, trail.path[0], *last));
     // The other fingers matter only while the lookup is choosing its first hop.
     if trail.progress == Progress::Searching && trail.path.len() <= 2 {
         let disk = world.node(trail.path[0]).disk;
@@ -160,7 +162,7 @@ fn remark(world: &World, trail: &Trail) -> Note {
             if successor_in_reach(world, trail.path[0], id) == Some(owner) {
                 Note::toned(t!("“{name}” (key {key}) belongs to {node}", name, key, node), Tone::Good)
             } else {
-                Note::toned(t!("Key {key} no longer belongs to {node}", key, node), Tone::Bad)
+                Note::toned(t!("Key {key} doesn't belong to {node}", key, node), Tone::Bad)
             }
         }
         Progress::Failed => Note::toned(t!("{node} found no route to key {key}", node, key), Tone::Bad),

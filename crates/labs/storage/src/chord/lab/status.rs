@@ -149,7 +149,7 @@ fn side_note(world: &World, members: &[NodeId], side: NodeSet) -> SideNote {
         0 => t!("no node on the ring").to_owned(),
         1 => t!("{node} is alone", node = world.title(own[0])),
         count if is_closed => tn!(count, "a ring of {n} node", "a ring of {n} nodes"),
-        _ => t!("this side is stabilizing").to_owned(),
+        _ => t!("ring not closed").to_owned(),
     };
     SideNote::new(side, own.len() > 1, text)
 }

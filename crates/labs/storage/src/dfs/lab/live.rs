@@ -11,7 +11,8 @@ pub type World<'a> = LiveContext<'a, Files>;
 pub const LIVE: Live<Files> = Live {
     service: Some(SERVICE),
     work: |world| {
-        let client = idle_client(world).or_else(|| world.running(Kind::Client).next())?;
+        let is_cut_off = |client: &NodeId| !world.are_connected(*client, MASTER);
+        let client = idle_client(world).or_else(|| world.running(Kind::Client).min_by_key(is_cut_off))?;
         Some(Work { label: t!("Append a line").to_owned(), input: append(client) })
     },
     work_interval: |world| Some((2 * world.config.patience).max(800 * MS)),

@@ -112,6 +112,9 @@ fn master_card(world: &World) -> Card {
     let replicas =
         |chunk: &Chunk| chunk.up_to_date.iter().filter(|(server, ())| is_trusted(server)).count() as u64;
     let cell = |(number, chunk): (usize, &Chunk)| {
+        if master.is_none() {
+            return stored_cell(world, number as u32);
+        }
         if is_new(chunk) {
             return Cell { note: Some(Note::new(t!("new"))), ..stored_cell(world, number as u32) };
         }
@@ -121,8 +124,7 @@ fn master_card(world: &World) -> Card {
         } else {
             tn!(all, "{count} of {n} replica", "{count} of {n} replicas", count)
         };
-        let is_tracked = chunk.expires.is_some() && master.is_some();
-        let tone = is_tracked.then_some(if count < all { Tone::Bad } else { Tone::Good });
+        let tone = chunk.expires.is_some().then_some(if count < all { Tone::Bad } else { Tone::Good });
         Cell { note: Some(Note { tone, ..Note::new(text) }), ..stored_cell(world, number as u32) }
     };
 
@@ -217,7 +219,7 @@ fn master_note(world: &World, master: &Master) -> Note {
             )
         }
         _ if entry.members.iter().all(|member| !master.alive.contains(member)) => {
-            Note::toned(t!("Chunk {chunk} has no replica left", chunk), Tone::Bad)
+            Note::toned(t!("No replica of chunk {chunk} responds", chunk), Tone::Bad)
         }
         _ if is_new(entry) => Note::new(t!("Creating chunk {chunk} on {servers}", chunk, servers)),
         _ => Note::new(t!("Chunk {chunk} is on {servers}", chunk, servers)),

@@ -135,21 +135,21 @@ fn describe(world: &World, observation: &Observation) -> Description {
 }
 
 fn failing(world: &World, observation: &Observation) -> Description {
-    let primary = world.node(MASTER).disk.chunks.last().and_then(|chunk| chunk.members.first());
-    let is_primary_lost = primary.is_some_and(|server| !can_talk(world, MASTER, *server));
+    let unserved = observation.unserved();
     let headline = match observation.met.first().map(|need| need.user) {
         None => t!("New appends can't finish.").to_owned(),
-        Some(id) if is_primary_lost && observation.delayed.contains(id) => {
-            t!("{client} must wait for a new primary.", client = world.title(id))
-        }
+        Some(id) if observation.delayed.contains(id) => t!(
+            "{other} can't append, and {client}'s appends are delayed.",
+            other = names(world, unserved.iter()),
+            client = world.title(id)
+        ),
         Some(id) => t!("Only {client} can append.", client = world.title(id)),
     };
-    let clients = names(world, observation.unserved().iter().filter(|it| !world.are_connected(*it, MASTER)));
     let why = match (is_responsive(world, MASTER), world.config.is_nfs()) {
         (false, true) => t!("No other server has the file.").to_owned(),
         (false, false) => t!("No other node can locate the chunks.").to_owned(),
-        (true, false) if !clients.is_empty() => {
-            t!("{clients} can't ask the master for chunk locations.", clients)
+        (true, false) if unserved.iter().all(|client| !world.are_connected(client, MASTER)) => {
+            t!("{clients} can't ask the master for chunk locations.", clients = names(world, unserved.iter()))
         }
         (true, false) if fewest_replicas(world) == 0 && !observation.is_network_to_blame() => {
             replication(world)

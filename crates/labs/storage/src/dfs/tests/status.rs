@@ -91,3 +91,12 @@ fn clients_that_can_still_read_are_not_said_to_make_no_requests() {
     }
     assert_status(world, Blocked, "No requests from healthy nodes.");
 }
+
+#[test]
+fn a_crashed_master_counts_no_replicas() {
+    let world = &mut *after_scene("dfs", "three-chunks");
+    let has_counts = |world: &dyn Sim| format!("{:?}", world.picture().unwrap().cards[0]).contains("of 3");
+    assert!(has_counts(world));
+    apply(world, &kill(MASTER));
+    assert!(!has_counts(world));
+}

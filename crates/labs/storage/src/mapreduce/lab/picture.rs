@@ -169,7 +169,7 @@ pub fn redoing(world: &World) -> Option<String> {
     let mut open = lost_tasks(world);
     open.retain(|lost| !lost.task.is_completed());
     let LostTask { number, task, .. } = *open.iter().min_by_key(|lost| lost.task.worker.is_none())?;
-    Some(match task.worker {
+    Some(match task.worker.filter(|node| worker(world, *node).is_some()) {
         Some(node) => t!("{worker} redoes task {number}", worker = world.title(node), number),
         None if open.len() > 1 => t!("{count} map tasks must be redone", count = open.len()),
         None => t!("task {number} must be redone", number),
@@ -183,9 +183,10 @@ fn lost_cell(world: &World, node: NodeId) -> Option<Cell> {
     let numbers: Vec<String> = tasks.iter().map(|lost| lost.number.to_string()).collect();
     let text = tn!(numbers.len() as u64, "task {numbers}", "tasks {numbers}", numbers = numbers.join(", "));
     let note = Some(if tasks.iter().all(|lost| lost.task.is_completed()) {
-        Note::toned(t!("redone"), Tone::Good)
+        Note::toned(t!("reassigned"), Tone::Good)
     } else {
-        Note::toned(if worker(world, node).is_some() { t!("unreachable") } else { t!("lost") }, Tone::Bad)
+        let is_cut_off = worker(world, node).is_some() && world.network.blocks(node, MASTER);
+        Note::toned(if is_cut_off { t!("unreachable") } else { t!("lost") }, Tone::Bad)
     });
     (!numbers.is_empty()).then(|| Cell { state: CellState::Lost, note, ..word_cell(&text) })
 }

@@ -53,12 +53,12 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
         Note::toned(fault, Tone::Bad)
     } else {
         match &reducer {
+            _ if more > 0 => Note::new(tn!(more, "and {n} more word", "and {n} more words")),
             Some(Reducer { fetched, files, .. }) if !is_done && fetched.len() < *files => {
                 Note::new(t!("fetched {got} of {all}", got = fetched.len(), all = files))
             }
             None if !is_done && task.worker.is_none() => Note::new(t!("not assigned")),
             None if !is_done && shuffled.is_none() => Note::new(t!("not fetched yet")),
-            _ if more > 0 => Note::new(tn!(more, "and {n} more word", "and {n} more words")),
             _ if rows.is_empty() => Note::new(t!("no pairs")),
             _ => Note::default(),
         }

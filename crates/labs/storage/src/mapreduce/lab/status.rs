@@ -120,7 +120,7 @@ fn division(world: &World, job: &Job) -> String {
         _ if world.config.straggler > 1 && job.is_busy(last) => {
             t!("{worker} is a straggler.", worker = world.title(last))
         }
-        count => tn!(count, "{n} worker does all the tasks.", "{n} workers share the tasks."),
+        count => tn!(count, "The master can use {n} worker.", "The master can use {n} workers."),
     }
 }
 

@@ -6,10 +6,10 @@ use crate::coverage::{Coverage, because, faults, needs_of, parts_of};
 use crate::placement::{KEEPER, Kind, Map, Placement, key_name, owners};
 use netsplit_kit::reach::can_talk;
 use netsplit_kit::script::run_command;
-use netsplit_kit::status_words::names;
+use netsplit_kit::status_words::{names, outages, partition};
 use netsplit_sim::{
     Attempt, Description, Need, NodeId, NodeSet, Observation, Operation, Outcome, Progress, Request, Service,
-    ServiceState, SortedMap, Timing,
+    ServiceState, SortedMap, Timing, sentences,
 };
 use netsplit_text::{t, tn};
 
@@ -67,12 +67,29 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let groups = key_groups(world);
     let size = |part: u32| groups.iter().find(|(key, _)| *key == part).map_or(0, |(_, size)| *size);
     let coverage = Coverage::new(observation, map(world).keys().len(), &size);
-    let why = match observation.state {
-        ServiceState::Working => availability(world),
-        _ => shortfall(world, observation, &coverage).unwrap_or_default(),
+    let description = if observation.state == ServiceState::Working {
+        because(world, "", &availability(world))
+    } else {
+        let why = shortfall(world, observation, &coverage);
+        Description::new(
+            "",
+            why.map(|why| sentences(&[&causes(world, observation), &why])).unwrap_or_default(),
+        )
     };
     let sides = coverage.side_notes(world.sides(), &|client, count| readable(world, client, count), unused);
-    Description { sides, ..because(world, "", &why) }
+    Description { sides, ..description }
+}
+
+/// Names only the faults that keep a client from a key. Reads need neither the keeper nor a spare node.
+fn causes(world: &World, observation: &Observation) -> String {
+    let holders_of = |need: &Need| holders(world, need.part as u16);
+    let needed: NodeSet = observation.unmet.iter().flat_map(holders_of).collect();
+    let is_cut_off = |need: &Need| {
+        holders_of(need)
+            .any(|node| world.network.blocks(need.user, node) || world.network.blocks(node, need.user))
+    };
+    let partition = if observation.unmet.iter().any(is_cut_off) { partition(world) } else { String::new() };
+    sentences(&[&outages(world, needed.iter()), &partition])
 }
 
 fn readable(world: &World, client: NodeId, count: usize) -> String {

@@ -112,30 +112,32 @@ fn is_a_group_stuck(world: &World) -> bool {
     })
 }
 
+/// Whether a client could reach a shard's owner, if only it could get the latest map.
+fn is_misled(world: &World, Need { user, part }: Need) -> bool {
+    let Shard { range, owner } = shard(world, part);
+    world.node(user).disk.configuration().shard_of(range.first).owner != owner
+        && world.are_connected(user, owner)
+        && !world.are_connected(user, CONTROLLER)
+}
+
 /// Names the shards that are missing, if they are few and the same for all affected clients.
 fn obstacle(world: &World, observation: &Observation) -> Option<String> {
     let affected = observation.unserved();
     let client = affected.iter().next()?;
     let parts = parts_of(&observation.unmet, client);
     let clients = names(world, affected.iter());
+    let has_stale_map = observation.unmet.iter().any(|need| is_misled(world, *need));
+    let stale_maps = if has_stale_map { t!("Stale maps can't be refreshed.") } else { "" };
     if parts.len() > NAMED_SHARDS_MAX || affected.iter().any(|it| parts_of(&observation.unmet, it) != parts) {
-        let latest = world.node(CONTROLLER).disk.configuration().number;
-        let is_stale =
-            |it| world.node(it).disk.configuration().number < latest && !world.are_connected(it, CONTROLLER);
-        let cause = if affected.iter().any(is_stale) { t!("Stale maps can't be refreshed.") } else { "" };
         let loss = t!("{clients} can't reach some shards.", clients);
-        return (!observation.met.is_empty()).then(|| sentences(&[&loss, cause]));
+        return (!observation.met.is_empty()).then(|| sentences(&[&loss, stale_maps]));
     }
     let missing: Vec<Shard> = parts.into_iter().map(|part| shard(world, part)).collect();
-    let map = world.node(client).disk.configuration();
     let is_in_transit = |shard: &Shard| !serves(world, shard.owner, shard.range.first);
-    let is_misplaced = |shard: &Shard| map.shard_of(shard.range.first).owner != shard.owner;
     let cause = if missing.iter().any(is_in_transit) && (is_a_group_stuck(world) || !world.config.resend) {
         t!("A hand-over is stuck.")
-    } else if missing.iter().any(is_misplaced) && !world.are_connected(client, CONTROLLER) {
-        t!("Stale maps can't be refreshed.")
     } else {
-        ""
+        stale_maps
     };
     let shards = names_in_words(&missing.iter().map(|shard| shard.range.to_string()).collect::<Vec<_>>());
     let count = missing.len() as u64;

@@ -13,8 +13,11 @@ pub type World<'a> = LiveContext<'a, Task>;
 pub const LIVE: Live<Task> = Live {
     service: Some(SERVICE),
     work,
-    // An event that a source reads immediately needs no ending, because its message leads to the outcome.
-    endings: &[Ending::new(&["streams.queues"], &["streams.reaches"]).naming(&[0, 1])],
+    // An event is known by its source and its time, because a rollback can replace the message that carries it.
+    endings: &[
+        Ending::new(&["streams.reads"], &["streams.adds", "streams.late", "streams.drops"]).naming(&[0, 2]),
+        Ending::new(&["streams.queues"], &["streams.reaches"]).naming(&[0, 1]),
+    ],
     work_interval: |world| Some(world.config.pace * 3 / 4),
     ongoing_work,
     times_each_request: true,

@@ -103,7 +103,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
                 "The sources keep their logs, so they can replay every event since the last complete checkpoint."
             )
         }
-        Working | Blocked => t!(
+        Working | Blocked if is_fed(world) => t!(
             "A checkpoint is complete once both sources' barriers have passed through the operator to the sink."
         ),
         _ => "",
@@ -113,6 +113,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
 
 fn rollback(world: &World) -> String {
     match world.node(SINK).disk.completed {
+        _ if !is_rolling_back(world) => t!("It has rolled back, and events are being replayed.").to_owned(),
         0 => t!("There is no complete checkpoint, so all tasks start again.").to_owned(),
         number => t!("All tasks roll back to checkpoint {number}, and later events are replayed.", number),
     }
@@ -139,6 +140,10 @@ fn flows(world: &World, from: NodeId, to: NodeId) -> bool {
     world.is_up(from) && world.is_up(to) && !world.network.blocks(from, to)
 }
 
+fn is_fed(world: &World) -> bool {
+    SOURCES.iter().all(|source| flows(world, *source, OPERATOR))
+}
+
 /// Says where the dataflow stops first.
 fn obstacle(world: &World) -> String {
     let silent: Vec<NodeId> = SOURCES.into_iter().filter(|source| !flows(world, *source, OPERATOR)).collect();
@@ -151,12 +156,11 @@ fn obstacle(world: &World) -> String {
 }
 
 fn side_note(world: &World, is_working: bool, nodes: NodeSet) -> SideNote {
-    let is_fed = SOURCES.iter().all(|source| flows(world, *source, OPERATOR));
     let has_watermark = world.node(OPERATOR).state.is_some_and(|task| task.attempt > 0);
     let text = match (nodes.contains(OPERATOR), nodes.contains(SINK)) {
         _ if is_working => t!("the stream flows"),
         (true, _) if !has_watermark => t!("no window can fire"),
-        (true, _) if !is_fed => t!("watermark is held back"),
+        (true, _) if !is_fed(world) => t!("watermark is held back"),
         (true, false) => t!("sums aren't published"),
         (_, true) => t!("can't publish"),
         _ => t!("events have to wait"),

@@ -1,15 +1,17 @@
 //! Tests the job's status, and the stream that follows the running example.
 
+use crate::live::{after_opening, wait};
 use crate::status::{
     Experience, StatusTrial, after_scene, apply, assert_status, run_for, wait_until, work_for,
 };
-use netsplit_kit::script::run_command;
+use netsplit_kit::script::{cut, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Input, MS, Micros, NodeId, Part, Sim};
 use netsplit_storage::streams::lab::FACTORY;
 use netsplit_storage::streams::parameters::Order;
 use netsplit_storage::streams::{OPERATOR, SINK, SOURCES, param};
 use netsplit_test_support::inspect::{field_value, responsive, violated};
+use netsplit_test_support::runs::lab;
 
 pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
@@ -103,4 +105,21 @@ fn a_job_whose_source_missed_its_start_can_be_restarted() {
         run_for(world, 2_000 * MS);
     }
     assert_status(world, Blocked, "Restart the job.");
+}
+
+#[test]
+fn the_readers_event_is_held_up_at_a_partition_and_followed_until_it_is_counted() {
+    let mut player = after_opening(lab("streams"));
+    let [first, second] = SOURCES;
+    let steps = [
+        (cut(&[&[first], &[second, OPERATOR, SINK]]), 0, ""),
+        (run_command(first, "next", &[]), 500, "unlikely to finish"),
+        (Input::HealAll, 1_000, "Source 1's event from"),
+    ];
+    for (input, ms, words) in steps {
+        player.act(&input).expect("the input is valid");
+        wait(&mut player, ms * MS);
+        let text = player.own_action().map(|own| own.text(player.node_titles())).unwrap_or_default();
+        assert!(text.contains(words), "{text}");
+    }
 }

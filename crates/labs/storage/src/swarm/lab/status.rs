@@ -9,7 +9,7 @@ use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Finished, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, Need, NodeId, NodeSet, Observation, Progress, Repair, Request, Service,
-    SideNote, Timing,
+    SideNote, Timing, names_in_words,
 };
 use netsplit_text::t;
 
@@ -18,6 +18,7 @@ const ROUNDS: u64 = 4;
 /// Each piece that a peer gets is announced to all others. Beyond this many announcements, no forecast gets to the
 /// end of the downloads.
 const ANNOUNCEMENTS_MAX: u64 = 2_500;
+const NAMED_PIECES_MAX: u32 = 5;
 
 pub const SERVICE: Service<Peer> =
     Service { progress, condition, repairs, describe, ..Service::new(needs, request, timing) };
@@ -85,6 +86,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         (Finished, _) => because(world, t!("Every running peer has the whole file."), role_of_seed(world)),
         (Working, _) => because(world, t!("The file is spreading."), dependence(world)),
         (_, Some(first)) if !observation.is_network_to_blame() => stuck(world, observation, first.user),
+        _ if downloaders(world).next().is_none() => Description::new(t!("No peer is running."), ""),
         _ => Description::default(),
     };
     let sides = world.sides().into_iter().filter_map(|side| side_note(world, observation, side)).collect();
@@ -138,15 +140,19 @@ fn unavailable(world: &World, peer: NodeId) -> Bitfield {
 /// Says what the `unserved` peers lack. If that differs, it speaks of the `first`.
 fn shortage(world: &World, unserved: &NodeSet, first: NodeId) -> String {
     let missing = unavailable(world, first);
+    let some = t!("Some pieces are out of reach.");
     match missing.count_ones() {
         0 if world.config.again => String::new(),
         0 => t!("An unanswered request is never repeated.").to_owned(),
-        _ if unserved.iter().any(|peer| unavailable(world, peer) != missing) => {
-            t!("Some pieces are unavailable.").to_owned()
-        }
+        _ if unserved.iter().any(|peer| unavailable(world, peer) != missing) => some.to_owned(),
         1 => t!("No reachable uploader has piece {piece}.", piece = missing.trailing_zeros() + 1),
         _ if missing == whole_file(world) => t!("No reachable uploader has any piece.").to_owned(),
-        count => t!("{count} of the {all} pieces are unavailable.", count, all = world.config.pieces),
+        2..=NAMED_PIECES_MAX => {
+            let numbers = (1..=world.config.pieces).filter(|number| missing >> (number - 1) & 1 == 1);
+            let pieces = names_in_words(&numbers.map(|number| number.to_string()).collect::<Vec<_>>());
+            t!("Pieces {pieces} are out of reach.", pieces)
+        }
+        _ => some.to_owned(),
     }
 }
 

@@ -77,6 +77,13 @@ fn describe(world: &World, observation: &Observation) -> Description {
             let reason = t!("No messages get through, so the processes' new events are concurrent.");
             Description::new(t!("Disconnected."), sentences(&[&outages(world, world.ids()), reason]))
         }
+        Blocked if let [last] = running(world)[..] => {
+            let reason = t!(
+                "The clock of {process} still ticks, but no other process hears of it.",
+                process = world.title(last)
+            );
+            Description::new(t!("Disconnected."), sentences(&[&outages(world, world.ids()), &reason]))
+        }
         Blocked => Description::new(t!("Disconnected."), ""),
         Partial => divided(world, observation).unwrap_or_default(),
         _ => Description::default(),
@@ -95,7 +102,7 @@ fn connected(world: &World) -> Description {
     } else if !world.network.cuts.is_empty() {
         t!("Some links are cut, but timestamps can still be relayed to every running process.")
     } else if !down.is_empty() {
-        t!("A stopped process's clock stands still. The others go on ordering their events.")
+        t!("The running processes go on ordering their events.")
     } else if world.config.rate == 0 && world.nodes.iter().all(|slot| slot.disk.events == 0) {
         t!("There are no events yet. Send a message to make the clocks tick.")
     } else {
@@ -128,9 +135,10 @@ fn divided(world: &World, observation: &Observation) -> Option<Description> {
 }
 
 fn evidence(world: &World, observation: &Observation) -> String {
-    let Some(need) = observation.unmet.first() else {
+    if observation.state == Working {
         return t!("Logical clocks need no leader or quorum: each process keeps its own.").to_owned();
-    };
+    }
+    let Some(need) = observation.unmet.first() else { return String::new() };
     let known = sources(observation, need.user);
     t!(
         "No new message from {others} can reach {process}, even indirectly.",

@@ -88,3 +88,12 @@ fn an_empty_diagram_suggests_sending_and_an_added_process_brings_traffic() {
     work_for(world, 1_000 * MS);
     assert!(world.message_count() > 0);
 }
+
+#[test]
+fn the_last_process_is_not_told_that_it_needs_no_quorum() {
+    let world = &mut *after_scene("clocks", "who-knows-what");
+    apply(world, &kill(NodeId(0)));
+    apply(world, &kill(NodeId(1)));
+    assert_status(world, Blocked, "The clock of C still ticks");
+    assert_eq!(world.status().unwrap().evidence, "");
+}

@@ -15,7 +15,8 @@ const CALM: Micros = 50 * MS;
 pub const LIVE: Live<Bank> = Live {
     service: Some(SERVICE),
     work,
-    endings: &[Ending::new(&["snapshot started"], &["snapshot complete", "state never occurred"])],
+    // A bank that starts later can be joining the same snapshot, so the request lasts until one is complete.
+    endings: &[Ending::new(&["snapshot started"], &["snapshot started", "snapshot complete"])],
     work_interval: |world| (!world.config.by_hand).then_some(2 * CALM),
     ongoing_work: |world| {
         initiator(world).filter(|_| is_snapshot_due(world)).map(record).into_iter().collect()

@@ -142,8 +142,9 @@ fn flaw(world: &World) -> Option<Description> {
     let config = world.config;
     let opening = world.monitors.opening_total(config);
     let reason = if money(world) != opening {
-        let reason = t!("The banks started with {total}.", total = euros(opening));
-        return Some(Description::new(t!("The total amount of money has changed."), reason));
+        let reason =
+            t!("They find {rest} instead of {total}.", total = euros(opening), rest = euros(money(world)));
+        return Some(Description::new(t!("Snapshots finish, but the total has changed."), reason));
     } else if !config.channels {
         t!("They miss money in transit.")
     } else if !config.markers_first {
