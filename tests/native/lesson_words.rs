@@ -63,6 +63,47 @@ fn headings_charts_and_messages_wait_for_their_terms() {
 }
 
 #[test]
+fn a_name_that_is_spelt_like_code_is_known_once_it_has_been_written() {
+    let text = "---\nlab: rpc\ntopic: T\nabout: A.\n---\n# T\nGo back.\n\n---\n\
+        A `FetchResponse` acknowledges the new view.\n";
+    let lesson = netsplit_lesson_format::read(text).0;
+    let player = netsplit_lessons::player(&lesson).expect("the lab exists");
+    let steps = vocabulary::by_step(&lesson, player.lab());
+    for (label, expected) in [
+        ("OK, T2 to E-Mail", [true, true]),
+        ("FetchResponse 3", [false, true]),
+        ("2 ACKs", [false, true]),
+        ("NEW-VIEW", [false, true]),
+        ("ACK-E", [false, false]),
+        ("find_successor", [false, false]),
+    ] {
+        assert_eq!([0, 1].map(|step| steps[step].covers(label)), expected, "{label}");
+    }
+}
+
+#[test]
+fn a_message_travels_without_a_name_that_the_lesson_has_not_written() {
+    for (id, name) in [("isr", "FetchResponse"), ("zab", "COMMIT-LD")] {
+        let lesson = netsplit_catalogue::lessons::find(id).expect("it was compiled");
+        let mut player = netsplit_lessons::player(&lesson).expect("the lab exists");
+        let steps = vocabulary::by_step(&lesson, player.lab());
+        let mut guide = Guide::begin(Rc::new(lesson), &mut player);
+        let has_name = |texts: Vec<String>| texts.iter().any(|text| text.contains(name));
+        while !has_name(figure::texts(&player.moment(), guide.hidden(), guide.is_outline())) {
+            assert_ne!(*guide.state(), State::Over, "{id} never draws {name}");
+            if matches!(guide.state(), State::Moving(_)) {
+                guide.fit_pace(&mut player);
+                player.advance_by_real_seconds(0.1);
+                guide.follow(&mut player);
+            } else {
+                guide.press(&mut player);
+            }
+        }
+        assert!(!has_name(steps[guide.step()].on_stage(figure::texts, &guide, &mut player)), "{id}");
+    }
+}
+
+#[test]
 fn check_warns_of_a_term_that_the_stage_cannot_do_without() {
     let text = "---\nlab: isr\ntopic: T\nabout: A.\n---\n# T\nLook.\n";
     let found = check::findings(text, figure::texts);

@@ -90,15 +90,15 @@ struct UntaughtTerms {
     vocabularies: Vec<Rc<Vocabulary>>,
     stage: StageTexts,
     /// Each term is reported only where it first occurs.
-    found: Vec<(&'static str, Finding)>,
+    found: Vec<(String, Finding)>,
 }
 
 impl UntaughtTerms {
     fn search(&mut self, step: usize, text: &str, place: SourcePos, why: impl Fn(&str) -> String) {
         let Some(vocabulary) = self.vocabularies.get(step) else { return };
         for term in vocabulary.untaught_in(text) {
-            if self.found.iter().all(|(known, _)| *known != term) {
-                self.found.push((term, Finding { place, why: why(term), warning: true }));
+            if self.found.iter().all(|(known, _)| known != term) {
+                self.found.push((term.to_owned(), Finding { place, why: why(term), warning: true }));
             }
         }
     }

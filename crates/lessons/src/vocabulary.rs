@@ -1,7 +1,8 @@
 //! The terms of a lab's glossary that the reader knows in each step of a lesson, and a status and a picture that keep
 //! to them.
 //!
-//! A term is known from the step that first writes it in emphasis, and in every lesson that needs this one.
+//! A term is known from the step that first writes it in emphasis, and in every lesson that needs this one. A name that is
+//! spelt like code, as most messages are, needs no place in the glossary, and is known once it has been written.
 
 use super::figure::leave_out_figures;
 use super::guide::Guide;
@@ -11,7 +12,7 @@ use netsplit_engine::moment::Moment;
 use netsplit_engine::player::{Player, StatusReport, Wording};
 use netsplit_engine::status::ViolationSummary;
 use netsplit_engine::words::{Piece, contains, forms_in, split_at_forms};
-use netsplit_lesson_format::{Block, Inline, Lesson, Step};
+use netsplit_lesson_format::{Block, Inline, Lesson, Step, plain};
 use netsplit_sim::{
     Card, Figure, FingerTable, Gauge, IntervalChart, NodeId, Note, Part, Picture, Plot, Row, ServiceState,
     Status,
@@ -44,10 +45,13 @@ const STEM_MIN: usize = 6;
 pub type StageTexts = fn(&Moment, &[NodeId], bool) -> Vec<String>;
 
 /// What the reader knows in one step.
+#[derive(Clone)]
 pub struct Vocabulary {
     /// The forms of each term in the glossary.
     forms: Rc<[Vec<&'static str>]>,
     is_known: Vec<bool>,
+    /// The text that the reader has read, [`spaced`].
+    written: String,
     /// The latest report and its rewording, because every frame asks for it.
     latest: RefCell<Option<[Rc<StatusReport>; 2]>>,
 }
@@ -59,41 +63,29 @@ pub fn by_step(lesson: &Lesson, lab: &Lab) -> Vec<Rc<Vocabulary>> {
         return Vec::new();
     }
     let glossary = labs::words_of(lab);
-    let forms: Rc<[Vec<&'static str>]> = forms_in(glossary).into();
-    let mut is_known: Vec<bool> = glossary.iter().map(|(term, _)| EVERYDAY.contains(term)).collect();
+    let mut known = Vocabulary {
+        forms: forms_in(glossary).into(),
+        is_known: glossary.iter().map(|(term, _)| EVERYDAY.contains(term)).collect(),
+        written: String::new(),
+        latest: RefCell::default(),
+    };
     let mut needs = lesson.needs.clone();
     while let Some(id) = needs {
         let Some(earlier) = lessons::find(&id) else { return Vec::new() };
         let summary = earlier.summary.iter().flatten().flat_map(|section| &section.blocks);
-        learn(
-            &mut earlier.steps.iter().flat_map(lines_of).chain(summary.flat_map(Block::lines)),
-            &forms,
-            &mut is_known,
-        );
+        known.learn(&mut earlier.steps.iter().flat_map(lines_of).chain(summary.flat_map(Block::lines)));
         needs = earlier.needs;
     }
     let mut vocabularies = Vec::new();
     for step in &lesson.steps {
-        learn(&mut lines_of(step), &forms, &mut is_known);
-        let vocabulary =
-            Vocabulary { forms: forms.clone(), is_known: is_known.clone(), latest: RefCell::default() };
-        vocabularies.push(Rc::new(vocabulary));
+        known.learn(&mut lines_of(step));
+        vocabularies.push(Rc::new(known.clone()));
     }
     vocabularies
 }
 
 fn lines_of(step: &Step) -> impl Iterator<Item = &Vec<Inline>> {
     step.moves.iter().flat_map(|one| one.what.lines())
-}
-
-fn learn(lines: &mut dyn Iterator<Item = &Vec<Inline>>, forms: &[Vec<&str>], is_known: &mut [bool]) {
-    for piece in lines.flatten() {
-        if let Inline::Emphasis(words) | Inline::Strong(words) = piece {
-            for (term, is_known) in forms.iter().zip(&mut *is_known) {
-                *is_known = *is_known || introduces(words, term);
-            }
-        }
-    }
 }
 
 /// Whether emphasised words introduce a term. *Commit* also introduces `committed`, and the other way round.
@@ -105,7 +97,6 @@ fn introduces(words: &str, term: &Vec<&str>) -> bool {
 
 /// Returns the index of each term in `text`. A term in capitals, such as `W` or `STATE`, counts only in capitals.
 fn terms_in<'a>(text: &'a str, forms: &'a [Vec<&'a str>]) -> impl Iterator<Item = usize> {
-    let has_small_letters = |text: &str| text.bytes().any(|letter| letter.is_ascii_lowercase());
     split_at_forms(text, forms).into_iter().filter_map(move |piece| match piece {
         Piece::Word(written, term) => (has_small_letters(forms[term][0])
             || !has_small_letters(written.trim_end_matches('s')))
@@ -114,13 +105,45 @@ fn terms_in<'a>(text: &'a str, forms: &'a [Vec<&'a str>]) -> impl Iterator<Item 
     })
 }
 
+fn has_small_letters(text: &str) -> bool {
+    text.bytes().any(|letter| letter.is_ascii_lowercase())
+}
+
+/// Returns the names in `text` that are spelt like code, such as `FetchResponse`, `COMMIT-LD` and `find_successor`.
+/// Shorter ones, such as `OK` and `T2`, are everyday words or name something on the stage.
+fn code_names_in(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-' && letter != '_')
+        .flat_map(|compound| compound.split(move |letter| letter == '-' && has_small_letters(compound)))
+        .filter(|word| word.bytes().filter(u8::is_ascii_alphabetic).count() > 2)
+        .filter(|word| word.bytes().skip(1).any(|letter| letter.is_ascii_uppercase() || letter == b'_'))
+}
+
+/// Puts a space, and nothing else, before each word, so that `NEW-VIEW` is found in “a new view”, but `ACK` not in “back”.
+fn spaced(text: &str) -> String {
+    text.split(|letter: char| !letter.is_ascii_alphanumeric()).flat_map(|word| [" ", word]).collect()
+}
+
 impl Vocabulary {
-    /// Returns the headwords of the terms in `text` that haven't been introduced.
-    pub fn untaught_in(&self, text: &str) -> Vec<&'static str> {
-        terms_in(text, &self.forms)
-            .filter(|term| !self.is_known[*term])
-            .map(|term| self.forms[term][0])
-            .collect()
+    fn learn(&mut self, lines: &mut dyn Iterator<Item = &Vec<Inline>>) {
+        for line in lines {
+            self.written += &spaced(&plain(line));
+            for piece in line {
+                if let Inline::Emphasis(words) | Inline::Strong(words) = piece {
+                    for (term, is_known) in self.forms.iter().zip(&mut self.is_known) {
+                        *is_known = *is_known || introduces(words, term);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Returns the terms in `text` that haven't been introduced, as headwords, and the names that haven't been written.
+    pub fn untaught_in<'a>(&self, text: &'a str) -> Vec<&'a str> {
+        let terms = terms_in(text, &self.forms).filter(|term| !self.is_known[*term]);
+        let mut untaught: Vec<&'a str> = terms.map(|term| self.forms[term][0]).collect();
+        let is_new = |name: &&str| !contains(&self.written, &spaced(name.trim_end_matches('s')));
+        untaught.extend(code_names_in(text).filter(is_new));
+        untaught
     }
 
     /// Returns the text that the stage draws for a reader with this vocabulary.
@@ -187,7 +210,7 @@ impl Vocabulary {
 
 impl Wording for Vocabulary {
     fn covers(&self, text: &str) -> bool {
-        terms_in(text, &self.forms).all(|term| self.is_known[term])
+        self.untaught_in(text).is_empty()
     }
 
     fn status(&self, report: Rc<StatusReport>) -> Rc<StatusReport> {

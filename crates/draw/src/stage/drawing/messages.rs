@@ -255,7 +255,7 @@ impl Stage<'_> {
         }
     }
 
-    fn placer<'a>(&self, out: &'a Drawing, last_due: Micros) -> Placer<'a> {
+    fn placer<'a>(&'a self, out: &'a Drawing, last_due: Micros) -> Placer<'a> {
         let headings = out.backdrop.texts().into_iter().chain(self.cuts.shapes.texts()).map(Text::bounds);
         // Headings and titles need more air than the words in a card.
         let mut texts: Vec<Rect> = headings.map(|bounds| bounds.inflated(GAP).widened(PADDING)).collect();
@@ -279,6 +279,7 @@ impl Stage<'_> {
             solids: &out.solids,
             obstacles,
             texts,
+            is_understood: &*self.moment.is_understood,
             labels: Vec::new(),
             last_due,
             is_still: !self.moment.is_playing,

@@ -42,6 +42,8 @@ pub struct Placer<'a> {
     pub obstacles: Vec<Rect>,
     /// All text on the stage, apart from that of messages.
     pub texts: Vec<Rect>,
+    /// Whether the reader of a lesson knows every word in a text.
+    pub is_understood: &'a dyn Fn(&str) -> bool,
     /// The labels that have been placed so far.
     pub labels: Vec<Label<'a>>,
     /// Whether copies and minor messages stay marks: between lanes, whose arrows already group them, on a crowded

@@ -44,7 +44,7 @@ impl<'a> Placer<'a> {
 
     /// Puts words next to a mark. A line joins the two while they are apart.
     pub(super) fn beside(&mut self, wanted: &'a Wanted, mark: Rect, (text, style): (&str, Style), most: f64) {
-        if most <= 0.0 {
+        if most <= 0.0 || text.is_empty() || !wanted.is_chosen && !(self.is_understood)(text) {
             return;
         }
         let most = most.min(1.0 + self.room_around(wanted, mark) / GAPS[0]);
