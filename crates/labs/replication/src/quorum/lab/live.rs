@@ -11,6 +11,8 @@ pub type World<'a> = LiveContext<'a, Quorum>;
 
 /// Each failed write can leave a sibling behind, so a client that has no success stops writing at this many.
 const SIBLINGS_MAX: usize = 3;
+/// A plan is a place to meet, so a number would make no sense. Like all data, these words aren't translated.
+const PLACES: [&str; 7] = ["Bistro", "Arena", "Hotel", "Disco", "Pizzeria", "Casino", "Aquarium"];
 
 pub const LIVE: Live<Quorum> = Live {
     service: Some(SERVICE),
@@ -41,7 +43,9 @@ fn idle_client(world: &World) -> Option<NodeId> {
 
 fn write(world: &World, client: NodeId) -> Work {
     let reach = main_key(world);
-    let value = (world.commands_given + 1).to_string();
+    let nth = world.commands_given + 1;
+    let value =
+        if reach.key == "plan" { PLACES[nth as usize % PLACES.len()].to_owned() } else { nth.to_string() };
     let coordinator = world.name(reach.access(client).coordinator);
     Work {
         label: t!("Write {key} = {value}", key = reach.key, value),
