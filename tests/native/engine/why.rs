@@ -420,13 +420,48 @@ fn actions_at_different_times_do_not_share_a_time() {
 }
 
 #[test]
+fn many_kills_share_a_step_without_a_second_time() {
+    let mut run = Cluster::new("raft", 1);
+    for node in 0..5 {
+        run.act(&kill(NodeId(node)), 100);
+    }
+    let steps = run.why(Question::Status).steps;
+    assert!(steps[0].text.ends_with(", one after the other."), "{steps:#?}");
+}
+
+#[test]
 fn one_of_two_causes_is_not_said_to_give_the_same_headline() {
     let mut run = Cluster::plain("three-phase-commit");
     run.player.seek_time(1_000 * MS);
     for node in run.nodes(["tm", "p1"]) {
         run.act(&kill(node), 500);
     }
-    assert!(!run.why(Question::Status).detail.contains("enough"));
+    let answer = run.why(Question::Status);
+    assert_eq!(answer.headline, "Because you killed Coordinator.");
+    assert_eq!(answer.detail, "The disruption is worse because you killed Bank A.");
+}
+
+#[test]
+fn a_crash_that_could_stand_in_for_an_older_partition_is_named() {
+    let mut run = Cluster::plain("partitions");
+    let [n1, n2, ann] = run.nodes(["n1", "n2", "c1"]);
+    for input in [run.cut_off(&[n1, ann]), kill(n2), kill(n1)] {
+        run.act(&input, 500);
+    }
+    let detail = run.why(Question::Service).detail;
+    assert!(detail.contains("is worse because you killed Server 1."), "{detail}");
+}
+
+#[test]
+fn killing_a_slashed_validator_makes_nothing_worse() {
+    let mut run = Cluster::plain("proof-of-stake");
+    let [v1, v3, v4] = run.nodes(["v1", "v3", "v4"]);
+    run.act(&Input::Byzantine(v1, 1), 1_200);
+    for node in [v1, v3, v4] {
+        run.act(&kill(node), 200);
+    }
+    let detail = run.why(Question::Status).detail;
+    assert!(!detail.contains("worse"), "{detail}");
 }
 
 #[test]

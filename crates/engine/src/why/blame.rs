@@ -15,7 +15,7 @@ use netsplit_sim::{Input, NetworkConfig, ServiceState, Status};
 pub struct Blame {
     /// Minimal sets of actions, each of which is enough for the outcome.
     pub sets: Vec<Vec<usize>>,
-    /// Whether there are several sets, and each has led to the outcome in a replay without any other action.
+    /// Whether each of several sets has led to the outcome in a replay without any other action.
     pub is_each_enough: bool,
     /// Faults that didn't cause an outage, but make it wider or longer, or add to the repairs that it needs.
     pub aggravating: Vec<usize>,
@@ -67,15 +67,34 @@ pub async fn find(case: &Case) -> Blame {
 
 /// Replays each of several sets on its own. The search kept the repairs and the old faults in its replays, and a set
 /// can depend on those.
-pub async fn is_each_enough(case: &Case, sets: &[Vec<usize>]) -> bool {
-    for set in sets.iter().filter(|_| sets.len() > 1) {
+///
+/// The search also takes one outage for another of the same state. If only some sets lead to the headline in
+/// question, the others have merely made things worse.
+pub async fn try_each_set(case: &Case, blame: &mut Blame) {
+    if blame.sets.len() < 2 {
+        return;
+    }
+    let mut exact = Vec::new();
+    blame.is_each_enough = true;
+    for set in &blame.sets {
         let mut others = case.actions_where(|action| action.is_readers || !is_command(action));
         others.retain(|action| !set.contains(action));
-        if !replay::without(case, &others, set[0]).await.has_outcome {
-            return false;
+        let ending = replay::without(case, &others, set[0]).await;
+        blame.is_each_enough &= ending.has_outcome;
+        let statuses = ending.status.as_ref().zip(case.subject.outage.as_ref());
+        if ending.has_outcome && statuses.is_some_and(|(alone, actual)| alone.headline == actual.headline) {
+            exact.push(set.clone());
         }
     }
-    sets.len() > 1
+    if !exact.is_empty() && exact.len() < blame.sets.len() {
+        let mut lesser = blame.named();
+        lesser.retain(|action| !exact.iter().any(|set| set.contains(action)));
+        blame.aggravating = lesser;
+        blame.sets = exact;
+        blame.is_each_enough = true;
+        // Without the remaining causes, there would still be an outage.
+        blame.ending.has_outcome = true;
+    }
 }
 
 fn is_command(action: &Action) -> bool {
@@ -244,22 +263,29 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Finds the faults that would keep an outage going in place of its trigger, as a fourth crash does among five
-    /// servers. Undoing the trigger is then no longer enough.
+    /// Finds the faults that would keep an outage going in place of one of its causes, as a fourth crash does among
+    /// five servers. Undoing that cause is then no longer enough.
     async fn find_substitutes(&mut self, sets: &[Vec<usize>]) {
-        let ([set], Some(trigger)) = (sets, self.trigger) else { return };
-        if set.len() == 1 || !set.contains(&trigger) || self.case.subject.outage.is_none() {
+        let [set] = sets else { return };
+        if set.len() == 1 || self.case.subject.outage.is_none() {
             return;
         }
         let mut spare = self.case.present_faults();
         spare.retain(|fault| !set.contains(fault) && !self.aggravating.contains(fault));
-        for &fault in &spare {
-            let others: Vec<_> = spare.iter().copied().filter(|other| *other != fault).collect();
-            if self.happens_without(&[trigger], &others).await
-                && !self.happens_without(&[trigger], &spare).await
+        for &cause in set.iter().rev() {
+            if spare.is_empty()
+                || !self.happens_without(&[cause], &[]).await
+                || self.happens_without(&[cause], &spare).await
             {
-                self.aggravating.push(fault);
+                continue;
             }
+            for &fault in &spare {
+                let others: Vec<_> = spare.iter().copied().filter(|other| *other != fault).collect();
+                if self.happens_without(&[cause], &others).await {
+                    self.aggravating.push(fault);
+                }
+            }
+            return;
         }
     }
 }

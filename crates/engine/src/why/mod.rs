@@ -98,7 +98,7 @@ async fn answer(case: Case, bug: Option<Bug>) -> Answer {
         Some(blame) => blame,
         None => blame::find(&case).await,
     };
-    blame.is_each_enough = blame::is_each_enough(&case, &blame.sets).await;
+    blame::try_each_set(&case, &mut blame).await;
     let inputs = |set: &Vec<usize>| set.iter().flat_map(|action| case.actions[*action].inputs()).collect();
     let is_comparable = !blame.sets.is_empty() && !blame.left_out.is_empty();
     let mut answer = Answer {

@@ -8,7 +8,7 @@ use super::words::{action_sentence, nodes_in_words};
 use crate::player::queries::was_under_way;
 use netsplit_sim::{
     Cut, DeliveryStatus, FormattedMs, Input, LossReason, MS, MessageRecord, NodeId, NodeSet, StoryRecord,
-    When, first_index_where,
+    When, first_index_where, names_in_words,
 };
 use netsplit_text::{t, tn};
 
@@ -99,7 +99,15 @@ fn action_step(case: &Case, moments: &[&[&Action]]) -> Step {
             at => t!("At {time}: {actions}", time = FormattedMs(at - at % MS), actions),
         }
     };
-    let text = moments.iter().map(describe).collect::<Vec<_>>().join(" ");
+    let killed = |action: &&Action| match action.input() {
+        Some(Input::Crash(node)) if action.is_readers => Some(case.names[node.index()].clone()),
+        _ => None,
+    };
+    let victims: Option<Vec<String>> = moments.concat().iter().map(killed).collect();
+    let text = match victims.filter(|_| moments.len() > 1) {
+        Some(victims) => t!("You kill {nodes}, one after the other.", nodes = names_in_words(&victims)),
+        None => moments.iter().map(describe).collect::<Vec<_>>().join(" "),
+    };
     Step { when: case.instant_of(first), event: None, kind: StepKind::Action, text }
 }
 
@@ -192,8 +200,12 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<(NodeId, Step)> {
         ),
         _ => t!("Some messages from {from} to {to} are lost at random.", from, to),
     };
-    let first =
-        lost.iter().map(|message| message.ends).filter(|at| *at >= cause.at).min().unwrap_or(cause.at);
+    // The sentence is true only once every node that it names has lost a message.
+    let first_loss = |node: NodeId| {
+        let own = lost.iter().filter(|it| it.name.to == node || it.name.from == node);
+        own.map(|message| message.ends).filter(|at| *at >= cause.at).min()
+    };
+    let first = receivers.iter().filter_map(first_loss).max().unwrap_or(cause.at);
     let events = &case.trace.events;
     let events =
         first_index_where(events.len(), |i| events.get(i).is_some_and(|event| event.at > first)) as u64;

@@ -139,7 +139,13 @@ fn otherwise(case: &Case, blame: &Blame) -> Option<String> {
             if case.subject.outage.as_ref().is_some_and(|it| it.text().starts_with(&status)) {
                 return None;
             }
-            t!("Otherwise, the status would have been “{status}”.", status = status.trim_end_matches('.'))
+            let status = status.trim_end_matches('.');
+            // The replay lacked all the causes, and says nothing about leaving out only one.
+            if blame.causes().len() > 1 {
+                t!("With none of them, the status would have been “{status}”.", status)
+            } else {
+                t!("Otherwise, the status would have been “{status}”.", status)
+            }
         }
         Outcome::Violation(_) | Outcome::MissedDeadline(_) => {
             t!("Otherwise, the property wouldn't have been violated at this point.").to_owned()
@@ -170,12 +176,14 @@ fn target(action: &Action) -> Option<NodeId> {
 }
 
 /// Returns clauses that can follow *because*. Actions of one kind share a clause, except that an action
-/// that occurs twice in the run has its own, with its time.
+/// has its own, with its time, if it occurs twice in the `set` or isn't the latest of its kind.
 fn clauses(case: &Case, set: &[usize]) -> Vec<String> {
     let actions = || set.iter().map(|action| &case.actions[*action]);
     let kind = |action: &Action| (action.input().map(discriminant), action.is_readers);
     let is_repeated = |action: &Action| {
-        action.input().is_some() && case.actions.iter().filter(|it| it.input() == action.input()).count() > 1
+        let is_same = |other: &&Action| other.input() == action.input();
+        let is_latest = case.actions.iter().rfind(is_same).is_some_and(|last| std::ptr::eq(last, action));
+        action.input().is_some() && (!is_latest || actions().filter(is_same).count() > 1)
     };
     let mut clauses = Vec::new();
     for action in actions() {
