@@ -22,7 +22,7 @@ pageTest("the status follows an outage, and the stage stays in place", { route: 
   await seek(page, 1_000);
   await toMajority(page, "Restart");
   await seek(page, 1_950);
-  await line(page, "working").getByText("The disruption lasted").waitFor();
+  await line(page, "working").getByText("after the fault").waitFor();
   const playback = page.getByRole("group", { name: "Playback" });
   await playback.locator('[data-service="blocked"]').waitFor();
   await playback.getByText("you restarted").waitFor();

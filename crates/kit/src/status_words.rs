@@ -1,18 +1,13 @@
 //! The sentences that most statuses need.
 
 use crate::reach::is_responsive;
-use netsplit_sim::{Fault, Health, LiveContext, NodeId, ProtocolView, describe_faults, describe_partition};
-use netsplit_text::t;
+use netsplit_sim::{
+    Fault, Health, LiveContext, NodeId, ProtocolView, describe_faults, describe_partition, names_or_count,
+};
 
-const NAMES_MAX: usize = 3;
-
-/// Names up to three nodes, and counts beyond that: `n1 and 4 others`.
+/// Names up to three nodes, and counts beyond that: `n1 and 4 other nodes`.
 pub fn names<P: ProtocolView>(world: &LiveContext<P>, nodes: impl IntoIterator<Item = NodeId>) -> String {
-    let nodes: Vec<NodeId> = nodes.into_iter().collect();
-    if nodes.len() <= NAMES_MAX {
-        return world.in_words(nodes);
-    }
-    t!("{first} and {count} others", first = world.title(nodes[0]), count = nodes.len() - 1)
+    names_or_count(&nodes.into_iter().map(|node| world.title(node)).collect::<Vec<_>>())
 }
 
 /// Says which of `nodes` are crashed, paused or stalled, as in `n1 is down.` The text is empty if none is.

@@ -55,7 +55,7 @@ pub use input::{
 pub use live::{
     Attempt, Condition, Description, Ending, FORECAST_EVENTS, Fault, Live, LiveContext, Margin, Need,
     Observation, Outlook, Progress, Reach, Repair, Request, Resizing, Service, ServiceState, SideNote, Split,
-    Status, Timing, Titles, Work, describe_faults, describe_partition, sentences,
+    Status, Timing, Titles, Work, describe_faults, describe_partition, names_or_count, sentences,
 };
 pub use netsplit_text::{Label, label};
 pub use network::{Cut, CutId, DelayRule, LinkKind, Network, NetworkConfig, network_param};

@@ -95,6 +95,34 @@ fn a_stuck_request_outlasts_faults_but_does_not_stop_the_work_for_ever() {
 }
 
 #[test]
+fn an_outcome_that_comes_between_two_kills_stays() {
+    let playback = opened("raft");
+    let mut player = playback.player_mut();
+    player.seek_time(2_000 * MS);
+    press_main_button(&mut player);
+    act(&mut player, &Input::Crash(NodeId(3)));
+    wait(&mut player, 3_000);
+    act(&mut player, &Input::Crash(NodeId(4)));
+    assert_eq!(fate(&player), Some(Fate::Succeeded));
+}
+
+#[test]
+fn a_request_that_is_queued_behind_a_stuck_one_is_held_up_too() {
+    let playback = opened("raft");
+    let mut player = playback.player_mut();
+    player.seek_time(2_000 * MS);
+    let client = node(&player, "c1");
+    isolate(&mut player, client);
+    for value in ["71", "72"] {
+        act(
+            &mut player,
+            &netsplit_kit::script::run_command(client, "write", &[("key", "x"), ("value", value)]),
+        );
+    }
+    assert!(text(&player).ends_with("is held up behind an earlier one at Ann."), "{}", text(&player));
+}
+
+#[test]
 fn a_queued_request_is_told_from_the_one_before_it_and_a_crash_ends_it() {
     let playback = opened("raft");
     let mut player = playback.player_mut();
@@ -187,7 +215,7 @@ fn a_move_or_a_snapshot_that_is_stuck_is_not_called_under_way() {
         let requester = press_main_button(&mut player);
         isolate(&mut player, requester);
         wait(&mut player, 200);
-        assert!(text(&player).ends_with("is held up, with no end in sight."), "{}", text(&player));
+        assert!(text(&player).ends_with("is unlikely to finish as things stand."), "{}", text(&player));
         act(&mut player, &Input::HealAll);
         assert!(text(&player).ends_with("is under way."), "{}", text(&player));
     }

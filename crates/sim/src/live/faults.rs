@@ -187,13 +187,16 @@ pub(super) fn sentence_about(nodes: &NodeSet, titles: Titles, sentence: fn(u64, 
     if nodes.is_empty() { String::new() } else { sentence(nodes.len() as u64, &few_names(nodes, titles)) }
 }
 
-/// Names up to three nodes, and counts beyond that: `n1 and 4 others`.
 fn few_names(nodes: &NodeSet, titles: Titles) -> String {
-    let names: Vec<String> = nodes.iter().take(NAMES_MAX).map(titles).collect();
-    if nodes.len() <= NAMES_MAX {
-        return names_in_words(&names);
+    names_or_count(&nodes.iter().map(titles).collect::<Vec<_>>())
+}
+
+/// Lists up to three names, and counts beyond that: `n1 and 4 other nodes`.
+pub fn names_or_count(names: &[String]) -> String {
+    if names.len() <= NAMES_MAX {
+        return names_in_words(names);
     }
-    t!("{first} and {count} others", first = names[0], count = nodes.len() - 1)
+    t!("{first} and {count} other nodes", first = names[0], count = names.len() - 1)
 }
 
 /// Joins the sentences that aren't empty.

@@ -14,7 +14,7 @@ mod status;
 mod system;
 
 pub use context::LiveContext;
-pub use faults::{Fault, Titles, describe_faults, describe_partition, sentences};
+pub use faults::{Fault, Titles, describe_faults, describe_partition, names_or_count, sentences};
 pub use observe::{Observation, Reach};
 pub use report::Outlook;
 pub use service::{

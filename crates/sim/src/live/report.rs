@@ -49,7 +49,11 @@ fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<
     } else {
         let mut poor_network = observation.causes.clone();
         poor_network.retain(|fault| fault.is_poor_network() && fault.is_noticeable());
-        sentences(&[&describe_faults(&poor_network, titles), &words.reason])
+        let network = describe_faults(&poor_network, titles);
+        // What comes first reads as the cause, and only an outage has had its causes tried.
+        let order =
+            if observation.state.is_outage() { [&network, &words.reason] } else { [&words.reason, &network] };
+        sentences(&order.map(String::as_str))
     };
     let (instructions, remedy) = match advice {
         Some(Advice::Remedy(remedy)) => (remedy.text(titles), remedy.inputs(world)),
@@ -157,14 +161,8 @@ fn general_effect(observation: &Observation, titles: Titles) -> String {
         ServiceState::Recovering if observation.delayed.is_empty() => {
             t!("The system will get back to normal without help.").to_owned()
         }
-        ServiceState::Recovering => sentence_about(&observation.delayed, titles, |count, nodes| {
-            tn!(
-                count,
-                "{nodes} has to wait longer than usual.",
-                "{nodes} have to wait longer than usual.",
-                nodes
-            )
-        }),
+        // The forecast knows whose next request would be late, but not who is waiting now.
+        ServiceState::Recovering => t!("Requests can take longer than usual.").to_owned(),
         ServiceState::Unknown => t!("Watch the stage to see what still works.").to_owned(),
         ServiceState::Working | ServiceState::Finished | ServiceState::Violated => String::new(),
     }

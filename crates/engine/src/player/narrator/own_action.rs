@@ -134,12 +134,15 @@ pub fn find<'a>(
     let actions = recent_actions(timeline);
     let &(latest_place, latest) = actions.first()?;
 
-    // Whoever causes a fault in the middle of their request wants to know what that does to it.
+    // Whoever causes a fault in the middle of their request wants to know what that does to it. Several kills in a row
+    // count as one fault.
+    let kills = actions.iter().take_while(|(_, timed)| matches!(timed.input, Input::Crash(_)));
+    let fault = kills.last().map_or(latest, |(_, first)| first);
     if let Some(&(place, timed)) = actions.iter().find(|(_, timed)| is_request(timeline, &timed.input))
         && let Some(name) = names.of(timeline, place, timed)
         && let Some(action) =
-            (Request { timeline, place, timed, name, sentence, prospect_of }).follow(service)
-        && (place == latest_place || action.ended_by > latest.when.events)
+            (Request { timeline, place, timed, name, sentence, service, prospect_of }).follow()
+        && (place == latest_place || action.ended_by > fault.when.events)
     {
         return Some(action);
     }
@@ -168,13 +171,14 @@ struct Request<'a, 'b> {
     timed: &'a TimedInput,
     name: String,
     sentence: Option<&'a StoryRecord>,
+    service: &'b Status,
     prospect_of: &'b dyn Fn(Subject) -> Prospect,
 }
 
 impl<'a> Request<'a, '_> {
-    fn follow(&self, service: &Status) -> Option<OwnAction<'a>> {
-        let Request { timeline, timed, .. } = *self;
-        let Some((node, command)) = timed.input.command() else { return self.follow_setting(service) };
+    fn follow(&self) -> Option<OwnAction<'a>> {
+        let Request { timeline, timed, service, .. } = *self;
+        let Some((node, command)) = timed.input.command() else { return self.follow_setting() };
         let trace = timeline.trace();
         if !trace.inputs.get(self.place)?.applied {
             let headline = t!(
@@ -223,7 +227,13 @@ impl<'a> Request<'a, '_> {
         }
         let is_unserved = holds_requests_up(service) || service.unserved.contains(node);
         let is_queued = is_awaited && operation.is_none() || course.as_ref().is_some_and(|it| it.is_queued);
-        let headline = if is_queued {
+        let headline = if is_queued && is_unserved {
+            t!(
+                "Your request “{request}” is held up behind an earlier one at {node}.",
+                request = self.name,
+                node = self.title(node)
+            )
+        } else if is_queued {
             t!(
                 "Your request “{request}” is waiting for its turn at {node}.",
                 request = self.name,
@@ -242,7 +252,7 @@ impl<'a> Request<'a, '_> {
     }
 
     /// A new setting shows in the protocol's next run.
-    fn follow_setting(&self, service: &Status) -> Option<OwnAction<'a>> {
+    fn follow_setting(&self) -> Option<OwnAction<'a>> {
         let last = self.timed.when.events + EVENTS_MAX;
         let endings = self.timeline.world().endings();
         let lines = lines_of_events(self.timeline, self.timed.when.events + 1, last);
@@ -255,7 +265,7 @@ impl<'a> Request<'a, '_> {
             return Some(self.verdict(Fate::Told, Some(end), end.when.events));
         }
         let course = follow(self.timeline, self.timed.when.events + 1, last);
-        let open = |subject| OwnAction::under_way(self.progress(subject, holds_requests_up(service)));
+        let open = |subject| OwnAction::under_way(self.progress(subject, holds_requests_up(self.service)));
         let Some(course) = course else {
             return (self.timeline.current_instant().events <= last).then(|| open(None));
         };
@@ -299,7 +309,17 @@ impl<'a> Request<'a, '_> {
     fn progress(&self, subject: Option<Subject>, seems_held_up: bool) -> String {
         let request = &self.name;
         match subject.map_or(Prospect::Unclear, self.prospect_of) {
-            Prospect::StaysOpen => t!("Your request “{request}” is held up, with no end in sight.", request),
+            // The copy got no ongoing work, which can be all that the request lacks.
+            Prospect::StaysOpen if !self.service.state.is_outage() => {
+                t!("Your request “{request}” hasn't finished yet.", request)
+            }
+            // The servers might well have carried it out.
+            Prospect::StaysOpen if matches!(subject, Some(Subject::Operation(..))) => {
+                t!("Your request “{request}” has had no reply, and none is in sight.", request)
+            }
+            Prospect::StaysOpen => {
+                t!("Your request “{request}” is unlikely to finish as things stand.", request)
+            }
             Prospect::IsGivenUp => t!("Your request “{request}” will probably be given up.", request),
             Prospect::Unclear if seems_held_up => t!("Your request “{request}” is held up.", request),
             Prospect::Unclear | Prospect::Finishes => t!("Your request “{request}” is under way.", request),

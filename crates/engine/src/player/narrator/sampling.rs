@@ -7,7 +7,7 @@
 use crate::player::input_kinds::is_disturbance;
 use crate::player::timeline::{Branch, Timeline, bytes_of};
 use crate::status::service_status_without_remedy;
-use netsplit_sim::{MS, Micros, SWARM_THRESHOLD, When};
+use netsplit_sim::{Input, MS, Micros, SWARM_THRESHOLD, TimedInput, When};
 
 const EVENTS_PER_STEP: u64 = 300;
 /// The memory budget has no room for another copy of a world that is larger than this.
@@ -50,14 +50,17 @@ pub fn next_sample_time(timeline: &Timeline) -> Option<Micros> {
     }
     let (earlier, later) =
         branch.inputs.split_at(branch.inputs.partition_point(|timed| timed.when.at <= last));
-    let disturbed_at = earlier.iter().rfind(|timed| is_disturbance(&timed.input)).map(|timed| timed.when.at);
+    // A request can change the state too, as when it starts an election.
+    let is_notable =
+        |timed: &&TimedInput| is_disturbance(&timed.input) || matches!(timed.input, Input::Command { .. });
+    let disturbed_at = earlier.iter().rfind(is_notable).map(|timed| timed.when.at);
     let calm = last - disturbed_at.max(log.last_change().map(|(at, _)| at)).unwrap_or(0);
     let shortest = branch.head.world.network_config().delay_max.clamp(5 * MS, 50 * MS);
     let longest = (end / SAMPLES_PER_RUN).max(CALM_DELAYS * shortest);
     let regular = last + (calm / 4).clamp(shortest, longest);
     let mut due = later.iter().take_while(|timed| timed.when.at <= regular);
     // A sample just before the input shows whether a change is that input's doing.
-    let disturbance = due.find(|timed| is_disturbance(&timed.input));
+    let disturbance = due.find(is_notable);
     Some(disturbance.map_or(regular, |timed| (timed.when.at - 1).max(last + 1)))
 }
 
