@@ -63,7 +63,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     let record = shown_line(&player, own.as_ref());
     let label = record.and_then(|record| label_of(&player, own.as_ref(), record));
     let letters = record.map_or(0, |record| record.line.plain_text(titles).chars().count());
-    let letters = letters + label.map_or(0, str::len);
+    let letters = letters + label.as_ref().map_or(0, String::len);
     let sentence = if let Some(record) = record {
         line_view(&player, record, label, props.dispatch.as_ref())
     } else {
@@ -79,13 +79,12 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     }
 }
 
-/// Leaves out the outcome for as long as it is the `sentence`. Afterwards it has its time, because it might no longer
-/// be true.
+/// Leaves out the outcome for as long as it is the `sentence`. Afterwards it might no longer be true, so its time
+/// comes first, where a narrow window can't cut it off.
 fn own_action_view(own: &OwnAction<'_>, sentence: Option<&StoryRecord>, titles: &[String]) -> Html {
     let outcome = own.outcome.filter(|told| sentence.is_none_or(|it| !std::ptr::eq(it, *told)));
     let outcome = outcome.map(|told| {
-        let seconds = marked(format_decimal((told.when.at / MS) as i64, 3));
-        t!("{sentence} (That was at {seconds} s.)", sentence = told.line.plain_text(titles), seconds)
+        html! { <><small class="quiet">{ time_label(told) }{ " " }</small>{ told.line.plain_text(titles) }</> }
     });
     html! {
         <div class="yours" data-yours={own.fate.as_str()} title={own.text(titles)}>
@@ -94,16 +93,22 @@ fn own_action_view(own: &OwnAction<'_>, sentence: Option<&StoryRecord>, titles: 
     }
 }
 
+fn time_label(told: &StoryRecord) -> String {
+    t!("At {seconds} s:", seconds = marked(format_decimal((told.when.at / MS) as i64, 3)))
+}
+
 /// Labels a line that could be mistaken for a part of the reader's request.
-fn label_of(player: &Player, own: Option<&OwnAction<'_>>, record: &StoryRecord) -> Option<&'static str> {
+fn label_of(player: &Player, own: Option<&OwnAction<'_>>, record: &StoryRecord) -> Option<String> {
     let mut own_lines = own.iter().flat_map(|own| own.step.into_iter().chain(own.outcome));
     if record.event.is_none() || own_lines.any(|told| std::ptr::eq(told, record)) {
         None
     } else if queries::is_about_automatic_request(&player.timeline, record) {
-        Some(t!("Automatic request:"))
+        Some(t!("Automatic request:").to_owned())
     } else {
         // The line can still be about the reader's request, so this label is neutral.
-        own.map(|_| t!("Now:"))
+        let age = player.current_instant().at.saturating_sub(record.when.at);
+        let is_recent = age <= queries::USUAL_DELAYS * player.world().network_config().delay_max;
+        own.map(|_| if is_recent { t!("Now:").to_owned() } else { time_label(record) })
     }
 }
 
@@ -146,7 +151,7 @@ fn colours(card: &Card, node: &NodeFrame) -> Style {
 fn line_view(
     player: &Player,
     record: &StoryRecord,
-    label: Option<&'static str>,
+    label: Option<String>,
     dispatch: Option<&Callback<Msg>>,
 ) -> Html {
     // A set of nodes arrives as a value, but its names should look like any others.

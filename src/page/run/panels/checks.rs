@@ -4,7 +4,6 @@ use super::fold_view;
 use crate::page::widgets::prose::{sentence_view, text_with_glossary_tooltips_view};
 use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
-use netsplit_draw::describe::name;
 use netsplit_draw::numbers::{seconds, thousands};
 use netsplit_engine::controls::{Msg, PlayerHandle, Question};
 use netsplit_engine::player::{Player, queries};
@@ -77,6 +76,7 @@ pub fn broken_assumptions_view(player: &Player) -> Html {
         <div class="assumptions" role="note" aria-label={heading}>
             <b>{ heading }</b>
             { for lines.iter().map(|line| html! { <p>{ line.plain_text(player.node_titles()) }</p> }) }
+            <p class="hint">{ t!("So a tick below is no guarantee for the rest of this run.") }</p>
         </div>
     }
 }
@@ -180,16 +180,13 @@ fn violation(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Ht
         })
     };
     let time = seconds(when.at);
-    let at = t!("{time} s, event {number}", time, number = thousands(when.events));
-    let nodes: Vec<&str> = violation.nodes.iter().map(|node| name(names, *node)).collect();
+    // The sentence is in the present tense, so the time comes first.
+    let at = t!("At {time} s, in event {number}:", time, number = thousands(when.events));
     html! {
         <div class="violation">
+            <p class="hint">{ at }</p>
             <p>{ sentence_view(&violation.line.sentence_parts(names), labs::words_of(player.lab())) }</p>
             { causes }
-            <dl class="kv">
-                <dt>{ t!("at") }</dt><dd>{ at }</dd>
-                <dt>{ t!("nodes") }</dt><dd>{ nodes.join(" ") }</dd>
-            </dl>
             <button type="button" class="btn" {onclick}>
                 if event.is_some() { { t!("Replay what led to this") } } else { { t!("Go to {time} s", time) } }
             </button>
