@@ -150,6 +150,7 @@ pub fn PartitionForm(props: &Props) -> Html {
             </div>
             <h3>{ t!("Or choose the groups") }</h3>
             <p class="hint">{ t!("Nodes can only reach others in their own group.") }</p>
+            if !player.frame().cuts.is_empty() { <p class="hint">{ t!("The network is already partitioned, and this split adds to that. To replace it, heal first.") }</p> }
             if only_servers { <p class="hint">{ t!("Each client stays with its node, and all groups can reach the services.") }</p> }
             if names.len() > SWARM_THRESHOLD {
                 { size_slider(&groups) }
