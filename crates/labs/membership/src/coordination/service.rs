@@ -227,14 +227,14 @@ impl Service {
             let own =
                 znodes.find(|(path, znode)| *path != Path::Ready && znode.creator == Some((client, id)));
             match own.copied() {
-                None => narrate!(cx, story::EXPIRES; client),
+                None => narrate!(cx, story::EXPIRES; client, id),
                 Some((path, znode)) if znode.is_ephemeral => {
                     ran!(cx, "remove-ephemeral", path);
                     cx.disk.tree.znodes.remove(&path);
-                    narrate!(cx, story::EXPIRES_WITH_ZNODE; client, path);
+                    narrate!(cx, story::EXPIRES_WITH_ZNODE; client, path, id);
                     self.fire_watches(path, &story::FIRES_ON_EXPIRY, cx);
                 }
-                Some((path, _)) => narrate!(cx, story::LEAVES_ZNODE; client, path),
+                Some((path, _)) => narrate!(cx, story::LEAVES_ZNODE; client, path, id),
             }
         }
         await_next_timeout(cx);

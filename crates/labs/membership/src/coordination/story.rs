@@ -9,13 +9,13 @@ netsplit_sim::story! {
     FIRES "coordination.fires" "The znode named {0} has changed, so ZooKeeper notifies {1}." => "watch fired";
     FIRES_ON_DELETE "coordination.fires-on-delete" "The znode named {0} has been deleted, so ZooKeeper notifies {1}." => "watch fired";
     FIRES_ON_EXPIRY "coordination.fires-on-expiry" "The session that owned {0} has expired, so ZooKeeper deletes that znode and notifies {1}." => "watch fired";
-    EXPIRES "coordination.expires" "ZooKeeper hasn't heard from {0} in time, so it ends that client's session." => "session expired";
-    EXPIRES_WITH_ZNODE "coordination.expires-with-znode" "{0}'s session has timed out, so ZooKeeper deletes the ephemeral znode named {1}." => "session expired";
-    LEAVES_ZNODE "coordination.leaves-znode" "{0}'s session has timed out, but the znode named {1} isn't ephemeral, so it's never deleted." => "znode left behind";
+    EXPIRES "coordination.expires" "{0}'s session {1} has been silent for too long, so ZooKeeper ends it." => "session expired";
+    EXPIRES_WITH_ZNODE "coordination.expires-with-znode" "{0}'s session {2} has timed out, so ZooKeeper deletes the ephemeral znode named {1}." => "session expired";
+    LEAVES_ZNODE "coordination.leaves-znode" "{0}'s session {2} has timed out, but the znode named {1} isn't ephemeral, so it's never deleted." => "znode left behind";
     LEARNS_OF_EXPIRY "coordination.learns-of-expiry" "{0} learns that its session has expired, and opens a new one.";
     LEARNS_OF_LOST_LOCK "coordination.learns-of-lost-lock" "{0} finally learns that its session has expired and that it has lost the lock." => "loss noticed";
     BUSY "coordination.busy" "{0} hasn't finished its previous job yet.";
-    ALREADY_WAITING "coordination.already-waiting" "{0} has already requested the lock, and is waiting for its turn.";
+    ALREADY_WAITING "coordination.already-waiting" "{0} has already requested the lock, and is still waiting for it.";
     HAS_NO_LOCK "coordination.has-no-lock" "{0} doesn't hold the lock, so it has nothing to release.";
     WANTS_LOCK "coordination.wants-lock" "{0} wants the lock, so it asks ZooKeeper to create a znode.";
     IS_LOWEST "coordination.is-lowest" "{0}'s znode, {1}, has the lowest number, so {0} holds the lock." => "lock acquired";

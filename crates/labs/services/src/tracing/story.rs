@@ -12,7 +12,7 @@ netsplit_sim::story! {
     SLOW "tracing.slow"
         "{0} has had to wait {1} for order {2}. Which service was slow?" => "slow answer" => "slow reply";
     FAILED "tracing.failed"
-        "{0}'s order {1} fails after {2}, but might be partly done." => "failed";
+        "{0}'s order {1} ends without a confirmation after {2}, but might be partly done." => "failed";
     KEEPS "tracing.keeps" "The {0} stores a trace (spans so far: {1}, longest span: {2})." => "trace kept";
     DROPS "tracing.drops"
         "The {0} drops a trace (spans: {1}), because no span failed and the longest took only \

@@ -13,10 +13,16 @@ pub type World<'a> = LiveContext<'a, Node>;
 pub const LIVE: Live<Node> = Live {
     service: Some(SERVICE),
     work,
-    endings: &[Ending::at_requester(
-        &["coordination.wants-lock"],
-        &["lock acquired", "coordination.learns-of-expiry"],
-    )],
+    endings: &[
+        Ending::at_requester(
+            &["coordination.wants-lock"],
+            &["lock acquired", "coordination.learns-of-expiry"],
+        ),
+        Ending::at_requester(
+            &["coordination.releases"],
+            &["coordination.deletes", "coordination.learns-of-expiry"],
+        ),
+    ],
     // Publishing a configuration and reading it take up to 16 message delays.
     work_interval: |world| Some((20 * world.network.config.delay_max).max(200 * MS)),
     ongoing_work,

@@ -106,9 +106,11 @@ fn place_of(world: &World, path: Path) -> Option<CardId> {
 /// Returns the watches whose notifications could arrive.
 fn watches(world: &World) -> Vec<LabelledArrow> {
     let mut arrows = Vec::new();
-    let can_hear =
-        |client| world.node(client).state.is_some() && !world.network.blocks(world.config.service(), client);
-    for (_, session) in tree(world).sessions.iter().filter(|(_, session)| can_hear(session.client)) {
+    let can_hear = |client, id| {
+        world.node(client).state.and_then(Node::as_client).is_some_and(|it| it.session == id)
+            && !world.network.blocks(world.config.service(), client)
+    };
+    for (_, session) in tree(world).sessions.iter().filter(|(id, session)| can_hear(session.client, *id)) {
         for place in session.watches.iter().filter_map(|path| place_of(world, *path)) {
             let arrow = LabelledArrow::new(session.client, place, Note::toned(t!("watch"), Tone::Candidate));
             if !arrows.contains(&arrow) {
@@ -144,13 +146,14 @@ fn znode_card(world: &World, znodes: &[&(Path, Znode)]) -> Card {
         let parts = vec![value(path.to_string()), Part::Note(Note::toned(content, Tone::Follow))];
         return sheet(Some(Tone::Lead), parts);
     }
-    let kind = match znodes.get(1) {
-        Some((next, _)) => t!("and {next}", next),
-        None if znode.is_ephemeral => t!("ephemeral").to_owned(),
-        None => t!("regular").to_owned(),
-    };
     let owner = znode.creator.map(|(client, id)| session_note(world, client, id)).unwrap_or_default();
-    let parts = vec![value(path.to_string()), Part::Note(Note::new(kind)), Part::Note(owner)];
+    let [upper, lower] = match znodes.get(1) {
+        // The session is only that of the first znode.
+        Some((next, _)) => [owner, Note::new(t!("and {next}", next))],
+        None if znode.is_ephemeral => [Note::new(t!("ephemeral")), owner],
+        None => [Note::new(t!("regular")), owner],
+    };
+    let parts = vec![value(path.to_string()), Part::Note(upper), Part::Note(lower)];
     sheet(Some(if is_lowest(world, *path) { Tone::Good } else { Tone::Candidate }), parts)
 }
 

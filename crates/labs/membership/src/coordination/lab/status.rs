@@ -104,17 +104,15 @@ fn is_deaf(world: &World, client: NodeId) -> bool {
         && !world.network.blocks(client, world.config.service())
 }
 
-/// Returns the owner of the first znode of this kind whose session has expired or gets no more heartbeats.
-fn absent_owner(world: &World, is_ephemeral: bool) -> Option<String> {
+/// Returns the creator of the first znode of this kind whose session has expired or gets no more heartbeats.
+fn absent_owner(world: &World, is_ephemeral: bool) -> Option<(NodeId, u64)> {
     let is_present = |owner, session| {
         (is_connected(world, owner) || is_deaf(world, owner))
             && client(world, owner).is_some_and(|it| it.session == session)
             && !tree(world).has_expired(owner, session)
     };
     let znodes = tree(world).znodes.iter().filter(|(_, znode)| znode.is_ephemeral == is_ephemeral);
-    let (owner, _) =
-        znodes.filter_map(|(_, znode)| znode.creator).find(|(owner, id)| !is_present(*owner, *id))?;
-    Some(world.title(owner))
+    znodes.filter_map(|(_, znode)| znode.creator).find(|(owner, id)| !is_present(*owner, *id))
 }
 
 fn blocked(world: &World, observation: &Observation) -> Description {
@@ -128,7 +126,11 @@ fn blocked(world: &World, observation: &Observation) -> Description {
         return words;
     }
     if world.config.recipe != Recipe::Configuration {
-        return Description::new(t!("The lock is stuck."), jam(world).unwrap_or_default());
+        return match jam(world) {
+            Some(why) => Description::new(t!("The lock is stuck."), why),
+            None if observation.unmet.is_empty() => Description::default(),
+            None => Description::new(t!("No client can get the lock."), ""),
+        };
     }
     let publisher = world.title(PUBLISHER);
     let why =
@@ -149,13 +151,13 @@ fn is_too_slow(world: &World, fault: Fault) -> bool {
 }
 
 fn jam(world: &World) -> Option<String> {
-    if world.config.recipe == Recipe::Configuration {
+    if world.config.recipe == Recipe::Configuration || !is_responsive(world, world.config.service()) {
         return None;
     }
-    if let Some(owner) = absent_owner(world, false) {
+    if let Some((owner, _)) = absent_owner(world, false) {
         return Some(t!(
             "{owner}'s znode isn't ephemeral, so it outlives its session and blocks all later requests.",
-            owner
+            owner = world.title(owner)
         ));
     }
     let deaf = world.config.all_clients().find(|client| is_deaf(world, *client))?;
@@ -181,8 +183,13 @@ fn session_trouble(world: &World) -> Option<Description> {
     if let Some(words) = stale_holder(world) {
         return Some(words);
     }
-    if let Some(owner) = absent_owner(world, true) {
-        let why = t!("{owner}'s session has gone quiet. Its znode stays until the session expires.", owner);
+    if let Some((node, id)) = absent_owner(world, true) {
+        let owner = world.title(node);
+        let why = if client(world, node).is_some_and(|it| it.session != id) {
+            t!("{owner} has a new session, but its old znode stays until session {id} expires.", owner, id)
+        } else {
+            t!("{owner}'s session has gone quiet. Its znode stays until the session expires.", owner)
+        };
         return Some(Description::new(t!("Waiting for a timeout."), why));
     }
     let is_idle = client(world, PUBLISHER).is_some_and(|it| it.phase == Phase::Idle);

@@ -104,3 +104,10 @@ fn the_side_of_a_crashed_zookeeper_does_not_blame_the_cut() {
     apply(world, &cut(&[&[NodeId(1)], &[0, 2, 3].map(NodeId)]));
     assert!(world.status().unwrap().sides.iter().any(|side| side.text == "ZooKeeper isn't working"));
 }
+
+#[test]
+fn no_client_keeps_its_session_alive_at_a_crashed_zookeeper() {
+    let world = &mut *after_scene("coordination", "queue");
+    apply(world, &kill(NodeId(3)));
+    assert_eq!(world.status().unwrap().evidence, "0 of 3 clients are connected to ZooKeeper.");
+}

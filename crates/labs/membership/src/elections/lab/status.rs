@@ -144,7 +144,7 @@ fn census(world: &World, top: NodeId) -> String {
     tn!(
         world.running(()).count() as u64,
         "{n} of {all} processes is running, but {node} doesn't need a majority.",
-        "{n} of {all} processes are running, and {node} has the highest number.",
+        "{n} of {all} processes are running, and {node} is the highest of them.",
         all = world.config.processes,
         node = world.title(top)
     )

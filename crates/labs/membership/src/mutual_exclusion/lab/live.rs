@@ -32,7 +32,7 @@ fn is_busy(world: &World, process: NodeId) -> bool {
 }
 
 /// Returns the time for one print job and the slowest handover, which is a lap of the token.
-fn turn_time(world: &World) -> Micros {
+pub fn turn_time(world: &World) -> Micros {
     world.config.printing + (world.config.processes + 2) * world.network.config.delay_max
 }
 

@@ -1,15 +1,15 @@
 //! The status of mutual exclusion: which processes get turns at the printer, and what the others are missing.
 
 use super::inputs::print;
-use super::live::{World, running};
+use super::live::{World, running, turn_time};
 use crate::mutual_exclusion::{Algorithm, Body, Config, Message, Process};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::{kill, restart};
 use netsplit_kit::status_words::{names, outages, partition};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{
-    Attempt, Description, MessageId, Need, NodeId, NodeSet, Observation, Progress, Repair, Request, Service,
-    SideNote, Timing, sentences,
+    Attempt, Description, FORECAST_EVENTS, MessageId, Need, NodeId, NodeSet, Observation, Progress, Repair,
+    Request, RunOutcome, Service, SideNote, Timing, When, sentences,
 };
 use netsplit_text::{t, tn};
 
@@ -73,10 +73,9 @@ fn repairs(world: &World) -> Vec<Repair> {
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
-    let is_printing = running(world).any(|process| world.monitors.inside.contains(process));
     let unserved = observation.unserved();
     let headline = match observation.state {
-        Blocked if is_printing => t!("Printing will stop.").to_owned(),
+        Blocked if has_last_turns(world) => t!("Printing will stop.").to_owned(),
         Blocked => t!("No process can print.").to_owned(),
         Partial if !unserved.is_empty() => {
             let nodes = names(world, unserved.iter());
@@ -92,6 +91,18 @@ fn describe(world: &World, observation: &Observation) -> Description {
         sides: world.sides().into_iter().map(|side| side_note(world, observation, side)).collect(),
         ..Description::new(headline, sentences(&[&outages(world, world.ids()), &partition(world), &why]))
     }
+}
+
+/// Whether a process prints or still can, as one does whose restart has given it a low timestamp.
+fn has_last_turns(world: &World) -> bool {
+    let mut future = world.future();
+    for process in running(world) {
+        let _ = future.apply_input(&print(process), None);
+    }
+    let until = When { at: world.now + turn_time(world), events: future.when().events + FORECAST_EVENTS };
+    while future.run(until, None) == RunOutcome::Violated {}
+    running(world).any(|process| world.monitors.inside.contains(process))
+        || future.live_context().monitors.entry_count > world.monitors.entry_count
 }
 
 fn requirement(world: &World) -> &'static str {
@@ -150,13 +161,18 @@ fn forgotten_requests(world: &World) -> Option<String> {
         let nodes = names(world, waiting);
         let peer = world.title(peer);
         (count > 0).then(|| {
-            tn!(
-                count,
-                "{peer} will never answer the lost request from {nodes}.",
-                "{peer} will never answer the lost requests from {nodes}.",
-                nodes,
-                peer
-            )
+            // A FIFO link resends what the network loses, so only a crash can be to blame.
+            if world.config.fifo {
+                tn!(
+                    count,
+                    "{peer}'s crash lost {nodes}'s request.",
+                    "{peer}'s crash lost the requests from {nodes}.",
+                    nodes,
+                    peer
+                )
+            } else {
+                t!("No reply from {peer} will ever reach {nodes}.", nodes, peer)
+            }
         })
     })
 }

@@ -1,6 +1,7 @@
 //! The picture of a rollout: each version has a colour, and the balancer shows its share of the traffic.
 
 use super::runaway::is_repeating;
+use super::traffic::is_stuck;
 use crate::deployment::{
     self, BALANCER, Config, DATABASE, Deployment, FIRST_SERVER, Kind, Message, PEOPLE, Rollout, Stage,
     Strategy, Verdict, Version,
@@ -138,6 +139,7 @@ fn balancer_card(world: &World, rollout: &Rollout, in_use: &[NodeId]) -> Card {
         Part::Gauge(Gauge { filled: 10 * share, hue: Some(hue(version)), label, running: None })
     };
     let status = match rollout.stage {
+        _ if is_stuck(world) => t!("rollout stuck"),
         Stage::Rolling if rollout.target == 1 => t!("rolling back"),
         Stage::Idle if rollout.number > 0 && rollout.target == 1 => t!("rolled back"),
         Stage::Idle if rollout.number > 0 && !config.has_flag() => t!("rollout done"),

@@ -10,7 +10,9 @@ use crate::deployment::{BALANCER, Deployment, Kind, PEOPLE, Stage, Strategy, par
 use crate::disruption::{needs_of, progress_of_stream, reason};
 use netsplit_kit::script::{run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
-use netsplit_sim::{Condition, Description, Need, Observation, Repair, Request, Service, SideNote, Timing};
+use netsplit_sim::{
+    Condition, Description, Need, Observation, Outcome, Repair, Request, Service, SideNote, Timing,
+};
 use netsplit_text::t;
 
 /// The time until the next request is hardly ever this many times its mean.
@@ -71,7 +73,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Blocked if observation.unmet.is_empty() => {
             return Description::new(t!("No requests arrive."), t!("The users are offline."));
         }
-        Blocked if is_stuck(world) => (t!("Every request fails, and the rollout is stuck.").to_owned(), ""),
+        // Otherwise, the remedy for the requests might leave the rollout stuck.
+        Blocked if is_stuck(world) && in_use(world).is_empty() => {
+            (t!("Every request fails, and the rollout is stuck.").to_owned(), "")
+        }
         Blocked => {
             let is_version_to_blame = in_use(world).into_iter().all(|it| error_rate(world, it) == ALL);
             (t!("Every request fails.").to_owned(), if is_version_to_blame { cause(world) } else { "" })
@@ -85,7 +90,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     };
     let evidence = if is_threat {
         t!("In version 1, the reused flag activates retired code.")
-    } else if is_stuck(world) {
+    } else if is_stuck(world) && (observation.state != Blocked || in_use(world).is_empty()) {
         t!("A server gets no requests while it's being replaced, and the rollout waits until it's ready.")
     } else if observation.state == Blocked {
         t!("Every request needs the balancer, a ready server and the database.")
@@ -151,6 +156,7 @@ fn manner(world: &World) -> &'static str {
     let is_rolling = rollout(world).stage == Stage::Rolling;
     match world.config.strategy {
         _ if world.config.rate == 0 => t!("No requests arrive."),
+        _ if has_earlier_failures(world) => t!("New requests succeed, but some earlier ones don't."),
         Strategy::BlueGreen if is_rolling => t!("Blue serves all requests until green is ready."),
         Strategy::Rolling if is_rolling && world.config.ready => {
             t!("One server restarts at a time, while the others serve the requests.")
@@ -158,4 +164,15 @@ fn manner(world: &World) -> &'static str {
         _ if is_rolling => "",
         _ => t!("New requests succeed."),
     }
+}
+
+/// Whether requests from before a recent repair are overdue, or have failed since.
+fn has_earlier_failures(world: &World) -> bool {
+    let Some(repair) = world.last_change_at.filter(|at| world.now < at + 2 * TIMEOUT) else { return false };
+    let usual = world.config.work + HOPS * world.slowest_delay();
+    let recent = world.operations().iter().rev().take_while(|it| it.invoked + TIMEOUT > repair);
+    recent.filter(|it| it.invoked < repair).any(|it| match &it.ended {
+        Some((at, outcome)) => *at > repair && !matches!(outcome, Outcome::Ok(_)),
+        None => it.invoked + usual < world.now,
+    })
 }

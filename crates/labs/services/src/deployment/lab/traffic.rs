@@ -3,10 +3,10 @@
 use super::live::World;
 use crate::deployment::people::TIMEOUT;
 use crate::deployment::server::RECORD_TIMEOUT;
-use crate::deployment::{BALANCER, DATABASE, PEOPLE, Rollout, Stage};
+use crate::deployment::{BALANCER, DATABASE, Deployment, PEOPLE, Rollout, Stage};
 use crate::disruption::round_trip;
 use netsplit_kit::shop::CUSTOMERS;
-use netsplit_sim::NodeId;
+use netsplit_sim::{Health, NodeId, PictureContext};
 
 /// 100%, in the unit of the settings.
 pub const ALL: u64 = 10_000;
@@ -60,8 +60,11 @@ pub fn error_rate(world: &World, server: NodeId) -> u64 {
 }
 
 /// Whether the rollout is waiting for a server that can't answer.
-pub fn is_stuck(world: &World) -> bool {
-    let rollout = rollout(world);
+pub fn is_stuck(world: &PictureContext<Deployment>) -> bool {
+    let rollout = &world.nodes[BALANCER.index()].disk.rollout;
+    let delivers =
+        |from, to: NodeId| world.nodes[to.index()].health == Health::Up && !world.network.blocks(from, to);
     let mut awaited = rollout.servers.iter().filter(|(_, runs)| !runs.ready);
-    rollout.stage == Stage::Rolling && awaited.any(|(server, _)| !world.are_connected(BALANCER, *server))
+    rollout.stage == Stage::Rolling
+        && awaited.any(|(server, _)| !delivers(BALANCER, *server) || !delivers(*server, BALANCER))
 }

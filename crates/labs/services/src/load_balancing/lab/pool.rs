@@ -23,7 +23,7 @@ pub enum Trouble {
 
 #[derive(Default)]
 pub struct Pool {
-    /// What the running clients ask for, in the unit of [`CAPACITY`].
+    /// What the clients that can reach the balancer ask for, in the unit of [`CAPACITY`].
     demand: u64,
     /// The number of servers that have been started, reachable or not.
     pub size: usize,
@@ -39,7 +39,8 @@ pub struct Pool {
 impl Pool {
     pub fn of(world: &World) -> Pool {
         let config = world.config;
-        let clients = world.running(Kind::Client).count() as u64;
+        let clients =
+            world.running(Kind::Client).filter(|it| !world.network.blocks(*it, BALANCER)).count() as u64;
         let mut pool =
             Pool { demand: config.load * config.servers * clients / config.clients, ..Pool::default() };
         let Some(Balancing::Balancer(balancer)) = world.node(BALANCER).state else { return pool };

@@ -119,7 +119,7 @@ fn evidence(world: &World, pool: &Pool) -> String {
 fn lasting_trouble(world: &World, pool: &Pool, trouble: Trouble) -> (String, String) {
     let server = world.title(FIRST_SERVER);
     let headline = match trouble {
-        Trouble::Panic => t!("Panic mode uses failed servers too.").to_owned(),
+        Trouble::Panic => t!("Requests can fail.").to_owned(),
         Trouble::FailsFast => t!("{server} only returns errors.", server),
         Trouble::Overload => {
             t!("Overloaded: queues grow at {load}% load.", load = pool.lasting_load(world.config))
@@ -128,6 +128,7 @@ fn lasting_trouble(world: &World, pool: &Pool, trouble: Trouble) -> (String, Str
         Trouble::SlowChecks => t!("Running servers fail their health checks.").to_owned(),
     };
     let why = match (trouble, world.config.eject) {
+        (Trouble::Panic, _) => t!("Panic mode uses failed servers too."),
         (Trouble::FailsFast, 0) => t!("Health checks miss the errors."),
         (Trouble::FailsFast, _) => t!("Outlier detection ejects the server, but only temporarily."),
         _ => "",

@@ -151,3 +151,10 @@ fn a_reconnected_client_loses_no_requests_under_a_green_status() {
         assert_status(&*world, Working, "Available");
     }
 }
+
+#[test]
+fn a_client_that_is_cut_off_overloads_no_server() {
+    let world = &mut *after_scene("load-balancing", "round-robin");
+    apply(world, &cut(&[&[1, 2, 5].map(NodeId), &[0, 3, 4, 6].map(NodeId)]));
+    assert!(world.status().unwrap().sides.iter().any(|side| side.is_working));
+}

@@ -215,10 +215,12 @@ fn packer_remark(world: &World, node: NodeId, packer: &Packer) -> Note {
 /// Describes the order that the queue still expects a crashed packer to acknowledge.
 fn abandoned_order(world: &World, packer: NodeId) -> (Part, Note) {
     match world.node(QUEUE).disk.jobs.iter().find(|(_, job)| job.packer == Some(packer)) {
-        Some((_, job)) => (
-            cells_row(t!("assigned"), vec![Cell { state: CellState::Lost, ..cell(world, job.order) }]),
-            Note::toned(t!("no acknowledgement"), Tone::Bad),
-        ),
+        Some((serial, job)) => {
+            let is_packed = world.node(packer).disk.parcels.iter().next_back() == Some(serial);
+            let state = if is_packed { CellState::Pending } else { CellState::Lost };
+            let row = cells_row(t!("assigned"), vec![Cell { state, ..cell(world, job.order) }]);
+            (row, Note::toned(t!("no acknowledgement"), Tone::Bad))
+        }
         None => (Part::Row(Row::default()), Note::default()),
     }
 }

@@ -58,16 +58,11 @@ fn trouble(world: &World) -> Option<Words> {
     lasting_trouble(world).or_else(|| troubled_order(world)).or_else(|| reduced_capacity(world))
 }
 
-/// If there is no room for a single order's own reason, the faults and their remedy would pass for its explanation.
-fn cause_of_partial_service(world: &World) -> Option<Words> {
-    let explained_order = || troubled_order(world).filter(|(_, why)| !reason(world, why).is_empty());
-    lasting_trouble(world).or_else(explained_order).or_else(|| reduced_capacity(world))
-}
-
 fn describe(world: &World, observation: &Observation) -> Description {
     let (headline, why) = match observation.state {
         Blocked => outage(world, observation),
-        Partial => cause_of_partial_service(world).unwrap_or_default(),
+        // No remedy helps a single order, so such an order can't be the headline.
+        Partial => lasting_trouble(world).or_else(|| reduced_capacity(world)).unwrap_or_default(),
         Recovering => troubled_order(world).unwrap_or_default(),
         _ => words(t!("Orders are flowing."), guarantee(world)),
     };
@@ -144,7 +139,11 @@ fn troubled_order(world: &World) -> Option<Words> {
 }
 
 fn reduced_capacity(world: &World) -> Option<Words> {
-    (able_packers(world).count() < packers(world).count()).then(|| words(t!("Reduced capacity."), ""))
+    let stranded =
+        abandoned_order(world).filter(|job| job.packer.is_some_and(|it| !can_finish_orders(world, it)));
+    let why = stranded.map(|job| t!("Order {serial} is unacknowledged.", serial = job.order.serial));
+    (able_packers(world).count() < packers(world).count())
+        .then(|| words(t!("Reduced capacity."), &why.unwrap_or_default()))
 }
 
 fn guarantee(world: &World) -> &'static str {

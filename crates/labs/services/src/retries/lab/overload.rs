@@ -48,7 +48,11 @@ pub fn backlog(world: &World) -> Micros {
 pub fn is_behind(world: &World) -> bool {
     let backlog = backlog(world);
     let is_too_long = backlog >= world.config.patience && !world.config.skip;
-    is_too_long || (backlog > 0 && world.monitors.traffic.is_wasting())
+    let service = world.node(last_service(world.config)).state;
+    let is_overdue = matches!(service, Some(Retries::Service(service)) if service.overdue > 0);
+    // The late replies might date from before a crash or a partition, so the queue has to bear them out.
+    let is_late = is_overdue || backlog > time_to_spare(world) && world.monitors.traffic.is_wasting();
+    is_too_long || backlog > 0 && is_late
 }
 
 /// Whether a fault began or ended so recently that its retries can still be under way.

@@ -86,10 +86,11 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let (headline, why) = match observation.state {
         Blocked if !is_anyone_unserved => (t!("No client is running."), String::new()),
         Blocked if let Some(storm) = storm(world, observation) => return storm,
-        // A client that is going to be served again has to wait for the backlog.
-        Partial if is_anyone_unserved && (world.config.skip || !is_behind(world)) => {
-            (t!("Half of the requests fail."), amplification(world))
-        }
+        Partial if is_anyone_unserved && is_behind(world) => (
+            t!("At least half of the requests fail."),
+            t!("The service also has a backlog to clear.").to_owned(),
+        ),
+        Partial if is_anyone_unserved => (t!("Half of the requests fail."), amplification(world)),
         _ if is_anyone_unserved => (t!("All new requests fail."), amplification(world)),
         Partial => (t!("Some calls time out."), String::new()),
         Recovering => ("", recovery(world).unwrap_or_default().to_owned()),

@@ -76,7 +76,7 @@ fn cutting_off_a_client_during_a_storm_does_not_bring_the_goodput_back() {
     run_for(world, 2_000 * MS);
     apply(world, &cut(&[&[NodeId(1)], &[NodeId(0), NodeId(2)]]));
     let status = world.status().expect("the lab has a status");
-    assert_eq!(status.headline, "All new requests fail.");
+    assert_eq!(status.headline, "At least half of the requests fail.");
 }
 
 #[test]

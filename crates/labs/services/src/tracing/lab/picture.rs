@@ -132,6 +132,8 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Note {
     let separate = spans.iter().filter(|span| span.context.parent.is_none()).count();
     let missing = spans.iter().filter(|span| is_missing(world, span)).count() as u64;
     let unreachable = unreachable_services(world);
+    let collected =
+        spans.iter().filter_map(|span| waterfall::collected(span, &world.nodes[COLLECTOR.index()]));
 
     if spans.is_empty() {
         Note::new(t!("No spans yet"))
@@ -148,12 +150,14 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Note {
         Note::toned(t!("{count} unreachable services have no span", count = unreachable.len()), Tone::Bad)
     } else if let Some(slow) = slow {
         Note::toned(t!("{service} is the bottleneck", service = world.title(slow)), Tone::Bad)
+    } else if let Some(span) = collected.clone().rfind(|span| span.failed) {
+        Note::toned(t!("A call from {service} failed", service = world.title(span.service)), Tone::Bad)
     } else if world.config.tail {
         // Tail sampling drops spans that it has collected.
         Note::new(t!("The spans of order {order}", order))
     } else {
         let all = spans.len() as u64;
-        let count = spans.iter().filter(|span| is_collected(world, span)).count() as u64;
+        let count = collected.count() as u64;
         let text = tn!(all, "{count} of {n} span collected", "{count} of {n} spans collected", count);
         Note::toned(text, waterfall::COLLECTED)
     }
@@ -169,7 +173,7 @@ fn customer_card(world: &World) -> Card {
                 t!("Order {order} took {time}", order, time = FormattedMs((waited + 500) / 1_000 * 1_000));
             Bubble { text, is_bad: waited > world.config.limit }
         }
-        Some(_) => Bubble::bad(t!("Order {order} failed", order)),
+        Some(_) => Bubble::bad(t!("Order {order} unconfirmed", order)),
     });
     Card {
         width: 96,

@@ -49,7 +49,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let can_fail = !observation.poorly_served.is_empty() || do_slow_orders_fail(config);
     let (headline, why) = match observation.state {
         Blocked if observation.unmet.is_empty() => (t!("No orders arrive."), String::new()),
-        Blocked => (t!("Every new order fails."), if is_complete { String::new() } else { coverage.clone() }),
+        // The remedy for the orders might not bring the traces back.
+        Blocked if is_complete || reporters.is_empty() => (t!("Every new order fails."), String::new()),
+        Blocked => (t!("Every new order fails."), coverage.clone()),
         Partial if world.network.config.loss > 0 || can_fail && !is_complete => {
             (t!("Orders can fail, and spans go missing."), String::new())
         }
@@ -59,7 +61,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         }
         Partial => (t!("New orders succeed, but their traces have gaps."), String::new()),
         Recovering => ("", String::new()),
-        _ => (t!("New orders succeed."), sampling(config)),
+        _ => (t!("New orders succeed."), earlier_order(world).unwrap_or_else(|| sampling(config))),
     };
     let evidence = match observation.state {
         Blocked if observation.unmet.is_empty() => "",
@@ -71,6 +73,14 @@ fn describe(world: &World, observation: &Observation) -> Description {
         sides: world.sides().into_iter().filter_map(|side| side_note(side, &reporters)).collect(),
         ..Description::new(headline, reason(world, &why))
     }
+}
+
+/// Warns of an order that a fault might already have hit.
+fn earlier_order(world: &World) -> Option<String> {
+    let latest = world.latest_operation(CUSTOMER)?;
+    let order = world.node(CUSTOMER).disk.orders;
+    (latest.ended.is_none() && Some(latest.invoked) < world.last_change_at)
+        .then(|| t!("Order {order} began earlier and can still fail.", order))
 }
 
 fn coverage(config: &Config, reporters: &[NodeId]) -> String {

@@ -51,11 +51,15 @@ pub fn of_spans(
 }
 
 /// Returns the service whose span in the current order took far longer than usual without calling any other.
-/// It has to have ended, as it must before a tracing tool can show it.
+/// It has to have ended, as it must before a tracing tool can show it, and no timeout elsewhere must outweigh it.
 pub fn slow_service(monitors: &Monitors, config: &Config) -> Option<NodeId> {
+    let duration = |span: &TrueSpan| true_times(span, monitors.now).1 - span.began;
+    let longest = monitors.followed_spans().iter().map(duration).max()?;
     let is_slow = |span: &&TrueSpan| {
         service_spec(span.service).is_some_and(|spec| spec.calls.is_empty())
-            && matches!(span.progress, Progress::Ended(at) if at - span.began > FAR_LONGER * config.work)
+            && matches!(span.progress, Progress::Ended(_))
+            && duration(span) > FAR_LONGER * config.work
+            && longest < duration(span) + config.patience
     };
     monitors.followed_spans().iter().find(is_slow).map(|span| span.service)
 }

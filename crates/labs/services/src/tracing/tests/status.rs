@@ -1,7 +1,7 @@
 //! Tests the status of the tracing lab.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, ask, assert_status, run_for, wait_until};
-use netsplit_kit::script::{kill, run_command, set};
+use netsplit_kit::script::{kill, restart, run_command, set};
 use netsplit_services::tracing::{COLLECTOR, CUSTOMER, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Figure, Health, MS, Micros, NodeId, NodeSet, Panel, Sim, Tone};
@@ -102,4 +102,18 @@ fn the_stage_rounds_durations_as_the_story_does() {
     for (shown, exact) in shown.bars.iter().zip(&exact.bars) {
         assert_eq!((shown.to - shown.from) / 1_000, (exact.to - exact.from + 500) / 1_000);
     }
+}
+
+#[test]
+fn a_slow_bank_is_not_the_bottleneck_beside_a_timeout() {
+    let world = &mut *after_scene("tracing", "order");
+    let prices = NodeId::from(world.node_names().iter().position(|name| name == "prices").unwrap());
+    apply(world, &set(param::slow.is(1)));
+    apply(world, &kill(prices));
+    trace_an_order(world);
+    apply(world, &restart(prices));
+    let picture = world.picture().expect("the lab has a picture");
+    assert!(
+        matches!(&picture.figures[1], Figure::Note(verdict) if verdict.text == "A call from Cart failed")
+    );
 }

@@ -6,7 +6,7 @@ use crate::clock_sync::computer::REPLY_DEADLINE;
 use crate::clock_sync::{Kind, MASTER, Method, Node, param};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::set;
-use netsplit_kit::status_words::{names, outages};
+use netsplit_kit::status_words::{names, outages, partition};
 use netsplit_sim::ServiceState::{Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, FormattedMs, MS, Margin, Micros, Need, NodeId, NodeSet, Observation,
@@ -122,10 +122,9 @@ fn synchronised(world: &World) -> Description {
     } else {
         t!("Every running computer is within {bound} of the true time.", bound)
     };
-    let faults = sentences(&[&outages(world, world.ids()), &wrong_servers(world)]);
+    let faults = sentences(&[&outages(world, world.ids()), &partition(world), &wrong_servers(world)]);
     let has_margin = faults.is_empty()
         && world.config.time_servers() > 1
-        && world.network.cuts.is_empty()
         && world.network.config.loss == 0
         && 2 * world.slowest_delay() < REPLY_DEADLINE;
     let margin = has_margin.then(|| Margin {
@@ -174,8 +173,8 @@ fn unsynchronised(world: &World, unserved: &NodeSet) -> Description {
         )
     };
     let evidence = obstacle(world, unserved);
-    let down = if evidence.is_empty() { String::new() } else { outages(world, world.ids()) };
-    let description = Description::new(headline, sentences(&[&down, &evidence]));
+    let reason = sentences(&[&outages(world, world.ids()), &partition(world), &evidence]);
+    let description = Description::new(headline, if evidence.is_empty() { "" } else { &reason });
     Description { evidence, ..description }
 }
 
@@ -202,7 +201,7 @@ fn obstacle(world: &World, unserved: &NodeSet) -> String {
 fn side_note(observation: &Observation, side: NodeSet) -> Option<SideNote> {
     let has = |needs: &[Need]| needs.iter().any(|need| side.contains(need.user));
     let (is_working, text) = match (has(&observation.met), has(&observation.unmet)) {
-        (true, false) => (true, t!("stays in sync")),
+        (true, false) => (true, t!("gets corrections")),
         (true, true) => (false, t!("partly in sync")),
         (false, true) => (false, t!("not kept in sync")),
         (false, false) => return None,
