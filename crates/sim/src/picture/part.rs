@@ -153,6 +153,7 @@ pub struct Note {
     /// When the [`STOPWATCH`] in the text started, in simulated µs.
     pub since: Option<Micros>,
     /// When the stopwatch stops, in simulated µs. From then on, it reads `ended`. Without `since`, it counts down.
+    /// A text without a stopwatch gives way to `expired`.
     pub until: Option<Micros>,
     /// Whether the note has room for a second line.
     pub has_two_lines: bool,

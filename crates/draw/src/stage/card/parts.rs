@@ -133,6 +133,9 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
 fn note_text(note: &Note, time: f64) -> String {
     let reading = match (note.since, note.until) {
         (None, None) => return note.text.clone(),
+        (_, Some(until)) if time >= until as f64 && !note.text.contains(STOPWATCH) => {
+            return t!("expired").to_owned();
+        }
         (_, Some(until)) if time >= until as f64 => t!("ended").to_owned(),
         (Some(since), _) => duration(time - since as f64),
         (None, Some(until)) => t!("{time} left", time = duration(until as f64 - time)),

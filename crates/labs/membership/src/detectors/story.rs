@@ -29,7 +29,7 @@ netsplit_sim::story! {
     SCHEDULER_GIVES_UP "detectors.scheduler-gives-up"
         "{1}'s heartbeat is very late (φ = {2}), so {0}'s job scheduler gives up on {1}." => "scheduler reacts";
     USES_AGAIN "detectors.uses-again" "{0} gets a heartbeat from {1}. φ drops, so {0}'s applications can use {1} again.";
-    REPORTS_NONE "detectors.reports-none" "{0} queries its failure detector, which trusts every member.";
+    REPORTS_NONE "detectors.reports-none" "{0} queries its failure detector, which suspects no member at that moment.";
     REPORTS_ONE "detectors.reports-one" "{0} queries its failure detector, which suspects {1}.";
     REPORTS_SEVERAL "detectors.reports-several" "{0} queries its failure detector, which suspects {1} members.";
     // The monitors report these events, because no member can observe them.

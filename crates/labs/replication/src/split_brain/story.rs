@@ -6,6 +6,8 @@ use netsplit_sim::ArityCheckedTemplate;
 netsplit_sim::story! {
     all STORY;
     ASKS "split.asks" "{0} asks the replicas for the lease, with token {1}.";
+    HOLDS "split.holds" "{0} already holds the lease, so it doesn't ask again.";
+    BUSY "split.busy" "{0} doesn't ask for the lease, because it's still busy with its previous attempt.";
     REFUSED "split.refused" "{0} has granted the lease to {2}, so it refuses {1}.";
     OUTBID "split.outbid" "{0} refuses {2}'s request for a lease with token {1}: it has already granted a lease with that token or a higher one.";
     NO_MAJORITY "split.no-majority" "{0} doesn't get the lease: only {1} of {2} replicas granted it in time." => "no majority";

@@ -6,8 +6,8 @@
 use super::job::Job;
 use super::lease::{Lease, LeaseRequest};
 use super::message::Message;
-use super::{Context, Disk, Timer};
-use netsplit_sim::{NodeId, Value, ran};
+use super::{Context, Disk, Timer, story};
+use netsplit_sim::{NodeId, Value, narrate, ran};
 use serde::Serialize;
 
 /// A worker's volatile state.
@@ -82,6 +82,11 @@ impl Worker {
 
     pub(super) fn on_ask_command(&mut self, cx: &mut Context) {
         self.expire(false, cx);
+        if self.lease.is_some() {
+            narrate!(cx, story::HOLDS);
+        } else if self.asking.is_some() || self.job.is_some() {
+            narrate!(cx, story::BUSY);
+        }
         self.ask(cx);
     }
 

@@ -34,6 +34,17 @@ pub fn false_suspect(world: &World) -> Option<NodeId> {
     pairs(world).find(|(observer, target)| suspects(world, *observer, *target)).map(|(_, target)| target)
 }
 
+/// Returns a member, and another that it suspects for a silence from before the latest repair.
+pub fn outdated_suspicion(world: &World) -> Option<(NodeId, NodeId)> {
+    let changed = world.last_change_at.filter(|_| world.config.method != Method::Swim)?;
+    pairs(world).find(|(observer, target)| {
+        let peer = world.node(*observer).state.and_then(|member| member.peers.get(target));
+        peer.is_some_and(|peer| world.true_time(*observer, peer.heard) + world.config.every < changed)
+            && suspects(world, *observer, *target)
+            && world.are_connected(*observer, *target)
+    })
+}
+
 /// Returns the time in which a member usually hears twice from each of the others.
 fn contact_time(config: &Config) -> Micros {
     if config.method == Method::Swim { config.members * config.every } else { 2 * config.every }

@@ -3,7 +3,7 @@
 use super::live::World;
 use super::mistakes::{
     cause, crashed, detection_time, false_suspect, has_lasting_suspicion, has_lately_erred,
-    has_noticed_every_crash,
+    has_noticed_every_crash, outdated_suspicion,
 };
 use crate::detectors::{Member, Method};
 use netsplit_kit::reach::is_responsive;
@@ -98,6 +98,14 @@ fn inaccurate(is_mistaken: bool, why: String) -> Description {
 fn passing_trouble(world: &World) -> Option<Description> {
     if !world.running(()).all(|observer| has_noticed_every_crash(world, observer)) {
         return Some(undetected(world));
+    }
+    if let Some((observer, target)) = outdated_suspicion(world) {
+        let why = t!(
+            "{target} is reachable again, but {observer} needs a heartbeat to know.",
+            target = world.title(target),
+            observer = world.title(observer)
+        );
+        return Some(Description::new(t!("Outdated suspicion."), why));
     }
     let why = match (false_suspect(world), world.config.method) {
         (Some(_), Method::Swim) => t!("A running member is suspected until its refutation has spread."),

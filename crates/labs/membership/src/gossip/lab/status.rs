@@ -205,10 +205,10 @@ fn complete(world: &World) -> Description {
         t!("Every running node has update #{number}.", number = number(world))
     };
     let detail = match world.ids().any(|node| !has_update(world, node)) {
-        true if world.config.anti_entropy() => t!("Nodes that return catch up by anti-entropy."),
-        true => t!("Once the rumour dies out, no node can catch up."),
-        false if world.network.cuts.is_empty() => "",
-        false => t!("The cut affects only later updates."),
+        true if !world.config.anti_entropy() => t!("Once the rumour dies out, no node can catch up."),
+        true if world.network.cuts.is_empty() => t!("Nodes that return catch up by anti-entropy."),
+        false if !world.network.cuts.is_empty() => t!("The cut affects only later updates."),
+        _ => "",
     };
     Description::new(headline, sentences(&[&outages(world, world.ids()), detail]))
 }

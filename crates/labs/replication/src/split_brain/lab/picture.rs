@@ -107,10 +107,12 @@ fn replica_card(world: &World, node: NodeId) -> Card {
         let [since, due] = [lease.since, lease.until].map(|time| world.true_time(node, time));
         Countdown { due, whole: due.saturating_sub(since).max(1) }
     });
+    // No event need mark the lease's end, and only an event brings a new picture.
+    let until = timeout.map(|it| it.due).filter(|due| *due > world.monitors.last_event_at);
     // The holder's own bar is enough, unless it has stopped or runs late.
     let own = lease.and_then(|lease| world.countdown(lease.holder.worker, Timer::Expiry));
     let timeout = timeout.filter(|timeout| own.is_none_or(|own| own.due > timeout.due));
-    let parts = vec![Part::Note(Note::new(text))];
+    let parts = vec![Part::Note(Note { until, ..Note::new(text) })];
     Card { status: String::new(), width: 113, timeout, parts, ..world.card(node) }
 }
 

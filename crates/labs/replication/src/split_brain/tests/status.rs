@@ -170,3 +170,11 @@ fn a_crashed_leader_cannot_be_replaced_without_the_power_switch() {
     }
     assert_status(world, Blocked, "STONITH needs the power switch");
 }
+
+#[test]
+fn a_replicas_card_knows_when_a_dead_leaders_lease_expires() {
+    let world = &mut *busy(MID_DEPOSIT);
+    apply(world, &kill(LEADER));
+    let cards = world.picture().expect("the lab has a picture").cards;
+    assert!(matches!(&cards[0].parts[0], netsplit_sim::Part::Note(note) if note.until > Some(MID_DEPOSIT)));
+}
