@@ -13,7 +13,8 @@ netsplit_sim::story! {
     REFUSED "acid.refused" "{0} can't commit {1}, because that would break a constraint. {1} is rolled back." => "refused";
     TOO_LATE "acid.too-late" "{0} can't commit {1}: {3} has changed {2} and committed first. {1} is rolled back (first committer wins)." => "too late" => "write conflict";
     GONE "acid.gone" "{0} has lost its connection to {1} and rolls back {2}." => "connection lost";
-    CUT_OFF "acid.cut-off" "{0} loses its connection while “{1}” is pending, so it can't tell whether the database has executed that statement." => "no reply";
+    CUT_OFF "acid.cut-off" "{0} loses its connection and can't tell whether “{1}” was executed." => "no reply";
+    ABANDONS "acid.abandons" "{0} loses its connection before it can commit." => "no reply";
     STOLEN "acid.stolen" "{0} writes row {1} to disk, even though {2} hasn't committed its change yet. This is known as a “steal” policy.";
     RESTARTS "acid.restarts" "{0} restarts and recovers from its log. Records since the last checkpoint: {1}." => "recovered" => "recovery";
     REDOES "acid.redoes" "{0} uses the log to redo the changes to {1}, which hadn't been written to disk." => "redone";

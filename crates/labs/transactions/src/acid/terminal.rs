@@ -174,14 +174,19 @@ impl Terminal {
     /// know its outcome.
     pub(super) fn on_disconnect(&mut self, cx: &mut Context) {
         ran!(cx, "cut-off");
+        let is_commit_unsent = self.typed.contains(&Statement::Commit);
         self.start_over();
         if let Some(SentStatement { statement, operation, .. }) = self.sent {
-            cx.end_operation(operation, Outcome::Unknown);
+            let mut outcome = Outcome::Unknown;
             if statement == Statement::Begin {
                 narrate!(cx, story::UNREACHABLE);
+            } else if is_commit_unsent && statement != Statement::Commit {
+                outcome = Outcome::Fail(msg!("aborted").to_owned());
+                narrate!(cx, story::ABANDONS);
             } else {
                 narrate!(cx, story::CUT_OFF, statement);
             }
+            cx.end_operation(operation, outcome);
             self.show(statement, None);
         }
         let latest = self.screen.back().and_then(|line| line.answer);

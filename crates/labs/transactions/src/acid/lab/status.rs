@@ -7,8 +7,8 @@ use crate::status::because;
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::Working;
 use netsplit_sim::{
-    Attempt, Description, Input, MS, Micros, Need, NodeId, Observation, Operation, Outcome, Progress, Repair,
-    Request, Service, Timing,
+    Attempt, Description, Input, MS, Micros, Need, NodeId, NodeSet, Observation, Operation, Outcome,
+    Progress, Repair, Request, Service, Timing,
 };
 use netsplit_text::t;
 
@@ -113,10 +113,14 @@ fn describe(world: &World, observation: &Observation) -> Description {
         _ => Description {
             evidence: t!("Every statement needs a connection to the database, which has no replica.")
                 .to_owned(),
-            ..because(world, &headline(world, observation, ""), disconnection(world))
+            ..because(world, &headline(world, observation, ""), crash_effect(world))
         },
     };
-    Description { sides: side_notes(world, observation, &|_| t!("no database access")), ..description }
+    let lack = |side: &NodeSet| match side.iter().any(|node| is_connected(world, node)) {
+        true => t!("can't commit"),
+        false => t!("no database access"),
+    };
+    Description { sides: side_notes(world, observation, &lack), ..description }
 }
 
 /// Names a transaction that won't release its locks without help.
@@ -133,12 +137,11 @@ fn blocker(world: &World) -> Option<String> {
     Some(t!("{client} has left {tx} open, and another transaction needs its lock.", client, tx))
 }
 
-/// Says what becomes of the open transactions.
-fn disconnection(world: &World) -> &'static str {
+/// Says what a crash of the database does to its rows.
+fn crash_effect(world: &World) -> &'static str {
     let config = world.config;
     match database(world) {
-        Some(_) if world.network.cuts.is_empty() => "",
-        Some(_) => t!("Disconnecting aborts open transactions."),
+        Some(_) => "",
         None if config.undo && config.redo && config.write_ahead && config.force_log => {
             t!("Recovery will keep only the committed changes.")
         }

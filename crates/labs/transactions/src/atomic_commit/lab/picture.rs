@@ -76,7 +76,7 @@ pub fn payload(message: &Message, to: NodeId, world: &World) -> PayloadContent {
         Body::Vote(true) | Body::Prepared(_) => format!("{tx}: {}", t!(vote: "Yes")),
         Body::Vote(false) => format!("{tx}: {}", t!(vote: "No")),
         Body::DecisionReq => t!("Decision on {tx}?", tx),
-        Body::Decision(_) | Body::Ack => message.label(),
+        Body::PreCommit | Body::Decision(_) | Body::Ack => message.label(),
         Body::UrElected | Body::TakeOver(_) => t!("Take over").to_owned(),
         Body::StateReq => t!("Your state?").to_owned(),
         Body::State(state) => format!("{tx}: {}", tr(word(state))),

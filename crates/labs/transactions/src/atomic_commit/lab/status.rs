@@ -244,8 +244,9 @@ fn out_of_service(world: &World, fate: &Fate, is_blocked: bool) -> Description {
     let config = world.config;
     let termination = three_phase::termination(world, fate);
     if working_coordinators(world).next().is_none() {
-        let why = termination.unwrap_or_else(|| t!("No running bank will be stuck in doubt.").to_owned());
-        because(world, t!("No new transfer can start."), &why)
+        let are_banks_up = banks(world).all(|bank| is_responsive(world, bank));
+        let comfort = if are_banks_up { t!("No running bank will be stuck in doubt.") } else { "" };
+        because(world, t!("No new transfer can start."), termination.as_deref().unwrap_or(comfort))
     } else if best_placed(world).is_none() {
         let why = t!(
             "At least {needed} of the {all} coordinators must be working and connected to each other.",

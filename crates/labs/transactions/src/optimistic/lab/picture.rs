@@ -133,7 +133,8 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
     let text = match txn.commit {
         Some(commit) => t!("Committed at {timestamp}", timestamp = stamp(commit)),
         None if txn.job == Job::Read => {
-            [BOB, JOE].map(|row| format!("{}\u{a0}{}", account(row), euros(txn.balance(row)))).join(", ")
+            let values = [BOB, JOE].map(|row| format!("{}\u{a0}{}", account(row), euros(txn.balance(row))));
+            t!("Saw {values}", values = values.join(", "))
         }
         None => t!("Not enough money").to_owned(),
     };
@@ -142,7 +143,9 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
 
 fn activity(world: &World, txn: &Transaction) -> String {
     match (txn.step, txn.job) {
-        (Step::Acquire(_), _) => t!("Waiting for a lock").to_owned(),
+        (Step::Acquire(_), _) if world.node(txn.request().0).state.is_some() => {
+            t!("Waiting for a lock").to_owned()
+        }
         _ if txn.unanswered > 1 => t!("Waiting for {node}", node = world.title(txn.request().0)),
         (Step::Start | Step::Get(_), _) if txn.aborts > 0 => t!("Aborted, trying again").to_owned(),
         (Step::AskPrimary(..) | Step::Repair(..), _) => t!("Cleaning up a lock").to_owned(),

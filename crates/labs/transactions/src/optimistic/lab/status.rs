@@ -67,7 +67,10 @@ fn stranded_lock(world: &World) -> Option<Lock> {
 fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
         Working => because(world, "", guarantee(world)),
-        Recovering => because(world, "", &fate(world).unwrap_or_default()),
+        Recovering if let Some(fate) = fate(world) => because(world, "", &fate),
+        Recovering if repeated_timestamps(world) == 0 && stranded_lock(world).is_none() => {
+            because(world, "", t!("The transactions that were held up can now finish."))
+        }
         _ if observation.unmet.is_empty() => Description::default(),
         _ => Description {
             evidence: t!("A transfer needs two timestamps from the oracle and a lock in each row.")
@@ -110,13 +113,12 @@ fn fate(world: &World) -> Option<String> {
 
 fn obstacle(world: &World, observation: &Observation) -> String {
     if observation.unmet.iter().any(|need| reaches_servers(world, need.user)) {
-        abandoned_lock(world).unwrap_or_default()
-    } else if !is_responsive(world, ORACLE) {
-        t!("Even a read needs a timestamp.").to_owned()
-    } else if ROWS.iter().any(|row| !is_responsive(world, *row)) {
-        t!("A transfer must lock both rows.").to_owned()
-    } else {
-        String::new()
+        return abandoned_lock(world).unwrap_or_default();
+    }
+    match (is_responsive(world, ORACLE), ROWS.iter().all(|row| is_responsive(world, *row))) {
+        (false, true) => t!("Even a read needs a timestamp.").to_owned(),
+        (true, false) => t!("A transfer must lock both rows.").to_owned(),
+        _ => String::new(),
     }
 }
 

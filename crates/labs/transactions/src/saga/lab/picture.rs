@@ -77,7 +77,14 @@ fn direction(world: &World, saga: Option<Saga>) -> Group {
         Group::new(t!("One atomic transaction"))
     } else if let Some(saga) = saga.filter(|saga| has_failed(world, *saga)) {
         let is_over = world.node(ORDER_SERVICE).disk.is_over(saga);
-        let label = if is_over { t!("Compensated in reverse") } else { t!("Compensating in reverse") };
+        let label = if is_over {
+            t!("Compensated in reverse")
+        } else if world.config.way == Coordination::Orchestration && world.node(ORDER_SERVICE).state.is_none()
+        {
+            t!("Compensation interrupted")
+        } else {
+            t!("Compensating in reverse")
+        };
         Group { tone: Some(Tone::Candidate), ..Group::new(label) }
     } else {
         Group::new(t!("Local transactions"))
@@ -131,7 +138,9 @@ fn customer_card(world: &World, node: NodeId) -> Card {
     // An outcome from before the newest order would be mistaken for that order's outcome.
     let newest = world.ids().filter_map(|node| Some(world.latest_operation(node)?.invoked)).max();
     let order = world.latest_operation(node).filter(|_| world.node(node).state.is_some());
+    let has_queue = matches!(world.node(node).state, Some(Shop::Customer(it)) if it.queued > 0);
     let bubble = order.and_then(|order| match order.ended {
+        None if has_queue => Some(Bubble::new(t!("A lamp, then another"))),
         None => Some(Bubble::new(t!("A lamp, please"))),
         Some((at, _)) if Some(at) < newest => None,
         Some((_, Outcome::Ok(_))) => Some(Bubble::new(t!("Lamp on its way"))),

@@ -62,7 +62,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
         Working if is_atomic(world) => because(world, t!("Transactions can commit."), principle(world)),
         Working => because(world, t!("Sagas can finish."), principle(world)),
-        Recovering => because(world, "", t!("Unanswered requests will be retried.")),
+        Recovering => because(world, "", t!("Delayed orders will finish, after a retry if necessary.")),
         Blocked if broken_hop(world).is_some() && !observation.is_network_to_blame() => interrupted(world),
         _ => because(world, "", &obstacle(world, observation).unwrap_or_default()),
     };
@@ -154,6 +154,7 @@ fn side_note(observation: &Observation, nodes: NodeSet) -> SideNote {
     let text = match services().filter(|service| nodes.contains(*service)).count() {
         _ if is_working => t!("can complete orders"),
         0 => t!("can't order"),
+        4 if !observation.unmet.iter().any(|need| nodes.contains(need.user)) => t!("reaches no clients"),
         _ if nodes.contains(ORDER_SERVICE) => t!("can't fill orders"),
         _ => renamed.as_deref().unwrap_or(t!("cut off from Orders")),
     };

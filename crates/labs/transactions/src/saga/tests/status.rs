@@ -76,7 +76,7 @@ fn a_refund_waits_for_the_compensation_of_a_later_step() {
     work_for(world, 1_500 * MS);
     assert_status(world, Blocked, "Ann isn't refunded until Shipping cancels its step. Restart Shipping.");
     apply(world, &restart(Step::Shipping.service()));
-    assert_status(world, Recovering, "will be retried");
+    assert_status(world, Recovering, "after a retry");
 }
 
 #[test]
@@ -101,4 +101,13 @@ fn the_cards_show_the_readers_order_from_its_first_step() {
         assert!(!cards.contains("Also"), "{cards}");
     }
     assert!(cards.contains("#2: a lamp for Ann"), "{cards}");
+}
+
+#[test]
+fn a_crashed_orchestrator_is_not_shown_compensating() {
+    let world = &mut *after_payment("lamp");
+    apply(world, &kill(Step::Shipping.service()));
+    work_for(world, 1_500 * MS);
+    apply(world, &kill(ORDER_SERVICE));
+    assert!(format!("{:?}", world.picture()).contains("Compensation interrupted"));
 }

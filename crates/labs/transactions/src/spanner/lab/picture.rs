@@ -2,6 +2,7 @@
 
 use super::time_axis;
 use super::view::stage_name;
+use crate::database_service::are_separated;
 use crate::spanner::story::{euros, ms};
 use crate::spanner::{
     CLIENTS, Entry, Finished, Job, Node, Running, SHARDS, Stage, TIME_MASTER, account, client_index,
@@ -114,7 +115,8 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
     let finished = node.disk.finished.filter(|finished| Some(finished.txn) != earlier)?;
     let text = match finished {
         Finished { job: Job::ReadOnly, read: [Some(x), Some(y)], .. } => {
-            format!("x\u{a0}=\u{a0}{}, y\u{a0}=\u{a0}{}", euros(x.euros), euros(y.euros))
+            let values = format!("x\u{a0}=\u{a0}{}, y\u{a0}=\u{a0}{}", euros(x.euros), euros(y.euros));
+            t!("Saw {values}", values)
         }
         Finished { at, .. } => t!("Committed at {timestamp}", timestamp = ms(at)),
     };
@@ -122,7 +124,11 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
 }
 
 fn activity(world: &World, running: &Running) -> String {
-    let mut entries = SHARDS.iter().flat_map(|shard| &world.node(*shard).disk.shard.entries);
+    let is_in_reach = |shard: &NodeId| {
+        world.node(*shard).state.is_some() && !are_separated(world, running.txn.client, *shard)
+    };
+    let shards = SHARDS.into_iter().filter(is_in_reach);
+    let mut entries = shards.flat_map(|shard| &world.node(shard).disk.shard.entries);
     let is_blocked = entries.any(|entry| {
         entry.txn == running.txn && matches!(entry.stage, Stage::WantsReadLock | Stage::WantsWriteLock(_))
     });

@@ -7,6 +7,7 @@ use crate::database_service::{headline, is_any_held_up, side_notes};
 use crate::spanner::{CLIENTS, Entry, Kind, Node, RESEND, SHARDS, Stage, TIME_MASTER, Timer, account};
 use crate::status::{because, separate_needs};
 use netsplit_kit::reach::delivers;
+use netsplit_kit::status_words::outages;
 use netsplit_sim::ServiceState::{Partial, Recovering, Unknown, Working};
 use netsplit_sim::{
     Condition, Description, MS, Micros, Need, NodeId, NodeSet, Observation, Progress, Request, Service,
@@ -152,8 +153,13 @@ fn stuck(world: &World, observation: &Observation) -> Description {
             t!("Each transaction needs a lock that the other won't release."),
         );
     }
-    let is_prepared =
-        |shard: &NodeId| entries(world, *shard).any(|it| matches!(it.stage, Stage::Prepared(..)));
+    // The coordinator's decision can still be in flight.
+    let future = world.after(world.slowest_delay() + 1);
+    let soon = future.live_context();
+    let is_prepared = |shard: &NodeId| {
+        let holds = |world: &World| entries(world, *shard).any(|it| matches!(it.stage, Stage::Prepared(..)));
+        holds(world) && holds(&soon)
+    };
     let why = match world.running(Kind::Shard).find(is_prepared) {
         _ if world.are_connected(A, B) => String::new(),
         Some(shard) => t!(
@@ -166,7 +172,12 @@ fn stuck(world: &World, observation: &Observation) -> Description {
     let evidence =
         t!("A transfer needs both shards. In the real Spanner, each is a Paxos group that survives a crash.");
     let headline = headline(world, observation, t!("Transfers are blocked."));
-    Description { evidence: evidence.to_owned(), ..because(world, &headline, &why) }
+    let mut description = Description { evidence: evidence.to_owned(), ..because(world, &headline, &why) };
+    // A missing time master blocks nothing, so it isn't named beside a shard.
+    if !why.is_empty() && world.network.cuts.is_empty() {
+        description.reason = sentences(&[&outages(world, SHARDS), &why]);
+    }
+    description
 }
 
 fn held_up(world: &World, shard: NodeId) -> Description {
@@ -208,7 +219,8 @@ fn guarantee(world: &World) -> String {
 /// Announces a poll if they are so rare that a reader might never see one.
 fn next_poll(world: &World) -> Option<String> {
     const SECOND: u64 = 1_000 * MS;
-    let seconds = (world.countdown(A, Timer::Poll)?.due + SECOND / 2) / SECOND;
+    let polls = SHARDS.into_iter().filter_map(|shard| world.countdown(shard, Timer::Poll));
+    let seconds = (polls.map(|poll| poll.due).min()? + SECOND / 2) / SECOND;
     (world.config.poll >= RARE_POLL && world.ids().all(|node| world.are_connected(node, TIME_MASTER)))
         .then(|| t!("The next poll, at {seconds} s, resets ε.", seconds))
 }

@@ -90,7 +90,7 @@ fn clocks(world: &World) -> IntervalChart {
         bars.push(axis.reading(interval, caption, tone));
     }
     let title = t!("TrueTime: each shard's clock uncertainty").to_owned();
-    chart_of(title, format!("{} = 0", t!("true time")), bars)
+    chart_of(title, t!("offset from true time: 0").to_owned(), bars)
 }
 
 /// Shows the coordinator's interval sliding past s, and then the interval of the next reader.

@@ -119,3 +119,14 @@ fn wound_wait_ends_a_deadlock() {
     apply(world, &remedy[0]);
     assert!(judge(world, 3_000 * MS).unserved.is_empty());
 }
+
+#[test]
+fn no_client_is_said_to_wait_for_a_lock_at_a_crashed_shard() {
+    let world = &mut *after_scene("spanner", "deadlock-bug");
+    let waits = |world: &dyn Sim| format!("{:?}", world.picture()).contains("Waiting for a lock");
+    assert!(waits(world));
+    for shard in SHARDS {
+        apply(world, &Input::Crash(shard));
+    }
+    assert!(!waits(world));
+}

@@ -14,7 +14,7 @@ pub struct Fate {
     pub stuck: NodeSet,
     /// The banks that have missed a decision, and will learn it by asking.
     pub late: NodeSet,
-    /// How the transaction of the first late bank ends.
+    /// How the transaction of the first late bank ends, unless the decision is already in flight.
     pub late_outcome: Option<(Tx, Decision)>,
     /// A transaction in doubt that the first process ends up committing, and the second aborting.
     pub disagreement: Option<(Tx, [NodeId; 2])>,
@@ -30,8 +30,9 @@ impl Fate {
         let stuck: NodeSet = banks(world).filter(|bank| doubt(&end, *bank).is_some()).collect();
         let late: NodeSet =
             banks(world).filter(|bank| has_missed(world, *bank) && !stuck.contains(*bank)).collect();
+        let soon = world.after(world.slowest_delay() + 1);
         let outcome = |bank: NodeId| {
-            let tx = doubt(world, bank)?.tx;
+            let tx = doubt(&soon.live_context(), bank)?.tx;
             Some((tx, end.node(bank).disk.decision(tx)?))
         };
         let late_outcome = late.iter().find_map(outcome);

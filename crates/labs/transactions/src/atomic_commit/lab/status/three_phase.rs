@@ -28,7 +28,7 @@ pub fn disagreement(world: &World, fate: &Fate) -> Option<Description> {
     let committer = world.title(committer);
     let aborter = world.title(aborter);
     let detail = if has_committed {
-        t!("{committer} has committed {tx}, but {aborter} aborts it.", committer, tx, aborter)
+        t!("{committer} has committed {tx}, but {aborter} will abort it.", committer, tx, aborter)
     } else {
         t!("{tx} will be committed at {committer} but aborted at {aborter}.", tx, committer, aborter)
     };
