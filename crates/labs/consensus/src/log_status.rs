@@ -117,7 +117,7 @@ fn describe<P: LogStatus>(world: &LiveContext<P>, observation: &Observation) -> 
     }
 }
 
-fn lead<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> String {
+pub fn lead<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> String {
     let members = P::members(world);
     P::describe_leader(world, leader, reached_by(world, leader, members).count(), members.count())
 }
@@ -210,9 +210,13 @@ fn side_note<P: LogStatus>(world: &LiveContext<P>, observation: &Observation, no
     let has_leader = leader(world).is_some_and(|leader| nodes.contains(leader));
     let text = match count {
         0 => t!("no working server").to_owned(),
-        _ if is_working && observation.state == Blocked => t!("{count} of {all}: a majority", count, all),
-        _ if is_working && !has_leader => t!("{count} of {all}: a majority, no leader", count, all),
-        _ if is_working => t!("{count} of {all}: a majority, can commit", count, all),
+        _ if is_working && awaits_election(world) && observation.state != Blocked => {
+            t!("{count} of {all}: a majority, no leader", count, all)
+        }
+        _ if is_working && has_leader && observation.state != Blocked => {
+            t!("{count} of {all}: a majority, can commit", count, all)
+        }
+        _ if is_working => t!("{count} of {all}: a majority", count, all),
         _ if P::needs_simple_majority(world) => t!("{count} of {all}: can't commit", count, all),
         _ => t!("{count} of {all}: no majority", count, all),
     };

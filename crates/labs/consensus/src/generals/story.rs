@@ -17,12 +17,12 @@ netsplit_sim::story! {
     WITHHOLDS "generals.withholds" "{0} can't change a signed order, so it withholds the order from {1}.";
     TWO_ORDERS "generals.two-orders" "{0} holds two different orders with {1}'s signature, so it concludes that {1} is a traitor.";
     REGROUPS "generals.regroups" "{0} sets the old order aside: a new day begins." => "new day";
-    ALL_ATTACK "generals.all-attack" "Every loyal lieutenant attacks." => "all agree";
-    ALL_RETREAT "generals.all-retreat" "Every loyal lieutenant retreats." => "all agree";
+    ALL_ATTACK "generals.all-attack" "The day ended with every loyal lieutenant attacking." => "all agree";
+    ALL_RETREAT "generals.all-retreat" "The day ended with every loyal lieutenant retreating." => "all agree";
     DIVIDED "generals.divided" "The army is divided: some loyal generals attack while others retreat." => "army divided";
     DISAGREE "generals.disagree" "{0} and {1} are both loyal, but one attacks and the other retreats.";
     DISOBEYS "generals.disobeys" "{0} and {1} are both loyal, but {0} doesn't obey {1}'s order.";
-    TOO_MANY_TRAITORS "generals.too-many-traitors" "{0} of {1} generals were faulty, more than m = {2}.";
+    TOO_MANY_TRAITORS "generals.too-many-traitors" "At worst, {0} of {1} generals were faulty, more than m = {2}.";
     TOO_LATE "generals.too-late" "A message took {0} or longer and missed its round.";
     OUT_OF_STEP "generals.out-of-step" "The generals' rounds were out of step for {0}.";
 }

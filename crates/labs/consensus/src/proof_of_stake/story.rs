@@ -21,6 +21,6 @@ netsplit_sim::story! {
     IS_BEHIND "proof-of-stake.is-behind" "{0} hasn't finalized any recent checkpoint.";
     NOTHING_FINAL "proof-of-stake.nothing-final" "No new checkpoint has been finalized since {0}.";
     LAGS "proof-of-stake.lags" "{0} extends its chain to block {1}, but lacks the votes to finalize anything after block {2}." => "finality lags";
-    SUBMITS "proof-of-stake.submits" "{0} broadcasts payment {1}, which now has to wait for a proposer to put it into a block.";
+    SUBMITS "proof-of-stake.submits" "{0} broadcasts payment {1}, so that a proposer can put it into a block.";
     SETTLES "proof-of-stake.settles" "{0} has finalized the block with payment {1}, so that payment is final." => "payment final";
 }

@@ -12,7 +12,7 @@ netsplit_sim::story! {
     BEGINS_WITH "zab.begins-with" "{0} has collected histories from a majority. Epoch {1} will start from {2}'s history, which contains {3}.";
     TAKES_OVER "zab.takes-over" "{0} catches up: it copies {2} from {1}'s history.";
     GIVES_UP "zab.gives-up" "To match {1}'s history, {0} discards {2} from its own." => "given up" => "abandoned";
-    LEADS "zab.leads" "{0} now leads epoch {1}. {2} of {3} servers have stored its history." => "leader elected";
+    LEADS "zab.leads" "{0} now leads epoch {1}: at least {2} of {3} servers have stored its history." => "leader elected";
     IS_ALONE "zab.is-alone" "{0} can reach only {1} of {2} servers, including itself, so it steps down." => "leader steps down";
     FORWARDS "zab.forwards" "{0} forwards {1} to {2}, the leader.";
     NOT_READY "zab.not-ready" "{0} turns {1} away, because the request arrived while it was still joining the new epoch.";

@@ -7,7 +7,7 @@ use crate::flp::message::digit;
 use crate::flp::{Process, only_value, param, valence};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::set;
-use netsplit_kit::status_words::{names, outages};
+use netsplit_kit::status_words::{names, outages, partition};
 use netsplit_sim::ServiceState::{Blocked, Partial, Unknown};
 use netsplit_sim::{
     Condition, Description, Need, NodeId, NodeSet, Observation, Progress, Repair, Request, Service, SideNote,
@@ -106,6 +106,10 @@ fn has_quorum(world: &World, process: NodeId) -> bool {
     is_responsive(world, process) && peers(world, process).count() as u64 >= world.config.quorum()
 }
 
+fn is_round_possible(world: &World) -> bool {
+    working(world).any(|process| has_quorum(world, process))
+}
+
 fn repairs(world: &World) -> Vec<Repair> {
     let coin =
         Repair { text: t!("Turn on “Flip a coin”.").to_owned(), inputs: vec![set(param::coin.on())] };
@@ -117,7 +121,7 @@ pub fn status_without_forecast(world: &World) -> Option<Status> {
     if decision(world).is_some() {
         return None;
     }
-    if world.config.by_hand && working(world).any(|process| has_quorum(world, process)) {
+    if world.config.by_hand && is_round_possible(world) {
         let outcomes = valence(&configuration(world.nodes, world.config), world.config).outcomes;
         let headline = match only_value(outcomes) {
             Some(value) => t!("Only {value} can be decided now.", value = digit(value)),
@@ -145,9 +149,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
         // The cards have just lost the decision that the reader saw.
         _ if world.monitors.instance > Instance(0) && decision(world).is_none() => {
             let instance = t!("This is instance {number}.", number = world.monitors.instance.0 + 1);
-            Description::new(progress(world), sentences(&[&instance, &census(world)]))
+            Description::new(progress(world), sentences(&[&reserve(world), &instance]))
         }
-        _ => Description::new(progress(world), census(world)),
+        _ => Description::new(progress(world), reserve(world)),
     };
     Description {
         evidence: sentences(&[&outages(world, world.ids()), &description.reason]),
@@ -160,7 +164,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
 fn progress(world: &World) -> String {
     let disks = configuration(world.nodes, world.config);
     match decision(world) {
-        None if world.config.coin => t!("Coin flips ensure a decision with probability 1.").to_owned(),
+        None if world.config.coin && is_round_possible(world) => {
+            t!("Coin flips ensure a decision with probability 1.").to_owned()
+        }
         None => t!("With this timing, the processes will decide.").to_owned(),
         Some(value) if disks.iter().any(|disk| disk.has_decided(!value)) => {
             t!("Both values have been decided.").to_owned()
@@ -213,12 +219,23 @@ fn divided(world: &World, unserved: &NodeSet) -> Description {
     Description::new(headline, "")
 }
 
+/// Says what the faults mean for a run in which every working process decides in spite of them.
+fn reserve(world: &World) -> String {
+    if !is_round_possible(world) {
+        t!("Enough votes were cast before the fault, but a new instance would lack a quorum.").to_owned()
+    } else if working(world).any(|process| !has_quorum(world, process)) {
+        sentences(&[&partition(world), t!("Only the side with a quorum could decide again.")])
+    } else {
+        census(world)
+    }
+}
+
 /// Compares the working processes with the N − t that a round needs.
 fn census(world: &World) -> String {
     let all = world.config.processes;
     let needed = world.config.quorum();
     let count = working(world).count() as u64;
-    if count >= needed && !working(world).any(|process| has_quorum(world, process)) {
+    if count >= needed && !is_round_possible(world) {
         return t!("A round needs {needed} working processes, and no side has that many.", needed);
     }
     tn!(

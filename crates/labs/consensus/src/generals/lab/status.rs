@@ -85,8 +85,10 @@ fn has_too_many_faults(world: &World) -> bool {
 fn describe(world: &World, observation: &Observation) -> Description {
     let description = if world.is_up(COMMANDER) {
         Description::new(headline(world, observation), reason(world, observation))
+    } else if world.config.lieutenants().any(|node| !world.is_up(node)) {
+        Description::new(t!("No order can be carried out."), "")
     } else {
-        let reason = t!("No order arrives, so the lieutenants retreat by default.");
+        let reason = t!("It sends no more orders, and the default is to retreat.");
         Description::new(t!("The commander is down."), reason)
     };
     Description {
@@ -107,6 +109,9 @@ fn headline(world: &World, observation: &Observation) -> String {
         (Working, false, Order::Retreat) => t!("Every loyal lieutenant will obey an order to retreat."),
         (Recovering, ..) => t!("Messages went missing, but the army will agree tomorrow."),
         _ if needs(world).is_empty() => t!("No loyal lieutenant is left."),
+        (_, false, Order::Retreat) if unserved.is_empty() => {
+            t!("A retreat is obeyed, but an attack might not be.")
+        }
         _ if unserved.is_empty() => t!("Agreement isn't guaranteed."),
         (_, true, _) => t!("The loyal lieutenants will disagree."),
         (Blocked, _, Order::Attack) => t!("No loyal lieutenant will obey an order to attack."),
@@ -122,8 +127,9 @@ fn reason(world: &World, observation: &Observation) -> String {
     match (missing_rule(world), weakness(world)) {
         (Some(rule), _) if matches!(observation.causes[..], [Fault::Setting(..)]) => rule.to_owned(),
         (_, Some(weakness)) => weakness,
-        _ if observation.state == Working && world.network.config.loss == 0 => census(world),
-        _ => String::new(),
+        _ if observation.state != Working || world.network.config.loss > 0 => String::new(),
+        _ if world.network.cuts.is_empty() => census(world),
+        _ => t!("The partition doesn't separate the loyal generals.").to_owned(),
     }
 }
 

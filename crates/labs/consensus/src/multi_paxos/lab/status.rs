@@ -2,12 +2,13 @@
 
 use super::picture::server;
 use crate::log_service::{LogService, leader, newest_leader, servers};
-use crate::log_status::{LogStatus, electable};
+use crate::log_status::{LogStatus, electable, lead};
 use crate::multi_paxos::server::Role;
 use crate::multi_paxos::{Client, Command, Config, Disk, Leader, MultiPaxos, Server};
 use netsplit_kit::quorum::Tally;
+use netsplit_kit::reach::can_talk;
 use netsplit_sim::ServiceState::{Partial, Recovering, Working};
-use netsplit_sim::{Description, LiveContext, Micros, NodeId, Observation};
+use netsplit_sim::{Description, LiveContext, Micros, NodeId, Observation, sentences};
 use netsplit_text::t;
 
 type World<'a> = LiveContext<'a, MultiPaxos>;
@@ -40,6 +41,20 @@ fn gap(world: &World) -> Option<Description> {
         slot = disk.first_unknown_slot()
     );
     Some(Description::new(t!("The log has a gap."), reason))
+}
+
+/// Names a server whose log shows a gap that the leader can fill.
+fn straggler(world: &World) -> Option<Description> {
+    let leader = leader(world)?;
+    let known = world.node(leader).disk.first_unknown_slot();
+    let behind = MultiPaxos::members(world).iter().find(|server| {
+        let disk = world.node(*server).disk;
+        disk.beyond.iter().next().is_some()
+            && disk.first_unknown_slot() < known
+            && can_talk(world, *server, leader)
+    })?;
+    let remark = t!("{server} is behind, and will catch up with the leader.", server = world.title(behind));
+    Some(Description::new("", sentences(&[&lead(world, leader), &remark])))
 }
 
 /// Reports a change of members that has been proposed, but hasn't taken effect.
@@ -132,7 +147,11 @@ impl LogStatus for MultiPaxos {
                 t!("A server that can't hear the leader keeps restarting phase 1, which delays writes."),
             )),
             Recovering => gap(world).or_else(|| reconfiguration(world)),
-            Working => reconfiguration(world),
+            // A gap that a lost or overtaken message has left is gone too quickly to read about it.
+            Working if world.network.config.loss > 0 || world.last_change_at.is_none() => {
+                reconfiguration(world)
+            }
+            Working => reconfiguration(world).or_else(|| straggler(world)),
             _ => None,
         }
     }

@@ -100,6 +100,7 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
             progress,
         ],
         _ if matches!(step, Step::Done(_)) => vec![value_row(t!("chosen"), own), progress, blank()],
+        _ if world.node(node).state.is_none() => vec![value_row(t!("wanted"), own), progress, blank()],
         _ => vec![value_row(t!("wants"), own), progress, blank()],
     };
 

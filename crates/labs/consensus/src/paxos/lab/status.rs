@@ -6,7 +6,7 @@ use super::live::{
 };
 use crate::paxos::{Kind, Paxos};
 use netsplit_kit::quorum::majority;
-use netsplit_kit::status_words::outages;
+use netsplit_kit::status_words::{outages, partition};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
 use netsplit_sim::{
     Condition, Description, Margin, Need, NodeId, NodeSet, Observation, Progress, Request, Service, SideNote,
@@ -77,8 +77,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
         _ => (String::new(), None),
     };
     let test = test_proposal(world).filter(|_| observation.state == Finished);
-    // Announcing the test replaces the general sentence about the nodes that are down.
-    let reason = if reason.is_empty() && test.is_some() { outages(world, world.ids()) } else { reason };
+    // Announcing the test replaces the general sentence about the faults.
+    let faults = || sentences(&[&outages(world, world.ids()), &partition(world)]);
+    let reason = if reason.is_empty() && test.is_some() { faults() } else { reason };
     Description {
         headline: headline(world, observation),
         reason: sentences(&[&test.unwrap_or_default(), &reason]),
@@ -127,9 +128,7 @@ fn test_proposal(world: &World) -> Option<String> {
     let node = proposers(world).find(|node| is_testing(world, *node))?;
     let value = &*world.node(node).disk.wish;
     let is_rival = *world.monitors.chosen.as_ref()?.v != *value;
-    is_rival.then(|| {
-        t!("As a test, {proposer} was asked to propose {value}.", proposer = world.title(node), value)
-    })
+    is_rival.then(|| t!("As a test, {proposer} tries {value}.", proposer = world.title(node), value))
 }
 
 /// Says why proposals succeed, and how many acceptors they can do without.
@@ -141,7 +140,8 @@ fn reserve(world: &World, observation: &Observation) -> (String, Option<Margin>)
     let needed = world.config.quorum_size();
     // The count of acceptors wouldn't acknowledge the crash of a proposer or a learner.
     let hides_crash = world.config.proposers().chain(world.config.learners()).any(|node| !world.is_up(node));
-    if hides_crash || all == 1 || count < needed || reaches.any(|other| other != among) {
+    let hides_partition = count == all && !world.network.cuts.is_empty();
+    if hides_crash || hides_partition || all == 1 || count < needed || reaches.any(|other| other != among) {
         return (String::new(), None);
     }
     let reach = t!("Proposals reach {count} of the {all} acceptors and need {needed}.", count, all, needed);
@@ -161,7 +161,9 @@ fn obstacle(world: &World, unserved: &NodeSet) -> String {
     let count = working_acceptors(world).count() as u64;
     let cut_off: Vec<NodeId> = unserved.iter().filter(|node| !has_quorum(world, *node)).collect();
     let rivals = proposers(world).filter(|node| unserved.contains(*node)).count();
-    if (1..needed).contains(&count) {
+    if count < needed && world.running(Kind::Proposer).next().is_none() {
+        t!("No proposer is running, and too few acceptors are.").to_owned()
+    } else if (1..needed).contains(&count) {
         tn!(
             count,
             "A proposal needs {needed} of the {all} acceptors, but only {n} is working.",

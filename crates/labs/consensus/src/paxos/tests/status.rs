@@ -72,7 +72,7 @@ fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
     work_for(world, 100 * MS);
     assert_status(world, Blocked, "P1 and P2 can't reach a majority of the acceptors. Heal the network.");
     apply(world, &heal());
-    assert_status(world, Finished, "As a test, P1 was asked to propose fee 1.");
+    assert_status(world, Finished, "As a test, P1 tries fee 1.");
     work_for(world, 20_000 * MS);
     assert_status(world, Finished, "debit 500 stays chosen: new proposals adopt it.");
     assert_eq!((world.next_event_time(), world.violation_count()), (None, 0));

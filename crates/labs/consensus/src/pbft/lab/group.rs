@@ -19,7 +19,7 @@ pub fn has_fault(world: &World, replica: NodeId, fault: &ByzantineFault) -> bool
     world.node(replica).fault.is_some_and(|own| own.id == fault.id)
 }
 
-fn spoils_votes(world: &World, replica: NodeId) -> bool {
+pub fn spoils_votes(world: &World, replica: NodeId) -> bool {
     has_fault(world, replica, &SILENT) || has_fault(world, replica, &OTHER_DIGEST)
 }
 
@@ -51,6 +51,12 @@ impl Group {
 
     pub fn has_quorum(self, world: &World) -> bool {
         self.voters.count() >= world.config.quorum()
+    }
+
+    /// Whether there is a quorum, but too many of its replicas are between two views to commit a request.
+    pub fn is_changing_view(self, world: &World) -> bool {
+        let active = self.voters.iter().filter(|voter| !world.node(*voter).disk.changing).count();
+        self.has_quorum(world) && (active as u64) < world.config.quorum()
     }
 
     /// Whether no usable PRE-PREPARE can get from the primary to this group.

@@ -159,15 +159,17 @@ fn replica_card(world: &World, node: NodeId) -> Card {
     let replica = world.node(node);
     let view = replica.disk.view;
     let is_primary = world.config.primary(replica.disk.view) == node;
-    let state = if replica.disk.changing {
+    let has_crashed = replica.state.is_none();
+    let state = if replica.disk.changing && !has_crashed {
         Note::toned(t!("wants view {view}", view), Tone::Candidate)
     } else {
         progress(replica.disk, world.config).unwrap_or_else(|| Note::new(t!("no request")))
     };
     let is_replaced = is_primary
         && !replica.disk.changing
-        && world.nodes.iter().any(|other| other.disk.view > view && !other.disk.changing);
+        && world.nodes.iter().any(|other| other.disk.new_view.as_ref().is_some_and(|it| it.v > view));
     let role = match (replica.disk.changing, is_primary) {
+        _ if has_crashed => t!("crashed").to_owned(),
         (true, _) => t!("backup").to_owned(),
         _ if is_replaced => t!("old primary").to_owned(),
         (false, true) => t!("primary, view {view}", view),

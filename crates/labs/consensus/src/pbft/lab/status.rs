@@ -1,13 +1,13 @@
 //! PBFT's status: which replicas are faulty, and whether the others make a quorum.
 
-use super::group::{Group, has_fault, is_honest, replicas_where};
+use super::group::{Group, has_fault, is_honest, replicas_where, spoils_votes};
 use super::live::{World, client, clients};
 use crate::pbft::Pbft;
 use crate::pbft::byzantine::SLOW;
 use crate::replies;
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::run_command;
-use netsplit_kit::status_words::{names, outages};
+use netsplit_kit::status_words::{names, outages, partition};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{
     Condition, Description, Margin, Micros, Need, NodeId, NodeSet, Observation, Request, Service, SideNote,
@@ -51,7 +51,8 @@ fn condition(world: &World) -> Condition {
     if is_network_poor && group.voters.count() == world.config.quorum() {
         // One replica that times out alone leaves the rest without a quorum, and luck decides when that happens.
         Condition::Unpredictable
-    } else if group.has_lost_primary(world) || slow_primary(world).is_some() {
+    } else if group.has_lost_primary(world) || group.is_changing_view(world) || slow_primary(world).is_some()
+    {
         Condition::Impaired
     } else {
         Condition::Normal
@@ -154,16 +155,37 @@ fn recovering(world: &World, group: Group) -> Description {
         Description::new("", reason)
     } else if group.has_lost_primary(world) && group.has_quorum(world) {
         let plan = t!("A quorum is still connected and will complete a view change.");
-        Description::new(t!("A new primary is needed."), sentences(&[&faults(world), plan]))
+        let primary = group.primary(world);
+        let is_cut_off = is_responsive(world, primary) && !spoils_votes(world, primary);
+        let cause = if is_cut_off { partition(world) } else { faults(world) };
+        Description::new(t!("A new primary is needed."), sentences(&[&cause, plan]))
+    } else if group.is_changing_view(world) {
+        Description::new(
+            t!("A view change is under way."),
+            t!("A quorum is connected, so service will resume."),
+        )
+    } else if group.has_quorum(world) {
+        // The general sentence would blame a liar that has been there all along.
+        Description::new("", t!("A quorum is connected, so service will resume."))
     } else {
         Description::default()
     }
 }
 
+/// Whether no side would have a quorum even without faulty replicas, and the whole network would in spite of them.
+fn is_partition_alone_to_blame(world: &World) -> bool {
+    let needed = world.config.quorum();
+    let side = |replica| replicas_where(world, |it| !world.network.blocks(it, replica)).count();
+    replicas_where(world, |it| side(it) >= needed).count() == 0
+        && replicas_where(world, |it| is_responsive(world, it) && !spoils_votes(world, it)).count() >= needed
+}
+
 fn obstacle(world: &World, group: Group) -> String {
     let count = group.voters.count();
     let needed = world.config.quorum();
-    if count < needed && !world.network.cuts.is_empty() {
+    if is_partition_alone_to_blame(world) {
+        t!("No side of the partition has the {needed} replicas that a quorum needs.", needed)
+    } else if count < needed && !world.network.cuts.is_empty() {
         sentences(&[&faults(world), &t!("No side of the partition has {needed} matching votes.", needed)])
     } else if count < needed {
         sentences(&[&faults(world), &t!("Requests get {count} of the {needed} votes needed.", count, needed)])

@@ -7,7 +7,7 @@ use netsplit_consensus::pbft::param;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Factory, Health, Input, MS, Micros, NodeId, PropertyStatus, Sim};
+use netsplit_sim::{Factory, Health, Input, MS, Micros, NodeId, Part, PropertyStatus, Sim};
 use netsplit_test_support::runs::lab;
 
 const R0: NodeId = NodeId(0);
@@ -115,4 +115,12 @@ fn a_short_partition_is_not_over_until_its_request_is() {
         recoveries += states.len() - 1;
     }
     assert!(recoveries > 0);
+}
+
+#[test]
+fn a_crashed_replica_has_no_role() {
+    let world = &mut *opening();
+    apply(world, &kill(R0));
+    let picture = world.picture().expect("PBFT has a picture");
+    assert!(matches!(&picture.cards[0].parts[1], Part::Note(note) if note.text == "crashed"));
 }

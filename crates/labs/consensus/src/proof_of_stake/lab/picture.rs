@@ -108,6 +108,7 @@ fn block_tree(world: &World, head: &pos::Block, double_vote: Option<Evidence>) -
     let blocks: Vec<&pos::Block> = entries.map(|entry| &*entry.block).collect();
 
     let mut has_final_child = vec![false; blocks.len()];
+    let mut has_child = vec![false; blocks.len()];
     let mut is_followed: Vec<bool> = tree.nodes.iter().map(|node| !node.at.is_empty()).collect();
     let mut contents = Vec::new();
     let mut remarks = Vec::new();
@@ -117,6 +118,7 @@ fn block_tree(world: &World, head: &pos::Block, double_vote: Option<Evidence>) -
         let is_final =
             has_final_child[nth] || block.height == 0 || world.monitors.finalized.contains(&block.hash);
         if let Some(parent) = node.parent {
+            has_child[parent as usize] = true;
             has_final_child[parent as usize] |= is_final;
             is_followed[parent as usize] |= is_followed[nth];
         }
@@ -142,7 +144,8 @@ fn block_tree(world: &World, head: &pos::Block, double_vote: Option<Evidence>) -
 
         let note = match tone {
             Some(tone) if !has_final_child[nth] => Some(Note::toned(label, tone)),
-            None if !node.at.is_empty() => support(world, block),
+            // Only each validator's latest vote is counted, so the share would drop as they move on to a child.
+            None if !node.at.is_empty() && !has_child[nth] => support(world, block),
             _ => None,
         };
         contents.extend(note.map(|note| (nth as u32, note)));

@@ -2,9 +2,9 @@
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, run_for, wait_until};
 use netsplit_consensus::proof_of_stake::param;
-use netsplit_kit::script::{kill, restart};
+use netsplit_kit::script::{cut, kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Health, MS, Micros, NodeFrame, NodeId, Setting, Sim, Value};
+use netsplit_sim::{Figure, Health, MS, Micros, NodeFrame, NodeId, Setting, Sim, Value};
 use netsplit_test_support::inspect::{field_value, verdict};
 
 fn finalized_height(world: &dyn Sim, node: NodeId) -> u64 {
@@ -75,5 +75,25 @@ fn the_status_stays_green_once_finality_has_recovered() {
             })
             .collect();
         assert!(is_green.is_sorted() && is_green.contains(&true), "after {outage} ms");
+    }
+}
+
+#[test]
+fn a_block_shows_no_share_of_the_votes_once_some_voters_have_moved_on() {
+    let world = &mut *after_scene("proof-of-stake", "both-sides");
+    let [one, two, three, four] = [0, 1, 2, 3].map(NodeId);
+    apply(world, &kill(two));
+    apply(world, &kill(four));
+    run_for(world, 1_000 * MS);
+    apply(world, &restart(two));
+    apply(world, &cut(&[&[one, two, four], &[three]]));
+    for _ in 0..200 {
+        run_for(world, 10 * MS);
+        for figure in world.picture().expect("the lab has a picture").figures {
+            let Figure::BlockTree { tree, contents, .. } = figure else { continue };
+            for (nth, note) in contents.iter().filter(|(_, note)| note.text.contains("voted")) {
+                assert!(tree.nodes.iter().all(|node| node.parent != Some(*nth)), "{}", note.text);
+            }
+        }
     }
 }

@@ -9,10 +9,11 @@ use crate::proof_of_work::byzantine::TWICE;
 use crate::proof_of_work::work::difficulty;
 use crate::proof_of_work::{Node, SHOP};
 use netsplit_kit::reach::{can_talk, delivers, is_responsive};
+use netsplit_kit::status_words::outages;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, FORECAST_EVENTS, MS, Micros, Need, NodeId, NodeSet, Observation,
-    Progress, Request, SWARM_THRESHOLD, Service, SideNote, Status, Timing,
+    Progress, Request, SWARM_THRESHOLD, Service, SideNote, Status, Timing, sentences,
 };
 use netsplit_text::{t, tn};
 
@@ -145,7 +146,8 @@ fn describe(world: &World, observation: &Observation) -> Description {
 fn blocked(world: &World) -> Description {
     let miners = online(world);
     if miners.is_empty() {
-        return Description::new(t!("The chain has stopped."), t!("No miner is online. It only takes one."));
+        let reason = sentences(&[t!("No miner is online. It only takes one."), &outages(world, [SHOP])]);
+        return Description::new(t!("The chain has stopped."), reason);
     }
     if miners.iter().any(|miner| delivers(world, *miner, SHOP)) {
         return Description::new(t!("No new confirmations."), "");
@@ -163,7 +165,7 @@ fn split(world: &World, near: &[NodeId], far: &[NodeId]) -> Description {
     let rival = percent(world, far);
     let reason = if own > rival && world.config.longest {
         t!(
-            "The shop's side has {own}% of the hash rate versus {rival}%, so its branch should win.",
+            "The shop's side has {own}% of the hash rate versus {rival}%, so its branch should grow faster.",
             own,
             rival
         )
@@ -190,7 +192,7 @@ fn catching_up(world: &World) -> Description {
         shared_with_shop(world, miner).is_some_and(|shared| shared.height < height(SHOP).min(height(miner)))
     };
     if honest(world).into_iter().any(is_forked) {
-        let reason = t!("The branch that gets ahead will win, and payments on the other can be reversed.");
+        let reason = t!("The next blocks will settle it. Payments on the losing branch can be reversed.");
         Description::new(t!("The chain is still forked."), reason)
     } else {
         let reason = t!("A node that has missed blocks fetches them when the next block arrives.");

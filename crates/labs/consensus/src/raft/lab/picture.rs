@@ -173,7 +173,10 @@ fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
     let (state, details) = if index <= commit_index {
         (CellState::Solid, t!("#{index} ({epoch}): {value}, committed", index, epoch, value))
     } else {
-        (CellState::Pending, t!("#{index} ({epoch}): {value}, not committed yet", index, epoch, value))
+        (
+            CellState::Pending,
+            t!("#{index} ({epoch}): {value}, not known to be committed", index, epoch, value),
+        )
     };
     let text = match value {
         LogCommand::Configuration(configuration) if configuration.next.is_some() => t!("joint").to_owned(),
