@@ -23,7 +23,7 @@ netsplit_sim::story! {
     // The monitors report these events, because no process can observe them.
     TWO_LEADERS "elections.two-leaders" "{0} and {1} are both acting as the leader." => "two leaders";
     STILL_DIVIDED "elections.still-divided" "The election is over, but {0} and {1} both still lead.";
-    AGREED "elections.agreed" "All running processes now agree that {0} is the leader." => "all agree";
+    AGREED "elections.agreed" "All running processes have accepted {0} as the leader." => "all agree";
     WAITS_IN_VAIN "elections.waits-in-vain" "{0} is now the highest-numbered running process, but it's waiting for {1}, which has crashed." => "winner crashed";
 }
 
