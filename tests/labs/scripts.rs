@@ -129,6 +129,7 @@ fn answer(run: &Played, question: &str) -> Result<Vec<String>, String> {
         ("violated", _) => texts(violated_with_causes(run)?),
         ("unexpected violations", _) => texts([run.world.violation_count()]),
         ("broken assumptions", _) => texts(broken(run)),
+        ("sides", _) => texts(run.world.status().into_iter().flat_map(|it| it.sides).map(|side| side.text)),
         ("causes", _) if subject.is_empty() => texts(all_causes(run)),
         ("causes", _) => texts(causes(run, subject)),
         ("violation time", _) => texts(violated_at(run, subject)),

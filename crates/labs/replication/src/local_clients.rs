@@ -36,11 +36,7 @@ fn write<P: Store>(world: &LiveContext<P>, client: NodeId) -> Work {
     let key = key(world);
     let value = (FIRST_VALUE + world.commands_given).to_string();
     let input = run_command(client, "write", &[("key", key), ("value", &value)]);
-    let label = match awaited(world, client) {
-        None => t!("Write {key} = {value}", key, value),
-        Some(_) => t!("Queue {key} = {value}", key, value),
-    };
-    Work { label, input }
+    Work { label: t!("Write {key} = {value}", key, value), input }
 }
 
 /// A store whose clients send one request at a time.

@@ -10,7 +10,7 @@ use netsplit_kit::script::run_command;
 use netsplit_kit::status_words::names;
 use netsplit_sim::{
     Attempt, Description, Input, LiveContext, Need, NodeId, NodeSet, Observation, Outcome, Progress, Request,
-    ServiceState,
+    ServiceState, sentences,
 };
 use netsplit_text::t;
 
@@ -95,11 +95,34 @@ pub fn availability<P: Store>(world: &LiveContext<P>, observation: &Observation)
     }
 }
 
-/// Says that a client isn't served because it stays with a server that is out of action.
-pub fn without_failover<P: Store>(world: &LiveContext<P>, refused: &NodeSet) -> Option<String> {
-    let client = refused.iter().find(|client| !is_responsive(world, home(world, *client)))?;
-    let has_alternative = working_replicas(world).iter().any(|server| is_in_reach(world, client, server));
-    has_alternative.then(|| t!("{client} doesn't fail over.", client = world.title(client)))
+/// Names the clients that a partition keeps from their own running servers. The text is empty if there are none.
+pub fn cut_off<P: Store>(world: &LiveContext<P>, refused: &NodeSet) -> String {
+    let is_cut_off = |client: &NodeId| {
+        let server = home(world, *client);
+        is_responsive(world, server) && !world.are_connected(*client, server)
+    };
+    let clients: Vec<NodeId> = refused.iter().filter(is_cut_off).collect();
+    match clients[..] {
+        [] => String::new(),
+        [only] => t!(
+            "{client} can't reach {server}.",
+            client = world.title(only),
+            server = world.title(home(world, only))
+        ),
+        _ => t!("{clients} can't reach their servers.", clients = names(world, clients.iter().copied())),
+    }
+}
+
+/// Says that clients stay with servers that are out of reach, if there is another one that `can_serve` them.
+pub fn without_failover<P: Store>(
+    world: &LiveContext<P>,
+    refused: &NodeSet,
+    can_serve: fn(&LiveContext<P>, NodeId) -> bool,
+) -> Option<String> {
+    let has_alternative =
+        |client| replicas(world).any(|server| is_in_reach(world, client, server) && can_serve(world, server));
+    let would_help = refused.iter().any(|it| !is_in_reach(world, it, home(world, it)) && has_alternative(it));
+    would_help.then(|| sentences(&[&cut_off(world, refused), t!("Clients don't fail over.")]))
 }
 
 /// Describes replicas that stay apart. `consequence` says what a partition between them means.

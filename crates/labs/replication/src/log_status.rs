@@ -39,13 +39,15 @@ pub fn available<P: ProtocolView>(
 }
 
 /// Captions each side of a partition. The first `servers` nodes hold the replicas, `writers` is the kind of their
-/// clients, and `served` are the clients whose writes get committed.
+/// clients, and `served` are the clients whose writes get committed. `can_recover` says whether a server that
+/// can't commit now is going to be part of a group that can.
 pub fn side_notes<P: ProtocolView<Kind: PartialEq>>(
     world: &LiveContext<P>,
     servers: u64,
     writers: P::Kind,
     served: &NodeSet,
     can_commit: fn(&LiveContext<P>, NodeId) -> bool,
+    can_recover: fn(&LiveContext<P>, NodeId) -> bool,
 ) -> Vec<SideNote> {
     let running: NodeSet = (0..servers as u16).map(NodeId).filter(|node| world.is_up(*node)).collect();
     let mut notes = Vec::new();
@@ -53,9 +55,12 @@ pub fn side_notes<P: ProtocolView<Kind: PartialEq>>(
         let (here, elsewhere): (Vec<NodeId>, Vec<NodeId>) = running.iter().partition(|it| side.contains(*it));
         let reaches = |client, those: &[NodeId]| those.iter().any(|it| world.are_connected(client, *it));
         let is_served_here = served.iter().any(|it| reaches(it, &here) && !reaches(it, &elsewhere));
+        let lacks_only_writers = !world.running(writers).any(|it| reaches(it, &here))
+            && here.iter().any(|server| can_recover(world, *server));
         let (is_working, text) = match here.iter().copied().find(|server| can_commit(world, *server)) {
             None if here.is_empty() => (false, t!("no replica running here")),
             None if is_served_here => (true, t!("this side will recover")),
+            None if lacks_only_writers => (false, t!("no writes arrive here")),
             None => (false, t!("this side can't commit")),
             Some(server) if served.iter().any(|it| world.are_connected(it, server)) => {
                 (true, t!("this side can commit"))

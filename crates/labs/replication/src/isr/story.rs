@@ -41,8 +41,8 @@ netsplit_sim::story! {
     STALLS "isr.stalls" "{0} keeps the high watermark at {1}: the ISR is smaller than min.insync.replicas, so no more records can be committed." => "high watermark stops";
     ELIGIBLE "isr.eligible" "The ISR is now too small to commit records, so {0} adds {1} to the eligible leader replicas (ELR).";
     NOT_ELIGIBLE "isr.not-eligible" "{1} might have lost records when it crashed, so {0} no longer counts it as an eligible leader replica.";
-    ELECTS_ELIGIBLE "isr.elects-eligible" "The ISR is empty, so {0} elects {1}, an eligible leader replica. Leader epoch {2} begins." => "leader elected";
-    ELECTS_LAST_LEADER "isr.elects-last-leader" "No replica is in sync or eligible, so {0} elects the last leader, {1}, for epoch {2}. Records that {1} hadn't flushed to disk can be lost." => "leader elected";
+    ELECTS_ELIGIBLE "isr.elects-eligible" "The ISR was empty, so {0} elects {1}, an eligible leader replica. Leader epoch {2} begins." => "leader elected";
+    ELECTS_LAST_LEADER "isr.elects-last-leader" "No replica was in sync or eligible, so {0} elects the last leader, {1}, for epoch {2}. Records that {1} hadn't flushed to disk can be lost." => "leader elected";
 }
 
 // The sentences for violated properties.

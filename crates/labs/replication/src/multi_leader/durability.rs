@@ -28,8 +28,6 @@ pub struct Durability {
     read: DurabilityMonitor<ReadBy>,
     /// The writes of which the story has said that no running leader has them.
     narrated: SortedSet<Dot>,
-    /// The latest acknowledged write that no running leader had.
-    pub stranded: Option<Rc<Write>>,
     /// The write that the first violation is about.
     pub lost: Option<Rc<Write>>,
 }
@@ -105,7 +103,6 @@ impl Durability {
         self.read.unsettle();
         for Acknowledged { write, .. } in self.acknowledged.items().filter(|ack| !survives(&ack.write, nodes))
         {
-            self.stranded = Some(write.clone());
             if !self.narrated.contains(&write.version.dot) {
                 self.narrated.insert(write.version.dot, ());
                 report.add_story_line(sentence!(story::UNREPLICATED, write.origin.client, write.to_string()));

@@ -151,7 +151,7 @@ impl Properties for MultiLeader {
             run.give_up(&[LATER_SURVIVES], &[param::conflicts.key]);
         }
         run.only_for(&[EVERY_WRITE_EVERYWHERE, DURABILITY], |run| run.assume_disks_survive(&["server"]));
-        if let Some(write) = monitors.durability.lost.as_ref().or(monitors.durability.stranded.as_ref()) {
+        if let Some(write) = &monitors.durability.lost {
             let line = sentence!(story::ALL_COPIES_DOWN, write.to_string());
             run.only_for(&[DURABILITY], |run| run.add_broken(line));
         }

@@ -20,5 +20,5 @@ netsplit_sim::story! {
     EFFECT_FIRST "multi-leader.effect-first" "{0} has applied {1}, although it's still missing a write that happened before that one.";
     MISSING "multi-leader.missing" "{0}'s read at {1} misses the acknowledged write {2}: every data centre that stored it has failed.";
     BEATEN "multi-leader.beaten" "{0} has accepted {1} but keeps its old value, which has a later timestamp.";
-    ALL_COPIES_DOWN "multi-leader.all-copies-down" "At one point, no running leader had {0}, but the protocol assumes that one always does.";
+    ALL_COPIES_DOWN "multi-leader.all-copies-down" "At one point, no running leader had {0}. Asynchronous replication can't prevent that.";
 }

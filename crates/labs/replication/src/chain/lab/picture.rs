@@ -108,7 +108,7 @@ fn duty(world: &World, node: NodeId, server: &Server) -> Note {
     } else if server.current {
         Note::new(t!("passes writes on"))
     } else {
-        Note::new(t!("catching up"))
+        Note::new(t!("not caught up yet"))
     }
 }
 

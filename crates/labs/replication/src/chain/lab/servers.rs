@@ -77,21 +77,31 @@ pub fn leaving(world: &World) -> NodeSet {
     members.iter().map(|member| member.node).filter(|node| has_heir && !is_heard(*node)).collect()
 }
 
-/// Returns a server that is in touch with the master, but doesn't have its place in the chain yet.
+/// Returns the members that have all the data, as far as the master knows.
+pub fn current_members(world: &World) -> NodeSet {
+    let members = world.node(master(world.config)).disk.chain.members.iter();
+    members.filter(|member| member.current).map(|member| member.node).collect()
+}
+
+/// Returns a server that is in touch with the master, but doesn't have its place in the chain yet. Servers join one
+/// at a time, so the one that has been admitted comes first.
 pub fn joining(world: &World) -> Option<NodeId> {
     let members = &world.node(master(world.config)).disk.chain.members;
-    let is_in_place = |node| {
-        members.iter().any(|member| member.node == node && member.current)
-            && server(world, node).is_some_and(|it| it.current)
-    };
-    servers(world).find(|node| has_master(world, *node) && !is_in_place(*node))
+    let current = current_members(world);
+    let is_in_place = |node| current.contains(node) && server(world, node).is_some_and(|it| it.current);
+    let mut in_turn = members.iter().map(|member| member.node).chain(servers(world));
+    in_turn.find(|node| has_master(world, *node) && !is_in_place(*node))
+}
+
+pub fn has_lease(world: &World, node: NodeId) -> bool {
+    server(world, node).is_some_and(|it| world.true_time(node, it.lease_end) > world.now)
 }
 
 /// Returns the tail if a recent fault has left it without a lease.
 pub fn tail_without_lease(world: &World) -> Option<NodeId> {
     let tail = *members(world).last()?;
     let is_recent = world.last_change_at.is_some_and(|at| world.now < at + world.config.patience);
-    let has_expired = world.true_time(tail, server(world, tail)?.lease_end) <= world.now;
+    let has_expired = server(world, tail).is_some() && !has_lease(world, tail);
     (needs_lease(world) && is_recent && has_expired).then_some(tail)
 }
 

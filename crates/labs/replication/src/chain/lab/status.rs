@@ -2,13 +2,13 @@
 
 use super::live::World;
 use super::servers::{
-    broken_link, can_commit, has_master, joining, leaving, members, needs_lease, servers, stale_tail,
-    tail_without_lease,
+    broken_link, can_commit, current_members, has_lease, has_master, joining, leaving, members, needs_lease,
+    servers, stale_tail, tail_without_lease,
 };
 use crate::chain::{ChainReplication, Kind, master, param};
 use crate::log_clients::{ReplicatedLog, read, write};
 use crate::log_status::{available, side_notes, with_stopped_clients};
-use crate::observed::{impaired_if, needs_of, no_requests};
+use crate::observed::{impaired_if, is_in_reach, needs_of, no_requests};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::{restart, set};
 use netsplit_kit::status_words::{names, outages};
@@ -108,19 +108,47 @@ fn describe(world: &World, observation: &Observation) -> Description {
             reconfiguration(world).map(|it| Description::new(t!("Repairing the chain."), it))
         }
         ServiceState::Blocked => {
-            let reason = chain_fault(world).or_else(|| lease_fault(world));
+            let reason = chain_fault(world).or_else(|| lease_fault(world).filter(|_| are_all_reading(world)));
             Some(Description::new(t!("Requests are stuck."), reason.unwrap_or_default()))
         }
         _ if observation.unmet.is_empty() => two_tails(world),
-        _ => {
-            let can_all_write = observation.unmet.iter().all(|need| observation.served().contains(need.user));
-            let headline = if can_all_write { t!("Only writes work.") } else { "" };
-            lease_fault(world).map(|reason| Description::new(headline, reason))
-        }
+        _ => without_reads(world, observation),
     };
-    let sides = side_notes(world, world.config.servers, Kind::Client, &observation.served(), can_commit);
+    let served = observation.served();
+    let sides = side_notes(world, world.config.servers, Kind::Client, &served, can_commit, can_recover);
     let description = Description { evidence: evidence(world), sides, ..description.unwrap_or_default() };
     with_stopped_clients(world, |kind| kind == Kind::Client, description)
+}
+
+fn can_recover(world: &World, server: NodeId) -> bool {
+    has_master(world, server) && current_members(world).contains(server)
+}
+
+/// Whether every client is waiting for the tail to answer a read, or soon will be.
+fn are_all_reading(world: &World) -> bool {
+    let Some(&tail) = lasting_members(world).last() else { return false };
+    world.running(Kind::Client).all(|client| {
+        let is_reading = world.latest_operation(client).is_some_and(|it| it.value.is_none());
+        is_in_reach(world, client, tail) && (is_reading || world.config.rate > 0)
+    })
+}
+
+/// Describes a chain that takes writes, but whose tail is cut off from the master.
+fn without_reads(world: &World, observation: &Observation) -> Option<Description> {
+    let reason = lease_fault(world)?;
+    let served = observation.served();
+    let stuck: Vec<NodeId> = observation.unserved().iter().filter(|it| !served.contains(*it)).collect();
+    Some(if !stuck.is_empty() {
+        let clients = names(world, stuck);
+        Description::new(
+            "",
+            t!("{clients} can't write, and the tail can't renew its lease for reads.", clients),
+        )
+    } else if has_lease(world, *lasting_members(world).last()?) {
+        Description::new(t!("Reads are about to stop."), reason)
+    } else {
+        Description::new(t!("Only writes work."), reason)
+    })
 }
 
 fn evidence(world: &World) -> String {
@@ -141,7 +169,9 @@ fn reconfiguration(world: &World) -> Option<String> {
         let servers = names(world, leaving.iter());
         return Some(t!("The master will remove {servers}, whose heartbeats are missing.", servers));
     }
-    if let Some(server) = joining(world).filter(|_| world.config.anew).map(|server| world.title(server)) {
+    // A restarted member keeps its history if no other server has all the data.
+    let discards = |server: &NodeId| world.config.anew && !current_members(world).contains(*server);
+    if let Some(server) = joining(world).filter(discards).map(|server| world.title(server)) {
         return Some(t!("To rejoin, {server} discards its old history and copies the chain's.", server));
     }
     let tail = world.title(tail_without_lease(world)?);
@@ -163,7 +193,8 @@ fn chain_fault(world: &World) -> Option<String> {
         let to = world.title(to);
         return Some(t!("The chain is broken: {from} can't reach {to}.", from, to));
     }
-    if servers(world).any(|node| has_master(world, node)) {
+    let is_data_out = current_members(world).iter().all(|node| !is_responsive(world, node));
+    if is_data_out && servers(world).any(|node| has_master(world, node)) {
         return Some(format!("{outages} {}", t!("Any other server might be missing updates.")));
     }
     let is_master_out = world.config.master && !is_responsive(world, master(world.config));

@@ -7,8 +7,8 @@ use crate::consistency::{Config, Promise, SharedMemory};
 use crate::convergence::{detour_time, is_out_of_step, left_behind, working_replicas};
 use crate::local_clients::{awaited, clients, home};
 use crate::local_status::{
-    self, READ, REPLICATION, WRITE, availability, describe_store, divergence, is_site_deserted, progress,
-    refused, request_everywhere, without_failover,
+    self, READ, REPLICATION, WRITE, availability, cut_off, describe_store, divergence, is_site_deserted,
+    progress, refused, request_everywhere, without_failover,
 };
 use crate::observed::{impaired_if, is_in_reach, needs_of, users};
 use netsplit_kit::reach::is_responsive;
@@ -93,8 +93,8 @@ fn obstructed(world: &World, observation: &Observation, refused: &NodeSet) -> De
     };
     let waits_at = |client, server| is_in_reach(world, client, server) && lacks_sequencer(world, server);
     if !refused.iter().any(|client| waits_at(client, home(world, client))) {
-        let reason =
-            left_behind(world, observation).map(|it| it.reason).or_else(|| without_failover(world, refused));
+        let stuck = without_failover(world, refused, has_sequencer).filter(|_| world.config.sticky);
+        let reason = left_behind(world, observation).map(|it| it.reason).or(stuck);
         return Description::new(headline, reason.unwrap_or_default());
     }
     let evidence = t!(
@@ -104,8 +104,13 @@ fn obstructed(world: &World, observation: &Observation, refused: &NodeSet) -> De
     // A client sends one request at a time, so even its local reads stop.
     let is_queueing = are_reads_stuck && can_reads_outlast_writes(world.config);
     let reads = if is_queueing { t!("Reads queue up behind them.") } else { "" };
-    let reason = sentences(&[&without_sequencer(world), reads]);
+    let others = if world.config.sticky { cut_off(world, refused) } else { String::new() };
+    let reason = sentences(&[&without_sequencer(world), reads, &others]);
     Description { evidence, ..Description::new(headline, reason) }
+}
+
+fn has_sequencer(world: &World, server: NodeId) -> bool {
+    !lacks_sequencer(world, server)
 }
 
 fn without_sequencer(world: &World) -> String {

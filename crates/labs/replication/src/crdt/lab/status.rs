@@ -148,6 +148,9 @@ fn healthy(world: &World) -> Description {
         _ if !world.network.cuts.is_empty() => t!("Edits get around the partition through another device."),
         Some(risk) => risk,
         None if world.config.seats > 0 => t!("Each device gives away only its own share of the seats."),
+        None if world.config.rate > 0 => {
+            t!("The devices also edit at random, and every edit reaches them all.")
+        }
         None => t!("Every device edits its own replica, and every edit reaches all devices."),
     };
     Description::new(t!("Available and syncing."), reason)

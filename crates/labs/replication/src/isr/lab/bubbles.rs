@@ -12,7 +12,7 @@ pub fn producer_bubble(world: &World, node: NodeId) -> Option<Bubble> {
         let count = producer.requests.queued();
         return Some(match (producer.metadata.leader, is_backing_off(world, node), count) {
             (None, _, 0) => Bubble::new(t!("Who is the leader?")),
-            (None, ..) => Bubble::new(t!("{count} records need a leader", count = count + 1)),
+            (None, ..) => Bubble::new(t!("{count} records are waiting", count = count + 1)),
             (Some(_), true, 0) => Bubble::bad(t!("{value} was refused", value)),
             (Some(_), true, _) => Bubble::bad(t!("{value} refused, {count} queued", value, count)),
             (Some(_), false, 0) => Bubble::new(t!("Sent {value}, waiting…", value)),

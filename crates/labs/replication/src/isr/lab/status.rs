@@ -82,7 +82,11 @@ fn is_waiting(world: &World, leadership: Leadership) -> bool {
 }
 
 fn can_commit(world: &World, broker: NodeId) -> bool {
-    Leadership::of(world, broker).is_some_and(|it| it.obstacle(world).is_none())
+    Leadership::of(world, broker).is_some_and(|it| it.obstacle(world).is_none() && !is_waiting(world, it))
+}
+
+fn can_recover(world: &World, broker: NodeId) -> bool {
+    has_controller(world, broker) && election_obstacle(world).is_none()
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
@@ -101,7 +105,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         _ if served.is_empty() => two_leaders(world).or_else(|| uncommitted(world)),
         _ => two_leaders(world),
     };
-    let sides = side_notes(world, world.config.brokers, Kind::Producer, &served, can_commit);
+    let sides = side_notes(world, world.config.brokers, Kind::Producer, &served, can_commit, can_recover);
     let description = Description { evidence: evidence(world), sides, ..description.unwrap_or_default() };
     with_stopped_clients(world, |kind| matches!(kind, Kind::Producer | Kind::Consumer), description)
 }
@@ -155,7 +159,7 @@ fn recovering(world: &World, observation: &Observation) -> Option<Description> {
         let followers = names(world, current.silent(world).iter());
         t!("The high watermark is stuck until the leader gets a new ISR without {followers}.", followers)
     } else if current.is_under_min_isr(world) {
-        format!("{} {}", summary(world, current), remark(world, current)?)
+        format!("{} {}", summary(world, current), remark(world, shown_isr(world, current))?)
     } else {
         return two_leaders(world).or_else(|| Some(resuming(world, observation, current)));
     };
@@ -186,6 +190,12 @@ fn summary(world: &World, current: Leadership) -> String {
 }
 
 fn serving(world: &World, current: Leadership) -> Description {
+    if current.is_deposed(world) {
+        let leader = world.title(current.leader);
+        let summary =
+            t!("{leader} still acts as the leader, although the controller has deposed it.", leader);
+        return available(world, &summary, None);
+    }
     let summary = summary(world, current);
     let shown = shown_isr(world, current);
     if let Some(remark) = remark(world, shown) {

@@ -4,14 +4,15 @@ use super::live::World;
 use crate::convergence::{detour_time, is_out_of_step, replicas, working_replicas};
 use crate::local_clients::{clients, home};
 use crate::local_status::{
-    READ, REPLICATION, WRITE, availability, describe_store, divergence, is_site_deserted, progress, refused,
-    request, without_failover,
+    READ, REPLICATION, WRITE, availability, cut_off, describe_store, divergence, is_site_deserted, progress,
+    refused, request, without_failover,
 };
 use crate::observed::{impaired_if, is_in_reach, needs_of};
 use crate::partitions::{Coordination, Register};
 use netsplit_kit::reach::can_talk;
 use netsplit_sim::{
     Condition, Description, Need, NodeId, NodeSet, Observation, Service, ServiceState, SideNote, Timing,
+    sentences,
 };
 use netsplit_text::t;
 
@@ -102,7 +103,7 @@ fn trouble(world: &World, observation: &Observation) -> Option<Description> {
 /// A refusal is what the lab is about, so it's explained in preference to a server that is out of reach.
 fn refusal(world: &World, refused: &NodeSet) -> Description {
     let Some(client) = refused.iter().find(|it| is_in_reach(world, *it, home(world, *it))) else {
-        return Description::new("", without_failover(world, refused).unwrap_or_default());
+        return Description::new("", without_failover(world, refused, has_quorum).unwrap_or_default());
     };
     let count = peer_count(world, home(world, client));
     let quorum = quorum(world);
@@ -110,7 +111,7 @@ fn refusal(world: &World, refused: &NodeSet) -> Description {
     let reason = if !replicas(world).any(|it| has_quorum(world, it)) {
         t!("No server has a quorum, so requests are refused.").to_owned()
     } else if count < quorum {
-        t!("{server} has no quorum, so it refuses requests.", server)
+        sentences(&[&t!("{server} has no quorum, so it refuses requests.", server), &cut_off(world, refused)])
     } else if world.network.config.loss == 0 {
         t!("Replies arrive too late.").to_owned()
     } else {

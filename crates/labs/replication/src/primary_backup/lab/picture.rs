@@ -134,8 +134,8 @@ fn mode(config: &Config) -> &'static str {
 
 /// Counts the writes that a backup lacks. That is only alarming if the primary has already acknowledged one.
 fn lag(world: &World, node: NodeId, backup: &Server) -> Note {
-    // A backup can't tell that its primary has crashed.
-    if backup.primary.is_some_and(|primary| server(world, primary).is_none()) {
+    // A backup can't tell that its primary has crashed or been replaced.
+    if backup.primary.is_some_and(|primary| server(world, primary).is_none() || is_replaced(world, primary)) {
         return Note::default();
     }
     let followed = backup.primary.and_then(|primary| Some((primary, &server(world, primary)?.role)));

@@ -3,6 +3,7 @@
 use super::live::World;
 use super::picture::server;
 use crate::primary_backup::Role;
+use netsplit_kit::reach::is_responsive;
 use netsplit_sim::{NodeId, NodeSet};
 
 pub fn servers(world: &World) -> impl Iterator<Item = NodeId> + use<> {
@@ -23,6 +24,10 @@ pub fn copies_needed(world: &World) -> u64 {
 
 pub fn has_enough_backups(world: &World, node: NodeId) -> bool {
     reached_by(world, node).len() as u64 >= copies_needed(world)
+}
+
+pub fn can_take_over(world: &World, backup: NodeId) -> bool {
+    is_responsive(world, backup) && reached_by(world, backup).len() as u64 >= world.config.take_over_quorum()
 }
 
 fn is_primary(world: &World, node: NodeId) -> bool {

@@ -2,13 +2,14 @@
 
 use super::live::World;
 use super::replicas::{
-    can_acknowledge, copies_needed, has_enough_backups, newest_primary, reached_by, servers, working_primary,
+    can_acknowledge, can_take_over, copies_needed, has_enough_backups, newest_primary, reached_by, servers,
+    working_primary,
 };
 use crate::log_clients::{ReplicatedLog, write};
 use crate::log_status::{available, side_notes, with_stopped_clients};
 use crate::observed::{impaired_if, no_requests};
 use crate::primary_backup::{Kind, PrimaryBackup};
-use netsplit_kit::reach::{delivers, is_responsive};
+use netsplit_kit::reach::delivers;
 use netsplit_kit::status_words::names;
 use netsplit_sim::{
     Condition, Description, MS, Margin, Micros, Need, NodeId, NodeSet, Observation, Progress, Request,
@@ -70,18 +71,24 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
         _ if world.running(Kind::Client).next().is_none() => Some(no_requests()),
         ServiceState::Working => working_primary(world).map(|primary| serving(world, primary)),
-        ServiceState::Recovering => failover(world),
+        ServiceState::Recovering => failover(world).or_else(|| resuming(world, observation)),
         ServiceState::Blocked => {
-            Some(Description::new(t!("No writes."), shortage(world).unwrap_or_default()))
+            let reason = shortage(world).or_else(|| out_of_reach(world));
+            Some(Description::new(t!("No writes."), reason.unwrap_or_default()))
         }
         _ if !unserved.is_empty() => stale_primary(world, &observation.served(), &unserved),
         _ if !observation.poorly_served.is_empty() => None,
         _ => split_brain(world).or_else(|| failover(world)).or_else(|| unreplicated(world)),
     };
-    let sides = side_notes(world, world.config.servers, Kind::Client, &observation.served(), can_acknowledge);
+    let served = observation.served();
+    let sides = side_notes(world, world.config.servers, Kind::Client, &served, can_acknowledge, can_recover);
     let description =
         Description { evidence: evidence(world, &unserved), sides, ..description.unwrap_or_default() };
     with_stopped_clients(world, |kind| kind == Kind::Client, description)
+}
+
+fn can_recover(world: &World, server: NodeId) -> bool {
+    can_take_over(world, server) && has_enough_backups(world, server)
 }
 
 /// Explains why no server can acknowledge a write, if too few of them can reach each other.
@@ -107,6 +114,28 @@ fn shortage(world: &World) -> Option<String> {
     })
 }
 
+/// Explains why no write is acknowledged, if the clients are on the wrong side of a partition.
+fn out_of_reach(world: &World) -> Option<String> {
+    let count = world.running(Kind::Client).map(|client| reached_by(world, client).len() as u64).max()?;
+    let needed = copies_needed(world);
+    let all = world.config.servers;
+    (!world.network.cuts.is_empty() && (1..needed).contains(&count)).then(|| {
+        t!(
+            "Clients can reach only {count} of the {all} servers, but a write needs {needed}.",
+            count,
+            all,
+            needed
+        )
+    })
+}
+
+/// Describes a primary that works, although some clients have yet to find it.
+fn resuming(world: &World, observation: &Observation) -> Option<Description> {
+    let name = world.title(working_primary(world).filter(|_| !observation.delayed.is_empty())?);
+    let reason = t!("{name} is the primary, but a client might have to retry to find it.", name);
+    Some(Description::new(t!("Writes are resuming."), reason))
+}
+
 /// Describes the change of primary that is due, in a system that is going to serve all its clients.
 fn failover(world: &World) -> Option<Description> {
     let Some(old) = newest_primary(world, servers(world)) else {
@@ -115,11 +144,7 @@ fn failover(world: &World) -> Option<Description> {
     };
     let primary = world.title(old);
     let is_newer = |peer| world.node(peer).disk.view > world.node(old).disk.view;
-    let can_take_over = |backup| {
-        is_responsive(world, backup)
-            && reached_by(world, backup).len() as u64 >= world.config.take_over_quorum()
-    };
-    if !servers(world).any(|backup| !delivers(world, old, backup) && can_take_over(backup)) {
+    if !servers(world).any(|backup| !delivers(world, old, backup) && can_take_over(world, backup)) {
         return None;
     }
     let timeout = world.config.failover_timeout(1);
@@ -139,6 +164,8 @@ fn failover(world: &World) -> Option<Description> {
 
 /// Describes clients that are left with a primary that has no backups, while other clients can write.
 fn stale_primary(world: &World, served: &NodeSet, unserved: &NodeSet) -> Option<Description> {
+    // The old primary isn't stale, and no client can write, until a backup has taken over.
+    working_primary(world)?;
     let near =
         servers(world).filter(|server| unserved.iter().all(|client| world.are_connected(client, *server)));
     let old =

@@ -139,13 +139,12 @@ fn available(reach: &Reach, worst: &Access) -> Description {
     let among: NodeSet = reach.voters().filter(|voter| reach.answers(worst.coordinator, *voter)).collect();
     let versions = reconciled(among.iter().flat_map(|node| world.node(node).disk.copies(key)), config);
     // The random workload has conflicts all the time, so the status would flicker.
-    if config.rate == 0 && versions.len() > 1 {
-        let siblings = t!("Concurrent writes to {key} remain siblings until a client merges them.", key);
-        return Description::new(t!("Available, with a conflict."), sentences(&[cuts, &siblings]));
-    }
+    let has_conflict = config.rate == 0 && versions.len() > 1;
+    let remark =
+        if has_conflict { t!("Concurrent writes have left siblings.").to_owned() } else { caveat(world) };
     let margin = margin(reach, among);
     let strength = margin.as_ref().map_or_else(String::new, |margin| strength(key, margin));
-    let reason = sentences(&[cuts, &strength, &caveat(world)]);
+    let reason = sentences(&[cuts, &strength, &remark]);
     Description { margin, ..Description::new(t!("Available."), reason) }
 }
 

@@ -69,7 +69,7 @@ fn small_quorums_serve_both_sides_of_a_partition() {
     work_for(world, 5_000 * MS);
     assert_status(world, Partial, "can diverge");
     apply(world, &heal());
-    assert_status(world, Working, "with a conflict");
+    assert_status(world, Working, "left siblings");
     work_for(world, 20_000 * MS);
     let outcomes: Vec<_> = world.client_operations().iter().filter_map(|it| it.ended.as_ref()).collect();
     assert!(outcomes.len() > 100 && outcomes.iter().all(|(_, outcome)| matches!(outcome, Outcome::Ok(_))));
