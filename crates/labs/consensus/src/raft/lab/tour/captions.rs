@@ -14,9 +14,9 @@ const MAJORITY: usize = SERVERS / 2 + 1;
 /// Returns the caption of the healthy cluster. It is the only one that the first frame needs.
 pub fn opening() -> Caption {
     Caption {
-        headline: t!("Five computers, called servers, save the same data in case some fail.").to_owned(),
+        headline: t!("Five computers, servers n1 to n5, save the same data in case some fail.").to_owned(),
         explanation: t!(
-            "*Raft* is how they agree on it. The *leader* wears the crown. Its *heartbeats* tell the *followers* that it's alive."
+            "*Raft* is how they agree. The *leader* wears the crown. Its *heartbeats* (dots) tell the *followers* that it's alive."
         ),
         invitation: Some(kill(FIRST_LEADER)),
         introduces: Ideas::default(),
@@ -136,7 +136,7 @@ impl Cluster<'_> {
 
     fn split(&self, majority: &Side, minority: &Side, has_just_saved: bool) -> Caption {
         let headline = match (majority.leader, minority.leader) {
-            (None, _) => t!("The larger side has no leader, so it will elect one.").to_owned(),
+            (None, _) => t!("No message can cross the zigzag. The larger side has no leader yet.").to_owned(),
             (Some(leader), _) if has_just_saved => self.outcome(leader, majority.client, minority.leader),
             (Some(_), Some(stale)) => {
                 t!(

@@ -2,24 +2,25 @@
 
 use super::{Ideas, SERVERS, servers};
 use netsplit_sim::{
-    Block, Card, Cell, DeliveryStatus, Frame, Glyph, GlyphShape, MessageRecord, MessageRole, Note, Part,
-    PayloadContent, Picture, Tone,
+    Block, Card, Cell, DeliveryStatus, Frame, Glyph, GlyphShape, Health, MessageRecord, MessageRole, Note,
+    Part, PayloadContent, Picture, Tone,
 };
 use netsplit_text::t;
 
-/// Narrow cards can stay where the discs were, even on a phone.
-const CARD_WIDTH: u16 = 136;
+/// On a phone, a majority of cards fits in one row.
+const CARD_WIDTH: u16 = 116;
 
 /// `messages` are those on the stage, with their numbers.
 pub fn simplify(picture: &mut Picture, frame: &Frame, messages: &[(u64, &MessageRecord)], known: Ideas) {
+    let has = |shape| frame.nodes.iter().any(|node| node.health == Health::Up && node.glyph.shape == shape);
+    // Countdowns would draw the eye from the logs, and matter only when a leader is missing.
+    let shows_timeouts = known.elections && (!known.logs || has(GlyphShape::Hand) || !has(GlyphShape::Crown));
     for (card, node) in picture.cards.iter_mut().zip(&frame.nodes).take(SERVERS) {
         let glyph = Glyph { epoch: node.glyph.epoch.filter(|_| known.terms), ..node.glyph };
         card.status = Card::from_glyph(String::new(), glyph).status;
-        if !known.elections {
-            card.timeout = None;
-            if glyph.shape == GlyphShape::Hand {
-                card.status.clear();
-            }
+        card.timeout.take_if(|_| !shows_timeouts);
+        if !known.elections && glyph.shape == GlyphShape::Hand {
+            card.status.clear();
         }
         card.width = CARD_WIDTH;
         card.parts.truncate(usize::from(known.logs));
@@ -27,7 +28,9 @@ pub fn simplify(picture: &mut Picture, frame: &Frame, messages: &[(u64, &Message
             log.cells.iter_mut().for_each(keep_only_value);
         }
     }
-    picture.arrangements = vec![Block::ring(servers())];
+    // A phone has no room for a ring of logs on one side of a partition.
+    let is_in_rows = known.logs && !frame.cuts.is_empty();
+    picture.arrangements = vec![if is_in_rows { Block::row(servers()) } else { Block::ring(servers()) }];
     picture.voters = Some(servers().collect());
 
     let mut payloads = std::mem::take(&mut picture.payloads);
@@ -38,10 +41,12 @@ pub fn simplify(picture: &mut Picture, frame: &Frame, messages: &[(u64, &Message
             Some(PayloadContent::Cells(mut cells)) if !matches!(message.fate, DeliveryStatus::Lost(_)) => {
                 for cell in &mut cells {
                     keep_only_value(cell);
-                    cell.note = Some(Note::new(plain_words(message)));
+                    cell.note = Some(Note::default());
                 }
                 PayloadContent::Cells(cells)
             }
+            // Between the logs, there is room only for values and requests for votes.
+            _ if known.logs && message.style.tone != Tone::Candidate => PayloadContent::Hidden,
             _ => PayloadContent::Text(plain_words(message).to_owned()),
         };
         picture.payloads.push((*number, content.into()));
@@ -61,6 +66,8 @@ fn plain_words(message: &MessageRecord) -> &'static str {
 
 fn keep_only_value(cell: &mut Cell) {
     cell.text = without_key(&cell.text);
+    // A value keeps its colour, even if a leader of another term saves it.
+    cell.hue = cell.text.bytes().next().map(u64::from);
     cell.above.clear();
     cell.details.clear();
 }
