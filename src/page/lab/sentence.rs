@@ -106,9 +106,7 @@ fn label_of(player: &Player, own: Option<&OwnAction<'_>>, record: &StoryRecord) 
         Some(t!("Automatic request:").to_owned())
     } else {
         // The line can still be about the reader's request, so this label is neutral.
-        let age = player.current_instant().at.saturating_sub(record.when.at);
-        let is_recent = age <= queries::USUAL_DELAYS * player.world().network_config().delay_max;
-        own.map(|_| if is_recent { t!("Now:").to_owned() } else { time_label(record) })
+        own.map(|_| time_label(record))
     }
 }
 

@@ -453,6 +453,18 @@ fn a_crash_that_could_stand_in_for_an_older_partition_is_named() {
 }
 
 #[test]
+fn a_liar_is_not_blamed_for_what_crashes_do_alone() {
+    let mut run = Cluster::plain("proof-of-stake");
+    let [v1, v2, v3, v4] = run.nodes(["v1", "v2", "v3", "v4"]);
+    run.act(&Input::Byzantine(v1, 1), 1_200);
+    for node in [v4, v2, v3] {
+        run.act(&kill(node), 400);
+    }
+    let headline = run.why(Question::Status).headline;
+    assert!(!headline.contains("Byzantine"), "{headline}");
+}
+
+#[test]
 fn killing_a_slashed_validator_makes_nothing_worse() {
     let mut run = Cluster::plain("proof-of-stake");
     let [v1, v3, v4] = run.nodes(["v1", "v3", "v4"]);

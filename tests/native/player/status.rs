@@ -68,7 +68,7 @@ fn the_timeline_of_a_link_shows_the_outage_and_the_status_gives_its_cost() {
         ((Recovering, 0), Working, (Blocked, 1_000), 2_000)
     );
     let cost = opened.outage_cost().expect("the outage is over").duration;
-    assert!(cost.starts_with("It recovered 1."), "{cost}");
+    assert!(cost.starts_with("The system recovered 1."), "{cost}");
     opened.seek_time(1_500 * MS);
     assert_eq!(opened.outage_cost(), None);
     assert!(
@@ -175,7 +175,7 @@ fn the_cost_of_an_outage_leaves_out_an_earlier_failover() {
     player.seek_time(6_000 * MS);
     timeline(&mut player);
     let cost = player.outage_cost().expect("the outage is over");
-    assert_eq!([cost.duration, cost.failures], ["It recovered 20\u{a0}ms after the fault.", ""]);
+    assert_eq!([cost.duration, cost.failures], ["The system recovered 20\u{a0}ms after the fault.", ""]);
 }
 
 #[test]

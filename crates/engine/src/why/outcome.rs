@@ -120,8 +120,7 @@ impl Subject {
     /// Whether a replay's `status` is the one in question. A system that has lost its users isn't blocked in the same
     /// way as one that keeps them waiting, unless the status gives the same reason for both.
     pub fn matches(&self, status: &Status) -> bool {
-        let is_alike =
-            |it: &Status| it.lacks_users == status.lacks_users || it.text().starts_with(&status.text());
+        let is_alike = |it: &Status| it.lacks_users == status.lacks_users || it.headline == status.headline;
         self.outcome.matches(status) && self.outage.as_ref().is_none_or(is_alike)
     }
 

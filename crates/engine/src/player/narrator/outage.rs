@@ -37,7 +37,7 @@ pub fn cost(timeline: &Timeline, service: &Status) -> Option<OutageCost> {
     let (from, until) = repaired_outage(timeline)?;
     let time = rough_duration(until - from).replace(' ', "\u{a0}");
     let failures = failures_between(timeline.world(), from, until).unwrap_or_default();
-    Some(OutageCost { duration: t!("It recovered {time} after the fault.", time), failures })
+    Some(OutageCost { duration: t!("The system recovered {time} after the fault.", time), failures })
 }
 
 /// Whether the reader has made a request since the latest fault or repair.

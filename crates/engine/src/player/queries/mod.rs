@@ -14,8 +14,8 @@ mod stats;
 
 pub use automatic::is_about_automatic_request;
 pub use axis::TimeAxis;
-pub(crate) use causes::{recorded_verdicts, snapshots, was_under_way};
-pub use causes::{USUAL_DELAYS, causes_to_replay, event_behind, recorded_operations, waiting_since};
+pub(crate) use causes::{USUAL_DELAYS, recorded_verdicts, snapshots, was_under_way};
+pub use causes::{causes_to_replay, event_behind, recorded_operations, waiting_since};
 pub use goal::{GoalProgress, goal_progress};
 pub(super) use goal::{is_in_challenge_prologue, next_goal_instant};
 pub use healing::{inputs_that_heal, scenario_without_injected_faults};

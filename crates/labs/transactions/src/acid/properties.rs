@@ -24,7 +24,7 @@ netsplit_sim::properties! {
         "No account is overdrawn. In the doctor scenarios, at least one doctor is on call. \
          Changes by transactions that are still open don't count. At isolation levels below \
          serializable, concurrent transactions can violate this.";
-    MONEY "Total Money": "The total of all balances is the initial total plus all committed changes.";
+    MONEY "Total Money": "Without uncommitted changes, the balances add up to the initial total plus all committed changes.";
     ISOLATED "Isolated": "The anomalies that the isolation level rules out never occur.";
     DEADLOCK "No Deadlock":
         "Transactions are never left waiting for each other in a cycle. A deadlock that the database \

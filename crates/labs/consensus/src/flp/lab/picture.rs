@@ -128,11 +128,12 @@ pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -
 fn card(world: &World, process: NodeId) -> Card {
     let disk = disks(world)[process.index()];
     let value = digit(disk.decided.map_or(disk.x, |(value, _)| value));
+    let has_joined = world.node(process).disk.instance >= world.monitors.instance;
     let (text, tone) = match disk.decided {
         Some(_) => (t!("decided {value}", value), Tone::Good),
+        None if !has_joined => (t!("input {value}", value), Tone::Follow),
         None => (t!("value {value}", value), Tone::Follow),
     };
-    let has_joined = world.node(process).disk.instance >= world.monitors.instance;
     let round =
         if has_joined { t!("round {round}", round = shown_round(disk)) } else { t!("not joined").to_owned() };
     let parts = vec![

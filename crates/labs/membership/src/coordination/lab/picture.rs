@@ -149,7 +149,7 @@ fn znode_card(world: &World, znodes: &[&(Path, Znode)]) -> Card {
     let owner = znode.creator.map(|(client, id)| session_note(world, client, id)).unwrap_or_default();
     let [upper, lower] = match znodes.get(1) {
         // The session is only that of the first znode.
-        Some((next, _)) => [owner, Note::new(t!("and {next}", next))],
+        Some((next, _)) => [owner, Note::new(t!("{next} comes later", next))],
         None if znode.is_ephemeral => [Note::new(t!("ephemeral")), owner],
         None => [Note::new(t!("regular")), owner],
     };

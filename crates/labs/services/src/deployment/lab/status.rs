@@ -130,6 +130,7 @@ fn cause(world: &World) -> &'static str {
         Some(_) if is_watched => t!("Version 2 has a bug. The canary analysis is counting its errors."),
         Some(_) if rollout.target == 1 => t!("Version 2 has a bug and is being rolled back."),
         Some(_) => t!("Version 2 has a bug."),
+        None if is_stuck(world) => t!("A server gets no requests while it's being replaced."),
         None => "",
     }
 }

@@ -65,7 +65,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Blocked => (t!("No call returns."), fate(world, observation).to_owned()),
         Partial => (t!("Only some calls return."), fate(world, observation).to_owned()),
         Recovering => ("", stale_binding(world).unwrap_or_default()),
-        _ if let Some(why) = stale_binding(world) => (t!("New calls return."), why),
+        _ if let Some(why) = stale_binding(world) => (t!("The server is back."), why),
         _ => (t!("Calls return."), guarantee(world).to_owned()),
     };
     let evidence = t!("A caller can't tell a lost call from a lost reply or a crashed server.");

@@ -133,7 +133,10 @@ fn disconnection(world: &World, observation: &Observation) -> &'static str {
     if observation.is_network_to_blame() || observation.met.iter().any(|need| need.part == WRITE) {
         ""
     } else if observation.met.is_empty() {
-        if all_reach_cache {
+        let is_writing = |web| web_server(world, web).is_some_and(|it| matches!(it.job, Job::Writing(_)));
+        if observation.unmet.iter().any(|need| reaches_cache(world, need.user) && is_writing(need.user)) {
+            t!("A stuck write holds up its server's reads.")
+        } else if all_reach_cache {
             ""
         } else if observation.unmet.iter().any(|need| reaches_cache(world, need.user)) {
             t!("A miss needs the cache and the database.")

@@ -116,9 +116,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
             ..because(world, &headline(world, observation, ""), crash_effect(world))
         },
     };
-    let lack = |side: &NodeSet| match side.iter().any(|node| is_connected(world, node)) {
-        true => t!("can't commit"),
-        false => t!("no database access"),
+    let lack = |side: &NodeSet| {
+        let has_access = side.iter().any(|node| is_connected(world, node));
+        if has_access { t!("can't commit") } else { t!("no database access") }
     };
     Description { sides: side_notes(world, observation, &lack), ..description }
 }
