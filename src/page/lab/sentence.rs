@@ -86,9 +86,11 @@ fn own_action_view(own: &OwnAction<'_>, sentence: Option<&StoryRecord>, titles: 
     let outcome = outcome.map(|told| {
         html! { <><small class="quiet">{ time_label(told) }{ " " }</small>{ told.line.plain_text(titles) }</> }
     });
+    // Several nodes can have requests of the same name.
+    let requester = own.requester.map(|node| t!("You gave it to {node}.", node = titles[node.index()]));
     html! {
         <div class="yours" data-yours={own.fate.as_str()} title={own.text(titles)}>
-            <b>{ own.headline.clone() }</b>{ " " }{ outcome }
+            <b>{ own.headline.clone() }</b>{ " " }{ requester }{ outcome }
         </div>
     }
 }

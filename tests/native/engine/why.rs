@@ -426,7 +426,7 @@ fn many_kills_share_a_step_without_a_second_time() {
         run.act(&kill(NodeId(node)), 100);
     }
     let steps = run.why(Question::Status).steps;
-    assert!(steps[0].text.ends_with(", one after the other."), "{steps:#?}");
+    assert!(steps[0].text.contains(", and later "), "{steps:#?}");
 }
 
 #[test]

@@ -103,9 +103,12 @@ fn action_step(case: &Case, moments: &[&[&Action]]) -> Step {
         Some(Input::Crash(node)) if action.is_readers => Some(case.names[node.index()].clone()),
         _ => None,
     };
-    let victims: Option<Vec<String>> = moments.concat().iter().map(killed).collect();
-    let text = match victims.filter(|_| moments.len() > 1) {
-        Some(victims) => t!("You kill {nodes}, one after the other.", nodes = names_in_words(&victims)),
+    let victims = |actions: &[&Action]| {
+        let names: Option<Vec<String>> = actions.iter().map(killed).collect();
+        names.filter(|names| !names.is_empty()).map(|names| names_in_words(&names))
+    };
+    let text = match victims(moments[0]).zip(victims(&moments[1..].concat())) {
+        Some((nodes, others)) => t!("You kill {nodes}, and later {others}.", nodes, others),
         None => moments.iter().map(describe).collect::<Vec<_>>().join(" "),
     };
     Step { when: case.instant_of(first), event: None, kind: StepKind::Action, text }

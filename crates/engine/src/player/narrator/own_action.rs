@@ -315,7 +315,7 @@ impl<'a> Request<'a, '_> {
             }
             // The servers might well have carried it out.
             Prospect::StaysOpen if matches!(subject, Some(Subject::Operation(..))) => {
-                t!("Your request “{request}” has had no reply, and none is in sight.", request)
+                t!("Your request “{request}” has no result yet, and none is in sight.", request)
             }
             Prospect::StaysOpen => {
                 t!("Your request “{request}” is unlikely to finish as things stand.", request)

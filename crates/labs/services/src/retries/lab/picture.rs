@@ -119,13 +119,12 @@ fn service_card(world: &World, node: NodeId) -> Card {
     };
     let calls = service.into_iter().flat_map(|service| &service.queue);
     let arrivals = calls.map(|call| world.true_time(node, call.since)).collect();
-    let is_late = service.is_some_and(|service| service.overdue > 0);
     let verdict = service.map(|service| verdict(world, node, service)).unwrap_or_default();
     let calls = (world.config.layers > 1).then(|| calls_row(world, node));
     Card {
         icon: Icon::Server,
         status: String::new(),
-        tone: Some(if is_late { Tone::Bad } else { Tone::Follow }),
+        tone: Some(if service.is_some_and(is_late) { Tone::Bad } else { Tone::Follow }),
         width: 124,
         queue: Some(Queue { arrivals, too_long: world.config.patience }),
         parts: calls.into_iter().chain([Part::Note(verdict)]).collect(),
@@ -133,11 +132,16 @@ fn service_card(world: &World, node: NodeId) -> Card {
     }
 }
 
+/// The count of overdue calls changes only with the next call, so it outlasts the queue.
+fn is_late(service: &Service) -> bool {
+    service.overdue > 0 && !service.queue.is_empty()
+}
+
 fn verdict(world: &World, node: NodeId, service: &Service) -> Note {
     let is_cut_off = callers_of(world, node).all(|caller| world.network.blocks(caller, node));
     if world.nodes[node.index()].health == Health::Paused {
         Note::toned(t!("stalled"), Tone::Bad)
-    } else if service.overdue > 0 {
+    } else if is_late(service) {
         Note::toned(t!("replies too late"), Tone::Bad)
     } else if is_cut_off && service.queue.is_empty() {
         Note::toned(t!("no calls arrive"), Tone::Bad)

@@ -94,6 +94,18 @@ fn recovery_lasts_while_the_plot_shows_the_retries() {
 }
 
 #[test]
+fn a_service_that_has_emptied_its_queue_is_not_drawn_as_late() {
+    let world = &mut *after_scene("retries", "slow-moment-bug");
+    for crowd in running(world, "crowd") {
+        apply(world, &kill(crowd));
+    }
+    run_for(world, 60_000 * MS);
+    let picture = world.picture().expect("the lab has a picture");
+    let service = picture.cards.iter().find(|card| card.queue.is_some()).expect("the service has a queue");
+    assert_eq!(service.tone, Some(Tone::Follow));
+}
+
+#[test]
 fn the_plot_falls_to_zero_without_clients() {
     let world = &mut *after_scene("retries", "shedding");
     assert_status(world, Working, "averages 50%");

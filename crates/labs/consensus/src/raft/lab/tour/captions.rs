@@ -151,8 +151,10 @@ impl Cluster<'_> {
             .filter(|_| !self.is_waiting(majority.client))
             .map(|_| if has_just_saved { heal() } else { self.save(&[majority, minority]) });
         let explanation = if has_just_saved {
-            t!("Each server keeps a *log*, a list of values. A value is saved, and turns solid, only once a \
-                 *majority* has it: 3 of the 5 servers.")
+            t!(
+                "Each server keeps a *log*, a list of values (the letters). A value is saved, and turns solid, only once a \
+                 *majority* has it: 3 of the 5 servers."
+            )
         } else {
             t!("Saving data or electing a leader needs a *majority*: 3 of the 5 servers. Only one side can \
                  have that many, so their decisions can't conflict.")
