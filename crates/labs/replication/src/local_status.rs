@@ -113,7 +113,7 @@ pub fn cut_off<P: Store>(world: &LiveContext<P>, refused: &NodeSet) -> String {
     }
 }
 
-/// Says that clients stay with servers that are out of reach, if there is another one that `can_serve` them.
+/// Says that clients stay with servers that are out of reach, if a different server `can_serve` them.
 pub fn without_failover<P: Store>(
     world: &LiveContext<P>,
     refused: &NodeSet,
