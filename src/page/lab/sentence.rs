@@ -87,7 +87,9 @@ fn own_action_view(own: &OwnAction<'_>, sentence: Option<&StoryRecord>, titles: 
         html! { <><small class="quiet">{ time_label(told) }{ " " }</small>{ told.line.plain_text(titles) }</> }
     });
     // Several nodes can have requests of the same name.
-    let requester = own.requester.map(|node| t!("You gave it to {node}.", node = titles[node.index()]));
+    let requester = own.requester.map(|node| titles[node.index()].as_str());
+    let unnamed = requester.filter(|node| !own.headline.contains(*node));
+    let requester = unnamed.map(|node| t!("You gave it to {node}.", node));
     html! {
         <div class="yours" data-yours={own.fate.as_str()} title={own.text(titles)}>
             <b>{ own.headline.clone() }</b>{ " " }{ requester }{ outcome }
