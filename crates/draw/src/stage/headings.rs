@@ -105,7 +105,7 @@ fn words(moment: &Moment, picture: &Picture, sides: &Sides, nth: usize) -> (Stri
     let side = &sides.all[nth];
     let is_down = |node: NodeId| moment.frame.nodes[node.index()].health == Health::Crashed;
     if side.iter().all(is_down) {
-        return (t!("no node is running here").to_owned(), Some(false));
+        return (t!("nothing is running here").to_owned(), Some(false));
     }
     if sides.is_one_way {
         let text =
