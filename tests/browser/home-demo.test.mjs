@@ -84,10 +84,11 @@ pageTest("one button leads through the story, and the picture shows only what ha
   };
   // A message's label can come and go between two steps.
   await stage(page).evaluate((picture) => {
+    const explained = /^(n\d|[AB]|leader|follower|candidate|crashed|vote for me|yes|term \d|\d of 5.*|.*majority)$/;
     window.jargon = new Set();
     const look = () => {
-      for (const { textContent } of picture.querySelectorAll("text"))
-        if (/commit|stale|noop|Append|Request|T\d|←/.test(textContent)) window.jargon.add(textContent);
+      for (const text of picture.querySelectorAll("text"))
+        if (!text.closest(".pills, .gone") && !explained.test(text.textContent)) window.jargon.add(text.textContent);
     };
     new MutationObserver(look).observe(picture, { subtree: true, childList: true, characterData: true });
   });
@@ -100,7 +101,11 @@ pageTest("one button leads through the story, and the picture shows only what ha
   assert.equal(await page.locator("[data-cell]").count(), 0);
   assert.match(await drawn(page), /1 of 5 running: ?no majority/);
   assert.match(await drawn(page), /3 of 5: ?a majority/);
+  const places = () => page.locator(".seat").evaluateAll((all) => all.map((one) => one.getAttribute("transform")));
+  const before = await places();
   await accept("Save on both sides", /has saved A. The smaller can't save B.*log/);
+  assert.deepEqual(await places(), before, "the servers stay where they are when their logs appear");
+  assert.equal(await page.locator(":is(.stub-cross, .mote.gone):visible").count(), 0);
   assert.ok((await page.locator("[data-cell][data-committed=false]").count()) > 0);
   await accept("Heal the network", /The logs differ. n\d won the latest election/);
   await says(page, /No running server has B now.*app/);
@@ -132,6 +137,14 @@ pageTest("a line dragged across the home page demo splits its network", { route:
   await says(page, "Neither side has enough servers");
   await hero(page).getByRole("button", { name: "Heal the network", exact: true }).last().click();
   await says(page, "n1 still leads, with 3 of the 5 servers running.");
+});
+
+pageTest("the home page demo still offers to heal if a server crashes after saving on both sides", { route: "#/" }, async ({ page }) => {
+  for (const name of ["Kill the leader", "Split the network", "Save on both sides"]) await button(page, name).click();
+  await says(page, "has saved A");
+  await node(page, "n1").click();
+  await status(page, "n1", "up");
+  await button(page, "Heal the network").click();
 });
 
 pageTest("Open the lab continues the home page demo at the same moment", { route: "#/" }, async ({ page }) => {

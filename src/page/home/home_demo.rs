@@ -314,7 +314,7 @@ impl Run {
     fn show(&mut self, known: Ideas) {
         self.known = known;
         let hidden = tour::CLIENTS.to_vec();
-        self.light = Rc::new(Highlights { hidden, is_outline: !known.logs, ..Highlights::default() });
+        self.light = Rc::new(Highlights { hidden, is_outline: true, ..Highlights::default() });
         self.player.get_mut().picture_filter = Some(Rc::new(move |timeline, picture| {
             // A lost message stays on the stage for a while.
             let messages = timeline.messages_in_flight(2 * timeline.world().network_config().delay_max);

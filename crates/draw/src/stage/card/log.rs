@@ -175,7 +175,7 @@ fn drawn(one: &Cell, slot: Rect, has_only_term: bool) -> Shapes {
     shapes
 }
 
-fn attributes(cell: &Cell, index: u64, name: &str) -> Vec<(&'static str, String)> {
+pub fn attributes(cell: &Cell, index: u64, name: &str) -> Vec<(&'static str, String)> {
     let committed = (cell.state == CellState::Solid).to_string();
     vec![("data-cell", name.to_owned()), ("data-index", index.to_string()), ("data-committed", committed)]
 }

@@ -1,11 +1,11 @@
-//! A node in outline: a disc with its role, its name, and its term or one value.
+//! A node in outline: a disc with its role, its name, and its term, one value or a log of letters.
 
-use super::{CardContext, CardDrawing, edge_style, name_style, status, status_piece};
+use super::{CardContext, CardDrawing, cell, edge_style, log, name_style, status, status_piece};
 use crate::numbers::px;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Spot;
 use crate::stage::measures::{GAP, HAIR};
-use crate::stage::shape::Align;
+use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;
 use netsplit_sim::{Card, Cell, Health, Part};
 
@@ -18,6 +18,9 @@ const BADGE_RADIUS: f64 = 10.0;
 const LINE: f64 = 17.0;
 /// The width of the disc at those lines.
 const LINE_WIDTH: f64 = 62.0;
+/// The width and the height of a log's cell, and the most cells that fit.
+const LETTER: (f64, f64) = (17.0, 19.0);
+const LETTERS_MAX: usize = 4;
 /// Lines end at a rectangle. One that is this much smaller than the disc is close to its edge in every direction.
 const PORT_INSET: f64 = 6.0;
 /// The share of a turn that a ring leaves free on each side of the top. An arc that ends where it starts isn't drawn.
@@ -43,8 +46,10 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     }
     let (role, term) = card.status.split_once(" · ").unwrap_or((&card.status, ""));
     let subject = card.parts[card.subject()].first();
+    // A log in the footer has one letter per cell, and takes the last line.
+    let letters = if let Some(Part::Log(log)) = &card.footer { Some(&log.cells) } else { None };
     // A role alone goes below the name. An empty value keeps its line, so the role stays put when it is filled.
-    let is_role_alone = term.is_empty() && subject.is_none();
+    let is_role_alone = term.is_empty() && subject.is_none() && letters.is_none();
     let (name, font) = name_lines(&card.title);
     // A second line takes the place of the role.
     let is_long = name.len() > 1;
@@ -66,6 +71,28 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     }
     let font = if Font::SmallBold.width(&below) <= LINE_WIDTH { Font::SmallBold } else { Font::Small };
     out.contents.text(&font.fitted(&below, LINE_WIDTH), (middle + line, Align::Middle), font, style);
+    if let Some(cells) = letters {
+        draw_letters(&mut out.contents, cells, middle + line + Point::new(0.0, HAIR), cx.name);
+    }
+}
+
+/// Draws a log as a row around `middle`. An ellipsis stands for the oldest cells if there are too many.
+fn draw_letters(out: &mut Shapes, cells: &[Cell], middle: Point, name: &str) {
+    let shown = &cells[cells.len().saturating_sub(LETTERS_MAX)..];
+    let mut at = middle - Point::new(LETTER.0 * (shown.len() as f64 - 1.0) / 2.0, 0.0);
+    for (nth, one) in shown.iter().enumerate() {
+        let is_ellipsis = nth == 0 && shown.len() < cells.len();
+        let mut shapes = Shapes::default();
+        cell(&mut shapes, one, Rect::around(at, LETTER.0 - 1.0, LETTER.1), false);
+        shapes.text(
+            if is_ellipsis { "…" } else { &one.text },
+            (at, Align::Middle),
+            Font::SmallBold,
+            ("", ""),
+        );
+        out.group(log::attributes(one, one.index.unwrap_or_default(), name), shapes);
+        at.x += LETTER.0;
+    }
 }
 
 /// Returns a name in the largest font that fits, or else in two lines, or else shortened.

@@ -66,13 +66,13 @@ impl Cluster<'_> {
                 "Only {n} server is left, so no new data can be saved.",
                 "Only {n} servers are left, so no new data can be saved."
             ),
-            _ => t!("Neither side has enough servers to save new data.").to_owned(),
+            _ => t!("No message can cross the zigzag. Neither side has enough servers.").to_owned(),
         };
         Caption {
             headline,
             explanation: t!(
-                "Saving needs a *majority*: at least 3 of the 5 servers. With fewer, Raft waits rather than \
-                 risk copies that disagree."
+                "Saving data or electing a leader needs a *majority*: 3 of the 5 servers. With fewer, Raft \
+                 waits rather than risk copies that disagree."
             ),
             invitation: if count < MAJORITY { self.restart() } else { Some(heal()) },
             introduces: Ideas::default(),
@@ -84,17 +84,12 @@ impl Cluster<'_> {
             Some(candidate) => t!("{server} asks the others to vote for it.", server = self.name(candidate)),
             None => t!("The servers need a new leader.").to_owned(),
         };
-        // A disc shows its timeout as a ring, and a card with a log as a bar.
-        let explanation = if self.logs.is_some() {
-            t!("Each bar is a countdown that heartbeats reset. At zero, a server becomes a *candidate* in \
-                 an *election*. It needs a *majority*: 3 of the 5 votes.")
-        } else {
-            t!("Each ring is a countdown that heartbeats reset. At zero, a server becomes a *candidate* in \
-                 an *election*. It needs a *majority*: 3 of the 5 votes.")
-        };
         Caption {
             headline,
-            explanation,
+            explanation: t!(
+                "Each ring is a countdown that heartbeats reset. At zero, a server becomes a *candidate* in \
+                 an *election*. It needs a *majority*: 3 of the 5 votes (diamonds), counting its own."
+            ),
             invitation: None,
             introduces: Ideas { elections: true, ..Ideas::default() },
         }
@@ -136,7 +131,7 @@ impl Cluster<'_> {
 
     fn split(&self, majority: &Side, minority: &Side, has_just_saved: bool) -> Caption {
         let headline = match (majority.leader, minority.leader) {
-            (None, _) => t!("No message can cross the zigzag. The larger side has no leader yet.").to_owned(),
+            (None, _) => t!("The larger side has no leader, so its servers will vote for one.").to_owned(),
             (Some(leader), _) if has_just_saved => self.outcome(leader, majority.client, minority.leader),
             (Some(_), Some(stale)) => {
                 t!(
@@ -146,18 +141,21 @@ impl Cluster<'_> {
             }
             (Some(_), None) => t!("The larger side can still save new data. The smaller can't.").to_owned(),
         };
+        let has_tried_saving = has_just_saved || self.is_waiting(minority.client);
         let invitation = majority
             .leader
             .filter(|_| !self.is_waiting(majority.client))
-            .map(|_| if has_just_saved { heal() } else { self.save(&[majority, minority]) });
+            .map(|_| if has_tried_saving { heal() } else { self.save(&[majority, minority]) });
         let explanation = if has_just_saved {
             t!(
-                "Each server keeps a *log*, a list of values (the letters). A value is saved, and turns solid, only once a \
+                "Each server keeps a *log*, a list of values (the letters). A value is saved, and turns green, only once a \
                  *majority* has it: 3 of the 5 servers."
             )
         } else {
-            t!("Saving data or electing a leader needs a *majority*: 3 of the 5 servers. Only one side can \
-                 have that many, so their decisions can't conflict.")
+            t!(
+                "No message can cross the zigzag. Saving needs a *majority*: 3 of the 5 servers. Only one side \
+                 can have that many, so saved data can't conflict."
+            )
         };
         Caption {
             headline,

@@ -48,7 +48,7 @@ pub struct Invitation {
 pub struct Ideas {
     elections: bool,
     terms: bool,
-    pub logs: bool,
+    logs: bool,
 }
 
 impl Ideas {

@@ -2,13 +2,10 @@
 
 use super::{Ideas, SERVERS, servers};
 use netsplit_sim::{
-    Block, Card, Cell, DeliveryStatus, Frame, Glyph, GlyphShape, Health, MessageRecord, MessageRole, Note,
-    Part, PayloadContent, Picture, Tone,
+    Block, Card, Cell, CellState, DeliveryStatus, Frame, Glyph, GlyphShape, Health, Icon, LossReason,
+    MessageRecord, MessageRole, Note, Part, PayloadContent, Picture, Tone,
 };
 use netsplit_text::t;
-
-/// On a phone, a majority of cards fits in one row.
-const CARD_WIDTH: u16 = 116;
 
 /// `messages` are those on the stage, with their numbers.
 pub fn simplify(picture: &mut Picture, frame: &Frame, messages: &[(u64, &MessageRecord)], known: Ideas) {
@@ -16,60 +13,66 @@ pub fn simplify(picture: &mut Picture, frame: &Frame, messages: &[(u64, &Message
     // Countdowns would draw the eye from the logs, and matter only when a leader is missing.
     let shows_timeouts = known.elections && (!known.logs || has(GlyphShape::Hand) || !has(GlyphShape::Crown));
     for (card, node) in picture.cards.iter_mut().zip(&frame.nodes).take(SERVERS) {
-        let glyph = Glyph { epoch: node.glyph.epoch.filter(|_| known.terms), ..node.glyph };
+        // A log takes the place of the term.
+        let glyph = Glyph { epoch: node.glyph.epoch.filter(|_| known.terms && !known.logs), ..node.glyph };
         card.status = Card::from_glyph(String::new(), glyph).status;
         card.timeout.take_if(|_| !shows_timeouts);
-        if !known.elections && glyph.shape == GlyphShape::Hand {
-            card.status.clear();
+        if glyph.shape == GlyphShape::Hand {
+            card.icon = Icon::None;
+            if !known.elections {
+                card.status.clear();
+                card.tone = Some(Tone::Follow);
+            }
         }
-        card.width = CARD_WIDTH;
-        card.parts.truncate(usize::from(known.logs));
-        if let [Part::Log(log)] = &mut card.parts[..] {
+        // A crashed server has forgotten which of its values are saved.
+        card.footer = card.parts.drain(..).next().filter(|_| known.logs && node.health == Health::Up);
+        if let Some(Part::Log(log)) = &mut card.footer {
             log.cells.iter_mut().for_each(keep_only_value);
         }
     }
-    // A phone has no room for a ring of logs on one side of a partition.
-    let is_in_rows = known.logs && !frame.cuts.is_empty();
-    picture.arrangements = vec![if is_in_rows { Block::row(servers()) } else { Block::ring(servers()) }];
+    picture.arrangements = vec![Block::ring(servers())];
     picture.voters = Some(servers().collect());
 
     let mut payloads = std::mem::take(&mut picture.payloads);
     for (number, message) in messages {
         let own = payloads.iter_mut().find(|(other, _)| other == number);
         let content = match own.map(|(_, payload)| std::mem::take(&mut payload.content)) {
+            _ if frame.nodes[message.name.to.index()].health != Health::Up => PayloadContent::Hidden,
             // The stage falls back on the protocol's own words for cells that get lost or have no note.
             Some(PayloadContent::Cells(mut cells)) if !matches!(message.fate, DeliveryStatus::Lost(_)) => {
                 for cell in &mut cells {
                     keep_only_value(cell);
+                    cell.state = CellState::Pending;
                     cell.note = Some(Note::default());
                 }
                 PayloadContent::Cells(cells)
             }
-            // Between the logs, there is room only for values and requests for votes.
-            _ if known.logs && message.style.tone != Tone::Candidate => PayloadContent::Hidden,
-            _ => PayloadContent::Text(plain_words(message).to_owned()),
+            _ => plain_content(message, known),
         };
         picture.payloads.push((*number, content.into()));
     }
 }
 
-fn plain_words(message: &MessageRecord) -> &'static str {
+/// Keeps only heartbeats and votes, out of the messages that deliver no value.
+fn plain_content(message: &MessageRecord, known: Ideas) -> PayloadContent {
     let style = message.style;
-    match style.form {
-        MessageRole::Request if style.tone == Tone::Candidate => t!("vote for me"),
-        MessageRole::Request if style.routine => t!("heartbeat"),
-        MessageRole::Request => t!("new value"),
-        MessageRole::Rejection => t!("no"),
-        MessageRole::Reply => t!("OK"),
-    }
+    let words = match style.kind.id() {
+        "AppendEntries" if style.routine => "",
+        // Entries that a partition stops are shown as the heartbeats that they replace.
+        "AppendEntries" if message.fate == DeliveryStatus::Lost(LossReason::Cut) => {
+            return PayloadContent::Minor;
+        }
+        "RequestVote" if known.elections => t!("vote for me"),
+        "RequestVote reply" if known.elections && style.form == MessageRole::Reply => t!("yes"),
+        _ => return PayloadContent::Hidden,
+    };
+    PayloadContent::Text(words.to_owned())
 }
 
 fn keep_only_value(cell: &mut Cell) {
     cell.text = without_key(&cell.text);
-    // A value keeps its colour, even if a leader of another term saves it.
-    cell.hue = cell.text.bytes().next().map(u64::from);
+    cell.hue = None;
     cell.above.clear();
-    cell.details.clear();
 }
 
 /// The tour writes to only one key, so `x←A` can be `A`.
