@@ -2,7 +2,7 @@
 
 use super::faults::{Titles, nodes_with, sentence_about, sentences};
 use super::{Fault, Need, Observation, Repair, System, network_setting, observe};
-use crate::{Input, NodeId, Param, ServiceState, Unit, network_param};
+use crate::{Input, NodeId, Param, ServiceState, Unit, names_in_words, network_param};
 use netsplit_text::{t, tn, tr};
 
 /// A remedy isn't made any smaller once the search has run as many events as this many of the longest forecasts.
@@ -137,6 +137,8 @@ impl Search<'_> {
 enum Rank {
     Outage,
     Rule,
+    /// Many scenes slow their messages down a little, so that readers can follow them.
+    ShortDelay,
     Byzantine,
     Setting,
 }
@@ -145,6 +147,7 @@ fn rank(fault: Fault) -> Rank {
     match fault {
         Fault::Setting(param, _) if !param.rule => Rank::Setting,
         Fault::Byzantine(_) => Rank::Byzantine,
+        Fault::Delays(_) if !fault.is_noticeable() => Rank::ShortDelay,
         // Like turning a rule on, resetting a clock can do harm.
         Fault::Setting(..) | Fault::Skew(_) => Rank::Rule,
         _ => Rank::Outage,
@@ -158,10 +161,10 @@ fn candidates(world: &dyn System) -> Vec<Remedy> {
         undone: all.iter().copied().filter(|fault| rank(*fault) <= highest).collect(),
         repair: None,
     };
-    let mut candidates = Vec::from([Rank::Outage, Rank::Rule, Rank::Byzantine].map(up_to));
+    let mut candidates = Vec::from([Rank::Outage, Rank::Rule, Rank::ShortDelay, Rank::Byzantine].map(up_to));
     for repair in world.repairs() {
         candidates.push(Remedy { repair: Some(repair.clone()), ..up_to(Rank::Outage) });
-        candidates.push(Remedy { repair: Some(repair), ..up_to(Rank::Rule) });
+        candidates.push(Remedy { repair: Some(repair), ..up_to(Rank::ShortDelay) });
     }
     if all.iter().any(|fault| rank(*fault) == Rank::Setting) {
         candidates.push(up_to(Rank::Setting));
@@ -194,9 +197,14 @@ impl Remedy {
     }
 
     /// Returns the instructions, such as `Heal the network. Restart n1.`
-    pub fn text(&self, titles: Titles) -> String {
+    pub fn text(&self, in_force: &[Fault], titles: Titles) -> String {
         let on_nodes = |kind: fn(NodeId) -> Fault, sentence: fn(u64, &str) -> String| {
-            sentence_about(&nodes_with(&self.undone, kind), titles, sentence)
+            let nodes = nodes_with(&self.undone, kind);
+            if nodes.is_empty() || nodes.len() == nodes_with(in_force, kind).len() {
+                return sentence_about(&nodes, titles, sentence);
+            }
+            // `n1 and 3 other nodes` wouldn't say which ones can be left as they are.
+            sentence(nodes.len() as u64, &names_in_words(&nodes.iter().map(titles).collect::<Vec<_>>()))
         };
         let mut all: Vec<String> = self.undone.iter().filter_map(|fault| instruction(*fault)).collect();
         all.extend([
@@ -265,7 +273,7 @@ fn instruction(fault: Fault) -> Option<String> {
         Fault::Loss(_) => t!("Set the loss to 0%.").to_owned(),
         Fault::Duplication => t!("Set the duplication to 0%.").to_owned(),
         Fault::SlowLinks(_) => t!("Reset the link delays.").to_owned(),
-        Fault::Delays(_) => t!("Shorten the delays.").to_owned(),
+        Fault::Delays(_) => t!("Shorten the message delays.").to_owned(),
         Fault::Setting(param, _) => {
             let setting = tr(param.label);
             match param.unit {

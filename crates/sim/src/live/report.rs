@@ -56,7 +56,7 @@ fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<
         sentences(&order.map(String::as_str))
     };
     let (instructions, remedy) = match advice {
-        Some(Advice::Remedy(remedy)) => (remedy.text(titles), remedy.inputs(world)),
+        Some(Advice::Remedy(remedy)) => (remedy.text(&world.faults().in_force, titles), remedy.inputs(world)),
         Some(Advice::StartAgain) if !observation.unmet.is_empty() => {
             (t!("No repair helps. Start a new run.").to_owned(), Vec::new())
         }
