@@ -5,7 +5,7 @@ import { seek, tab } from "./support/lab.mjs";
 for (const [route, name, fact] of sample(
   [
     ["saga", "Books", /Till €\d+/],
-    ["tracing", "Waterfall", /\d ms/],
+    ["tracing", "Waterfall", /\d ms|open/],
     ["deployment?scenario=canary", "Canary analysis", /control group/],
     ["chord", "Ring", /Predecessor/],
     ["placement", "Keys", /Weight/],

@@ -36,7 +36,7 @@ pub fn waterfall(run: &Run, event: u32) -> Option<(SpanWaterfall, Vec<&Span>)> {
         let from = run.event(span.event).at as i64;
         let to = span.until as i64;
         let node = NodeId::from(bars.len());
-        bars.push(WaterfallBar { node, level: level.min(LEVEL_MAX), from, to, tone });
+        bars.push(WaterfallBar { node, level: level.min(LEVEL_MAX), from, to, is_open: false, tone });
         spans.push(span);
         pending.extend(below(Some(place), level + 1));
     }

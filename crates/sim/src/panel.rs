@@ -82,6 +82,8 @@ pub struct WaterfallBar {
     pub from: i64,
     /// The end time, in µs.
     pub to: i64,
+    /// Whether the span has yet to end, so that it has no duration.
+    pub is_open: bool,
     pub tone: Tone,
 }
 

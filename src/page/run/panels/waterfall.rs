@@ -75,8 +75,11 @@ pub fn waterfall_view(
     let scale = (width - start - TIME).max(0.0) / ((last - first).max(1) as f64);
     let name = |node: NodeId| names.get(node.index()).cloned().unwrap_or_default();
     let long = |bar: &WaterfallBar| {
+        if bar.is_open {
+            return t!("open").to_owned();
+        }
         let long = (bar.to - bar.from).max(0) as Micros;
-        FormattedMs(if long < 500 { long } else { (long + 500) / 1_000 * 1_000 })
+        FormattedMs(if long < 500 { long } else { (long + 500) / 1_000 * 1_000 }).to_string()
     };
     let spoken: Vec<String> =
         bars.iter().map(|bar| t!("{name}: {time}", name = name(bar.node), time = long(bar))).collect();
@@ -92,7 +95,7 @@ pub fn waterfall_view(
                 <rect class="row" x="0" y={px(top)} width={px(width)} height={px(row)} />
                 <text x={px(f64::from(bar.level) * INDENT)} y={px(middle + 4.0)}>{ name(bar.node) }</text>
                 <rect class="bar" x={px(x)} y={px(middle - 6.0)} width={px(long_px.max(1.5))} height="12" rx="2" />
-                <text class="time" x={px(x + long_px + 4.0)} y={px(middle + 4.0)}>{ long(bar).to_string() }</text>
+                <text class="time" x={px(x + long_px + 4.0)} y={px(middle + 4.0)}>{ long(bar) }</text>
             </g>
         }
     };

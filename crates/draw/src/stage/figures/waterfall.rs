@@ -37,7 +37,8 @@ pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, titles: &[S
             if bar.tone == Tone::Bad { (Font::SmallBold, ("toned", tone)) } else { (Font::Small, ("", "")) };
         let name = capital(titles.get(bar.node.index()).map_or("", String::as_str));
         let name = font.fitted(&name, NAMES.0 - indent - GAP + 1.0);
-        let duration = format!("{} ms", (bar.to - bar.from) / 1_000);
+        let duration =
+            if bar.is_open { t!("open").to_owned() } else { format!("{} ms", (bar.to - bar.from) / 1_000) };
         let mut row = Shapes::default();
         row.text(&name, (Point::new(rect.at.x + indent, y), Align::Start), font, ink);
         row.text(&duration, (Point::new(rect.right(), y), Align::End), font, ink);

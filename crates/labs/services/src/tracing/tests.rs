@@ -101,6 +101,14 @@ fn the_waterfall_grows_and_shows_what_the_collector_has() {
 }
 
 #[test]
+fn only_a_span_that_has_ended_has_a_duration() {
+    let picture = one_order(r#""slow": "1""#, 380).picture().expect("the lab has one");
+    let Figure::Waterfall(waterfall) = &picture.figures[0] else { panic!("it is no waterfall") };
+    let open: Vec<bool> = waterfall.bars.iter().map(|bar| bar.is_open).collect();
+    assert_eq!(open[..3], [true, false, false], "Web is waiting, and Cart and Prices have replied");
+}
+
+#[test]
 fn the_waterfall_and_the_stored_trace_have_every_span() {
     let world = one_order(r#""slow": "1""#, 1_000);
     let names = |panel| bars(&*world, panel).into_iter().map(|bar| bar.0).collect::<Vec<_>>().join(" ");

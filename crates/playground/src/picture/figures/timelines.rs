@@ -105,6 +105,7 @@ pub fn spans(field: &Field, names: &Names) -> Result<SpanWaterfall, Mistake> {
             level: span.get("depth").count(DEPTH_MAX)?.unwrap_or(0) as u32,
             from: from as i64,
             to: to.unwrap_or(latest) as i64,
+            is_open: to.is_none(),
             tone: parts::tone(span)?.unwrap_or(Tone::Follow),
         });
     }

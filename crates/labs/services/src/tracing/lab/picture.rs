@@ -147,7 +147,8 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Note {
     } else if let [only] = unreachable[..] {
         Note::toned(t!("{service} is unreachable, so it has no span", service = world.title(only)), Tone::Bad)
     } else if !unreachable.is_empty() {
-        Note::toned(t!("{count} unreachable services have no span", count = unreachable.len()), Tone::Bad)
+        // A count would leave out the services behind these, which nobody has tried to call.
+        Note::toned(t!("Unreachable services have no span"), Tone::Bad)
     } else if let Some(slow) = slow {
         Note::toned(t!("{service} is the bottleneck", service = world.title(slow)), Tone::Bad)
     } else if let Some(span) = collected.clone().rfind(|span| span.failed) {

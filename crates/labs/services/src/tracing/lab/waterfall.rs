@@ -124,7 +124,15 @@ fn bars(spans: &[Span], tones: &[Tone], monitors: &Monitors, config: &Config) ->
     let mut stack: Vec<(usize, u32)> = children(None).map(|root| (root, 0)).collect();
     while let Some((index, level)) = stack.pop() {
         let (from, to) = times[index];
-        bars.push(WaterfallBar { node: spans[index].service, level, from, to, tone: tones[index] });
+        let tone = tones[index];
+        bars.push(WaterfallBar {
+            node: spans[index].service,
+            level,
+            from,
+            to,
+            is_open: tone == RUNNING,
+            tone,
+        });
         stack.extend(children(Some(index)).map(|child| (child, level + 1)));
     }
     bars
