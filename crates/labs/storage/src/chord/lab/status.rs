@@ -108,12 +108,16 @@ fn describe(world: &World, observation: &Observation) -> Description {
             because(world, t!("Stabilizing."), &why)
         }
         ServiceState::Partial if count > 1 => {
-            let why = t!("The {count} sides stabilize separately. Each ends up claiming every key.", count);
+            let why = t!(
+                "Lookups go wrong for keys on another side. Each of the {count} sides ends up claiming every key.",
+                count
+            );
             Description::new(t!("Partitioned."), why)
         }
-        ServiceState::Partial if observation.is_network_to_blame() => {
-            Description::new(t!("Unreliable."), t!("Lost or late replies make running nodes look dead."))
-        }
+        ServiceState::Partial if observation.is_network_to_blame() => Description::new(
+            t!("Unreliable."),
+            t!("Lost or late replies make running nodes look dead, so lookups can go wrong."),
+        ),
         ServiceState::Partial if !is_ring(world, &members) => because(
             world,
             t!("Broken ring."),
@@ -151,5 +155,5 @@ fn side_note(world: &World, members: &[NodeId], side: NodeSet) -> SideNote {
         count if is_closed => tn!(count, "a ring of {n} node", "a ring of {n} nodes"),
         _ => t!("ring not closed").to_owned(),
     };
-    SideNote::new(side, own.len() > 1, text)
+    SideNote::new(side, own.len() > 1 && is_closed, text)
 }

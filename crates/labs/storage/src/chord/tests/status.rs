@@ -23,6 +23,15 @@ pub static TRIAL: StatusTrial = StatusTrial {
     states: &[Partial, Recovering, Working],
 };
 
+#[test]
+fn a_side_works_only_once_its_ring_has_closed() {
+    for (until_ms, is_closed) in [(101, false), (8_000, true)] {
+        let played = crate::replay::typed("chord", "100 cut n1 n2 n3 n4 | n5 n6 n7 n8", until_ms);
+        let sides = played.world.status().expect("the lab has a status").sides;
+        assert_eq!(sides.iter().any(|side| side.is_working), is_closed, "{sides:?}");
+    }
+}
+
 /// The longest pause between two tries of a lookup, in µs.
 const PAUSE_MAX: Micros = 4_000 * MS;
 
