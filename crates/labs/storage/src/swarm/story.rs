@@ -1,6 +1,6 @@
 netsplit_sim::story! {
     all STORY;
-    SHARES "swarm.shares" "The {0} shares a new file and cuts it into pieces, {1} in all." => "another file" => "new torrent";
+    SHARES "swarm.shares" "The {0} shares a new file and cuts it into pieces, {1} in all. It replaces the old file, finished or not." => "another file" => "new torrent";
     HAS_PIECE "swarm.has-piece" "{0} gets piece {1} from {2} and announces it to the others." => "piece";
     HAS_ALL "swarm.has-all" "{0} now has the whole file." => "has it all" => "complete";
     THROWS_AWAY "swarm.throws-away" "Piece {1} from {2} has the wrong hash. {0} discards it and requests nothing more from {2}." => "thrown away" => "piece discarded";

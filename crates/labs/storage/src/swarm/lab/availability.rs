@@ -15,12 +15,16 @@ pub fn whole_file(world: &World) -> Bitfield {
     (1 << world.config.pieces) - 1
 }
 
+/// Whether a node has yet to hear of the newest file.
+pub fn is_unaware(world: &World, node: NodeId) -> bool {
+    world.node(node).disk.torrent.id < world.node(SEED).disk.torrent.id
+}
+
 pub fn stored(world: &World, node: NodeId) -> Bitfield {
-    let disk = world.node(node).disk;
-    if disk.torrent.id < world.node(SEED).disk.torrent.id {
+    if is_unaware(world, node) {
         return 0;
     }
-    disk.pieces.iter().fold(0, |all, (piece, _)| all | 1 << piece)
+    world.node(node).disk.pieces.iter().fold(0, |all, (piece, _)| all | 1 << piece)
 }
 
 pub fn is_complete(world: &World, node: NodeId) -> bool {

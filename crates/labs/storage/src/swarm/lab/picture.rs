@@ -34,7 +34,8 @@ fn card(world: &World, node: NodeId) -> Card {
     if disk.torrent.id < world.node(SEED).disk.torrent.id {
         return Card {
             icon: Icon::Server,
-            status: t!("{count} of {all} pieces", count = 0, all),
+            // The story can still tell of pieces of the old file.
+            status: t!("old file: {count}/{all}", count, all),
             tone: Some(Tone::Follow),
             parts: vec![Part::Pieces(vec![false; all]), Part::Note(Note::new(t!("Unaware of the new file")))],
             ..card

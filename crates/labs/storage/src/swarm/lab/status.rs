@@ -1,12 +1,12 @@
 //! The swarm's status: which downloads can finish, and which pieces are out of reach.
 
-use super::availability::{Bitfield, is_complete, is_uploader, running, stored, whole_file};
+use super::availability::{Bitfield, is_complete, is_unaware, is_uploader, running, stored, whole_file};
 use super::live::{World, needs_new_file, new_file};
 use crate::coverage::because;
 use crate::swarm::{Peer, SEED};
 use netsplit_kit::reach::{components, is_responsive};
 use netsplit_kit::status_words::names;
-use netsplit_sim::ServiceState::{Finished, Working};
+use netsplit_sim::ServiceState::{Finished, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, Need, NodeId, NodeSet, Observation, Progress, Repair, Request, Service,
     SideNote, Timing, names_in_words,
@@ -73,7 +73,19 @@ fn timing(world: &World) -> Timing {
 fn condition(world: &World) -> Condition {
     let is_done =
         downloaders(world).next().is_some() && downloaders(world).all(|peer| is_complete(world, peer));
-    if is_done { Condition::Finished } else { Condition::Normal }
+    if is_done {
+        Condition::Finished
+    } else if is_announcement_late(world) {
+        Condition::Impaired
+    } else {
+        Condition::Normal
+    }
+}
+
+/// Whether a fault or repair has come since the newest file was shared, and a peer still hasn't heard of that file.
+fn is_announcement_late(world: &World) -> bool {
+    world.last_change_at > world.last_command_at
+        && running(world).any(|peer| is_responsive(world, peer) && is_unaware(world, peer))
 }
 
 /// A wipe can destroy the only copy of a piece.
@@ -85,6 +97,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let description = match (observation.state, observation.unmet.first()) {
         (Finished, _) => because(world, t!("Every running peer has the whole file."), role_of_seed(world)),
         (Working, _) => because(world, t!("The file is spreading."), dependence(world)),
+        (Recovering, _) if is_announcement_late(world) => {
+            because(world, "", t!("Not every peer has heard of the new file yet."))
+        }
         (_, Some(first)) if !observation.is_network_to_blame() => stuck(world, observation, first.user),
         _ if downloaders(world).next().is_none() => Description::new(t!("No peer is running."), ""),
         _ => Description::default(),
@@ -95,7 +110,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
 
 fn role_of_seed(world: &World) -> &'static str {
     if needs_new_file(world) {
-        t!("Next, the seed shares a new file.")
+        t!("Next, the seed shares a new file automatically.")
     } else {
         t!("The seed is needed only for a new file.")
     }
@@ -121,7 +136,7 @@ fn stuck(world: &World, observation: &Observation, first: NodeId) -> Description
     };
     // An uploader's last piece can still be on its way.
     let future = world.after(world.slowest_delay() + 1);
-    because(world, &headline, &shortage(&future.live_context(), &observation.unserved(), first))
+    because(world, &headline, &shortage(&future.live_context(), observation, first))
 }
 
 /// Returns the pieces that any of `peers` would upload.
@@ -137,13 +152,16 @@ fn unavailable(world: &World, peer: NodeId) -> Bitfield {
     whole_file(world) & !stored(world, peer) & !offered(world, in_reach.into_iter())
 }
 
-/// Says what the `unserved` peers lack. If that differs, it speaks of the `first`.
-fn shortage(world: &World, unserved: &NodeSet, first: NodeId) -> String {
+/// Says what the unserved peers lack, of which `first` is one.
+fn shortage(world: &World, observation: &Observation, first: NodeId) -> String {
+    let unserved = observation.unserved();
     let missing = unavailable(world, first);
     let some = t!("Some pieces are out of reach.");
     match missing.count_ones() {
         0 if world.config.again => String::new(),
         0 => t!("An unanswered request is never repeated.").to_owned(),
+        // The pieces are within reach of the peers that are served.
+        _ if !observation.met.is_empty() => String::new(),
         _ if unserved.iter().any(|peer| unavailable(world, peer) != missing) => some.to_owned(),
         1 => t!("No reachable uploader has piece {piece}.", piece = missing.trailing_zeros() + 1),
         _ if missing == whole_file(world) => t!("No reachable uploader has any piece.").to_owned(),

@@ -22,9 +22,15 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         peers.iter().all(|peer| done.contains(*peer))
     };
     let was_finished = is_done(world);
+    let cards = world.picture().expect("the lab has a picture").cards;
+    let was_impaired = peers.iter().any(|peer| cards[peer.index()].status.starts_with("old file"));
     wait_until(world, time, |world| is_done(world));
     let done = complete(world);
-    Experience { was_finished, ..Experience::of(peers.iter().copied(), |peer| done.contains(*peer)) }
+    Experience {
+        was_finished,
+        was_impaired,
+        ..Experience::of(peers.iter().copied(), |peer| done.contains(*peer))
+    }
 }
 
 pub static TRIAL: StatusTrial = StatusTrial {
