@@ -113,12 +113,9 @@ fn storm(world: &World, observation: &Observation) -> Option<Description> {
         return None;
     }
     let headline = if load(world, false) < CAPACITY { t!("Retry storm.") } else { t!("Overloaded.") };
-    let why = t!(
-        "With retries, the load rises to {load}% of capacity, and the goodput collapses.",
-        load = load(world, true) / 100
-    );
+    let why = t!("With retries, the load rises above the capacity, and the goodput collapses.");
     let evidence = t!("Callers time out while their calls are still waiting in the queue.").to_owned();
-    Some(Description { evidence, ..Description::new(headline, reason(world, &why)) })
+    Some(Description { evidence, ..Description::new(headline, reason(world, why)) })
 }
 
 /// Returns the first service in the chain that its upstream service can't call.
