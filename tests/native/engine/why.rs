@@ -442,6 +442,19 @@ fn one_of_two_causes_is_not_said_to_give_the_same_headline() {
 }
 
 #[test]
+fn an_earlier_outage_is_not_blamed_for_what_a_crash_does_alone() {
+    let mut run = Cluster::with_settings("retries", &[("budget", 0)]);
+    let [payment] = run.nodes(["payment"]);
+    run.wait(500);
+    for input in [Input::Pause(payment), Input::Resume(payment)] {
+        run.act(&input, 1_500);
+    }
+    assert_eq!(run.player.status().headline, "Retry storm.");
+    run.act(&kill(payment), 500);
+    assert_eq!(run.why(Question::Service).text(), "Because you killed Payment.");
+}
+
+#[test]
 fn a_crash_that_could_stand_in_for_an_older_partition_is_named() {
     let mut run = Cluster::plain("partitions");
     let [n1, n2, ann] = run.nodes(["n1", "n2", "c1"]);

@@ -65,20 +65,23 @@ pub async fn find(case: &Case) -> Blame {
     if by_repairs.sets.is_empty() || is_outdated { by_faults } else { by_repairs }
 }
 
-/// Replays each of several sets on its own. The search kept the repairs and the old faults in its replays, and a set
+/// Replays each of several sets on its own. The search kept all repairs and the old faults in its replays, and a set
 /// can depend on those.
 ///
 /// The search also takes one outage for another of the same state. If only some sets lead to the headline in
-/// question, the others have merely made things worse.
+/// question, the others have merely made things worse, or belong to an earlier outage if their faults are over.
 pub async fn try_each_set(case: &Case, blame: &mut Blame) {
     if blame.sets.len() < 2 {
         return;
     }
+    let end_of = |action: &usize| case.actions[*action].ended_by.filter(|_| case.subject.outage.is_some());
     let mut exact = Vec::new();
     blame.is_each_enough = true;
     for set in &blame.sets {
         let mut others = case.actions_where(|action| action.is_readers || !is_command(action));
-        others.retain(|action| !set.contains(action));
+        // Without its repair, a brief fault would cause a lasting outage.
+        let repairs: Vec<_> = set.iter().filter_map(end_of).collect();
+        others.retain(|action| !set.contains(action) && !repairs.contains(action));
         let ending = replay::without(case, &others, set[0]).await;
         blame.is_each_enough &= ending.has_outcome;
         let statuses = ending.status.as_ref().zip(case.subject.outage.as_ref());
@@ -87,6 +90,7 @@ pub async fn try_each_set(case: &Case, blame: &mut Blame) {
         }
     }
     if !exact.is_empty() && exact.len() < blame.sets.len() {
+        blame.sets.retain(|set| set.iter().all(|action| end_of(action).is_none()));
         let mut lesser = blame.named();
         lesser.retain(|action| !exact.iter().any(|set| set.contains(action)));
         blame.aggravating = lesser;

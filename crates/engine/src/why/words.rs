@@ -77,8 +77,11 @@ fn relation(case: &Case, blame: &Blame) -> String {
         _ if !blame.is_each_enough => String::new(),
         // Each set leads to the same state, but not always to the headline that the question quotes.
         sets if case.subject.outage.is_some() => {
-            let are_single = sets.iter().all(|set| set.len() == 1);
-            if are_single { t!("Each would have caused a disruption on its own.") } else { "" }.to_owned()
+            if sets.iter().all(|set| set.len() == 1) {
+                t!("Each would have caused a disruption on its own.").to_owned()
+            } else {
+                t!("Some of these would have caused a disruption without the others.").to_owned()
+            }
         }
         [one, other] if one.len() + other.len() == 2 => t!("Either would have been enough.").to_owned(),
         sets if sets.iter().all(|set| set.len() == 1) => {
