@@ -6,7 +6,7 @@ mod status;
 use crate::every::TestPlan;
 use crate::replay::{assert_outcome, scripted, typed};
 use netsplit_kit::script::run_command;
-use netsplit_sim::NodeId;
+use netsplit_sim::{NodeId, Part};
 use netsplit_test_support::runs::{Played, lab, measured, played, world};
 
 pub const PLAN: TestPlan =
@@ -36,6 +36,17 @@ fn both_arrival_orders_end_with_the_sums_of_streaming_102() {
         assert_eq!(means, [14.0, 22.0, 3.0, 12.0].map(Some));
     }
     assert!(scene("reversed").milestones("late event") > scene("windows").milestones("late event"));
+}
+
+#[test]
+fn the_windows_account_for_all_of_the_sinks_sums() {
+    let cards = scene("windows").picture().cards;
+    let states = cards[2].parts.iter().filter_map(|part| match part {
+        Part::Row(row) => Some(row.suffix.as_str()),
+        _ => None,
+    });
+    assert_eq!(states.collect::<Vec<_>>(), ["fired 2×", "fired", "fired", "fired"]);
+    assert!(matches!(&cards[3].parts[0], Part::Log(log) if log.cells.len() == 5));
 }
 
 #[test]

@@ -139,13 +139,13 @@ fn window_rows(world: &World) -> Vec<Part> {
     let shown = shown_windows(live.or(node.disk.states.last().map(|(_, saved)| saved)).unwrap_or(&empty));
     let watermark = live.map(Windows::watermark);
     let place = (watermark.unwrap_or(0) / LENGTH).clamp(shown.start, shown.end) - shown.start;
-    let mut rows: Vec<Part> = shown.map(|window| window_row(live.unwrap_or(&empty), window)).collect();
+    let mut rows: Vec<Part> = shown.map(|window| window_row(world, live.unwrap_or(&empty), window)).collect();
     let label = watermark.map_or_else(String::new, |time| t!("watermark {time}", time = clock(time)));
     rows.insert(place as usize, Part::Divider(label));
     rows
 }
 
-fn window_row(windows: &Windows, window: Window) -> Part {
+fn window_row(world: &World, windows: &Windows, window: Window) -> Part {
     let mut cells: Vec<Cell> =
         windows.events.iter().filter(|event| event.window() == window).map(event_cell).collect();
     // The stage would end the row with “+2”, which reads as one more term of the sum.
@@ -160,18 +160,27 @@ fn window_row(windows: &Windows, window: Window) -> Part {
     }
     let sum = windows.sum(window);
     let has_fired = windows.has_fired(window);
-    let state = match sum {
-        0 => t!("empty"),
-        _ if has_fired => t!("fired"),
-        _ => t!("open"),
+    // Otherwise, the sink would seem to have more sums than the operator has sent.
+    let count = sums_at_sink(world).filter(|sum| sum.window == window).count();
+    let suffix = match sum {
+        0 => t!("empty").to_owned(),
+        _ if has_fired && count > 1 => t!("fired {count}×", count),
+        _ if has_fired => t!("fired").to_owned(),
+        _ => t!("open").to_owned(),
     };
     Part::Row(Row {
         cells,
         tone: has_fired.then_some(Tone::Good),
-        suffix: state.to_owned(),
+        suffix,
         is_large: true,
         ..Row::new(span(window), if sum == 0 { String::new() } else { format!("Σ {sum}") })
     })
+}
+
+/// Returns the published sums, followed by the pending ones.
+fn sums_at_sink<'a>(world: &World<'a>) -> impl Iterator<Item = &'a Sum> + use<'a> {
+    let sink = world.node(SINK);
+    sink.disk.published.iter().chain(sink.state.map_or(&[][..], Task::pending))
 }
 
 fn sink_card(world: &World) -> Card {
@@ -183,7 +192,7 @@ fn sink_card(world: &World) -> Card {
         ..sum_cell(*sum)
     };
     let older = disk.published.len().saturating_sub(SUMS_MAX);
-    let cells = (1..).zip(disk.published.iter().chain(pending)).skip(older).map(cell).collect();
+    let cells = (1..).zip(sums_at_sink(world)).skip(older).map(cell).collect();
     let note = match (pending, &disk.published[..]) {
         ([], []) => t!("no sums yet"),
         ([], _) => t!("published"),
