@@ -35,6 +35,8 @@ pub struct Monitors {
     /// For the picture: the latest job's ID, and the workers of each of its map tasks.
     latest_job: u32,
     mappers: Vec<Mappers>,
+    /// For the picture: the job and the split of each map output on a worker's disk.
+    stored: SortedMap<NodeId, Vec<(u32, u32)>>,
     /// Whether the running job counts a text that only the master's disk has.
     has_own_text: bool,
 }
@@ -48,6 +50,12 @@ impl Monitors {
     /// Returns the last worker from which a map task was taken away.
     pub(super) fn former_mapper(&self, job: u32, task: usize) -> Option<NodeId> {
         if self.latest_job == job { self.mappers.get(task)?.former } else { None }
+    }
+
+    /// Returns the map tasks whose output is on a worker's disk, even if the worker is down.
+    pub(super) fn stored(&self, job: u32, node: NodeId) -> Vec<usize> {
+        let outputs = self.stored.get(&node).into_iter().flatten();
+        outputs.filter(|(id, _)| *id == job).map(|(_, split)| *split as usize).collect()
     }
 
     /// Whether a job before this one has finished.
@@ -66,6 +74,15 @@ impl Monitors {
                 *former = *current;
             }
             *current = task.worker;
+        }
+    }
+
+    fn remember_files(&mut self, seen: &MonitorContext<MapReduce>) {
+        if let Some(MapReduce::Worker(worker)) = &seen.nodes[seen.node.index()].state {
+            let firsts = worker.files.iter().filter(|((.., part), _)| *part == 0);
+            self.stored.insert(seen.node, firsts.map(|((job, split, _), _)| (*job, *split)).collect());
+        } else if seen.is_wipe {
+            self.stored.remove(&seen.node);
         }
     }
 
@@ -107,6 +124,7 @@ impl Properties for MapReduce {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        monitors.remember_files(seen);
         monitors.remember_shuffle(seen);
         if seen.is_wipe && seen.node == MASTER && monitors.running.is_some() && monitors.has_own_text {
             report.add_violation(EVERY_JOB_ENDS, &[MASTER], sentence!(story::JOB_LOST));

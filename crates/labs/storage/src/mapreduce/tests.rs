@@ -49,6 +49,18 @@ fn the_picture_strikes_out_lost_pairs_and_then_shows_the_totals() {
 }
 
 #[test]
+fn without_a_master_the_picture_still_shows_what_a_dead_worker_had() {
+    let settings = [("delay_min", 20_000), ("delay_max", 20_000), ("next", 0)];
+    let kills = [(3_000, kill(NodeId(0))), (3_010, kill(NodeId(1)))];
+    let cards = scripted(lab("mapreduce"), &settings, 1, &kills, 3_100).picture().cards;
+    let Part::Cells { cells, .. } = &cards[1].parts[0] else { panic!("a worker shows its output") };
+    assert_eq!(cells[0].note.as_ref().map(|note| note.text.as_str()), Some("unreachable"));
+    let reduce = cards.iter().find(|card| card.title == "Reduce 2").expect("the task has a card");
+    let Part::Row(row) = &reduce.parts[0] else { panic!("a reduce task shows its words") };
+    assert_eq!(row.cells[0].state, CellState::Lost);
+}
+
+#[test]
 fn the_shuffle_brings_equal_words_to_one_reducer() {
     let played = played(lab("mapreduce"), "shuffle");
     let groups = played.facts("mapreduce.shuffled");

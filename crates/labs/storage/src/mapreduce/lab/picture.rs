@@ -180,15 +180,28 @@ pub fn redoing(world: &World) -> Option<String> {
 fn lost_cell(world: &World, node: NodeId) -> Option<Cell> {
     let mut tasks = lost_tasks(world);
     tasks.retain(|lost| lost.former == node);
-    let numbers: Vec<String> = tasks.iter().map(|lost| lost.number.to_string()).collect();
-    let text = tn!(numbers.len() as u64, "task {numbers}", "tasks {numbers}", numbers = numbers.join(", "));
-    let note = Some(if tasks.iter().all(|lost| lost.task.is_completed()) {
+    let note = if tasks.iter().all(|lost| lost.task.is_completed()) {
         Note::toned(t!("reassigned"), Tone::Good)
     } else {
         let is_cut_off = worker(world, node).is_some() && world.network.blocks(node, MASTER);
         Note::toned(if is_cut_off { t!("unreachable") } else { t!("lost") }, Tone::Bad)
-    });
-    (!numbers.is_empty()).then(|| Cell { state: CellState::Lost, note, ..word_cell(&text) })
+    };
+    struck_out(tasks.iter().map(|lost| lost.number), note)
+}
+
+/// Returns a struck-out cell for the output on a dead worker's disk, while there is no master to miss it.
+fn stranded_cell(world: &World, node: NodeId) -> Option<Cell> {
+    if job(world).is_some() || worker(world, node).is_some() {
+        return None;
+    }
+    let tasks = world.monitors.stored(world.node(MASTER).disk.jobs, node);
+    struck_out(tasks.iter().map(|task| task + 1), Note::toned(t!("unreachable"), Tone::Bad))
+}
+
+fn struck_out(tasks: impl Iterator<Item = usize>, note: Note) -> Option<Cell> {
+    let numbers: Vec<String> = tasks.map(|number| number.to_string()).collect();
+    let text = tn!(numbers.len() as u64, "task {numbers}", "tasks {numbers}", numbers = numbers.join(", "));
+    (!numbers.is_empty()).then(|| Cell { state: CellState::Lost, note: Some(note), ..word_cell(&text) })
 }
 
 fn master_card(world: &World) -> Card {
@@ -252,7 +265,7 @@ fn worker_card(world: &World, node: NodeId) -> Card {
     }
 
     let unmapped = words.iter().map(|word| Cell { state: CellState::Pending, ..word_cell(word) });
-    let cells = match lost_cell(world, node) {
+    let cells = match lost_cell(world, node).or_else(|| stranded_cell(world, node)) {
         Some(lost) => vec![lost],
         None => unmapped.chain(map_output(world, node)).collect(),
     };

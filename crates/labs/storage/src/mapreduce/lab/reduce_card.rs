@@ -37,6 +37,13 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
         (_, Some((_, pairs))) => rows(pairs, &Counts::default(), output, part),
         _ => Vec::new(),
     };
+    // Fetched pairs are only in the worker's memory, and a result is only in the master's.
+    let has_lost_worker = shuffled.is_some_and(|(node, _)| worker(world, node).is_none());
+    if reducer.is_none() && (job.is_none() || !is_done && has_lost_worker) {
+        for cell in rows.iter_mut().flat_map(|row| &mut row.cells) {
+            cell.state = CellState::Lost;
+        }
+    }
     let room = if world.config.parts <= 2 { 3 } else { 2 };
     let more = rows.len().saturating_sub(room) as u64;
 
