@@ -179,8 +179,11 @@ pub fn begin_at_random(running: &mut Option<Running>, cx: &mut Context) {
     schedule(cx);
     let shard = cx.random_node(2, None);
     let amount = 10 * cx.random(1, 3);
-    // A deposit that nobody asked for would change the total, which looks like half a transfer.
-    let job = if cx.random(0, 4) < 3 { Job::Transfer { from: shard, amount } } else { Job::ReadOnly };
+    let job = match cx.random(0, 4) {
+        0 | 1 => Job::Transfer { from: shard, amount },
+        2 => Job::Deposit { into: shard, amount: 10 },
+        _ => Job::ReadOnly,
+    };
     if running.is_none() {
         begin(running, job, cx);
     }
