@@ -1,7 +1,7 @@
 //! The digest: a hash of all state that affects the rest of the run.
 
 use super::Engine;
-use super::erased::{DigestPart, ErasedProtocol};
+use super::erased::DigestPart;
 use super::nodes::append_serialized;
 use crate::ids::{Micros, NodeId};
 use crate::sorted::sorted_indices;
@@ -20,7 +20,7 @@ struct NodePart<'a> {
     drift: i32,
 }
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
+impl Engine {
     /// Hashes the postcard encoding of the whole state. `derive(Hash)` would differ between native and WASM
     /// builds, because it hashes lengths and discriminants as pointer-sized integers.
     pub fn digest(&self) -> u64 {

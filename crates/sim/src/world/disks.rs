@@ -3,7 +3,7 @@
 //! A handler's write must be durable before its messages leave. So a node whose disk has stalled handles
 //! events as usual until one would change the disk. That event then waits, and the node with it.
 
-use super::erased::{ErasedProtocol, HandlerCall, HandlerCallContext, Occasion};
+use super::erased::{HandlerCall, HandlerCallContext, Occasion};
 use super::inputs::templates;
 use super::{Engine, OptionalTrace};
 use crate::ids::NodeId;
@@ -27,7 +27,7 @@ pub(crate) struct DiskStall {
     pub command: Option<CommandCall>,
 }
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
+impl Engine {
     /// Crashes a node and gives it an empty disk that works.
     pub(super) fn wipe(&mut self, node: NodeId, trace: &mut OptionalTrace) -> bool {
         self.take_down(node, trace);

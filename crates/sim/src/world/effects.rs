@@ -1,7 +1,7 @@
 //! Applies a handler's effects (messages, timers, client operations and lines of the story), then checks the
 //! properties and updates the trace.
 
-use super::erased::{ErasedProtocol, MessageLocation, MonitoredEvent};
+use super::erased::{MessageLocation, MonitoredEvent};
 use super::runtime::ArmedTimer;
 use super::{Engine, InFlightMessage, OptionalTrace};
 use crate::clock::LogicalClock;
@@ -29,7 +29,7 @@ struct DeliveryPlan {
     lost: Option<(Micros, LossReason)>,
 }
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
+impl Engine {
     /// Adds the latest event to the trace, with the node's resulting appearance.
     pub(super) fn record_event(
         &self,

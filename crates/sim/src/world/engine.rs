@@ -79,11 +79,11 @@ struct ZeroDelayLoopGuard {
     endless: bool,
 }
 
-/// The state of a simulation. The last field holds the protocol-specific part, either as `ProtocolState<P>`
-/// or as `dyn ErasedProtocol`.
+/// The state of a simulation. The last field holds the protocol-specific part. A world stores it as `ProtocolState<P>`,
+/// but the methods see it as `dyn ErasedProtocol`, so they are compiled once instead of for each protocol.
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
-pub(super) struct Engine<T: ?Sized> {
+pub(super) struct Engine<T: ?Sized = dyn ErasedProtocol> {
     pub seed: u64,
     pub now: Micros,
     pub events: u64,
@@ -188,7 +188,7 @@ impl<T> Engine<T> {
     }
 }
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
+impl Engine {
     pub fn when(&self) -> When {
         When { at: self.now, events: self.events }
     }

@@ -1,5 +1,5 @@
 //! The type-erased interface through which a world calls its protocol. The rest of the world is
-//! protocol-independent, so size-optimised builds compile it only once, against `dyn ErasedProtocol`.
+//! protocol-independent, so it is compiled only once, against `dyn ErasedProtocol`.
 
 use crate::assumptions::{Assumptions, FaultHistory};
 use crate::byzantine::ByzantineFault;

@@ -1,6 +1,6 @@
 //! Keeps [FIFO channels](crate::LinkKind::Fifo) reliable and in order, whatever an input has done to the network.
 
-use super::erased::{ErasedProtocol, MessageLocation};
+use super::erased::MessageLocation;
 use super::{Engine, OptionalTrace};
 use crate::ids::Micros;
 use crate::input::MessageId;
@@ -11,7 +11,7 @@ use crate::trace::DeliveryStatus;
 /// The arrival time of a message that has to wait for an input.
 const WAITING: Micros = Micros::MAX;
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
+impl Engine {
     /// Stops the messages that a partition blocks, sends them on once it has healed, and moves each message
     /// behind those that were sent before it on the same channel.
     pub(super) fn reschedule_fifo_channels(&mut self, trace: &mut OptionalTrace) {

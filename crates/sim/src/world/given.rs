@@ -2,7 +2,6 @@
 
 use super::World;
 use super::engine::Engine;
-use super::erased::ErasedProtocol;
 use super::inputs::templates;
 use crate::{GivenState, Health, NodeId, ProtocolView, SettingError, StateField};
 use netsplit_text::t;
@@ -16,7 +15,7 @@ templates! {
 /// Looking a value up takes time in proportion to the number of lines, and a link can come from anybody.
 const LINES_MAX: usize = 200;
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
+impl Engine {
     /// Reads the lines, and applies the fields that every lab has.
     fn read_given(&mut self, lines: &[&str], own: &'static [StateField]) -> Result<GivenState, SettingError> {
         if lines.len() > LINES_MAX {

@@ -1,7 +1,7 @@
 //! Applies inputs (faults, commands and setting changes) to a world.
 
 use super::disks::DiskStall;
-use super::erased::{ErasedProtocol, HandlerCall};
+use super::erased::HandlerCall;
 use super::runtime::{ArmedTimer, SkewedClock};
 use super::{Engine, OptionalTrace};
 use crate::given_names::NameScope;
@@ -56,12 +56,12 @@ const NAMED_MAX: usize = 7;
 const OFFSET_MICROS_MAX: u64 = 3_600_000_000;
 const DRIFT_PPM_MAX: u32 = 500_000;
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
-    pub(super) fn node_ids(&self) -> impl Iterator<Item = NodeId> + use<T> {
+impl Engine {
+    pub(super) fn node_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes.len()).map(NodeId::from)
     }
 
-    pub(super) fn params(&self) -> impl Iterator<Item = &'static Param> + use<T> {
+    pub(super) fn params(&self) -> impl Iterator<Item = &'static Param> + use<> {
         self.protocol.params().iter().chain(crate::NetworkConfig::params())
     }
 

@@ -1,6 +1,5 @@
 //! Lets a lab look at its world, and at a copy that runs ahead.
 
-use super::erased::ErasedProtocol;
 use super::{Engine, World};
 use crate::live::{Faults, System, default_delay_max};
 use crate::network::TOTAL_LOSS;
@@ -31,7 +30,7 @@ impl InputTimes {
     }
 }
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
+impl Engine {
     /// See [`Sim::held_messages`](crate::Sim::held_messages).
     pub(super) fn held_messages(&self) -> Vec<MessageId> {
         let held = self.flights.iter().flatten().filter(|flight| flight.due == Micros::MAX);

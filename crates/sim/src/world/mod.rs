@@ -99,7 +99,7 @@ impl<P: ProtocolView> World<P> {
     }
 
     pub fn when(&self) -> When {
-        self.0.when()
+        self.engine().when()
     }
 
     /// Runs until `until`; see [`super::Sim::run`].
@@ -125,28 +125,12 @@ impl<P: ProtocolView> World<P> {
     pub fn digest(&self) -> u64 {
         self.engine().digest()
     }
-}
 
-/// When optimising for speed, the engine is monomorphised for each protocol.
-#[cfg(not(feature = "small-code"))]
-impl<P: ProtocolView> World<P> {
-    fn engine(&self) -> &Engine<ProtocolState<P>> {
+    fn engine(&self) -> &Engine {
         &self.0
     }
 
-    fn engine_mut(&mut self) -> &mut Engine<ProtocolState<P>> {
-        &mut self.0
-    }
-}
-
-/// Web builds are optimised for size, so they compile the engine once for all protocols.
-#[cfg(feature = "small-code")]
-impl<P: ProtocolView> World<P> {
-    fn engine(&self) -> &Engine<dyn erased::ErasedProtocol> {
-        &self.0
-    }
-
-    fn engine_mut(&mut self) -> &mut Engine<dyn erased::ErasedProtocol> {
+    fn engine_mut(&mut self) -> &mut Engine {
         &mut self.0
     }
 }

@@ -3,12 +3,11 @@
 //! Risks are worked out on demand, so they cost nothing per event.
 
 use super::Engine;
-use super::erased::ErasedProtocol;
 use crate::assumptions::{Assumptions, Risk};
 use crate::cause::Cause;
 use crate::story::StoryLine;
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
+impl Engine {
     /// Saves the current risks before a change to a setting or a clock removes the evidence.
     pub(super) fn remember_risks(&mut self) {
         // No event has seen the state between two changes that are made at the same instant.

@@ -1,6 +1,5 @@
 //! Lets people choose whose timer fires.
 
-use super::erased::ErasedProtocol;
 use super::inputs::templates;
 use super::runtime::ArmedTimer;
 use super::{Engine, OptionalTrace};
@@ -13,7 +12,7 @@ templates! {
     SEVERAL_EARLY "world.early-timeouts" "More than one node was made to time out early, but the protocol relies on timing.";
 }
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
+impl Engine {
     /// Returns the slot and the deadline of the timer that fires next at a running node.
     pub(super) fn next_timer(&self, node: NodeId) -> Option<(u16, ArmedTimer)> {
         let runtime = &self.nodes[node.index()];

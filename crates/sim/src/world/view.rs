@@ -27,7 +27,7 @@ use netsplit_text::msg;
 /// No deadline allows for more drift than this, because it stretches or shortens all of a node's timeouts.
 const DEADLINE_DRIFT_PPM_MAX: u32 = 200_000;
 
-impl<T: ErasedProtocol + ?Sized> Engine<T> {
+impl Engine {
     fn node_view(&self, node: NodeId) -> NodeView {
         let _names = NameScope::of(&self.given_names);
         let runtime = &self.nodes[node.index()];
@@ -174,7 +174,7 @@ impl<P: ProtocolView> World<P> {
 
 impl<P: ProtocolView> Sim for World<P> {
     fn when(&self) -> When {
-        self.0.when()
+        self.engine().when()
     }
 
     fn next_event_time(&mut self) -> Option<Micros> {
