@@ -21,7 +21,7 @@ impl TestPlan {
 }
 
 /// Declares the common tests of one lab. Those marked `slow` or `shipping` run only in the full tier, so a new
-/// lab can do without a chapter, pictures and translations at first.
+/// lab can do without a chapter, pictures, translations and good pacing at first.
 macro_rules! common_tests {
     ($id:literal) => {
         tests_from! { text, $id:
@@ -32,8 +32,8 @@ macro_rules! common_tests {
             quick the_lab_shows_a_non_routine_message_within_three_seconds,
             quick the_lab_opens_on_its_subject,
             quick a_lab_does_not_pause_at_the_end_of_its_opening_scene,
-            quick every_scene_reaches_its_key_moment_within_ten_seconds,
-            quick every_scene_starts_before_its_fault_runs_long_enough_and_pauses,
+            shipping every_scene_reaches_its_key_moment_within_ten_seconds,
+            shipping every_scene_starts_before_its_fault_runs_long_enough_and_pauses,
             quick every_challenge_pauses_for_the_reader_and_can_be_won_from_there,
             quick undo_restores_the_previous_frame,
             slow trials_depend_on_nothing_but_their_number,
@@ -128,7 +128,7 @@ macro_rules! common_tests {
             quick every_lesson_asks_for_a_prediction_and_then_hands_over_the_controls,
             quick in_a_task_the_lesson_and_the_status_use_the_same_names,
             slow every_handout_has_all_steps_questions_and_answers_of_its_lesson,
-            quick lessons_show_text_before_playing_and_new_text_at_least_every_5_seconds,
+            shipping lessons_show_text_before_playing_and_new_text_at_least_every_5_seconds,
             quick every_lesson_has_its_terms_and_a_summary_in_every_language,
             shipping translated_lessons_have_the_same_steps_and_states_as_the_english_ones,
         }
