@@ -123,6 +123,26 @@ fn every_catalogue_is_complete() {
     );
 }
 
+/// *Why?* compares the headlines of statuses as they are shown, and must find the same causes in every language.
+#[test]
+#[ignore = "only needed to ship a lab: `cargo xtask test --full` runs it"]
+fn different_sentences_have_different_translations() {
+    let mut complaints = Vec::new();
+    for (code, file) in catalogues() {
+        let known = read(&file);
+        let mut originals = BTreeMap::new();
+        for message in known.messages().filter(|it| it.is_translated() && it.msgid().ends_with('.')) {
+            let english = message.msgid();
+            let plural = message.msgstr_plural().ok().and_then(|forms| forms.first());
+            let translation = plural.map_or_else(|| message.msgstr().unwrap_or_default(), String::as_str);
+            if let Some(other) = originals.insert(translation, english).filter(|other| *other != english) {
+                complaints.push(format!("{code}.po: {english:?} and {other:?} are both {translation:?}"));
+            }
+        }
+    }
+    report(&complaints);
+}
+
 fn read(file: &Path) -> Catalog {
     po_file::parse(file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))
 }

@@ -19,7 +19,7 @@ netsplit_sim::config! {
         timeout_max: u64 = 600_000, 1_000..=10_000_000, Unit::Ms, live, "Maximum election timeout",
             "Each server chooses its election timeout at random between the minimum and this value.";
         delay_min: u64 = 30_000, 0..=10_000_000, Unit::Ms, live, "Minimum delay",
-            "The shortest time that a message can take.";
+            "The shortest time that a message takes to arrive.";
         delay_max: u64 = 40_000, 0..=10_000_000, Unit::Ms, live, "Maximum delay",
             "The longest time that a message can take.";
     }
