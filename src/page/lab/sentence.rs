@@ -12,6 +12,8 @@ use yew::prelude::*;
 
 /// A sentence with more letters than this is set in smaller type, so that it fits the reserved space.
 const LONG: usize = 115;
+/// About this many letters fit on the line about the reader's request on a small laptop, apart from the time.
+const ONE_LINE: usize = 125;
 
 #[derive(Properties, PartialEq)]
 pub struct SentenceProps {
@@ -84,7 +86,9 @@ pub fn Sentence(props: &SentenceProps) -> Html {
 fn own_action_view(own: &OwnAction<'_>, sentence: Option<&StoryRecord>, titles: &[String]) -> Html {
     let outcome = own.outcome.filter(|told| sentence.is_none_or(|it| !std::ptr::eq(it, *told)));
     let outcome = outcome.map(|told| {
-        html! { <><small class="quiet">{ time_label(told) }{ " " }</small>{ told.line.plain_text(titles) }</> }
+        let text = told.line.plain_text(titles);
+        let text = whole_sentences(&text, ONE_LINE.saturating_sub(own.headline.len()));
+        html! { <><small class="quiet">{ time_label(told) }{ " " }</small>{ text }</> }
     });
     // Several nodes can have requests of the same name.
     let requester = own.requester.map(|node| titles[node.index()].as_str());
@@ -95,6 +99,16 @@ fn own_action_view(own: &OwnAction<'_>, sentence: Option<&StoryRecord>, titles: 
             <b>{ own.headline.clone() }</b>{ " " }{ requester }{ outcome }
         </div>
     }
+}
+
+/// Drops the sentences after the first that go beyond `room` bytes, since they would be cut off in the middle.
+fn whole_sentences(mut text: &str, room: usize) -> &str {
+    while text.len() > room
+        && let Some(end) = text.rfind(". ")
+    {
+        text = &text[..=end];
+    }
+    text
 }
 
 fn time_label(told: &StoryRecord) -> String {
@@ -108,9 +122,11 @@ fn label_of(player: &Player, own: Option<&OwnAction<'_>>, record: &StoryRecord) 
         None
     } else if queries::is_about_automatic_request(&player.timeline, record) {
         Some(t!("Automatic request:").to_owned())
+    } else if own?.is_about_another_request(&player.timeline, record) {
+        Some(t!("Another request:").to_owned())
     } else {
         // The line can still be about the reader's request, so this label is neutral.
-        own.map(|_| time_label(record))
+        Some(time_label(record))
     }
 }
 

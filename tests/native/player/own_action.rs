@@ -5,6 +5,7 @@ use netsplit_engine::controls::requests::main_work_refusal;
 use netsplit_engine::controls::resizing::size_changes;
 use netsplit_engine::controls::{Msg, Playback};
 use netsplit_engine::player::{Fate, Player, Side, queries};
+use netsplit_kit::script::run_command;
 use netsplit_sim::{Health, Input, MS, NodeId, NodeSet};
 
 fn node(player: &Player, name: &str) -> NodeId {
@@ -104,6 +105,31 @@ fn an_outcome_that_comes_between_two_kills_stays() {
     wait(&mut player, 3_000);
     act(&mut player, &Input::Crash(NodeId(4)));
     assert_eq!(fate(&player), Some(Fate::Succeeded));
+}
+
+#[test]
+fn a_line_about_another_client_or_an_earlier_request_is_told_from_the_readers() {
+    let playback = opened("raft");
+    let mut player = playback.player_mut();
+    player.seek_time(2_000 * MS);
+    let input = player.world().work().expect("the lab has a main button").input;
+    let client = input.command().expect("the button gives a command").0;
+    let other = ["c1", "c2"].map(|name| node(&player, name)).into_iter().find(|it| *it != client).unwrap();
+    isolate(&mut player, client);
+    act(&mut player, &input);
+    wait(&mut player, 5_000);
+    let is_another_request = |player: &Player, subject: NodeId| {
+        let lines = player.trace().story_lines(0..player.timeline.story_line_count_at_playhead());
+        let mut lines = lines.map(|(_, told)| told).filter(|told| told.event.is_some());
+        let told = lines.rfind(|told| told.line.named_nodes().any(|it| it == subject)).unwrap();
+        player.own_action().unwrap().is_about_another_request(&player.timeline, told)
+    };
+    assert!(is_another_request(&player, other));
+    assert!(!is_another_request(&player, client));
+
+    act(&mut player, &run_command(client, "write", &[("key", "x"), ("value", "99")]));
+    wait(&mut player, 1);
+    assert!(is_another_request(&player, client));
 }
 
 #[test]

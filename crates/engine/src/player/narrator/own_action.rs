@@ -8,7 +8,7 @@ use super::course::{Course, follow, follow_command, is_conclusion};
 use super::prospect::{Prospect, Subject};
 use super::request_name::RequestNames;
 use super::sentence::{is_still_true, items, share_an_item};
-use super::trail::{EVENTS_MAX, Trail, lines_of_events};
+use super::trail::{EVENTS_MAX, Trail, is_client, lines_of_events};
 use crate::player::input_kinds::{is_repair, is_work};
 use crate::player::queries::USUAL_DELAYS;
 use crate::player::timeline::Timeline;
@@ -73,6 +73,7 @@ pub struct Followed<Line> {
     pub requester: Option<NodeId>,
     /// The numbers of the request's messages in flight.
     pub messages: Vec<u64>,
+    is_queued: bool,
     /// The number of events by which it had ended.
     ended_by: u64,
 }
@@ -87,6 +88,7 @@ impl<Line: Copy> Followed<Line> {
             step: self.step.and_then(convert),
             requester: self.requester,
             messages: self.messages.clone(),
+            is_queued: self.is_queued,
             ended_by: self.ended_by,
         }
     }
@@ -94,7 +96,16 @@ impl<Line: Copy> Followed<Line> {
 
 impl<'a> Followed<&'a StoryRecord> {
     fn new(fate: Fate, headline: String, outcome: Option<&'a StoryRecord>, ended_by: u64) -> Self {
-        Followed { fate, headline, outcome, step: None, requester: None, messages: Vec::new(), ended_by }
+        Followed {
+            fate,
+            headline,
+            outcome,
+            step: None,
+            requester: None,
+            messages: Vec::new(),
+            is_queued: false,
+            ended_by,
+        }
     }
 
     fn under_way(headline: String) -> Self {
@@ -103,6 +114,16 @@ impl<'a> Followed<&'a StoryRecord> {
 
     fn told(headline: String, outcome: &'a StoryRecord) -> Self {
         OwnAction::new(Fate::Told, headline, Some(outcome), outcome.when.events)
+    }
+
+    /// Whether a line is about another client's request, or about the one that this request is queued behind. The
+    /// request's own `step` can name other clients too, so the caller must rule that out.
+    pub fn is_about_another_request(&self, timeline: &Timeline, told: &StoryRecord) -> bool {
+        let Some(requester) = self.requester else { return false };
+        if told.line.named_nodes().any(|node| node == requester) {
+            return self.is_queued;
+        }
+        is_client(timeline, requester) && told.line.named_nodes().any(|node| is_client(timeline, node))
     }
 
     /// Returns the headline and the outcome as one line.
@@ -248,7 +269,7 @@ impl<'a> Request<'a, '_> {
             )
         };
         let step = self.step(&trail);
-        Some(Followed { step, requester: Some(node), messages, ..OwnAction::under_way(headline) })
+        Some(Followed { step, requester: Some(node), messages, is_queued, ..OwnAction::under_way(headline) })
     }
 
     /// A new setting shows in the protocol's next run.
@@ -491,12 +512,13 @@ fn overdue_operation(timeline: &Timeline, repair: When) -> Option<OwnAction<'_>>
         operations_before(timeline, repair.events + 1).filter(|it| is_overdue(timeline, it.invoked, repair));
     let ended = overdue.filter(|it| it.events.1 > repair.events).min_by_key(|it| it.events.1)?;
     let fate = Fate::of(ended);
+    let client = &timeline.current_branch().titles[ended.client.index()];
     let headline = match fate {
-        Fate::Succeeded => t!("A request from before your repair succeeded."),
-        Fate::Failed => t!("A request from before your repair failed."),
-        _ => t!("A request from before your repair was given up."),
+        Fate::Succeeded => t!("{client}'s request from before your repair succeeded.", client),
+        Fate::Failed => t!("{client}'s request from before your repair failed.", client),
+        _ => t!("{client} gave up a request from before your repair.", client),
     };
-    Some(OwnAction::new(fate, headline.to_owned(), last_word(timeline, ended), ended.events.1))
+    Some(OwnAction::new(fate, headline, last_word(timeline, ended), ended.events.1))
 }
 
 /// Follows the node that had the last milestone before the first of `repairs`, such as a bank that was blocked.

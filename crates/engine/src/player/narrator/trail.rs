@@ -35,10 +35,7 @@ impl<'a> Trail<'a> {
         // Periodic messages aren't caused by the request that they carry.
         let opening = lines.iter().find(|told| told.event == Some(first) && items(told).next().is_some());
         let opening = opening.filter(|_| client.is_some());
-        let is_person = |node: NodeId| {
-            timeline.frame().nodes.get(node.index()).is_some_and(|it| it.glyph.shape == GlyphShape::Square)
-        };
-        let is_other_client = |node| Some(node) != client && is_person(node);
+        let is_other_client = |node| Some(node) != client && is_client(timeline, node);
         for told in &lines {
             let is_caused = told.event.is_some_and(|event| trail.contains(event));
             let has_same_item = opening.is_some_and(|opening| share_an_item(opening, told));
@@ -91,6 +88,10 @@ impl<'a> Trail<'a> {
         let lost = self.sent(timeline).filter(|it| matches!(it.fate, DeliveryStatus::Lost(_)));
         lost.map(|it| it.name.to).filter(|node| !reached.contains(*node)).collect()
     }
+}
+
+pub fn is_client(timeline: &Timeline, node: NodeId) -> bool {
+    timeline.frame().nodes.get(node.index()).is_some_and(|it| it.glyph.shape == GlyphShape::Square)
 }
 
 /// Iterates over the lines about the events from `first` on that the playhead has passed.
