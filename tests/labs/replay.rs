@@ -1,20 +1,35 @@
 //! Plays short runs whose settings and inputs are written as a person would type them.
 
+use crate::stage::{SIZES, draw, layout, texts};
 use netsplit_catalogue::file;
+use netsplit_draw::stage::geometry::Rect;
+use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::scenario::Scenario;
 use netsplit_lab_folders::LabFolder;
 use netsplit_sim::{Cause, MS, Trace, When};
 use netsplit_test_support::inspect::verdict;
-use netsplit_test_support::runs::{Played, lab};
+use netsplit_test_support::runs::{Played, lab, player_of};
 use serde_json::{Map, Value, json};
 
 /// Plays a run such as `typed("rpc rate=0", "100 ann pay; 300 wipe payment", 400)`. Times are in ms.
 pub fn typed(setup: &str, inputs: &str, until_ms: u64) -> Played {
+    replay_until(typed_scenario(setup, inputs), until_ms)
+}
+
+/// Like [`typed`], but returns the text on the stage.
+pub fn typed_words(setup: &str, inputs: &str, until_ms: u64) -> Vec<(String, Rect)> {
+    let shown = When::after_all_events_at(until_ms * MS);
+    let mut player = player_of(&Scenario { shown, ..typed_scenario(setup, inputs) });
+    player.seek_time(until_ms * MS);
+    texts(&draw(&player, &layout(&player, SIZES[0]), &Highlights::default()))
+}
+
+fn typed_scenario(setup: &str, inputs: &str) -> Scenario {
     let (lab, settings) = setup.split_once(' ').unwrap_or((setup, ""));
     let entries = inputs.split(';').filter_map(|entry| entry.trim().split_once(' '));
     let inputs: Vec<_> =
         entries.map(|(at, input)| (at.parse().expect("an entry begins with its time"), input)).collect();
-    scripted(lab, settings, 1, &inputs, until_ms)
+    scenario_of(lab, settings, 1, &inputs)
 }
 
 /// Plays a scenario file up to the moment that it shows.
@@ -57,11 +72,15 @@ pub fn replay_until(scenario: Scenario, until: u64) -> Played {
 
 /// Like [`typed`], for a run that needs another seed or computes its inputs.
 pub fn scripted(lab: &str, settings: &str, seed: u64, inputs: &[(u64, &str)], until: u64) -> Played {
+    replay_until(scenario_of(lab, settings, seed, inputs), until)
+}
+
+fn scenario_of(lab: &str, settings: &str, seed: u64, inputs: &[(u64, &str)]) -> Scenario {
     let pairs = settings.split_whitespace().filter_map(|setting| setting.split_once('='));
     let config: Map<String, Value> = pairs.map(|(key, value)| (key.to_owned(), value.into())).collect();
     let inputs: Vec<Value> = inputs.iter().map(|(at, input)| json!({ "at_ms": at, "do": input })).collect();
     let text = json!({ "version": 1, "lab": lab, "config": config, "seed": seed, "inputs": inputs });
-    replay_until(file::read(&text.to_string()).expect("the scenario can be read"), until)
+    file::read(&text.to_string()).expect("the scenario can be read")
 }
 
 /// Returns the kinds of cause that are given for the run's violations.

@@ -72,6 +72,8 @@ pub struct Snapshot {
     pub cut: Vec<(NodeId, Micros)>,
     /// The global states that have occurred since the start, or `None` if there were too many to keep.
     pub occurred: Option<Vec<GlobalState>>,
+    /// Whether it lost a marker while it was the newest snapshot. No bank sends a marker again.
+    pub is_stuck: bool,
 }
 
 impl Snapshot {

@@ -36,6 +36,10 @@ pub struct Monitors {
     pub finished_at: Option<Micros>,
     /// The highest number of any snapshot.
     started: u32,
+    /// How many of that snapshot's markers were in flight at the last check.
+    markers_in_flight: usize,
+    /// A message is lost between events, so the story tells of a lost marker in the next one.
+    is_loss_untold: bool,
     /// Each bank's balance after its latest event.
     balances: Vec<u64>,
     unreceived: DurabilityMonitor<Payment>,
@@ -65,6 +69,13 @@ impl Properties for Bank {
             }
         }
         monitors.observe_recordings(disk, seen, report);
+        monitors.count_markers(seen);
+        if seen.nodes[seen.node.index()].state.is_some()
+            && std::mem::take(&mut monitors.is_loss_untold)
+            && let Some(snapshot) = monitors.unfinished.last().filter(|snapshot| snapshot.is_stuck)
+        {
+            report.add_story_line(sentence!(story::MARKER_LOST, snapshot.number));
+        }
 
         monitors.balances.resize(seen.nodes.len(), OPENING_BALANCE);
         let balance = std::mem::replace(&mut monitors.balances[seen.node.index()], disk.balance);
@@ -80,6 +91,7 @@ impl Properties for Bank {
         report: &mut PropertyReport,
     ) {
         monitors.check_payments(seen, report);
+        monitors.check_markers(seen);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -162,6 +174,12 @@ impl Monitors {
         self.transfers.iter().filter(|one| one.received_after.is_none()).map(|one| one.payment)
     }
 
+    /// Returns the money in the banks and on its way.
+    pub fn money(&self, banks: &[NodeState<Bank>]) -> u64 {
+        let balances = banks.iter().map(|bank| bank.disk.balance);
+        balances.chain(self.in_flight().map(|payment| payment.amount)).sum()
+    }
+
     /// Returns the payments that cross a cut forwards.
     pub fn in_transit(&self, cut: u32) -> impl Iterator<Item = Payment> {
         self.transfers.iter().filter(move |one| one.is_in_transit(cut)).map(|one| one.payment)
@@ -209,6 +227,28 @@ impl Monitors {
         }
     }
 
+    fn count_markers(&mut self, seen: &MonitorContext<Bank>) {
+        let newest = self.started;
+        let markers =
+            seen.in_flight().filter(|it| matches!(it, Message::Marker { snapshot } if *snapshot == newest));
+        self.markers_in_flight = markers.count();
+    }
+
+    /// Notices if a marker is among the messages that have just been lost, unless it might have had a duplicate.
+    fn check_markers(&mut self, seen: &MonitorContext<Bank>) {
+        let before = self.markers_in_flight;
+        self.count_markers(seen);
+        if self.markers_in_flight < before
+            && !seen.faults.was_message_duplicated
+            && let Some(snapshot) = self.unfinished.last_mut()
+            && snapshot.number == self.started
+            && !snapshot.is_stuck
+        {
+            snapshot.is_stuck = true;
+            self.is_loss_untold = true;
+        }
+    }
+
     fn true_state(&self, seen: &MonitorContext<Bank>) -> GlobalState {
         GlobalState::new(
             seen.nodes.iter().map(|bank| bank.disk.balance).collect(),
@@ -229,12 +269,17 @@ impl Monitors {
                     parts,
                     cut: Vec::new(),
                     occurred,
+                    is_stuck: false,
                 });
             }
 
             let Some(place) = self.unfinished.iter().position(|one| one.number == number) else { continue };
             let is_new = self.unfinished[place].parts[seen.node.index()].replace(recording.clone()).is_none();
             if is_new {
+                if self.unfinished[place].is_stuck && number == self.started {
+                    report.add_story_line(sentence!(story::JOINS_STUCK, seen.node, number));
+                    self.is_loss_untold = false;
+                }
                 self.unfinished[place].cut.push((seen.node, seen.when.at));
                 if self.unfinished[place].has_cut() {
                     self.check_cut(&self.unfinished[place], seen.config, report);

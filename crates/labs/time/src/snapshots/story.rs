@@ -17,6 +17,8 @@ netsplit_sim::story! {
     CLOSES_EMPTY "snapshots.closes-empty" "{0} gets a marker from {1} and records that channel as empty.";
     CLOSES "snapshots.closes" "{0} gets a marker from {1} and stops recording that channel, which contains {2}.";
     COMPLETE "snapshots.complete" "The snapshot is complete. It shows {0} in the banks and {1} in the channels, for a total of {2}." => "snapshot complete";
+    MARKER_LOST "snapshots.marker-lost" "Snapshot {0} has lost a marker, so it can never finish." => "snapshot stuck";
+    JOINS_STUCK "snapshots.joins-stuck" "{0} joins snapshot {1}, which has lost a marker and can never finish." => "snapshot stuck";
     NEVER_HAPPENED "snapshots.never-happened" "The snapshot adds up to {0}, although the system was never in the recorded state while the snapshot was being taken." => "state never occurred";
     RECORDS "snapshots.records" "{0} records its balance of {1} for cut {2}.";
     CONSISTENT "snapshots.consistent" "The cut is consistent: no payment crosses it, and the balances add up to {0}." => "consistent cut with nothing in transit";

@@ -5,11 +5,12 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, replay, scripted};
+use crate::live::{after_scene, wait};
+use crate::replay::{broken, replay, scripted, typed_words};
 use crate::stage::{LOW_EMBEDS, PHONE_EMBED, SIZES, count, words};
 use netsplit_kit::experiment::PublishedFigure;
-use netsplit_kit::script::run_command;
-use netsplit_sim::NodeId;
+use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_sim::{Input, MS, NodeId};
 use netsplit_test_support::runs::{Played, lab, measured, played, world};
 
 pub const PLAN: TestPlan =
@@ -107,4 +108,29 @@ fn a_duplicated_payment_creates_money() {
     let played =
         replay("snapshots", "rate=0 every=0 duplicate=100 fifo=off", "100 b1 pay to=b2 amount=20", 900);
     assert_eq!((played.violated(), broken(&played).len()), (vec!["Durability"], 1));
+}
+
+#[test]
+fn the_stage_adds_up_the_lost_payments() {
+    let inputs = "1 kill b2; 2 b1 pay to=b2 amount=20; 3 b1 pay to=b2 amount=30";
+    let words = typed_words(&format!("snapshots {QUIET}"), inputs, 100);
+    assert_eq!(count(&words, "In all, €50 has been lost"), 1);
+}
+
+#[test]
+fn the_reader_is_told_that_their_snapshot_is_stuck() {
+    let mut player = after_scene(lab("snapshots"), "two-initiators");
+    let record = |bank| run_command(NodeId(bank), "record", &[]);
+    let sides = vec![vec![NodeId(1)].into(), vec![NodeId(0), NodeId(2)].into()];
+    for (inputs, outcome) in [
+        (vec![kill(NodeId(1)), record(0)], "can never finish."),
+        (vec![Input::Cut { sides, one_way: false }, restart(NodeId(1)), record(1)], "Bank B joins snapshot"),
+    ] {
+        for input in inputs {
+            player.act(&input).expect("the input is valid");
+        }
+        wait(&mut player, 500 * MS);
+        let text = player.own_action().expect("the reader made a request").text(player.node_titles());
+        assert!(text.contains(outcome), "{text}");
+    }
 }

@@ -15,8 +15,12 @@ const CALM: Micros = 50 * MS;
 pub const LIVE: Live<Bank> = Live {
     service: Some(SERVICE),
     work,
-    // A bank that starts later can be joining the same snapshot, so the request lasts until one is complete.
-    endings: &[Ending::new(&["snapshot started"], &["snapshot started", "snapshot complete"])],
+    // A bank that starts later can be joining the same snapshot, so the request goes on. That start is named by its
+    // id, or the outcome would be held back, as in an election, while markers wait at a partition.
+    endings: &[Ending::new(
+        &["snapshot started"],
+        &["snapshots.starts", "snapshot complete", "snapshot stuck"],
+    )],
     work_interval: |world| (!world.config.by_hand).then_some(2 * CALM),
     ongoing_work: |world| {
         initiator(world).filter(|_| is_snapshot_due(world)).map(record).into_iter().collect()

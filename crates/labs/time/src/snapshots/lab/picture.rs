@@ -177,7 +177,7 @@ fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
         },
         tone,
         width: if by_hand { 330 } else { 244 },
-        footer: (!by_hand).then(|| Part::Note(backlog(world).unwrap_or_default())),
+        footer: (!by_hand).then(|| Part::Note(backlog(world).or_else(|| losses(world)).unwrap_or_default())),
         parts,
         ..Card::default()
     }
@@ -192,6 +192,12 @@ fn backlog(world: &World) -> Option<Note> {
     let waiting = world.monitors.in_flight().filter(|payment| is_waiting(world, payment));
     let amount: u64 = waiting.map(|payment| payment.amount).sum();
     (amount > 0).then(|| Note::new(t!("In all, {amount} waits at the partition", amount = euros(amount))))
+}
+
+/// Adds up the lost money, because the violation names only the first loss.
+fn losses(world: &World) -> Option<Note> {
+    let amount = world.monitors.opening_total(world.config).saturating_sub(world.monitors.money(world.nodes));
+    (amount > 0).then(|| Note::toned(t!("In all, {amount} has been lost", amount = euros(amount)), Tone::Bad))
 }
 
 /// The payments that wait ahead of a marker share one label. Those behind it would crowd it out, so they get none.

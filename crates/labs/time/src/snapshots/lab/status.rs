@@ -91,11 +91,12 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
         state if world.config.by_hand => Some(cut_by_hand(world, state)),
         Blocked => Some(blocked(world)),
-        Partial => flaw(world),
-        Recovering => delayed(world),
+        Partial => stuck(world).or_else(|| flaw(world)),
+        Recovering => stuck(world).or_else(|| delayed(world)),
         Finished => complete(world),
         Working => {
-            let reason = t!("They count all {total} without pausing payments.", total = euros(money(world)));
+            let total = euros(world.monitors.money(world.nodes));
+            let reason = t!("They count all {total} without pausing payments.", total);
             Some(Description::new(t!("Snapshots work."), reason))
         }
         _ => None,
@@ -122,6 +123,12 @@ fn blocked(world: &World) -> Description {
     }
 }
 
+fn stuck(world: &World) -> Option<Description> {
+    let number = unfinished(world).filter(|snapshot| snapshot.is_stuck)?.number;
+    let reason = t!("It has lost a marker, so only a new snapshot can finish.");
+    Some(Description::new(t!("Snapshot {number} is stuck.", number), reason))
+}
+
 fn delayed(world: &World) -> Option<Description> {
     let number = unfinished(world)?.number;
     let reason = if has_lost_marker(world) {
@@ -132,19 +139,18 @@ fn delayed(world: &World) -> Option<Description> {
     Some(Description::new(t!("Snapshot {number} is overdue.", number), reason))
 }
 
-fn money(world: &World) -> u64 {
-    let balances = world.nodes.iter().map(|bank| bank.disk.balance);
-    balances.chain(world.monitors.in_flight().map(|payment| payment.amount)).sum()
-}
-
 /// Says why a snapshot's total can't be trusted, if it can't.
 fn flaw(world: &World) -> Option<Description> {
     let config = world.config;
     let opening = world.monitors.opening_total(config);
-    let reason = if money(world) != opening {
-        let reason =
-            t!("They find {rest} instead of {total}.", total = euros(opening), rest = euros(money(world)));
-        return Some(Description::new(t!("Snapshots finish, but the total has changed."), reason));
+    let money = world.monitors.money(world.nodes);
+    let reason = if money != opening {
+        let reason = t!(
+            "The banks and channels hold {rest} instead of {total}.",
+            rest = euros(money),
+            total = euros(opening)
+        );
+        return Some(Description::new(t!("The total has changed."), reason));
     } else if !config.channels {
         t!("They miss money in transit.")
     } else if !config.markers_first {

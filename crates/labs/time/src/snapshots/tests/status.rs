@@ -1,12 +1,10 @@
 //! Tests the status against the snapshots that the stage goes on to show.
 
-use crate::live::{after_scene, wait};
 use crate::status::{Experience, StatusTrial, all_running, apply, run_for};
-use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{MS, Micros, NodeId, RunOutcome, Sim, Trace, When};
 use netsplit_test_support::inspect::verdict;
-use netsplit_test_support::runs::lab;
 use netsplit_time::snapshots::param;
 
 /// Returns the number on the snapshot's card, and whether the card has a verdict.
@@ -77,16 +75,3 @@ pub static TRIAL: StatusTrial = StatusTrial {
     patience: 2_000 * MS,
     states: &[Working, Partial, Blocked],
 };
-
-#[test]
-fn a_bank_that_joins_the_readers_snapshot_does_not_supersede_it() {
-    let mut player = after_scene(lab("snapshots"), "two-initiators");
-    for input in [kill(NodeId(1)), run_command(NodeId(0), "record", &[])] {
-        player.act(&input).expect("the input is valid");
-    }
-    wait(&mut player, 500 * MS);
-    player.act(&restart(NodeId(1))).expect("the bank is down");
-    wait(&mut player, 1_000 * MS);
-    let text = player.own_action().expect("the reader made a request").text(player.node_titles());
-    assert!(text.contains("The snapshot is complete."), "{text}");
-}
