@@ -5,7 +5,8 @@ mod status;
 
 use crate::consensus::{assumptions, each, liar, play, write};
 use crate::every::TestPlan;
-use crate::replay::scripted;
+use crate::replay::{scripted, typed_words};
+use crate::stage::count;
 use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, SLOW, TWO_REQUESTS};
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::experiment::PublishedFigure;
@@ -240,4 +241,11 @@ fn a_missed_deadline_says_which_client_is_waiting() {
         (liveness.standing, liveness.awaited.map(|line| line.id)),
         (PropertyStatus::Violated, Some("kit.unanswered"))
     );
+}
+
+#[test]
+fn a_message_that_follows_a_restart_is_drawn_after_it() {
+    let inputs = "50 kill r3; 100 r2 timeout-now; 102 restart r3; 103 r3 timeout-now";
+    let words = typed_words("pbft rate=0 delay_min=15 delay_max=15", inputs, 114);
+    assert_eq!(count(&words, "view-change"), 2, "{words:?}");
 }

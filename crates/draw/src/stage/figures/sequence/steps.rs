@@ -165,12 +165,14 @@ impl<'a> Steps<'a> {
         }
     }
 
-    /// Returns the recent band that a message can join: one of its kind, after the message that caused it.
+    /// Returns the recent band that a message can join: one of its kind, after the message that caused it and
+    /// after the latest crash or restart. Otherwise a node could seem to send or receive while it is down.
     fn band_for(&self, message: &MessageRecord) -> Option<usize> {
         let cause = self.moment.trace.message_received_by(message.sent_by).map(|cause| cause.name);
         let open_for = BAND_DELAYS * self.moment.world.network_config().delay_max;
         let is_open = |step: &Step| {
             self.has_bands()
+                && !matches!(step.content, Content::Crash(_) | Content::Restart(_))
                 && step.at + open_for >= message.sent
                 && step.messages().iter().all(|(_, other)| Some(other.name) != cause)
         };

@@ -186,7 +186,7 @@ fn obstacle(world: &World, group: Group) -> String {
     if is_partition_alone_to_blame(world) {
         t!("No side of the partition has the {needed} replicas that a quorum needs.", needed)
     } else if count < needed && !world.network.cuts.is_empty() {
-        sentences(&[&faults(world), &t!("No side of the partition has {needed} matching votes.", needed)])
+        sentences(&[&faults(world), &partition(world), &t!("No side has {needed} matching votes.", needed)])
     } else if count < needed {
         sentences(&[&faults(world), &t!("Requests get {count} of the {needed} votes needed.", count, needed)])
     } else if !world.config.new_primary && group.has_lost_primary(world) {
@@ -203,11 +203,15 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     );
     let is_working = group.has_quorum(world);
     let text = if group.members.count() == 0 {
-        t!("no running replica")
+        t!("no running replica").to_owned()
     } else if is_working {
-        t!("this side has a quorum")
+        t!("this side has a quorum").to_owned()
     } else {
-        t!("no quorum on this side")
+        t!(
+            "no quorum: {count} of {needed} votes",
+            count = group.voters.count(),
+            needed = world.config.quorum()
+        )
     };
     SideNote::new(nodes, is_working, text)
 }
