@@ -65,7 +65,7 @@ pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
     }
 }
 
-/// Says how the run has left the protocol's fault model, if it has. From then on, a tick is no guarantee.
+/// Says how the run has left the protocol's fault model, if it has. Some assumptions hold again after a repair.
 pub fn broken_assumptions_view(player: &Player) -> Html {
     let lines = player.world().broken_assumptions();
     if lines.is_empty() {
@@ -76,7 +76,7 @@ pub fn broken_assumptions_view(player: &Player) -> Html {
         <div class="assumptions" role="note" aria-label={heading}>
             <b>{ heading }</b>
             { for lines.iter().map(|line| html! { <p>{ line.plain_text(player.node_titles()) }</p> }) }
-            <p class="hint">{ t!("So a tick below is no guarantee for the rest of this run.") }</p>
+            <p class="hint">{ t!("So a tick below is no guarantee.") }</p>
         </div>
     }
 }

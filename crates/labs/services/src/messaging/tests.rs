@@ -4,7 +4,8 @@ mod judge;
 mod status;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, causes, typed};
+use crate::replay::{broken, causes, typed, typed_words};
+use crate::stage::count;
 use netsplit_sim::PropertyStatus;
 use netsplit_test_support::inspect::verdict;
 use netsplit_test_support::runs::told_in_file;
@@ -125,4 +126,13 @@ fn orders_are_not_guaranteed_while_packers_acknowledge_them_early() {
         !verdict(&*played.world, "No Order Is Lost").given_up_by.is_empty()
     };
     assert_eq!([5, 15, 25].map(is_given_up), [false, true, false]);
+}
+
+#[test]
+fn a_crashed_packer_shows_whether_it_had_packed_its_order() {
+    for (at, label) in [(300, "assigned"), (600, "packed")] {
+        let inputs = format!("60 {ORDER}; 200 kill queue; {at} kill pack1");
+        let words = typed_words("messaging rate=0 delay_min=20 delay_max=20", &inputs, 700);
+        assert_eq!([label, "queue has no ack"].map(|text| count(&words, text)), [1, 1], "{words:?}");
+    }
 }

@@ -216,10 +216,14 @@ fn packer_remark(world: &World, node: NodeId, packer: &Packer) -> Note {
 fn abandoned_order(world: &World, packer: NodeId) -> (Part, Note) {
     match world.node(QUEUE).disk.jobs.iter().find(|(_, job)| job.packer == Some(packer)) {
         Some((serial, job)) => {
-            let is_packed = world.node(packer).disk.parcels.iter().next_back() == Some(serial);
-            let state = if is_packed { CellState::Pending } else { CellState::Lost };
-            let row = cells_row(t!("assigned"), vec![Cell { state, ..cell(world, job.order) }]);
-            (row, Note::toned(t!("no acknowledgement"), Tone::Bad))
+            let is_packed = world.node(packer).disk.parcels.iter().rev().any(|parcel| parcel == serial);
+            let (label, state) = if is_packed {
+                (t!("packed"), CellState::Pending)
+            } else {
+                (t!("assigned"), CellState::Lost)
+            };
+            let row = cells_row(label, vec![Cell { state, ..cell(world, job.order) }]);
+            (row, Note::toned(t!("queue has no ack"), Tone::Bad))
         }
         None => (Part::Row(Row::default()), Note::default()),
     }
