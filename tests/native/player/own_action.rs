@@ -233,6 +233,20 @@ fn an_election_on_one_side_of_a_split_brain_is_under_way_until_it_is_over() {
 }
 
 #[test]
+fn a_request_without_a_reply_is_not_said_to_have_had_no_effect() {
+    let playback = opened("isr");
+    let mut player = playback.player_mut();
+    player.seek_time(5_000 * MS);
+    while player.world().client_operations().iter().any(|it| it.ended.is_none()) {
+        wait(&mut player, 1);
+    }
+    let producer = press_main_button(&mut player);
+    isolate(&mut player, producer);
+    wait(&mut player, 200);
+    assert!(text(&player).contains("Producer can't tell if your request"), "{}", text(&player));
+}
+
+#[test]
 fn a_move_or_a_snapshot_that_is_stuck_is_not_called_under_way() {
     for lab in ["shards", "snapshots"] {
         let playback = opened(lab);

@@ -1,6 +1,7 @@
 //! Tests that the narrator's sentence is true of the picture, and stays long enough to be read.
 
 use super::{FRAME, opened, says, watch, with_role};
+use netsplit_catalogue::{link, resolve};
 use netsplit_engine::player::{Player, SpeedMode, queries};
 use netsplit_sim::{Input, MS, NodeId};
 
@@ -37,6 +38,22 @@ fn the_nodes_in_a_sentence_still_look_as_they_did_when_it_happened() {
         });
         assert!(f64::from(frames) * FRAME > 8.0, "{id} is mostly silent");
     }
+}
+
+/// Four processes restart at 1.78 s. All follow P5 at 1808.7 ms, and then a late announcement from P3 arrives.
+#[test]
+fn agreement_is_not_told_once_any_node_has_moved_on() {
+    let payload = "AQllbGVjdGlvbnMAAQEMbmV4dC1pbi1saW5lD9APBgAEuBcBCAIHc3VzcGVjdADHkyYcCAAFZWxlY3QA-5MBBQADvZ\
+                   0REAgABWVsZWN0AL3NAQUAAJoxAgABrfQxCQEA2ygCAQGoDQIBA6EFAgEEgJ4TKwQCAwIDBAIAAQCnwhIMCAIFZWxl\
+                   Y3QAwyoFBufwFhkEAgQAAQIEAQMA0fe2AZ4BAbCguaIJAPOO";
+    let scenario = link::decode(payload).expect("the link is valid");
+    let (mut player, _) = resolve::player(&scenario).expect("the link is valid");
+    player.seek_time(1_800 * MS);
+    assert!(watch(&mut player, 120.0, |player| {
+        let now = player.current_instant().at;
+        assert!(!(says(player, "all agree") && (1_810 * MS..1_900 * MS).contains(&now)), "at {now}");
+        now > 1_900 * MS
+    }));
 }
 
 #[test]

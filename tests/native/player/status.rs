@@ -211,6 +211,23 @@ fn remarks_on_the_past_go_with_the_next_action_after_the_repair() {
 }
 
 #[test]
+fn the_system_has_not_recovered_while_a_client_waits_to_retry() {
+    let setup =
+        Setup::new(labs::find("consistency").expect("the lab exists"), vec![("rate".to_owned(), 0)], 1);
+    let mut player = Player::new(setup).expect("the settings are valid");
+    player.seek_time(1_000 * MS);
+    to_majority(&mut player, Input::Crash);
+    player.act(&run_command(NodeId(3), "write", &[("key", "x"), ("value", "1")])).expect("c1 can write");
+    player.seek_time(1_100 * MS);
+    to_majority(&mut player, Input::Restart);
+    for (at, has_cost) in [(1_450, false), (4_000, true)] {
+        player.seek_time(at * MS);
+        timeline(&mut player);
+        assert_eq!(player.outage_cost().is_some(), has_cost, "at {at} ms");
+    }
+}
+
+#[test]
 fn a_restart_after_the_outage_has_ended_has_no_cost() {
     let mut player = player("raft");
     to_majority(&mut player, Input::Crash);

@@ -1,5 +1,6 @@
 //! What the latest faults cost, once they have been repaired.
 
+use super::own_action::has_crashed_since;
 use crate::player::input_kinds::{is_disturbance, is_repair, is_work};
 use crate::player::timeline::Timeline;
 use netsplit_sim::{MS, Micros, Outcome, ServiceState, Sim, Status};
@@ -35,9 +36,18 @@ pub fn cost(timeline: &Timeline, service: &Status) -> Option<OutageCost> {
         return None;
     }
     let (from, until) = repaired_outage(timeline)?;
+    if is_client_still_waiting(timeline, until) {
+        return None;
+    }
     let time = rough_duration(until - from).replace(' ', "\u{a0}");
     let failures = failures_between(timeline.world(), from, until).unwrap_or_default();
     Some(OutageCost { duration: t!("The system recovered {time} after the fault.", time), failures })
+}
+
+/// Whether a request from before the time `until` (µs) is still open, as one is that waits for a retry timer.
+fn is_client_still_waiting(timeline: &Timeline, until: Micros) -> bool {
+    let mut open = timeline.world().client_operations().iter().filter(|it| it.ended.is_none());
+    open.any(|it| it.invoked < until && !has_crashed_since(timeline, it, u64::MAX))
 }
 
 /// Whether the reader has made a request since the latest fault or repair.

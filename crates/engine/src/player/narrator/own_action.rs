@@ -334,13 +334,15 @@ impl<'a> Request<'a, '_> {
             Prospect::StaysOpen if !self.service.state.is_outage() => {
                 t!("Your request “{request}” hasn't finished yet.", request)
             }
-            // The servers might well have carried it out.
-            Prospect::StaysOpen if matches!(subject, Some(Subject::Operation(..))) => {
-                t!("Your request “{request}” has no result yet, and none is in sight.", request)
-            }
-            Prospect::StaysOpen => {
-                t!("Your request “{request}” is unlikely to finish as things stand.", request)
-            }
+            Prospect::StaysOpen => match subject {
+                // The servers might well have carried it out.
+                Some(Subject::Operation(client, _)) => t!(
+                    "With no reply in sight, {client} can't tell if your request “{request}” took effect.",
+                    client = self.title(client),
+                    request
+                ),
+                _ => t!("Your request “{request}” is unlikely to finish as things stand.", request),
+            },
             Prospect::IsGivenUp => t!("Your request “{request}” will probably be given up.", request),
             Prospect::Unclear if seems_held_up => t!("Your request “{request}” is held up.", request),
             Prospect::Unclear | Prospect::Finishes => t!("Your request “{request}” is under way.", request),
@@ -449,7 +451,7 @@ fn is_busy_at(timeline: &Timeline, client: NodeId, first: u64) -> bool {
 }
 
 /// Whether the client of `operation` crashed before event `first`, which leaves the operation pending for good.
-fn has_crashed_since(timeline: &Timeline, operation: &Operation, first: u64) -> bool {
+pub(super) fn has_crashed_since(timeline: &Timeline, operation: &Operation, first: u64) -> bool {
     let inputs = timeline.applied_inputs().iter().rev();
     inputs.take_while(|timed| timed.when.events >= operation.events.0).any(|timed| {
         timed.when.events < first

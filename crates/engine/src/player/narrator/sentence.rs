@@ -4,6 +4,7 @@
 //! known in advance: playback holds back until an important sentence has been read, and any other sentence is
 //! skipped if it would only flash by.
 
+use super::course::is_conclusion;
 use crate::player::pace::{Pace, SpeedMode};
 use crate::player::queries::latest_story_line;
 use crate::player::timeline::Timeline;
@@ -61,7 +62,12 @@ pub fn share_an_item(one: &StoryRecord, other: &StoryRecord) -> bool {
 
 /// Returns the instant at which the line at `index` might stop being true, if that has been recorded: at the next
 /// fault, when a node that it names has a line of its own or changes its role, or when another node moves on.
-fn superseded_at(trace: &Trace, index: usize, told: &StoryRecord) -> Option<When> {
+fn superseded_at(timeline: &Timeline, index: usize, told: &StoryRecord) -> Option<When> {
+    let trace = timeline.trace();
+    // The result of a request that spreads is about every node, whichever ones it names.
+    let endings = timeline.world().endings();
+    let is_about_all = endings.iter().any(|it| it.spreads() && it.is_closing(&told.line))
+        && is_conclusion(endings, &told.line);
     let mut nodes: Vec<NodeId> = told.line.named_nodes().collect();
     if nodes.is_empty() {
         nodes.extend(told.node);
@@ -77,7 +83,8 @@ fn superseded_at(trace: &Trace, index: usize, told: &StoryRecord) -> Option<When
         !has_same_item && items(line).next().is_some() && is_successor
     };
     let by_line = trace.story_lines(index + 1..usize::MAX).find(|(place, line)| {
-        let is_related = line.event.is_none() || line.node.is_some_and(|node| nodes.contains(&node));
+        let is_related =
+            is_about_all || line.event.is_none() || line.node.is_some_and(|node| nodes.contains(&node));
         is_later(line.when, line.inputs) && (is_related || moves_on(line) || *place > index + SEARCHED_MAX)
     });
     let changes = &trace.appearances;
@@ -100,15 +107,15 @@ fn reading_seconds(told: &StoryRecord) -> f64 {
     seconds.min(if told.event.is_none() { FAULT_SECONDS } else { READING_SECONDS_MAX })
 }
 
-fn is_true_at(trace: &Trace, when: When, index: usize, told: &StoryRecord) -> bool {
-    superseded_at(trace, index, told).is_none_or(|end| end > when)
+fn is_true_at(timeline: &Timeline, when: When, index: usize, told: &StoryRecord) -> bool {
+    superseded_at(timeline, index, told).is_none_or(|end| end > when)
 }
 
 /// Whether a line that the playhead has passed can still be shown beside the picture.
 pub fn is_still_true(timeline: &Timeline, told: &StoryRecord) -> bool {
     let trace = timeline.trace();
     let index = trace.story_index_after(told.when).saturating_sub(1);
-    is_true_at(trace, timeline.current_instant(), index, told)
+    is_true_at(timeline, timeline.current_instant(), index, told)
 }
 
 impl Narration {
@@ -133,7 +140,7 @@ impl Narration {
         let is_chosen = self.line_count == Some(count);
         let index = if is_chosen { self.index? } else { count.checked_sub(1)? };
         let (_, told) = timeline.trace().story_lines(index..count).next()?;
-        is_true_at(timeline.trace(), timeline.current_instant(), index, told).then_some(told)
+        is_true_at(timeline, timeline.current_instant(), index, told).then_some(told)
     }
 
     /// Chooses the sentence after a tick that lasted `seconds`. Returns whether it has chosen a new one.
@@ -177,7 +184,7 @@ impl Narration {
             && self.unread_seconds > seconds
             && pace.can_hold_at(timeline.current_instant().at)
             && let Some((index, told)) = self.index.zip(self.sentence(timeline))
-            && let Some(end) = superseded_at(timeline.trace(), index, told).into_iter().chain(next).min()
+            && let Some(end) = superseded_at(timeline, index, told).into_iter().chain(next).min()
         {
             return held.min(now + (end.at as f64 - now) * seconds / self.unread_seconds);
         }
@@ -199,7 +206,7 @@ impl Narration {
         let trace = timeline.trace();
         trace.story_lines(among).rev().take(SEARCHED_MAX).find(|(index, told)| {
             self.is_important(timeline, pace, told)
-                && is_true_at(trace, timeline.current_instant(), *index, told)
+                && is_true_at(timeline, timeline.current_instant(), *index, told)
         })
     }
 
@@ -222,7 +229,7 @@ impl Narration {
         trace
             .story_lines(first..count)
             .filter(|(_, told)| !pace.has_left_behind(timeline, told))
-            .filter(|(index, told)| is_true_at(trace, When::after_all_events_at(soon), *index, told))
+            .filter(|(index, told)| is_true_at(timeline, When::after_all_events_at(soon), *index, told))
             .max_by_key(|(_, told)| told.line.milestone.is_some())
     }
 
