@@ -216,9 +216,20 @@ impl Remedy {
                 tn!(count, "Reset the clock on {nodes}.", "Reset the clocks on {nodes}.", nodes)
             }),
         ]);
-        all.extend(self.repair.iter().map(|repair| repair.text.clone()));
+        if let Some(repair) = &self.repair {
+            all.push(if self.undone.is_empty() { repair.text.clone() } else { as_next_step(&repair.text) });
+        }
         sentences(&all.iter().map(String::as_str).collect::<Vec<_>>())
     }
+}
+
+/// Keeps an instruction from reading like an alternative to the ones before it. It has to begin with its verb.
+fn as_next_step(instruction: &str) -> String {
+    let mut step = instruction.to_owned();
+    if let Some(initial) = step.get_mut(..1) {
+        initial.make_ascii_lowercase();
+    }
+    t!("Then {step}", step)
 }
 
 /// Counts the unmet needs that are met afterwards, and counts twice those that are met well. If there were no users,

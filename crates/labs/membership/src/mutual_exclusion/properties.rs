@@ -40,6 +40,8 @@ pub struct Monitors {
     pub(super) left_at: [Micros; PROCESSES_MAX],
     /// The processes that crashed during a request, and haven't sent a release since.
     pub(super) abandoned: Tally,
+    /// The processes that have lost their Lamport clock in a crash, if timestamps decide the order.
+    clocks_lost: Tally,
     /// Whether no message is in flight.
     pub(super) is_quiet: bool,
     pub(super) is_token_lost: bool,
@@ -134,7 +136,11 @@ impl Monitors {
         }
         if let Some(earlier) = self.waits.iter().find(|wait| wait.clock.compare(&clock) == Causality::Before)
         {
-            let line = sentence!(story::OVERTAKES, process, earlier.process);
+            let line = if self.clocks_lost.contains(process) {
+                sentence!(story::OVERTAKES_AFTER_RESTART, process, earlier.process)
+            } else {
+                sentence!(story::OVERTAKES, process, earlier.process)
+            };
             report.add_violation(ORDER, &[process, earlier.process], line);
         }
         self.inside.add(process);
@@ -153,6 +159,9 @@ impl Monitors {
             self.abandoned = self.abandoned.without(me);
         } else if was_inside || was_waiting {
             self.abandoned.add(me);
+        }
+        if seen.nodes[me.index()].state.is_none() && seen.config.keeps_order() {
+            self.clocks_lost.add(me);
         }
         self.waits.retain(|wait| wait.process != me);
         self.inside = self.inside.without(me);

@@ -41,5 +41,8 @@ netsplit_sim::story! {
 netsplit_sim::story! {
     BOTH_INSIDE "mutex.both-inside" "{0} enters the critical section while {1} is still inside.";
     OVERTAKES "mutex.overtakes" "{0} gets the printer before {1}, although {1}'s request happened before {0}'s.";
+    OVERTAKES_AFTER_RESTART "mutex.overtakes-after-restart"
+        "{0} gets the printer before {1}, although {1}'s request happened before {0}'s. A restart had reset \
+         {0}'s Lamport clock.";
     STILL_WAITING "mutex.still-waiting" "{0} is still waiting for the printer.";
 }

@@ -74,8 +74,9 @@ fn repairs(world: &World) -> Vec<Repair> {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let unserved = observation.unserved();
+    let is_stopping = observation.state == Blocked && has_last_turns(world);
     let headline = match observation.state {
-        Blocked if has_last_turns(world) => t!("Printing will stop.").to_owned(),
+        Blocked if is_stopping => t!("Printing will stop.").to_owned(),
         Blocked => t!("No process can print.").to_owned(),
         Partial if !unserved.is_empty() => {
             let nodes = names(world, unserved.iter());
@@ -86,10 +87,12 @@ fn describe(world: &World, observation: &Observation) -> Description {
     };
     let obstacle = obstacle(world).filter(|_| !unserved.is_empty());
     let why = obstacle.unwrap_or_else(|| requirement(world).to_owned());
+    let exception = if is_stopping { last_turns_reason(world) } else { "" };
+    let reason = sentences(&[&outages(world, world.ids()), &partition(world), &why, exception]);
     Description {
         evidence: requirement(world).to_owned(),
         sides: world.sides().into_iter().map(|side| side_note(world, observation, side)).collect(),
-        ..Description::new(headline, sentences(&[&outages(world, world.ids()), &partition(world), &why]))
+        ..Description::new(headline, reason)
     }
 }
 
@@ -103,6 +106,16 @@ fn has_last_turns(world: &World) -> bool {
     while future.run(until, None) == RunOutcome::Violated {}
     running(world).any(|process| world.monitors.inside.contains(process))
         || future.live_context().monitors.entry_count > world.monitors.entry_count
+}
+
+/// Says why a lost request stops the other processes too, but not immediately.
+fn last_turns_reason(world: &World) -> &'static str {
+    let is_deferring = world.config.algorithm == Algorithm::RicartAgrawala;
+    if is_deferring && forgotten_requests(world).is_some() {
+        t!("Later requests wait too, unless a restart has reset the sender's Lamport clock.")
+    } else {
+        ""
+    }
 }
 
 fn requirement(world: &World) -> &'static str {

@@ -1,7 +1,8 @@
 //! Tests the status of mutual exclusion.
 
 use super::print;
-use crate::status::{Experience, StatusTrial, apply, run_for, running, work_for};
+use crate::status::{Experience, StatusTrial, after_scene, apply, run_for, running, work_for};
+use netsplit_kit::script::{kill, restart};
 use netsplit_membership::mutual_exclusion::{Algorithm, param};
 use netsplit_sim::ServiceState::{Blocked, Working};
 use netsplit_sim::{MS, Micros, NodeId, Sim, Tone};
@@ -45,4 +46,18 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         waiting.retain(|process| before.contains(process) || !is_printing(world, *process));
     }
     Experience::of(processes, |process| !waiting.contains(process))
+}
+
+#[test]
+fn a_request_that_overtakes_after_a_restart_is_put_down_to_the_reset_clock() {
+    let world = &mut *after_scene("mutual-exclusion", "deferred-reply");
+    run_for(world, 500 * MS);
+    for input in
+        [kill(NodeId(0)), print(1), kill(NodeId(2)), restart(NodeId(0)), restart(NodeId(2)), print(2)]
+    {
+        apply(world, &input);
+        run_for(world, 100 * MS);
+    }
+    let violation = world.verdicts().into_iter().find_map(|verdict| verdict.violation);
+    assert_eq!(violation.map(|it| it.line.id), Some("mutex.overtakes-after-restart"));
 }
