@@ -13,8 +13,8 @@ pub fn producer_bubble(world: &World, node: NodeId) -> Option<Bubble> {
         return Some(match (producer.metadata.leader, is_backing_off(world, node), count) {
             (None, _, 0) => Bubble::new(t!("Who is the leader?")),
             (None, ..) => Bubble::new(t!("{count} records are waiting", count = count + 1)),
-            (Some(_), true, 0) => Bubble::bad(t!("{value} was refused", value)),
-            (Some(_), true, _) => Bubble::bad(t!("{value} refused, {count} queued", value, count)),
+            (Some(_), true, 0) => Bubble::new(t!("Will retry {value}", value)),
+            (Some(_), true, _) => Bubble::new(t!("Will retry {value}, {count} queued", value, count)),
             (Some(_), false, 0) => Bubble::new(t!("Sent {value}, waiting…", value)),
             (Some(_), false, _) => Bubble::new(t!("Sent {value}, {count} queued", value, count)),
         });

@@ -5,8 +5,8 @@ use super::picture::partition;
 use crate::isr::{Acks, Broker, Isr, Role};
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::reach::{delivers, is_responsive};
-use netsplit_kit::status_words::names;
-use netsplit_sim::{NodeId, NodeSet};
+use netsplit_kit::status_words::{names, outages};
+use netsplit_sim::{NodeId, NodeSet, sentences};
 use netsplit_text::{t, tn};
 
 /// Returns the brokers that `node` can exchange messages with, and that can write to their disks.
@@ -113,7 +113,12 @@ fn shortage(world: &World, count: u64) -> Option<String> {
 pub fn election_obstacle(world: &World) -> Option<String> {
     let controller = world.config.controller();
     if !is_responsive(world, controller) {
-        return Some(t!("There is no leader, and none can be elected without the controller.").to_owned());
+        let running = world.config.broker_ids().filter(|broker| is_responsive(world, *broker)).count();
+        return Some(sentences(&[
+            &outages(world, partition(world).leader),
+            t!("No leader can be elected without the controller."),
+            &shortage(world, running as u64).filter(|_| running > 0).unwrap_or_default(),
+        ]));
     }
     let reached = reached_by(world, controller);
     if reached.count() == 0 {

@@ -107,6 +107,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
     };
     let sides = side_notes(world, world.config.brokers, Kind::Producer, &served, can_commit, can_recover);
     let description = Description { evidence: evidence(world), sides, ..description.unwrap_or_default() };
+    // A consumer has no part in an outage of writes.
+    if observation.state == ServiceState::Blocked {
+        return with_stopped_clients(world, |kind| kind == Kind::Producer, description);
+    }
     with_stopped_clients(world, |kind| matches!(kind, Kind::Producer | Kind::Consumer), description)
 }
 
