@@ -77,7 +77,7 @@ fn decision(world: &World, node: NodeId) -> (&'static str, Option<Tone>) {
         (true, None) if general.is_regrouping => t!("starts over"),
         (false, Some(Plan::Attack)) => t!("attacks"),
         (false, Some(Plan::Retreat)) => t!("retreats"),
-        (false, None) if has_missed_order(general) => t!("got no order"),
+        (false, None) if has_missed_order(general) => t!("no order today"),
         (_, None) => t!("undecided"),
     };
     (text, general.obeys.map(plan_tone))
@@ -86,7 +86,9 @@ fn decision(world: &World, node: NodeId) -> (&'static str, Option<Tone>) {
 fn card(world: &World, node: NodeId) -> Card {
     let (text, tone) = decision(world, node);
     let mut parts = vec![Part::Value(text.to_owned(), tone)];
-    if node != COMMANDER {
+    if node == COMMANDER {
+        parts.push(Part::Note(next_order(world).unwrap_or_default()));
+    } else {
         let general = world.node(node);
         let loyal = if general.fault.is_none() { general.state } else { None };
         let rows = loyal.map(|state| reasons(state, node, world.config)).unwrap_or_default();
@@ -106,13 +108,20 @@ fn card(world: &World, node: NodeId) -> Card {
     }
 }
 
+/// Announces a new order, which has to wait for the next day.
+fn next_order(world: &World) -> Option<Note> {
+    let next = Plan::from(world.config.order);
+    (order_known_to(world, COMMANDER)? != next)
+        .then(|| Note::new(t!("tomorrow: {order}", order = tr(next.word()))))
+}
+
 /// Returns a lieutenant's count of the votes, or else the rule by which it has decided.
 fn reasons(general: &General, me: NodeId, config: &Config) -> [Row; 2] {
     let is_comparing = config.compare && config.traitors > 0;
     let reason = match general.obeys {
         None if general.is_regrouping => t!("a new day begins"),
         None if !is_comparing || config.signed => "",
-        Some(_) if general.heard.is_empty() => t!("heard nothing"),
+        Some(_) if general.heard.is_empty() => t!("no message today"),
         Some(_) if !is_comparing => t!("just obeys"),
         Some(_) if config.signed && signed::has_both(general) => t!("two signed orders"),
         Some(_) if config.signed => t!("one signed order"),

@@ -3,7 +3,7 @@
 use crate::status::{Experience, StatusTrial, after_scene, all_running, apply, assert_status, work_for};
 use netsplit_consensus::generals::parameters::Order;
 use netsplit_consensus::generals::{Traitor, param};
-use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_kit::script::{kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, Micros, NodeId, NodeSet, Part, Sim};
 
@@ -102,4 +102,18 @@ fn a_commander_that_regroups_is_not_undecided() {
     apply(world, &run_command(NodeId(0), "regroup", &[]));
     work_for(world, MS);
     assert_eq!(cards(world)[0].1, "starts over");
+}
+
+#[test]
+fn a_new_order_is_shown_to_wait_for_the_next_day() {
+    let world = &mut *after_scene("generals", "traitor-lieutenant");
+    let note =
+        |world: &dyn Sim| match &world.picture().expect("the generals have a picture").cards[0].parts[1] {
+            Part::Note(note) => note.text.clone(),
+            _ => panic!("the commander's card ends with a note"),
+        };
+    apply(world, &set(param::order.is(Order::Retreat)));
+    assert_eq!(note(world), "tomorrow: retreat");
+    work_for(world, 2_000 * MS);
+    assert_eq!(note(world), "");
 }
