@@ -2,6 +2,7 @@
 //! metadata. The master's card shows what the master believes, which lags behind a failure.
 
 use super::people::person;
+use super::replicas::has_replica;
 use crate::dfs::client::name;
 use crate::dfs::{
     Chunk, FIRST_CLIENT, FIRST_SERVER, Files, MASTER, Master, Message, Record, Replica, SERVERS_PER_RACK,
@@ -42,8 +43,9 @@ pub fn picture(world: &World) -> Picture {
     }
 
     let all: Vec<NodeId> = servers(world.config).collect();
-    let mut cards = vec![master_card(world), person(world, ANN), person(world, BEN)];
-    cards.extend(all.iter().map(|server| server_card(world, *server)));
+    let order = chunks_by_risk(world);
+    let mut cards = vec![master_card(world, &order), person(world, ANN), person(world, BEN)];
+    cards.extend(all.iter().map(|server| server_card(world, *server, &order)));
     let mut picture = Picture::new(cards);
 
     let mut racks = Vec::new();
@@ -89,17 +91,35 @@ fn stored_cell(world: &World, chunk: u32) -> Cell {
     if chunks(world).len() > 1 { Cell { text: (chunk + 1).to_string(), ..cell } } else { cell }
 }
 
-/// Keeps the last `kept` cells if they don't all fit, behind an ellipsis.
-fn trimmed(mut cells: Vec<Cell>, kept: usize) -> Vec<Cell> {
-    if cells.len() > CHUNKS_FITTING {
-        let hidden = cells.len() - kept;
-        cells.drain(1..hidden);
-        cells[0] = Cell { text: "…".to_owned(), ..Cell::default() };
-    }
-    cells
+/// Whether a server's heartbeats can't get to the master.
+fn is_silent(world: &World, server: NodeId) -> bool {
+    world.nodes[server.index()].health != Health::Up || world.network.blocks(server, MASTER)
 }
 
-fn master_card(world: &World) -> Card {
+/// Returns the servers from which the master could get a chunk, whatever it believes.
+fn holders(world: &World, number: u32) -> impl Iterator<Item = NodeId> {
+    let chunk = &chunks(world)[number as usize];
+    servers(world.config).filter(move |it| !is_silent(world, *it) && has_replica(world, *it, number, chunk))
+}
+
+/// Returns the chunks' numbers, with those that a full card keeps at the end: the ones that really have the fewest
+/// replicas, and then the newest.
+fn chunks_by_risk(world: &World) -> Vec<u32> {
+    let mut order: Vec<u32> = (0..chunks(world).len() as u32).collect();
+    order.sort_by_key(|number| world.config.copies.saturating_sub(holders(world, *number).count() as u64));
+    order
+}
+
+/// Returns the chunks' cells by number. If they don't all fit, a count stands in for all but the last `kept`.
+fn trimmed(mut cells: Vec<(u32, Cell)>, kept: usize) -> Vec<Cell> {
+    let hidden = if cells.len() > CHUNKS_FITTING { cells.len() - kept } else { 0 };
+    cells.drain(..hidden);
+    cells.sort_by_key(|(number, _)| *number);
+    let count = (hidden > 0).then(|| Cell { text: format!("+{hidden}"), ..Cell::default() });
+    count.into_iter().chain(cells.into_iter().map(|(_, cell)| cell)).collect()
+}
+
+fn master_card(world: &World, order: &[u32]) -> Card {
     let master = match world.node(MASTER).state {
         Some(Files::Master(master)) => Some(master),
         _ => None,
@@ -111,12 +131,13 @@ fn master_card(world: &World) -> Card {
         |server: &NodeId| master.is_none_or(|master| master.alive.contains(server)) && !late.contains(server);
     let replicas =
         |chunk: &Chunk| chunk.up_to_date.iter().filter(|(server, ())| is_trusted(server)).count() as u64;
-    let cell = |(number, chunk): (usize, &Chunk)| {
+    let cell = |number: u32| {
+        let chunk = &chunks[number as usize];
         if master.is_none() {
-            return stored_cell(world, number as u32);
+            return stored_cell(world, number);
         }
         if is_new(chunk) {
-            return Cell { note: Some(Note::new(t!("new"))), ..stored_cell(world, number as u32) };
+            return Cell { note: Some(Note::new(t!("new"))), ..stored_cell(world, number) };
         }
         let count = replicas(chunk);
         let text = if chunks.len() > 1 {
@@ -125,22 +146,20 @@ fn master_card(world: &World) -> Card {
             tn!(all, "{count} of {n} replica", "{count} of {n} replicas", count)
         };
         let tone = chunk.expires.is_some().then_some(if count < all { Tone::Bad } else { Tone::Good });
-        Cell { note: Some(Note { tone, ..Note::new(text) }), ..stored_cell(world, number as u32) }
+        Cell { note: Some(Note { tone, ..Note::new(text) }), ..stored_cell(world, number) }
     };
-
-    // Not all chunks might fit, so those with the fewest replicas are kept, and then the newest.
-    let mut order: Vec<_> = chunks.iter().enumerate().collect();
-    order.sort_by_key(|(_, chunk)| all.saturating_sub(replicas(chunk)));
-    order[chunks.len().saturating_sub(CHUNKS_FITTING)..].sort_by_key(|(number, _)| *number);
+    let cells = order.iter().map(|number| (*number, cell(*number))).collect();
 
     let note = master.map(|master| master_note(world, master)).unwrap_or_default();
-    let is_unaware = chunks.iter().flat_map(|chunk| &chunk.members).any(|server| {
-        let is_silent =
-            world.nodes[server.index()].health != Health::Up || world.network.blocks(*server, MASTER);
-        is_silent && master.is_some() && is_trusted(server)
+    let mut members = chunks.iter().flat_map(|chunk| &chunk.members);
+    let is_unaware = master.is_some() && members.any(|it| is_silent(world, *it) && is_trusted(it));
+    let is_outdated = order.iter().any(|number| {
+        holders(world, *number)
+            .any(|it| chunks[*number as usize].up_to_date.contains(&it) && !is_trusted(&it))
     });
     let status = match chunks.len() {
         _ if is_unaware => t!("hasn't noticed the fault yet"),
+        _ if is_outdated => t!("outdated: awaits heartbeats"),
         ..=1 => t!("metadata"),
         _ if late.is_empty() => t!("replicas per chunk"),
         // The master doesn't count a late server, but hasn't given up on it yet.
@@ -151,7 +170,7 @@ fn master_card(world: &World) -> Card {
         status: status.to_owned(),
         width: 324,
         parts: vec![
-            Part::Cells { cells: trimmed(order.into_iter().map(cell).collect(), CHUNKS_FITTING), lines: 1 },
+            Part::Cells { cells: trimmed(cells, CHUNKS_FITTING), lines: 1 },
             Part::Note(Note { has_two_lines: true, ..note }),
         ],
         ..world.card(MASTER)
@@ -226,9 +245,9 @@ fn master_note(world: &World, master: &Master) -> Note {
     }
 }
 
-fn server_card(world: &World, server: NodeId) -> Card {
+fn server_card(world: &World, server: NodeId, order: &[u32]) -> Card {
     let count = chunks(world).len() as u32;
-    let cells = (0..count).filter_map(|chunk| replica_cell(world, server, chunk)).collect();
+    let cells = order.iter().filter_map(|it| Some((*it, replica_cell(world, server, *it)?))).collect();
     let mut parts = vec![Part::Cells { cells: trimmed(cells, CHUNKS_FITTING - 1), lines: 1 }];
     if world.config.size > TINY_CHUNK {
         let last = count.checked_sub(1).and_then(|last| world.node(server).disk.replicas.get(&last));
@@ -252,7 +271,7 @@ fn replica_cell(world: &World, server: NodeId, number: u32) -> Option<Cell> {
         return chunk.members.contains(&server).then_some(Cell { state: CellState::Pending, ..cell });
     };
     if world.config.versions {
-        let is_stale = replica.version < chunk.confirmed;
+        let is_stale = !has_replica(world, server, number, chunk);
         let is_alone = chunks(world).len() == 1;
         if is_alone && chunk.version > 1 {
             let tone = is_stale.then_some(Tone::Bad);

@@ -1,9 +1,9 @@
 //! How many replicas of each chunk are left.
 
 use super::live::World;
-use crate::dfs::{Chunk, Kind, MASTER, Replica, servers};
+use crate::dfs::{Chunk, Files, Kind, MASTER, Replica, servers};
 use netsplit_kit::reach::can_talk;
-use netsplit_sim::NodeId;
+use netsplit_sim::{NodeId, PictureContext};
 
 /// Returns the chunkservers that the master can use.
 fn reachable_servers(world: &World) -> impl Iterator<Item = NodeId> {
@@ -23,7 +23,8 @@ pub fn replica_counts(world: &World) -> Vec<u64> {
         .collect()
 }
 
-fn has_replica(world: &World, server: NodeId, chunk: u32, known: &Chunk) -> bool {
+/// Whether a server has an up-to-date replica of a chunk.
+pub fn has_replica(world: &PictureContext<Files>, server: NodeId, chunk: u32, known: &Chunk) -> bool {
     let disk = world.node(server).disk;
     let is_current =
         |replica: &Replica| replica.version >= known.confirmed || known.up_to_date.contains(&server);

@@ -126,8 +126,13 @@ fn describe(world: &World, observation: &Observation) -> Description {
         _ if !observation.unmet.is_empty() => failing(world, observation),
         _ if condition(world) == Condition::Normal => Description::default(),
         Recovering => because(world, &replication(world), t!("Missing replicas will be replaced.")),
-        Partial if world.config.repair => Description::new(replication(world), t!("Appends still work.")),
-        Partial => Description::new(replication(world), t!("Appends still work, but re-replication is off.")),
+        Partial if !world.config.repair => {
+            Description::new(replication(world), t!("Appends still work, but re-replication is off."))
+        }
+        Partial if observation.delayed.is_empty() => {
+            Description::new(replication(world), t!("Appends still work."))
+        }
+        Partial => Description::new(replication(world), t!("Appends can take longer than usual.")),
         _ => Description::default(),
     };
     let sides = world.sides().into_iter().map(|side| side_note(world, observation, side)).collect();
@@ -190,9 +195,7 @@ fn replication(world: &World) -> String {
 
 fn side_note(world: &World, observation: &Observation, side: NodeSet) -> SideNote {
     let has = |clients: &NodeSet| clients.iter().any(|client| side.contains(client));
-    let (is_working, text) = if has(&observation.delayed) {
-        (false, t!("appends have to wait"))
-    } else if has(&observation.served()) {
+    let (is_working, text) = if has(&observation.served()) {
         (true, t!("can append"))
     } else if has(&observation.unserved()) {
         (false, t!("can't append"))

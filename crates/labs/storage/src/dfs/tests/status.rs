@@ -3,7 +3,7 @@
 use crate::status::{Experience, StatusTrial, after_scene, apply, ask, assert_status, run_for};
 use netsplit_kit::script::{kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Health, Input, MS, Micros, NodeFrame, NodeId, Setting, Sim, Value};
+use netsplit_sim::{Health, Input, MS, Micros, NodeFrame, NodeId, Part, Setting, Sim, Value};
 use netsplit_storage::dfs::param;
 use netsplit_storage::dfs::parameters::System;
 use netsplit_test_support::inspect::{field_value, responsive};
@@ -99,4 +99,35 @@ fn a_crashed_master_counts_no_replicas() {
     assert!(has_counts(world));
     apply(world, &kill(MASTER));
     assert!(!has_counts(world));
+}
+
+#[test]
+fn the_masters_counts_are_marked_as_outdated_until_heartbeats_arrive() {
+    let world = &mut *after_scene("dfs", "three-chunks");
+    let status = |world: &dyn Sim| world.picture().unwrap().cards[0].status.clone();
+    (3..9).for_each(|server| apply(world, &kill(NodeId(server))));
+    run_for(world, 2_000 * MS);
+    (3..9).for_each(|server| apply(world, &restart(NodeId(server))));
+    assert_eq!(status(world), "outdated: awaits heartbeats");
+    run_for(world, 2_000 * MS);
+    assert_eq!(status(world), "replicas per chunk");
+}
+
+#[test]
+fn a_full_card_keeps_the_chunk_that_is_most_at_risk() {
+    let world = &mut *after_scene("dfs", "three-chunks");
+    for _ in 0..5 {
+        apply(world, &run_command(NodeId(1), "append", &[]));
+        run_for(world, 500 * MS);
+    }
+    let shows_chunk_2 = |world: &dyn Sim| {
+        let picture = world.picture().unwrap();
+        matches!(&picture.cards[0].parts[0], Part::Cells { cells, .. } if cells.iter().any(|it| it.text == "2"))
+    };
+    assert!(!shows_chunk_2(world));
+    // These servers have all of its replicas.
+    for server in [4, 7, 8] {
+        apply(world, &kill(NodeId(server)));
+    }
+    assert!(shows_chunk_2(world));
 }
