@@ -118,7 +118,7 @@ fn is_depositing(world: &World, worker: NodeId) -> bool {
 fn describe(world: &World, observation: &Observation) -> Description {
     let served = observation.served();
     let unserved = observation.unserved().iter().next();
-    let obstacle = unserved.and_then(|worker| obstacle(world, observation, worker));
+    let obstacle = obstacles(world, observation);
     let description = match observation.state {
         ServiceState::Working => late_write(world).or_else(|| Some(available(world, &served))),
         ServiceState::Blocked => Some(outage(world, obstacle)),
@@ -171,7 +171,7 @@ fn margin(world: &World, served: &NodeSet) -> Option<Margin> {
     (is_even && are_links_even(world)).then_some(Margin { crashes, among })
 }
 
-/// No worker can make a deposit under a new lease. `obstacle` is what stops one of them.
+/// No worker can make a deposit under a new lease. `obstacle` is what stops them.
 fn outage(world: &World, obstacle: Option<String>) -> Description {
     let count = world.config.replicas_ids().filter(|node| is_responsive(world, *node)).count();
     let needed = grants_needed(world);
@@ -199,6 +199,18 @@ fn quorum(world: &World, worker: NodeId) -> String {
         all = world.config.replicas,
         needed = grants_needed(world)
     )
+}
+
+/// Says what stops a worker without a quorum, and what stops a worker that has one.
+fn obstacles(world: &World, observation: &Observation) -> Option<String> {
+    let unserved = observation.unserved();
+    let reason = |has_quorum: bool| {
+        let worker = unserved.iter().find(|worker| can_get_lease(world, *worker) == has_quorum)?;
+        obstacle(world, observation, worker)
+    };
+    let mut reasons: Vec<String> = [false, true].into_iter().filter_map(reason).collect();
+    reasons.dedup();
+    (!reasons.is_empty()).then(|| reasons.join(" "))
 }
 
 /// Says what keeps a running worker from making deposits.
@@ -244,13 +256,15 @@ fn late_write(world: &World) -> Option<Description> {
     Some(Description::new(headline, format!("{who} {effect}")))
 }
 
-/// A side whose workers have a quorum, but are stuck for another reason, gets no note.
+/// A side whose workers reach a quorum and the bank, but are stuck for another reason, gets no note.
 fn side_note(world: &World, served: &NodeSet, nodes: NodeSet) -> Option<SideNote> {
     let here: NodeSet = workers(world).filter(|worker| nodes.contains(*worker)).collect();
     let (is_working, text) = if here.iter().any(|worker| served.contains(worker)) {
         (true, t!("this side can get leases"))
-    } else if here.iter().any(|worker| can_get_lease(world, worker)) {
+    } else if here.iter().any(|worker| can_get_lease(world, worker) && reaches_bank(world, worker)) {
         return None;
+    } else if here.iter().any(|worker| can_get_lease(world, worker)) {
+        (false, t!("a quorum, but no bank access"))
     } else if !here.is_empty() {
         (false, t!("no quorum on this side"))
     } else if served.iter().any(|worker| nodes.iter().any(|node| reaches(world, worker, node))) {
