@@ -17,6 +17,7 @@ pub(crate) trait EngineFacts {
     /// Returns the countdown of the timer that fires next.
     fn next_countdown(&self, node: NodeId) -> Option<Countdown>;
     fn operations(&self) -> &SharedVec<Operation>;
+    fn last_change_at(&self) -> Option<Micros>;
 }
 
 /// The whole world, read-only. It has no current time, because a picture lasts until the next event: parts
@@ -88,6 +89,11 @@ impl<'a, P: ProtocolView> PictureContext<'a, P> {
     /// Converts a dial that runs against a node's own clock to one that runs against simulated time.
     pub fn true_dial(&self, node: NodeId, local: ClockDial) -> ClockDial {
         self.engine.true_dial(node, local)
+    }
+
+    /// Whether a fault has begun or ended, or a setting has changed, at `time` µs or later.
+    pub fn has_changed_since(&self, time: Micros) -> bool {
+        self.engine.last_change_at() >= Some(time)
     }
 
     /// Returns the operation that a client began most recently.

@@ -13,7 +13,7 @@ use crate::{
 pub(super) struct InputTimes {
     commands_given: u64,
     last_command_at: Option<Micros>,
-    last_change_at: Option<Micros>,
+    pub last_change_at: Option<Micros>,
 }
 
 impl InputTimes {

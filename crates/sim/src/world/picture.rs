@@ -20,6 +20,10 @@ impl<T: ErasedProtocol> EngineFacts for Engine<T> {
         self.given_names.get(node.index())?.as_deref()
     }
 
+    fn last_change_at(&self) -> Option<Micros> {
+        self.input_times.last_change_at
+    }
+
     fn true_time(&self, node: NodeId, local: Micros) -> Micros {
         self.nodes[node.index()].skew.true_time(local, self.now)
     }

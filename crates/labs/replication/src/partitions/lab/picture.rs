@@ -187,9 +187,7 @@ fn client_bubble(world: &World, node: NodeId) -> Option<Bubble> {
     let operation = world.latest_operation(node)?;
     Some(match &operation.ended {
         _ if !world.monitors.is_let_down(node) => bubble(operation, false),
-        Some((_, Outcome::Fail(_))) if !is_refusing(world, home(world, node)) => {
-            Bubble::new(t!("Refused earlier"))
-        }
+        Some((at, Outcome::Fail(_))) if world.has_changed_since(*at) => Bubble::new(t!("Refused earlier")),
         Some((_, Outcome::Fail(_))) if operation.value.is_none() => Bubble::bad(t!("Read refused")),
         Some((_, Outcome::Fail(_))) => Bubble::bad(t!("Write refused")),
         Some((_, Outcome::Unknown)) => Bubble::bad(t!("Saved or not?")),

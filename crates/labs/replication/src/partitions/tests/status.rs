@@ -1,8 +1,10 @@
 //! Tests the status and the ongoing work.
 
 use crate::outside::replication::{are_linked, ask_for_replication, is_site_deserted, stay_apart, working};
-use crate::status::{Experience, StatusTrial, after_scene, ask_every_client, assert_diverges_and_converges};
-use netsplit_kit::script::{cut, run_command};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_diverges_and_converges,
+};
+use netsplit_kit::script::{cut, heal, run_command};
 use netsplit_replication::partitions::{Strategy, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{MS, Micros, NodeId, Setting, Sim};
@@ -65,4 +67,15 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
     let world = &mut *after_scene("partitions", "split-both");
     assert_diverges_and_converges(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
+}
+
+#[test]
+fn an_old_refusal_does_not_look_new_after_another_partition() {
+    let world = &mut *after_scene("partitions", "read-refused");
+    let bubble = |world: &dyn Sim| world.picture().unwrap().cards[3].bubble.clone().unwrap().text;
+    assert_eq!(bubble(world), "Read refused");
+    for input in [heal(), cut(&[&[NodeId(0)], &[1, 2, 3, 4].map(NodeId)])] {
+        apply(world, &input);
+        assert_eq!(bubble(world), "Refused earlier");
+    }
 }
