@@ -7,7 +7,7 @@ use super::shape::{Align, Shapes, Style, side_class};
 use super::sides::Sides;
 use super::text::Font;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{Health, NodeId, NodeSet, Picture, SideNote, names_in_words};
+use netsplit_sim::{Health, NodeId, NodeSet, Picture, ServiceState, SideNote, names_in_words};
 use netsplit_text::{capital, t};
 
 /// A heading names at most this many nodes, and counts any more.
@@ -127,14 +127,17 @@ fn words(moment: &Moment, picture: &Picture, sides: &Sides, nth: usize) -> (Stri
     if let Some(voters) = voters {
         let here = || side.iter().filter(|node| voters.contains(*node));
         let count = here().filter(|node| moment.frame.nodes[node.index()].health == Health::Up).count();
-        return majority(count, voters.len(), count < here().count());
+        let (text, is_majority) = majority(count, voters.len(), count < here().count());
+        // A majority isn't always enough, and a green side would contradict the status.
+        let is_in_vain = is_majority && status.state == ServiceState::Blocked;
+        return (text, (!is_in_vain).then_some(is_majority));
     }
     let is_unserved = side.iter().all(|node| status.unserved.contains(node) || is_down(node));
     (cut_off(moment, picture, sides, nth), is_unserved.then_some(false))
 }
 
 /// If a voter on the side is down, `count` is less than the reader sees, so the words say what it counts.
-fn majority(count: usize, all: usize, is_any_down: bool) -> (String, Option<bool>) {
+fn majority(count: usize, all: usize, is_any_down: bool) -> (String, bool) {
     let is_majority = 2 * count > all;
     let text = match (is_majority, is_any_down) {
         (true, false) => t!("{count} of {all}: a majority", count, all),
@@ -142,7 +145,7 @@ fn majority(count: usize, all: usize, is_any_down: bool) -> (String, Option<bool
         (false, false) => t!("{count} of {all}: no majority", count, all),
         (false, true) => t!("{count} of {all} running: no majority", count, all),
     };
-    (text, Some(is_majority))
+    (text, is_majority)
 }
 
 /// Says whom side `nth` can't reach, which is true in any lab.

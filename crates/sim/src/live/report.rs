@@ -47,13 +47,12 @@ fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<
             if words.headline.is_empty() { general_effect(observation, titles) } else { String::new() };
         sentences(&[&general_cause(world, observation, advice, titles), &effect])
     } else {
-        let mut poor_network = observation.causes.clone();
-        poor_network.retain(|fault| fault.is_poor_network() && fault.is_noticeable());
-        let network = describe_faults(&poor_network, titles);
+        let mut poor_network = world.faults().noticeable();
+        poor_network.retain(|fault| fault.is_poor_network());
         // What comes first reads as the cause, and only an outage has had its causes tried.
-        let order =
-            if observation.state.is_outage() { [&network, &words.reason] } else { [&words.reason, &network] };
-        sentences(&order.map(String::as_str))
+        let is_cause = |fault: &Fault| observation.state.is_outage() && observation.causes.contains(fault);
+        let (causes, others): (Vec<Fault>, Vec<Fault>) = poor_network.into_iter().partition(is_cause);
+        sentences(&[&describe_faults(&causes, titles), &words.reason, &describe_faults(&others, titles)])
     };
     let (instructions, remedy) = match advice {
         Some(Advice::Remedy(remedy)) => (remedy.text(&world.faults().in_force, titles), remedy.inputs(world)),
@@ -81,7 +80,11 @@ fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<
 
 /// Returns the lab's words, as far as they apply.
 fn own_words(world: &dyn System, observation: &Observation) -> Description {
-    let words = world.describe(observation);
+    let mut words = world.describe(observation);
+    // Many labs judge a side by the links that it has, however slow or lossy they are.
+    if observation.state == ServiceState::Blocked && observation.is_network_to_blame() {
+        words.sides.retain(|side| !side.is_working);
+    }
     let is_overwhelming = |fault: &Fault| matches!(fault, Fault::Loss(share) if *share >= OVERWHELMING_LOSS);
     if observation.state == ServiceState::Unknown && observation.looked_ahead.is_some() {
         Description { sides: words.sides, ..Description::default() }
