@@ -4,7 +4,6 @@
 //! known in advance: playback holds back until an important sentence has been read, and any other sentence is
 //! skipped if it would only flash by.
 
-use super::course::is_conclusion;
 use crate::player::pace::{Pace, SpeedMode};
 use crate::player::queries::latest_story_line;
 use crate::player::timeline::Timeline;
@@ -67,7 +66,7 @@ fn superseded_at(timeline: &Timeline, index: usize, told: &StoryRecord) -> Optio
     // The result of a request that spreads is about every node, whichever ones it names.
     let endings = timeline.world().endings();
     let is_about_all = endings.iter().any(|it| it.spreads() && it.is_closing(&told.line))
-        && is_conclusion(endings, &told.line);
+        && !endings.iter().any(|it| it.is_opening(&told.line));
     let mut nodes: Vec<NodeId> = told.line.named_nodes().collect();
     if nodes.is_empty() {
         nodes.extend(told.node);
