@@ -175,7 +175,14 @@ impl Cluster<'_> {
         let is_stuck = |cell: &&Cell| {
             cell.state == CellState::Pending && self.log(leader).iter().all(|other| other.text != cell.text)
         };
-        match stale.and_then(|stale| self.log(stale).last()).filter(is_stuck) {
+        let stale_log = stale.map_or(&[][..], |stale| self.log(stale));
+        match stale_log.last().filter(is_stuck) {
+            // The app sends its value again, and the stale leader logs it each time.
+            Some(stuck) if stale_log.iter().filter(|cell| cell.text == stuck.text).count() > 1 => t!(
+                "The larger side has saved {value}. The smaller can't save {other}, even on a retry.",
+                value,
+                other = without_key(&stuck.text)
+            ),
             Some(stuck) => t!(
                 "The larger side has saved {value}. The smaller can't save {other}.",
                 value,
