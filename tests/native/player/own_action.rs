@@ -243,7 +243,7 @@ fn a_request_without_a_reply_is_not_said_to_have_had_no_effect() {
     let producer = press_main_button(&mut player);
     isolate(&mut player, producer);
     wait(&mut player, 200);
-    assert!(text(&player).contains("Producer can't tell if your request"), "{}", text(&player));
+    assert!(text(&player).contains("Producer hasn't been told the result"), "{}", text(&player));
 }
 
 #[test]

@@ -217,19 +217,13 @@ impl Remedy {
             }),
         ]);
         if let Some(repair) = &self.repair {
-            all.push(if self.undone.is_empty() { repair.text.clone() } else { as_next_step(&repair.text) });
+            // A second instruction would read like an alternative to the first.
+            let is_second = !self.undone.is_empty();
+            all.extend(is_second.then(|| t!("Then:").to_owned()));
+            all.push(repair.text.clone());
         }
         sentences(&all.iter().map(String::as_str).collect::<Vec<_>>())
     }
-}
-
-/// Keeps an instruction from reading like an alternative to the ones before it. It has to begin with its verb.
-fn as_next_step(instruction: &str) -> String {
-    let mut step = instruction.to_owned();
-    if let Some(initial) = step.get_mut(..1) {
-        initial.make_ascii_lowercase();
-    }
-    t!("Then {step}", step)
 }
 
 /// Counts the unmet needs that are met afterwards, and counts twice those that are met well. If there were no users,

@@ -337,7 +337,7 @@ impl<'a> Request<'a, '_> {
             Prospect::StaysOpen => match subject {
                 // The servers might well have carried it out.
                 Some(Subject::Operation(client, _)) => t!(
-                    "With no reply in sight, {client} can't tell if your request “{request}” took effect.",
+                    "{client} hasn't been told the result of your request “{request}”, and won't be soon.",
                     client = self.title(client),
                     request
                 ),
