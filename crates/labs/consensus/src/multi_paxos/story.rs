@@ -11,7 +11,7 @@ netsplit_sim::story! {
     FILLS "multi-paxos.fills" "{0} knows of no command for slot {1}. It fills the slot with a no-op, so that later commands can be executed." => "gap filled";
     PROPOSES "multi-paxos.proposes" "{0} proposes {1} for slot {2}." => "proposed";
     CHOSEN "multi-paxos.chosen" "At least {2} of {3} servers have accepted {1}, so it's chosen for slot {0}." => "committed";
-    HAS_TO_WAIT "multi-paxos.has-to-wait" "{0} learns that {1} is chosen for slot {2}. Slot {3} has to be executed first, but that slot is still a gap." => "out of order";
+    HAS_TO_WAIT "multi-paxos.has-to-wait" "{0} learns that {1} is chosen for slot {2}. Slot {3} has to be executed first, but the server doesn't know yet what is chosen there." => "out of order";
     LACKS "multi-paxos.lacks" "{0} doesn't know what was chosen from slot {1} onwards, so it asks {2}.";
     GIVES_UP "multi-paxos.gives-up" "{0} gives up #{1}: it has heard of a higher number, #{2}.";
     STEPS_DOWN "multi-paxos.steps-down" "{0} steps down as leader: another server has #{2}, which is higher than {0}'s #{1}." => "leader steps down";

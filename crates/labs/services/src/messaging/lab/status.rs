@@ -93,11 +93,11 @@ fn outage(world: &World, observation: &Observation) -> Words {
         words(t!("No new orders."), "")
     } else if !world.is_up(QUEUE) && !world.config.stable {
         let risk = t!("If the queue crashes, it can forget an order that it has acknowledged.");
-        words(t!("Orders wait at the shop."), risk)
+        words(t!("New orders wait at the shop."), risk)
     } else if !world.are_connected(SHOP, QUEUE) {
-        words(t!("Orders wait at the shop."), t!("The shop keeps orders on disk and resends them."))
+        words(t!("New orders wait at the shop."), t!("The shop keeps orders on disk and resends them."))
     } else if able_packers(world).next().is_none() {
-        words(t!("Orders wait in the queue."), "")
+        words(t!("New orders wait in the queue."), "")
     } else {
         words(stop, "")
     }

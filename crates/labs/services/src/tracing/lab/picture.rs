@@ -130,7 +130,6 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Note {
     let spans = world.monitors.followed_spans();
     let order = world.monitors.followed;
     let separate = spans.iter().filter(|span| span.context.parent.is_none()).count();
-    let missing = spans.iter().filter(|span| is_missing(world, span)).count() as u64;
     let unreachable = unreachable_services(world);
     let collected =
         spans.iter().filter_map(|span| waterfall::collected(span, &world.nodes[COLLECTOR.index()]));
@@ -141,9 +140,9 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Note {
         Note::new(t!("Order {order}: {separate} separate traces", order, separate))
     } else if spans.iter().all(|span| !span.context.sampled) {
         Note::new(t!("Order {order}: not sampled", order))
-    } else if missing > 0 {
-        let text = tn!(missing, "{n} span hasn't been collected", "{n} spans haven't been collected");
-        Note::toned(text, NOT_COLLECTED)
+    } else if spans.iter().any(|span| is_missing(world, span)) {
+        // A count would leave out the spans that are still open.
+        Note::toned(t!("Not every span has been collected"), NOT_COLLECTED)
     } else if let [only] = unreachable[..] {
         Note::toned(t!("{service} is unreachable, so it has no span", service = world.title(only)), Tone::Bad)
     } else if !unreachable.is_empty() {

@@ -79,7 +79,7 @@ fn a_crashed_collector_shows_no_new_spans() {
         panic!("the picture has a waterfall and a verdict")
     };
     assert!(waterfall.bars.is_empty());
-    assert_eq!(verdict.text, "8 spans haven't been collected");
+    assert_eq!(verdict.text, "Not every span has been collected");
 }
 
 #[test]

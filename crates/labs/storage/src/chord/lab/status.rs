@@ -109,7 +109,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         }
         ServiceState::Partial if count > 1 => {
             let why = t!(
-                "Lookups go wrong for keys on another side. Each of the {count} sides ends up claiming every key.",
+                "Lookups can fail for keys on another side. Each of the {count} sides ends up claiming every key.",
                 count
             );
             Description::new(t!("Partitioned."), why)

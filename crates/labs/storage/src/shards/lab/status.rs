@@ -94,7 +94,7 @@ fn unused(side: &NodeSet) -> &'static str {
     if side.contains(CONTROLLER) && side.len() == 1 {
         t!("can't move shards")
     } else {
-        t!("no requests get here")
+        t!("no client gets through")
     }
 }
 
