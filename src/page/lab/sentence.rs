@@ -66,6 +66,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     let label = record.and_then(|record| label_of(&player, own.as_ref(), record));
     let letters = record.map_or(0, |record| record.line.plain_text(titles).chars().count());
     let letters = letters + label.as_ref().map_or(0, String::len);
+    let is_long = letters > LONG || own.as_ref().is_some_and(|own| own.text(titles).len() > ONE_LINE);
     let sentence = if let Some(record) = record {
         line_view(&player, record, label, props.dispatch.as_ref())
     } else {
@@ -74,7 +75,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     };
     let yours = own.as_ref().map(|own| own_action_view(own, record, titles)).unwrap_or_default();
     html! {
-        <div class={class!("latest", (letters > LONG).then_some("long"), own.is_some().then_some("with-yours"))}>
+        <div class={class!("latest", is_long.then_some("long"), own.is_some().then_some("with-yours"))}>
             { yours }
             { sentence }
         </div>
