@@ -83,8 +83,10 @@ fn repairs(world: &World) -> Vec<Repair> {
     vec![
         Repair { text: t!("Make a new update.").to_owned(), inputs: vec![update.clone()] },
         Repair {
-            text: t!("A rumour can die out too soon, so make a new update that spreads for longer (k = 8).")
-                .to_owned(),
+            text: t!(
+                "Make a new update that spreads for longer (k = 8), since a rumour can die out too soon."
+            )
+            .to_owned(),
             inputs: vec![set(param::k.is(8)), update],
         },
     ]
