@@ -66,6 +66,9 @@ macro_rules! common_tests {
             slow left_alone_the_lab_stays_busy_or_says_why_it_does_not,
             slow why_blames_the_fault_that_changed_the_status_and_no_harmless_action,
         }
+        tests_from! { status, $id:
+            shipping under_random_faults_the_status_is_short_and_names_only_faults_that_matter,
+        }
         tests_from! { demonstrations, $id:
             shipping the_five_demonstrations_go_as_written,
         }

@@ -167,7 +167,9 @@ impl Vocabulary {
         }
         if !self.covers(&own.detail) {
             status.detail = self.known_sentences(&own.detail);
-            // The button would do something that the status no longer suggests.
+        }
+        if !self.covers(&own.instruction) {
+            status.instruction.clear();
             status.remedy.clear();
         }
         for side in status.sides.iter_mut().filter(|side| !self.covers(&side.text)) {
@@ -194,7 +196,7 @@ impl Vocabulary {
         StatusReport {
             status: violation
                 .as_ref()
-                .map_or_else(|| service.clone(), |it| Rc::new(it.followed_by(&service))),
+                .map_or_else(|| service.clone(), |it| Rc::new(it.in_place_of(&service))),
             service,
             violation,
             is_violation_news: own.is_violation_news,

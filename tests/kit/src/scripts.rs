@@ -6,7 +6,7 @@ use crate::replay::{
     all_causes, broken, case_text, causes, replay_file, replay_until, scripted, violated_at,
 };
 use crate::runs::{self, Played};
-use crate::status::traced_work_for;
+use crate::status::{traced_work_for, with_instruction};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_lab_folders::folder_of;
@@ -121,8 +121,9 @@ fn check_answer(run: &mut Played, question: &str, expected: &str) -> Result<(), 
 fn check_status(run: &Played, expected: &str) -> Result<(), String> {
     let (state, words) = expected.split_once(": ").unwrap_or((expected, ""));
     let status = run.world.status().ok_or("the lab has no status of its own")?;
-    let fits = status.state.as_str() == state && status.text().contains(words);
-    if fits { Ok(()) } else { Err(format!("the status is {}: {}", status.state.as_str(), status.text())) }
+    let text = with_instruction(&status);
+    let fits = status.state.as_str() == state && text.contains(words);
+    if fits { Ok(()) } else { Err(format!("the status is {}: {text}", status.state.as_str())) }
 }
 
 fn answer(run: &Played, question: &str) -> Result<Vec<String>, String> {

@@ -1,4 +1,4 @@
-//! The status of a run: a violation if there is one, followed by the lab's own answer or else a general one.
+//! The status of a run: a violation if there is one, or else the lab's own answer or a general one.
 
 mod general;
 
@@ -31,10 +31,13 @@ impl ViolationSummary {
         })
     }
 
-    /// A violation lasts for the rest of the run, so its status goes on to say what the service can do now.
-    pub fn followed_by(&self, service: &Status) -> Status {
-        let detail = sentences(&[&self.detail, t!("Now:"), &service.text()]);
-        Status { sides: service.sides.clone(), ..Status::new(ServiceState::Violated, &self.headline, detail) }
+    /// Returns the status for the rest of the run. It tells how the property was violated only if that is quickly said.
+    pub fn in_place_of(&self, service: &Status) -> Status {
+        let mut status = Status::new(ServiceState::Violated, &self.headline, &self.detail);
+        if status.text().split_whitespace().count() > Status::WORDS_MAX {
+            status.detail.clear();
+        }
+        Status { sides: service.sides.clone(), ..status }
     }
 }
 
@@ -42,7 +45,7 @@ impl ViolationSummary {
 pub fn status_of(lab: &Lab, world: &dyn Sim) -> Status {
     let service = service_status(world);
     match ViolationSummary::of(lab, world) {
-        Some(violation) => violation.followed_by(&service),
+        Some(violation) => violation.in_place_of(&service),
         None => service,
     }
 }

@@ -35,7 +35,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    fn node(self) -> Option<NodeId> {
+    pub fn node(self) -> Option<NodeId> {
         match self {
             Fault::Crash(node)
             | Fault::Pause(node)
@@ -51,7 +51,7 @@ impl Fault {
         matches!(self, Fault::Loss(_) | Fault::SlowLinks(_) | Fault::Delays(_))
     }
 
-    /// Whether the status mentions this fault even while the system works.
+    /// Whether a reader would see this as a fault, and not as a part of the scene.
     pub(super) fn is_noticeable(self) -> bool {
         match self {
             Fault::SlowLinks(delay) | Fault::Delays(delay) => delay >= SLOW_DELAY,

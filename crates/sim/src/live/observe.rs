@@ -29,6 +29,9 @@ pub struct Observation {
     pub delayed: NodeSet,
     /// The faults that the remedy undoes. If there is no remedy, these are the noticeable faults in force.
     pub causes: Vec<Fault>,
+    /// The faults to blame for an outage: those of one kind without whose repair the remedy gains least. Until the
+    /// remedy is known, a fault is only blamed if there is no other.
+    pub culprits: Vec<Fault>,
     /// The longest wait of a user who is served, in µs.
     pub(super) longest_wait: Micros,
     /// If the forecast ran out of events while a request could still succeed, how far it looked, in µs.
@@ -84,6 +87,7 @@ pub(crate) fn observe(world: &dyn System) -> Observation {
             poorly_served: NodeSet::default(),
             delayed: NodeSet::default(),
             causes: faults.noticeable(),
+            culprits: Vec::new(),
             longest_wait: 0,
             looked_ahead: None,
             violations: 0,
@@ -102,7 +106,11 @@ pub(crate) fn observe(world: &dyn System) -> Observation {
         observer.try_needs(&needs);
     }
     observer.add_recent_failures();
-    Observation { state: observer.state(), ..observer.observation }
+    let mut observation = Observation { state: observer.state(), ..observer.observation };
+    if observation.state.is_outage() && observation.causes.len() == 1 {
+        observation.culprits.clone_from(&observation.causes);
+    }
+    observation
 }
 
 /// Divides the needs into those that are tried on the same copy of the world.

@@ -4,6 +4,7 @@ use super::faults::{Titles, nodes_with, sentence_about, sentences};
 use super::{Fault, Need, Observation, Repair, System, network_setting, observe};
 use crate::{Health, Input, NodeId, Param, ServiceState, Unit, names_in_words, network_param};
 use netsplit_text::{t, tn, tr};
+use std::mem::discriminant;
 
 /// A remedy isn't made any smaller once the search has run as many events as this many of the longest forecasts.
 const FORECASTS_MAX: u64 = 6;
@@ -13,25 +14,20 @@ const SINGLE_RESTARTS_MAX: usize = 12;
 /// The faults to undo, and perhaps one of the lab's own repairs.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Remedy {
-    undone: Vec<Fault>,
+    pub undone: Vec<Fault>,
     repair: Option<Repair>,
 }
 
 pub(super) enum Advice {
-    Remedy(Remedy),
+    Remedy {
+        remedy: Remedy,
+        /// See [`Observation::culprits`].
+        culprits: Vec<Fault>,
+    },
     /// Every remedy that was tried has failed, but there might be another.
     NoneFound,
     /// A forecast couldn't look far enough to tell.
     Withheld,
-}
-
-impl Advice {
-    pub fn undone(&self) -> &[Fault] {
-        match self {
-            Advice::Remedy(remedy) => &remedy.undone,
-            Advice::NoneFound | Advice::Withheld => &[],
-        }
-    }
 }
 
 /// What a remedy does to the service, from the worst to the best.
@@ -50,13 +46,18 @@ struct Trial {
     effect: Effect,
     /// See [`gains`].
     gains: usize,
+    has_users: bool,
+}
+
+impl Trial {
+    const USELESS: Trial = Trial { effect: Effect::Nothing, gains: 0, has_users: false };
 }
 
 /// Looks for a remedy after which the service is better than `now`.
 pub(super) fn find(world: &dyn System, now: &Observation) -> Advice {
-    let mut search = Search { world, now, events: 0 };
+    let mut search = Search { world, now, events: 0, needed: Vec::new() };
     let mut remedy = Remedy::default();
-    let mut best = Trial { effect: Effect::Nothing, gains: 0 };
+    let mut best = Trial::USELESS;
     for candidate in candidates(world) {
         let trial = search.try_out(&candidate);
         if trial.effect > best.effect {
@@ -81,7 +82,7 @@ pub(super) fn find(world: &dyn System, now: &Observation) -> Advice {
     if is_more_than_repair && best.effect == Effect::Helps {
         remedy = search.shrink(remedy, Trial { effect: Effect::HelpsUnsafely, ..best });
     }
-    Advice::Remedy(remedy)
+    Advice::Remedy { culprits: search.culprits(&remedy), remedy }
 }
 
 struct Search<'a> {
@@ -89,6 +90,8 @@ struct Search<'a> {
     now: &'a Observation,
     /// How many events the trials have run so far.
     events: u64,
+    /// The faults that a remedy has to undo, each with the trial that left it in force.
+    needed: Vec<(Fault, Trial)>,
 }
 
 impl Search<'_> {
@@ -96,7 +99,7 @@ impl Search<'_> {
         let now = self.now;
         let mut copy = self.world.copy();
         if remedy.inputs(self.world).iter().any(|input| copy.apply_input(input, None).is_err()) {
-            return Trial { effect: Effect::Nothing, gains: 0 };
+            return Trial::USELESS;
         }
         let after = observe(&*copy);
         self.events += after.events;
@@ -109,7 +112,7 @@ impl Search<'_> {
         } else {
             Effect::Helps
         };
-        Trial { effect, gains: gains(&after, now) }
+        Trial { effect, gains: gains(&after, now), has_users: after.has_users() }
     }
 
     /// A running node can be stuck on something in its memory, which outlasts the fault that put it there.
@@ -165,16 +168,47 @@ impl Search<'_> {
                 continue;
             }
             let mut smaller = remedy.clone();
-            smaller.undone.remove(place);
+            let fault = smaller.undone.remove(place);
             if smaller.is_empty() || self.events >= FORECASTS_MAX * self.world.events_max() {
                 break;
             }
             let trial = self.try_out(&smaller);
             if trial.effect >= wanted.effect && trial.gains >= wanted.gains {
                 remedy = smaller;
+            } else {
+                self.needed.push((fault, trial));
             }
         }
         remedy
+    }
+
+    fn culprits(&self, remedy: &Remedy) -> Vec<Fault> {
+        let service_with = |fault: Fault| {
+            let (_, trial) = self.needed.iter().rfind(|(needed, _)| *needed == fault)?;
+            Some((trial.has_users, trial.gains))
+        };
+        let is_sole_step = remedy.undone.len() == 1 && remedy.repair.is_none();
+        let mut culprits = remedy.undone.clone();
+        // A search that has run out of events leaves steps in the remedy that might do nothing.
+        culprits.retain(|fault| is_sole_step || service_with(*fault).is_some());
+        let Some(worst) = culprits.iter().copied().min_by_key(|fault| service_with(*fault)) else {
+            return culprits;
+        };
+        let Some(node) = worst.node() else { return vec![worst] };
+        let is_alike = |fault: &Fault| discriminant(fault) == discriminant(&worst);
+        culprits.retain(|fault| is_alike(fault) && service_with(*fault) == service_with(worst));
+
+        // If every replica is down, one is enough for the remedy, but all of them are the reason.
+        let nodes = self.world.frame().nodes;
+        let kind = nodes[node.index()].kind;
+        let mut of_kind = self.world.faults().in_force;
+        of_kind
+            .retain(|fault| is_alike(fault) && fault.node().is_some_and(|it| nodes[it.index()].kind == kind));
+        if of_kind.len() == nodes.iter().filter(|it| it.kind == kind).count() {
+            culprits.retain(|fault| !of_kind.contains(fault));
+            culprits.append(&mut of_kind);
+        }
+        culprits
     }
 }
 

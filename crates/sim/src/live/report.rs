@@ -29,10 +29,16 @@ impl Outlook {
 pub(crate) fn status(world: &dyn System, outlook: &mut Outlook, wants_remedy: bool) -> Status {
     let observation = outlook.observation.get_or_insert_with(|| observe(world));
     if wants_remedy && outlook.advice.is_none() && observation.state.is_outage() {
-        let advice = outlook.advice.insert(remedy::find(world, observation));
-        // If every user is down, one is enough for the remedy, but all of them are the reason.
-        if !advice.undone().is_empty() && observation.has_users() {
-            observation.causes = advice.undone().to_vec();
+        match outlook.advice.insert(remedy::find(world, observation)) {
+            Advice::Remedy { remedy, culprits } => {
+                observation.culprits.clone_from(culprits);
+                // If every user is down, one is enough for the remedy, but all of them are the reason.
+                if !remedy.undone.is_empty() && observation.has_users() {
+                    observation.causes.clone_from(&remedy.undone);
+                }
+            }
+            Advice::NoneFound => observation.culprits.clear(),
+            Advice::Withheld => {}
         }
     }
     put_into_words(world, observation, outlook.advice.as_ref())
@@ -41,23 +47,20 @@ pub(crate) fn status(world: &dyn System, outlook: &mut Outlook, wants_remedy: bo
 fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<&Advice>) -> Status {
     let all_titles = world.node_titles();
     let titles: Titles = &|node: NodeId| all_titles[node.index()].clone();
-    let words = own_words(world, observation);
-    let reason = if words.reason.is_empty() {
-        let effect =
-            if words.headline.is_empty() { general_effect(observation, titles) } else { String::new() };
-        sentences(&[&general_cause(world, observation, advice, titles), &effect])
-    } else {
-        let mut poor_network = world.faults().noticeable();
-        poor_network.retain(|fault| fault.is_poor_network());
-        // What comes first reads as the cause, and only an outage has had its causes tried.
-        let is_cause = |fault: &Fault| observation.state.is_outage() && observation.causes.contains(fault);
-        let (causes, others): (Vec<Fault>, Vec<Fault>) = poor_network.into_iter().partition(is_cause);
-        sentences(&[&describe_faults(&causes, titles), &words.reason, &describe_faults(&others, titles)])
-    };
-    let (instructions, remedy) = match advice {
-        Some(Advice::Remedy(remedy)) => (remedy.text(&world.faults().in_force, titles), remedy.inputs(world)),
-        Some(Advice::NoneFound) if !observation.unmet.is_empty() => {
-            (t!("No repair was found.").to_owned(), Vec::new())
+    let words = own_words(world, observation, titles);
+    // A lab's reason tells what lost or slow messages lead to, but not that they are lost or slow.
+    let needs_cause = words.reason.is_empty() || observation.culprits.iter().any(|it| it.is_poor_network());
+    let cause = if needs_cause { general_cause(world, observation, advice, titles) } else { String::new() };
+    let mut detail = sentences(&[&cause, &words.reason]);
+    if detail.is_empty() && words.headline.is_empty() {
+        detail = general_effect(observation, titles);
+    }
+    if detail.is_empty() && matches!(advice, Some(Advice::NoneFound)) && !observation.unmet.is_empty() {
+        t!("No repair was found.").clone_into(&mut detail);
+    }
+    let (instruction, remedy) = match advice {
+        Some(Advice::Remedy { remedy, .. }) => {
+            (remedy.text(&world.faults().in_force, titles), remedy.inputs(world))
         }
         _ => (String::new(), Vec::new()),
     };
@@ -68,18 +71,19 @@ fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<
         } else {
             words.headline
         },
-        detail: sentences(&[&reason, &instructions]),
+        detail,
         evidence: words.evidence,
         unserved: observation.unserved(),
         lacks_users: !observation.has_users(),
         remedy,
+        instruction,
         margin: words.margin,
         sides: words.sides,
     }
 }
 
 /// Returns the lab's words, as far as they apply.
-fn own_words(world: &dyn System, observation: &Observation) -> Description {
+fn own_words(world: &dyn System, observation: &Observation, titles: Titles) -> Description {
     let mut words = world.describe(observation);
     // Many labs judge a side by the links that it has, however slow or lossy they are.
     if observation.state == ServiceState::Blocked && observation.is_network_to_blame() {
@@ -89,15 +93,18 @@ fn own_words(world: &dyn System, observation: &Observation) -> Description {
     if observation.state == ServiceState::Unknown && observation.looked_ahead.is_some() {
         Description { sides: words.sides, ..Description::default() }
     } else if observation.state == ServiceState::Working && is_slowed(world, observation) {
-        Description { sides: words.sides, ..Description::new(t!("Working, but slowly."), "") }
-    } else if observation.state.is_outage() && observation.causes.iter().any(is_overwhelming) {
+        let mut delays = world.faults().noticeable();
+        delays.retain(|fault| matches!(fault, Fault::SlowLinks(_) | Fault::Delays(_)));
+        let reason = describe_faults(&delays, titles);
+        Description { sides: words.sides, ..Description::new(t!("Working, but slowly."), reason) }
+    } else if observation.culprits.iter().any(is_overwhelming) {
         Description { reason: String::new(), ..words }
     } else {
         words
     }
 }
 
-/// Names the faults behind the observation.
+/// Names the one cause of an outage. The text is empty if it isn't known.
 fn general_cause(
     world: &dyn System,
     observation: &Observation,
@@ -110,16 +117,10 @@ fn general_cause(
             tn!(count, "{nodes} has lost its disk.", "{nodes} have lost their disks.", nodes)
         });
     }
-    // A poor network can be why a fault that is usually tolerated isn't, and the reader can see every crash.
-    let mut named = faults.noticeable();
-    named.retain(|fault| fault.is_poor_network() || matches!(fault, Fault::Crash(_)));
-    named.retain(|fault| !observation.causes.contains(fault));
-    named.extend(&observation.causes);
-    let cuts = if named.contains(&Fault::Partition) { &faults.cuts[..] } else { &[] };
-    sentences(&[
-        &describe_faults(&named, titles),
-        &describe_partition(cuts, world.node_names().len(), titles),
-    ])
+    if observation.culprits == [Fault::Partition] {
+        return describe_partition(&faults.cuts, world.node_names().len(), titles);
+    }
+    describe_faults(&observation.culprits, titles)
 }
 
 /// Whether users wait for longer than the default delays can explain.

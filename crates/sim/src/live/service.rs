@@ -163,7 +163,8 @@ pub struct Repair {
 #[derive(Clone, Debug, Default)]
 pub struct Description {
     pub headline: String,
-    /// Why that is so, without the remedy. Give only a reason that you have checked in the world.
+    /// The one cause that matters, in a short sentence. Give only a reason that you have checked in the world, and name
+    /// a fault only if it is among the [culprits](Observation::culprits).
     pub reason: String,
     pub evidence: String,
     pub margin: Option<Margin>,

@@ -51,7 +51,7 @@ pub struct Status {
     pub state: ServiceState,
     /// The answer in a few words, such as `Partly available.`
     pub headline: String,
-    /// The reason and the remedy, in about 120 characters.
+    /// The one cause that matters. With the headline, it should have at most [`Status::WORDS_MAX`] words.
     pub detail: String,
     /// A sentence about the votes or replies that are there or missing, for the last step of *Why?*. It can be empty.
     pub evidence: String,
@@ -59,8 +59,10 @@ pub struct Status {
     pub unserved: NodeSet,
     /// Whether no running node wants anything, as when every client is down.
     pub lacks_users: bool,
-    /// The inputs that carry out the remedy in `detail`.
+    /// The inputs that improve the service.
     pub remedy: Vec<Input>,
+    /// The remedy in words, such as `Heal the network. Restart n1.` It isn't part of the text.
+    pub instruction: String,
     /// The margin that `detail` names, if any.
     pub margin: Option<Margin>,
     /// What each side of a partition can still do.
@@ -68,6 +70,9 @@ pub struct Status {
 }
 
 impl Status {
+    /// A reader takes in this many words at a glance.
+    pub const WORDS_MAX: usize = 16;
+
     pub fn new(state: ServiceState, headline: impl Into<String>, detail: impl Into<String>) -> Self {
         Status {
             state,
@@ -77,6 +82,7 @@ impl Status {
             unserved: NodeSet::default(),
             lacks_users: false,
             remedy: Vec::new(),
+            instruction: String::new(),
             margin: None,
             sides: Vec::new(),
         }

@@ -10,7 +10,9 @@ use crate::inspect::has_succeeded;
 use crate::runs::scene_world;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::preset;
-use netsplit_sim::{Health, Input, MS, Micros, NodeId, RunOutcome, ServiceState, Sim, Trace, When};
+use netsplit_sim::{
+    Health, Input, MS, Micros, NodeId, RunOutcome, ServiceState, Sim, Status, Trace, When, sentences,
+};
 
 /// A judge looks at the world at least this often while it waits.
 const LOOKS_PER_WAIT: u64 = 40;
@@ -38,10 +40,15 @@ pub fn after_scene(lab: &'static Lab, id: &str) -> Box<dyn Sim> {
     world
 }
 
+/// Returns all that a reader can see of a status: its text, followed by the instruction on its button.
+pub fn with_instruction(status: &Status) -> String {
+    sentences(&[&status.text(), &status.instruction])
+}
+
 #[track_caller]
 pub fn assert_status(world: &dyn Sim, state: ServiceState, words: &str) {
     let status = world.status().expect("the lab has its own status");
-    assert!(status.state == state && status.text().contains(words), "{status:?}");
+    assert!(status.state == state && with_instruction(&status).contains(words), "{status:?}");
 }
 
 /// Runs the world with the lab's ongoing work, as the player does.

@@ -55,7 +55,7 @@ impl StatusReport {
         StatusReport {
             status: violation
                 .as_ref()
-                .map_or_else(|| service.clone(), |it| Rc::new(it.followed_by(&service))),
+                .map_or_else(|| service.clone(), |it| Rc::new(it.in_place_of(&service))),
             is_violation_news: violation.as_ref().is_some_and(|it| is_violation_news(timeline, it.when)),
             broken_assumptions: world
                 .broken_assumptions()

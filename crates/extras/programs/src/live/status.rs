@@ -40,7 +40,7 @@ fn any(servers: &Servers, is_wanted: impl Fn(Evidence) -> bool) -> bool {
 fn outage(world: &World, state: ServiceState, headline: &str, evidence: String, note: &str) -> Status {
     let mut status = Status::new(state, headline, sentences(&[&faults::describe(world), &evidence, note]));
     let remedy = faults::remedy(world);
-    status.detail = sentences(&[&status.detail, &remedy.text]);
+    status.instruction = remedy.text;
     status.remedy = remedy.inputs;
     Status { evidence, ..status }
 }
