@@ -465,8 +465,9 @@ fn the_main_button_says_so_if_every_client_is_down() {
     let playback = opened("pbft");
     let mut player = playback.player_mut();
     assert_eq!(main_work_refusal(&player), None);
-    let client = node(&player, "c1");
-    act(&mut player, &Input::Crash(client));
+    for client in ["c1", "c2"].map(|name| node(&player, name)) {
+        act(&mut player, &Input::Crash(client));
+    }
     assert!(main_work_refusal(&player).is_some_and(|it| it.starts_with("No client is running.")));
 }
 
