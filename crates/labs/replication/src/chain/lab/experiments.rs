@@ -109,7 +109,9 @@ impl Trial for Throughput {
 
 impl Throughput {
     /// Queues up requests at every client, and counts the replies per second.
-    fn measure(&self, world: &mut dyn Sim, seed: u64) -> Sample {
+    ///
+    /// With `dyn Sim`, this lab's download would include the pictures and the status of primary-backup.
+    fn measure(&self, world: &mut impl Sim, seed: u64) -> Sample {
         let mut rng = RandomStream::new(seed, NodeId(u16::MAX));
         world.run(When::after_all_events_at(0), None);
         for client in (self.servers..self.servers + CLIENTS).map(|id| NodeId(id as u16)) {
