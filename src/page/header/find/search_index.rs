@@ -3,7 +3,7 @@
 use crate::page::plugins;
 use netsplit_catalogue::labs::find::{SearchEntry, plain};
 use netsplit_catalogue::labs::systems::names::NAMES;
-use netsplit_catalogue::labs::{self, Card, Title};
+use netsplit_catalogue::labs::{self, Card, Contents, Title};
 use netsplit_catalogue::{incidents, lessons, route};
 use netsplit_engine::words::head;
 use netsplit_text::{t, tr};
@@ -25,64 +25,97 @@ pub fn term_anchor_id(word: &str) -> String {
 /// Returns every possible result, paired with the text that queries are matched against.
 pub fn entries() -> Vec<(SearchEntry, SearchResult)> {
     let mut entries = Vec::new();
-    let mut add = |title: &str, english: &str, also: &str, about: String, href: String| {
-        let sought = SearchEntry { title: format!("{title} {english}"), also: also.to_owned() };
-        entries.push((sought, SearchResult { title: title.to_owned(), about, href }));
-    };
+    let tools = tools().into_iter().filter(|(.., href)| plugins::has_page(href));
     for (card, contents) in labs::cards().zip(labs::contents()) {
-        let also = tr(contents.also);
-        let both = contents.also;
-        add(
-            tr(card.title),
-            card.title,
-            &format!("{also} {both}"),
-            t!("Lab").to_owned(),
-            format!("#/{}", card.id),
-        );
+        let topic = topic(card, &contents);
+        let sought = SearchEntry { also: topic.clone(), topic, ..titled(card.title) };
+        entries.push((sought, result(tr(card.title), t!("Lab"), format!("#/{}", card.id))));
     }
-    for lesson in lessons::contents() {
-        let lab = labs::cards().find(|card| card.id == lesson.lab).map_or("", |card| card.title);
-        let about = format!("{} · {}", t!("Lesson"), t!("{n} min", n = lesson.minutes));
-        add(
-            &lesson.title,
-            "",
-            &format!("{lab} {} {} {}", tr(lab), lesson.about, lesson.topic),
-            about,
-            route::lesson_address(&lesson.id, 0),
-        );
-    }
-    for (title, keywords, about, href) in tools().into_iter().filter(|(.., href)| plugins::has_page(href)) {
-        add(title, "", keywords, about.to_owned(), href.to_owned());
+    entries.extend(lesson_entries());
+    for (title, keywords, about, href) in tools {
+        let sought =
+            SearchEntry { title: title.to_owned(), also: keywords.to_owned(), ..SearchEntry::default() };
+        entries.push((sought, result(title, about, href.to_owned())));
     }
     for (card, contents) in labs::cards().zip(labs::contents()) {
-        let lab = tr(card.title);
-        let [scenes, comparisons, challenges] = &contents.titles;
-        let mut of = |titles: &[Title], about: String, also: &str, href: &dyn Fn(&str) -> String| {
-            for one in titles {
-                let is_incident = incidents::is_incident(card.id, one.id);
-                let also =
-                    if is_incident { t!("real outages incidents postmortems post-mortems") } else { also };
-                add(tr(one.title), one.title, &format!("{lab} {also}"), about.clone(), href(one.id));
-            }
-        };
-        of(scenes, t!("Scenario in {lab}", lab), "", &|id| format!("#/{}?scenario={id}", card.id));
-        of(challenges, t!("Challenge in {lab}", lab), "", &|id| format!("#/{}?challenge={id}", card.id));
-        of(comparisons, t!("Comparison in {lab}", lab), t!("compare side by side versus vs"), &|id| {
-            format!("#/compare?left={}&comparison={id}", card.id)
-        });
+        entries.extend(run_entries(card, &contents));
     }
     for (id, name) in NAMES {
-        add(name, "", "", t!("What's inside").to_owned(), format!("#/systems/{id}"));
+        entries.push((titled(name), result(name, t!("What's inside"), format!("#/systems/{id}"))));
     }
     let mut words: Vec<&str> = Vec::new();
     for (word, about) in labs::cards().flat_map(Card::words) {
         if !words.contains(word) {
             words.push(word);
             let title = head(word);
-            add(title, word, "", tr(about).to_owned(), format!("#/glossary?word={}", term_anchor_id(title)));
+            let sought = SearchEntry { title: format!("{title} {word}"), ..SearchEntry::default() };
+            entries.push((
+                sought,
+                result(title, tr(about), format!("#/glossary?word={}", term_anchor_id(title))),
+            ));
         }
     }
     entries
+}
+
+fn lesson_entries() -> Vec<(SearchEntry, SearchResult)> {
+    let labs: Vec<(&Card, Contents)> = labs::cards().zip(labs::contents()).collect();
+    let mut entries = Vec::new();
+    for lesson in lessons::contents() {
+        let lab = labs.iter().find(|(card, _)| card.id == lesson.lab);
+        let lab_title = lab.map_or("", |(card, _)| card.title);
+        let sought = SearchEntry {
+            title: lesson.title.clone(),
+            also: format!("{lab_title} {} {} {}", tr(lab_title), lesson.about, lesson.topic),
+            topic: lab.map(|(card, contents)| topic(card, contents)).unwrap_or_default(),
+            is_lesson: true,
+        };
+        let about = format!("{} · {}", t!("Lesson"), t!("{n} min", n = lesson.minutes));
+        entries.push((sought, result(&lesson.title, &about, route::lesson_address(&lesson.id, 0))));
+    }
+    entries
+}
+
+/// Returns a lab's scenarios, challenges and comparisons.
+fn run_entries(card: &Card, contents: &Contents) -> Vec<(SearchEntry, SearchResult)> {
+    let lab = tr(card.title);
+    let [scenes, comparisons, challenges] = &contents.titles;
+    let mut entries = Vec::new();
+    let mut add = |titles: &[Title], about: String, also: &str, address: String| {
+        for one in titles {
+            let is_incident = incidents::is_incident(card.id, one.id);
+            let also = if is_incident { t!("real outages incidents postmortems post-mortems") } else { also };
+            let sought = SearchEntry {
+                also: format!("{lab} {also}"),
+                topic: topic(card, contents),
+                ..titled(one.title)
+            };
+            entries.push((sought, result(tr(one.title), &about, format!("{address}{}", one.id))));
+        }
+    };
+    add(scenes, t!("Scenario in {lab}", lab), "", format!("#/{}?scenario=", card.id));
+    add(challenges, t!("Challenge in {lab}", lab), "", format!("#/{}?challenge=", card.id));
+    let keywords = t!("compare side by side versus vs");
+    add(
+        comparisons,
+        t!("Comparison in {lab}", lab),
+        keywords,
+        format!("#/compare?left={}&comparison=", card.id),
+    );
+    entries
+}
+
+/// Returns an entry that is found by its title, in the reader's language and in English.
+fn titled(english: &'static str) -> SearchEntry {
+    SearchEntry { title: format!("{} {english}", tr(english)), ..SearchEntry::default() }
+}
+
+fn topic(card: &Card, contents: &Contents) -> String {
+    format!("{} {} {} {}", tr(card.title), card.title, tr(contents.also), contents.also)
+}
+
+fn result(title: &str, about: &str, href: String) -> SearchResult {
+    SearchResult { title: title.to_owned(), about: about.to_owned(), href }
 }
 
 /// Returns the title, keywords, description and URL of each page that is neither a lab nor a lesson.

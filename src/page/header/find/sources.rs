@@ -2,7 +2,7 @@
 
 use super::search_index::{SearchResult, entries};
 use crate::platform;
-use netsplit_catalogue::labs::find::{SearchEntry, find};
+use netsplit_catalogue::labs::find::{SearchEntry, answer, find};
 use netsplit_catalogue::labs::{self, full_text};
 use netsplit_catalogue::languages;
 use netsplit_catalogue::lazy::{Lazy, lazy};
@@ -39,7 +39,7 @@ pub static LOAD_FINDER: Lazy<fn(Callback<Finder>)> =
 
 async fn load(report: Callback<Finder>) {
     report.emit(Finder {
-        find: merged(vec![listed(entries()), listed(rules())]),
+        find: merged(vec![listed(entries(), find_or_answer), listed(rules(), find)]),
         is_loading: true,
         is_complete: false,
     });
@@ -47,7 +47,11 @@ async fn load(report: Callback<Finder>) {
     let _ = languages::load_texts(&languages::RULES).await;
     let index = platform::fetch_long_text("chapters/search.txt").await;
     let is_complete = has_words && index.is_ok();
-    let sources = vec![listed(entries()), listed(rules()), chapters_and_guides(&index.unwrap_or_default())];
+    let sources = vec![
+        listed(entries(), find_or_answer),
+        listed(rules(), find),
+        chapters_and_guides(&index.unwrap_or_default()),
+    ];
     report.emit(Finder { find: merged(sources), is_loading: false, is_complete });
 }
 
@@ -67,8 +71,13 @@ fn merged(sources: Vec<Source>) -> Source {
     })
 }
 
+fn find_or_answer(query: &str, entries: &[SearchEntry]) -> Vec<usize> {
+    let found = find(query, entries);
+    if found.is_empty() { answer(query, entries) } else { found }
+}
+
 /// Makes a source of entries that are found by their titles and keywords.
-fn listed(entries: Vec<(SearchEntry, SearchResult)>) -> Source {
+fn listed(entries: Vec<(SearchEntry, SearchResult)>, find: fn(&str, &[SearchEntry]) -> Vec<usize>) -> Source {
     let (sought, results): (Vec<SearchEntry>, Vec<SearchResult>) = entries.into_iter().unzip();
     Rc::new(move |query| {
         let places = find(query, &sought);
@@ -86,8 +95,11 @@ fn rules() -> Vec<(SearchEntry, SearchResult)> {
             let lab = tr(card.title);
             let label = tr(rule.label);
             let about = tr(rule.about);
-            let sought =
-                SearchEntry { title: format!("{label} {}", rule.label), also: format!("{lab} {about}") };
+            let sought = SearchEntry {
+                title: format!("{label} {}", rule.label),
+                also: format!("{lab} {about}"),
+                ..SearchEntry::default()
+            };
             let about = format!("{} · {about}", t!("Rule in {lab}", lab));
             let href = format!("#/{}?rule={}", card.id, rule.key);
             entries.push((sought, SearchResult { title: label.to_owned(), about, href }));
