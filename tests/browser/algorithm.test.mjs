@@ -1,6 +1,6 @@
 // Tests the live pseudocode and its copy in the chapter. tests/labs/algorithm.rs checks each lab's lines.
 import { SIZES, THOROUGH, assert, axe, hostTest, pageTest, ready } from "./support/lib.mjs";
-import { boxOf, button, eventually, pause, scenarioMenu, seek, stage, state, tab } from "./support/lab.mjs";
+import { boxOf, button, eventually, pause, scenarioMenu, seek, speedMenu, stage, state, tab } from "./support/lab.mjs";
 
 const PAXOS = { route: "#/paxos?panel=algorithm", still: true };
 const line = (page, id) => page.locator(`[data-line="${id}"]`);
@@ -49,7 +49,7 @@ if (THOROUGH)
     assert.ok(await page.evaluate(() => performance.getEntriesByType("resource").every(({ name }) => !name.includes("algorithm"))));
     await tab(page, "Algorithm");
     await choose(page, "request");
-    await button(page, "By hand").click();
+    await button(await speedMenu(page), "By hand").click();
     await page
       .getByRole("button", { name: /^Deliver/ })
       .first()

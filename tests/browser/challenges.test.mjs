@@ -10,13 +10,12 @@ import {
   fromMenu,
   go,
   lab,
-  noDialog,
   node,
+  noDialog,
   pause,
   realTime,
   seek,
   select,
-  slider,
   stage,
   state,
   tab,
@@ -166,7 +165,7 @@ for (const size of sample(["laptop", "phone"], 2, 1)) {
 
 pageTest("a challenge is solved and shared with the keyboard", { route: "#/raft?challenge=two-leaders" }, async ({ page }) => {
   await seek(page, 400);
-  await slider(page, "Speed").fill("0");
+  await realTime(page);
   await lab(page).focus();
   await page.keyboard.press("Digit1");
   await page.keyboard.press("u");

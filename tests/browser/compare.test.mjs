@@ -10,6 +10,7 @@ import {
   go,
   noDialog,
   pause,
+  realTime,
   seek,
   select,
   slider,
@@ -139,7 +140,7 @@ pageTest(
 );
 
 pageTest("a violation on one side pauses both runs", { route: "#/compare?left=raft&comparison=figure-8" }, async ({ page }) => {
-  await slider(page, "Speed").fill("0");
+  await realTime(page);
   await alert(page)
     .filter({ hasText: /^Left: .* is violated/ })
     .waitFor();

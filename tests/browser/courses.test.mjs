@@ -1,6 +1,7 @@
 // Tests the courses, their editor and the ladder of challenges.
 import { readFileSync } from "node:fs";
 import { THOROUGH, assert, axe, pageTest } from "./support/lib.mjs";
+import { menu } from "./support/lab.mjs";
 
 const link = (within, name) => within.getByRole("link", { name, exact: true });
 const button = (within, name) => within.getByRole("button", { name, exact: true });
@@ -14,7 +15,7 @@ async function add(within, what, which) {
 }
 
 pageTest("a course counts a chapter that was read and a worksheet that was ticked off", { route: "#/raft", fresh: true }, async ({ page }) => {
-  await link(page, "Courses").click();
+  await link(await menu(page), "Courses").click();
   await link(page, "For working engineers").waitFor();
   assert.deepEqual(await axe(page), []);
   await link(page, "For working engineers").click();

@@ -209,8 +209,11 @@ if (THOROUGH)
     ];
     for (const route of routes) {
       await go(page, url(`#/${route}`));
-      const links = page.getByRole("navigation", { name: "Sections" }).getByRole("link");
-      await eventually(`the header of ${route}`, async () => (await links.allInnerTexts()).join() === "Labs,Courses,Practice,Your code");
+      // A topic's bar takes the place of the sections, which move to the menu.
+      const hasTopic = ["lesson/before", "raft"].includes(route);
+      const links = (hasTopic ? await menu(page) : page.getByRole("navigation", { name: "Sections" })).getByRole("link");
+      await eventually(`the header of ${route}`, async () => (await links.allInnerTexts()).join().startsWith("Labs,Courses,Practice,Your code"));
+      if (hasTopic) await page.keyboard.press("Escape");
     }
     await scenarioMenu(page).click();
     assert.deepEqual(await axe(page, { within: [".title-row"] }), []);

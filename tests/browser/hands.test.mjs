@@ -1,6 +1,6 @@
 // Tests the main button, the suggested splits, delivery by hand, adding nodes and dragging cards.
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { boxOf, button, cuts, eventually, frames, fromMenu, mainButton, noDialog, node, seek, state } from "./support/lab.mjs";
+import { boxOf, button, cuts, eventually, frames, fromMenu, mainButton, node, noDialog, seek, speedMenu, state } from "./support/lab.mjs";
 
 const RAFT = { route: "#/raft?seed=42", still: true };
 
@@ -29,7 +29,7 @@ pageTest("on a phone a suggested split replaces the last one, and a node can be 
 
 pageTest("by hand, a delivery takes no time, and Undo takes back the release", RAFT, async ({ page }) => {
   await seek(page, 700);
-  await button(page, "By hand").click();
+  await button(await speedMenu(page), "By hand").click();
   await button(page, "Next timeout").click();
   const before = await state(page);
   await button(page, "Deliver it").click();

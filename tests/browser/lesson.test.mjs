@@ -217,7 +217,7 @@ pageTest("choosing a wrong answer marks both that answer and the right one", { r
 
 pageTest("a lesson hides extra controls until All controls is pressed", { route: "#/lesson/leader-election" }, async ({ page }) => {
   await becomes(page, "resting");
-  const speed = page.getByRole("slider", { name: "Speed" });
+  const speed = button(page, "Speed");
   assert.deepEqual([await speed.isVisible(), await button(page, "Kill nodes").isVisible()], [false, false]);
   await button(page, "All controls").click();
   await speed.waitFor();

@@ -1,5 +1,22 @@
 import { THOROUGH, assert, pageTest } from "./support/lib.mjs";
-import { button, eventually, fromMenu, lab, leaders, nodes, oneLeader, openDiagram, pause, play, seek, select, slider, state, tab } from "./support/lab.mjs";
+import {
+  button,
+  eventually,
+  fromMenu,
+  lab,
+  leaders,
+  nodes,
+  oneLeader,
+  openDiagram,
+  pause,
+  play,
+  realTime,
+  seek,
+  select,
+  slider,
+  state,
+  tab,
+} from "./support/lab.mjs";
 
 // Returns the time, event count, digest and nodes of the current instant.
 async function picture(page) {
@@ -99,7 +116,7 @@ pageTest("Play replays the recorded past and then continues live", { route: "#/r
   await seek(page, 1_000);
   const then = await state(page);
   await seek(page, 900);
-  await slider(page, "Speed").fill("0");
+  await realTime(page);
   await play(page);
   await eventually("it goes on live", async () => (await state(page)).end > 1_100);
   await pause(page);

@@ -1,10 +1,10 @@
 import { assert, pageTest, sample } from "./support/lib.mjs";
-import { alert, breakIt, canUndo, chooseScenario, eventually, fromMenu, pause, play, record, seek, slider, state, tab } from "./support/lab.mjs";
+import { alert, breakIt, canUndo, chooseScenario, eventually, fromMenu, pause, play, realTime, record, seek, state, tab } from "./support/lab.mjs";
 import { native, onThePage } from "./support/native.mjs";
 
 // Plays at 1× until the simulated time `ms`, resuming after automatic pauses. Returns the number of pauses.
 async function playUntil(page, ms) {
-  await slider(page, "Speed").fill("0");
+  await realTime(page);
   let paused = 0;
   await eventually(`${ms} ms`, async () => {
     const now = await state(page);
@@ -61,7 +61,7 @@ for (const {
 }
 
 pageTest("a scenario pauses at its end with a notice, and Play continues the run", { route: "#/raft?scenario=leader-dies" }, async ({ page }) => {
-  await slider(page, "Speed").fill("0");
+  await realTime(page);
   const notice = page.getByRole("status").filter({ hasText: "The scenario ends here." });
   await notice.waitFor();
   const { time, running } = await state(page);
@@ -72,7 +72,7 @@ pageTest("a scenario pauses at its end with a notice, and Play continues the run
 });
 
 pageTest("a violation pauses the run, names the property and can replay its causes", { route: "#/raft?scenario=figure-8-bug" }, async ({ page }) => {
-  await slider(page, "Speed").fill("0");
+  await realTime(page);
   const notice = alert(page).filter({ hasText: "Leader Completeness is violated" });
   await notice.waitFor();
   const there = await state(page);

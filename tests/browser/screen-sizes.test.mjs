@@ -36,7 +36,7 @@ for (const [width, height] of sample(SIZES, 4, 2)) {
         ...["Kill nodes", "Split the network", "Heal the network", "Write"].map((name) => button(page, name)),
         ...["Play", "Step back", "Step forward", "Vector clocks", "Back to now", "Share this moment", "Menu"].map((name) => button(page, name)),
         slider(page, "Time"),
-        ...(width > 1200 ? [slider(page, "Speed")] : []),
+        ...(width > 1200 ? [button(page, "Speed")] : []),
         page.getByRole("combobox", { name: "Branch" }),
       ];
       for (const control of controls) {

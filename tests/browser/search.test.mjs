@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
 import { native, nativeViolation } from "./support/native.mjs";
-import { announced, breakIt, button, eventually, frames, fromMenu, go, lab, pause, seek, slider, state, tab, unfreezeTime } from "./support/lab.mjs";
+import { announced, breakIt, button, eventually, frames, fromMenu, go, lab, pause, realTime, seek, state, tab, unfreezeTime } from "./support/lab.mjs";
 
 const region = (page) => page.getByRole("region", { name: "Search for a violation", exact: true });
 const field = (page, name) => region(page).getByRole("textbox", { name, exact: true });
@@ -75,7 +75,7 @@ const violated = (page) => page.locator('[data-check][data-verdict="violated"]')
 // Plays the found run until the lab pauses at the violation.
 async function playOut(page) {
   await press(page, "Play it");
-  await slider(page, "Speed").fill("0");
+  await realTime(page);
   return eventually("the lab is paused at the violation", async () => {
     const now = await state(page);
     return !now.running && (await violated(page).count()) > 0 && now;
@@ -102,7 +102,7 @@ pageTest(
 
     assert.equal(await lab(page).locator(".marks .violation").count(), 1, "the violation stands on the scrubber");
     await unfreezeTime(page);
-    await slider(page, "Speed").fill("0");
+    await realTime(page);
     const broken = await eventually("paused at the violation", async () => {
       const now = await state(page);
       return !now.running && (await violated(page).count()) > 0 && now;

@@ -41,7 +41,7 @@ impl Frame {
             frame = frame.replace(&format!("{{{name}}}"), &self.label(name));
         }
         frame
-            .replace("{titled}", if bar.is_empty() { "" } else { " titled" })
+            .replace("{titled}", if bar.is_empty() { "" } else { " titled shared" })
             .replace(" data-find", &self.translations("Find a topic"))
             .replace("{sections}", &sections.concat())
             .replace("{title}", &escaped(title))

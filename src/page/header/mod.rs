@@ -12,6 +12,7 @@ use crate::page::widgets::menu::Menu;
 use crate::page::widgets::theme;
 use crate::platform::{self, saved_file};
 use netsplit_catalogue::route::ExerciseVisit;
+use netsplit_draw::class::class;
 use netsplit_engine::extras::Extra;
 use netsplit_text::t;
 use yew::prelude::*;
@@ -27,6 +28,8 @@ pub struct HeaderExtras {
     pub menu: Html,
     /// Whether the page belongs to *Your code*, which the link to a moment doesn't reveal.
     pub is_own_code: bool,
+    /// Whether the page's own title and links stand in the header, which sends the sections to the menu.
+    pub is_shared: bool,
 }
 
 /// Renders the header of a page that adds nothing to it.
@@ -35,10 +38,15 @@ pub fn page_header() -> Html {
 }
 
 pub fn header_view(extras: HeaderExtras) -> Html {
-    let HeaderExtras { skip_link, title, buttons, menu, is_own_code } = extras;
+    let HeaderExtras { skip_link, title, buttons, menu, is_own_code, is_shared } = extras;
     let toggle = Callback::from(|_: MouseEvent| theme::toggle_and_save());
-    // The name isn't a link of its own, because *Labs* beside it leads to the same page.
-    let home = Callback::from(|_: MouseEvent| platform::go(saved_file::start().as_deref().unwrap_or("#/")));
+    let home = saved_file::start().unwrap_or_else(|| "#/".to_owned());
+    let brand = if is_shared {
+        html! { <a class="brand" href={home}>{ logo() }{ "Netsplit" }</a> }
+    } else {
+        // The name isn't a link of its own, because *Labs* beside it leads to the same page.
+        html! { <span class="brand" onclick={move |_| platform::go(&home)}>{ logo() }{ "Netsplit" }</span> }
+    };
     let is_site = !saved_file::is_open();
     let label = html! {
         <>
@@ -47,9 +55,9 @@ pub fn header_view(extras: HeaderExtras) -> Html {
         </>
     };
     html! {
-        <header class={if title.is_some() { "top site titled" } else { "top site" }}>
+        <header class={class!("top site", title.is_some().then_some("titled"), is_shared.then_some("shared"))}>
             { skip_link }
-            <span class="brand" onclick={home}>{ logo() }{ "Netsplit" }</span>
+            { brand }
             if is_site { <nav class="sections wide-only" aria-label={t!("Sections")}>{ section_links(is_own_code) }</nav> }
             <span class="top-title" aria-hidden="true">{ title.clone() }</span>
             if is_site { <SearchBox /> } else { <span class="grow wide-only"></span> }

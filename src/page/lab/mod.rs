@@ -411,8 +411,11 @@ impl LabPage {
         let panels = self.panels.as_ref().map(|panels| panels.css_classes());
         let active_lesson = self.active_lesson.as_ref().map(|active_lesson| active_lesson.css_classes());
         let playground = self.has_workbench().then_some("playground");
+        let is_listed = self.player().lab().capabilities.is_listed;
+        let has_one_header_row = is_listed && self.active_lesson.is_none() && !self.place.is_embedded();
         class!(
             "lab",
+            has_one_header_row.then_some("one-row"),
             playground,
             self.place.css_class(),
             self.place.figure().map(|figure| figure.classes.as_str()),

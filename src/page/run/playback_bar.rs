@@ -4,6 +4,7 @@
 use super::timeline::{marks_view, stretches_view};
 use crate::page::widgets::icons::{self, icon};
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
+use crate::page::widgets::menu::Menu;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::{clock, fixed, number, shown};
 use netsplit_engine::controls::{Msg, Playback, PlayerHandle, describe_pruned_history};
@@ -44,7 +45,7 @@ pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> 
             <output class="clock mono" aria-label={t!("Simulated time")}>{ clock(time) }</output>
             { scrubber(runs, time, dispatch) }
             { branches(&player, dispatch) }
-            { speed_control_view(&player, dispatch) }
+            <Menu class="speed" name={t!("Speed")} label={Html::from(t!("Speed"))}>{ speed_control_view(&player, dispatch) }</Menu>
             <button class="btn clocks" aria-pressed={has_vectors.to_string()} onclick={dispatch.reform(|_| Msg::ToggleVectorClocks)}>{ t!("Vector clocks") }</button>
         </div>
     }

@@ -31,6 +31,8 @@ pub struct RunHeader {
     pub menu: Html,
     /// Whether *Undo* would take back a change in the example's editor.
     pub can_editor_undo: bool,
+    /// Whether the page has a topic's bar.
+    pub has_topic: bool,
 }
 
 pub fn run_header_view(header: RunHeader, player: &Player, dispatch: &Callback<Msg>) -> Html {
@@ -40,10 +42,12 @@ pub fn run_header_view(header: RunHeader, player: &Player, dispatch: &Callback<M
         event.prevent_default();
         platform::focus_first(&[".stage-view [tabindex='0']", "#lab"]);
     });
+    let is_listed = player.lab().capabilities.is_listed;
     header_view(HeaderExtras {
         skip_link: html! { <a class="skip" href="#lab" onclick={skip}>{ t!("Skip to the stage") }</a> },
         title: Some(header.title),
-        is_own_code: !player.lab().capabilities.is_listed,
+        is_own_code: !is_listed,
+        is_shared: header.has_topic || header.page == RunPage::Lab && is_listed,
         buttons: html! {
             <>
                 { header.buttons }

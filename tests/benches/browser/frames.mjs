@@ -1,7 +1,7 @@
 // Plays a lab and reports the time per frame that the browser spends on scripts, styles and layout, for docs/contributing/benchmarks.md:
 //   node tests/benches/browser/frames.mjs [part of a case's name]
 import { launch, newPage, open } from "../../browser/support/browser.mjs";
-import { button, select, split } from "../../browser/support/lab.mjs";
+import { button, realTime, select, split } from "../../browser/support/lab.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
 
 const cases = [
@@ -33,7 +33,7 @@ for (const [name, route, speed, killed = [], servers] of cases.filter(([name]) =
   // Every other server goes to the other side, so that no straight line divides them.
   if (servers) await split(page, Object.fromEntries(Array.from({ length: servers }, (_, i) => [`n${i + 1}`, "AB"[i % 2]])));
   await page.getByRole("tab", { name: "Story" }).click();
-  if (speed !== null) await page.getByRole("slider", { name: "Speed" }).fill(String(speed));
+  if (speed !== null) await realTime(page, String(speed));
   await page.waitForTimeout(3000);
   const session = await context.newCDPSession(page);
   await session.send("Performance.enable");

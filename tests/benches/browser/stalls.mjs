@@ -31,8 +31,10 @@ const click = (name) => (page) => page.getByRole("button", { name, exact: true }
 async function playOn(page) {
   await click("Play")(page);
   await page.waitForTimeout(5_000);
+  await click("Speed")(page);
   const speed = page.getByRole("slider", { name: "Speed", exact: true });
   await speed.fill(await speed.getAttribute("max"));
+  await page.keyboard.press("Escape");
   await page.waitForTimeout(10_000);
 }
 

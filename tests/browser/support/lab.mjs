@@ -186,11 +186,15 @@ export async function menu(page, name = "Menu") {
   return list;
 }
 
-// Sets the speed to 1×. A narrow window has the slider in its menu.
-export async function realTime(page) {
+// Opens the menu that has the speed and *By hand*. In a narrow window, that is the header's.
+export async function speedMenu(page) {
   await slider(page, "Time").waitFor();
-  if (await slider(page, "Speed").isVisible()) return slider(page, "Speed").fill("0");
-  await slider(await menu(page), "Speed").fill("0");
+  return menu(page, (await button(page, "Speed").isVisible()) ? "Speed" : "Menu");
+}
+
+// Sets the speed to 1×, or to this power of ten.
+export async function realTime(page, exponent = "0") {
+  await slider(await speedMenu(page), "Speed").fill(exponent);
   return page.keyboard.press("Escape");
 }
 

@@ -70,7 +70,15 @@ impl ComparePage {
             let title = title.clone();
             let buttons = Html::default();
             run_header_view(
-                RunHeader { page, title, notes, buttons, menu: Html::default(), can_editor_undo: false },
+                RunHeader {
+                    page,
+                    title,
+                    notes,
+                    buttons,
+                    menu: Html::default(),
+                    can_editor_undo: false,
+                    has_topic: false,
+                },
                 &player.get(),
                 &dispatch,
             )

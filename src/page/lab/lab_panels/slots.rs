@@ -107,8 +107,9 @@ impl LoadedLabPanels {
                     { open_editor.as_ref().map(example::menu_entries) }
                 </>
             };
+            let has_topic = topic.is_some();
             run_header_view(
-                RunHeader { page, title: title.clone(), notes, buttons, menu, can_editor_undo },
+                RunHeader { page, title: title.clone(), notes, buttons, menu, can_editor_undo, has_topic },
                 &player.get(),
                 &dispatch,
             )

@@ -1,4 +1,4 @@
-//! The row above the stage: the topic's bar, a lesson's title and the menu of scenarios.
+//! What a page says about itself in the header or above the stage: the topic's bar, a lesson's title and the menu of scenarios.
 
 use super::example::set_up_button;
 use crate::page::example::Purpose;

@@ -1,4 +1,4 @@
-//! The diagram as a drawer below the transport. It starts closed, and its upper edge can be dragged.
+//! The diagram as a drawer next to the transport. It starts closed, and its upper edge can be dragged.
 
 use super::{AutoSizedDiagram, DiagramProps};
 use crate::page::widgets::icons::{self, icon};

@@ -21,7 +21,7 @@ fn PracticeHeader(props: &Props) -> Html {
         use_memo(props.lab, |lab| platform::bookmark_on_leaving(TopicPage::Practice.address(lab), || None));
     html! {
         <>
-            { header_view(HeaderExtras { title: Some(String::new()), ..HeaderExtras::default() }) }
+            { header_view(HeaderExtras { title: Some(String::new()), is_shared: true, ..HeaderExtras::default() }) }
             { topic_bar_view(props.lab, TopicPage::Practice) }
         </>
     }
