@@ -47,7 +47,7 @@ pub use display::picture::{
     Axis, Block, BlockNote, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Finger, FingerTable,
     Gauge, Group, HashRing, Icon, Link, Log, LogMark, Note, Part, Payload, PayloadContent, PhaseBand,
     Picture, PictureContext, Plot, PlotAxis, PlotCurve, Queue, RingNode, RingPlaces, RivalBlocks, Row,
-    STOPWATCH, SequenceDiagram, Spacing, StoredKey, Vote, Votes,
+    STOPWATCH, SequenceDiagram, Spacing, StoredKey, Votes,
 };
 pub use display::picture::{Branch, Inbox, LabelledArrow, OperationBar, StateTree};
 pub use display::picture::{IntervalBar, IntervalChart, Table};

@@ -311,6 +311,8 @@ macro_rules! fields {
 /// A timer that the stage shows counting down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Countdown {
+    /// What the timer is called, such as `election timeout`, in English.
+    pub name: &'static str,
     /// The simulated time at which the timer fires, in µs.
     pub due: Micros,
     /// The timer's full duration, in µs.

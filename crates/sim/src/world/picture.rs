@@ -7,6 +7,7 @@ use crate::given_names::NameScope;
 use crate::{
     ClockDial, Countdown, Health, Micros, NodeId, Operation, Picture, PictureContext, ProtocolView, SharedVec,
 };
+use netsplit_text::msg;
 
 /// The most messages whose payloads are described. A stage can't show more.
 const PAYLOADS_MAX: usize = 256;
@@ -40,12 +41,14 @@ impl<T: ErasedProtocol> EngineFacts for Engine<T> {
 
     fn countdown(&self, node: NodeId, slot: usize) -> Option<Countdown> {
         let timer = self.nodes[node.index()].timers.get(slot)?.set?;
-        (self.protocol.health(node) == Health::Up).then_some(Countdown { due: timer.due, whole: timer.whole })
+        let countdown = Countdown { name: msg!("timer"), due: timer.due, whole: timer.whole };
+        (self.protocol.health(node) == Health::Up).then_some(countdown)
     }
 
     fn next_countdown(&self, node: NodeId) -> Option<Countdown> {
         let timer = self.nodes[node.index()].next_timer()?;
-        (self.protocol.health(node) == Health::Up).then_some(Countdown { due: timer.due, whole: timer.whole })
+        let countdown = Countdown { name: msg!("timer"), due: timer.due, whole: timer.whole };
+        (self.protocol.health(node) == Health::Up).then_some(countdown)
     }
 
     fn operations(&self) -> &SharedVec<Operation> {

@@ -1,30 +1,18 @@
-//! The parts that show a quantity: tallies, gauges, dials and pieces.
+//! The parts that show a quantity: gauges, dials and pieces.
 
 use crate::numbers::{number, px};
 use crate::stage::primitives::geometry::{Point, Rect};
-use crate::stage::primitives::icons;
 use crate::stage::primitives::measures::{GAP, HAIR, SMALL_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes, hue};
 use crate::stage::primitives::text::Font;
-use netsplit_sim::{ClockDial, Gauge, Vote, Votes};
-use netsplit_text::t;
+use netsplit_sim::{ClockDial, Gauge};
 
-/// The distance between the dots of a tally, in px, and the least that is still legible.
-const DOT_STEP: f64 = 18.0;
-const DOT_STEP_MIN: f64 = 9.0;
 /// The duration of one turn of a dial's hand, in µs.
 const TURN: f64 = 1_000_000.0;
 /// An error of more than this share of a turn would look like one in the other direction.
 const ERROR_MAX: f64 = 0.49;
 /// The length of a dial's hand, as a share of its radius.
 const HAND: f64 = 0.9;
-/// The room for a tally's line, and again before its label.
-const SPACER: f64 = 5.0;
-/// Half the length of that line.
-const THRESHOLD: f64 = 10.0;
-/// The radius of a dot that would show its sign at full size, and of the smallest that shows it at all.
-const SIGN_RADIUS_FULL: f64 = 13.0;
-const SIGN_RADIUS_MIN: f64 = 5.0;
 const BAR_HEIGHT: f64 = 14.0;
 /// The most that a gauge's label takes of its width.
 const LABEL_SHARE: f64 = 0.7;
@@ -32,42 +20,6 @@ const LABEL_SHARE: f64 = 0.7;
 const PIECE_MIN: f64 = 5.0;
 /// The value of [`Gauge::filled`] for a full bar.
 const FULL: f64 = 1000.0;
-
-/// Draws a tally on the left of `rect`, or in its middle. Returns the area that it covers.
-pub fn tally(out: &mut Shapes, votes: &Votes, rect: Rect, is_centred: bool) -> Rect {
-    let y = rect.middle().y;
-    let label = Font::Small.width(&votes.label);
-    let step = ((rect.width - label - 2.0 * SPACER) / votes.voters.max(1) as f64).min(DOT_STEP);
-    if step < DOT_STEP_MIN {
-        let text =
-            t!("{yes} of {voters} {label}", yes = votes.yes, voters = votes.voters, label = votes.label);
-        let text = Font::Small.fitted(text.trim_end(), rect.width);
-        let width = out.text(&text, rect.middle(), Align::Middle, Font::Small, ("muted halo", ""));
-        return Rect::around(rect.middle(), width, rect.height);
-    }
-    let width = step * votes.voters as f64 + 2.0 * SPACER + label;
-    let used =
-        if is_centred { Rect::around(rect.middle(), width, rect.height) } else { Rect { width, ..rect } };
-    let radius = (step - HAIR) / 2.0;
-    for (nth, vote) in (0..).zip(votes.dots()) {
-        let past_line = if nth >= votes.needed { SPACER } else { 0.0 };
-        let at = Point::new(used.at.x + step * (nth as f64 + 0.5) + past_line, y);
-        let (style, sign) = match vote {
-            Vote::Yes => (("solid", "tone-good"), Some(icons::TICK)),
-            Vote::No => (("solid", "tone-bad"), Some(icons::CROSS)),
-            Vote::Missing => (("hollow", ""), None),
-        };
-        out.circle(at, radius, style);
-        if let Some(sign) = sign.filter(|_| radius > SIGN_RADIUS_MIN) {
-            out.icon(sign, at, radius / SIGN_RADIUS_FULL, ("sign reversed", ""));
-        }
-    }
-    let x = used.at.x + step * votes.needed.min(votes.voters) as f64 + SPACER / 2.0;
-    out.line(Point::new(x, y - THRESHOLD), Point::new(x, y + THRESHOLD), ("threshold", ""));
-    let style = if is_centred { "muted halo" } else { "muted" };
-    out.text(&votes.label, Point::new(used.right(), y), Align::End, Font::Small, (style, ""));
-    used
-}
 
 pub fn gauge(out: &mut Shapes, gauge: &Gauge, rect: Rect, time: f64) {
     let label = Font::Small.fitted(&gauge.label, rect.width * LABEL_SHARE);

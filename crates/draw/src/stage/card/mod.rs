@@ -259,7 +259,7 @@ impl CardDrawing {
                 parts::note(&mut self.contents, note, rect, true, cx.time);
             }
             Part::Tally(votes) => {
-                let used = meters::tally(&mut self.contents, votes, rect, true);
+                let used = parts::tally(&mut self.contents, votes, rect, true);
                 self.attachments.push(used.moved(self.body.at));
             }
             Part::Tags { tags, .. } => {

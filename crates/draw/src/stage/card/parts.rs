@@ -7,7 +7,7 @@ use crate::stage::primitives::icons;
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING, SMALL_CORNER, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::primitives::text::Font;
-use netsplit_sim::{Note, Part, Row, STOPWATCH};
+use netsplit_sim::{Note, Part, Row, STOPWATCH, Tone, Votes};
 use netsplit_text::{marked, t};
 
 /// The least room for the name of a row, in px, so that the cells of short rows line up.
@@ -65,7 +65,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
             out.text(&name, middle, Align::Middle, Font::SmallBold, ("reversed", ""));
         }
         Part::Tags { tags, .. } => drop(flow_tags(out, tags, rect, false, cx)),
-        Part::Tally(votes) => card.tally = Some(meters::tally(out, votes, rect, false).moved(card.body.at)),
+        Part::Tally(votes) => card.tally = Some(tally(out, votes, rect, false).moved(card.body.at)),
         Part::Gauge(gauge) => meters::gauge(out, gauge, rect, cx.time),
         Part::ClockFace(dial) => super::clock_face::draw(out, dial.as_ref(), rect, cx.time),
         Part::Pieces(pieces) => meters::pieces(out, pieces, rect),
@@ -170,6 +170,20 @@ pub fn note(out: &mut Shapes, note: &Note, rect: Rect, has_halo: bool, time: f64
         (None, true) => "muted halo",
     };
     out.lines(&lines, rect.middle(), font, (kind, ink(note.tone, "").1));
+}
+
+/// Writes a tally on the left of `rect`, or in its middle, in colour once it is decided. Returns the area that it covers.
+pub fn tally(out: &mut Shapes, votes: &Votes, rect: Rect, is_centred: bool) -> Rect {
+    let tone = votes.outcome().map(|is_won| if is_won { Tone::Good } else { Tone::Bad });
+    // A lesson takes away a label whose terms it hasn't introduced yet.
+    let numbers = t!("{yes} of {voters}", yes = votes.yes, voters = votes.voters);
+    let text = if votes.label.is_empty() { numbers } else { votes.label.clone() };
+    let font = if tone.is_some() { Font::SmallBold } else { Font::Small };
+    let width = (font.width(&text) + 1.0).min(rect.width + GAP);
+    let used =
+        if is_centred { Rect::around(rect.middle(), width, rect.height) } else { Rect { width, ..rect } };
+    note(out, &Note { tone, ..Note::new(text) }, used, is_centred, 0.0);
+    used
 }
 
 /// Draws tags in lines, as many as fit in `rect`. Returns their outlines.

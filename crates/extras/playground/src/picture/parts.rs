@@ -6,6 +6,7 @@ use super::names::Names;
 use crate::manifest::NODES_MAX;
 use crate::mistake::Mistake;
 use netsplit_sim::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Table, Tone, Votes};
+use netsplit_text::t;
 
 pub const TEXT_CHARS_MAX: usize = 60;
 pub const NAME_CHARS_MAX: usize = 24;
@@ -200,13 +201,13 @@ pub fn tally(field: &Field) -> Result<Part, Mistake> {
         number => number.count(max),
     };
     let voters = count("of", VOTERS_MAX)?.ok_or_else(|| field.wrong(EXAMPLE))?;
-    Ok(Part::Tally(Votes {
-        yes: count("yes", voters)?.unwrap_or(0),
-        no: count("no", voters)?.unwrap_or(0),
-        voters,
-        needed: count("needed", voters)?.unwrap_or(voters / 2 + 1),
-        label: field.get("label").text(NAME_CHARS_MAX),
-    }))
+    let yes = count("yes", voters)?.unwrap_or(0);
+    let no = count("no", voters)?.unwrap_or(0);
+    let needed = count("needed", voters)?.unwrap_or(voters / 2 + 1);
+    let label = field.get("label").text(NAME_CHARS_MAX);
+    let words =
+        if label.is_empty() { t!("{yes} of {voters}", yes, voters) } else { format!("{label}: {yes}") };
+    Ok(Part::Tally(Votes::new(words, yes, no, voters, needed)))
 }
 
 pub fn gauge(field: &Field) -> Result<Part, Mistake> {

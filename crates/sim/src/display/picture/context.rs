@@ -104,7 +104,7 @@ impl<'a, P: ProtocolView> PictureContext<'a, P> {
     /// Returns the countdown of one of a node's timers, if it is running.
     pub fn countdown(&self, node: NodeId, timer: P::Timer) -> Option<Countdown> {
         let slot = self.timers[node.index()].iter().position(|known| *known == timer)?;
-        self.engine.countdown(node, slot)
+        Some(Countdown { name: P::timer_name(timer), ..self.engine.countdown(node, slot)? })
     }
 
     /// Converts a reading of a node's own clock to simulated time. Both are in µs.

@@ -1,6 +1,7 @@
 //! The parts that make up the body of a card.
 
 use crate::{ClockDial, Micros, Tone};
+use netsplit_text::t;
 
 /// One line or block in a card. Its height depends only on its kind and on any `lines` that it asks for.
 #[derive(Clone, Debug, PartialEq)]
@@ -94,7 +95,7 @@ pub struct Cell {
     pub index: Option<u64>,
     /// A few words after a loose cell, such as `2 of 3`.
     pub note: Option<Note>,
-    /// The text to show on hover, if the cell's own text is an abbreviation.
+    /// The title of the cell's tooltip, if its own text is an abbreviation. The tooltip defines a glossary term in it.
     pub details: String,
 }
 
@@ -169,33 +170,31 @@ impl Note {
     }
 }
 
-/// One dot per voter, with a line after the number of votes that are needed.
+/// The replies that a node has counted, and how many it needs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Votes {
     pub yes: u64,
     pub no: u64,
     pub voters: u64,
     pub needed: u64,
-    /// What is being counted, such as `promised`.
+    /// The count in words, such as `2 votes, needs 3`. Without it, the stage shows `2 of 5`.
     pub label: String,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Vote {
-    Yes,
-    No,
-    Missing,
-}
-
 impl Votes {
-    /// Returns the dots from left to right. Votes in favour come first, so that they reach the line
-    /// exactly when there are enough of them.
-    pub fn dots(&self) -> impl Iterator<Item = Vote> {
-        (0..self.voters).map(|nth| match nth {
-            _ if nth < self.yes => Vote::Yes,
-            _ if nth + self.no >= self.voters => Vote::No,
-            _ => Vote::Missing,
-        })
+    /// Creates a tally from words such as `2 votes`. While it is undecided, it also says how many are needed.
+    pub fn new(count: String, yes: u64, no: u64, voters: u64, needed: u64) -> Self {
+        let mut votes = Votes { yes, no, voters, needed, label: count };
+        if votes.outcome().is_none() {
+            votes.label = t!("{count}, needs {needed}", count = votes.label, needed);
+        }
+        votes
+    }
+
+    /// Returns `Some(true)` once there are enough votes, and `Some(false)` once there can't be.
+    pub fn outcome(&self) -> Option<bool> {
+        let is_won = self.yes >= self.needed;
+        (is_won || self.no + self.needed > self.voters).then_some(is_won)
     }
 }
 

@@ -6,7 +6,7 @@ use netsplit_sim::{
     Axis, Block, Card, CardForm, Cell, CellState, Figure, Group, Icon, NodeId, Note, Part, Payload,
     PayloadContent, Picture, PictureContext, Row, Spacing, Tone, Votes,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Paxos>;
 
@@ -82,10 +82,10 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
     let (proposal, progress) = match step {
         Step::Waits | Step::GivesWay => (None, blank()),
         Step::Prepares { promises, highest, .. } => {
-            (highest.as_ref(), tally(world, promises.count(), t!("promised")))
+            (highest.as_ref(), tally(world, promises.count(), |yes| tn!(yes, "{n} promise", "{n} promises")))
         }
         Step::Proposes { proposal, accepted } => {
-            (Some(proposal), tally(world, accepted.count(), t!("accepted")))
+            (Some(proposal), tally(world, accepted.count(), |count| t!("{count} accepted", count)))
         }
         Step::Done(proposal) => (Some(proposal), blank()),
     };
@@ -114,9 +114,9 @@ fn blank() -> Part {
     Part::Row(Row::default())
 }
 
-fn tally(world: &World, yes: u64, label: &str) -> Part {
+fn tally(world: &World, yes: u64, words: fn(u64) -> String) -> Part {
     let needed = world.config.quorum_size();
-    Part::Tally(Votes { yes, no: 0, voters: world.config.acceptors, needed, label: label.to_owned() })
+    Part::Tally(Votes::new(words(yes), yes, 0, world.config.acceptors, needed))
 }
 
 fn acceptor_card(world: &World, node: NodeId) -> Card {

@@ -13,7 +13,7 @@ use netsplit_sim::{
     Block, Bubble, Card, CardId, Cell, CellState, Log, NodeId, Note, Part, Payload, PayloadContent, Picture,
     PictureContext, Row, STOPWATCH, Tone, Votes,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Raft>;
 
@@ -192,8 +192,12 @@ fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
 fn progress(world: &World, server: &Server, configuration: Configuration, newest: Option<&Cell>) -> Part {
     let all = configuration.all_members();
     Part::Row(match &server.role {
-        Role::Candidate { votes, answers } => return tally(all, *votes, *answers, t!("votes")),
-        Role::PreCandidate { votes } => return tally(all, *votes, *votes, t!("pre-votes")),
+        Role::Candidate { votes, answers } => {
+            return tally(all, *votes, *answers, |yes| tn!(yes, "{n} vote", "{n} votes"));
+        }
+        Role::PreCandidate { votes } => {
+            return tally(all, *votes, *votes, |yes| tn!(yes, "{n} pre-vote", "{n} pre-votes"));
+        }
         Role::Leader(leader) if lacks_replies(world, server.me, leader) => {
             Row { tone: Some(Tone::Bad), ..Row::new("", t!("too few servers reply")) }
         }
@@ -208,24 +212,23 @@ fn progress(world: &World, server: &Server, configuration: Configuration, newest
         {
             Row::default()
         }
-        Role::Leader(leader) if let Some(Cell { index: Some(last), text: entry, .. }) = newest => {
+        Role::Leader(leader) if let Some(Cell { index: Some(last), .. }) = newest => {
             let has_last = |node: &NodeId| {
                 *node == server.me
                     || leader.peers.get(node.index()).is_some_and(|peer| peer.match_index >= *last)
             };
             let copies = all.iter().filter(has_last).fold(Tally::default(), Tally::with);
-            // With more servers, a count can replace the dots, and the label has to read on from it.
-            return tally(all, copies, copies, &t!("have {entry}", entry));
+            return tally(all, copies, copies, |yes| tn!(yes, "knows of {n} copy", "knows of {n} copies"));
         }
         Role::Leader(_) | Role::Follower => Row::default(),
     })
 }
 
-fn tally(all: Tally, votes: Tally, answers: Tally, label: &str) -> Part {
+fn tally(all: Tally, votes: Tally, answers: Tally, words: fn(u64) -> String) -> Part {
     let yes = votes.among(all).count();
     let no = answers.except(votes).among(all).count();
     let voters = all.count();
-    Part::Tally(Votes { yes, no, voters, needed: majority(voters), label: label.to_owned() })
+    Part::Tally(Votes::new(words(yes), yes, no, voters, majority(voters)))
 }
 
 pub fn payload(message: &Message, from: NodeId, world: &World) -> Option<Payload> {

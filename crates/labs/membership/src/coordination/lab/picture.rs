@@ -8,7 +8,7 @@ use netsplit_sim::{
     Axis, Block, Card, CardForm, CardId, Countdown, Figure, Group, Health, Icon, LabelledArrow, NodeId, Note,
     Part, Payload, PayloadContent, Picture, PictureContext, Spacing, Tone,
 };
-use netsplit_text::t;
+use netsplit_text::{msg, t};
 
 type World<'a> = PictureContext<'a, Node>;
 
@@ -192,9 +192,11 @@ fn client_card(world: &World, me: NodeId) -> Card {
     let session_note = id.map_or_else(|| Note::new(t!("no session")), |id| session_note(world, me, id));
     let service = world.config.service();
     let timeout = match session {
-        Some((_, session)) if world.nodes[service.index()].health == Health::Up => {
-            Some(Countdown { due: world.true_time(service, session.deadline), whole: world.config.timeout })
-        }
+        Some((_, session)) if world.nodes[service.index()].health == Health::Up => Some(Countdown {
+            name: msg!("session timeout"),
+            due: world.true_time(service, session.deadline),
+            whole: world.config.timeout,
+        }),
         _ => None,
     };
 

@@ -6,7 +6,7 @@ use netsplit_sim::{
     Block, Card, CardId, Cell, CellState, Figure, Gauge, Icon, LabelledArrow, NodeId, Note, Part, Picture,
     PictureContext, RingPlaces, Row, Tone, Votes,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Process>;
 
@@ -131,14 +131,27 @@ fn card(world: &World, me: NodeId) -> Card {
     let (width, parts) = match config.algorithm {
         Algorithm::Coordinator => (116, vec![permit(process, t!("needs a grant"), t!("has the grant"))]),
         Algorithm::TokenRing => (124, vec![permit(process, t!("needs the token"), t!("has the token"))]),
-        Algorithm::Lamport => (172, vec![stamped_queue(process), tally(process, voters, t!("heard from"))]),
+        Algorithm::Lamport => (
+            172,
+            vec![
+                stamped_queue(process),
+                tally(process, voters, t!("heard from"), |count| t!("heard from {count}", count)),
+            ],
+        ),
         Algorithm::RicartAgrawala => {
             let deferred = if process.queue.is_empty() {
                 Part::Row(Row::new(t!("deferred"), "–"))
             } else {
                 queue(process, t!("deferred"))
             };
-            (144, vec![request_or_clock(process), tally(process, voters, t!("replies")), deferred])
+            (
+                144,
+                vec![
+                    request_or_clock(process),
+                    tally(process, voters, t!("replies"), |yes| tn!(yes, "{n} reply", "{n} replies")),
+                    deferred,
+                ],
+            )
         }
         Algorithm::Maekawa => {
             let cells = voting_set(me, config).iter().map(|voter| vote(process, voter)).collect();
@@ -157,12 +170,12 @@ fn queue(process: &Process, label: &str) -> Part {
     Part::Row(Row { cells: cells.collect(), ..Row::new(label, "") })
 }
 
-fn tally(process: &Process, voters: u64, label: &str) -> Part {
+fn tally(process: &Process, voters: u64, label: &str, words: fn(u64) -> String) -> Part {
     if process.phase == Phase::Idle {
         return Part::Row(Row::new(label, "–"));
     }
     let yes = process.permissions.count();
-    Part::Tally(Votes { yes, no: 0, voters, needed: voters, label: label.to_owned() })
+    Part::Tally(Votes::new(words(yes), yes, 0, voters, voters))
 }
 
 /// Returns an empty part of the same height, for a process that has crashed.

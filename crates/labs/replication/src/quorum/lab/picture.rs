@@ -14,7 +14,7 @@ use netsplit_sim::{
     Block, Bubble, Card, CardId, Cell, Figure, Group, Icon, Message as _, NodeId, Note, Operation, Outcome,
     Part, Payload, PayloadContent, Picture, PictureContext, RingPlaces, Tone, Votes,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Quorum>;
 
@@ -213,13 +213,12 @@ fn write_step(world: &World, node: NodeId) -> Option<Bubble> {
 
 fn tally(progress: Progress, config: &Config) -> Part {
     let Progress { replies, needed, replicas, .. } = progress;
-    let label = match (has_band(config), progress.is_write) {
-        (true, true) => format!("W = {needed}"),
-        (true, false) => format!("R = {needed}"),
-        (false, true) => t!("confirmed").to_owned(),
-        (false, false) => t!("replied").to_owned(),
-    };
-    Part::Tally(Votes { yes: replies, no: 0, voters: replicas, needed, label })
+    let count = tn!(replies, "{n} reply", "{n} replies");
+    let mut votes = Votes::new(count.clone(), replies, 0, replicas, needed);
+    if has_band(config) {
+        votes.label = format!("{count}, {} = {needed}", if progress.is_write { 'W' } else { 'R' });
+    }
+    Part::Tally(votes)
 }
 
 fn bubble(operation: &Operation, progress: Progress) -> Bubble {

@@ -13,7 +13,7 @@ use netsplit_sim::{
     Block, Card, Countdown, Figure, Group, Icon, NodeContext, NodeId, Note, Part, PayloadContent, Picture,
     PictureContext, Tone, format_amount, story_or_plain,
 };
-use netsplit_text::t;
+use netsplit_text::{msg, t};
 
 type World<'a> = PictureContext<'a, SplitBrain>;
 
@@ -105,7 +105,7 @@ fn replica_card(world: &World, node: NodeId) -> Card {
     };
     let timeout = lease.map(|lease| {
         let [since, due] = [lease.since, lease.until].map(|time| world.true_time(node, time));
-        Countdown { due, whole: due.saturating_sub(since).max(1) }
+        Countdown { name: msg!("lease"), due, whole: due.saturating_sub(since).max(1) }
     });
     // No event need mark the lease's end, and only an event brings a new picture.
     let until = timeout.map(|it| it.due).filter(|due| *due > world.monitors.last_event_at);

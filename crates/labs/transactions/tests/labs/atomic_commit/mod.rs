@@ -183,7 +183,7 @@ fn a_restarted_coordinator_shows_that_it_has_forgotten_the_replies() {
     }
     assert_eq!(texts(&TWO_PHASE, "", 500), ["votes forgotten", "commit T1"]);
     let presumed_abort = texts(&TWO_PHASE, "presumed_abort=on", 150);
-    assert_eq!(presumed_abort, ["votes forgotten", "ACKs received", "commit T1"]);
+    assert_eq!(presumed_abort, ["votes forgotten", "2 ACKs", "commit T1"]);
 }
 
 /// Returns each transfer's request time (ms), reply time (ms) and outcome.

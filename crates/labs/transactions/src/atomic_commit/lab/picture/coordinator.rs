@@ -6,7 +6,7 @@ use crate::atomic_commit::{
 };
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::{Card, Icon, NodeId, Note, Part, Row, Tone, Votes};
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 /// Returns a coordinator's card, all of which is about one transaction.
 pub fn card(world: &World, node: NodeId) -> Card {
@@ -123,25 +123,31 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
         let vote = tx.map_or_else(|| t!("1. vote").to_owned(), |tx| t!("1. vote on {tx}", tx));
         return vec![row(&vote, &votes), row(t!("2. pre-commit"), &acks)];
     }
-    let tally = |yes: Tally, no: Tally, needed, label: &str| {
-        Part::Tally(Votes { yes: yes.count(), no: no.count(), voters, needed, label: label.to_owned() })
+    let forgotten = |label: &str| {
+        Part::Tally(Votes { voters, needed: voters, label: label.to_owned(), ..Votes::default() })
     };
-    // The dots only count, so the label says whose vote stands out.
-    let label = match (replies.no.iter().next(), replies.yes.iter().next(), tx) {
-        _ if has_forgotten => t!("votes forgotten").to_owned(),
-        (Some(bank), _, Some(tx)) => t!("{bank}: No on {tx}", bank = world.title(bank), tx),
-        (_, Some(bank), Some(tx)) if replies.yes.count() == 1 => {
-            t!("{bank}: Yes on {tx}", bank = world.title(bank), tx)
-        }
-        (.., Some(tx)) => t!("votes on {tx}", tx),
-        _ => t!("votes received").to_owned(),
+    let count = replies.yes.count();
+    let words = match (replies.no.iter().next(), tx) {
+        (Some(bank), Some(tx)) => t!("{bank}: No on {tx}", bank = world.title(bank), tx),
+        (None, Some(tx)) => t!("{count} Yes on {tx}", count, tx),
+        (_, None) => tn!(count, "{n} vote", "{n} votes"),
     };
-    let mut parts = vec![tally(replies.yes, replies.no, voters, &label)];
+    let votes = if has_forgotten {
+        forgotten(t!("votes forgotten"))
+    } else {
+        Part::Tally(Votes::new(words, count, replies.no.count(), voters, voters))
+    };
+    let mut parts = vec![votes];
     if config.presumed_abort {
         let has_ended = tx.is_some_and(|tx| world.node(node).disk.latest(tx) == Some(Event::End));
-        let are_lost = has_forgotten && has_ended && replies.acks.count() < voters;
-        let label = if are_lost { t!("ACKs forgotten") } else { t!("ACKs received") };
-        parts.push(tally(replies.acks, Tally::default(), voters, label));
+        let acks = replies.acks.count();
+        parts.push(if has_forgotten && has_ended && acks < voters {
+            forgotten(t!("ACKs forgotten"))
+        } else {
+            // An abort needs no ACKs, so the words don't ask for any.
+            let label = tn!(acks, "{n} ACK", "{n} ACKs");
+            Part::Tally(Votes { yes: acks, no: 0, voters, needed: voters, label })
+        });
     }
     parts
 }
@@ -176,13 +182,15 @@ fn replica(
     config: &Config,
 ) -> Card {
     let footer = match active.map(|run| &run.phase) {
-        Some(Phase::Leading(ballot)) => Part::Tally(Votes {
-            yes: ballot.replied.count(),
-            no: 0,
-            voters: config.coordinators,
-            needed: majority(config.coordinators),
-            label: if ballot.is_in_phase_2() { t!("accepted") } else { t!("promised") }.to_owned(),
-        }),
+        Some(Phase::Leading(ballot)) => {
+            let count = ballot.replied.count();
+            let words = if ballot.is_in_phase_2() {
+                t!("{count} accepted", count)
+            } else {
+                tn!(count, "{n} promise", "{n} promises")
+            };
+            Part::Tally(Votes::new(words, count, 0, config.coordinators, majority(config.coordinators)))
+        }
         _ => Part::Note(Note::default()),
     };
     // Only a leader logs a decision.
