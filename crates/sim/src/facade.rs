@@ -183,6 +183,8 @@ pub trait Sim: Any {
     fn is_state_given(&self) -> bool;
     /// Returns the name that an example has given one of a node's events, which are numbered from 1.
     fn given_event_name(&self, node: NodeId, number: u32) -> Option<&str>;
+    /// Returns the names that an example has given to rows, items or keys, in the order of their nodes.
+    fn given_items(&self) -> Vec<&str>;
     /// Returns the writes that the given state stands for.
     fn given_writes(&self) -> &[crate::GivenWrite];
     /// Returns the protocol's own fields for `given` lines.

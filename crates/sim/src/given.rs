@@ -102,13 +102,17 @@ impl StateField {
 
     /// The key of a field that names what a node stores: one text, or a list. See [`NodeId::item_name_or`].
     pub const ITEMS_KEY: &'static str = "items";
+    /// The most characters in the name of an item or an event.
+    pub const LABEL_MAX: u8 = 16;
+    /// The syntax of such a name.
+    pub const LABEL: FieldSyntax = FieldSyntax::Text(Self::LABEL_MAX);
 
     /// The names of a node's events, in order, for a lab whose diagram names them.
     pub const EVENTS: Self = StateField::new(
         "events",
         msg!("Event names (such as a,b,c)"),
         &[],
-        FieldSyntax::List(&FieldSyntax::Text(8), 40),
+        FieldSyntax::List(&Self::LABEL, 40),
     );
 
     pub const fn new(
@@ -146,7 +150,7 @@ pub enum FieldSyntax {
     Node(&'static str),
     /// Two values around a colon, such as `4:X`, as a [`Value::List`] of two. The second can be a pair again.
     Pair(&'static FieldSyntax, &'static FieldSyntax),
-    /// At most this many values between commas or spaces, as [`Value::List`].
+    /// At most this many values between commas, as [`Value::List`]. Spaces also separate values, but not texts.
     List(&'static FieldSyntax, u8),
 }
 
@@ -187,7 +191,9 @@ impl FieldSyntax {
             }
             FieldSyntax::List(item, max) => {
                 let mut items = Vec::new();
-                for text in text.split([',', ' ']).filter(|text| !text.is_empty()) {
+                let is_text = matches!(item, FieldSyntax::Text(_));
+                let pieces = text.split(|letter: char| letter == ',' || letter == ' ' && !is_text);
+                for text in pieces.map(|text| text.trim_matches(' ')).filter(|text| !text.is_empty()) {
                     items.push(item.parse(text, nodes)?);
                 }
                 (items.len() <= max.into()).then_some(Value::List(items))

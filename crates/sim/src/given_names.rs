@@ -29,6 +29,16 @@ impl GivenNames {
         names.items().get(number.checked_sub(1)? as usize)?.as_text()
     }
 
+    pub fn items(&self) -> Vec<&str> {
+        let mut all = Vec::new();
+        let Some(state) = &self.state else { return all };
+        for node in (0..self.nodes.len()).map(NodeId::from) {
+            let names = state.get(node, StateField::ITEMS_KEY);
+            all.extend(names.items().iter().chain([names]).filter_map(Value::as_text));
+        }
+        all
+    }
+
     fn item(&self, node: NodeId, index: usize) -> Option<&str> {
         let names = self.state.as_ref()?.get(node, StateField::ITEMS_KEY);
         names.items().get(index).unwrap_or(names).as_text()

@@ -17,3 +17,6 @@ pub fn commands_with<P: ProtocolView>(row: &str, letter: &'static str) -> &'stat
     }
     commands.leak()
 }
+
+/// The most characters that a form takes for a row, whose name an example can give.
+pub const ROW_NAME_MAX: usize = netsplit_sim::StateField::LABEL_MAX as usize;

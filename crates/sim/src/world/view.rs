@@ -266,6 +266,10 @@ impl<P: ProtocolView> Sim for World<P> {
         self.0.given_names.event(node, number)
     }
 
+    fn given_items(&self) -> Vec<&str> {
+        self.0.given_names.items()
+    }
+
     fn given_writes(&self) -> &[crate::GivenWrite] {
         &self.0.given_writes
     }

@@ -6,7 +6,7 @@ use netsplit_text::msg;
 
 const FIELDS: &[StateField] = &[
     StateField::new("price", msg!("Value"), &["database"], FieldSyntax::Number(999)).derived(),
-    StateField::new(StateField::ITEMS_KEY, msg!("Item name"), &["database"], FieldSyntax::Text(8)),
+    StateField::new(StateField::ITEMS_KEY, msg!("Item name"), &["database"], StateField::LABEL),
 ];
 
 pub const STARTING_STATE: StartingState<Node> =

@@ -11,7 +11,7 @@ pub const STARTING_STATE: StartingState<Acid> = StartingState {
     ..StartingState::NONE
 };
 
-const ROW_NAMES: FieldSyntax = FieldSyntax::List(&FieldSyntax::Text(8), Row::COUNT as u8);
+const ROW_NAMES: FieldSyntax = FieldSyntax::List(&StateField::LABEL, Row::COUNT as u8);
 const ACCOUNTS: &[StateField] = &rows(FieldSyntax::Number(1_000_000));
 const DOCTORS: &[StateField] = &rows(FieldSyntax::Choice(&["on", "off"]));
 

@@ -7,7 +7,7 @@ use netsplit_text::msg;
 
 const FIELDS: &[StateField] = &[
     StateField::new("balance", msg!("Value"), &["shard"], FieldSyntax::Number(99_999)).derived(),
-    StateField::new(StateField::ITEMS_KEY, msg!("Row name"), &["shard"], FieldSyntax::Text(8)),
+    StateField::new(StateField::ITEMS_KEY, msg!("Row name"), &["shard"], StateField::LABEL),
 ];
 
 pub const STARTING_STATE: StartingState<Node> =

@@ -63,10 +63,14 @@ pub struct Card {
     /// The parts without which the card makes no sense, and which stay when room is short. `None` stands for the
     /// first part.
     pub subject: Option<Range<usize>>,
+    /// If the card's rows are a list, how many it has in all. A card that shows only its subject counts the rest.
+    pub list_length: u16,
     /// A note or a tally that hangs below the card. An empty note keeps the room without showing it.
     pub footer: Option<Part>,
     /// How many entries of the simulator's vector clock the card has room for. The stage sets this, not the lab.
     pub clock_entries: u8,
+    /// How much wider the card would like to be for the words that an example has given, in px. The stage sets this.
+    pub extra_width: u16,
 }
 
 impl Card {

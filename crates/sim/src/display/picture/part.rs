@@ -24,7 +24,7 @@ pub enum Part {
     Note(Note),
     /// A named line across the card, such as a watermark. It can change places with the other parts.
     Divider(String),
-    /// Short facts, each in its own outline. Those that don't fit in `lines` are left out.
+    /// Short facts, each in its own outline. Those that don't fit in `lines` are counted.
     Tags {
         tags: Vec<Note>,
         lines: u8,

@@ -1,12 +1,12 @@
 use crate::acid::{Acid, Command, Config, Datum, Row, Statement};
-use crate::forms::commands_with;
+use crate::forms::{ROW_NAME_MAX, commands_with};
 use netsplit_sim::prelude::*;
 use std::sync::LazyLock;
 
-/// The maximum length of a row name or a number, in characters.
+/// The maximum length of a number, in characters.
 const TEXT_MAX: usize = 7;
 
-const ROW: ArgumentSpec = ArgumentSpec::text(msg!("row"), "alice", 8);
+const ROW: ArgumentSpec = ArgumentSpec::text(msg!("row"), "alice", ROW_NAME_MAX);
 const VALUE: ArgumentSpec = ArgumentSpec::text(msg!("value"), "50", TEXT_MAX);
 const MORE: ArgumentSpec = ArgumentSpec::text(msg!("more"), "-50", TEXT_MAX);
 const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "10", TEXT_MAX);

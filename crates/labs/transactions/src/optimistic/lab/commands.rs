@@ -1,10 +1,13 @@
-use crate::forms::commands_with;
+use crate::forms::{ROW_NAME_MAX, commands_with};
 use crate::optimistic::{Command, Config, Job, Node, ROWS, account, account_id, letter};
 use netsplit_sim::prelude::*;
 use std::sync::LazyLock;
 
-const ACCOUNT: ArgumentSpec =
-    ArgumentSpec { name: "account", default: "Bob", kind: ArgumentKind::RelabelledText(8, msg!("row")) };
+const ACCOUNT: ArgumentSpec = ArgumentSpec {
+    name: "account",
+    default: "Bob",
+    kind: ArgumentKind::RelabelledText(ROW_NAME_MAX, msg!("row")),
+};
 const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "1", 3);
 
 pub const COMMANDS: Commands<Node> = commands! {
