@@ -5,8 +5,10 @@ use netsplit_engine::controls::requests::main_work_refusal;
 use netsplit_engine::controls::resizing::size_changes;
 use netsplit_engine::controls::{Msg, Playback};
 use netsplit_engine::player::{Fate, Player, Side, queries};
+use netsplit_engine::scenario::preset;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Health, Input, MS, NodeId, NodeSet};
+use netsplit_test_support::runs::lab;
 
 fn node(player: &Player, name: &str) -> NodeId {
     NodeId::from(player.node_names().iter().position(|it| it == name).expect("the lab has this node"))
@@ -304,10 +306,16 @@ fn the_fate_of_a_blocked_transaction_stays_after_the_coordinator_restarts() {
     }
 }
 
+/// Opens a scene whose script pauses the payment service, resumes it, and then changes a setting.
+fn with_scripted_stall() -> Playback {
+    let scene = preset::from_scene(lab("retries"), "shedding").expect("the lab has this scene");
+    Playback::open(lab("retries"), &scene).expect("the scene is valid")
+}
+
 #[test]
 fn after_an_action_the_script_ends_its_pause_but_changes_no_setting() {
     for is_fork in [false, true] {
-        let playback = opened("retries");
+        let playback = with_scripted_stall();
         let mut player = playback.player_mut();
         let payment = node(&player, "payment");
         if is_fork {
@@ -325,7 +333,7 @@ fn after_an_action_the_script_ends_its_pause_but_changes_no_setting() {
 
 #[test]
 fn the_script_does_not_end_the_readers_own_pause() {
-    let playback = opened("retries");
+    let playback = with_scripted_stall();
     let mut player = playback.player_mut();
     let payment = node(&player, "payment");
     player.seek_time(1_600 * MS);

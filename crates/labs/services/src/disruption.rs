@@ -1,17 +1,13 @@
 //! What the statuses of the shop's labs have in common.
 
 use netsplit_kit::reach::is_responsive;
-use netsplit_kit::status_words::{outages, partition};
 use netsplit_sim::{
     Attempt, LiveContext, Micros, Need, NodeId, NodeSet, Observation, Outcome, Progress, ProtocolView,
-    SideNote, sentences,
+    SideNote,
 };
-use netsplit_text::t;
 
 /// A stream of requests has failed if it isn't served by the time that this many of them have ended.
 pub const SAMPLE: usize = 100;
-/// A phone's status line has room for this many characters between a headline and a remedy.
-const REASON_LENGTH_MAX: usize = 95;
 
 /// Returns the need of each of the `users`. A user stores every request first, so it makes none with a stalled disk.
 pub fn needs_of<P: ProtocolView>(world: &LiveContext<P>, users: impl Iterator<Item = NodeId>) -> Vec<Need> {
@@ -45,15 +41,6 @@ pub fn round_trip<P: ProtocolView>(world: &LiveContext<P>, a: NodeId, b: NodeId)
 fn slow_delay<P: ProtocolView>(world: &LiveContext<P>, from: NodeId, to: NodeId) -> Micros {
     let tenth = u64::MAX / 10;
     world.network.sample_delay(from, to, "", tenth).max(world.network.sample_delay(from, to, "", 9 * tenth))
-}
-
-/// Puts the faults in front of `why`. Without a `why`, or room for it, the general sentence takes over.
-pub fn reason<P: ProtocolView>(world: &LiveContext<P>, why: &str) -> String {
-    let brief = if world.network.cuts.is_empty() { "" } else { t!("The network is partitioned.") };
-    let down = outages(world, world.ids());
-    let reasons = [&*partition(world), brief].map(|partition| sentences(&[&down, partition, why]));
-    let fits = |reason: &String| reason == why || reason.chars().count() <= REASON_LENGTH_MAX;
-    reasons.into_iter().find(fits).filter(|_| !why.is_empty()).unwrap_or_default()
 }
 
 /// Captions the sides that have running users, by whether they are served.

@@ -7,7 +7,7 @@ use super::traffic::{
 };
 use crate::deployment::people::TIMEOUT;
 use crate::deployment::{BALANCER, Deployment, Kind, PEOPLE, Stage, Strategy, param};
-use crate::disruption::{needs_of, progress_of_stream, reason};
+use crate::disruption::{needs_of, progress_of_stream};
 use netsplit_kit::script::{run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{
@@ -94,6 +94,8 @@ fn describe(world: &World, observation: &Observation) -> Description {
         t!("A server gets no requests while it's being replaced, and the rollout waits until it's ready.")
     } else if observation.state == Blocked {
         t!("Every request needs the balancer, a ready server and the database.")
+    } else if uses_failed_server(world) {
+        t!("The balancer has no health checks.")
     } else {
         ""
     };
@@ -102,7 +104,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     Description {
         evidence: evidence.to_owned(),
         sides: cut_off.map(|side| SideNote::new(side, false, t!("cut off"))).collect(),
-        ..Description::new(headline, reason(world, why))
+        ..Description::new(headline, why)
     }
 }
 
@@ -112,25 +114,29 @@ fn degradation(world: &World) -> String {
     let share = ((ALL - rate + 50) / 100).max(1);
     match (rate, is_stuck(world)) {
         _ if can_time_out(world) => t!("Requests can be slow or fail.").to_owned(),
-        (ALL, true) => t!("The rollout is stuck, but new requests succeed.").to_owned(),
+        (ALL, true) => t!("Only the rollout is stuck.").to_owned(),
         (ALL, false) => String::new(),
         _ => t!("About {share}% of requests fail.", share),
     }
 }
 
-fn cause(world: &World) -> &'static str {
-    let rollout = rollout(world);
+fn uses_failed_server(world: &World) -> bool {
     let in_use = in_use(world);
     let able = in_use.iter().filter(|server| can_serve(world, **server)).count();
-    let failing = in_use.iter().find(|server| error_rate(world, **server) > 0);
+    (1..in_use.len()).contains(&able)
+}
+
+/// Names the version that makes requests fail. The general sentence names a failed server.
+fn cause(world: &World) -> &'static str {
+    let rollout = rollout(world);
+    let failing = in_use(world).into_iter().find(|server| error_rate(world, *server) > 0);
     let is_watched = world.config.judge && matches!(rollout.stage, Stage::Watching(_));
-    match failing.map(|server| world.node(*server).disk.installed.version) {
-        _ if (1..in_use.len()).contains(&able) => t!("The balancer has no health checks."),
-        Some(1) => t!("Version 1 can't read the new records, so every server needs version 2."),
-        Some(_) if is_watched => t!("Version 2 has a bug. The canary analysis is counting its errors."),
+    match failing.map(|server| world.node(server).disk.installed.version) {
+        _ if uses_failed_server(world) => "",
+        Some(1) => t!("Version 1 can't read the new records."),
+        Some(_) if is_watched => t!("The canary analysis is counting version 2's errors."),
         Some(_) if rollout.target == 1 => t!("Version 2 has a bug and is being rolled back."),
         Some(_) => t!("Version 2 has a bug."),
-        None if is_stuck(world) => t!("A server gets no requests while it's being replaced."),
         None => "",
     }
 }
@@ -160,7 +166,7 @@ fn manner(world: &World) -> &'static str {
         _ if has_earlier_failures(world) => t!("New requests succeed, but some earlier ones don't."),
         Strategy::BlueGreen if is_rolling => t!("Blue serves all requests until green is ready."),
         Strategy::Rolling if is_rolling && world.config.ready => {
-            t!("One server restarts at a time, while the others serve the requests.")
+            t!("One server restarts at a time.")
         }
         _ if is_rolling => "",
         _ => t!("New requests succeed."),

@@ -2,7 +2,7 @@
 
 use super::live::World;
 use super::pool::{Pool, Trouble};
-use crate::disruption::{SAMPLE, needs_of, progress_of_stream, reason};
+use crate::disruption::{SAMPLE, needs_of, progress_of_stream};
 use crate::load_balancing::{Algorithm, BALANCER, Balancing, FIRST_SERVER, Kind, param};
 use netsplit_kit::script::{run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
@@ -85,9 +85,7 @@ fn repairs(world: &World) -> Vec<Repair> {
 fn describe(world: &World, observation: &Observation) -> Description {
     let pool = Pool::of(world);
     let (headline, why) = match (observation.state, pool.trouble(world)) {
-        (Blocked, _) if !world.is_up(BALANCER) => {
-            (String::new(), t!("The balancer is a single point of failure.").to_owned())
-        }
+        (Blocked, _) if !world.is_up(BALANCER) => Default::default(),
         (Blocked, _) if observation.unmet.is_empty() => (t!("No requests arrive.").to_owned(), String::new()),
         (Working, _) => (String::new(), load(world, &pool)),
         _ if !observation.unmet.is_empty() => Default::default(),
@@ -97,22 +95,26 @@ fn describe(world: &World, observation: &Observation) -> Description {
     Description {
         evidence: evidence(world, &pool),
         sides: world.sides().into_iter().map(|side| side_note(world, side, &pool, observation)).collect(),
-        ..Description::new(headline, reason(world, &why))
+        ..Description::new(headline, why)
     }
 }
 
 fn evidence(world: &World, pool: &Pool) -> String {
     if !world.is_up(BALANCER) {
-        return t!("Every request has to pass through the balancer.").to_owned();
+        return t!("Every request has to pass through the balancer, so it's a single point of failure.")
+            .to_owned();
     }
-    let reach =
-        t!("The balancer can reach {count} of {all} servers.", count = pool.reachable.len(), all = pool.size);
+    let reach = reach(pool);
     if pool.trouble(world) != Some(Trouble::Panic) {
         return reach;
     }
     let panic =
         t!("When fewer than half are healthy, it ignores its health checks and uses the failed servers too.");
     sentences(&[&reach, panic])
+}
+
+fn reach(pool: &Pool) -> String {
+    t!("The balancer can reach {count} of {all} servers.", count = pool.reachable.len(), all = pool.size)
 }
 
 /// Returns the headline and the reason.
@@ -124,16 +126,20 @@ fn lasting_trouble(world: &World, pool: &Pool, trouble: Trouble) -> (String, Str
         Trouble::Overload => {
             t!("Overloaded: queues grow at {load}% load.", load = pool.lasting_load(world.config))
         }
-        Trouble::SlowServer => t!("{server} is too slow for its share of the requests.", server),
+        Trouble::SlowServer => t!("A queue keeps growing.").to_owned(),
         Trouble::SlowChecks => t!("Running servers fail their health checks.").to_owned(),
     };
     let why = match (trouble, world.config.eject) {
-        (Trouble::Panic, _) => t!("Panic mode uses failed servers too."),
-        (Trouble::FailsFast, 0) => t!("Health checks miss the errors."),
-        (Trouble::FailsFast, _) => t!("Outlier detection ejects the server, but only temporarily."),
-        _ => "",
+        (Trouble::Panic, _) => t!("Most servers are unhealthy, so panic mode uses them all.").to_owned(),
+        (Trouble::FailsFast, 0) => t!("Health checks miss the errors.").to_owned(),
+        (Trouble::FailsFast, _) => {
+            t!("Outlier detection ejects the server, but only temporarily.").to_owned()
+        }
+        (Trouble::Overload, _) if pool.reachable.len() < pool.size => reach(pool),
+        (Trouble::SlowServer, _) => t!("{server} is too slow for its share of the requests.", server),
+        (Trouble::Overload | Trouble::SlowChecks, _) => String::new(),
     };
-    (headline, why.to_owned())
+    (headline, why)
 }
 
 /// Returns the headline for trouble that the balancer usually gets over by itself.

@@ -2,11 +2,12 @@
 
 use super::deliveries::{abandoned_order, able_packers, can_finish_orders, coming_duplicate, time_per_order};
 use super::live::{World, database, next_order, packers};
-use crate::disruption::{needs_of, reason};
+use crate::disruption::needs_of;
 use crate::messaging::packer::IDLE;
 use crate::messaging::properties::forgotten;
 use crate::messaging::{Kind, Messaging, QUEUE, SHOP};
 use netsplit_kit::reach::is_open;
+use netsplit_kit::status_words::outages;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{
     Attempt, Condition, Description, Need, NodeSet, Observation, Progress, Request, Service, SideNote, Timing,
@@ -69,7 +70,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     Description {
         evidence: evidence(world),
         sides: world.sides().into_iter().map(|side| side_note(world, side)).collect(),
-        ..Description::new(headline, reason(world, &why))
+        ..Description::new(headline, why)
     }
 }
 
@@ -78,6 +79,9 @@ fn words(headline: &str, why: &str) -> Words {
 }
 
 fn evidence(world: &World) -> String {
+    if world.is_up(SHOP) && !world.are_connected(SHOP, QUEUE) {
+        return t!("The shop keeps orders on disk and resends them.").to_owned();
+    }
     let able = able_packers(world).count() as u64;
     if !world.is_up(QUEUE) || able == world.config.packers {
         return String::new();
@@ -91,13 +95,12 @@ fn outage(world: &World, observation: &Observation) -> Words {
         words(stop, &t!("The queue has forgotten order {serial}, which blocks all later ones.", serial))
     } else if observation.unmet.is_empty() {
         words(t!("No new orders."), "")
-    } else if !world.is_up(QUEUE) && !world.config.stable {
-        let risk = t!("If the queue crashes, it can forget an order that it has acknowledged.");
-        words(t!("New orders wait at the shop."), risk)
+    } else if !world.is_up(QUEUE) {
+        words(t!("Orders wait at the shop."), &outages(world, [QUEUE]))
     } else if !world.are_connected(SHOP, QUEUE) {
-        words(t!("New orders wait at the shop."), t!("The shop keeps orders on disk and resends them."))
+        words(t!("Orders wait at the shop."), t!("A partition separates it from the queue."))
     } else if able_packers(world).next().is_none() {
-        words(t!("New orders wait in the queue."), "")
+        words(t!("Orders wait in the queue."), "")
     } else {
         words(stop, "")
     }
@@ -139,9 +142,10 @@ fn troubled_order(world: &World) -> Option<Words> {
 }
 
 fn reduced_capacity(world: &World) -> Option<Words> {
-    let stranded =
-        abandoned_order(world).filter(|job| job.packer.is_some_and(|it| !can_finish_orders(world, it)));
-    let why = stranded.map(|job| t!("Order {serial} is unacknowledged.", serial = job.order.serial));
+    let why = abandoned_order(world).and_then(|job| {
+        let packer = world.title(job.packer.filter(|packer| !can_finish_orders(world, *packer))?);
+        Some(t!("{packer} can't finish order {serial}.", packer, serial = job.order.serial))
+    });
     (able_packers(world).count() < packers(world).count())
         .then(|| words(t!("Reduced capacity."), &why.unwrap_or_default()))
 }

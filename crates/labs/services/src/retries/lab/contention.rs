@@ -1,7 +1,7 @@
 //! The status and the work of the variant in which clients compete for one row.
 
 use super::live::World;
-use crate::disruption::{notes_on_users, reason};
+use crate::disruption::notes_on_users;
 use crate::retries::{Backoff, Contender, Kind, Retries, Timer};
 use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial};
@@ -78,12 +78,14 @@ pub fn describe(world: &World, observation: &Observation) -> Description {
         Blocked if observation.unmet.is_empty() => (t!("No client is running."), ""),
         Blocked => (t!("No client can update the row."), ""),
         Partial if !observation.unmet.is_empty() => (t!("Only some clients can update the row."), ""),
-        Partial => ("", t!("Clients have no timeout, so a lost message ends an update.")),
+        Partial => (t!("Updates can get stuck."), ""),
         Finished => (t!("Every running client has made its update."), ""),
         _ => (t!("Updates are under way."), strategy),
     };
+    let evidence = t!("Clients have no timeout, so a lost message ends an update.");
     Description {
+        evidence: if world.network.config.loss > 0 { evidence.to_owned() } else { String::new() },
         sides: notes_on_users(world, observation, t!("can update the row"), t!("no updates")),
-        ..Description::new(headline, reason(world, why))
+        ..Description::new(headline, why)
     }
 }

@@ -7,13 +7,12 @@ use super::overload::{
     load, reply_time,
 };
 use super::picture::caller;
-use crate::disruption::{SAMPLE, needs_of, notes_on_users, progress_of_stream, reason};
+use crate::disruption::{SAMPLE, needs_of, notes_on_users, progress_of_stream};
 use crate::retries::{Caller, Circuit, Kind, Retries, last_service, param};
 use netsplit_kit::script::set;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{
     Attempt, Condition, Description, Need, NodeId, Observation, Progress, Repair, Request, Service, Timing,
-    sentences,
 };
 use netsplit_text::{t, tn};
 
@@ -84,21 +83,19 @@ fn describe(world: &World, observation: &Observation) -> Description {
     }
     let is_anyone_unserved = !observation.unmet.is_empty();
     let (headline, why) = match observation.state {
-        Blocked if !is_anyone_unserved => (t!("No client is running."), String::new()),
+        Blocked if !is_anyone_unserved => (t!("No client is running."), ""),
         Blocked if let Some(storm) = storm(world, observation) => return storm,
-        Partial if is_anyone_unserved && is_behind(world) => (
-            t!("At least half of the requests fail."),
-            t!("The service also has a backlog to clear.").to_owned(),
-        ),
-        Partial if is_anyone_unserved => (t!("Half of the requests fail."), amplification(world)),
-        _ if is_anyone_unserved => (t!("All new requests fail."), amplification(world)),
-        Partial => (t!("Some calls time out."), String::new()),
-        Recovering => ("", recovery(world).unwrap_or_default().to_owned()),
+        Partial if is_anyone_unserved && is_behind(world) => (t!("At least half of the requests fail."), ""),
+        Partial if is_anyone_unserved => (t!("Half of the requests fail."), ""),
+        _ if is_anyone_unserved => (t!("All new requests fail."), ""),
+        Partial => (t!("Some calls time out."), ""),
+        Recovering => ("", recovery(world).unwrap_or_default()),
         _ => (t!("The service is keeping up."), protection(world)),
     };
     Description {
+        evidence: amplification(world),
         sides: notes_on_users(world, observation, t!("service reachable"), t!("calls fail")),
-        ..Description::new(headline, reason(world, &why))
+        ..Description::new(headline, why)
     }
 }
 
@@ -115,7 +112,7 @@ fn storm(world: &World, observation: &Observation) -> Option<Description> {
     let headline = if load(world, false) < CAPACITY { t!("Retry storm.") } else { t!("Overloaded.") };
     let why = t!("With retries, the load rises above the capacity, and the goodput collapses.");
     let evidence = t!("Callers time out while their calls are still waiting in the queue.").to_owned();
-    Some(Description { evidence, ..Description::new(headline, reason(world, why)) })
+    Some(Description { evidence, ..Description::new(headline, why) })
 }
 
 /// Returns the first service in the chain that its upstream service can't call.
@@ -162,9 +159,9 @@ fn recovery(world: &World) -> Option<&'static str> {
     }
 }
 
-fn protection(world: &World) -> String {
+fn protection(world: &World) -> &'static str {
     let config = world.config;
-    let protection = if config.breaker > 0 {
+    if config.breaker > 0 {
         t!("Circuit breakers guard against a retry storm.")
     } else if config.skip {
         t!("Load shedding guards against a retry storm.")
@@ -174,8 +171,5 @@ fn protection(world: &World) -> String {
         t!("A short stall could start a retry storm.")
     } else {
         t!("The load is too low for a retry storm.")
-    };
-    let load = (config.load > 0)
-        .then(|| t!("The load averages {load}%, with random bursts.", load = load(world, false) / 100));
-    sentences(&[&load.unwrap_or_default(), protection])
+    }
 }

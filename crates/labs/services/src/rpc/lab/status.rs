@@ -1,7 +1,7 @@
 //! Whose calls return, and what the call semantics make of those that don't.
 
 use super::live::{World, caller, customers};
-use crate::disruption::{needs_of, notes_on_users, reason};
+use crate::disruption::{needs_of, notes_on_users};
 use crate::rpc::{PAYMENT, Rpc, Semantics, param};
 use netsplit_kit::script::{run_command, set};
 use netsplit_kit::status_words::names;
@@ -62,17 +62,17 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let (headline, why) = match observation.state {
         Blocked if !is_anyone_unserved => (t!("No customer is online."), String::new()),
         Blocked if let Some(why) = impatience(world) => (t!("Every call times out."), why),
-        Blocked => (t!("No call returns."), fate(world, observation).to_owned()),
-        Partial => (t!("Only some calls return."), fate(world, observation).to_owned()),
-        Recovering => ("", stale_binding(world).unwrap_or_default()),
+        Blocked => (t!("No call returns."), String::new()),
+        Partial => (t!("Only some calls return."), String::new()),
         _ if let Some(why) = stale_binding(world) => (t!("The server is back."), why),
+        Recovering => Default::default(),
         _ => (t!("Calls return."), guarantee(world).to_owned()),
     };
     let evidence = t!("A caller can't tell a lost call from a lost reply or a crashed server.");
     Description {
         evidence: if is_anyone_unserved { evidence.to_owned() } else { String::new() },
         sides: notes_on_users(world, observation, t!("server reachable"), t!("new calls get no reply")),
-        ..Description::new(headline, reason(world, &why))
+        ..Description::new(headline, why)
     }
 }
 
@@ -85,18 +85,6 @@ fn impatience(world: &World) -> Option<String> {
         limit = FormattedMs(limit),
         needed = FormattedMs(needed)
     ))
-}
-
-fn fate(world: &World, observation: &Observation) -> &'static str {
-    let unserved = observation.unserved();
-    let is_unbound = |node| caller(world, node).is_some_and(|it| it.export.is_none());
-    if !unserved.is_empty() && unserved.iter().all(is_unbound) {
-        t!("Calls wait until the caller can bind to the server.")
-    } else if time_limit(world).is_some() {
-        t!("A call that times out has an unknown outcome.")
-    } else {
-        t!("Unanswered calls are retried for ever.")
-    }
 }
 
 fn guarantee(world: &World) -> &'static str {
@@ -137,7 +125,5 @@ fn unbound_by_restart(world: &World) -> Vec<NodeId> {
 
 fn stale_binding(world: &World) -> Option<String> {
     let nodes = names(world, unbound_by_restart(world));
-    (!nodes.is_empty()).then(|| {
-        t!("The restarted server refuses calls over old bindings, so {nodes} must bind again.", nodes)
-    })
+    (!nodes.is_empty()).then(|| t!("Calls from {nodes} need a new binding.", nodes))
 }

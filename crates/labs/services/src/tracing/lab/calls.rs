@@ -21,3 +21,16 @@ pub fn reporters(world: &World) -> Vec<NodeId> {
     }
     reporters
 }
+
+/// Returns a caller and its callee that an order reaches, and that are both running but can't reach each other.
+pub fn cut_call(world: &World) -> Option<(NodeId, NodeId)> {
+    let mut calls = vec![(CUSTOMER, WEB)];
+    while let Some((caller, service)) = calls.pop() {
+        if world.are_connected(caller, service) {
+            calls.extend(callees(service).map(|callee| (service, callee)));
+        } else if world.is_up(service) {
+            return Some((caller, service));
+        }
+    }
+    None
+}

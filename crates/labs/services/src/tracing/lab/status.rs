@@ -1,14 +1,14 @@
 //! Says whether orders succeed, and how much of each one the collector gets to see.
 
-use super::calls::reporters;
+use super::calls::{cut_call, reporters};
 use super::live::{World, order};
-use crate::disruption::{needs_of, reason};
+use crate::disruption::needs_of;
 use crate::tracing::customer::GIVES_UP;
 use crate::tracing::{COLLECTOR, CUSTOMER, Config, Kind, SERVICES, Tracing};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{
-    Condition, Description, Need, NodeId, NodeSet, Observation, Request, Service, SideNote, Timing,
-    format_decimal, sentences,
+    Condition, Description, Fault, Need, NodeId, NodeSet, Observation, Request, Service, SideNote, Timing,
+    format_decimal,
 };
 use netsplit_text::{t, tn};
 
@@ -49,17 +49,13 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let can_fail = !observation.poorly_served.is_empty() || do_slow_orders_fail(config);
     let (headline, why) = match observation.state {
         Blocked if observation.unmet.is_empty() => (t!("No orders arrive."), String::new()),
-        // The remedy for the orders might not bring the traces back.
-        Blocked if is_complete || reporters.is_empty() => (t!("Every new order fails."), String::new()),
-        Blocked => (t!("Every new order fails."), coverage.clone()),
+        Blocked => (t!("Orders fail."), obstacle(world, observation).unwrap_or_default()),
         Partial if world.network.config.loss > 0 || can_fail && !is_complete => {
             (t!("Orders can fail, and spans go missing."), String::new())
         }
         Partial if can_fail => (t!("Slow orders can fail."), String::new()),
-        Partial if reporters.is_empty() => {
-            (t!("New orders succeed, but no spans are collected."), String::new())
-        }
-        Partial => (t!("New orders succeed, but their traces have gaps."), String::new()),
+        Partial if reporters.is_empty() => (t!("Orders succeed, but aren't traced."), String::new()),
+        Partial => (t!("Orders succeed, but traces have gaps."), String::new()),
         Recovering => ("", String::new()),
         _ => (t!("New orders succeed."), earlier_order(world).unwrap_or_else(|| sampling(config))),
     };
@@ -71,8 +67,14 @@ fn describe(world: &World, observation: &Observation) -> Description {
     Description {
         evidence: evidence.to_owned(),
         sides: world.sides().into_iter().filter_map(|side| side_note(side, &reporters)).collect(),
-        ..Description::new(headline, reason(world, &why))
+        ..Description::new(headline, why)
     }
+}
+
+/// Names a call that the partition blocks, if the partition is to blame.
+fn obstacle(world: &World, observation: &Observation) -> Option<String> {
+    let (caller, callee) = cut_call(world).filter(|_| observation.culprits == [Fault::Partition])?;
+    Some(t!("{caller} can't reach {callee}.", caller = world.title(caller), callee = world.title(callee)))
 }
 
 /// Warns of an order that a fault might already have hit.
@@ -94,8 +96,10 @@ fn coverage(config: &Config, reporters: &[NodeId]) -> String {
 
 fn sampling(config: &Config) -> String {
     let share = format_decimal(config.share as i64, 2);
-    let tracing = if !config.context {
+    if !config.context {
         t!("Without context propagation, each call starts its own trace.").to_owned()
+    } else if config.off > 0 {
+        t!("Clock skew shifts the timestamps.").to_owned()
     } else if config.tail {
         t!("Tail sampling keeps only the slow and failed traces.").to_owned()
     } else if config.share == 10_000 {
@@ -104,9 +108,7 @@ fn sampling(config: &Config) -> String {
         t!("Head sampling traces {share}% of orders, slow or not.", share)
     } else {
         t!("Only {share}% of spans are recorded.", share)
-    };
-    let skew = if config.off > 0 { t!("Clock skew shifts the timestamps.") } else { "" };
-    sentences(&[&tracing, skew])
+    }
 }
 
 /// The headline speaks for the customer's side, where a caption would seem to label a service or the trace.

@@ -103,6 +103,6 @@ fn a_rollback_starts_only_on_request_and_gets_stuck_at_a_crashed_server() {
     apply(world, &rollback);
     run_for(world, 5_000 * MS);
     assert_eq!(world.work(), None);
-    assert_status(world, Partial, "stuck, but new requests succeed");
+    assert_status(world, Partial, "Only the rollout is stuck. Server 1 is down.");
     assert_eq!(outcomes(world, 5_000 * MS).1, 0);
 }

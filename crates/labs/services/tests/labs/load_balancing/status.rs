@@ -112,7 +112,7 @@ fn requests_pile_up_only_when_the_status_says_overloaded() {
 fn refusals_do_not_starve_the_last_reachable_server() {
     let world = &mut *after_scene(&LAB, "round-robin");
     apply(world, &cut(&[&[1, 2, 3].map(NodeId), &[0, 4, 5, 6].map(NodeId)]));
-    assert_status(world, Partial, "Panic mode");
+    assert_status(world, Partial, "panic mode");
     assert!(world.status().is_some_and(|status| status.evidence.contains("ignores its health checks")));
     assert_eq!(judge(world, 3_000 * MS).served.len(), 2);
 }

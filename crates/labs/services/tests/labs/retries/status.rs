@@ -81,6 +81,16 @@ fn cutting_off_a_client_during_a_storm_does_not_bring_the_goodput_back() {
 }
 
 #[test]
+fn attempts_multiply_up_to_the_broken_link() {
+    let world = &mut *after_scene(&LAB, "layers-bug");
+    let evidence = |world: &dyn Sim| world.status().expect("the lab has a status").evidence;
+    assert_eq!(evidence(world), "A failing request causes up to 81 calls.");
+    let payment = world.node_names().iter().position(|name| name == "payment").expect("it is in the chain");
+    apply(world, &kill(NodeId::from(payment)));
+    assert_eq!(evidence(world), "A failing request causes up to 9 calls.");
+}
+
+#[test]
 fn recovery_lasts_while_the_plot_shows_the_retries() {
     let world = &mut *after_scene(&LAB, "shedding");
     apply(world, &cut(&[&[NodeId(0)], &[NodeId(1), NodeId(2)]]));
@@ -91,7 +101,7 @@ fn recovery_lasts_while_the_plot_shows_the_retries() {
         assert_status(world, Recovering, "retries");
     }
     run_for(world, 1_500 * MS);
-    assert_status(world, Working, "averages 50%");
+    assert_status(world, Working, "keeping up");
 }
 
 #[test]
@@ -109,7 +119,7 @@ fn a_service_that_has_emptied_its_queue_is_not_drawn_as_late() {
 #[test]
 fn the_plot_falls_to_zero_without_clients() {
     let world = &mut *after_scene(&LAB, "shedding");
-    assert_status(world, Working, "averages 50%");
+    assert_status(world, Working, "keeping up");
     for crowd in running(world, "crowd") {
         apply(world, &kill(crowd));
     }

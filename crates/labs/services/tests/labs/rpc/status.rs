@@ -55,7 +55,7 @@ fn the_status_is_not_green_until_a_refused_caller_has_bound_again() {
     while world.client_operations().iter_from(calls).all(|call| call.ended.is_none()) {
         run_for(world, MS);
     }
-    assert_status(world, Recovering, "must bind again");
+    assert_status(world, Recovering, "need a new binding");
     run_for(world, 500 * MS);
     assert_status(world, Working, "Calls return.");
 }

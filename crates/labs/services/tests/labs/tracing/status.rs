@@ -1,7 +1,7 @@
 //! Tests the status of the tracing lab.
 
 use super::LAB;
-use netsplit_kit::script::{kill, restart, run_command, set};
+use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_services::tracing::{COLLECTOR, CUSTOMER, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Figure, Health, MS, Micros, NodeId, NodeSet, Panel, Sim, Tone};
@@ -63,12 +63,14 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
 }
 
 #[test]
-fn the_status_counts_the_spans_that_a_crash_leaves() {
-    for service in (2..=8).map(NodeId) {
-        let world = &mut *after_scene(&LAB, "order");
-        apply(world, &kill(service));
+fn the_status_counts_the_spans_that_a_cut_leaves() {
+    let world = &mut *after_scene(&LAB, "order");
+    for service in (2..=4).map(NodeId) {
+        apply(world, &cut(&[&[service], &[COLLECTOR]]));
         let spans = trace_an_order(world).len();
-        assert_status(world, Blocked, &format!("{spans} of 8"));
+        assert_status(world, Partial, "traces have gaps");
+        let evidence = world.status().expect("the lab has a status").evidence;
+        assert_eq!(evidence, format!("{spans} of 8 services report spans."));
     }
 }
 
