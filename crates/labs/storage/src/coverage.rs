@@ -1,9 +1,8 @@
 //! The status of a service that can fail in parts, such as keys or shards, and differently for each client.
 
-use netsplit_kit::status_words::{outages, partition};
-use netsplit_sim::{
-    Description, LiveContext, Need, NodeId, NodeSet, Observation, ProtocolView, SideNote, sentences,
-};
+use netsplit_kit::reach::is_responsive;
+use netsplit_sim::{Fault, LiveContext, Need, NodeId, NodeSet, Observation, ProtocolView, SideNote};
+use netsplit_text::t;
 
 /// Lets every client ask for every part.
 pub fn needs_of(clients: impl Iterator<Item = NodeId>, parts: &[u32]) -> Vec<Need> {
@@ -15,15 +14,14 @@ pub fn parts_of(needs: &[Need], client: NodeId) -> Vec<u32> {
     needs.iter().filter(|need| need.user == client).map(|need| need.part).collect()
 }
 
-/// Names the outages and the partition. The text is empty if there are none.
-pub fn faults<P: ProtocolView>(world: &LiveContext<P>) -> String {
-    sentences(&[&outages(world, world.ids()), &partition(world)])
+/// Whether a node is down, paused or stalled, or the network is partitioned.
+pub fn has_faults<P: ProtocolView>(world: &LiveContext<P>) -> bool {
+    !world.network.cuts.is_empty() || world.ids().any(|node| !is_responsive(world, node))
 }
 
-/// Names the faults, and then `why`. Without that, the general sentence takes over.
-pub fn because<P: ProtocolView>(world: &LiveContext<P>, headline: &str, why: &str) -> Description {
-    let reason = if why.is_empty() { String::new() } else { sentences(&[&faults(world), why]) };
-    Description::new(headline, reason)
+/// Returns the reason for a headline that names nodes, and so leaves no room for the names of a partition's sides.
+pub fn brief_cause(observation: &Observation) -> &'static str {
+    if observation.culprits == [Fault::Partition] { t!("The network is partitioned.") } else { "" }
 }
 
 /// How many parts of the service each client can use.

@@ -5,7 +5,7 @@ use super::live::{World, change_price, is_connected, next_price, reaches_cache};
 use super::picture::web_server;
 use crate::caches::calls::RESEND_AFTER;
 use crate::caches::{Database, Job, Kind, Node, Scheme};
-use crate::coverage::{Coverage, because, faults, needs_of, parts_of};
+use crate::coverage::{Coverage, has_faults, needs_of, parts_of};
 use netsplit_kit::reach::is_responsive;
 use netsplit_sim::ServiceState::{Recovering, Working};
 use netsplit_sim::{
@@ -99,13 +99,12 @@ fn is_throttled(world: &World) -> bool {
 fn describe(world: &World, observation: &Observation) -> Description {
     let turned_away = t!("Users are being turned away.");
     let description = match observation.state {
-        Working => because(world, "", &availability(world)),
+        Working => Description::new("", availability(world)),
         _ if world.config.admitted == 0 => Description::new(t!("The site is switched off."), turned_away),
         _ if world.running(Kind::WebServer).next().is_none() => {
             Description::new(t!("No web server is running."), "")
         }
-        _ if is_price_invalid(world) => because(
-            world,
+        _ if is_price_invalid(world) => Description::new(
             t!("Reads fail."),
             story_or_plain(
                 t!("The database holds an invalid price."),
@@ -113,14 +112,18 @@ fn describe(world: &World, observation: &Observation) -> Description {
             ),
         ),
         _ if let Some(why) = overload(world, observation) => {
-            because(world, t!("The database is overloaded."), why)
+            Description::new(t!("The database is overloaded."), why)
         }
-        _ if observation.met.is_empty() || !observation.unmet.is_empty() => {
-            because(world, "", disconnection(world, observation))
+        _ if observation.met.is_empty() => {
+            Description { evidence: disconnection(world, observation).to_owned(), ..Description::default() }
         }
-        _ if let Some(why) = staleness(world) => because(world, t!("Reads are stale."), &why),
-        _ if is_throttled(world) => because(world, "", turned_away),
-        Recovering => because(world, "", &holdup(world).unwrap_or_default()),
+        _ if observation.met.iter().all(|need| need.part == READ) => {
+            Description::new(t!("Only cache hits work."), "")
+        }
+        _ if !observation.unmet.is_empty() => Description::default(),
+        _ if let Some(why) = staleness(world) => Description::new(t!("Reads are stale."), why),
+        _ if is_throttled(world) => Description::new("", turned_away),
+        Recovering => Description::new("", holdup(world).unwrap_or_default()),
         _ => Description::default(),
     };
     let abilities = |web, _| match parts_of(&observation.met, web)[..] {
@@ -134,33 +137,28 @@ fn describe(world: &World, observation: &Observation) -> Description {
     Description { sides, ..description }
 }
 
-/// Says what the cache can do for web servers that can't write.
+/// Says why not even cache hits work.
 fn disconnection(world: &World, observation: &Observation) -> &'static str {
-    let all_reach_cache = observation.unmet.iter().all(|need| reaches_cache(world, need.user));
-    if observation.is_network_to_blame() || observation.met.iter().any(|need| need.part == WRITE) {
+    let is_writing = |web| web_server(world, web).is_some_and(|it| matches!(it.job, Job::Writing(_)));
+    let unserved = observation.unserved();
+    let at_cache: Vec<_> = unserved.iter().filter(|web| reaches_cache(world, *web)).collect();
+    if observation.is_network_to_blame() {
         ""
-    } else if observation.met.is_empty() {
-        let is_writing = |web| web_server(world, web).is_some_and(|it| matches!(it.job, Job::Writing(_)));
-        if observation.unmet.iter().any(|need| reaches_cache(world, need.user) && is_writing(need.user)) {
-            t!("A stuck write holds up its server's reads.")
-        } else if all_reach_cache {
-            ""
-        } else if observation.unmet.iter().any(|need| reaches_cache(world, need.user)) {
-            t!("A miss needs the cache and the database.")
-        } else {
-            t!("With no fallback, reads wait for the cache.")
-        }
-    } else if world.config.scheme == Scheme::Callbacks {
-        t!("Hits still work, but might be stale.")
+    } else if at_cache.iter().any(|web| is_writing(*web)) {
+        t!("A stuck write holds up its server's reads.")
+    } else if at_cache.len() == unserved.len() {
+        ""
+    } else if at_cache.is_empty() {
+        t!("With no fallback, reads wait for the cache.")
     } else {
-        t!("Cache hits still work, but writes don't.")
+        t!("A miss needs the cache and the database.")
     }
 }
 
 /// Says why reads keep failing, unless an outage or a partition might be to blame.
 fn overload(world: &World, observation: &Observation) -> Option<&'static str> {
     let do_reads_fail = !observation.poorly_served.is_empty() || !observation.unmet.is_empty();
-    let has_other_cause = world.network.config.loss > 0 || !faults(world).is_empty();
+    let has_other_cause = world.network.config.loss > 0 || has_faults(world);
     if !do_reads_fail || database(world).failures == 0 || has_other_cause {
         None
     } else if world.config.delete_on_error && world.config.cache().is_some() {
@@ -177,16 +175,8 @@ fn staleness(world: &World) -> Option<String> {
     let (holder, old) = copies.find(|(_, copy)| *copy != price)?;
     match world.config.scheme {
         Scheme::LookAside if world.monitors.is_stuck => Some(story_or_plain(
-            t!(
-                "The cache holds {old}, but the price is {price}. The next write will delete the copy.",
-                old,
-                price
-            ),
-            t!(
-                "The cache holds {old}, but the value is {price}. The next write will delete the copy.",
-                old,
-                price
-            ),
+            t!("The cache holds {old}, but the price is {price}.", old, price),
+            t!("The cache holds {old}, but the value is {price}.", old, price),
         )),
         Scheme::Callbacks => Some(t!(
             "{server} missed a callback and serves {old} until it writes or restarts.",
@@ -212,7 +202,7 @@ fn holdup(world: &World) -> Option<String> {
     let is_filling = is_connected(world, filler) && web_server(world, filler)?.job == Job::Reading;
     (!is_filling).then(|| {
         t!(
-            "{server} hasn't filled the cache, so reads wait for its lease token to expire or for a write.",
+            "{server} hasn't filled the cache, so reads wait for its lease token to expire.",
             server = world.title(filler)
         )
     })
@@ -228,7 +218,7 @@ fn availability(world: &World) -> String {
             );
         }
         Scheme::LookAside if config.tokens => {
-            t!("Cache hits reduce database load. A write deletes the stale copy before it completes.")
+            t!("Cache hits spare the database, and each write deletes the stale copy.")
         }
         Scheme::LookAside => story_or_plain(
             t!("Without lease tokens, a slow reader can put an old price back in the cache."),
@@ -236,7 +226,7 @@ fn availability(world: &World) -> String {
         ),
         Scheme::Callbacks => t!("Reads are fresh as long as every callback arrives."),
         Scheme::Leases if config.wait_out => {
-            t!("A write waits until every read lease is given up or expires, so reads are fresh.")
+            t!("Reads are fresh, because a write waits for every read lease to end.")
         }
         Scheme::Leases => t!("Writes don't wait for leaseholders, so reads can be stale."),
     };

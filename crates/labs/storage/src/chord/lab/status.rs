@@ -3,7 +3,7 @@
 use super::live::{World, looks_up};
 use super::overlay::{is_ring, members};
 use crate::chord::{Chord, Timer, identifier};
-use crate::coverage::{because, needs_of};
+use crate::coverage::needs_of;
 use netsplit_kit::reach::{components, is_responsive};
 use netsplit_kit::status_words::names;
 use netsplit_sim::{
@@ -97,29 +97,25 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let nodes = names(world, joining(world));
     let description = match observation.state {
         ServiceState::Working => whole(world, members.len() as u64),
-        ServiceState::Recovering if !is_ring(world, &members) => because(
-            world,
+        ServiceState::Recovering if !is_ring(world, &members) => Description::new(
             t!("Stabilizing."),
             t!("Lookups can go wrong until every node has found its new successor."),
         ),
         ServiceState::Recovering if !nodes.is_empty() => {
             let why =
                 t!("To join, {nodes} must find a successor and then be noticed by a predecessor.", nodes);
-            because(world, t!("Stabilizing."), &why)
+            Description::new(t!("Stabilizing."), why)
         }
         ServiceState::Partial if count > 1 => {
-            let why = t!(
-                "Lookups can fail for keys on another side. Each of the {count} sides ends up claiming every key.",
-                count
-            );
-            Description::new(t!("Partitioned."), why)
+            let why = t!("Each of the partition's {count} sides ends up claiming every key.", count);
+            Description::new(t!("Lookups can go wrong."), why)
         }
-        ServiceState::Partial if observation.is_network_to_blame() => Description::new(
-            t!("Unreliable."),
-            t!("Lost or late replies make running nodes look dead, so lookups can go wrong."),
-        ),
-        ServiceState::Partial if !is_ring(world, &members) => because(
-            world,
+        ServiceState::Partial if observation.is_network_to_blame() => Description {
+            evidence: t!("Lost or late replies make running nodes look dead, so lookups can go wrong.")
+                .to_owned(),
+            ..Description::new(t!("Lookups can go wrong."), "")
+        },
+        ServiceState::Partial if !is_ring(world, &members) => Description::new(
             t!("Broken ring."),
             t!("Some nodes can't find their true successors, so lookups go wrong."),
         ),
@@ -133,9 +129,9 @@ fn whole(world: &World, count: u64) -> Description {
     let ring = tn!(
         count,
         "{n} node is left, and is responsible for every key.",
-        "{n} nodes have the right successors, so any of them can look up any key."
+        "Any of its {n} nodes can look up any key."
     );
-    let mut description = because(world, t!("One ring."), &ring);
+    let mut description = Description::new(t!("One ring."), ring);
     if count > 1 && world.last_change_at.is_some() && world.config.between {
         let repair = t!(
             "A node that loses its successor tries the next in its list, or else any node that it hears from. \

@@ -3,14 +3,12 @@
 use super::inputs::append;
 use super::live::World;
 use super::replicas::{fewest_replicas, replica_counts, stranded_replicas};
-use crate::coverage::because;
 use crate::dfs::{Files, Kind, MASTER};
 use netsplit_kit::reach::{can_talk, is_responsive};
 use netsplit_kit::status_words::{names, outages};
 use netsplit_sim::ServiceState::{Partial, Recovering, Unknown, Working};
 use netsplit_sim::{
     Condition, Description, Need, NodeId, NodeSet, Observation, Progress, Service, SideNote, Timing,
-    sentences,
 };
 use netsplit_text::{t, tn};
 
@@ -99,33 +97,30 @@ fn risk(world: &World) -> Description {
         Some((one, other)) => (
             t!("Appends might get stuck."),
             t!(
-                "The master doesn't know about the cut between {one} and {other}, so it can't avoid that link.",
+                "The master doesn't know that {one} can't reach {other}.",
                 one = world.title(one),
                 other = world.title(other)
             ),
         ),
         None if waits_for_a_write(world) => (
             t!("Missing replicas might not be replaced."),
-            t!("The master notices a stalled disk only after a write reaches it.").to_owned(),
+            t!("The master hasn't noticed a stalled disk.").to_owned(),
         ),
         None => (
             t!("A new chunk might get too few replicas."),
-            t!(
-                "The master still counts on {servers}, and re-replication is off.",
-                servers = names(world, unnoticed_failures(world))
-            ),
+            t!("The master still counts on {servers}.", servers = names(world, unnoticed_failures(world))),
         ),
     };
-    Description::new(headline, sentences(&[&outages(world, world.ids()), &why]))
+    Description::new(headline, why)
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
-        Working => because(world, t!("The file is available."), &replication(world)),
+        Working => Description::new(t!("The file is available."), replication(world)),
         Unknown => risk(world),
         _ if !observation.unmet.is_empty() => failing(world, observation),
         _ if condition(world) == Condition::Normal => Description::default(),
-        Recovering => because(world, &replication(world), t!("Missing replicas will be replaced.")),
+        Recovering => Description::new(replication(world), t!("Missing replicas will be replaced.")),
         Partial if !world.config.repair => {
             Description::new(replication(world), t!("Appends still work, but re-replication is off."))
         }
@@ -149,27 +144,23 @@ fn has_to_wait(world: &World, observation: &Observation, client: NodeId) -> bool
 
 fn failing(world: &World, observation: &Observation) -> Description {
     let unserved = observation.unserved();
-    let headline = match observation.met.first().map(|need| need.user) {
-        None => t!("New appends can't finish.").to_owned(),
-        Some(id) if has_to_wait(world, observation, id) => t!(
-            "{other} can't append, and {client}'s appends are delayed.",
-            other = names(world, unserved.iter()),
-            client = world.title(id)
-        ),
-        Some(id) => t!("Only {client} can append.", client = world.title(id)),
+    let headline = if observation.met.is_empty() {
+        t!("New appends can't finish.").to_owned()
+    } else {
+        t!("{clients} can't append.", clients = names(world, unserved.iter()))
     };
-    let why = match (is_responsive(world, MASTER), world.config.is_nfs()) {
-        (false, true) => t!("No other server has the file.").to_owned(),
-        (false, false) => t!("No other node can locate the chunks.").to_owned(),
-        (true, false) if unserved.iter().all(|client| !world.are_connected(client, MASTER)) => {
-            t!("{clients} can't ask the master for chunk locations.", clients = names(world, unserved.iter()))
-        }
-        (true, false) if fewest_replicas(world) == 0 && !observation.is_network_to_blame() => {
-            replication(world)
-        }
-        (true, _) => return Description::new(headline, ""),
+    let why = if !is_responsive(world, MASTER) {
+        outages(world, [MASTER])
+    } else if world.config.is_nfs() {
+        String::new()
+    } else if unserved.iter().all(|client| !world.are_connected(client, MASTER)) {
+        t!("The master, which locates the chunks, is out of reach.").to_owned()
+    } else if fewest_replicas(world) == 0 && !observation.is_network_to_blame() {
+        replication(world)
+    } else {
+        String::new()
     };
-    Description::new(headline, sentences(&[&outages(world, world.ids()), &why]))
+    Description::new(headline, why)
 }
 
 fn whereabouts(world: &World) -> String {

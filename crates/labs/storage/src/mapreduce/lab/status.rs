@@ -2,7 +2,6 @@
 
 use super::live::{World, count, needs_rerun};
 use super::picture::{is_trusted, job, redoing, worker, workers};
-use crate::coverage::{because, faults};
 use crate::mapreduce::{Job, MASTER, MapReduce, Task};
 use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
@@ -65,23 +64,22 @@ fn repairs(world: &World) -> Vec<Repair> {
 fn describe(world: &World, observation: &Observation) -> Description {
     let done = t!("The job is done.");
     let description = match (observation.state, current_job(world)) {
-        _ if job(world).is_none() => Description::new(
-            t!("No job can run."),
-            t!("The master is down and has no standby. It will have to start the job from scratch."),
-        ),
-        (Finished, Some(job)) if !job.exists() => {
-            because(world, t!("No job yet."), t!("The master is waiting for a text."))
+        _ if job(world).is_none() => {
+            Description::new(t!("No job can run."), t!("The master is down and has no standby."))
         }
-        (Finished, _) if needs_rerun(world) => because(world, done, t!("Next, the job runs again.")),
-        (Finished, _) => because(world, done, t!("The master has the result of every reduce task.")),
-        (Working, Some(job)) => because(world, t!("The job is running."), &division(world, job)),
+        (Finished, Some(job)) if !job.exists() => {
+            Description::new(t!("No job yet."), t!("The master is waiting for a text."))
+        }
+        (Finished, _) if needs_rerun(world) => Description::new(done, t!("Next, the job runs again.")),
+        (Finished, _) => Description::new(done, t!("The master has the result of every reduce task.")),
+        (Working, Some(job)) => Description::new(t!("The job is running."), division(world, job)),
         (Recovering | Partial, Some(job)) => {
             let headline = if world.monitors.has_earlier_result(job.id) {
                 t!("A new job is running, and will finish.")
             } else {
                 t!("The job will still finish.")
             };
-            because(world, headline, setback(world, job).unwrap_or_default())
+            Description::new(headline, setback(world, job).unwrap_or_default())
         }
         (Blocked, Some(job)) if !observation.is_network_to_blame() => {
             Description::new(t!("The job is stuck."), obstacle(world, job))
@@ -158,9 +156,9 @@ fn obstacle(world: &World, job: &Job) -> String {
     let broken_link = usable_workers(world)
         .find_map(|a| Some([a, usable_workers(world).find(|b| !world.are_connected(a, *b))?]));
     if usable_workers(world).next().is_none() {
-        sentences(&[&faults(world), t!("The master needs at least one worker.")])
+        t!("The master can't reach any worker.").to_owned()
     } else if !world.config.again && is_output_lost(world, job) {
-        t!("The reducers can't fetch some of the map output, and re-execution is off.").to_owned()
+        t!("Some map output is missing, and re-execution is off.").to_owned()
     } else if let Some(ends) = broken_link {
         t!("{workers} can't reach each other for the shuffle.", workers = names(world, ends))
     } else {

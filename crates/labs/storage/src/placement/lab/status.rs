@@ -2,14 +2,14 @@
 
 use super::live::World;
 use super::picture::{map, storage_nodes};
-use crate::coverage::{Coverage, because, faults, needs_of, parts_of};
+use crate::coverage::{Coverage, brief_cause, has_faults, needs_of, parts_of};
 use crate::placement::{KEEPER, Kind, Map, Placement, key_name, owners};
 use netsplit_kit::reach::can_talk;
 use netsplit_kit::script::run_command;
-use netsplit_kit::status_words::{names, outages, partition};
+use netsplit_kit::status_words::names;
 use netsplit_sim::{
     Attempt, Description, Need, NodeId, NodeSet, Observation, Operation, Outcome, Progress, Request, Service,
-    ServiceState, SortedMap, Timing, sentences,
+    ServiceState, SortedMap, Timing,
 };
 use netsplit_text::{t, tn};
 
@@ -69,28 +69,13 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let size = |part: u32| groups.iter().find(|(key, _)| *key == part).map_or(0, |(_, size)| *size);
     let coverage = Coverage::new(observation, map(world).keys().len(), &size);
     let description = if observation.state == ServiceState::Working {
-        because(world, "", &availability(world))
+        Description::new("", availability(world))
     } else {
-        let why = shortfall(world, observation, &coverage);
-        Description::new(
-            "",
-            why.map(|why| sentences(&[&causes(world, observation), &why])).unwrap_or_default(),
-        )
+        let headline = shortfall(world, observation, &coverage);
+        headline.map(|headline| Description::new(headline, brief_cause(observation))).unwrap_or_default()
     };
     let sides = coverage.side_notes(world.sides(), &|client, count| readable(world, client, count), unused);
     Description { sides, ..description }
-}
-
-/// Names only the faults that keep a client from a key. Reads need neither the keeper nor a spare node.
-fn causes(world: &World, observation: &Observation) -> String {
-    let holders_of = |need: &Need| holders(world, need.part as u16);
-    let needed: NodeSet = observation.unmet.iter().flat_map(holders_of).collect();
-    let is_cut_off = |need: &Need| {
-        holders_of(need)
-            .any(|node| world.network.blocks(need.user, node) || world.network.blocks(node, need.user))
-    };
-    let partition = if observation.unmet.iter().any(is_cut_off) { partition(world) } else { String::new() };
-    sentences(&[&outages(world, needed.iter()), &partition])
 }
 
 fn readable(world: &World, client: NodeId, count: usize) -> String {
@@ -115,14 +100,9 @@ fn shortfall(world: &World, observation: &Observation, coverage: &Coverage) -> O
     let clients = names(world, coverage.clients_with(readable).iter());
     let all = coverage.all;
     let count = all - readable;
-    if parts_of(&observation.unmet, worst).iter().any(|key| replicas_in_reach(world, worst, *key as u16) > 0)
-    {
-        None
-    } else if world.config.replicas == 1 {
-        Some(t!("{clients} can't reach {count} of the {all} unreplicated keys.", clients, count, all))
-    } else {
-        Some(t!("For {count} of the {all} keys, {clients} can't reach any replica.", clients, count, all))
-    }
+    let is_out_of_reach = |key: &u32| replicas_in_reach(world, worst, *key as u16) == 0;
+    let are_out_of_reach = parts_of(&observation.unmet, worst).iter().all(is_out_of_reach);
+    are_out_of_reach.then(|| t!("{clients} can't read {count} of {all} keys.", clients, count, all))
 }
 
 fn availability(world: &World) -> String {
@@ -133,7 +113,7 @@ fn availability(world: &World) -> String {
     let fewest_for = |client| map(world).keys().map(|key| replicas_in_reach(world, client, key)).min();
     if !storage_nodes(world.config).any(|node| can_talk(world, KEEPER, node)) {
         t!("Clients can still locate keys on their own, but no node can join or leave.").to_owned()
-    } else if faults(world).is_empty() && storage_nodes(world.config).any(is_rebalancing) {
+    } else if !has_faults(world) && storage_nodes(world.config).any(is_rebalancing) {
         t!("The cluster map has changed, and the nodes are rebalancing their keys.").to_owned()
     } else if world.config.replicas == 1 {
         t!("Every key can be read, but each is stored on only one node.").to_owned()

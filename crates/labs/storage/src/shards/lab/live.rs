@@ -2,7 +2,7 @@
 
 use super::inputs::{self, G1};
 use super::status::{SERVICE, serves};
-use crate::coverage::faults;
+use crate::coverage::has_faults;
 use crate::shards::map::{Key, Shard};
 use crate::shards::{CONTROLLER, Disk, Kind, Node, param};
 use netsplit_kit::reach::can_talk;
@@ -82,7 +82,7 @@ fn is_settled(world: &World) -> bool {
 
 fn next_command(world: &World) -> Option<Input> {
     let client = idle_client(world).filter(|_| world.config.rate == 0)?;
-    let is_calm = is_settled(world) && faults(world).is_empty() && world.network.config.loss == 0;
+    let is_calm = is_settled(world) && !has_faults(world) && world.network.config.loss == 0;
     // Every run starts with a spare group, which is the one that “Add a node” has asked for.
     if is_calm && world.node(CONTROLLER).disk.configuration().number == 1 {
         return resizing(world).join;

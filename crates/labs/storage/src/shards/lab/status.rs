@@ -2,14 +2,14 @@
 
 use super::inputs::write;
 use super::live::{World, awaited_key};
-use crate::coverage::{Coverage, because, needs_of, parts_of};
+use crate::coverage::{Coverage, brief_cause, needs_of, parts_of};
 use crate::shards::map::{Key, Shard};
 use crate::shards::{CONTROLLER, Disk, Kind, Node};
 use netsplit_kit::reach::{can_talk, delivers, is_responsive};
 use netsplit_kit::status_words::names;
 use netsplit_sim::{
     Attempt, Description, Input, Need, NodeId, NodeSet, Observation, Progress, Request, Service,
-    ServiceState, Timing, names_in_words, sentences,
+    ServiceState, Timing, names_in_words,
 };
 use netsplit_text::{t, tn};
 
@@ -67,14 +67,14 @@ fn timing(world: &World) -> Timing {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let all = world.node(CONTROLLER).disk.configuration().shards.len();
-    let why = match observation.state {
-        ServiceState::Working => availability(world, all),
+    let description = match observation.state {
+        ServiceState::Working => Description::new("", availability(world, all)),
         _ => obstacle(world, observation).unwrap_or_default(),
     };
     let coverage = Coverage::new(observation, all, &|_| 1);
     let sides =
         coverage.side_notes(world.sides(), &|client, count| reachable(world, client, count, all), unused);
-    Description { sides, ..because(world, "", &why) }
+    Description { sides, ..description }
 }
 
 /// A shard that is reachable can still be frozen for a moment.
@@ -121,23 +121,24 @@ fn is_misled(world: &World, Need { user, part }: Need) -> bool {
 }
 
 /// Names the shards that are missing, if they are few and the same for all affected clients.
-fn obstacle(world: &World, observation: &Observation) -> Option<String> {
+fn obstacle(world: &World, observation: &Observation) -> Option<Description> {
     let affected = observation.unserved();
     let client = affected.iter().next()?;
     let parts = parts_of(&observation.unmet, client);
     let clients = names(world, affected.iter());
     let has_stale_map = observation.unmet.iter().any(|need| is_misled(world, *need));
-    let stale_maps = if has_stale_map { t!("Stale maps can't be refreshed.") } else { "" };
+    let why =
+        if has_stale_map { t!("The controller can't refresh stale maps.") } else { brief_cause(observation) };
     if parts.len() > NAMED_SHARDS_MAX || affected.iter().any(|it| parts_of(&observation.unmet, it) != parts) {
         let loss = t!("{clients} can't reach some shards.", clients);
-        return (!observation.met.is_empty()).then(|| sentences(&[&loss, stale_maps]));
+        return (!observation.met.is_empty()).then(|| Description::new(loss, why));
     }
     let missing: Vec<Shard> = parts.into_iter().map(|part| shard(world, part)).collect();
     let is_in_transit = |shard: &Shard| !serves(world, shard.owner, shard.range.first);
     let cause = if missing.iter().any(is_in_transit) && (is_a_group_stuck(world) || !world.config.resend) {
         t!("A hand-over is stuck.")
     } else {
-        stale_maps
+        why
     };
     let shards = names_in_words(&missing.iter().map(|shard| shard.range.to_string()).collect::<Vec<_>>());
     let count = missing.len() as u64;
@@ -148,7 +149,7 @@ fn obstacle(world: &World, observation: &Observation) -> Option<String> {
         clients,
         shards
     );
-    Some(sentences(&[&loss, cause]))
+    Some(Description::new(loss, cause))
 }
 
 fn availability(world: &World, all: usize) -> String {

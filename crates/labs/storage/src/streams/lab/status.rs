@@ -2,7 +2,7 @@
 
 use super::inputs::checkpoint;
 use super::live::{World, next_event};
-use crate::coverage::{because, needs_of};
+use crate::coverage::needs_of;
 use crate::streams::input::LENGTH;
 use crate::streams::{OPERATOR, SINK, SOURCES, Task, saved};
 use netsplit_kit::reach::is_responsive;
@@ -84,15 +84,11 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let running = t!("The job is running.");
     let description = match observation.state {
         Working if world.config.every == 0 => {
-            because(world, running, t!("The sink publishes sums only when you take a checkpoint."))
+            Description::new(running, t!("The sink publishes sums only when you take a checkpoint."))
         }
-        Working => because(
-            world,
-            running,
-            t!("Windows fire as the watermark passes. Their sums are published at each checkpoint."),
-        ),
+        Working => Description::new(running, t!("The sink publishes new sums at each checkpoint.")),
         Recovering if is_recovering(world) => Description::new(t!("The job is recovering."), rollback(world)),
-        Blocked => because(world, t!("The output is stalled."), &obstacle(world)),
+        Blocked => obstacle(world),
         _ => flaw(world).map_or_else(Description::default, |(headline, why)| Description::new(headline, why)),
     };
     let is_flowing = observation.state != Blocked;
@@ -145,13 +141,16 @@ fn is_fed(world: &World) -> bool {
 }
 
 /// Says where the dataflow stops first.
-fn obstacle(world: &World) -> String {
+fn obstacle(world: &World) -> Description {
     let silent: Vec<NodeId> = SOURCES.into_iter().filter(|source| !flows(world, *source, OPERATOR)).collect();
     match silent[..] {
-        [source] => t!("{node} holds back the watermark.", node = world.title(source)),
-        [] if is_rolling_back(world) => t!("The rollback can't finish.").to_owned(),
-        [] => t!("No new checkpoint can complete.").to_owned(),
-        _ => t!("No window can fire.").to_owned(),
+        [source] => Description::new(
+            t!("The output is stalled."),
+            t!("{node} holds back the watermark.", node = world.title(source)),
+        ),
+        [] if is_rolling_back(world) => Description::new(t!("The rollback can't finish."), ""),
+        [] => Description::new(t!("No new checkpoint can complete."), ""),
+        _ => Description::new(t!("No window can fire."), ""),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::availability::{Bitfield, is_complete, is_unaware, is_uploader, running, stored, whole_file};
 use super::live::{World, needs_new_file, new_file};
-use crate::coverage::because;
+use crate::coverage::brief_cause;
 use crate::swarm::{Peer, SEED};
 use netsplit_kit::reach::{components, is_responsive};
 use netsplit_kit::status_words::names;
@@ -95,10 +95,10 @@ fn repairs(world: &World) -> Vec<Repair> {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let description = match (observation.state, observation.unmet.first()) {
-        (Finished, _) => because(world, t!("Every running peer has the whole file."), role_of_seed(world)),
-        (Working, _) => because(world, t!("The file is spreading."), dependence(world)),
+        (Finished, _) => Description::new(t!("Every running peer has the whole file."), role_of_seed(world)),
+        (Working, _) => Description::new(t!("The file is spreading."), dependence(world)),
         (Recovering, _) if is_announcement_late(world) => {
-            because(world, "", t!("Not every peer has heard of the new file yet."))
+            Description::new("", t!("Not every peer has heard of the new file yet."))
         }
         (_, Some(first)) if !observation.is_network_to_blame() => stuck(world, observation, first.user),
         _ if downloaders(world).next().is_none() => Description::new(t!("No peer is running."), ""),
@@ -136,7 +136,8 @@ fn stuck(world: &World, observation: &Observation, first: NodeId) -> Description
     };
     // An uploader's last piece can still be on its way.
     let future = world.after(world.slowest_delay() + 1);
-    because(world, &headline, &shortage(&future.live_context(), observation, first))
+    let shortage = shortage(&future.live_context(), observation, first);
+    Description::new(headline, if shortage.is_empty() { brief_cause(observation) } else { &shortage })
 }
 
 /// Returns the pieces that any of `peers` would upload.

@@ -72,7 +72,7 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
 fn hits_on_one_side_of_a_partition_are_mentioned() {
     let world = &mut *after_scene(&LAB, "warm-up");
     apply(world, &cut(&[&[NodeId(0), NodeId(3)], &[NodeId(1), NodeId(2)]]));
-    assert_status(world, Partial, "Cache hits still work");
+    assert_status(world, Partial, "Only cache hits work.");
     let sides: Vec<String> = world.status().unwrap().sides.into_iter().map(|side| side.text).collect();
     assert_eq!(sides, ["cache hits only", "requests get stuck"]);
 }
@@ -84,4 +84,14 @@ fn a_queued_write_follows_the_current_request() {
     apply(world, &run_command(NodeId(0), "queue-write", &[("price", "77")]));
     run_for(world, 500 * MS);
     assert!(format!("{:?}", world.picture().unwrap().cards[2]).contains("€77"));
+}
+
+#[test]
+fn a_stuck_write_explains_why_hits_stop() {
+    let world = &mut *after_scene(&LAB, "warm-up");
+    apply(world, &cut(&[&[NodeId(0), NodeId(3)], &[NodeId(1), NodeId(2)]]));
+    apply(world, &run_command(NodeId(0), "write", &[("price", "12")]));
+    run_for(world, 100 * MS);
+    assert_status(world, Blocked, "partition");
+    assert_eq!(world.status().unwrap().evidence, "A stuck write holds up its server's reads.");
 }
