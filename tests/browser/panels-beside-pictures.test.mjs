@@ -11,7 +11,7 @@ for (const [route, name, fact] of sample(
     ["placement", "Keys", /Weight/],
     ["swarm", "Pieces", /Seed/],
     ["partitions", "Data", /Server/],
-    ["detectors", "Suspicion level", /monitored member/],
+    ["detectors?scenario=returns", "Suspicion level", /monitored member/],
   ],
   4,
 )) {

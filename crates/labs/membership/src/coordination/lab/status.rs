@@ -7,7 +7,7 @@ use netsplit_kit::reach::is_responsive;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown};
 use netsplit_sim::{
     Attempt, Condition, Description, Fault, MS, Need, NodeId, NodeSet, Observation, Progress, Request,
-    Service, SideNote, Timing, sentences,
+    Service, SideNote, Timing,
 };
 use netsplit_text::{t, tn};
 
@@ -82,7 +82,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Recovering => session_trouble(world).unwrap_or_default(),
         Unknown => Description::new(
             t!("A client might never get the lock."),
-            t!("Slow messages can make a session expire, and the simple lock isn't fair."),
+            t!("Slow messages can make its session expire."),
         ),
         _ => working(world),
     };
@@ -136,8 +136,7 @@ fn blocked(world: &World, observation: &Observation) -> Description {
         };
     }
     let publisher = world.title(PUBLISHER);
-    let why =
-        t!("{publisher} can't finish its change, so readers wait for the znode named “ready”.", publisher);
+    let why = t!("Readers wait, because {publisher} can't finish its change.", publisher);
     let is_ready = tree(world).znodes.contains(&Path::Ready);
     Description::new(t!("The configuration is frozen."), if is_ready { String::new() } else { why })
 }
@@ -159,7 +158,7 @@ fn jam(world: &World) -> Option<String> {
     }
     if let Some((owner, _)) = absent_owner(world, false) {
         return Some(t!(
-            "{owner}'s znode isn't ephemeral, so it outlives its session and blocks all later requests.",
+            "{owner}'s znode isn't ephemeral, so it outlives its session.",
             owner = world.title(owner)
         ));
     }
@@ -177,7 +176,7 @@ fn stale_holder(world: &World) -> Option<Description> {
     })?;
     Some(Description::new(
         t!("{client} has lost the lock without knowing it.", client = world.title(holder)),
-        t!("Its session has expired, so another client can take the lock."),
+        t!("Its session has expired."),
     ))
 }
 
@@ -189,9 +188,9 @@ fn session_trouble(world: &World) -> Option<Description> {
     if let Some((node, id)) = absent_owner(world, true) {
         let owner = world.title(node);
         let why = if client(world, node).is_some_and(|it| it.session != id) {
-            t!("{owner} has a new session, but its old znode stays until session {id} expires.", owner, id)
+            t!("{owner}'s old znode stays until session {id} expires.", owner, id)
         } else {
-            t!("{owner}'s session has gone quiet. Its znode stays until the session expires.", owner)
+            t!("{owner} is silent, but its znode stays until its session expires.", owner)
         };
         return Some(Description::new(t!("Waiting for a timeout."), why));
     }
@@ -215,7 +214,7 @@ fn working(world: &World) -> Description {
         }
         Recipe::QueuedLock | Recipe::SimpleLock => t!("A release wakes every waiting client."),
     };
-    Description::new(headline, sentences(&[&connections(world), remark]))
+    Description::new(headline, remark)
 }
 
 fn connections(world: &World) -> String {

@@ -10,7 +10,6 @@ use netsplit_kit::reach::is_responsive;
 use netsplit_sim::ServiceState::{Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, Fault, Need, Observation, Progress, Request, Service, Status, Timing,
-    sentences,
 };
 use netsplit_text::{t, tn};
 
@@ -125,33 +124,25 @@ fn crashes_in_words(world: &World) -> String {
 
 fn undetected(world: &World) -> Description {
     let how = match world.config.method {
-        Method::Timeout => t!("A member notices only when its timeout expires.").to_owned(),
+        Method::Timeout => t!("A member notices a crash only when its timeout expires.").to_owned(),
         Method::Accrual => {
-            t!(
-                "A member is suspected only when its silence drives φ up to {phi}.",
-                phi = world.config.threshold
-            )
+            t!("A member notices a crash only when φ reaches {phi}.", phi = world.config.threshold)
         }
-        Method::Swim => t!("A member notices only when a ping fails or the news reaches it.").to_owned(),
+        Method::Swim => t!("A member notices a crash by a failed ping or by gossip.").to_owned(),
     };
-    Description::new(t!("Detection is under way."), sentences(&[&crashes_in_words(world), &how]))
+    Description::new(t!("Detection is under way."), how)
 }
 
 fn accurate(world: &World) -> Description {
     let running = world.running(()).count() as u64;
     if running < world.config.members {
-        let noticed = tn!(
-            running,
-            "Only {n} member is left, and it has noticed.",
-            "The other {n} have noticed and trust each other."
-        );
-        return Description::new(
-            t!("Every crash is detected."),
-            sentences(&[&crashes_in_words(world), &noticed]),
-        );
+        return Description::new(t!("Every crash is detected."), crashes_in_words(world));
     }
     let is_cut = world.config.method == Method::Swim && !world.network.cuts.is_empty();
-    let caveat = if is_cut { t!("Indirect probes can bypass the cut.") } else { "" };
-    let detail = t!("All {count} are running.", count = running);
-    Description::new(t!("No member is suspected."), sentences(&[&detail, caveat]))
+    let reason = if is_cut {
+        t!("Indirect probes can bypass the cut.").to_owned()
+    } else {
+        t!("All {count} are running.", count = running)
+    };
+    Description::new(t!("No member is suspected."), reason)
 }

@@ -5,7 +5,6 @@ use super::reach::{Reach, has_expired, has_update, is_spreader};
 use crate::gossip::{Gossip, param};
 use netsplit_kit::reach::loses_everything;
 use netsplit_kit::script::set;
-use netsplit_kit::status_words::outages;
 use netsplit_sim::ServiceState::{self, Blocked, Finished, Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, MS, Micros, Need, NodeId, NodeSet, Observation, Progress, Repair,
@@ -124,7 +123,8 @@ pub fn status_of_swarm(world: &World) -> Option<Status> {
     let caveat =
         if looks_informed { t!("Nodes with only an earlier update are still coloured.") } else { "" };
     let unserved = if matches!(state, Partial | Blocked) { unserved } else { NodeSet::default() };
-    Some(Status { evidence, unserved, sides, ..Status::new(state, headline, sentences(&[&reason, caveat])) })
+    let evidence = sentences(&[&evidence, caveat]);
+    Some(Status { evidence, unserved, sides, ..Status::new(state, headline, reason) })
 }
 
 fn words(world: &World, reach: &Reach, state: ServiceState, unserved: &NodeSet) -> Description {
@@ -154,7 +154,7 @@ fn words(world: &World, reach: &Reach, state: ServiceState, unserved: &NodeSet) 
     Description {
         evidence: evidence(world, reach),
         sides: sides.map(|side| side_note(reach, &missed, side, number)).collect(),
-        ..Description::new(headline, sentences(&[&reason, &next.unwrap_or_default()]))
+        ..Description::new(headline, next.unwrap_or(reason))
     }
 }
 
@@ -193,7 +193,7 @@ fn number(world: &World) -> usize {
 fn expired(world: &World) -> Description {
     let has_copy = world.nodes.iter().any(|slot| slot.disk.update().is_some_and(|it| !it.is_certificate));
     let detail = if has_copy {
-        t!("A stale copy of the deleted item survives, with no certificate left to remove it.")
+        t!("A stale copy of the deleted item survives.")
     } else {
         t!("Every copy of the item is gone.")
     };
@@ -213,25 +213,25 @@ fn complete(world: &World) -> Description {
         false if !world.network.cuts.is_empty() => t!("The cut affects only later updates."),
         _ => "",
     };
-    Description::new(headline, sentences(&[&outages(world, world.ids()), detail]))
+    Description::new(headline, detail)
 }
 
 fn spreading(world: &World, reach: &Reach) -> Description {
     let number = number(world);
     let detail = if !world.config.anti_entropy() {
-        t!("The rumour can reach every running node, but it might die out first.")
+        t!("The rumour might die out before it reaches every node.")
     } else if reach.is_rumour_over(world) {
         return Description::new(
             t!("The rumour of update #{number} has died out.", number),
-            t!("Anti-entropy will carry the update to the rest of the running nodes."),
+            t!("Anti-entropy will reach the other running nodes."),
         );
     } else if world.config.newest_wins {
         t!("Anti-entropy guarantees that every running node eventually gets the update.")
     } else {
-        t!("The update can reach every running node, but an earlier update might overwrite it.")
+        t!("An earlier update might overwrite it.")
     };
     let headline = t!("Update #{number} is spreading.", number);
-    Description::new(headline, sentences(&[&outages(world, world.ids()), detail]))
+    Description::new(headline, detail)
 }
 
 /// The update is being passed on, but isn't going to reach every node.
@@ -263,15 +263,7 @@ fn stopped(world: &World, reach: &Reach) -> Description {
         count = reach.missing.len(),
         all = reach.running()
     );
-    let usual = if world.last_change_at.is_none() {
-        t!("Without anti-entropy, such a residue is normal.")
-    } else {
-        ""
-    };
-    Description::new(
-        t!("The rumour of update #{number} has died out.", number),
-        sentences(&[&residue, usual]),
-    )
+    Description::new(t!("The rumour of update #{number} has died out.", number), residue)
 }
 
 fn side_note(reach: &Reach, missed: &NodeSet, side: NodeSet, number: usize) -> SideNote {

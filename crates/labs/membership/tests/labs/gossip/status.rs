@@ -79,7 +79,7 @@ fn a_fault_leaves_the_old_update_alone_and_is_followed_by_one_new_update() {
     assert!(world.ongoing_work().is_empty());
     let nodes: Vec<_> = (0..16).map(NodeId).collect();
     apply(world, &cut(&[&nodes[..8], &nodes[8..]]));
-    assert_status(world, Finished, "only later updates. Next, the lab makes update #2.");
+    assert_status(world, Finished, "has update #1. Next, the lab makes update #2.");
     work_for(world, 3_000 * MS);
     assert_status(world, Partial, "8 of the 16");
     assert!(world.ongoing_work().is_empty());
