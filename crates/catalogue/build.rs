@@ -32,6 +32,7 @@ fn main() {
     };
     write("lessons.rs", lessons(&files, "", |file| Some(file.path.clone())));
     write("algorithms.rs", algorithms());
+    write("starts.rs", starts(&labs));
     write("contents", headings(&files, |_| None));
     write("taught", files.iter().filter_map(|file| taught(file, &labs)).collect::<String>());
     let protocols = netsplit_lab_folders::labs().into_iter().map(|lab| lab.name).collect();
@@ -110,6 +111,18 @@ fn algorithms() -> String {
     list + "]"
 }
 
+/// Returns the labs' *Start* panels, as Rust source for a list of ids and bytes.
+fn starts(labs: &[LabText]) -> String {
+    let mut list = String::from("&[\n");
+    for (id, start) in labs.iter().filter_map(|lab| Some((&lab.id, lab.start.as_ref()?))) {
+        let name = format!("start-{id}");
+        write(&name, compiled(start));
+        let compiled = out().join(name).display().to_string();
+        writeln!(list, "    ({id:?}, include_bytes!({compiled:?})),").expect("a text can be written");
+    }
+    list + "]"
+}
+
 /// The compiled table of contents. A lesson without a translation appears in English.
 fn headings(files: &[LessonFile], translation: impl Fn(&LessonFile) -> Option<PathBuf>) -> Vec<u8> {
     let heading =
@@ -155,6 +168,7 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
                 Some(FileKind::Scenes | FileKind::Comparisons | FileKind::Challenges) => {
                     vec![protocol, "find"]
                 }
+                Some(FileKind::Start) => vec!["start"],
                 Some(FileKind::Glossary) => vec!["words"],
                 Some(FileKind::Incidents) => vec!["incidents"],
                 Some(FileKind::Variants) => vec!["practice"],
@@ -170,6 +184,7 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
             [extra, _, ..] => vec![extra],
             _ => vec!["page"],
         },
+        ["src", "page", "lab", "lab_panels", "start"] => vec!["start"],
         ["src", "page", "example", ..] => vec!["example"],
         // The page never downloads this part.
         ["src", "bin", ..] => vec!["command_line"],
@@ -187,6 +202,7 @@ fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>) -> String {
         "find",
         "rules",
         "words",
+        "start",
         "algorithm",
         "courses",
         "incidents",

@@ -3,8 +3,6 @@
 
 use crate::frames;
 use netsplit_engine::controls::Question;
-use netsplit_engine::controls::requests::main_work;
-use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
 use netsplit_engine::why::explain;
@@ -57,15 +55,7 @@ fn perform(action: &str, player: &mut Player) -> Result<(), String> {
             player.seek_time(player.current_instant().at + span);
             Vec::new()
         }
-        ScriptLine::Other { word: "press", rest: "" } => {
-            vec![main_work(player, None).ok_or("there is no main button")?.input]
-        }
-        ScriptLine::Other { word: "split", rest: label } => {
-            let (labels, mut inputs): (Vec<_>, Vec<_>) = suggested_splits(player).into_iter().unzip();
-            let place = labels.iter().position(|offered| offered == label);
-            inputs.swap_remove(place.ok_or_else(|| format!("the splits on offer are {labels:?}"))?)
-        }
-        _ => vec![netsplit_lessons::line::read(action, player).map_err(|why| why.to_string())?],
+        _ => netsplit_lessons::line::read_with_buttons(action, player)?,
     };
     inputs.iter().try_for_each(|input| player.act(input).map(drop).map_err(|why| why.to_string()))
 }

@@ -69,6 +69,12 @@ macro_rules! common_tests {
         tests_from! { status, $id:
             shipping under_random_faults_the_status_is_short_and_names_only_faults_that_matter,
         }
+        tests_from! { start, $id:
+            quick the_texts_are_short,
+            quick the_lab_opens_healthy,
+            quick each_invitation_plays_to_its_goal_within_seconds,
+            quick each_invitation_reaches_its_goal_whenever_it_is_taken,
+        }
         tests_from! { demonstrations, $id:
             shipping the_five_demonstrations_go_as_written,
         }

@@ -37,6 +37,7 @@ mod settings;
 mod stage;
 mod stage_clocks;
 mod stage_messages;
+mod start;
 mod status;
 mod subject;
 mod text;

@@ -24,6 +24,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("languages", &["lazy"]),
     ("labs", &["lazy", "languages", "protocols"]),
     ("algorithms", &[]),
+    ("starts", &[]),
     ("examples", &["lazy", "protocols"]),
     ("incidents", &["lazy", "languages"]),
     ("link", &["labs"]),

@@ -85,6 +85,9 @@ pub static RULES: Texts = texts!(rules);
 /// Translations of every lab's glossary.
 pub static WORDS: Texts = texts!(words);
 
+/// Translations of every lab's *Start* panel.
+pub static START: Texts = texts!(start);
+
 /// Translations for exercises and exams.
 pub static PRACTICE: Texts = texts!(practice);
 

@@ -13,3 +13,4 @@ pub mod link;
 pub mod partition_comparison;
 pub mod resolve;
 pub mod route;
+pub mod starts;

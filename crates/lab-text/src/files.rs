@@ -15,6 +15,7 @@ pub const INCIDENT_ORDER: &str = "crates/labs/incidents.txt";
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum FileKind {
     About,
+    Start,
     Scenes,
     Challenges,
     Comparisons,
@@ -24,8 +25,9 @@ pub enum FileKind {
     Incidents,
 }
 
-const NAMES: [(FileKind, &str); 7] = [
+const NAMES: [(FileKind, &str); 8] = [
     (FileKind::About, "about.md"),
+    (FileKind::Start, "start.md"),
     (FileKind::Scenes, "scenes.md"),
     (FileKind::Challenges, "challenges.md"),
     (FileKind::Comparisons, "comparisons.md"),
@@ -61,7 +63,10 @@ pub fn all_files() -> BTreeSet<PathBuf> {
 
 /// Returns the files that the build can do without, but that the lab still needs before it is shipped.
 pub fn missing_files(lab: &LabFolder) -> Vec<PathBuf> {
-    let kinds = NAMES.iter().map(|(kind, _)| *kind).filter(|kind| *kind != FileKind::Incidents);
+    let kinds = NAMES
+        .iter()
+        .map(|(kind, _)| *kind)
+        .filter(|kind| !matches!(kind, FileKind::Incidents | FileKind::Start));
     let texts = kinds.map(|kind| kind.path_in(lab));
     texts
         .chain([lab.algorithm(), lab.chapter(), lab.counterexamples()])

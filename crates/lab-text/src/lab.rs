@@ -3,8 +3,10 @@
 use crate::document::Section;
 use crate::files::SHARED_GLOSSARY;
 use crate::runs::{self, Aim, Comparison, find_scene};
+use crate::start::start;
 use crate::{Challenge, Document, FileKind, Problem, Scene, Setting, Text};
 use netsplit_lab_folders::{LabFolder, root};
+use netsplit_lesson_format::start::Start;
 use std::path::{Path, PathBuf};
 
 /// A lab's text. The types in `netsplit_kit::lab`, to which it is compiled, explain the fields.
@@ -12,6 +14,7 @@ use std::path::{Path, PathBuf};
 pub struct LabText {
     pub id: String,
     pub about: About,
+    pub start: Option<Start>,
     pub scenes: Vec<Scene>,
     pub challenges: Vec<Challenge>,
     pub comparisons: Vec<Comparison>,
@@ -103,6 +106,7 @@ impl LabText {
         let variants = file(FileKind::Variants)?;
         let mut text = LabText {
             id: lab.id.clone(),
+            start: start(&file(FileKind::Start)?, &scenes)?,
             challenges: runs::challenges(&file(FileKind::Challenges)?)?,
             comparisons: Vec::new(),
             safe_variants: safe_variants(&variants, lab)?,

@@ -1,4 +1,4 @@
-//! Reads the text files of a lab: its description, scenes, challenges, comparisons, variants, glossary and
+//! Reads the text files of a lab: its description, invitations, scenes, challenges, comparisons, variants, glossary and
 //! incidents. `docs/contributing/lab-text.md` describes the format, and says which step finds which mistake.
 //!
 //! The catalogue's build script compiles the text to Rust, so the page needs no parser for it.
@@ -9,6 +9,7 @@ mod files;
 mod lab;
 mod runs;
 mod script;
+mod start;
 #[cfg(test)]
 mod tests;
 mod translation;

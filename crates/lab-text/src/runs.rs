@@ -62,21 +62,22 @@ pub struct Run {
 
 impl Run {
     fn read(section: &Section, given: Vec<Text>, script: Vec<Action>) -> Result<Self, Problem> {
-        let seed = match section.field("seed") {
-            Some(seed) => seed.value.parse().map_err(|_| seed.problem("a seed is a whole number"))?,
-            None => DEFAULT_SEED,
-        };
         Ok(Run {
             id: section.required("id")?,
             title: section.heading.clone(),
             about: section.prose()?,
             settings: Setting::list(section.field("settings"))?,
             given,
-            seed,
+            seed: seed(section)?,
             aim: Aim::read(section)?,
             script,
         })
     }
+}
+
+pub(crate) fn seed(section: &Section) -> Result<u64, Problem> {
+    let Some(seed) = section.field("seed") else { return Ok(DEFAULT_SEED) };
+    seed.value.parse().map_err(|_| seed.problem("a seed is a whole number"))
 }
 
 /// A scene. Its times are in µs since the start of the run.

@@ -3,7 +3,7 @@
 use crate::{Document, FileKind, Text};
 
 /// The keys whose values readers see.
-const PROSE_KEYS: [&str; 6] = ["group", "hook", "also", "date", "remedy", "differences"];
+const PROSE_KEYS: [&str; 7] = ["group", "hook", "also", "date", "remedy", "differences", "watch"];
 
 /// A text that readers see.
 pub struct Translatable {
@@ -24,10 +24,14 @@ pub enum Usage {
 pub fn translatable(kind: FileKind, document: &Document) -> Vec<Translatable> {
     let mut found = Vec::new();
     let mut add = |text: &Text, usage| found.push(Translatable { text: text.clone(), usage });
-    // Only in about.md is the top of the file more than a note for authors.
-    let shown_level = if kind == FileKind::About { 1 } else { 2 };
+    // In most files, the top is only a note for authors.
+    let shown_levels = match kind {
+        FileKind::About => 1..=1,
+        FileKind::Start => 1..=2,
+        _ => 2..=2,
+    };
     for section in &document.sections {
-        if section.level == shown_level {
+        if shown_levels.contains(&section.level) {
             // The other headings are a variant's settings and a company's name.
             if !matches!(kind, FileKind::Variants | FileKind::Incidents) {
                 add(&section.heading, Usage::Prose);

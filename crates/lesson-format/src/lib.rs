@@ -19,6 +19,7 @@ mod read;
 mod role;
 mod script;
 mod stage;
+pub mod start;
 mod summary;
 mod task;
 mod terms;

@@ -7,6 +7,9 @@ use netsplit_text::msg;
 /// The most time that a goal can allow, in µs. The lesson looks this far ahead after every action.
 const WITHIN_MAX: u64 = 60_000_000;
 
+pub const GOAL_FORM: &str =
+    msg!("`goal status blocked within 1 s` or `goal leader elected within 5 s`, with at most 60 s");
+
 /// Adds a `goal` or `solution` line to the task before it.
 pub fn add_line(moves: &mut [Move], word: &str, rest: &str, line: &str) -> Result<(), ProblemKind> {
     let Some(Move { what: Action::Task(task), .. }) = moves.last_mut() else {
@@ -14,24 +17,25 @@ pub fn add_line(moves: &mut [Move], word: &str, rest: &str, line: &str) -> Resul
     };
     let form = |form| ProblemKind::Form(line.to_owned(), form);
     match (word, rest) {
-        ("goal", _) => add_goal(task, rest).ok_or_else(|| {
-            form(msg!(
-                "`goal status blocked within 1 s` or `goal leader elected within 5 s`, with at most 60 s"
-            ))
-        }),
+        ("goal", _) => {
+            let (goal, within) = goal(rest).ok_or_else(|| form(GOAL_FORM))?;
+            task.goals.push(goal);
+            task.within = task.within.max(within);
+            Ok(())
+        }
         (_, "") => Err(form(msg!("`solution` and an action: `solution kill {leader}`"))),
         _ => phrase(rest).map(|input| task.solution.push(input)),
     }
 }
 
-fn add_goal(task: &mut Task, text: &str) -> Option<()> {
+/// Parses what follows `goal`. Returns the goal and the time that it allows, in µs.
+pub fn goal(text: &str) -> Option<(Goal, u64)> {
     let (goal, within) = text.split_once(" within ")?;
-    task.within = task.within.max(time(within).filter(|time| *time <= WITHIN_MAX)?);
-    task.goals.push(match goal.strip_prefix("status ") {
+    let goal = match goal.strip_prefix("status ") {
         Some(state) => Goal::Status(state.trim().to_owned()),
         None => Goal::Event(goal.trim().to_owned()),
-    });
-    Some(())
+    };
+    Some((goal, time(within).filter(|time| *time <= WITHIN_MAX)?))
 }
 
 /// The rest of a task's step plays on the reader's own run, which ends with the step.

@@ -21,6 +21,7 @@ mod roles;
 mod said;
 pub mod slides;
 mod task;
+pub mod tour;
 pub mod transcript;
 pub mod vocabulary;
 pub mod zip;

@@ -3,11 +3,14 @@
 
 use super::moves::ActionError;
 use super::roles;
+use netsplit_engine::controls::requests::main_work;
+use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::given_names::{parse_input, with_short_names};
 use netsplit_engine::scenario::text::NODE_ACTIONS;
 use netsplit_lesson_format::{Phrase, Piece, Role, phrase};
 use netsplit_sim::Input;
+use netsplit_text::tr;
 
 /// Parses a line such as `kill leader`, `cut {leader} {follower} | others` or `n3 write key=x value=5`.
 ///
@@ -36,6 +39,22 @@ pub fn read(line: &str, player: &Player) -> Result<Input, ActionError> {
     }
     let text = roles::fill(&pieces, player, &[])?;
     Ok(parse_input(player.lab(), player.world(), format!("{text} {behaviour}").trim())?)
+}
+
+/// Like [`read`], but also accepts `press` for the main button, and `split LABEL` for a suggested partition.
+///
+/// # Errors
+/// Tells a lab's author why the line isn't possible now.
+pub fn read_with_buttons(line: &str, player: &Player) -> Result<Vec<Input>, String> {
+    if line == "press" {
+        return Ok(vec![main_work(player, None).ok_or("there is no main button")?.input]);
+    }
+    let Some(label) = line.strip_prefix("split ") else {
+        return Ok(vec![read(line, player).map_err(|why| why.to_string())?]);
+    };
+    let (labels, mut inputs): (Vec<_>, Vec<_>) = suggested_splits(player).into_iter().unzip();
+    let place = labels.iter().position(|offered| offered == tr(label));
+    Ok(inputs.swap_remove(place.ok_or_else(|| format!("the splits on offer are: {}", labels.join("; ")))?))
 }
 
 /// Finds roles written without braces. Any alphabetic word that isn't an action or a node's name is treated

@@ -113,6 +113,10 @@ impl Pace {
         self.speed * self.haste
     }
 
+    pub fn haste(&self) -> f64 {
+        self.haste
+    }
+
     /// Multiplies the playback speed by `haste`. Slow passages stay slow relative to the rest.
     pub fn set_haste(&mut self, haste: f64) {
         self.haste = if self.locked_mode.is_some() { 1.0 } else { haste };

@@ -20,8 +20,7 @@ pub use goal::{GoalProgress, goal_progress};
 pub(super) use goal::{is_in_challenge_prologue, next_goal_instant};
 pub use healing::{inputs_that_heal, scenario_without_injected_faults};
 pub use marks::{TimelineMark, timeline_marks};
-pub(crate) use nodes::adjusted;
-pub use nodes::{adjust_cut, is_on_stage, nodes_on_stage};
+pub use nodes::{adjust_cut, adjusted, is_on_stage, nodes_on_stage};
 pub use pseudocode::{
     execution_of, executions, is_guided, is_slow_to_replay, next_execution, world_after_event,
 };
