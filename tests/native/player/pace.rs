@@ -137,7 +137,6 @@ fn a_view_change_is_shown_within_five_seconds() {
 fn a_blocked_bank_is_shown_within_five_seconds() {
     let playback = opened("two-phase-commit");
     let mut player = playback.player_mut();
-    // The banks were blocked in the opening scene too, which doesn't make that routine.
     player.seek_time(4_200 * MS);
     let has_voted = |player: &Player| {
         queries::latest_story_line(&player.timeline).is_some_and(|told| told.line.id == "commit.votes-yes")
