@@ -4,7 +4,9 @@ use crate::replica_ids::host;
 use netsplit_kit::dotted_versions::{Dot, VersionSet};
 use netsplit_kit::reach::{can_talk, delivers, is_responsive};
 use netsplit_kit::status_words::names;
-use netsplit_sim::{Description, Fault, LiveContext, Micros, NodeId, NodeSet, Observation, ProtocolView};
+use netsplit_sim::{
+    Description, Fault, LiveContext, Micros, NodeId, NodeSet, Observation, ProtocolView, sentences,
+};
 use netsplit_text::{t, tn};
 
 /// The key of the rule that turns anti-entropy on, which is the same in all these labs.
@@ -92,7 +94,7 @@ pub fn divergence_headline<P: Replicated>(world: &LiveContext<P>) -> &'static st
     }
 }
 
-/// Describes a replica that exchanges no updates with those in `apart`. `consequence` says what that means.
+/// Describes a replica that exchanges no updates with those in `apart`. `consequence` is for *Why?*.
 pub fn diverging<P: Replicated>(
     world: &LiveContext<P>,
     replica: NodeId,
@@ -107,7 +109,7 @@ pub fn diverging<P: Replicated>(
         t!("Without anti-entropy, missed updates aren't sent again.")
     };
     let lag = |other: NodeId| P::lag(world.node(replica).disk, world.node(other).disk);
-    let evidence = apart.iter().find(|other| lag(*other) > 0).map_or_else(String::new, |other| {
+    let gap = apart.iter().find(|other| lag(*other) > 0).map_or_else(String::new, |other| {
         let from = world.title(other);
         tn!(
             lag(other),
@@ -117,7 +119,8 @@ pub fn diverging<P: Replicated>(
             to
         )
     });
-    Description { evidence, ..Description::new(divergence_headline(world), format!("{cause} {consequence}")) }
+    let evidence = sentences(&[&gap, consequence]);
+    Description { evidence, ..Description::new(divergence_headline(world), cause) }
 }
 
 /// Describes a replica that only anti-entropy would bring up to date.
@@ -142,8 +145,8 @@ pub fn converging<P: Replicated>(world: &LiveContext<P>, observation: &Observati
     }
     let reason = tn!(
         behind.len() as u64,
-        "{nodes} still lacks some updates, but will catch up without help.",
-        "{nodes} still lack some updates, but will catch up without help.",
+        "{nodes} is catching up on missed updates.",
+        "{nodes} are catching up on missed updates.",
         nodes = names(world, behind.iter())
     );
     Some(Description::new(t!("Converging."), reason))

@@ -4,13 +4,13 @@ use crate::convergence::{
     converging, divergence_headline, diverging, left_behind, replicas, working_replicas,
 };
 use crate::local_clients::{Store, clients, home, key};
-use crate::observed::{is_in_reach, no_requests, with_outages};
+use crate::observed::{is_in_reach, no_requests};
 use netsplit_kit::reach::{components, delivers, is_responsive};
 use netsplit_kit::script::run_command;
 use netsplit_kit::status_words::names;
 use netsplit_sim::{
     Attempt, Description, Input, LiveContext, Need, NodeId, NodeSet, Observation, Outcome, Progress, Request,
-    ServiceState, sentences,
+    ServiceState,
 };
 use netsplit_text::t;
 
@@ -95,25 +95,7 @@ pub fn availability<P: Store>(world: &LiveContext<P>, observation: &Observation)
     }
 }
 
-/// Names the clients that a partition keeps from their own running servers. The text is empty if there are none.
-pub fn cut_off<P: Store>(world: &LiveContext<P>, refused: &NodeSet) -> String {
-    let is_cut_off = |client: &NodeId| {
-        let server = home(world, *client);
-        is_responsive(world, server) && !world.are_connected(*client, server)
-    };
-    let clients: Vec<NodeId> = refused.iter().filter(is_cut_off).collect();
-    match clients[..] {
-        [] => String::new(),
-        [only] => t!(
-            "{client} can't reach {server}.",
-            client = world.title(only),
-            server = world.title(home(world, only))
-        ),
-        _ => t!("{clients} can't reach their servers.", clients = names(world, clients.iter().copied())),
-    }
-}
-
-/// Says that clients stay with servers that are out of reach, if a different server `can_serve` them.
+/// Names a client that stays with a server that is out of reach, although a different server `can_serve` it.
 pub fn without_failover<P: Store>(
     world: &LiveContext<P>,
     refused: &NodeSet,
@@ -121,8 +103,13 @@ pub fn without_failover<P: Store>(
 ) -> Option<String> {
     let has_alternative =
         |client| replicas(world).any(|server| is_in_reach(world, client, server) && can_serve(world, server));
-    let would_help = refused.iter().any(|it| !is_in_reach(world, it, home(world, it)) && has_alternative(it));
-    would_help.then(|| sentences(&[&cut_off(world, refused), t!("Clients don't fail over.")]))
+    let client =
+        refused.iter().find(|it| !is_in_reach(world, *it, home(world, *it)) && has_alternative(*it))?;
+    Some(t!(
+        "{client} can't reach {server}, and doesn't fail over.",
+        client = world.title(client),
+        server = world.title(home(world, client))
+    ))
 }
 
 /// Describes replicas that stay apart. `consequence` says what a partition between them means.
@@ -159,5 +146,5 @@ pub fn describe_store<P: Store>(
         ServiceState::Partial | ServiceState::Blocked => trouble(world, observation),
         _ => None,
     };
-    with_outages(world, description.unwrap_or_default())
+    description.unwrap_or_default()
 }

@@ -1,41 +1,20 @@
 //! The sentences that the statuses of the replicated logs have in common.
 
 use crate::observed::are_links_even;
-use netsplit_kit::status_words::outages;
-use netsplit_sim::{Description, LiveContext, Margin, NodeId, NodeSet, ProtocolView, SideNote, sentences};
+use netsplit_sim::{Description, LiveContext, Margin, NodeId, NodeSet, ProtocolView, SideNote};
 use netsplit_text::{t, tn};
 
-/// Acknowledges the clients that are crashed or paused. An empty reason stays empty, because the general sentence
-/// names them.
-pub fn with_stopped_clients<P: ProtocolView>(
-    world: &LiveContext<P>,
-    is_client: fn(P::Kind) -> bool,
-    mut description: Description,
-) -> Description {
-    let clients = world.ids().filter(|node| is_client(world.node(*node).kind) && !world.is_up(*node));
-    if !description.reason.is_empty() {
-        description.reason = sentences(&[&description.reason, &outages(world, clients)]);
-    }
-    description
-}
-
-/// Describes a service that works. `summary` describes its replicas.
-pub fn available<P: ProtocolView>(
-    world: &LiveContext<P>,
-    summary: &str,
-    margin: Option<Margin>,
-) -> Description {
+/// Describes a service that works, by the number of crashes that it can survive.
+pub fn available<P: ProtocolView>(world: &LiveContext<P>, margin: Option<Margin>) -> Description {
     let margin = margin.filter(|_| world.network.cuts.is_empty() && are_links_even(world));
     let strength = match margin.as_ref().map(|margin| margin.crashes) {
         None => String::new(),
         Some(0) => t!("The next crash could block writes.").to_owned(),
-        Some(crashes) => tn!(
-            crashes,
-            "The service can survive {n} replica crash.",
-            "The service can survive {n} replica crashes."
-        ),
+        Some(crashes) => {
+            tn!(crashes, "It can survive {n} replica crash.", "It can survive {n} replica crashes.")
+        }
     };
-    Description { margin, ..Description::new(t!("Available."), sentences(&[summary, &strength])) }
+    Description { margin, ..Description::new(t!("Available."), strength) }
 }
 
 /// Captions each side of a partition. The first `servers` nodes hold the replicas, `writers` is the kind of their

@@ -1,8 +1,7 @@
 //! What the statuses of all replication labs have in common.
 
 use netsplit_kit::reach::{is_open, is_responsive};
-use netsplit_kit::status_words::outages;
-use netsplit_sim::{Condition, Description, LiveContext, Need, NodeId, NodeSet, ProtocolView, sentences};
+use netsplit_sim::{Condition, Description, LiveContext, Need, NodeId, NodeSet, ProtocolView};
 use netsplit_text::t;
 
 /// Gives each of the `users` a need for each of the `parts`.
@@ -32,16 +31,4 @@ pub fn no_requests() -> Description {
 /// Whether no link is lossy or slower than the others. Otherwise, a margin depends on which nodes crash.
 pub fn are_links_even<P: ProtocolView>(world: &LiveContext<P>) -> bool {
     world.network.config.loss == 0 && world.network.rules.is_empty()
-}
-
-/// Begins a reason with the nodes that are out of action, so that even a harmless crash is acknowledged. An empty
-/// reason stays empty, because the general sentence names them.
-pub fn with_outages<P: ProtocolView>(world: &LiveContext<P>, mut description: Description) -> Description {
-    if !description.reason.is_empty() {
-        // A client with a stalled disk still responds, so it can't share a sentence with a crashed node.
-        let (running, stopped): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(|node| world.is_up(*node));
-        description.reason =
-            sentences(&[&outages(world, stopped), &outages(world, running), &description.reason]);
-    }
-    description
 }

@@ -7,11 +7,11 @@ use super::servers::{
 };
 use crate::chain::{ChainReplication, Kind, master, param};
 use crate::log_clients::{ReplicatedLog, read, write};
-use crate::log_status::{available, side_notes, with_stopped_clients};
+use crate::log_status::{available, side_notes};
 use crate::observed::{impaired_if, is_in_reach, needs_of, no_requests};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::{restart, set};
-use netsplit_kit::status_words::{names, outages};
+use netsplit_kit::status_words::names;
 use netsplit_sim::{
     Attempt, Condition, Description, Health, Margin, Need, NodeId, Observation, Progress, Repair, Request,
     Service, ServiceState, Timing, sentences,
@@ -116,8 +116,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     };
     let served = observation.served();
     let sides = side_notes(world, world.config.servers, Kind::Client, &served, can_commit, can_recover);
-    let description = Description { evidence: evidence(world), sides, ..description.unwrap_or_default() };
-    with_stopped_clients(world, |kind| kind == Kind::Client, description)
+    Description { evidence: evidence(world), sides, ..description.unwrap_or_default() }
 }
 
 fn can_recover(world: &World, server: NodeId) -> bool {
@@ -175,7 +174,7 @@ fn reconfiguration(world: &World) -> Option<String> {
         return Some(t!("To rejoin, {server} discards its old history and copies the chain's.", server));
     }
     let tail = world.title(tail_without_lease(world)?);
-    Some(t!("{tail} is the tail, but can't answer reads until it gets a lease.", tail))
+    Some(t!("{tail} can't answer reads until it gets a lease.", tail))
 }
 
 /// Returns the chain that remains once the master has repaired it.
@@ -186,8 +185,7 @@ fn lasting_members(world: &World) -> Vec<NodeId> {
 
 fn chain_fault(world: &World) -> Option<String> {
     let chain = lasting_members(world);
-    let outages = outages(world, chain.iter().copied());
-    if outages.is_empty() {
+    if chain.iter().all(|node| is_responsive(world, *node)) {
         let (from, to) = broken_link(world, &chain)?;
         let from = world.title(from);
         let to = world.title(to);
@@ -195,17 +193,16 @@ fn chain_fault(world: &World) -> Option<String> {
     }
     let is_data_out = current_members(world).iter().all(|node| !is_responsive(world, node));
     if is_data_out && servers(world).any(|node| has_master(world, node)) {
-        return Some(format!("{outages} {}", t!("Any other server might be missing updates.")));
+        return Some(t!("No working server is sure to have every update.").to_owned());
     }
     let is_master_out = world.config.master && !is_responsive(world, master(world.config));
-    is_master_out.then(|| format!("{outages} {}", t!("Without the master, the chain can't be repaired.")))
+    is_master_out.then(|| t!("Without the master, the chain can't be repaired.").to_owned())
 }
 
 fn lease_fault(world: &World) -> Option<String> {
     let tail = *lasting_members(world).last()?;
-    (needs_lease(world) && is_responsive(world, tail) && !has_master(world, tail)).then(|| {
-        t!("The tail needs a lease to answer reads, and can't renew it without the master.").to_owned()
-    })
+    (needs_lease(world) && is_responsive(world, tail) && !has_master(world, tail))
+        .then(|| t!("Without the master, the tail can't renew its read lease.").to_owned())
 }
 
 fn two_tails(world: &World) -> Option<Description> {
@@ -217,18 +214,15 @@ fn two_tails(world: &World) -> Option<Description> {
 
 fn serving(world: &World) -> Option<Description> {
     let chain = members(world);
-    let head = world.title(*chain.first()?);
-    let tail = world.title(*chain.last()?);
-    let count = chain.len() as u64;
-    let all = world.config.servers;
-    let summary = if count == 1 {
-        t!("{head} is both head and tail, so new writes have only one copy.", head)
-    } else {
-        t!("{count} of {all} servers form the chain, from {head} to {tail}.", count, all, head, tail)
-    };
+    let crashes = (chain.len() as u64).checked_sub(1)?;
     if !world.config.master {
-        return Some(available(world, &format!("{summary} {}", t!("No master is in charge.")), None));
+        return Some(Description::new(t!("Available."), t!("No master is in charge.")));
+    }
+    if let [head] = chain[..] {
+        let head = world.title(head);
+        let reason = t!("{head} is both head and tail, so new writes have only one copy.", head);
+        return Some(Description::new(t!("Available."), reason));
     }
     let is_watched = chain.iter().all(|node| has_master(world, *node));
-    is_watched.then(|| available(world, &summary, Some(Margin { crashes: count - 1, among: chain.into() })))
+    is_watched.then(|| available(world, Some(Margin { crashes, among: chain.into() })))
 }

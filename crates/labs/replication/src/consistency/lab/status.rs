@@ -7,15 +7,13 @@ use crate::consistency::{Config, Promise, SharedMemory};
 use crate::convergence::{detour_time, is_out_of_step, left_behind, working_replicas};
 use crate::local_clients::{awaited, clients, home};
 use crate::local_status::{
-    self, READ, REPLICATION, WRITE, availability, cut_off, describe_store, divergence, is_site_deserted,
-    progress, refused, request_everywhere, without_failover,
+    self, READ, REPLICATION, WRITE, availability, describe_store, divergence, is_site_deserted, progress,
+    refused, request_everywhere, without_failover,
 };
 use crate::observed::{impaired_if, is_in_reach, needs_of, users};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::status_words::names;
-use netsplit_sim::{
-    Description, Need, NodeId, NodeSet, Observation, Request, Service, SideNote, Timing, sentences,
-};
+use netsplit_sim::{Description, Need, NodeId, NodeSet, Observation, Request, Service, SideNote, Timing};
 use netsplit_text::t;
 
 pub const SERVICE: Service<SharedMemory> = Service {
@@ -59,7 +57,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
 fn trouble(world: &World, observation: &Observation) -> Option<Description> {
     let refused = refused(observation);
     if refused.is_empty() {
-        return divergence(world, observation, t!("They still answer, so reads can be stale."));
+        return divergence(world, observation, t!("Both sides still answer, so reads can be stale."));
     }
     refused
         .iter()
@@ -101,30 +99,24 @@ fn obstructed(world: &World, observation: &Observation, refused: &NodeSet) -> De
         "Only {sequencer} assigns sequence numbers, and no other server takes over.",
         sequencer = world.title(SEQUENCER)
     );
-    // A client sends one request at a time, so even its local reads stop.
-    let is_queueing = are_reads_stuck && can_reads_outlast_writes(world.config);
-    let reads = if is_queueing { t!("Reads queue up behind them.") } else { "" };
-    let others = if world.config.sticky { cut_off(world, refused) } else { String::new() };
-    let reason = sentences(&[&without_sequencer(world), reads, &others]);
-    Description { evidence, ..Description::new(headline, reason) }
+    Description { evidence, ..Description::new(headline, without_sequencer(world, are_reads_stuck)) }
 }
 
 fn has_sequencer(world: &World, server: NodeId) -> bool {
     !lacks_sequencer(world, server)
 }
 
-fn without_sequencer(world: &World) -> String {
-    let server = names(world, working_replicas(world).iter().filter(|it| lacks_sequencer(world, *it)));
-    let name = world.title(SEQUENCER);
-    match (is_responsive(world, SEQUENCER), can_reads_outlast_writes(world.config)) {
-        (true, true) => {
-            t!("{server} can't reach the sequencer ({name}), so writes there have to wait.", server, name)
-        }
-        (true, false) => {
-            t!("{server} can't reach the sequencer ({name}), so even reads there have to wait.", server, name)
-        }
-        (false, true) => t!("Without the sequencer, new writes have to wait.").to_owned(),
-        (false, false) => t!("Without the sequencer, even reads have to wait.").to_owned(),
+fn without_sequencer(world: &World, are_reads_stuck: bool) -> String {
+    if is_responsive(world, SEQUENCER) {
+        let server = names(world, working_replicas(world).iter().filter(|it| lacks_sequencer(world, *it)));
+        t!("{server} can't reach the sequencer ({name}).", server, name = world.title(SEQUENCER))
+    } else if !can_reads_outlast_writes(world.config) {
+        t!("Without the sequencer, even reads have to wait.").to_owned()
+    } else if are_reads_stuck {
+        // A client sends one request at a time, so even its local reads stop.
+        t!("Without the sequencer, writes wait, and reads queue up behind them.").to_owned()
+    } else {
+        t!("Without the sequencer, new writes have to wait.").to_owned()
     }
 }
 
@@ -132,19 +124,19 @@ fn guarantee(config: &Config) -> &'static str {
     let has_order = config.in_order && config.wait_for_turn;
     match config.promise {
         Promise::Linearizable if has_order && config.reads_in_turn => {
-            t!("Reads and writes all wait for the sequencer, so they take effect in real-time order.")
+            t!("Every request waits for the sequencer, so no read is stale.")
         }
         _ if !config.sticky && !config.tokens => {
-            t!("Clients change servers without a causal token, so they can miss their own writes.")
+            t!("Without a causal token, clients can miss their own writes.")
         }
         Promise::Sequential if has_order => {
-            t!("The sequencer puts all writes in one order. Reads are local, so they can be stale.")
+            t!("All writes are in one order, but reads can be stale.")
         }
         Promise::Causal if config.causes_first && config.latest_stays => {
-            t!("Servers answer on their own. Reads can be stale, but causes come before their effects.")
+            t!("Reads can be stale, but causes come before their effects.")
         }
         Promise::Eventual if config.latest_stays => {
-            t!("Servers answer on their own. Reads can be stale, and can show an effect before its cause.")
+            t!("Reads can be stale, and can show an effect before its cause.")
         }
         _ => t!("A rule is off, so the store can violate its consistency model."),
     }

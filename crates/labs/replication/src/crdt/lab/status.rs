@@ -3,10 +3,9 @@
 use super::live::{World, list};
 use crate::convergence::{converging, detour_time, diverging, is_out_of_step, left_behind, working_replicas};
 use crate::crdt::{Config, Replica};
-use crate::observed::{impaired_if, with_outages};
+use crate::observed::impaired_if;
 use crate::replica_ids::replica_id;
 use netsplit_kit::dotted_versions::Dot;
-use netsplit_kit::status_words::outages;
 use netsplit_sim::{
     Attempt, Condition, Description, FORECAST_EVENTS, MS, Need, NodeId, NodeSet, Observation, Progress,
     Request, Service, ServiceState, SideNote, Timing,
@@ -82,12 +81,7 @@ fn is_device_missing(world: &World) -> bool {
 fn describe(world: &World, observation: &Observation) -> Description {
     let sides = world.sides().into_iter().map(|side| side_note(world, observation, side)).collect();
     let description = match observation.state {
-        ServiceState::Blocked => {
-            return Description {
-                sides,
-                ..Description::new(t!("No device can edit."), outages(world, world.ids()))
-            };
-        }
+        ServiceState::Blocked => Some(Description::new(t!("No device can edit."), "")),
         ServiceState::Working => Some(healthy(world)),
         ServiceState::Recovering => converging(world, observation),
         ServiceState::Partial => divergence(world, observation)
@@ -96,7 +90,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
             .or_else(|| degraded(world)),
         _ => None,
     };
-    with_outages(world, Description { sides, ..description.unwrap_or_default() })
+    Description { sides, ..description.unwrap_or_default() }
 }
 
 /// Describes a partition that keeps edits from some devices.
@@ -107,7 +101,7 @@ fn divergence(world: &World, observation: &Observation) -> Option<Description> {
     for device in devices.iter() {
         let apart: NodeSet = devices.iter().filter(|it| misses(device, *it) && misses(*it, device)).collect();
         if !apart.is_empty() {
-            let consequence = risk(world.config).unwrap_or(t!("They can still edit and merge later."));
+            let consequence = risk(world.config).unwrap_or(t!("Both sides can still edit, and merge later."));
             return Some(diverging(world, device, &apart, consequence));
         }
     }
@@ -148,10 +142,7 @@ fn healthy(world: &World) -> Description {
         _ if !world.network.cuts.is_empty() => t!("Edits get around the partition through another device."),
         Some(risk) => risk,
         None if world.config.seats > 0 => t!("Each device gives away only its own share of the seats."),
-        None if world.config.rate > 0 => {
-            t!("The devices also edit at random, and every edit reaches them all.")
-        }
-        None => t!("Every device edits its own replica, and every edit reaches all devices."),
+        None => t!("Every edit reaches every device."),
     };
     Description::new(t!("Available and syncing."), reason)
 }

@@ -5,8 +5,8 @@ use super::picture::partition;
 use crate::isr::{Acks, Broker, Isr, Role};
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::reach::{delivers, is_responsive};
-use netsplit_kit::status_words::{names, outages};
-use netsplit_sim::{NodeId, NodeSet, sentences};
+use netsplit_kit::status_words::names;
+use netsplit_sim::{NodeId, NodeSet};
 use netsplit_text::{t, tn};
 
 /// Returns the brokers that `node` can exchange messages with, and that can write to their disks.
@@ -77,18 +77,15 @@ impl Leadership {
     /// Explains why this leader won't commit anything until a fault ends.
     pub fn obstacle(self, world: &World) -> Option<String> {
         let config = world.config;
-        let silent = self.silent(world);
-        let leader = world.title(self.leader);
         if has_controller(world, self.leader) {
             let count = reached_by(world, self.leader)
                 .among(reached_by(world, config.controller()).union(self.isr))
                 .count();
             shortage(world, count)
-        } else if !silent.is_empty() && config.wait_for_isr {
+        } else if !self.silent(world).is_empty() && config.wait_for_isr {
             Some(t!(
-                "{leader} is waiting for {followers} and can't shrink the ISR without the controller.",
-                leader,
-                followers = names(world, silent.iter())
+                "Without the controller, {leader} can't drop silent followers from the ISR.",
+                leader = world.title(self.leader)
             ))
         } else {
             None
@@ -114,11 +111,8 @@ pub fn election_obstacle(world: &World) -> Option<String> {
     let controller = world.config.controller();
     if !is_responsive(world, controller) {
         let running = world.config.broker_ids().filter(|broker| is_responsive(world, *broker)).count();
-        return Some(sentences(&[
-            &outages(world, partition(world).leader),
-            t!("No leader can be elected without the controller."),
-            &shortage(world, running as u64).filter(|_| running > 0).unwrap_or_default(),
-        ]));
+        let too_few = shortage(world, running as u64).filter(|_| running > 0);
+        return too_few.or_else(|| Some(t!("No leader can be elected without the controller.").to_owned()));
     }
     let reached = reached_by(world, controller);
     if reached.count() == 0 {
@@ -129,7 +123,7 @@ pub fn election_obstacle(world: &World) -> Option<String> {
     let has_only_others = candidates.count() > 0 && candidates.among(reached).count() == 0;
     if world.config.clean_election && has_only_others {
         return Some(t!(
-            "Only {brokers} can be elected leader. Any other broker might lack committed records.",
+            "Only {brokers} can lead: other brokers might lack committed records.",
             brokers = names(world, candidates.iter())
         ));
     }

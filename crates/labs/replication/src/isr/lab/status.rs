@@ -4,7 +4,7 @@ use super::live::{World, produce};
 use super::replicas::{Leadership, election_obstacle, has_controller, reached_by};
 use crate::isr::{Acks, Isr, Kind};
 use crate::log_clients::{ReplicatedLog, waiting_time};
-use crate::log_status::{available, side_notes, with_stopped_clients};
+use crate::log_status::{available, side_notes};
 use crate::observed::impaired_if;
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::status_words::names;
@@ -98,7 +98,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
             Some(Description::new(t!("No requests."), t!("No producer is running.")))
         }
         ServiceState::Working => Leadership::newest(world).map(|current| serving(world, current)),
-        ServiceState::Recovering => recovering(world, observation),
+        ServiceState::Recovering => Some(recovering(world, observation)),
         ServiceState::Blocked => {
             Some(Description::new(t!("No writes."), obstacle(world).unwrap_or_default()))
         }
@@ -106,12 +106,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         _ => two_leaders(world),
     };
     let sides = side_notes(world, world.config.brokers, Kind::Producer, &served, can_commit, can_recover);
-    let description = Description { evidence: evidence(world), sides, ..description.unwrap_or_default() };
-    // A consumer has no part in an outage of writes.
-    if observation.state == ServiceState::Blocked {
-        return with_stopped_clients(world, |kind| kind == Kind::Producer, description);
-    }
-    with_stopped_clients(world, |kind| matches!(kind, Kind::Producer | Kind::Consumer), description)
+    Description { evidence: evidence(world), sides, ..description.unwrap_or_default() }
 }
 
 fn uncommitted(world: &World) -> Option<Description> {
@@ -147,27 +142,27 @@ fn two_leaders(world: &World) -> Option<Description> {
     };
     let old = world.config.broker_ids().find(is_stale)?;
     let reason = t!(
-        "{leader} has replaced {old}, which still accepts records. Those records will be lost.",
+        "{leader} has replaced {old}, whose new records will be lost.",
         leader = world.title(leader),
         old = world.title(old)
     );
     Some(Description::new(t!("Two leaders."), reason))
 }
 
-fn recovering(world: &World, observation: &Observation) -> Option<Description> {
+fn recovering(world: &World, observation: &Observation) -> Description {
     let Some(current) = Leadership::newest(world).filter(|it| it.stays(world)) else {
-        let reason = t!("Records have to wait until the controller has put a new leader in place.");
-        return Some(Description::new(t!("Electing a leader."), reason));
+        let reason = t!("Records wait until the new leader is in place.");
+        return Description::new(t!("Electing a leader."), reason);
     };
     let reason = if is_waiting(world, current) {
         let followers = names(world, current.silent(world).iter());
-        t!("The high watermark is stuck until the leader gets a new ISR without {followers}.", followers)
+        t!("The leader needs an ISR without {followers}.", followers)
     } else if current.is_under_min_isr(world) {
-        format!("{} {}", summary(world, current), remark(world, shown_isr(world, current))?)
+        t!("The leader is waiting for the ISR to grow again.").to_owned()
     } else {
-        return two_leaders(world).or_else(|| Some(resuming(world, observation, current)));
+        return two_leaders(world).unwrap_or_else(|| resuming(world, observation, current));
     };
-    Some(Description::new(t!("Commits are on hold."), reason))
+    Description::new(t!("Commits are on hold."), reason)
 }
 
 /// Describes a leader that can commit, although some clients have yet to find it or catch up with it.
@@ -196,17 +191,15 @@ fn summary(world: &World, current: Leadership) -> String {
 fn serving(world: &World, current: Leadership) -> Description {
     if current.is_deposed(world) {
         let leader = world.title(current.leader);
-        let summary =
-            t!("{leader} still acts as the leader, although the controller has deposed it.", leader);
-        return available(world, &summary, None);
+        let reason = t!("{leader} still acts as the leader, although the controller has deposed it.", leader);
+        return Description::new(t!("Available."), reason);
     }
-    let summary = summary(world, current);
     let shown = shown_isr(world, current);
     if let Some(remark) = remark(world, shown) {
-        return available(world, &format!("{summary} {remark}"), None);
+        return Description::new(t!("Available."), remark);
     }
     let crashes = shown.isr.count().checked_sub(world.config.effective_min_isr());
-    available(world, &summary, crashes.map(|crashes| Margin { crashes, among: shown.isr.iter().collect() }))
+    available(world, crashes.map(|crashes| Margin { crashes, among: shown.isr.iter().collect() }))
 }
 
 /// Returns anything that matters more than the number of crashes that the brokers can survive.
@@ -226,7 +219,7 @@ fn remark(world: &World, Leadership { leader, isr, .. }: Leadership) -> Option<S
             brokers = names(world, behind.iter())
         )
     } else if isr.count() == 1 {
-        t!("New records aren't replicated.").to_owned()
+        t!("Only the leader is in sync, so new records have one copy.").to_owned()
     } else if world.config.acks != Acks::All || !world.config.wait_for_isr {
         t!("Producers don't wait for followers, so a crash can lose records.").to_owned()
     } else {

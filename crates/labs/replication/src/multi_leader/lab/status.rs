@@ -13,9 +13,7 @@ use crate::multi_leader::{Config, MultiLeader, Topology};
 use crate::observed::{impaired_if, is_in_reach, needs_of};
 use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::status_words::names;
-use netsplit_sim::{
-    Condition, Description, Need, NodeId, NodeSet, Observation, Service, SideNote, Timing, sentences,
-};
+use netsplit_sim::{Condition, Description, Need, NodeId, NodeSet, Observation, Service, SideNote, Timing};
 use netsplit_text::{t, tn};
 use std::cmp::Reverse;
 
@@ -64,10 +62,8 @@ fn answers(world: &World, client: NodeId, leader: NodeId) -> bool {
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
-    let guarantee = sentences(&[t!("Every leader accepts writes on its own."), conflict_rule(world.config)]);
-    let description = describe_store(world, observation, &guarantee, trouble);
     let sides = world.sides().into_iter().map(|side| side_note(world, side)).collect();
-    Description { sides, reason: sentences(&[&fires(world), &description.reason]), ..description }
+    Description { sides, ..describe_store(world, observation, conflict_rule(world.config), trouble) }
 }
 
 /// A failover ends by itself, so it mustn't hide replicas that stay apart.
@@ -83,15 +79,6 @@ fn trouble(world: &World, observation: &Observation) -> Option<Description> {
     divergence(world, observation, conflict_rule(world.config))
         .or_else(|| failover(world))
         .or_else(|| degraded(world))
-}
-
-fn fires(world: &World) -> String {
-    let burnt: NodeSet = replicas(world).filter(|leader| world.node(*leader).disk.is_destroyed).collect();
-    if burnt.is_empty() {
-        return String::new();
-    }
-    let nodes = names(world, burnt.iter());
-    tn!(burnt.len() as u64, "{nodes} has burnt down.", "{nodes} have burnt down.", nodes)
 }
 
 fn conflict_rule(config: &Config) -> &'static str {
@@ -117,7 +104,11 @@ fn failover(world: &World) -> Option<Description> {
 
 fn degraded(world: &World) -> Option<Description> {
     let leaders = working_replicas(world);
-    let reason = if has_stranded_updates(world) {
+    let burnt: NodeSet = replicas(world).filter(|leader| world.node(*leader).disk.is_destroyed).collect();
+    let reason = if !burnt.is_empty() {
+        let nodes = names(world, burnt.iter());
+        tn!(burnt.len() as u64, "{nodes} has burnt down.", "{nodes} have burnt down.", nodes)
+    } else if has_stranded_updates(world) {
         t!("Some accepted writes haven't reached a running leader.").to_owned()
     } else {
         tn!(

@@ -4,15 +4,14 @@ use super::live::World;
 use crate::convergence::{detour_time, is_out_of_step, replicas, working_replicas};
 use crate::local_clients::{clients, home};
 use crate::local_status::{
-    READ, REPLICATION, WRITE, availability, cut_off, describe_store, divergence, is_site_deserted, progress,
-    refused, request, without_failover,
+    READ, REPLICATION, WRITE, availability, describe_store, divergence, is_site_deserted, progress, refused,
+    request, without_failover,
 };
 use crate::observed::{impaired_if, is_in_reach, needs_of};
 use crate::partitions::{Coordination, Register};
 use netsplit_kit::reach::can_talk;
 use netsplit_sim::{
     Condition, Description, Need, NodeId, NodeSet, Observation, Service, ServiceState, SideNote, Timing,
-    sentences,
 };
 use netsplit_text::t;
 
@@ -89,11 +88,11 @@ fn trouble(world: &World, observation: &Observation) -> Option<Description> {
         return Some(Description { headline: availability(world, observation), ..refusal(world, &refused) });
     }
     if world.network.config.loss > 0 && !observation.poorly_served.is_empty() {
-        let reason = t!("Clients don't retry, so one lost message can make a request fail.");
-        return Some(Description::new(t!("Unreliable."), reason));
+        let evidence = t!("Clients don't retry, so one lost message can make a request fail.").to_owned();
+        return Some(Description { evidence, ..Description::new(t!("Unreliable."), "") });
     }
     if !world.config.is_cp() {
-        return divergence(world, observation, t!("They still answer, so reads can be stale."));
+        return divergence(world, observation, t!("Both sides still answer, so reads can be stale."));
     }
     let server = world.title(minority_server(world)?);
     let reason = t!("Clients are served, but {server} would refuse requests.", server);
@@ -111,7 +110,7 @@ fn refusal(world: &World, refused: &NodeSet) -> Description {
     let reason = if !replicas(world).any(|it| has_quorum(world, it)) {
         t!("No server has a quorum, so requests are refused.").to_owned()
     } else if count < quorum {
-        sentences(&[&t!("{server} has no quorum, so it refuses requests.", server), &cut_off(world, refused)])
+        t!("{server} has no quorum, so it refuses requests.", server)
     } else if world.network.config.loss == 0 {
         t!("Replies arrive too late.").to_owned()
     } else {

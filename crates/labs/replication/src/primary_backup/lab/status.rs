@@ -6,7 +6,7 @@ use super::replicas::{
     newest_primary, reached_by, servers, working_primary,
 };
 use crate::log_clients::{ReplicatedLog, write};
-use crate::log_status::{available, side_notes, with_stopped_clients};
+use crate::log_status::{available, side_notes};
 use crate::observed::{impaired_if, no_requests};
 use crate::primary_backup::{Kind, PrimaryBackup};
 use netsplit_kit::reach::delivers;
@@ -15,7 +15,7 @@ use netsplit_sim::{
     Condition, Description, MS, Margin, Micros, Need, NodeId, NodeSet, Observation, Progress, Request,
     Service, ServiceState, Timing,
 };
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 
 pub const SERVICE: Service<PrimaryBackup> = Service {
     progress: |world, attempt| Progress::of(world.outcomes_in(attempt, Some("write"))),
@@ -78,7 +78,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
             let reason = shortage(world).or_else(|| out_of_reach(world)).or_else(|| disruption(world));
             Some(Description::new(t!("No writes."), reason.unwrap_or_default()))
         }
-        _ if !unserved.is_empty() => stale_primary(world, &observation.served(), &unserved),
+        _ if !unserved.is_empty() => stale_primary(world, &unserved),
         _ if let Some(reason) = disruption(world) => {
             Some(Description::new(t!("The primary keeps changing."), reason))
         }
@@ -87,9 +87,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     };
     let served = observation.served();
     let sides = side_notes(world, world.config.servers, Kind::Client, &served, can_acknowledge, can_recover);
-    let description =
-        Description { evidence: evidence(world, &unserved), sides, ..description.unwrap_or_default() };
-    with_stopped_clients(world, |kind| kind == Kind::Client, description)
+    Description { evidence: evidence(world, &unserved), sides, ..description.unwrap_or_default() }
 }
 
 /// Explains why one view change follows another, if that is so.
@@ -118,13 +116,9 @@ fn shortage(world: &World) -> Option<String> {
     } else if count >= copies_needed(world) {
         return None;
     } else if copies_needed(world) > 2 {
-        t!(
-            "Synchronous replication waits for all {all} servers, but a write can reach only {count}.",
-            all,
-            count
-        )
+        t!("Synchronous replication needs all {all} servers, but can reach only {count}.", all, count)
     } else {
-        t!("A write isn't acknowledged until a backup has it, and no backup can be reached.").to_owned()
+        t!("Each write needs a backup, and no backup can be reached.").to_owned()
     })
 }
 
@@ -146,14 +140,14 @@ fn out_of_reach(world: &World) -> Option<String> {
 /// Describes a primary that works, although some clients have yet to find it.
 fn resuming(world: &World, observation: &Observation) -> Option<Description> {
     let name = world.title(working_primary(world).filter(|_| !observation.delayed.is_empty())?);
-    let reason = t!("{name} is the primary, but a client might have to retry to find it.", name);
+    let reason = t!("Clients might need a retry to find the primary, {name}.", name);
     Some(Description::new(t!("Writes are resuming."), reason))
 }
 
 /// Describes the change of primary that is due, in a system that is going to serve all its clients.
 fn failover(world: &World) -> Option<Description> {
     let Some(old) = newest_primary(world, servers(world)) else {
-        let reason = t!("There is no primary, so writes wait until a backup has taken over.");
+        let reason = t!("Writes wait until a backup has taken over.");
         return Some(Description::new(t!("Failing over."), reason));
     };
     let primary = world.title(old);
@@ -163,11 +157,8 @@ fn failover(world: &World) -> Option<Description> {
     }
     let timeout = world.config.failover_timeout(1);
     Some(if timeout >= LONG_TIMEOUT && !servers(world).any(is_newer) {
-        let reason = t!(
-            "A backup takes over only if it hears nothing from {primary} for at least {seconds} s.",
-            primary,
-            seconds = timeout / (1_000 * MS)
-        );
+        let reason =
+            t!("Backups take over only after {seconds} s of silence.", seconds = timeout / (1_000 * MS));
         Description::new(t!("Waiting for the primary."), reason)
     } else {
         let reason =
@@ -177,59 +168,47 @@ fn failover(world: &World) -> Option<Description> {
 }
 
 /// Describes clients that are left with a primary that has no backups, while other clients can write.
-fn stale_primary(world: &World, served: &NodeSet, unserved: &NodeSet) -> Option<Description> {
+fn stale_primary(world: &World, unserved: &NodeSet) -> Option<Description> {
     // The old primary isn't stale, and no client can write, until a backup has taken over.
     working_primary(world)?;
     let near =
         servers(world).filter(|server| unserved.iter().all(|client| world.are_connected(client, *server)));
     let old =
         newest_primary(world, near).filter(|it| is_alone(world, *it) && !has_enough_backups(world, *it))?;
-    let served = t!("{served} can write.", served = names(world, served.iter()));
-    let obstacle = t!(
-        "{clients} can't write: {old} is a stale primary with no backups.",
-        clients = names(world, unserved.iter()),
-        old = world.title(old)
-    );
-    Some(Description::new(t!("Partly available."), format!("{served} {obstacle}")))
+    let headline = t!("{clients} can't write.", clients = names(world, unserved.iter()));
+    Some(Description::new(headline, t!("{old} is a stale primary with no backups.", old = world.title(old))))
 }
 
 fn split_brain(world: &World) -> Option<Description> {
     let primary = working_primary(world)?;
     let old = world.title(rival(world, primary)?);
     let name = world.title(primary);
-    let reason = t!("{old} and {name} both acknowledge writes. Writes to {old} will be lost.", old, name);
+    let reason = t!("{name} has replaced {old}, whose new writes will be lost.", old, name);
     Some(Description::new(t!("Split brain."), reason))
 }
 
 fn unreplicated(world: &World) -> Option<Description> {
     let name = world.title(working_primary(world).filter(|primary| is_alone(world, *primary))?);
-    let reason = t!("{name} acknowledges writes that no backup has. A failover can lose them.", name);
+    let reason = t!("{name} acknowledges writes that no backup has.", name);
     Some(Description::new(t!("Not replicated."), reason))
 }
 
 fn serving(world: &World, primary: NodeId) -> Description {
-    let among = reached_by(world, primary);
-    let summary = tn!(
-        world.config.servers - 1,
-        "{name} is the primary and can reach {count} of {n} backup.",
-        "{name} is the primary and can reach {count} of {n} backups.",
-        name = world.title(primary),
-        count = among.iter().filter(|server| *server != primary).count()
-    );
     if let Some(risk) = risk(world, primary) {
-        return available(world, &format!("{summary} {risk}"), None);
+        return Description::new(t!("Available."), risk);
     }
+    let among = reached_by(world, primary);
     let needed = copies_needed(world).max(world.config.take_over_quorum());
     let crashes = (among.len() as u64).saturating_sub(needed);
     // A backup can take over only if the other servers' logs arrive before it times out again.
     let can_fail_over = 2 * world.slowest_delay() < world.config.failover_timeout(1);
-    available(world, &summary, can_fail_over.then_some(Margin { crashes, among }))
+    available(world, can_fail_over.then_some(Margin { crashes, among }))
 }
 
 /// Says what can go wrong although every write succeeds.
 fn risk(world: &World, primary: NodeId) -> Option<String> {
     if !world.config.copies_first {
-        return Some(t!("It doesn't wait for backups, so a failover can lose writes.").to_owned());
+        return Some(t!("The primary doesn't wait for backups, so a failover can lose writes.").to_owned());
     }
     // Even a healthy backup is often one write behind.
     let lags =

@@ -2,14 +2,14 @@
 
 use super::live::{World, clients, main_key};
 use super::reach::{Access, Reach};
-use crate::observed::{are_links_even, impaired_if, needs_of, no_requests, users, with_outages};
+use crate::observed::{are_links_even, impaired_if, needs_of, no_requests, users};
 use crate::quorum::Quorum;
 use crate::quorum::versioning::reconciled;
 use netsplit_kit::reach::components;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{
     Attempt, Description, Margin, Need, NodeId, NodeSet, Observation, Progress, Request, Service,
-    ServiceState, SideNote, Timing, sentences,
+    ServiceState, SideNote, Timing,
 };
 use netsplit_text::{t, tn};
 
@@ -128,10 +128,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let is_served = |it: &Access| readers.contains(it.client) && writers.contains(it.client);
     let unserved: Vec<&Access> = all.iter().filter(|it| !is_served(it)).collect();
     let description = match observation.state {
-        ServiceState::Working => with_outages(world, available(&reach, worst)),
+        ServiceState::Working => available(&reach, worst),
         ServiceState::Recovering => Description::default(),
         _ if !unserved.is_empty() => impaired(&reach, observation, &unserved),
-        _ => with_outages(world, unreliable(&reach)),
+        _ => unreliable(&reach),
     };
     Description { evidence: evidence(&reach, worst), sides, ..description }
 }
@@ -140,16 +140,14 @@ fn available(reach: &Reach, worst: &Access) -> Description {
     let world = reach.world;
     let config = world.config;
     let key = reach.key;
-    let cuts = if world.network.cuts.is_empty() { "" } else { t!("Some links are cut.") };
     let among: NodeSet = reach.voters().filter(|voter| reach.answers(worst.coordinator, *voter)).collect();
     let versions = reconciled(among.iter().flat_map(|node| world.node(node).disk.copies(key)), config);
     // The random workload has conflicts all the time, so the status would flicker.
-    let has_conflict = config.rate == 0 && versions.len() > 1;
-    let remark =
-        if has_conflict { t!("Concurrent writes have left siblings.").to_owned() } else { caveat(world) };
+    if config.rate == 0 && versions.len() > 1 {
+        return Description::new(t!("Available."), t!("Concurrent writes have left siblings."));
+    }
     let margin = margin(reach, among);
-    let strength = margin.as_ref().map_or_else(String::new, |margin| strength(key, margin));
-    let reason = sentences(&[cuts, &strength, &remark]);
+    let reason = margin.as_ref().map_or_else(|| caveat(world), |margin| strength(reach, margin));
     Description { margin, ..Description::new(t!("Available."), reason) }
 }
 
@@ -164,16 +162,23 @@ fn margin(reach: &Reach, among: NodeSet) -> Option<Margin> {
     is_clear.then_some(Margin { crashes, among })
 }
 
-fn strength(key: &str, margin: &Margin) -> String {
-    if margin.crashes == 0 {
-        return t!("The quorums for {key} have no replica to spare.", key);
+fn strength(reach: &Reach, margin: &Margin) -> String {
+    let config = reach.world.config;
+    let key = reach.key;
+    match margin.crashes {
+        0 => t!("The quorums for {key} have no replica to spare.", key),
+        crashes if config.r + config.w <= config.n => tn!(
+            crashes,
+            "It can survive {n} crash, but reads might be stale.",
+            "It can survive {n} crashes, but reads might be stale."
+        ),
+        crashes => tn!(
+            crashes,
+            "The quorums for {key} can survive {n} crash.",
+            "The quorums for {key} can survive {n} crashes.",
+            key
+        ),
     }
-    tn!(
-        margin.crashes,
-        "The quorums for {key} can survive {n} crash.",
-        "The quorums for {key} can survive {n} crashes.",
-        key
-    )
 }
 
 /// Says what can still go wrong while every client has a quorum.
@@ -196,7 +201,7 @@ fn caveat(world: &World) -> String {
 fn unreliable(reach: &Reach) -> Description {
     let world = reach.world;
     if has_rival_quorums(world) {
-        let risk = t!("Each side has its own quorum for {key}, so writes can conflict.", key = reach.key);
+        let risk = t!("Each side has its own quorum for {key}.", key = reach.key);
         Description::new(t!("Available, but replicas can diverge."), risk)
     } else if world.network.config.loss > 0 {
         Description::new(t!("Unreliable."), t!("One lost message can make a request time out."))
@@ -207,27 +212,10 @@ fn unreliable(reach: &Reach) -> Description {
 
 /// At least one client can't read or can't write.
 fn impaired(reach: &Reach, observation: &Observation, unserved: &[&Access]) -> Description {
-    let world = reach.world;
     let Observation { met, unmet, .. } = observation;
     let can_only_read = met.iter().all(|need| is_read(*need)) && !unmet.iter().any(|need| is_read(*need));
     let headline = if can_only_read { t!("Read-only.") } else { "" };
-    let Some(obstacle) = obstacle(reach, unserved) else { return Description::new(headline, "") };
-    let served: NodeSet = clients(world).filter(|it| !observation.unserved().contains(*it)).collect();
-    let in_reach = reach.servers().filter(|server| reach.answers(unserved[0].client, *server)).count() as u64;
-    let lacks_only_stand_ins =
-        (unserved[0].reached + 1..=in_reach).contains(&world.config.r.max(world.config.w));
-    let reason = if !served.is_empty() {
-        format!("{} {obstacle}", t!("{clients} can read and write.", clients = world.in_words(served.iter())))
-    } else if met.is_empty()
-        && lacks_only_stand_ins
-        && !world.config.sloppy
-        && !observation.is_network_to_blame()
-    {
-        format!("{obstacle} {}", t!("The quorum is strict, so stand-ins don't count."))
-    } else {
-        obstacle
-    };
-    Description::new(headline, reason)
+    Description::new(headline, obstacle(reach, unserved).unwrap_or_default())
 }
 
 /// Says why the client that is worst off, and any others like it, aren't served.
@@ -239,38 +227,27 @@ fn obstacle(reach: &Reach, unserved: &[&Access]) -> Option<String> {
     let clients = world.in_words(unserved.iter().filter(|it| it.reached == count).map(|it| it.client));
     let r = config.r;
     let w = config.w;
-    let all = reach.voters().count();
-    Some(match (count < r, count < w) {
-        _ if count == 0 && world.network.cuts.is_empty() => return None,
-        _ if count == 0 && all == 1 => t!("{clients} can't reach the server for {key}.", clients, key),
-        _ if count == 0 => t!("{clients} can't reach any of the {all} servers for {key}.", clients, all, key),
-        (true, true) => t!(
-            "{clients} can reach only {count} of the {all} servers for {key}, but R = {r} and W = {w}.",
-            clients,
+    Some(match count {
+        0 if world.network.cuts.is_empty() => return None,
+        0 => t!("{clients} can't reach any server for {key}.", clients, key),
+        _ if count < w => tn!(
             count,
-            all,
-            key,
-            r,
-            w
-        ),
-        (false, true) => t!(
-            "{clients} can reach only {count} of the {all} servers for {key}, but a write needs W = {w}.",
+            "{clients} can reach only {n} server for {key}, but a write needs {w}.",
+            "{clients} can reach only {n} servers for {key}, but a write needs {w}.",
             clients,
-            count,
-            all,
             key,
             w
         ),
-        (true, false) => t!(
-            "{clients} can reach only {count} of the {all} servers for {key}, but a read needs R = {r}.",
-            clients,
+        _ if count < r => tn!(
             count,
-            all,
+            "{clients} can reach only {n} server for {key}, but a read needs {r}.",
+            "{clients} can reach only {n} servers for {key}, but a read needs {r}.",
+            clients,
             key,
             r
         ),
         _ if config.session || world.network.config.loss > 0 => return None,
-        _ => t!("{clients} can reach a quorum for {key}, but the replies arrive too late.", clients, key),
+        _ => t!("Replies arrive too late.").to_owned(),
     })
 }
 

@@ -6,12 +6,12 @@ use super::access::{
 };
 use super::inputs::ask;
 use super::picture::{acts_as_leader, running};
-use crate::observed::{are_links_even, impaired_if, with_outages};
-use crate::split_brain::{Config, Disk, Entry, SplitBrain, StorageOperation, Verdict};
+use crate::observed::{are_links_even, impaired_if};
+use crate::split_brain::{Disk, Entry, SplitBrain, StorageOperation, Verdict};
 use netsplit_kit::reach::is_responsive;
 use netsplit_sim::{
     Attempt, Condition, Description, Margin, Need, NodeId, NodeSet, Observation, Progress, Request, Service,
-    ServiceState, SideNote, Timing, sentences,
+    ServiceState, SideNote, Timing,
 };
 use netsplit_text::{t, tn};
 
@@ -77,7 +77,9 @@ fn timing(world: &World) -> Timing {
 }
 
 fn condition(world: &World) -> Condition {
-    let is_at_risk = guard(world.config).is_none() && stale_leader(world).is_some();
+    let config = world.config;
+    let is_guarded = config.fencing || config.stonith || config.conditional;
+    let is_at_risk = !is_guarded && stale_leader(world).is_some();
     impaired_if(is_at_risk || rivals(world).is_some() || absent_holder(world).is_some())
 }
 
@@ -100,17 +102,6 @@ fn stale_leader(world: &World) -> Option<NodeId> {
     world.ids().find(|node| acts_as_leader(world, *node) && (*node != latest || !world.is_up(*node)))
 }
 
-/// Says what stops a stale leader's write.
-fn guard(config: &Config) -> Option<&'static str> {
-    if config.fencing {
-        Some(t!("The storage rejects its fencing token, but only after seeing a newer one."))
-    } else if config.stonith {
-        Some(t!("STONITH will stop it before a new leader starts work."))
-    } else {
-        config.conditional.then(|| t!("Its conditional write will be refused if the value has changed."))
-    }
-}
-
 fn is_depositing(world: &World, worker: NodeId) -> bool {
     reaches_bank(world, worker) && running(world, worker).is_some_and(|worker| worker.job.is_some())
 }
@@ -118,19 +109,24 @@ fn is_depositing(world: &World, worker: NodeId) -> bool {
 fn describe(world: &World, observation: &Observation) -> Description {
     let served = observation.served();
     let unserved = observation.unserved().iter().next();
-    let obstacle = obstacles(world, observation);
+    let obstacle = observation.unserved().iter().find_map(|worker| obstacle(world, observation, worker));
     let description = match observation.state {
         ServiceState::Working => late_write(world).or_else(|| Some(available(world, &served))),
         ServiceState::Blocked => Some(outage(world, obstacle)),
         _ if rivals(world).is_some() => rival_leases(world),
-        _ if unserved.is_some() => obstacle.map(|obstacle| {
-            let able = t!("Only {workers} can keep writing.", workers = world.in_words(served.iter()));
-            Description::new(t!("Partly available."), format!("{able} {obstacle}"))
-        }),
+        _ if unserved.is_some() => {
+            obstacle.map(|obstacle| Description::new(t!("Partly available."), obstacle))
+        }
         _ => abandoned_lease(world).or_else(|| late_write(world)),
     };
     let evidence = match unserved.filter(|worker| !can_get_lease(world, *worker)) {
-        Some(worker) => format!("{} {}", t!("A lease ends unless it is renewed."), quorum(world, worker)),
+        Some(worker) => t!(
+            "{worker} can reach {count} of the {all} replicas. A new lease needs {needed}.",
+            worker = world.title(worker),
+            count = reached_replicas(world, worker).count(),
+            all = world.config.replicas,
+            needed = grants_needed(world)
+        ),
         None => String::new(),
     };
     let sides = world.sides().into_iter().filter_map(|side| side_note(world, &served, side)).collect();
@@ -138,14 +134,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
 }
 
 fn available(world: &World, served: &NodeSet) -> Description {
-    let who = match served.iter().next() {
-        Some(worker) if served.len() == 1 => t!("{worker} can get the lease.", worker = world.title(worker)),
-        _ => t!("The workers take turns to lead.").to_owned(),
-    };
-    let cuts = if world.network.cuts.is_empty() { "" } else { t!("Some links are cut.") };
     let is_fragile = is_fragile(world);
     let margin = margin(world, served).filter(|_| !is_fragile);
-    let risk = match margin.as_ref().map(|margin| margin.crashes) {
+    let reason = match margin.as_ref().map(|margin| margin.crashes) {
         None if is_fragile => {
             t!("Without the power switch, a leader that crashes can't be replaced.").to_owned()
         }
@@ -159,8 +150,7 @@ fn available(world: &World, served: &NodeSet) -> Description {
             )
         }
     };
-    let reason = sentences(&[cuts, &who, &risk]);
-    with_outages(world, Description { margin, ..Description::new(t!("Available."), reason) })
+    Description { margin, ..Description::new(t!("Available."), reason) }
 }
 
 /// If the workers reach different replicas, it matters which one crashes.
@@ -178,8 +168,8 @@ fn outage(world: &World, obstacle: Option<String>) -> Description {
     let reason = if count < needed {
         tn!(
             count as u64,
-            "{n} of the {all} replicas is working, but a new lease needs {needed}.",
-            "{n} of the {all} replicas are working, but a new lease needs {needed}.",
+            "{n} of {all} replicas is working, but a lease needs {needed}.",
+            "{n} of {all} replicas are working, but a lease needs {needed}.",
             all = world.config.replicas,
             needed
         )
@@ -191,35 +181,13 @@ fn outage(world: &World, obstacle: Option<String>) -> Description {
     Description::new(headline, reason)
 }
 
-fn quorum(world: &World, worker: NodeId) -> String {
-    t!(
-        "{worker} can reach {count} of the {all} replicas. A new lease needs {needed}.",
-        worker = world.title(worker),
-        count = reached_replicas(world, worker).count(),
-        all = world.config.replicas,
-        needed = grants_needed(world)
-    )
-}
-
-/// Says what stops a worker without a quorum, and what stops a worker that has one.
-fn obstacles(world: &World, observation: &Observation) -> Option<String> {
-    let unserved = observation.unserved();
-    let reason = |has_quorum: bool| {
-        let worker = unserved.iter().find(|worker| can_get_lease(world, *worker) == has_quorum)?;
-        obstacle(world, observation, worker)
-    };
-    let mut reasons: Vec<String> = [false, true].into_iter().filter_map(reason).collect();
-    reasons.dedup();
-    (!reasons.is_empty()).then(|| reasons.join(" "))
-}
-
 /// Says what keeps a running worker from making deposits.
 fn obstacle(world: &World, observation: &Observation, node: NodeId) -> Option<String> {
     let worker = world.title(node);
     if !is_responsive(world, world.config.storage()) {
-        Some(t!("The storage is out of action, and it has the only copy of the data.").to_owned())
+        Some(t!("The storage is out of action.").to_owned())
     } else if !can_get_lease(world, node) {
-        Some(quorum(world, node))
+        Some(t!("{worker} can't reach a quorum of the replicas.", worker))
     } else if !reaches_bank(world, node) {
         Some(t!("{worker} can't reach the storage.", worker))
     } else if lacks_stonith(world, node) && !observation.is_network_to_blame() {
@@ -230,8 +198,7 @@ fn obstacle(world: &World, observation: &Observation, node: NodeId) -> Option<St
 }
 
 fn rival_leases(world: &World) -> Option<Description> {
-    let reason =
-        t!("{workers} can hold the lease at the same time.", workers = world.in_words(rivals(world)?));
+    let reason = t!("{workers} can lead at the same time.", workers = world.in_words(rivals(world)?));
     Some(Description::new(t!("Risk of split brain."), reason))
 }
 
@@ -243,17 +210,24 @@ fn abandoned_lease(world: &World) -> Option<Description> {
         (false, true) => t!("{worker} is paused and can't release it.", worker),
         _ => t!("{worker} crashed without releasing it.", worker),
     };
-    let reason = format!("{cause} {}", t!("Another worker can take over once the lease expires."));
-    Some(Description::new(t!("Waiting for the lease."), reason))
+    Some(Description::new(t!("Waiting for the lease to expire."), cause))
 }
 
+/// Says what stops a stale leader's write, if anything does.
 fn late_write(world: &World) -> Option<Description> {
-    let who = t!("{worker} might still write.", worker = world.title(stale_leader(world)?));
-    let (headline, effect) = match guard(world.config) {
-        Some(guard) => (t!("Available, despite a stale leader."), guard),
-        None => (t!("The stored value is at risk."), t!("That late write could wipe out an update.")),
+    let config = world.config;
+    let worker = world.title(stale_leader(world)?);
+    let guard = if config.fencing {
+        t!("The storage rejects {worker} after seeing a newer token.", worker)
+    } else if config.stonith {
+        t!("STONITH will stop {worker} before its successor starts.", worker)
+    } else if config.conditional {
+        t!("{worker}'s write is refused if the value has changed.", worker)
+    } else {
+        let risk = t!("{worker}'s late write could wipe out an update.", worker);
+        return Some(Description::new(t!("The stored value is at risk."), risk));
     };
-    Some(Description::new(headline, format!("{who} {effect}")))
+    Some(Description::new(t!("Available, despite a stale leader."), guard))
 }
 
 /// A side whose workers reach a quorum and the bank, but are stuck for another reason, gets no note.

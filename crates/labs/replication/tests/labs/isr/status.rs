@@ -93,7 +93,7 @@ fn the_status_keeps_up_with_the_isr_in_the_picture() {
         }
         run_for(world, MS);
     }
-    assert_status(world, Working, "3 of 3 replicas are in sync");
+    assert_status(world, Working, "can survive 2 replica crashes");
 }
 
 #[test]

@@ -122,7 +122,7 @@ fn the_standby_takes_over_once_a_dead_leaders_lease_has_expired() {
     apply(world, &kill(LEADER));
     assert_status(world, Recovering, "Worker 1 crashed without releasing it.");
     work_for(world, 1_400 * MS);
-    assert_status(world, Working, "Worker 2 can get the lease");
+    assert_status(world, Working, "can survive 1 crash");
     assert!(depositors(world, MID_DEPOSIT).contains(STANDBY));
 }
 
@@ -131,25 +131,21 @@ fn a_paused_leader_is_named_with_what_stops_its_late_write() {
     let world = &mut *busy(MID_DEPOSIT);
     apply(world, &Input::Pause(LEADER));
     work_for(world, 1_400 * MS);
-    assert_status(world, Working, "Worker 1 might still write. The storage rejects its fencing token");
+    assert_status(world, Working, "The storage rejects Worker 1 after seeing a newer token");
 }
 
 #[test]
 fn without_a_majority_deposits_stop_when_the_lease_ends() {
     let world = &mut *busy(MID_DEPOSIT);
     apply(world, &kill(REPLICAS[0]));
-    assert_status(
-        world,
-        Working,
-        "Replica 1 is down. The workers take turns to lead. The lock service has no",
-    );
+    assert_status(world, Working, "The lock service has no replica to spare");
     apply(world, &kill(REPLICAS[1]));
     assert_status(world, Blocked, "about to stop");
     work_for(world, 1_000 * MS);
     assert_status(
         world,
         Blocked,
-        "No updates. 1 of the 3 replicas is working, but a new lease needs 2. Restart Replica 1.",
+        "No updates. 1 of 3 replicas is working, but a lease needs 2. Restart Replica 1.",
     );
 }
 
