@@ -1,8 +1,7 @@
 //! What the statuses of all these labs have in common.
 
 use netsplit_kit::reach::is_responsive;
-use netsplit_kit::status_words::{outages, partition};
-use netsplit_sim::{Description, LiveContext, Micros, Need, NodeId, ProtocolView, sentences};
+use netsplit_sim::{LiveContext, Micros, Need, NodeId, ProtocolView};
 
 /// Gives each of the `users` that can work its own part, and with it its own copy of the world. Their transactions
 /// would otherwise conflict, and an abort would pass for the effect of a fault.
@@ -16,12 +15,4 @@ pub fn separate_needs<P: ProtocolView>(
 /// Whether a transaction began before the latest fault or repair, and has taken more than the `usual` time in µs.
 pub fn is_held_up<P: ProtocolView>(world: &LiveContext<P>, began: Micros, usual: Micros) -> bool {
     Some(began) <= world.last_change_at && world.now > began + usual
-}
-
-/// Names the faults, and then `why`. Without that, or if two remedies leave no room, the general sentence takes over.
-pub fn because<P: ProtocolView>(world: &LiveContext<P>, headline: &str, why: &str) -> Description {
-    let down = outages(world, world.ids());
-    let partition = partition(world);
-    let is_left_out = why.is_empty() || !down.is_empty() && !partition.is_empty();
-    Description::new(headline, if is_left_out { String::new() } else { sentences(&[&down, &partition, why]) })
 }

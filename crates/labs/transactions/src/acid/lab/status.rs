@@ -3,7 +3,6 @@
 use super::live::{World, database, is_connected, is_idle};
 use crate::acid::{Acid, Config, Kind, Level, Row, Transaction};
 use crate::database_service::{headline, side_notes};
-use crate::status::because;
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::Working;
 use netsplit_sim::{
@@ -103,7 +102,7 @@ fn deadlocked_transaction<'a>(world: &'a World) -> Option<&'a Transaction> {
 fn describe(world: &World, observation: &Observation) -> Description {
     let is_locked_out = observation.unmet.iter().any(|need| is_connected(world, need.user));
     let description = match observation.state {
-        Working => because(world, "", guarantee(world.config)),
+        Working => Description::new("", guarantee(world.config)),
         _ if is_locked_out && let Some(why) = blocker(world) => Description {
             evidence: t!("Under strict two-phase locking, a transaction keeps its locks until it ends.")
                 .to_owned(),
@@ -113,7 +112,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         _ => Description {
             evidence: t!("Every statement needs a connection to the database, which has no replica.")
                 .to_owned(),
-            ..because(world, &headline(world, observation, ""), crash_effect(world))
+            ..Description::new(headline(world, observation, ""), crash_effect(world))
         },
     };
     let lack = |side: &NodeSet| {
@@ -134,7 +133,7 @@ fn blocker(world: &World) -> Option<String> {
         return paused_holder(&then);
     };
     let client = world.title(client);
-    Some(t!("{client} has left {tx} open, and another transaction needs its lock.", client, tx))
+    Some(t!("{client} has left {tx} open and keeps its locks.", client, tx))
 }
 
 /// Says what a crash of the database does to its rows.
@@ -143,9 +142,9 @@ fn crash_effect(world: &World) -> &'static str {
     match database(world) {
         Some(_) => "",
         None if config.undo && config.redo && config.write_ahead && config.force_log => {
-            t!("Recovery will keep only the committed changes.")
+            t!("The database has crashed, but its log has every committed change.")
         }
-        None => t!("A logging rule is off, so rows might be corrupt."),
+        None => t!("The database crashed with a logging rule off, so rows might be corrupt."),
     }
 }
 
@@ -154,7 +153,7 @@ fn paused_holder(world: &World) -> Option<String> {
     let holds_lock = |open: &Transaction| database.locks.iter().any(|lock| lock.tx == open.tx);
     let open = database.open.iter().find(|open| !world.is_up(open.client) && holds_lock(open))?;
     let client = world.title(open.client);
-    Some(t!("{client} is paused but still connected, so {tx} keeps its locks.", client, tx = open.tx))
+    Some(t!("{client} is only paused, so {tx} keeps its locks.", client, tx = open.tx))
 }
 
 fn guarantee(config: &Config) -> &'static str {

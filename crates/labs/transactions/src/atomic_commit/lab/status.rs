@@ -11,7 +11,7 @@ use super::processes::{
     undecided,
 };
 use crate::atomic_commit::{Commit, Decision, Tx, param};
-use crate::status::{because, is_held_up, separate_needs};
+use crate::status::{is_held_up, separate_needs};
 use netsplit_kit::quorum::majority;
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::{run_command, set};
@@ -19,7 +19,7 @@ use netsplit_kit::status_words::{names, outages};
 use netsplit_sim::ServiceState::{Blocked, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, Margin, Micros, Need, NodeId, NodeSet, Observation, Outcome, Progress,
-    Request, Service, SideNote, Timing, sentences,
+    Request, Service, SideNote, Timing,
 };
 use netsplit_text::{t, tn};
 
@@ -147,7 +147,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let are_all_banks_out = !banks(world).any(|bank| is_responsive(world, bank));
     let description = match (observation.state, coordinator_of_all(world)) {
         _ if let Some(warning) = three_phase::disagreement(world, &fate) => warning,
-        (Working, Some(coordinator)) => available(world, coordinator),
+        (Working, Some(_)) => available(world),
         (Recovering, _) if fate.late.is_empty() => Description::new("", describe_leftover(world)),
         (Recovering, _) => Description::new(t!("In doubt."), late(world, &fate)),
         (state, _) if !fate.stuck.is_empty() => in_doubt(world, &fate, state == Blocked),
@@ -160,7 +160,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
         _ => Description::default(),
     };
     Description {
-        evidence: three_phase::why_divided(world, &fate).unwrap_or_else(|| evidence(world, &fate)),
+        evidence: three_phase::why_divided(world, &fate)
+            .or_else(|| three_phase::termination(world, &fate))
+            .unwrap_or_else(|| evidence(world, &fate)),
         sides: world.sides().into_iter().map(|side| side_note(world, observation, &fate, side)).collect(),
         ..description
     }
@@ -193,13 +195,13 @@ fn is_impatient(world: &World) -> bool {
     world.config.vote_timeout < 2 * world.network.config.delay_max
 }
 
-fn available(world: &World, coordinator: NodeId) -> Description {
+fn available(world: &World) -> Description {
     let config = world.config;
     let among: NodeSet = working_coordinators(world).collect();
     let spare = (among.len() as u64).saturating_sub(majority(config.coordinators));
     let are_links_sound = world.network.cuts.is_empty() && world.network.rules.is_empty();
     let (crashes, risk) = if config.replicated && !are_links_sound {
-        (None, t!("It also reaches a majority of the coordinators.").to_owned())
+        (None, String::new())
     } else if config.replicated && spare > 0 {
         (
             Some(spare),
@@ -210,7 +212,7 @@ fn available(world: &World, coordinator: NodeId) -> Description {
             ),
         )
     } else if config.replicated {
-        (Some(0), t!("If that coordinator crashes, commits stop.").to_owned())
+        (Some(0), t!("The next coordinator crash would stop commits.").to_owned())
     } else if let Some(risk) = three_phase::risk(config) {
         (None, risk.to_owned())
     } else if config.wait_in_doubt {
@@ -226,14 +228,8 @@ fn available(world: &World, coordinator: NodeId) -> Description {
     } else {
         (None, t!("A participant that doesn't hear the decision aborts on its own.").to_owned())
     };
-    let coordinator = world.title(coordinator);
-    let reach = if config.accounts {
-        t!("{coordinator} reaches every bank.", coordinator)
-    } else {
-        t!("{coordinator} reaches every participant.", coordinator)
-    };
     let reason = match refusing(world).count() as u64 {
-        0 => sentences(&[&reach, &risk]),
+        0 => risk,
         count => tn!(
             count,
             "But {nodes} will vote No, so its next transaction will abort.",
@@ -243,7 +239,7 @@ fn available(world: &World, coordinator: NodeId) -> Description {
     };
     Description {
         margin: crashes.map(|crashes| Margin { crashes, among }),
-        ..because(world, worded(world, t!("Transfers can commit."), t!("Transactions can commit.")), &reason)
+        ..Description::new(worded(world, t!("Transfers can commit."), t!("Transactions can commit.")), reason)
     }
 }
 
@@ -255,8 +251,8 @@ fn in_doubt(world: &World, fate: &Fate, is_blocked: bool) -> Description {
     } else if fate.stuck.iter().all(is_locked) {
         tn!(
             fate.stuck.len() as u64,
-            "{banks} voted Yes and can't decide alone, so it stays locked.",
-            "{banks} voted Yes and can't decide alone, so they stay locked.",
+            "{banks} can't decide alone, so it stays locked.",
+            "{banks} can't decide alone, so they stay locked.",
             banks
         )
     } else {
@@ -272,33 +268,21 @@ fn late(world: &World, fate: &Fate) -> String {
     } else if world.config.wait_in_doubt {
         t!("{banks} voted Yes and will eventually hear the decision.", banks)
     } else {
-        t!("{banks} voted Yes and will wait for the decision only until the timeout.", banks)
+        t!("{banks} voted Yes, but will give up after the timeout.", banks)
     }
 }
 
 /// Explains why transfers fail although no bank is blocked.
 fn out_of_service(world: &World, fate: &Fate, is_blocked: bool) -> Description {
     let config = world.config;
-    let termination = three_phase::termination(world, fate);
     if working_coordinators(world).next().is_none() {
-        let are_banks_up = banks(world).all(|bank| is_responsive(world, bank));
-        let comfort = if are_banks_up {
-            worded(
-                world,
-                t!("No running bank will be stuck in doubt."),
-                t!("No running participant will be stuck in doubt."),
-            )
-        } else {
-            ""
-        };
-        because(
-            world,
+        Description::new(
             worded(world, t!("No new transfer can start."), t!("No new transaction can start.")),
-            termination.as_deref().unwrap_or(comfort),
+            three_phase::termination(world, fate).unwrap_or_default(),
         )
     } else if best_placed(world).is_none() {
         let why = t!(
-            "At least {needed} of the {all} coordinators must be working and connected to each other.",
+            "Fewer than {needed} of the {all} coordinators can work together.",
             needed = majority(config.coordinators),
             all = config.coordinators
         );
@@ -309,9 +293,9 @@ fn out_of_service(world: &World, fate: &Fate, is_blocked: bool) -> Description {
         } else {
             worded(world, t!("Some transfers abort."), t!("Some transactions abort."))
         };
-        because(world, headline, termination.as_deref().unwrap_or(t!("A commit needs every vote.")))
+        Description::new(headline, "")
     } else {
-        because(world, t!("Atomicity is at risk."), t!("The coordinator treats a missing vote as a Yes."))
+        Description::new(t!("Atomicity is at risk."), t!("The coordinator treats a missing vote as a Yes."))
     }
 }
 

@@ -3,7 +3,7 @@
 use super::live::{SERVERS, World, open_transaction, payment, reaches_servers};
 use crate::database_service::{headline, is_any_held_up, side_notes};
 use crate::optimistic::{Kind, Lock, Node, ORACLE, ROWS, Timestamp};
-use crate::status::{because, separate_needs};
+use crate::status::separate_needs;
 use netsplit_kit::reach::is_responsive;
 use netsplit_sim::ServiceState::{Recovering, Working};
 use netsplit_sim::{
@@ -66,19 +66,18 @@ fn stranded_lock(world: &World) -> Option<Lock> {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
-        Working => because(world, "", guarantee(world)),
-        Recovering if let Some(fate) = fate(world) => because(world, "", &fate),
+        Working => Description::new("", guarantee(world)),
+        Recovering if let Some(fate) = fate(world) => Description::new("", fate),
         Recovering if repeated_timestamps(world) == 0 && stranded_lock(world).is_none() => {
-            because(world, "", t!("The transactions that were held up can now finish."))
+            Description::new("", t!("The transactions that were held up can now finish."))
         }
         _ if observation.unmet.is_empty() => Description::default(),
         _ => Description {
             evidence: t!("A transfer needs two timestamps from the oracle and a lock in each row.")
                 .to_owned(),
-            ..because(
-                world,
-                &headline(world, observation, t!("Transfers are blocked.")),
-                &obstacle(world, observation),
+            ..Description::new(
+                headline(world, observation, t!("Transfers are blocked.")),
+                obstacle(world, observation),
             )
         },
     };
@@ -115,11 +114,10 @@ fn obstacle(world: &World, observation: &Observation) -> String {
     if observation.unmet.iter().any(|need| reaches_servers(world, need.user)) {
         return abandoned_lock(world).unwrap_or_default();
     }
-    match (is_responsive(world, ORACLE), ROWS.iter().all(|row| is_responsive(world, *row))) {
-        (false, true) => t!("Even a read needs a timestamp.").to_owned(),
-        (true, false) => t!("A transfer must lock both rows.").to_owned(),
-        _ => String::new(),
-    }
+    let lacks_only_oracle =
+        !is_responsive(world, ORACLE) && ROWS.iter().all(|row| is_responsive(world, *row));
+    if lacks_only_oracle { t!("Without the oracle, not even a read gets a timestamp.") } else { "" }
+        .to_owned()
 }
 
 /// Names a lock that stays for ever. A reader that ignores locks never finds an expired one.
@@ -146,7 +144,7 @@ fn guarantee(world: &World) -> &'static str {
     } else if config.pessimistic {
         t!("Writers queue for their rows, so they wait instead of aborting.")
     } else if !config.validate {
-        t!("Only writes are checked for conflicts. That's snapshot isolation.")
+        t!("Under snapshot isolation, only writes are checked for conflicts.")
     } else {
         t!("Transactions check for conflicts when they commit, and the loser retries.")
     }

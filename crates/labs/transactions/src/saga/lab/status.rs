@@ -6,7 +6,7 @@ use super::progress::{
     open_sagas, pending_order, services,
 };
 use crate::saga::{Account, Coordination, Event, Kind, ORDER_SERVICE, Purpose, Saga, Shop, Signal, Step};
-use crate::status::{because, is_held_up, separate_needs};
+use crate::status::{is_held_up, separate_needs};
 use netsplit_kit::reach::{can_talk, is_responsive};
 use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Blocked, Recovering, Working};
@@ -60,11 +60,11 @@ fn condition(world: &World) -> Condition {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
-        Working if is_atomic(world) => because(world, t!("Transactions can commit."), principle(world)),
-        Working => because(world, t!("Sagas can finish."), principle(world)),
-        Recovering => because(world, "", t!("Delayed orders will finish, after a retry if necessary.")),
+        Working if is_atomic(world) => Description::new(t!("Transactions can commit."), principle(world)),
+        Working => Description::new(t!("Sagas can finish."), principle(world)),
+        Recovering => Description::new("", t!("Delayed orders will finish, after a retry if necessary.")),
         Blocked if broken_hop(world).is_some() && !observation.is_network_to_blame() => interrupted(world),
-        _ => because(world, "", &obstacle(world, observation).unwrap_or_default()),
+        _ => Description::new("", obstacle(world, observation).unwrap_or_default()),
     };
     let sides = world.sides().into_iter().map(|side| side_note(observation, side)).collect();
     Description { sides, ..description }
@@ -92,7 +92,7 @@ fn obstacle(world: &World, observation: &Observation) -> Option<String> {
         t!("The order service doesn't wait long enough for replies.").to_owned()
     } else {
         let saga = observation.unmet.iter().find_map(|need| abandoned_saga(world, need.user))?;
-        t!("The next message for {saga} was lost in a crash, and no outbox has a copy.", saga)
+        t!("Without an outbox, a crash lost the next message for {saga}.", saga)
     })
 }
 
@@ -101,7 +101,6 @@ fn is_atomic(world: &World) -> bool {
 }
 
 fn interrupted(world: &World) -> Description {
-    let need = t!("An order needs all four services.");
     let headline = if is_atomic(world) { t!("New orders can't commit.") } else { t!("Sagas can't finish.") };
     let evidence = match open_sagas(world).find_map(|saga| awaited_undo(world, saga)) {
         Some(service) => t!(
@@ -109,9 +108,9 @@ fn interrupted(world: &World) -> Description {
              cancelled.",
             service
         ),
-        None => need.to_owned(),
+        None => t!("An order needs all four services.").to_owned(),
     };
-    Description { evidence, ..because(world, headline, left_behind(world).as_deref().unwrap_or(need)) }
+    Description { evidence, ..Description::new(left_behind(world).as_deref().unwrap_or(headline), "") }
 }
 
 /// Names the unreachable service whose compensation the orchestrator is waiting for.
@@ -122,7 +121,7 @@ fn awaited_undo(world: &World, saga: Saga) -> Option<String> {
         .then(|| world.title(service))
 }
 
-/// Names a lock or a payment that stays in place until the fault ends.
+/// Returns a headline about a lock or a payment that stays in place until the fault ends.
 fn left_behind(world: &World) -> Option<String> {
     let retries = world.config.retry * (world.config.tries.min(RETRIES_MAX) + 2);
     let future = world.after(retries + longest_order(world));
@@ -131,7 +130,7 @@ fn left_behind(world: &World) -> Option<String> {
         let stays_locked =
             |node| lock_holder(world, node).is_some_and(|saga| lock_holder(&end, node) == Some(saga));
         let service = world.title(services().find(|node| world.is_up(*node) && stays_locked(*node))?);
-        return Some(t!("{service} is in doubt and keeps its lock.", service));
+        return Some(t!("{service} stays locked, in doubt.", service));
     }
     let is_paid = |world: &World, saga: Saga| {
         world.node(Step::Payment.service()).disk.latest(saga) == Some(Event::Done(Step::Payment))
@@ -139,12 +138,10 @@ fn left_behind(world: &World) -> Option<String> {
     let saga = open_sagas(&end).filter(|saga| is_paid(world, *saga) && is_paid(&end, *saga)).last()?;
     let Purpose::Buy { customer, .. } = saga.purpose else { return None };
     let name = world.title(customer);
-    Some(if let Some(service) = awaited_undo(world, saga) {
-        t!("{name} isn't refunded until {service} cancels its step.", name, service)
-    } else if world.node(ORDER_SERVICE).disk.is_aborted(saga) {
+    Some(if world.node(ORDER_SERVICE).disk.is_aborted(saga) {
         t!("{name}'s refund has to wait.", name)
     } else {
-        t!("{name} has paid, but saga {saga} can't complete.", name, saga)
+        t!("{name}'s paid order is stuck.", name)
     })
 }
 

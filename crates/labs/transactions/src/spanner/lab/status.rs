@@ -5,13 +5,12 @@ use super::live::{World, open_transaction, reaches_shards, transfer};
 use super::time_axis::reading_at;
 use crate::database_service::{headline, is_any_held_up, side_notes};
 use crate::spanner::{CLIENTS, Entry, Kind, Node, RESEND, SHARDS, Stage, TIME_MASTER, Timer, account};
-use crate::status::{because, separate_needs};
+use crate::status::separate_needs;
 use netsplit_kit::reach::delivers;
-use netsplit_kit::status_words::outages;
 use netsplit_sim::ServiceState::{Partial, Recovering, Unknown, Working};
 use netsplit_sim::{
     Condition, Description, MS, Micros, Need, NodeId, NodeSet, Observation, Progress, Request, Service,
-    Timing, sentences,
+    Timing,
 };
 use netsplit_text::t;
 
@@ -103,25 +102,27 @@ fn is_uncertainty_growing(world: &World) -> bool {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let mut description = match observation.state {
-        Working => because(world, "", &guarantee(world)),
+        Working => Description {
+            evidence: next_poll(world).unwrap_or_default(),
+            ..Description::new("", guarantee(world))
+        },
         Unknown if let Some(client) = half_connected_client(world) => {
             let why =
                 t!("A transfer by {client} would take a lock, but not finish.", client = world.title(client));
-            because(world, t!("Transfers might get blocked."), &why)
+            Description::new(t!("Transfers might get blocked."), why)
         }
         _ if !observation.unmet.is_empty() => stuck(world, observation),
         Partial | Recovering if let Some(shard) = lagging_shard(world) => held_up(world, shard),
         Partial if is_uncertainty_growing(world) => slowing_down(world),
         Recovering if let Some(client) = absent_holder(world) => {
             let client = world.title(client);
-            because(
-                world,
+            Description::new(
                 "",
-                &t!("{client}'s unfinished transaction keeps its locks until it times out.", client),
+                t!("{client}'s unfinished transaction keeps its locks until it times out.", client),
             )
         }
         Recovering if observation.delayed.is_empty() => {
-            because(world, "", t!("The transactions that were held up can now finish."))
+            Description::new("", t!("The transactions that were held up can now finish."))
         }
         _ => Description::default(),
     };
@@ -160,39 +161,31 @@ fn stuck(world: &World, observation: &Observation) -> Description {
         let holds = |world: &World| entries(world, *shard).any(|it| matches!(it.stage, Stage::Prepared(..)));
         holds(world) && holds(&soon)
     };
-    let why = match world.running(Kind::Shard).find(is_prepared) {
-        _ if world.are_connected(A, B) => String::new(),
-        Some(shard) => t!(
+    let prepared = world.running(Kind::Shard).find(is_prepared).filter(|_| !world.are_connected(A, B));
+    let why = prepared.map_or_else(String::new, |shard| {
+        t!(
             "{shard} is prepared, so {account} stays locked.",
             account = account(shard),
             shard = world.title(shard)
-        ),
-        None => t!("Two-phase commit needs both shards.").to_owned(),
-    };
+        )
+    });
     let evidence =
         t!("A transfer needs both shards. In the real Spanner, each is a Paxos group that survives a crash.");
     let headline = headline(world, observation, t!("Transfers are blocked."));
-    let mut description = Description { evidence: evidence.to_owned(), ..because(world, &headline, &why) };
-    // A missing time master blocks nothing, so it isn't named beside a shard.
-    if !why.is_empty() && world.network.cuts.is_empty() {
-        description.reason = sentences(&[&outages(world, SHARDS), &why]);
-    }
-    description
+    Description { evidence: evidence.to_owned(), ..Description::new(headline, why) }
 }
 
 fn held_up(world: &World, shard: NodeId) -> Description {
-    let why = t!(
-        "Timestamps can be far ahead of {shard}'s clock, so its commit wait has to make up the difference.",
-        shard = world.title(shard)
-    );
+    let why = t!("{shard}'s clock lags, which prolongs its commit wait.", shard = world.title(shard));
     Description::new(t!("Some transfers are held up."), why)
 }
 
 fn slowing_down(world: &World) -> Description {
-    let why = t!("Commit wait ({wait} ms) grows until a poll resets ε.", wait = commit_wait_ms(world));
+    let why =
+        t!("Without the time master, commit wait ({wait} ms) keeps growing.", wait = commit_wait_ms(world));
     Description {
         evidence: t!("Between polls, ε grows by {drift} µs per second.", drift = world.config.drift_bound),
-        ..because(world, t!("Available, but slowing down."), &why)
+        ..Description::new(t!("Available, but slowing down."), why)
     }
 }
 
@@ -207,11 +200,10 @@ fn guarantee(world: &World) -> String {
     } else if !config.wound_wait {
         t!("Without wound-wait, two transactions can deadlock.")
     } else {
-        let wait = t!(
+        return t!(
             "Commit wait is twice the clock uncertainty ε: about {wait} ms.",
             wait = commit_wait_ms(world)
         );
-        return sentences(&[&wait, &next_poll(world).unwrap_or_default()]);
     };
     risk.to_owned()
 }

@@ -186,7 +186,6 @@ fn three_phase_commit_foretells_what_the_banks_decide_on_their_own() {
         (30, kill(COORDINATOR), "will abort T1"),
         (70, kill(COORDINATOR), "will commit T1"),
         (50, cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]), "committed at Bank A but aborted at Bank B"),
-        (50, cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]), "too late for T1"),
     ] {
         let world = &mut *(FACTORY.build)(&settings, 1).unwrap();
         run_for(world, MS);
@@ -195,5 +194,7 @@ fn three_phase_commit_foretells_what_the_banks_decide_on_their_own() {
         run_for(world, time * MS);
         apply(world, &fault);
         assert_status(world, Blocked, words);
+        let status = world.status().unwrap();
+        assert_eq!(status.evidence.contains("too late for T1"), words.contains("but aborted"), "{status:?}");
     }
 }

@@ -73,9 +73,9 @@ fn an_undisturbed_shop_keeps_its_status_and_never_runs_out() {
 fn a_refund_waits_for_the_compensation_of_a_later_step() {
     let world = &mut *after_payment("lamp");
     apply(world, &kill(Step::Shipping.service()));
-    assert_status(world, Blocked, "Ann has paid");
+    assert_status(world, Blocked, "Ann's paid order is stuck. Shipping is down.");
     work_for(world, 1_500 * MS);
-    assert_status(world, Blocked, "Ann isn't refunded until Shipping cancels its step. Restart Shipping.");
+    assert_status(world, Blocked, "Ann's refund has to wait. Shipping is down. Restart Shipping.");
     apply(world, &restart(Step::Shipping.service()));
     assert_status(world, Recovering, "after a retry");
 }

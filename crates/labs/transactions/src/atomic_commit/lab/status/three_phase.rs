@@ -16,8 +16,8 @@ fn has_elections(config: &Config) -> bool {
 pub fn risk(config: &Config) -> Option<&'static str> {
     has_elections(config).then(|| match (config.precommit, config.quorum) {
         (false, _) => t!("Without PRE-COMMIT, crashes can break atomicity."),
-        (true, true) => t!("If it crashes, a quorum of participants decides."),
-        (true, false) => t!("If it crashes, the participants decide."),
+        (true, true) => t!("If the coordinator crashes, a quorum of participants decides."),
+        (true, false) => t!("If the coordinator crashes, the participants decide."),
     })
 }
 
@@ -32,22 +32,22 @@ pub fn disagreement(world: &World, fate: &Fate) -> Option<Description> {
     } else {
         t!("{tx} will be committed at {committer} but aborted at {aborter}.", tx, committer, aborter)
     };
-    // A remedy is only known to restore service, so it mustn't seem to prevent the disagreement.
-    let caveat = t!("A repair might be too late for {tx}.", tx);
-    Some(Description::new(t!("Atomicity is at risk."), sentences(&[&detail, &caveat])))
+    Some(Description::new(t!("Atomicity is at risk."), detail))
 }
 
 /// Says why two processes decide differently.
 pub fn why_divided(world: &World, fate: &Fate) -> Option<String> {
     let (tx, nodes) = fate.disagreement.filter(|_| has_elections(world.config))?;
     let [committer, aborter] = nodes.map(|node| world.title(node));
-    Some(t!(
+    let cause = t!(
         "{aborter} doesn't hear in time that {committer} can commit {tx}. The protocol treats silence as a \
          crash, so each decides without the other.",
         aborter,
         committer,
         tx
-    ))
+    );
+    // A remedy is only known to restore service, so it mustn't seem to prevent the disagreement.
+    Some(sentences(&[&cause, &t!("A repair might be too late for {tx}.", tx)]))
 }
 
 /// Says why the termination protocol can't free the banks that are stuck.
@@ -60,16 +60,16 @@ pub fn why_stuck(world: &World, fate: &Fate) -> Option<String> {
     } else if world.config.quorum {
         Some(tn!(
             count,
-            "{banks} can't form a quorum to commit or abort, so it has to wait.",
-            "{banks} can't form a quorum to commit or abort, so they have to wait.",
+            "{banks} can't form a quorum, so it has to wait.",
+            "{banks} can't form a quorum, so they have to wait.",
             banks
         ))
     } else {
         fate.stuck.iter().all(has_crashed).then(|| {
             tn!(
                 count,
-                "{banks} restarted in doubt and has to wait: another process might have decided.",
-                "{banks} restarted in doubt and have to wait: another process might have decided.",
+                "{banks} restarted in doubt, so it can't decide.",
+                "{banks} restarted in doubt, so they can't decide.",
                 banks
             )
         })
