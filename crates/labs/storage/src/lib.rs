@@ -7,7 +7,6 @@ pub mod dfs;
 pub mod mapreduce;
 pub mod placement;
 pub mod recent_interval;
-mod ring_nodes;
 pub mod shards;
 pub mod streams;
 pub mod swarm;

@@ -99,6 +99,8 @@ pub struct LayoutRequest {
     is_figure: bool,
     /// Whether an example has given the nodes their state, so that all of each log matters.
     is_state_given: bool,
+    /// Whether an example's own words have asked for wider cards.
+    has_long_words: bool,
     /// The cards on each side of the partition. It is empty without islands.
     islands: Vec<Vec<CardId>>,
     /// The number of cards that are nodes.
@@ -143,6 +145,7 @@ impl LayoutRequest {
             is_outline: false,
             is_figure: false,
             is_state_given: false,
+            has_long_words: picture.cards.iter().any(|card| card.extra_width > 0),
             islands: Vec::new(),
             nodes: 0,
             side_order: None,

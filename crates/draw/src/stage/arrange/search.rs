@@ -3,8 +3,9 @@
 use super::flow::Flow;
 use super::islands::Splitter;
 use super::tree::{Options, Selection, Tree, Variant, grids};
-use super::{FigureRole, LayoutRequest, Viewport};
+use super::{FigureRole, FigureSize, LayoutRequest, Viewport};
 use crate::numbers::within;
+use crate::stage::card::CardSize;
 use crate::stage::layout::{Detail, Layout, Spot};
 use crate::stage::primitives::geometry::{Insets, Point, Rect};
 use crate::stage::primitives::measures::HAIR;
@@ -35,6 +36,8 @@ const ISLAND_SCALES: [f64; 7] = [2.4, 1.95, PROJECTOR_SCALE, 1.5, PROJECTOR_CELL
 const SMALL_STAGE: (f64, f64) = (340.0, 300.0);
 /// The scales to try when a stage is too small for any arrangement.
 const SHRUNK_SCALES: [f64; 5] = [0.9, 0.8, 0.7, 0.6, 0.5];
+/// The scales to try when an example's own words leave no room for the subject.
+const STEPPED_DOWN_SCALES: [f64; 3] = [1.0, 0.9, 0.82];
 /// Only a picture that would be cut off shrinks further than this.
 const LEGIBLE_SCALE: f64 = 0.7;
 /// The factors by which cards can be narrowed or widened.
@@ -99,7 +102,7 @@ struct Search<'a> {
 
 impl LayoutRequest {
     pub fn arrange(&self) -> Layout {
-        self.finish(&self.fill_viewport())
+        self.finish(&self.fill_or_step_down())
     }
 
     /// Like [`Self::arrange`], but shrinks a picture that would be cut off or lose its time lines, as on a phone
@@ -142,6 +145,40 @@ impl LayoutRequest {
         (arrangement..self.arrangements.len()).map(|nth| divide(&tight, nth)).find(is_better).unwrap_or(usual)
     }
 
+    fn fill_at_scale(&self, scale: f64) -> Layout {
+        let (width, height) = self.viewport.size;
+        let viewport = Viewport { size: (width / scale, height / scale), ..self.viewport };
+        let layout = Self { viewport, ..self.clone() }.fill_viewport();
+        Layout { scale: layout.scale * scale, ..layout }
+    }
+
+    /// An example's long words mustn't cost a picture its subject or its figures. The cards give up their extra width
+    /// first, and then the whole picture gets a little smaller.
+    fn fill_or_step_down(&self) -> Layout {
+        let mut best = self.fill_viewport();
+        if !self.has_long_words || self.is_outline {
+            return best;
+        }
+        let is_chart = |figure: &FigureSize| figure.is_chart && !figure.is_caption;
+        let has_charts = self.figures.iter().any(is_chart);
+        let rank = |it: &Layout| {
+            let shows_chart = it.figures.iter().any(|(nth, _)| is_chart(&self.figures[usize::from(*nth)]));
+            [it.detail.shows_figures(), shows_chart || !has_charts, it.detail.shows_subject()]
+        };
+        let narrow =
+            Self { cards: self.cards.iter().map(CardSize::without_extra_width).collect(), ..self.clone() };
+        for scale in STEPPED_DOWN_SCALES {
+            if rank(&best) == [true; 3] {
+                break;
+            }
+            let smaller = narrow.fill_at_scale(scale);
+            if rank(&smaller) > rank(&best) {
+                best = smaller;
+            }
+        }
+        best
+    }
+
     fn fill_or_shrink(&self) -> Layout {
         let is_whole = |it: &Layout| {
             // A ring's ellipse is visible only if a figure follows it.
@@ -151,17 +188,13 @@ impl LayoutRequest {
         };
         let is_complete =
             |it: &Layout| is_whole(it) && (it.lane_figure.is_none() || it.detail.shows_figures());
-        let usual = self.fill_viewport();
+        let usual = self.fill_or_step_down();
         let (width, height) = self.viewport.size;
         let is_small = width < SMALL_STAGE.0 || height < SMALL_STAGE.1;
         if !is_small || is_complete(&usual) || height <= 0.0 {
             return usual;
         }
-        let shrunk = |scale: f64| {
-            let viewport = Viewport { size: (width / scale, height / scale), ..self.viewport };
-            let layout = Self { viewport, ..self.clone() }.fill_viewport();
-            Layout { scale: layout.scale * scale, ..layout }
-        };
+        let shrunk = |scale| self.fill_at_scale(scale);
         let better = if is_whole(&usual) {
             SHRUNK_SCALES.into_iter().filter(|scale| *scale >= LEGIBLE_SCALE).map(shrunk).find(is_complete)
         } else {

@@ -52,14 +52,19 @@ pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
     let mut middle = rect.middle();
     let room = rect.width - GAP;
     if !cell.above.is_empty() && rect.height > TWO_LINES - HAIR {
-        let above = Font::Small.fitted(&cell.above, room);
-        out.text(&above, middle - Point::new(0.0, HALF_LINE), Align::Middle, Font::Small, ("faint", ""));
+        out.text_within(
+            &cell.above,
+            room,
+            middle - Point::new(0.0, HALF_LINE),
+            Align::Middle,
+            Font::Small,
+            ("faint", ""),
+        );
         middle.y += HALF_LINE;
     }
     let is_roomy = rect.width.min(rect.height) > TWO_LINES && cell.above.is_empty();
     let font = if is_roomy && cell.text.chars().count() == 1 { Font::Large } else { Font::SmallBold };
-    let text = font.fitted(&cell.text, room);
-    let width = out.text(&text, middle, Align::Middle, font, (text_style, ""));
+    let width = out.text_within(&cell.text, room, middle, Align::Middle, font, (text_style, ""));
     if cell.state == CellState::Lost {
         let half = Point::new(width / 2.0 + HAIR, 0.0);
         out.line(middle - half, middle + half, ("strike", ""));
@@ -71,10 +76,13 @@ pub fn flow(out: &mut Shapes, cells: &[Cell], rect: Rect) {
     let height = CELL_HEIGHT.min(rect.height);
     let mut at = rect.at + Point::new(0.0, ((rect.height - height) / 2.0).min(1.0));
     for (nth, one) in cells.iter().enumerate() {
-        let width = cell_width(one).min(rect.width);
         let note = one.note.as_ref().map_or(0.0, |note| Font::SmallBold.width(&note.text) + NOTE_PADDING);
         let has_next_line = at.y + 2.0 * height + LINE_GAP <= rect.bottom() + ROUNDING;
         let is_followed = nth + 1 < cells.len() && !has_next_line;
+        // Even the first cell leaves room to count the others.
+        let width = cell_width(one)
+            .min((rect.width - if is_followed { COUNT - GAP } else { 0.0 }).max(CELL_HEIGHT))
+            .min(rect.width);
         if at.x + width + note + if is_followed { COUNT } else { 0.0 } > rect.right() + ROUNDING
             && at.x > rect.at.x
         {
@@ -91,8 +99,14 @@ pub fn flow(out: &mut Shapes, cells: &[Cell], rect: Rect) {
         cell(out, one, Rect::new(at.x, at.y, width, height), true);
         if let Some(words) = &one.note {
             let start = at + Point::new(width + LINE_GAP, height / 2.0);
-            let text = Font::SmallBold.fitted(&words.text, rect.right() - start.x);
-            out.text(&text, start, Align::Start, Font::SmallBold, ink(words.tone, "muted"));
+            out.text_within(
+                &words.text,
+                rect.right() - start.x,
+                start,
+                Align::Start,
+                Font::SmallBold,
+                ink(words.tone, "muted"),
+            );
         }
         at.x += width + note + GAP;
     }

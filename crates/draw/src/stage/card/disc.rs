@@ -3,7 +3,7 @@
 use super::{BADGE_SCALE, CardContext, CardDrawing};
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::Point;
-use crate::stage::primitives::measures::HAIR;
+use crate::stage::primitives::measures::{GAP, HAIR};
 use crate::stage::primitives::shape::{Align, hue};
 use crate::stage::primitives::text::Font;
 use netsplit_sim::{Card, Health};
@@ -25,16 +25,31 @@ pub fn draw(out: &mut CardDrawing, card: &Card, detail: Detail, cx: CardContext)
     // The smallest discs have room only for a number. That will do unless it could mean another node.
     let number = number_in(name);
     let is_shared = || cx.peers.iter().any(|peer| peer.title != name && number_in(&peer.title) == number);
-    let shortened = cx.fitted_name(name, Font::SmallBold, outline.width - HAIR);
     let is_small = outline.width <= ROUND_MAX;
-    let is_number_enough = is_small && shortened != name && number.parse::<u16>().is_ok() && !is_shared();
-    let brief = if is_number_enough { number } else { shortened.as_str() };
-    let fits = |text: &&str| Font::SmallBold.width(text) <= outline.width - HAIR;
-    if let Some(name) = [name, brief].into_iter().find(fits).filter(|_| detail < Detail::Speck) {
+    let room = outline.width - if is_small { HAIR } else { GAP };
+    let fitted = if is_small {
+        cx.fitted_name(name, Font::SmallBold, room)
+    } else {
+        cx.condensed_name(name, Font::SmallBold, room)
+    };
+    // In `checkout-eu-1`, the number alone would say nothing.
+    let is_numbered = name.strip_suffix(number).is_some_and(|stem| stem.len() <= 1);
+    let is_number_enough =
+        is_small && fitted != name && is_numbered && number.parse::<u16>().is_ok() && !is_shared();
+    let name =
+        if is_number_enough && Font::SmallBold.width(number) <= room { number } else { fitted.as_str() };
+    if detail < Detail::Speck {
         let has_two_lines =
             !below.is_empty() && detail < Detail::Dot && Font::Small.width(below) <= outline.width;
         let shift = Point::new(0.0, if has_two_lines { HALF_LINE } else { 0.0 });
-        out.contents.text(name, outline.middle() - shift, Align::Middle, Font::SmallBold, ("", ""));
+        out.contents.text_within(
+            name,
+            room,
+            outline.middle() - shift,
+            Align::Middle,
+            Font::SmallBold,
+            ("", ""),
+        );
         if has_two_lines {
             out.contents.text(below, outline.middle() + shift, Align::Middle, Font::Small, ("faint", ""));
         }

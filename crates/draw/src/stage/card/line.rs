@@ -1,6 +1,6 @@
 //! A card as one low line, for when room is short: its name on the left, and its subject on the right.
 
-use super::line_size::{BADGE, CORNER, name_width};
+use super::line_size::{BADGE, CORNER, name_font, name_width};
 use super::size::{PART_GAP, TALL_ROW, is_person, parts_height, shown_parts};
 use super::{
     CardContext, CardDrawing, CardSize, TIMEOUT, clock_room, edge_style, name_style, person, status,
@@ -62,7 +62,7 @@ fn draw_name(out: &mut CardDrawing, card: &Card, rect: Rect, has_subject: bool, 
     let below = if has_room { status_piece(&status, rect.width - CORNER - 1.0) } else { "" };
     let rise = if below.is_empty() { 0.0 } else { Font::Name.height() / 2.0 - 1.0 };
     let start = Point::new(CORNER, rect.middle().y - rise);
-    let used = out.contents.text(&card.title, start, Align::Start, Font::Name, ("", ""));
+    let used = out.contents.text(&card.title, start, Align::Start, name_font(card), ("", ""));
     out.badge(card, start + Point::new(used + HAIR / 2.0 + BADGE / 2.0, 0.0), cx);
     let at = start + Point::new(0.0, Font::Name.height() - HAIR);
     let style = (if card.hue.is_some() { "" } else { "toned" }, "");

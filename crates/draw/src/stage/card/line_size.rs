@@ -25,9 +25,14 @@ pub const ROWS_WIDTH_MIN: f64 = 116.0;
 /// The share of its usual width that the subject keeps, however long the name is.
 const SUBJECT_SHARE_MIN: f64 = 0.55;
 
+/// Returns the font of a card's name. Long given names step down, or they would leave no room for the subject.
+pub fn name_font(card: &Card) -> Font {
+    if card.extra_width > 0 { Font::Bold } else { Font::Name }
+}
+
 /// Returns the width that a card's name needs.
 pub fn name_width(card: &Card, has_log: bool) -> f64 {
-    let name = libm::ceil(Font::Name.width(&card.title));
+    let name = libm::ceil(name_font(card).width(&card.title));
     match card.form {
         CardForm::Sheet => 0.0,
         CardForm::Person | CardForm::Crowd => SMALL_FIGURE + name + GAP,
@@ -50,7 +55,13 @@ pub fn lowered(part: &Part) -> Part {
         Part::Row(row) => row.is_large = false,
         Part::Cells { lines, .. } | Part::Tags { lines, .. } => *lines = 1,
         Part::Document { lines, .. } => *lines = (*lines).min(2),
-        Part::Table(table) => table.lines.truncate(2),
+        Part::Table(table) => {
+            let hidden = table.lines.iter().skip(2).filter(|line| !line.is_empty()).count();
+            table.lines.truncate(2);
+            if let Some((heading, _)) = table.columns.first_mut().filter(|_| hidden > 0) {
+                *heading = format!("+{hidden} {heading}");
+            }
+        }
         _ => {}
     }
     part

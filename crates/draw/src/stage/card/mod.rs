@@ -1,6 +1,7 @@
 //! Draws a card. Its shapes are relative to the top-left corner of its body, so they stay the same while the
 //! card moves.
 
+mod bubble;
 mod cells;
 mod clock_face;
 pub mod clock_room;
@@ -22,15 +23,15 @@ pub use log::{LogGrid, LogWindow};
 pub use parts::note;
 pub use size::{CardSize, fitted, fitted_layout};
 
-use super::layout::{Detail, Spot};
+use super::layout::{Detail, Layout, Spot};
 use super::primitives::geometry::{Point, Rect};
 use super::primitives::icons;
 use super::primitives::measures::{GAP, HAIR, SMALL_CORNER, USUAL_NAME};
 use super::primitives::shape::{Align, Shapes, Style, Text, hue, tone_or_grey};
-use super::primitives::text::Font;
+use super::primitives::text::{CONDENSED, Font};
 use crate::numbers::px;
 use netsplit_sim::{ByzantineFault, Card, CardForm, Health, Icon, Part, Tone};
-use netsplit_text::tr;
+use netsplit_text::{t, tr};
 use size::{HEADER, PADDING_X, PADDING_Y, PART_GAP};
 use std::ops::Range;
 
@@ -69,9 +70,16 @@ pub struct CardContext<'a> {
     pub is_cramped: bool,
     /// The card's measurements among the others of its picture, which make the names in lines equally wide.
     pub size: Option<&'a CardSize>,
+    /// The layout into whose free room a long speech bubble can grow, and the areas that other cards have added to it.
+    pub surroundings: Option<(&'a Layout, &'a [Rect])>,
 }
 
 impl CardContext<'_> {
+    /// Returns as much of a name as fits in `room` px once it is condensed.
+    fn condensed_name(self, name: &str, font: Font, room: f64) -> String {
+        self.fitted_name(name, font, room / CONDENSED)
+    }
+
     fn fitted_name(self, name: &str, font: Font, room: f64) -> String {
         font.fitted_name(name, &mut self.peers.iter().map(|peer| peer.title.as_str()), room)
     }
@@ -236,8 +244,21 @@ impl CardDrawing {
     /// Draws some of the parts from the top of `inside` downwards.
     fn parts(&mut self, card: &Card, shown: Range<usize>, inside: Rect, detail: Detail, cx: CardContext) {
         let mut rect = inside;
+        let hidden = if detail == Detail::Full {
+            0
+        } else {
+            usize::from(card.list_length).saturating_sub(shown.len())
+        };
+        let end = shown.end;
         for nth in shown {
             rect.height = size::height_at(&card.parts[nth], card, detail);
+            if hidden > 0 && nth + 1 == end {
+                let rest = t!("+{count} more", count = hidden);
+                let at = Point::new(rect.right(), rect.middle().y);
+                let room = Font::Small.width(&rest) * CONDENSED;
+                rect.width -=
+                    self.contents.text_within(&rest, room, at, Align::End, Font::Small, ("muted", "")) + GAP;
+            }
             let part = &*size::at_detail(&card.parts[nth], detail);
             let earlier = cx.earlier.and_then(|earlier| earlier.parts.get(nth));
             if !part.is_blank() {
@@ -305,12 +326,15 @@ impl CardDrawing {
         let status = status(card, cx);
         let mut room = right - left;
         if cx.is_titled_by_name(card) && self.detail.shows_subject() {
-            // A long name gives way to the role and the term.
-            let kept = Font::SmallBold.last_pieces(&status, room - USUAL_NAME - GAP - HAIR);
+            // A long name gives way to the role and the term, but a given one stays whole.
+            let given =
+                if card.extra_width > 0 { Font::Bold.width(&card.title) * CONDENSED + 1.0 } else { 0.0 };
+            let kept = Font::SmallBold.last_pieces(&status, room - given.max(USUAL_NAME) - GAP - HAIR);
             room -= if kept.is_empty() { 0.0 } else { libm::ceil(Font::SmallBold.width(kept)) + GAP + HAIR };
         }
-        let title = cx.fitted_name(&card.title, Font::Bold, room);
-        let used = self.contents.text(&title, Point::new(left, y), Align::Start, Font::Bold, ("", ""));
+        let title = cx.condensed_name(&card.title, Font::Bold, room);
+        let used =
+            self.contents.text_within(&title, room, Point::new(left, y), Align::Start, Font::Bold, ("", ""));
         let status = Font::SmallBold.last_pieces(&status, right - left - used - GAP - HAIR);
         self.contents.text(status, Point::new(right, y), Align::End, Font::SmallBold, status_style(card, cx));
     }

@@ -56,7 +56,13 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     // A second line takes the place of the role.
     let is_long = name.len() > 1;
     let middle = middle - Point::new(0.0, if is_role_alone && !is_long { GAP } else { 0.0 });
-    out.contents.lines(&name, middle + line * if is_long { -0.5 } else { 0.0 }, font, ("", ""));
+    out.contents.lines_within(
+        &name,
+        DIAMETER - HAIR,
+        middle + line * if is_long { -0.5 } else { 0.0 },
+        font,
+        ("", ""),
+    );
 
     let status = status(card, cx);
     let is_note_moot = cx.health == Health::Crashed && matches!(subject, [Part::Note(_)]);
@@ -73,7 +79,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
         out.contents.text(role, middle - line, Align::Middle, Font::Small, style);
     }
     let font = if Font::SmallBold.width(&below) <= LINE_WIDTH { Font::SmallBold } else { Font::Small };
-    out.contents.text(&font.fitted(&below, LINE_WIDTH), middle + line, Align::Middle, font, style);
+    out.contents.text_within(&below, LINE_WIDTH, middle + line, Align::Middle, font, style);
     if let Some(cells) = letters {
         draw_letters(&mut out.contents, cells, middle + line + Point::new(0.0, HAIR), cx.name);
     }
@@ -93,7 +99,7 @@ fn draw_letters(out: &mut Shapes, cells: &[Cell], middle: Point, name: &str) {
     }
 }
 
-/// Returns a name in the largest font that fits, or else in two lines, or else shortened.
+/// Returns a name in the largest font that fits, or else in two lines, or else condensed.
 fn name_lines(title: &str, can_wrap: bool, cx: CardContext) -> (Vec<String>, Font) {
     let fonts = [(Font::Name, GAP), (Font::SmallBold, HAIR), (Font::Small, HAIR)];
     if let Some((font, _)) = fonts.into_iter().find(|(font, margin)| font.width(title) <= DIAMETER - margin) {
@@ -102,7 +108,7 @@ fn name_lines(title: &str, can_wrap: bool, cx: CardContext) -> (Vec<String>, Fon
     let font = Font::SmallBold;
     let lines = font.two_lines(title, LINE_WIDTH);
     let is_wrapped = can_wrap && lines.get(1).is_some_and(|second| !second.ends_with('…'));
-    (if is_wrapped { lines } else { vec![cx.fitted_name(title, font, DIAMETER - HAIR)] }, font)
+    (if is_wrapped { lines } else { vec![cx.condensed_name(title, font, DIAMETER - HAIR)] }, font)
 }
 
 /// Returns one line about a card's subject, or nothing if so few words would mislead.

@@ -1,12 +1,12 @@
 //! Draws the parts of a card's body. The textual ones are here.
 
-use super::size::{LOCK_SCALE, LOCK_WIDTH, PART_GAP, TAG_LINE};
+use super::size::{LOCK_SCALE, LOCK_WIDTH, PART_GAP, ROW, TAG_LINE};
 use super::{CardContext, CardDrawing, cells, log, meters};
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::icons;
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING, SMALL_CORNER, SPACE};
-use crate::stage::primitives::shape::{Align, Shapes, ink, tone_or_grey};
-use crate::stage::primitives::text::Font;
+use crate::stage::primitives::shape::{Align, Shapes, Style, ink, tone_or_grey};
+use crate::stage::primitives::text::{CONDENSED, Font, is_whole};
 use netsplit_sim::{Note, Part, Row, STOPWATCH, Tone, Votes};
 use netsplit_text::{marked, t};
 
@@ -19,6 +19,8 @@ const NAME_SHARE: f64 = 1.0 / 3.0;
 /// The most that a value in large type takes of its card's width.
 const LARGE_SHARE: f64 = 0.6;
 const DIVIDER_HEIGHT: f64 = 20.0;
+/// The width of the tag that counts those which don't fit.
+const COUNT_TAG: f64 = 24.0;
 
 /// Draws a part in `rect`. `earlier` is the same part a moment ago.
 pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: Rect, cx: CardContext) {
@@ -40,15 +42,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
         }
         Part::Value(value, tone) => {
             flash(out, rect, matches!(earlier, Some(Part::Value(then, _)) if then != value));
-            let font =
-                if Font::Large.width(value) <= rect.width * LARGE_SHARE { Font::Large } else { Font::Bold };
-            out.text(
-                &font.fitted(value, rect.width + PADDING),
-                rect.middle(),
-                Align::Middle,
-                font,
-                ink(*tone, ""),
-            );
+            draw_value(out, value, ink(*tone, ""), rect);
         }
         Part::Note(words) => note(out, words, rect.widened(GAP), false, cx.time),
         Part::Divider(name) if name.is_empty() => {}
@@ -81,6 +75,41 @@ fn flash(out: &mut Shapes, rect: Rect, is_on: bool) {
     out.rect(rect.widened(GAP), SMALL_CORNER, ("flash", if is_on { "on" } else { "" }));
 }
 
+/// Draws a value in the largest type that fits, or else in two lines. Of a list, such as `x = 5, y = 2`, it draws as many
+/// items as fit and counts the rest.
+fn draw_value(out: &mut Shapes, value: &str, style: Style, rect: Rect) {
+    let room = rect.width + PADDING;
+    if Font::Bold.width(value) <= room {
+        let font =
+            if Font::Large.width(value) <= rect.width * LARGE_SHARE { Font::Large } else { Font::Bold };
+        out.text(value, rect.middle(), Align::Middle, font, style);
+        return;
+    }
+    let font = Font::SmallBold;
+    // A key stays on the line of its value.
+    let value = value.replace(" = ", "\u{a0}=\u{a0}");
+    let items: Vec<&str> = value.split(", ").collect();
+    let mut lines = Vec::new();
+    for shown in (1..=items.len()).rev() {
+        let rest = if shown < items.len() {
+            t!("+{count} more", count = items.len() - shown)
+        } else {
+            String::new()
+        };
+        let text = format!("{} {rest}", items[..shown].join(", "));
+        let text = text.trim_end();
+        lines = if rect.height > ROW {
+            font.two_condensed_lines(text, room)
+        } else {
+            vec![font.fitted(text, room / CONDENSED)]
+        };
+        if is_whole(&lines, text) {
+            break;
+        }
+    }
+    out.lines_within(&lines, room, rect.middle(), font, style);
+}
+
 fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
     let y = rect.middle().y;
     let mut left = rect.at.x;
@@ -105,23 +134,43 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
         left += LOCK_WIDTH + SPACER;
     }
     if !row.suffix.is_empty() {
-        let suffix = Font::Small.fitted(&row.suffix, rect.width / 2.0);
-        right -= out.text(&suffix, Point::new(right, y), Align::End, Font::Small, ("muted", "")) + SPACER;
+        right -= out.text_within(
+            &row.suffix,
+            rect.width / 2.0,
+            Point::new(right, y),
+            Align::End,
+            Font::Small,
+            ("muted", ""),
+        ) + SPACER;
     }
     let (name_font, value_font) =
         if row.is_large { (Font::Body, Font::Large) } else { (Font::Small, Font::Bold) };
     // The value matters more than its name, but the name keeps a third of the row, unless that shows no word.
     let share = (right - left) * NAME_SHARE;
-    let kept = if share < NAME_WIDTH / 2.0 { 0.0 } else { name_font.width(&row.name).min(share) };
-    let value = value_font.fitted(&row.value, right - left - kept - SPACER);
-    right -= out.text(&value, Point::new(right, y), Align::End, value_font, ink(row.tone, "")) + SPACER;
+    let name_width = name_font.width(&row.name);
+    let value_width = value_font.width(&row.value);
+    let kept = if share < NAME_WIDTH / 2.0 { 0.0 } else { (name_width * CONDENSED).min(share) };
+    let room = right - left - SPACER;
+    // If they don't both fit, they are condensed alike.
+    let stretch = (room / (name_width + value_width).max(1.0)).max(CONDENSED);
+    let value_room = (value_width * stretch).min(room - kept);
+    right -= out.text_within(
+        &row.value,
+        value_room,
+        Point::new(right, y),
+        Align::End,
+        value_font,
+        ink(row.tone, ""),
+    ) + SPACER;
     // A large value can stand alone, which looks better than the stump of a name.
-    let is_squeezed = row.is_large && name_font.width(&row.name) > right - left;
-    let name = if is_squeezed { String::new() } else { name_font.fitted(&row.name, right - left) };
+    let is_squeezed = row.is_large && name_width * CONDENSED > right - left + cells::ROUNDING;
+    let name = if is_squeezed { "" } else { row.name.as_str() };
     let style = if row.is_large || !row.cells.is_empty() { "" } else { "muted" };
     // A padlock or a single cell can stand in for the name.
     if !(row.name.is_empty() && (row.is_locked || row.cells.len() == 1)) {
-        left += out.text(&name, Point::new(left, y), Align::Start, name_font, (style, "")).max(NAME_WIDTH)
+        left += out
+            .text_within(name, right - left, Point::new(left, y), Align::Start, name_font, (style, ""))
+            .max(NAME_WIDTH)
             + SPACER;
     }
     if right - left >= cells::CELL_HEIGHT {
@@ -153,23 +202,18 @@ pub fn duration(micros: f64) -> String {
     }
 }
 
-/// Returns a note's lines and font, for a space that is `width` px wide.
-fn note_lines(note: &Note, width: f64, time: f64) -> (Vec<String>, Font) {
-    let font = if note.tone.is_some() { Font::SmallBold } else { Font::Small };
-    let text = note_text(note, time);
-    (if note.has_two_lines { font.two_lines(&text, width) } else { vec![font.fitted(&text, width)] }, font)
-}
-
 /// Draws a note in the middle of `rect`. Outside a card, it needs a halo against the lines behind it.
 pub fn note(out: &mut Shapes, note: &Note, rect: Rect, has_halo: bool, time: f64) {
-    let (lines, font) = note_lines(note, rect.width, time);
+    let font = if note.tone.is_some() { Font::SmallBold } else { Font::Small };
+    let text = note_text(note, time);
+    let lines = if note.has_two_lines { font.two_condensed_lines(&text, rect.width) } else { vec![text] };
     let kind = match (note.tone, has_halo) {
         (Some(_), false) => "toned",
         (None, false) => "muted",
         (Some(_), true) => "toned halo",
         (None, true) => "muted halo",
     };
-    out.lines(&lines, rect.middle(), font, (kind, ink(note.tone, "").1));
+    out.lines_within(&lines, rect.width, rect.middle(), font, (kind, ink(note.tone, "").1));
 }
 
 /// Writes a tally on the left of `rect`, or in its middle, in colour once it is decided. Returns the area that it covers.
@@ -186,7 +230,7 @@ pub fn tally(out: &mut Shapes, votes: &Votes, rect: Rect, is_centred: bool) -> R
     used
 }
 
-/// Draws tags in lines, as many as fit in `rect`. Returns their outlines.
+/// Draws tags in lines, as many as fit in `rect`, and counts the rest. Returns their outlines.
 pub fn flow_tags(
     out: &mut Shapes,
     tags: &[Note],
@@ -196,25 +240,38 @@ pub fn flow_tags(
 ) -> Vec<Rect> {
     const HEIGHT: f64 = TAG_LINE - HAIR;
     let time = cx.time;
+    let plain = Note::default();
     let mut lines: Vec<Vec<(String, f64, &Note)>> = Vec::new();
     let length = |line: &[(String, f64, &Note)]| {
         line.iter().map(|(_, width, _)| width + PART_GAP).sum::<f64>() - PART_GAP
     };
     let has_room = |lines: usize| (lines + 1) as f64 * TAG_LINE <= rect.height + HAIR + cells::ROUNDING;
+    let mut hidden = 0;
     for tag in tags {
-        let mut texts = Font::Small.two_lines(&note_text(tag, time), rect.width);
-        if !has_room(lines.len() + 1) {
-            texts = vec![Font::Small.fitted(&note_text(tag, time), rect.width)];
-        }
+        let text = note_text(tag, time);
+        let texts = if has_room(lines.len() + 1) {
+            Font::Small.two_condensed_lines(&text, rect.width)
+        } else {
+            vec![text]
+        };
         for text in texts {
             let width = (Font::Small.width(&text) + 2.0 * SPACER).min(rect.width + GAP);
             let can_wrap = has_room(lines.len());
             match lines.last_mut().filter(|line| length(line) + PART_GAP + width <= rect.width + GAP) {
                 Some(line) => line.push((text, width, tag)),
                 None if can_wrap => lines.push(vec![(text, width, tag)]),
-                None => {}
+                None => hidden += 1,
             }
         }
+    }
+    if let Some(line) = lines.last_mut().filter(|_| hidden > 0) {
+        let room = rect.width + GAP - PART_GAP - COUNT_TAG;
+        while line.len() > 1 && length(line) > room {
+            line.pop();
+            hidden += 1;
+        }
+        line[0].1 = line[0].1.min(room);
+        line.push((format!("+{hidden}"), COUNT_TAG, &plain));
     }
     let mut plates = Vec::new();
     for (nth, line) in lines.iter().enumerate() {
@@ -222,7 +279,7 @@ pub fn flow_tags(
         for (text, width, tag) in line {
             let plate = Rect::new(x, rect.at.y + nth as f64 * TAG_LINE, *width, HEIGHT);
             out.rect(plate, SMALL_CORNER, ("soft", tone_or_grey(tag.tone)));
-            out.text(text, plate.middle(), Align::Middle, Font::Small, ("", ""));
+            out.text_within(text, width - GAP, plate.middle(), Align::Middle, Font::Small, ("", ""));
             plates.push(plate);
             x += width + PART_GAP;
         }

@@ -1,12 +1,12 @@
 //! Clients, drawn as people with a speech bubble.
 
-use super::line_size::SMALL_FIGURE;
+use super::line_size::{SMALL_FIGURE, name_font};
 use super::size::{BUBBLE, PERSON_HEIGHT, shown_parts};
-use super::{CardContext, CardDrawing, ICON_SCALE, clock_room};
+use super::{CardContext, CardDrawing, ICON_SCALE, bubble, clock_room};
 use crate::stage::layout::Detail;
-use crate::stage::primitives::geometry::{Point, Rect, path};
+use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::icons;
-use crate::stage::primitives::measures::{GAP, HAIR, LARGE_CORNER, PADDING, SPACE};
+use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
 use crate::stage::primitives::shape::{Align, hue};
 use crate::stage::primitives::text::Font;
 use netsplit_sim::{Bubble, Card, CardForm, Health};
@@ -20,11 +20,6 @@ const COMPANION: Point = Point::new(14.0, -3.0);
 const COMPANION_SCALE: f64 = 0.82;
 /// Where the sign of a crash or a fault is, from the middle of the figure.
 const SIGN: Point = Point::new(19.0, -11.0);
-/// The length of a bubble's tail, and half its width.
-const TAIL: f64 = 7.0;
-const TAIL_WING: f64 = 5.0;
-/// The padding at each side of a bubble's text, if there is room.
-const BUBBLE_PADDING: f64 = 10.0;
 
 /// Draws a person. `room` is all the room that the card has, relative to its body.
 pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
@@ -41,13 +36,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: 
     out.parts(card, shown_parts(card, detail), below, detail, cx);
     out.footer(card, room, detail, cx);
     if let Some(words) = spoken(card, cx).filter(|_| detail < Detail::Header) {
-        let lines = font(words).two_lines(&words.text, room.width - BUBBLE_PADDING);
-        let widest = lines.iter().map(|line| font(words).width(line)).fold(SPACE, f64::max);
-        let width = (widest + 2.0 * BUBBLE_PADDING).min(room.width);
-        let height = font(words).height() * lines.len() as f64 + PADDING;
-        let rect =
-            Rect::new(room.middle().x - width / 2.0, room.at.y + BUBBLE - TAIL - height, width, height);
-        bubble(out, words, &lines, rect, Point::new(0.0, 1.0));
+        bubble::draw_above(out, words, Rect { height: BUBBLE, ..room }, cx);
     }
 }
 
@@ -62,15 +51,11 @@ pub fn draw_small(out: &mut CardDrawing, card: &Card, beside: Rect, cx: CardCont
         &card.title,
         Point::new(SMALL_FIGURE, middle.y),
         Align::Start,
-        Font::Name,
+        name_font(card),
         ("halo", ""),
     );
     if let Some(words) = spoken(card, cx).filter(|_| !card.is_silent) {
-        let width = beside.width - TAIL;
-        let lines = font(words).two_lines(&words.text, width - PADDING);
-        let height = (font(words).height() * lines.len() as f64 + PADDING).min(beside.height);
-        let rect = Rect::new(beside.at.x + TAIL, middle.y - height / 2.0, width, height);
-        bubble(out, words, &lines, rect, Point::new(-1.0, 0.0));
+        bubble::draw_beside(out, words, beside, cx);
     }
 }
 
@@ -89,21 +74,4 @@ fn figure(out: &mut CardDrawing, card: &Card, middle: Point, scale: f64) {
 
 fn spoken<'a>(card: &'a Card, cx: CardContext) -> Option<&'a Bubble> {
     card.bubble.as_ref().filter(|words| cx.health != Health::Crashed && !words.text.is_empty())
-}
-
-fn font(bubble: &Bubble) -> Font {
-    if bubble.is_bad { Font::SmallBold } else { Font::Small }
-}
-
-/// Draws a bubble whose tail points in the direction of `way`.
-fn bubble(out: &mut CardDrawing, bubble: &Bubble, lines: &[String], rect: Rect, way: Point) {
-    let (kind, ink) =
-        if bubble.is_bad { ("bubble bad", ("toned", "tone-bad")) } else { ("bubble", ("", "")) };
-    out.contents.rect(rect, LARGE_CORNER - if way.x < 0.0 { GAP } else { 1.0 }, (kind, ""));
-    // The tail starts just inside the bubble, and hides that piece of its outline.
-    let base = rect.exit(rect.middle(), way) - way;
-    let wing = way.turned() * TAIL_WING;
-    out.contents.path(path(&[base - wing, base + way * TAIL, base + wing], false), (kind, ""));
-    out.contents.lines(lines, rect.middle(), font(bubble), ink);
-    out.attachments.push(rect.moved(out.body.at));
 }

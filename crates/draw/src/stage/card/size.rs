@@ -172,6 +172,8 @@ pub fn footer_height(card: &Card, detail: Detail) -> f64 {
 pub struct CardSize {
     form: CardForm,
     width: f64,
+    /// The part of that width which is for an example's own words.
+    extra_width: f64,
     /// The width of a card that shows only its name.
     name_width: f64,
     /// The width of the name's share of a line.
@@ -205,10 +207,14 @@ impl CardSize {
         let name_width =
             Font::Bold.width(&card.title) + if is_person(card.form) { GAP } else { BESIDE_TITLE };
         let has_log = card.parts[card.subject()].iter().any(|part| matches!(part, Part::Log(_)));
-        let width = f64::from(card.width);
+        // A person's bubble grows into free room instead.
+        let can_grow = matches!(card.form, CardForm::Box | CardForm::Disc);
+        let extra_width = if can_grow { f64::from(card.extra_width) } else { 0.0 };
+        let width = f64::from(card.width) + extra_width;
         CardSize {
             form: card.form,
             width,
+            extra_width,
             name_width: if card.form == CardForm::Sheet { width } else { name_width.max(PERSON_WIDTH) },
             line_name: line_size::name_width(card, has_log),
             parts: [Detail::Full, Detail::Compact, Detail::Line, Detail::Header].map(height),
@@ -218,6 +224,12 @@ impl CardSize {
             is_silent: card.is_silent,
             footer: [Detail::Full, Detail::Compact].map(|detail| footer_height(card, detail)),
         }
+    }
+
+    /// Returns the measurements without the room for an example's own words, which are then condensed.
+    #[must_use]
+    pub fn without_extra_width(&self) -> Self {
+        CardSize { width: self.width - self.extra_width, extra_width: 0.0, ..*self }
     }
 
     /// Returns whether the card's subject is a log, which has a use for any width.

@@ -37,7 +37,7 @@ pub fn draw(out: &mut Shapes, table: &Table, rect: Rect) {
                 at.x += LOCK_WIDTH + HAIR + 1.0;
             }
             let font = if cell.tone.is_some() { Font::SmallBold } else { Font::Small };
-            out.text(&font.fitted(&cell.text, right - at.x), at, Align::Start, font, ink(cell.tone, ""));
+            out.text_within(&cell.text, right - at.x, at, Align::Start, font, ink(cell.tone, ""));
         }
         left = right;
     }

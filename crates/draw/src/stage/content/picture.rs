@@ -2,17 +2,24 @@
 
 use super::clock_entries::ClockEntries;
 use super::look::Highlights;
-use crate::stage::primitives::measures::USUAL_NAME;
+use crate::stage::primitives::measures::{PADDING, USUAL_NAME};
 use crate::stage::primitives::text::Font;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{CardForm, Figure, NodeId, Part, Picture};
 use netsplit_text::capital;
 use std::rc::Rc;
 
+/// The width that a lab's card has for the name of a row or a key, in px.
+const USUAL_ITEM: f64 = 20.0;
+/// The most that given words add to a card's width, in px.
+const EXTRA_WIDTH_MAX: f64 = 110.0;
+/// Wider discs would hide their ring.
+const DISC_WIDTH_MAX: f64 = 104.0;
+
 /// Returns the picture to draw. It is empty for a swarm that has none.
 pub fn staged(moment: &Moment) -> Rc<Picture> {
     let Some(mut picture) = (moment.picture)() else { return Rc::default() };
-    widen_for_names(&mut picture, moment);
+    widen_for_given_words(&mut picture, moment);
     for node in (0..moment.names.short.len()).map(NodeId::from) {
         if let Some(label) = moment.names.label(node) {
             let Picture { cards, figures, .. } = Rc::make_mut(&mut picture);
@@ -32,15 +39,22 @@ pub fn staged(moment: &Moment) -> Rc<Picture> {
     picture
 }
 
-/// Makes room for the longest name that an example has given. All boxes grow alike, so that their logs line up.
-fn widen_for_names(picture: &mut Rc<Picture>, moment: &Moment) {
-    let boxes = picture.cards.iter().enumerate().filter(|(_, card)| card.form == CardForm::Box);
-    let names = boxes.filter_map(|(node, _)| moment.world.given_name(node.into()));
-    let extra = names.map(|name| Font::Bold.width(name) - USUAL_NAME).fold(0.0, f64::max);
-    if extra > 0.0 {
-        for card in Rc::make_mut(picture).cards.iter_mut().filter(|card| card.form == CardForm::Box) {
-            card.width += libm::ceil(extra) as u16;
-        }
+/// Asks for room for the names, items and values that an example has given. They are known from the start, so nothing
+/// moves later. All cards grow alike, so that their logs line up, but a disc holds only its own name.
+fn widen_for_given_words(picture: &mut Rc<Picture>, moment: &Moment) {
+    let world = moment.world;
+    let width = |text: &str| Font::Bold.width(text);
+    let name_width = |node: usize| world.given_name(node.into()).map_or(0.0, width);
+    let names = (0..moment.names.short.len()).map(|node| name_width(node) - USUAL_NAME);
+    let items = world.given_items().into_iter().map(|item| width(item) - USUAL_ITEM);
+    let writes = world.given_writes().iter().map(|it| width(&it.key) + width(&it.value) - USUAL_NAME);
+    let extra = names.chain(items).chain(writes).fold(0.0, f64::max).min(EXTRA_WIDTH_MAX);
+    if extra <= 0.0 {
+        return;
+    }
+    for (nth, card) in Rc::make_mut(picture).cards.iter_mut().enumerate() {
+        let own = (name_width(nth) + PADDING).min(DISC_WIDTH_MAX) - f64::from(card.width);
+        card.extra_width = libm::ceil(if card.form == CardForm::Disc { own } else { extra }) as u16;
     }
 }
 

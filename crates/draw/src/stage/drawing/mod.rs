@@ -76,12 +76,13 @@ pub fn cards(
     names: &[String],
     earlier: Option<&Picture>,
     time: f64,
-    is_state_given: bool,
+    is_about_terms: bool,
 ) -> Vec<Option<CardDrawing>> {
-    let grid = LogGrid::of(picture, is_state_given);
+    let grid = LogGrid::of(picture, is_about_terms);
     let sizes = if layout.detail == Detail::Line { CardSize::all(&picture.cards) } else { Vec::new() };
-    let card = |(nth, card)| {
+    let card = |nth: usize, card: &netsplit_sim::Card, attachments: &[Rect]| {
         let cx = CardContext {
+            surroundings: Some((layout, attachments)),
             earlier: earlier.and_then(|earlier| earlier.cards.get(nth)),
             size: sizes.get(nth),
             ..context(nth, picture, frame, names, &grid, time)
@@ -98,7 +99,19 @@ pub fn cards(
         let named = [false, true].into_iter().map(|is_cramped| draw(card, is_cramped)).find(fits);
         named.or_else(|| Some(draw(&without_mark_labels(card), false)))
     };
-    picture.cards.iter().enumerate().map(card).collect()
+    let mut all = Vec::new();
+    let mut attachments = Vec::new();
+    for (nth, one) in picture.cards.iter().enumerate() {
+        let drawn: Option<CardDrawing> = card(nth, one, &attachments);
+        attachments.extend(drawn.iter().flat_map(|drawn| drawn.attachments.iter().copied()));
+        all.push(drawn);
+    }
+    all
+}
+
+/// Returns whether an example is about the terms in its logs, because it has given a state but no values.
+fn is_about_terms(moment: &Moment) -> bool {
+    moment.world.is_state_given() && moment.world.given_writes().is_empty()
 }
 
 /// Returns a card whose log has unnamed marks, for when there is no room for names below it.
@@ -134,6 +147,7 @@ fn context<'a>(
         grid,
         is_cramped: false,
         size: None,
+        surroundings: None,
     }
 }
 
@@ -246,8 +260,7 @@ impl Stage<'_> {
             layout.detail.shows_subject() && picture.cards.iter().flat_map(|card| &card.parts).any(can_flash);
         let earlier = flashes.then(&moment.earlier_picture).flatten();
         let names = moment.world.short_titles();
-        let cards =
-            cards(picture, layout, frame, names, earlier.as_deref(), time, moment.world.is_state_given());
+        let cards = cards(picture, layout, frame, names, earlier.as_deref(), time, is_about_terms(moment));
         let mut out = Drawing { cards, close_up: self.close_up(frame), ..Drawing::default() };
         self.show_waiting_times(&mut out.cards, frame);
         groups::draw(&mut out.backdrop, &picture.groups, layout);
@@ -278,6 +291,10 @@ impl Stage<'_> {
                 picture.cards.get(nth).and_then(|card| with_waiting_time(card, nth.into(), moment))
             {
                 let cx = context(nth, picture, frame, moment.world.short_titles(), &grid, moment.time_us);
+                cards[nth] = None;
+                let attachments: Vec<Rect> =
+                    cards.iter().flatten().flat_map(|it| it.attachments.iter().copied()).collect();
+                let cx = CardContext { surroundings: Some((layout, &attachments)), ..cx };
                 cards[nth] = Some(CardDrawing::new(&card, spot, layout.detail, cx));
             }
         }
@@ -290,11 +307,11 @@ impl Stage<'_> {
         let card = netsplit_sim::Card { queue: None, ..self.picture.cards.get(node.index())?.clone() };
         let card = with_waiting_time(&card, node, self.moment).unwrap_or(card);
         let size = CardSize::of(&card);
-        let grid = LogGrid::of(self.picture, self.moment.world.is_state_given());
+        let grid = LogGrid::of(self.picture, is_about_terms(self.moment));
         let small = self.layout.spot(node)?;
         // A box that the layout has widened would stick out at both sides.
         let widen = if self.layout.detail == Detail::Compact {
-            (small.body.width / f64::from(card.width)).max(1.0)
+            (small.body.width / f64::from(card.width + card.extra_width)).max(1.0)
         } else {
             1.0
         };

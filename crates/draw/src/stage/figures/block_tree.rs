@@ -26,8 +26,6 @@ const REMARK: f64 = 70.0;
 const MARKER: f64 = 18.0;
 /// The most markers on one block. Any others are counted.
 const MARKERS_MAX: usize = 5;
-/// The room for a given name on a marker.
-const MARKER_NAME_MAX: f64 = 26.0;
 const CORNER: f64 = 7.0;
 /// The height from which a block has two lines of text.
 const TWO_LINES: f64 = 32.0;
@@ -74,7 +72,14 @@ pub fn draw(
             _ => "",
         };
         block(out, node, letter, note, place, is_live[nth]);
-        taken.extend(markers(out, &node.at, place, cx));
+        let others = shown().filter(|(other, node, _)| *other != nth && !node.at.is_empty());
+        taken.extend(markers(
+            out,
+            &node.at,
+            place,
+            span_for_markers(place, others.map(|(.., at)| at), cx),
+            cx,
+        ));
     }
     if let Some((rivals, [(_, upper), (_, lower)])) = rivals
         && let Some(spot) = cx.layout.spot(rivals.backer)
@@ -218,7 +223,7 @@ fn block(
     if has_two_lines {
         let (text, font) = note.map_or((&node.label, Font::Small), |note| (&note.text, Font::SmallBold));
         let style = if note.is_some() { style } else { ("faint", "") };
-        let width = out.text(&font.fitted(text, room), place.middle() + half, Align::Middle, font, style);
+        let width = out.text_within(text, room, place.middle() + half, Align::Middle, font, style);
         if is_void {
             let middle = place.middle() + half;
             let reach = Point::new(width / 2.0 + 2.0, 0.0);
@@ -227,30 +232,59 @@ fn block(
     }
 }
 
-/// Puts a marker on a block for each node whose chain ends there. Returns the area that they cover.
-fn markers(out: &mut Shapes, nodes: &[NodeId], place: Rect, cx: FigureContext) -> Option<Rect> {
+/// Returns the left and the right limit of a block's markers. Given names share a row with those of `others`.
+fn span_for_markers(place: Rect, others: impl Iterator<Item = Rect>, cx: FigureContext) -> (f64, f64) {
+    let mut span = (HAIR, cx.layout.size.0 - HAIR);
+    let is_named = cx.moment.frame.nodes.iter().any(|node| cx.moment.world.given_name(node.id).is_some());
+    for other in others.filter(|other| is_named && (other.at.y - place.at.y).abs() < 1.0) {
+        let halfway = f64::midpoint(place.middle().x, other.middle().x);
+        if other.at.x < place.at.x {
+            span.0 = span.0.max(halfway + HAIR);
+        } else {
+            span.1 = span.1.min(halfway - HAIR);
+        }
+    }
+    span
+}
+
+/// Puts a marker on a block for each node whose chain ends there, and counts those that don't fit in `span`. Returns
+/// the area that they cover.
+fn markers(
+    out: &mut Shapes,
+    nodes: &[NodeId],
+    place: Rect,
+    span: (f64, f64),
+    cx: FigureContext,
+) -> Option<Rect> {
     let shown = nodes.iter().filter(|node| cx.layout.spot(**node).is_some());
     let marker = |node: &NodeId| {
         let card = &cx.picture.cards[node.index()];
-        let mut peers = cx.moment.names.titles.iter().map(String::as_str);
-        let given = cx.moment.world.given_name(*node);
-        let initials = given.map(|name| Font::Small.fitted_name(name, &mut peers, MARKER_NAME_MAX));
-        (initials.unwrap_or_else(|| short_title(&card.title)), card.hue)
+        (cx.moment.world.given_name(*node).map_or_else(|| short_title(&card.title), str::to_owned), card.hue)
     };
-    let mut names: Vec<(String, _)> = shown.map(marker).collect();
-    if names.len() > MARKERS_MAX {
-        let rest = names.split_off(MARKERS_MAX - 2);
-        names.push((format!("+{}", rest.len()), None));
+    let all: Vec<(String, Option<u64>)> = shown.map(marker).collect();
+    let natural = |name: &str| Font::Small.width(name) + GAP + HAIR;
+    let length = |names: &[(String, Option<u64>)]| names.iter().map(|(name, _)| natural(name)).sum::<f64>();
+    let room = span.1 - span.0;
+    let most = if all.len() > MARKERS_MAX { MARKERS_MAX - 2 } else { all.len() };
+    let mut names = Vec::new();
+    for count in (1..=most).rev() {
+        names = all[..count].to_vec();
+        names.extend((count < all.len()).then(|| (format!("+{}", all.len() - count), None)));
+        if length(&names) <= room {
+            break;
+        }
     }
-    let width = |name: &str| Font::Small.width(name) + GAP + HAIR;
-    let total: f64 = names.iter().map(|(name, _)| width(name)).sum();
-    let mut left = within(place.middle().x - total / 2.0, 2.0, cx.layout.size.0 - total - 2.0);
+    let total = length(&names).min(room);
+    // Only a single name can still be too long.
+    let excess = length(&names) - total;
+    let mut left = within(place.middle().x - total / 2.0, span.0, span.1 - total);
     let area = Rect::new(left, place.at.y - MARKER - GAP + 1.0, total, MARKER);
-    for (name, colour) in &names {
-        let marker = Rect::new(left, area.at.y, width(name) - 1.0, MARKER);
+    for (nth, (name, colour)) in names.iter().enumerate() {
+        let width = natural(name) - if nth == 0 { excess } else { 0.0 };
+        let marker = Rect::new(left, area.at.y, width - 1.0, MARKER);
         out.rect(marker, CORNER - 1.0, ("cell", colour.map_or("unowned", hue)));
-        out.text(name, marker.middle(), Align::Middle, Font::Small, ("", ""));
-        left += width(name);
+        out.text_within(name, width - GAP, marker.middle(), Align::Middle, Font::Small, ("", ""));
+        left += width;
     }
     (!names.is_empty()).then_some(area)
 }

@@ -127,7 +127,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::Stairs { since } => stairs::draw(&mut shapes, *since, cx),
             Figure::Plot(curves) => plot::draw(&mut shapes, curves, rect, cx.moment.time_us),
             Figure::Intervals(chart) => intervals::draw(&mut shapes, chart, rect),
-            Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx.moment.names.titles),
+            Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx),
         }
         out.group(accessible_name(figure), shapes);
     }

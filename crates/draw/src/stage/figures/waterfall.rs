@@ -1,6 +1,7 @@
 //! A waterfall: one bar per span, each below its parent. A bar is pale while the span waits for a child, so
 //! the solid pieces add up to its self time.
 
+use super::FigureContext;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, PADDING, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes, tone_class};
@@ -16,6 +17,8 @@ const ROWS: usize = 8;
 /// The width of the column of names, and the indentation per level, in px.
 const NAMES_WIDTH: f64 = 80.0;
 const INDENT: f64 = 9.0;
+/// The share of the figure's width that given names can add to their column.
+const EXTRA_SHARE: f64 = 0.12;
 /// The width of the column of durations, in px.
 const DURATIONS: f64 = 54.0;
 /// The share of its row's height that a bar takes.
@@ -23,14 +26,23 @@ const BAR_SHARE: f64 = 0.8;
 /// The width of the shortest bar.
 const BAR_MIN: f64 = 1.5;
 
-/// Draws as many of the first bars as fit in `rect`.
-pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, titles: &[String]) {
-    let bars = &waterfall.bars[..waterfall.bars.len().min((rect.height / ROW_MIN) as usize)];
+/// Draws as many of the first bars as fit in `rect`, and counts the rest.
+pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, cx: FigureContext) {
+    let rows = (rect.height / ROW_MIN) as usize;
+    let mut bars = &waterfall.bars[..];
+    let height = (rect.height / bars.len().min(rows).max(ROWS) as f64).clamp(ROW_MIN, ROW_MAX);
+    if bars.len() > rows {
+        bars = &bars[..rows.saturating_sub(1)];
+        let rest = t!("+{count} more", count = waterfall.bars.len() - bars.len());
+        let at = rect.at + Point::new(0.0, height * (bars.len() as f64 + 0.5));
+        out.text(&rest, at, Align::Start, Font::Small, ("muted", ""));
+    }
+    let extra = cx.picture.cards.iter().map(|card| card.extra_width).max().unwrap_or(0);
+    let names_width = NAMES_WIDTH + f64::from(extra).min(rect.width * EXTRA_SHARE);
     let start = bars.iter().map(|bar| bar.from).min().unwrap_or(0);
     let span = (bars.iter().map(|bar| bar.to).max().unwrap_or(0) - start).max(1) as f64;
-    let height = (rect.height / bars.len().max(ROWS) as f64).clamp(ROW_MIN, ROW_MAX);
     let x = |time: i64| {
-        rect.at.x + NAMES_WIDTH + (time - start) as f64 / span * (rect.width - NAMES_WIDTH - DURATIONS)
+        rect.at.x + names_width + (time - start) as f64 / span * (rect.width - names_width - DURATIONS)
     };
     for (nth, bar) in bars.iter().enumerate() {
         let y = rect.at.y + height * (nth as f64 + 0.5);
@@ -38,12 +50,19 @@ pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, titles: &[S
         let tone = tone_class(bar.tone);
         let (font, ink) =
             if bar.tone == Tone::Bad { (Font::SmallBold, ("toned", tone)) } else { (Font::Small, ("", "")) };
-        let name = capital(titles.get(bar.node.index()).map_or("", String::as_str));
-        let name = font.fitted(&name, NAMES_WIDTH - indent - GAP + 1.0);
+        let title = cx.moment.names.titles.get(bar.node.index()).map_or("", String::as_str);
+        let name = cx.moment.world.given_name(bar.node).map_or_else(|| capital(title), str::to_owned);
         let duration =
             if bar.is_open { t!("open").to_owned() } else { format!("{} ms", (bar.to - bar.from) / 1_000) };
         let mut row = Shapes::default();
-        row.text(&name, Point::new(rect.at.x + indent, y), Align::Start, font, ink);
+        row.text_within(
+            &name,
+            names_width - indent - GAP + 1.0,
+            Point::new(rect.at.x + indent, y),
+            Align::Start,
+            font,
+            ink,
+        );
         row.text(&duration, Point::new(rect.right(), y), Align::End, font, ink);
         let piece = |(from, to): (i64, i64)| {
             Rect::new(

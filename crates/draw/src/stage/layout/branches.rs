@@ -7,14 +7,20 @@ pub fn rows(nodes: &[BlockTreeNode]) -> Vec<usize> {
     // Assign each block to a branch, and record each branch's first and last level. Branch 0 is the main
     // chain.
     let mut branches: Vec<(u64, u64)> = vec![(0, u64::MAX)];
+    // The end of the top row. A block that extends it is no fork, even if few nodes have seen it yet.
+    let mut top = nodes.iter().rposition(|node| node.status == BlockBranchStatus::Main);
     let mut on: Vec<usize> = Vec::with_capacity(nodes.len());
-    for node in nodes {
+    for (nth, node) in nodes.iter().enumerate() {
         let parent = node.parent.map(|parent| parent as usize);
         let goes_on = parent
             .map(|parent| (on[parent], nodes[parent].level))
             .filter(|(branch, level)| *branch > 0 && branches[*branch].1 == *level);
         on.push(match goes_on {
             _ if node.status == BlockBranchStatus::Main => 0,
+            _ if node.status == BlockBranchStatus::Side && parent.is_some() && parent == top => {
+                top = Some(nth);
+                0
+            }
             Some((branch, _)) => {
                 branches[branch].1 = node.level;
                 branch

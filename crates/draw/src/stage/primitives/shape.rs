@@ -4,11 +4,14 @@
 
 use super::geometry::{Point, Rect, path};
 use super::icons;
-use super::text::Font;
+use super::text::{CONDENSED, Font};
 use crate::class::class;
 use crate::markup::Element;
 use crate::numbers::{number, px, translate};
 use netsplit_sim::Tone;
+
+/// How much wider than its room text can be and still count as fitting, in px.
+const ROUNDING: f64 = 0.01;
 
 /// A shape's CSS classes: what it is, then its colour. Either can be empty.
 pub type Style = (&'static str, &'static str);
@@ -42,6 +45,8 @@ pub struct Text {
     pub align: Align,
     pub font: Font,
     pub style: Style,
+    /// The share of its natural width that the text takes, which is less than 1 if it is condensed.
+    pub stretch: f64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,7 +58,7 @@ pub enum Align {
 
 impl Text {
     pub fn bounds(&self) -> Rect {
-        let width = self.font.width(&self.text);
+        let width = self.font.width(&self.text) * self.stretch;
         let height = self.font.height();
         let left = match self.align {
             Align::Start => 0.0,
@@ -109,17 +114,44 @@ impl Shapes {
 
     /// Adds a line of text, unless it is empty, and returns its width.
     pub fn text(&mut self, text: &str, at: Point, align: Align, font: Font, style: Style) -> f64 {
-        if !text.is_empty() {
-            self.0.push(Shape::Text(Text { text: text.to_owned(), at, align, font, style }));
+        self.text_within(text, f64::INFINITY, at, align, font, style)
+    }
+
+    /// Like [`Shapes::text`], but condenses the text to `room` px, and shortens it if that isn't enough.
+    pub fn text_within(
+        &mut self,
+        text: &str,
+        room: f64,
+        at: Point,
+        align: Align,
+        font: Font,
+        style: Style,
+    ) -> f64 {
+        let mut text = text.to_owned();
+        let mut width = font.width(&text);
+        if width * CONDENSED > room + ROUNDING {
+            text = font.fitted(&text, room / CONDENSED);
+            width = font.width(&text);
         }
-        font.width(text)
+        if text.is_empty() {
+            return 0.0;
+        }
+        let stretch = if width > room + ROUNDING { room / width } else { 1.0 };
+        self.0.push(Shape::Text(Text { text, at, align, font, style, stretch }));
+        width * stretch
     }
 
     /// Adds one or two lines of text, centred on `at`.
     pub fn lines(&mut self, lines: &[String], at: Point, font: Font, style: Style) {
+        self.lines_within(lines, f64::INFINITY, at, font, style);
+    }
+
+    /// Like [`Shapes::lines`], but condenses each line to `room` px.
+    pub fn lines_within(&mut self, lines: &[String], room: f64, at: Point, font: Font, style: Style) {
         let top = at.y - font.height() * (lines.len() as f64 - 1.0) / 2.0;
         for (nth, line) in lines.iter().enumerate() {
-            self.text(line, Point::new(at.x, top + font.height() * nth as f64), Align::Middle, font, style);
+            let at = Point::new(at.x, top + font.height() * nth as f64);
+            self.text_within(line, room, at, Align::Middle, font, style);
         }
     }
 
@@ -180,12 +212,16 @@ impl Shape {
                 let transform = format!("{} scale({})", translate(at.x, at.y), number(*scale, 2));
                 (Element::path(*data).attribute("transform", transform), *style)
             }
-            Shape::Text(Text { text, at, align, font, style: (kind, colour) }) => {
+            Shape::Text(Text { text, at, align, font, style: (kind, colour), stretch }) => {
                 // SVG 1.1 viewers ignore `dominant-baseline`, so move down by half a capital's height.
                 let baseline = Point::new(at.x, at.y + 0.36 * font.size());
-                return aligned_text(baseline, *align)
-                    .class(class!(font.class(), *kind, *colour))
-                    .child(text);
+                let mut element = aligned_text(baseline, *align);
+                if *stretch < 1.0 {
+                    let shift = translate(at.x * (1.0 - stretch), 0.0);
+                    element =
+                        element.attribute("transform", format!("{shift} scale({} 1)", number(*stretch, 4)));
+                }
+                return element.class(class!(font.class(), *kind, *colour)).child(text);
             }
             Shape::Label(text, at, align, (kind, colour)) => {
                 return aligned_text(*at, *align).class(class!(*kind, *colour)).child(text);

@@ -10,6 +10,14 @@ const MEDIUM: [u8; 95] = [
 ];
 /// How much wider bold text is than medium text.
 const BOLD: f64 = 1.045;
+/// The share of its width to which text can be condensed. Text is wrapped first, then condensed, and only then shortened.
+pub const CONDENSED: f64 = 0.78;
+
+/// Returns whether `lines` have every letter and digit of `text`.
+pub fn is_whole(lines: &[String], text: &str) -> bool {
+    let count = |text: &str| text.chars().filter(|letter| letter.is_alphanumeric()).count();
+    lines.iter().map(|line| count(line)).sum::<usize>() == count(text)
+}
 
 /// The type styles of the stage. `crates/draw/styles/stage.css` gives each the same size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -179,6 +187,17 @@ impl Font {
             }
             _ => vec![self.fitted(text, room)],
         }
+    }
+
+    /// Like [`Font::two_lines`], but if that would shorten the text, returns lines that fit once they are condensed.
+    pub fn two_condensed_lines(self, text: &str, room: f64) -> Vec<String> {
+        let lines = self.two_lines(text, room);
+        if is_whole(&lines, text) { lines } else { self.two_lines(text, room / CONDENSED) }
+    }
+
+    /// Returns the width of the widest of `lines`, in px.
+    pub fn widest(self, lines: &[String]) -> f64 {
+        lines.iter().map(|line| self.width(line)).fold(0.0, f64::max)
     }
 }
 

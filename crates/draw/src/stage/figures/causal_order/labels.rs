@@ -18,6 +18,8 @@ use std::cmp::Ordering;
 const GAP: f64 = 10.0;
 /// The distance between an event and its name, which leaves room for a remark's ring, in px.
 const NAME_CLEARANCE: f64 = 11.0;
+/// How far a name that crosses its lane is from its event, in px.
+const PAST_DOT: f64 = 18.0;
 /// How many of the newest events show their vectors in full colour.
 const COLOURED: usize = 7;
 /// How many of the newest events keep their labels where a partition runs between upright lanes.
@@ -138,7 +140,7 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
 }
 
 /// The most room for a process in the name of an event, in px.
-const PROCESS_NAME_MAX: f64 = 44.0;
+const PROCESS_NAME_MAX: f64 = 96.0;
 
 fn name(plan: &Plan, event: &EventRecord) -> String {
     let node = event.node.index();
@@ -185,10 +187,19 @@ pub fn names(out: &mut Shapes, plan: &Plan, light: &Highlights, layout: &Layout,
         }
         let usual = name_area(plan, placed, &name, layout);
         let aside = plan.lanes.point(plan.lanes.along(Point::new(usual.width, usual.height)), 0.0);
-        let areas = [usual, usual.moved(aside), usual.moved(aside * -1.0)];
-        if let Some(area) =
-            areas.into_iter().find(|area| plan.has_names || is_free(area, plan, layout, taken))
-        {
+        let mut areas = [usual, usual.moved(aside), usual.moved(aside * -1.0)];
+        if plan.lanes.is_tall && !usual.inside(layout.size) {
+            // Beside an outer lane, a long name crosses the lane, so it has to pass its event's dot.
+            let pushed = usual.pushed_inside(layout.size, 1.0);
+            let dot = plan.position(placed);
+            areas = [1.0, -1.0, 1.8].map(|way| {
+                Rect::around(Point::new(pushed.middle().x, dot.y + way * PAST_DOT), usual.width, usual.height)
+            });
+        }
+        let free = areas.into_iter().find(|area| is_free(area, plan, layout, taken));
+        let fixed = plan.has_names.then(|| areas[0].pushed_inside(layout.size, 0.0));
+        // In a diagram drawn by hand, a name leaves its usual place only to avoid other words.
+        if let Some(area) = fixed.filter(|area| !area.inflated(-1.0).overlaps_any(taken)).or(free).or(fixed) {
             let mut shapes = Shapes::default();
             let target = if plan.scale < 1.0 { &mut shapes } else { &mut *out };
             target.text(&name, area.middle(), Align::Middle, Font::SmallBold, ("halo", ""));

@@ -5,7 +5,7 @@ use crate::stage::layout::Extent;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, HAIR, SMALL_CORNER, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes};
-use crate::stage::primitives::text::Font;
+use crate::stage::primitives::text::{CONDENSED, Font};
 use netsplit_sim::{FingerTable, Note};
 use netsplit_text::t;
 
@@ -59,7 +59,11 @@ pub fn draw(out: &mut Shapes, table: &FingerTable, room: Rect) {
 }
 
 fn fitted_node(table: &FingerTable, node: &str, room: f64) -> String {
-    Font::Bold.fitted_name(node, &mut table.fingers.iter().map(|finger| finger.node.as_str()), room)
+    Font::Bold.fitted_name(
+        node,
+        &mut table.fingers.iter().map(|finger| finger.node.as_str()),
+        room / CONDENSED,
+    )
 }
 
 fn downwards(out: &mut Shapes, table: &FingerTable, rect: Rect) {
@@ -73,8 +77,15 @@ fn downwards(out: &mut Shapes, table: &FingerTable, rect: Rect) {
         out.rect(row.widened(INSET / 2.0), SMALL_CORNER, ground(table, nth));
         let start = format!("{} {}", finger.sum, finger.start);
         out.text(&start, left(row), Align::Start, Font::Body, ("", ""));
-        let node = fitted_node(table, &finger.node, row.width - Font::Body.width(&start));
-        out.text(&node, right(row), Align::End, Font::Bold, ("", ""));
+        let room = row.width - Font::Body.width(&start) - HAIR;
+        out.text_within(
+            &fitted_node(table, &finger.node, room),
+            room,
+            right(row),
+            Align::End,
+            Font::Bold,
+            ("", ""),
+        );
     }
 }
 
@@ -88,7 +99,19 @@ fn across(out: &mut Shapes, table: &FingerTable, rect: Rect) {
         out.rect(column, SMALL_CORNER, ground(table, nth));
         let x = column.middle().x;
         out.text(&finger.start, at(x, 0.0), Align::Middle, Font::Body, ("", ""));
-        out.text(&fitted_node(table, &finger.node, step), at(x, 1.0), Align::Middle, Font::Bold, ("", ""));
+    }
+    // Neighbouring fingers often lead to one node. Long names need the room of all its columns.
+    let is_tight = table.fingers.iter().any(|finger| Font::Bold.width(&finger.node) > step);
+    let mut left = rect.at.x + HEADINGS;
+    for fingers in table.fingers.chunk_by(|one, next| is_tight && one.node == next.node) {
+        let width = step * fingers.len() as f64;
+        let room = if is_tight { width - HAIR } else { width };
+        let node = fitted_node(table, &fingers[0].node, room);
+        out.text_within(&node, room, at(left + width / 2.0, 1.0), Align::Middle, Font::Bold, ("", ""));
+        if fingers.len() > 1 {
+            out.line(at(left + GAP, 0.5), at(left + width - GAP, 0.5), ("rule", ""));
+        }
+        left += width;
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::circle::Circle;
 use super::{Member, Taken, arrow};
+use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect, path};
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING, SMALL_CORNER, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes};
@@ -13,31 +14,62 @@ use netsplit_text::t;
 const STEPS: u32 = 60;
 /// The radius of the dot that marks a key on the ring.
 const PIN: f64 = 5.5;
+/// How far along the ring a key's name can be from its pin, in px.
+const ASIDE: [f64; 9] = [0.0, 24.0, -24.0, 48.0, -48.0, 72.0, -72.0, 96.0, -96.0];
 /// How far a hop bends towards the ring's middle.
 const PULL: f64 = 0.45;
 
-/// Draws a pin on the ring for a key. The key's name goes at least `depth` px inwards, where nothing covers it.
-pub fn wanted_key(
+/// Draws a pin on the ring for each key. Its name goes at least `depth` px inwards, where nothing covers it, or else to
+/// the nearest free place on either side of the ring. Names that find none are counted.
+pub fn wanted_keys(
     out: &mut Shapes,
-    position: u32,
-    name: &str,
+    keys: &[(u32, String)],
     depth: f64,
     circle: &Circle,
+    layout: &Layout,
     taken: &mut Taken,
 ) {
-    let width = Font::Bold.width(name) + SPACE - HAIR;
-    let height = Font::Bold.height() + GAP + HAIR;
-    let share = circle.share_of(position);
-    let pin = circle.point(share, 0.0);
-    let inwards = (circle.middle - pin).unit();
-    let reach = f64::midpoint(inwards.x.abs() * width, inwards.y.abs() * height) + depth + SPACE - HAIR;
-    let place = |step: u32| Rect::around(circle.point(share, reach + 6.0 * f64::from(step)), width, height);
-    if let Some(plate) = taken.first_free((0..12).map(place)) {
-        out.path(path(&[pin, plate.middle()], false), ("curve", "tone-client"));
-        out.rect(plate, SMALL_CORNER, ("solid", "tone-client"));
-        out.text(name, plate.middle(), Align::Middle, Font::Bold, ("reversed", ""));
+    let figures =
+        layout.figures.iter().map(|(_, area)| *area).filter(|area| area.distance_to(circle.middle) > 0.0);
+    let outside: Vec<Rect> =
+        layout.shown().map(|(_, spot)| spot.room).chain(figures).chain(layout.strip).collect();
+    let is_clear = |plate: &Rect| plate.inside(layout.size) && !plate.overlaps_any(&outside);
+    let mut plates = Shapes::default();
+    let mut hidden = 0;
+    for (position, name) in keys {
+        let share = circle.share_of(*position);
+        let pin = circle.point(share, 0.0);
+        let size = Point::new(Font::Bold.width(name) + SPACE - HAIR, Font::Bold.height() + GAP + HAIR);
+        let place = |aside: f64, side: f64, step: u32| {
+            let share = share + aside / circle.length();
+            let way = Point::clockwise(share);
+            let clearance = if side > 0.0 { depth } else { 0.0 } + SPACE - HAIR;
+            let reach = f64::midpoint(way.x.abs() * size.x, way.y.abs() * size.y) + clearance;
+            Rect::around(circle.point(share, side * (reach + 6.0 * f64::from(step))), size.x, size.y)
+        };
+        let mut plate = taken.first_free((0..12).map(|step| place(0.0, 1.0, step)));
+        for aside in ASIDE {
+            let places = (0..8).flat_map(|step| [-1.0, 1.0].map(|side| place(aside, side, step)));
+            plate = plate.or_else(|| taken.first_free(places.filter(is_clear)));
+        }
+        if let Some(plate) = plate {
+            out.path(path(&[pin, plate.middle()], false), ("curve", "tone-client"));
+            plates.rect(plate, SMALL_CORNER, ("solid", "tone-client"));
+            plates.text(name, plate.middle(), Align::Middle, Font::Bold, ("reversed", ""));
+        } else {
+            hidden += 1;
+        }
+        plates.circle(pin, PIN, ("solid", "tone-client"));
     }
-    out.circle(pin, PIN, ("solid", "tone-client"));
+    out.0.append(&mut plates.0);
+    if hidden > 0 {
+        let rest = t!("+{count} more", count = hidden);
+        let corners = Rect::around(circle.middle, 1.8 * circle.radius, 2.0 * circle.radius).corners();
+        let places = corners.map(|at| Rect::around(at, Font::Small.width(&rest), Font::Small.height()));
+        if let Some(place) = taken.first_free(places.into_iter().filter(is_clear)) {
+            out.text(&rest, place.middle(), Align::Middle, Font::Small, ("toned", "tone-client"));
+        }
+    }
 }
 
 pub fn draw(

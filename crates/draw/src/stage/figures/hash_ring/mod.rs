@@ -62,9 +62,7 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, room: Rect, cx: FigureContext) {
         }
     }
     let depth = if ring.stored_keys.is_empty() { 0.0 } else { arcs::KEYS_DEPTH };
-    for (position, name) in &ring.wanted_keys {
-        lookup::wanted_key(&mut words, *position, name, depth, &circle, &mut taken);
-    }
+    lookup::wanted_keys(&mut words, &ring.wanted_keys, depth, &circle, cx.layout, &mut taken);
     lines.path(path(&circle.arc(0.0, 1.0), true), ("rule", ""));
     arcs::draw(&mut lines, ring, cx.picture, &|node| is_unavailable(frame, node.into()), &circle, &mut taken);
     successors::draw(&mut lines, &members, &circle, &frame.cuts);
@@ -110,10 +108,16 @@ fn caption(out: &mut Shapes, notes: &[Note], circle: &Circle, taken: &mut Taken)
             Some(_) => Font::Bold,
             None => Font::Small,
         };
-        for line in font.two_lines(&note.text, room) {
+        for line in font.two_condensed_lines(&note.text, room) {
             let at = Point::new(circle.middle.x, y + font.height() / 2.0);
-            let width =
-                out.text(&line, at, Align::Middle, font, ink(note.tone, if nth == 0 { "" } else { "muted" }));
+            let width = out.text_within(
+                &line,
+                room,
+                at,
+                Align::Middle,
+                font,
+                ink(note.tone, if nth == 0 { "" } else { "muted" }),
+            );
             taken.0.push(Rect::around(at, width, font.height()));
             y += font.height();
         }

@@ -3,7 +3,6 @@
 use super::numbers::{number, number_among, tenths};
 use crate::chord::ring::BITS;
 use crate::chord::{Chord, Message, Peer, Progress, Trail, identifier};
-use crate::ring_nodes::disc_width;
 use netsplit_sim::{
     Block, Card, CardForm, Figure, Finger, FingerTable, HashRing, NodeId, Note, Payload, PayloadContent,
     Picture, PictureContext, RingNode, RingPlaces, Tone, sorted_indices,
@@ -93,7 +92,7 @@ fn card(world: &World, node: NodeId, trail: Option<&Trail>) -> Card {
     // The usual title is the node's position, which a given name must not hide.
     let Some(name) = node.given_name() else { return card };
     let place = t!("at {place}", place = number(world.node(node).disk.me.id, world.config));
-    Card { status: format!("{name} · {place}"), width: disc_width(node, 66), ..card }
+    Card { status: format!("{name} · {place}"), width: 56, ..card }
 }
 
 /// Lists the fingers that reach furthest. The others nearly always point to the successor.

@@ -45,6 +45,7 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
         }
     }
     let room = if world.config.parts <= 2 { 3 } else { 2 };
+    let list_length = rows.len() as u16;
     let more = rows.len().saturating_sub(room) as u64;
 
     let fault = match task.worker {
@@ -82,6 +83,7 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
         status: node.map_or_else(|| t!("waiting").to_owned(), |node| world.title(node)),
         tone: (node.is_some() && fault.is_none()).then_some(tone),
         width: 176,
+        list_length,
         timeout: if is_done { None } else { running.and_then(|node| world.countdown(node, Timer::Done)) },
         parts: rows.into_iter().map(Part::Row).chain([Part::Note(note)]).chain(blanks).collect(),
         ..Card::default()

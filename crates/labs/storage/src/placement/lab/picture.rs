@@ -3,7 +3,6 @@
 
 use super::ring;
 use crate::placement::{Change, Config, KEEPER, Kind, Map, Message, Placement, Scheme, owners, rack};
-use crate::ring_nodes::disc_width;
 use netsplit_sim::{
     Block, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Group, Health, Icon, NodeId, Note,
     Outcome, Part, Payload, PayloadContent, Picture, PictureContext, RingPlaces, Tone,
@@ -158,7 +157,7 @@ fn node_card(world: &World, node: NodeId) -> Card {
         status: format!("{} · {detail}", card.title),
         tone: is_new.then_some(Tone::Candidate),
         hue: (!is_spare).then(|| hue(world, node)),
-        width: disc_width(node, if ring::is_single(world) { 66 } else { 88 }),
+        width: if ring::is_single(world) { 66 } else { 88 },
         ..card
     }
 }
