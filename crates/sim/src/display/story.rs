@@ -108,6 +108,9 @@ pub struct StoryLine {
     pub milestone: Option<Label>,
     /// The values for the template's placeholders.
     pub args: Vec<Value>,
+    /// One bit for each placeholder that holds a node with a given name.
+    #[serde(skip)]
+    proper_names: u16,
 }
 
 /// A piece of a sentence, for rendering. Node names are shown in bold and values in italics. Ordinary words
@@ -125,7 +128,7 @@ pub enum SentencePart {
 /// A sentence without a template, which can't be translated.
 impl From<String> for StoryLine {
     fn from(sentence: String) -> Self {
-        StoryLine { id: "plain", text: "{0}", milestone: None, args: vec![sentence.into()] }
+        StoryLine { id: "plain", text: "{0}", milestone: None, args: vec![sentence.into()], proper_names: 0 }
     }
 }
 
@@ -137,7 +140,10 @@ impl From<&str> for StoryLine {
 
 impl StoryLine {
     pub fn new(template: &'static StoryTemplate, args: Vec<Value>) -> Self {
-        StoryLine { id: template.id, text: template.text, milestone: template.milestone, args }
+        let is_named = |value: &Value| value.as_node().is_some_and(|node| node.given_name().is_some());
+        let proper_names =
+            args.iter().rev().fold(0, |bits: u16, value| bits << 1 | u16::from(is_named(value)));
+        StoryLine { id: template.id, text: template.text, milestone: template.milestone, args, proper_names }
     }
 
     /// Whether `id` matches this line's template or its milestone.
@@ -151,10 +157,13 @@ impl StoryLine {
         let mut rest = tr(self.text);
         while let Some((words, tail)) = rest.split_once('{') {
             let Some((hole, after)) = tail.split_once('}') else { break };
+            let index = hole.parse::<usize>().ok();
+            let is_proper = index.is_some_and(|index| index < 16 && self.proper_names >> index & 1 == 1);
+            let words = if is_proper { without_article(words, after) } else { words };
             if !words.is_empty() {
                 spans.push(SentencePart::Words(words));
             }
-            match hole.parse::<usize>().ok().and_then(|index| self.args.get(index)) {
+            match index.and_then(|index| self.args.get(index)) {
                 Some(node @ Value::Node(_)) => spans.push(SentencePart::Node(node.display_text(names))),
                 Some(Value::Time(time)) => {
                     spans.push(SentencePart::Value(crate::ids::FormattedRoundedMs(*time).to_string()));
@@ -186,6 +195,13 @@ impl StoryLine {
         };
         self.sentence_parts(names).into_iter().map(words).collect()
     }
+}
+
+/// Takes the article from the words `before` a given name, unless it belongs to a noun `after` the name.
+fn without_article<'a>(before: &'a str, after: &str) -> &'a str {
+    let has_noun = [" service", " server"].iter().any(|noun| after.starts_with(noun));
+    let bare = before.strip_suffix("The ").or_else(|| before.strip_suffix("the "));
+    bare.filter(|bare| !has_noun && !bare.ends_with(char::is_alphabetic)).unwrap_or(before)
 }
 
 /// Writes sets of nodes as a sentence needs them, and any other value as the inspector does.

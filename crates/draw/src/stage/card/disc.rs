@@ -33,7 +33,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, detail: Detail, cx: CardContext)
         cx.condensed_name(name, Font::SmallBold, room)
     };
     // In `checkout-eu-1`, the number alone would say nothing.
-    let is_numbered = name.strip_suffix(number).is_some_and(|stem| stem.len() <= 1);
+    let is_numbered = name.strip_suffix(number).is_some_and(|stem| stem.len() <= 1 || stem.ends_with(' '));
     let is_number_enough =
         is_small && fitted != name && is_numbered && number.parse::<u16>().is_ok() && !is_shared();
     let name =
