@@ -6,11 +6,11 @@ use crate::log_service::{
 use crate::replies;
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_kit::reach::is_responsive;
-use netsplit_kit::status_words::{names, outages};
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, LiveContext, Margin, Micros, Need, NodeId, NodeSet, Observation,
-    Progress, Repair, Request, Service, SideNote, Sim, Timing, sentences,
+    Progress, Repair, Request, Service, SideNote, Sim, Timing,
 };
 use netsplit_text::{t, tn};
 
@@ -20,8 +20,6 @@ const OVERDUE_DELAYS: u64 = 8;
 /// What each protocol adds to the service.
 pub trait LogStatus: LogService {
     fn election_timeout(config: &Self::Config) -> Micros;
-    /// Says that `leader` can reach `count` of `all` members.
-    fn describe_leader(world: &LiveContext<Self>, leader: NodeId, count: u64, all: u64) -> String;
     /// Says how far the servers have got in replacing the leader.
     fn describe_failover(world: &LiveContext<Self>) -> Description;
     /// Describes a situation that only this protocol has.
@@ -125,21 +123,21 @@ fn describe<P: LogStatus>(world: &LiveContext<P>, observation: &Observation) -> 
     }
 }
 
-pub fn lead<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> String {
+fn lead<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> String {
     let members = P::members(world);
     let stuck = P::stuck_followers(world, leader);
-    let count = reached_by(world, leader, members).except(stuck).count();
+    let count = reached_by(world, leader, members).count();
+    let all = members.count();
+    let leader = world.title(leader);
     if stuck.count() == 0 {
-        return P::describe_leader(world, leader, count, members.count());
+        return t!("{leader} leads and can reach {count} of {all} servers.", leader, count, all);
     }
     tn!(
         stuck.count(),
-        "{nodes} lost its log and can't catch up under {leader}, leaving {count} of {all} servers.",
-        "{nodes} lost their logs and can't catch up under {leader}, leaving {count} of {all} servers.",
+        "{nodes} lost its log and can't catch up under {leader}.",
+        "{nodes} lost their logs and can't catch up under {leader}.",
         nodes = names(world, stuck.iter()),
-        leader = world.title(leader),
-        count,
-        all = members.count()
+        leader
     )
 }
 
@@ -158,17 +156,22 @@ fn stuck_leader<P: LogStatus>(world: &LiveContext<P>) -> Option<NodeId> {
 }
 
 fn available<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> Description {
-    let members = P::members(world);
-    // No count of members would acknowledge the crash of a client or a spare.
-    let is_outsider_down = world.ids().any(|node| !members.contains(node) && !is_responsive(world, node));
-    let absence = if is_outsider_down { outages(world, world.ids()) } else { String::new() };
-    let margin = margin(world, leader).filter(|_| absence.is_empty());
-    let remark = match margin.as_ref().map(|margin| margin.crashes) {
-        None => absence,
-        Some(0) => t!("If one of them crashes, writes stop.").to_owned(),
-        Some(crashes) => tn!(crashes, "They can survive {n} crash.", "They can survive {n} crashes."),
+    let Some(margin) = margin(world, leader) else { return Description::new("", lead(world, leader)) };
+    let count = margin.among.len() as u64;
+    let all = P::members(world).count();
+    let reason = match (margin.crashes, count == all) {
+        (0, true) => t!("It can't survive a crash.").to_owned(),
+        (0, false) => t!("With {count} of {all} servers, it can't survive another crash.", count, all),
+        (crashes, true) => tn!(crashes, "It can survive {n} crash.", "It can survive {n} crashes."),
+        (crashes, false) => tn!(
+            crashes,
+            "With {count} of {all} servers, it can survive {n} crash.",
+            "With {count} of {all} servers, it can survive {n} crashes.",
+            count,
+            all
+        ),
     };
-    Description { margin, ..Description::new("", sentences(&[&lead(world, leader), &remark])) }
+    Description { margin: Some(margin), ..Description::new("", reason) }
 }
 
 /// With a partial partition or unusual timing, it matters which server crashes.
@@ -190,18 +193,19 @@ fn margin<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> Option<Margin
 }
 
 fn stranded_clients<P: LogStatus>(world: &LiveContext<P>, observation: &Observation) -> Option<String> {
-    let stale = stale_leader(world)?;
-    let unserved = observation.unserved();
-    if unserved.is_empty() || !unserved.iter().all(|client| world.are_connected(client, stale)) {
-        return None;
+    let clients = Some(observation.unserved()).filter(|clients| !clients.is_empty())?;
+    let unserved = names(world, clients.iter());
+    match stale_leader(world) {
+        Some(stale) if clients.iter().all(|client| world.are_connected(client, stale)) => Some(t!(
+            "{unserved} can't write: {stale} is a stale leader with no majority.",
+            unserved,
+            stale = world.title(stale)
+        )),
+        _ if clients.iter().all(|client| is_cut_off(world, client)) => {
+            Some(t!("The partition separates {unserved} from the majority.", unserved))
+        }
+        _ => None,
     }
-    let service = t!("{served} can write.", served = names(world, observation.served().iter()));
-    let obstacle = t!(
-        "{unserved} can't write: {stale} is a stale leader with no majority.",
-        unserved = names(world, unserved.iter()),
-        stale = world.title(stale)
-    );
-    Some(sentences(&[&service, &obstacle]))
 }
 
 fn shortage<P: LogStatus>(world: &LiveContext<P>) -> String {

@@ -7,7 +7,7 @@ use crate::flp::message::digit;
 use crate::flp::{Process, only_value, param, valence};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::set;
-use netsplit_kit::status_words::{names, outages, partition};
+use netsplit_kit::status_words::{names, outages};
 use netsplit_sim::ServiceState::{Blocked, Partial, Unknown};
 use netsplit_sim::{
     Condition, Description, Need, NodeId, NodeSet, Observation, Progress, Repair, Request, Service, SideNote,
@@ -127,8 +127,7 @@ pub fn status_without_forecast(world: &World) -> Option<Status> {
             Some(value) => t!("Only {value} can be decided now.", value = digit(value)),
             None => t!("Still undecided.").to_owned(),
         };
-        let detail = sentences(&[&census(world), t!("Deliver a message to go on.")]);
-        return Some(Status::new(Blocked, headline, detail));
+        return Some(Status::new(Blocked, headline, t!("Deliver a message to go on.")));
     }
     let (process, _) = straggler(world).filter(|(_, lag)| *lag > LAG_MAX && !world.config.coin)?;
     let process = world.title(process);
@@ -141,42 +140,48 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Blocked => blocked(world, observation),
         // A quorum can have to sit out a timeout, and then looks as stuck as the rest.
         Partial if decision(world).is_none() && !observation.unmet.is_empty() => {
-            let [deciders, nodes] =
-                [observation.served(), observation.unserved()].map(|it| names(world, it.iter()));
-            Description::new(t!("{deciders} will decide, but {nodes} can't.", deciders, nodes), "")
+            Description::new(t!("Not every process will decide."), "")
         }
         Partial => divided(world, &observation.unserved()),
-        // The cards have just lost the decision that the reader saw.
-        _ if world.monitors.instance > Instance(0) && decision(world).is_none() => {
-            let instance = t!("This is instance {number}.", number = world.monitors.instance.0 + 1);
-            Description::new(progress(world), sentences(&[&reserve(world), &instance]))
-        }
-        _ => Description::new(progress(world), reserve(world)),
+        _ => progress(world),
     };
+    let why = if observation.state.is_outage() { description.reason.clone() } else { reserve(world) };
     Description {
-        evidence: sentences(&[&outages(world, world.ids()), &description.reason]),
+        evidence: sentences(&[&outages(world, world.ids()), &why]),
         sides: world.sides().into_iter().map(|side| side_note(world, side)).collect(),
         ..description
     }
 }
 
 /// Describes a run in which every working process has decided, or is going to.
-fn progress(world: &World) -> String {
-    let disks = configuration(world.nodes);
-    match decision(world) {
-        None if world.config.coin && is_round_possible(world) => {
-            t!("Coin flips ensure a decision with probability 1.").to_owned()
-        }
-        None => t!("With this timing, the processes will decide.").to_owned(),
-        Some(value) if disks.iter().any(|disk| disk.has_decided(!value)) => {
-            t!("Both values have been decided.").to_owned()
-        }
-        Some(value) if is_rerun_coming(world) => {
-            t!("The decision ({value}) stands. A new instance starts soon.", value = digit(value))
-        }
-        Some(value) if is_over(world) => t!("Consensus: {value} is decided.", value = digit(value)),
-        Some(value) => t!("{value} is decided, and the rest are catching up.", value = digit(value)),
+fn progress(world: &World) -> Description {
+    let Some(value) = decision(world) else { return undecided(world) };
+    let is_disputed = configuration(world.nodes).iter().any(|disk| disk.has_decided(!value));
+    let value = digit(value);
+    if is_disputed {
+        Description::new(t!("Both values have been decided."), "")
+    } else if is_rerun_coming(world) {
+        let reason = weakness(world).unwrap_or(t!("A new instance starts soon."));
+        Description::new(t!("The decision ({value}) stands.", value), reason)
+    } else if is_over(world) {
+        Description::new(t!("Consensus: {value} is decided.", value), reserve(world))
+    } else {
+        Description::new(t!("{value} is decided, and the rest are catching up.", value), "")
     }
+}
+
+fn undecided(world: &World) -> Description {
+    let headline = if world.config.coin && is_round_possible(world) {
+        t!("Coin flips ensure a decision with probability 1.")
+    } else {
+        t!("With this timing, the processes will decide.")
+    };
+    let reason = match world.monitors.instance {
+        Instance(0) => String::new(),
+        // The cards have just lost the decision that the reader saw.
+        Instance(earlier) => t!("This is instance {number}.", number = earlier + 1),
+    };
+    Description::new(headline, reason)
 }
 
 fn blocked(world: &World, observation: &Observation) -> Description {
@@ -193,14 +198,10 @@ fn blocked(world: &World, observation: &Observation) -> Description {
         && decision(world).is_none()
         && !observation.is_network_to_blame();
     if is_livelock {
-        let all = world.config.processes;
-        let reason =
-            t!("{count} of {all} processes take part, and they swap 0 and 1 in every round.", count, all);
+        let reason = t!("The {count} connected processes swap 0 and 1 in every round.", count);
         Description::new(t!("Undecided for ever."), reason)
-    } else if count == 0 && (working(world).next().is_none() || decision(world).is_none()) {
-        Description::new(t!("No round can finish."), census(world))
     } else if count == 0 {
-        Description { reason: census(world), ..divided(world, &observation.unserved()) }
+        Description::new(t!("No round can finish."), census(world))
     } else {
         divided(world, &observation.unserved())
     }
@@ -213,7 +214,7 @@ fn divided(world: &World, unserved: &NodeSet) -> Description {
     let nodes = names(world, unserved.iter());
     let is_news = unserved.iter().all(|process| !has_decided(world, process));
     let headline = match decision(world).filter(|_| is_news).map(digit) {
-        Some(value) => t!("{value} is decided, but {nodes} can't find out.", value, nodes),
+        Some(value) => t!("{nodes} won't learn that {value} is decided.", nodes, value),
         None => t!("{nodes} can't decide.", nodes),
     };
     Description::new(headline, "")
@@ -221,13 +222,16 @@ fn divided(world: &World, unserved: &NodeSet) -> Description {
 
 /// Says what the faults mean for a run in which every working process decides in spite of them.
 fn reserve(world: &World) -> String {
+    weakness(world).map_or_else(|| census(world), str::to_owned)
+}
+
+/// Says why a new instance would leave some working process undecided, if it would.
+fn weakness(world: &World) -> Option<&'static str> {
     if !is_round_possible(world) {
-        t!("Enough votes were cast before the fault, but a new instance would lack a quorum.").to_owned()
-    } else if working(world).any(|process| !has_quorum(world, process)) {
-        sentences(&[&partition(world), t!("Only the side with a quorum could decide again.")])
-    } else {
-        census(world)
+        return Some(t!("A new instance would lack a quorum."));
     }
+    let is_divided = working(world).any(|process| !has_quorum(world, process));
+    is_divided.then_some(t!("Only the side with a quorum could decide again."))
 }
 
 /// Compares the working processes with the N − t that a round needs.

@@ -79,7 +79,11 @@ fn has_lost_contact(world: &World) -> bool {
 }
 
 fn has_too_many_faults(world: &World) -> bool {
-    world.config.generals - loyal_generals(world).count() as u64 > tolerated(world)
+    faulty_count(world) > tolerated(world)
+}
+
+fn faulty_count(world: &World) -> u64 {
+    world.config.generals - loyal_generals(world).count() as u64
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
@@ -88,7 +92,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     } else if world.config.lieutenants().any(|node| !world.is_up(node)) {
         Description::new(t!("No order can be carried out."), "")
     } else {
-        let reason = t!("It sends no more orders, and the default is to retreat.");
+        let reason = t!("Without orders, the lieutenants retreat.");
         Description::new(t!("The commander is down."), reason)
     };
     Description {
@@ -100,24 +104,19 @@ fn describe(world: &World, observation: &Observation) -> Description {
 
 fn headline(world: &World, observation: &Observation) -> String {
     let unserved = observation.unserved();
-    let nodes = names(world, unserved.iter());
     let is_guaranteed = weakness(world).is_none() && world.network.config.loss == 0;
     let text = match (observation.state, is_traitor(world, COMMANDER), world.config.order) {
-        (Working, ..) if !is_guaranteed => t!("Loyal lieutenants will agree, but it isn't guaranteed."),
-        (Working, true, _) => t!("The loyal lieutenants agree despite a traitor in command."),
-        (Working, false, Order::Attack) => t!("Every loyal lieutenant will obey an order to attack."),
-        (Working, false, Order::Retreat) => t!("Every loyal lieutenant will obey an order to retreat."),
-        (Recovering, ..) => t!("Messages went missing, but the army will agree tomorrow."),
+        (Working, ..) if !is_guaranteed => t!("Agreement holds, but isn't guaranteed."),
+        (Working, true, _) => t!("The loyal lieutenants agree."),
+        (Working, false, Order::Attack) => t!("Loyal lieutenants will attack, as ordered."),
+        (Working, false, Order::Retreat) => t!("Loyal lieutenants will retreat, as ordered."),
+        (Recovering, ..) => t!("The army will agree again tomorrow."),
         _ if needs(world).is_empty() => t!("No loyal lieutenant is left."),
-        (_, false, Order::Retreat) if unserved.is_empty() => {
-            t!("A retreat is obeyed, but an attack might not be.")
-        }
+        (_, false, Order::Retreat) if unserved.is_empty() => t!("An order to attack might fail."),
         _ if unserved.is_empty() => t!("Agreement isn't guaranteed."),
         (_, true, _) => t!("The loyal lieutenants will disagree."),
-        (Blocked, _, Order::Attack) => t!("No loyal lieutenant will obey an order to attack."),
-        (Blocked, _, Order::Retreat) => t!("No loyal lieutenant will obey an order to retreat."),
-        (.., Order::Attack) => return t!("{nodes} won't obey an order to attack.", nodes),
-        (.., Order::Retreat) => return t!("{nodes} won't obey an order to retreat.", nodes),
+        (Blocked, ..) => t!("No loyal lieutenant will obey."),
+        _ => return t!("{nodes} won't obey.", nodes = names(world, unserved.iter())),
     };
     text.to_owned()
 }
@@ -128,8 +127,7 @@ fn reason(world: &World, observation: &Observation) -> String {
         (Some(rule), _) if matches!(observation.causes[..], [Fault::Setting(..)]) => rule.to_owned(),
         (_, Some(weakness)) => weakness,
         _ if observation.state != Working || world.network.config.loss > 0 => String::new(),
-        _ if world.network.cuts.is_empty() => census(world),
-        _ => t!("The partition doesn't separate the loyal generals.").to_owned(),
+        _ => census(world),
     }
 }
 
@@ -150,13 +148,13 @@ fn weakness(world: &World) -> Option<String> {
     let config = world.config;
     let network = &world.network.config;
     let reason = if has_lost_contact(world) {
-        t!("Loyal generals have lost contact, and the default is to retreat.")
+        t!("Loyal generals can't reach each other.")
     } else if has_too_many_faults(world) {
         return Some(census(world));
     } else if world.slowest_delay() >= config.round {
         t!("Messages can arrive after their round has ended.")
     } else if world.monitors.lag >= network.delay_min.clamp(1, config.round - network.delay_max) {
-        t!("The generals are out of step, so messages can miss their round.")
+        t!("The generals are out of step.")
     } else {
         missing_rule(world)?
     };
@@ -179,19 +177,16 @@ fn tolerated(world: &World) -> u64 {
 
 /// Compares the number of faulty generals with the number that is tolerated.
 fn census(world: &World) -> String {
-    let down = world.ids().filter(|node| !world.is_up(*node)).count() as u64;
-    let lying = world.ids().filter(|node| world.is_up(*node) && is_traitor(world, *node)).count() as u64;
-    let all = world.config.generals;
     let limit = tolerated(world);
-    let faults = match (lying, down) {
-        (0, 0) => t!("All {all} generals are loyal.", all),
-        (_, 0) => {
-            tn!(lying, "{n} of {all} generals is a traitor.", "{n} of {all} generals are traitors.", all)
-        }
-        (0, _) => tn!(down, "{n} of {all} generals is down.", "{n} of {all} generals are down.", all),
-        _ => t!("{count} of {all} generals are traitors or down.", count = lying + down, all),
-    };
-    format!("{faults} {}", tn!(limit, "The army tolerates {n} fault.", "The army tolerates {n} faults."))
+    match faulty_count(world) {
+        0 => tn!(limit, "The army tolerates {n} traitor.", "The army tolerates {n} traitors."),
+        count => tn!(
+            count,
+            "{n} general is faulty, and the army tolerates {limit}.",
+            "{n} generals are faulty, and the army tolerates {limit}.",
+            limit
+        ),
+    }
 }
 
 fn side_note(world: &World, nodes: NodeSet) -> SideNote {

@@ -2,13 +2,13 @@
 
 use super::picture::server;
 use crate::log_service::{LogService, leader, newest_leader, servers};
-use crate::log_status::{LogStatus, electable, lead};
+use crate::log_status::{LogStatus, electable};
 use crate::multi_paxos::server::Role;
 use crate::multi_paxos::{Client, Command, Config, Disk, Leader, MultiPaxos, Server};
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::reach::can_talk;
 use netsplit_sim::ServiceState::{Partial, Recovering, Working};
-use netsplit_sim::{Description, LiveContext, Micros, NodeId, Observation, sentences};
+use netsplit_sim::{Description, LiveContext, Micros, NodeId, Observation};
 use netsplit_text::t;
 
 type World<'a> = LiveContext<'a, MultiPaxos>;
@@ -34,12 +34,8 @@ fn gap(world: &World) -> Option<Description> {
     let leader = leader(world).filter(|_| world.config.in_order)?;
     let disk = world.node(leader).disk;
     let (later, _) = disk.beyond.iter().next()?;
-    let reason = t!(
-        "Slot {later} is chosen, but can't be executed until {leader} gets a command chosen for slot {slot}.",
-        later,
-        leader = world.title(leader),
-        slot = disk.first_unknown_slot()
-    );
+    let slot = disk.first_unknown_slot();
+    let reason = t!("Slot {later} is chosen, but waits for slot {slot}.", later, slot);
     Some(Description::new(t!("The log has a gap."), reason))
 }
 
@@ -53,8 +49,8 @@ fn straggler(world: &World) -> Option<Description> {
             && disk.first_unknown_slot() < known
             && can_talk(world, *server, leader)
     })?;
-    let remark = t!("{server} is behind, and will catch up with the leader.", server = world.title(behind));
-    Some(Description::new("", sentences(&[&lead(world, leader), &remark])))
+    let reason = t!("{server} is behind, and will catch up with the leader.", server = world.title(behind));
+    Some(Description::new("", reason))
 }
 
 /// Reports a change of members that has been proposed, but hasn't taken effect.
@@ -102,42 +98,22 @@ impl LogStatus for MultiPaxos {
         config.timeout_max
     }
 
-    fn describe_leader(world: &World, leader: NodeId, count: u64, all: u64) -> String {
-        t!(
-            "{leader} leads and can reach {count} of {all} acceptors.",
-            leader = world.title(leader),
-            count,
-            all
-        )
-    }
-
     fn describe_failover(world: &World) -> Description {
         let majority = electable(world);
-        if let Some(leader) = newest_leader(world, majority.iter()) {
-            let reason = t!(
-                "{leader} still leads, but another server has promised a higher number, which forces a new \
-                 phase 1.",
-                leader = world.title(leader)
-            );
+        if newest_leader(world, majority.iter()).is_some() {
+            let reason = t!("A higher proposal number forces a new phase 1.");
             return Description::new(t!("The leader is being challenged."), reason);
         }
         let preparing = majority
             .iter()
             .filter(|node| world.node(*node).state.and_then(proposer).is_some_and(|it| !it.leads));
-        let count = majority.count();
-        let all = Self::members(world).count();
         let reason = match preparing.max_by_key(|node| world.node(*node).disk.promised) {
-            Some(server) => t!(
-                "{server} is running phase 1 for all open slots. It needs promises from a majority.",
-                server = world.title(server)
-            ),
-            None => t!(
-                "{count} of {all} servers can reach a majority. The first to time out will run phase 1.",
-                count,
-                all
-            ),
+            Some(server) => {
+                t!("{server} is running phase 1 for all open slots.", server = world.title(server))
+            }
+            None => t!("The first server to time out will run phase 1.").to_owned(),
         };
-        Description::new(t!("Waiting for a new leader."), reason)
+        Description::new(t!("No leader."), reason)
     }
 
     fn describe_own_case(world: &World, observation: &Observation) -> Option<Description> {

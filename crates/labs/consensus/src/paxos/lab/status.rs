@@ -6,7 +6,7 @@ use super::live::{
 };
 use crate::paxos::{Kind, Paxos};
 use netsplit_kit::quorum::majority;
-use netsplit_kit::status_words::{outages, partition};
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
 use netsplit_sim::{
     Condition, Description, Margin, Need, NodeId, NodeSet, Observation, Progress, Request, Service, SideNote,
@@ -80,17 +80,17 @@ fn condition(world: &World) -> Condition {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let (reason, margin) = match observation.state {
-        Working | Finished => reserve(world, observation),
+        Finished if let Some(test) = test_proposal(world) => (test, None),
+        Working | Finished => {
+            let margin = margin(world, observation);
+            (margin.as_ref().map(reserve).unwrap_or_default(), margin)
+        }
         Blocked | Partial => (obstacle(world, &observation.unserved()), None),
         _ => (String::new(), None),
     };
-    let test = test_proposal(world).filter(|_| observation.state == Finished);
-    // Announcing the test replaces the general sentence about the faults.
-    let faults = || sentences(&[&outages(world, world.ids()), &partition(world)]);
-    let reason = if reason.is_empty() && test.is_some() { faults() } else { reason };
     Description {
         headline: headline(world, observation),
-        reason: sentences(&[&test.unwrap_or_default(), &reason]),
+        reason,
         evidence: sentences(&[&why_final(world, observation), &evidence(world, observation)]),
         margin,
         sides: world.sides().into_iter().map(|side| side_note(world, observation, side)).collect(),
@@ -142,24 +142,24 @@ fn test_proposal(world: &World) -> Option<String> {
     is_rival.then(|| t!("As a test, {proposer} tries {value}.", proposer = world.title(node), value))
 }
 
-/// Says why proposals succeed, and how many acceptors they can do without.
-fn reserve(world: &World, observation: &Observation) -> (String, Option<Margin>) {
+/// Returns how many acceptors the proposals can do without, if they all reach the same ones.
+fn margin(world: &World, observation: &Observation) -> Option<Margin> {
     let mut reaches = observation.met.iter().map(|need| reached_by(world, need.user));
-    let among = reaches.next().unwrap_or_default();
-    let count = among.len() as u64;
-    let all = world.config.acceptors;
-    let needed = world.config.quorum_size();
-    // The count of acceptors wouldn't acknowledge the crash of a proposer or a learner.
-    let hides_crash = world.config.proposers().chain(world.config.learners()).any(|node| !world.is_up(node));
-    let hides_partition = count == all && !world.network.cuts.is_empty();
-    if hides_crash || hides_partition || all == 1 || count < needed || reaches.any(|other| other != among) {
-        return (String::new(), None);
-    }
-    let reach = t!("Proposals reach {count} of the {all} acceptors and need {needed}.", count, all, needed);
+    let among = reaches.next()?;
+    let crashes = (among.len() as u64).checked_sub(world.config.quorum_size())?;
     // A learner needs a quorum too, so it has fewer acceptors to spare if it can't hear one of them.
     let hears_all = |learner| among.iter().all(|acceptor| !world.network.blocks(acceptor, learner));
-    let has_margin = are_replies_timely(world) && world.config.learners().all(hears_all);
-    (reach, has_margin.then(|| Margin { crashes: count - needed, among }))
+    let holds = reaches.all(|other| other == among)
+        && are_replies_timely(world)
+        && world.config.learners().all(hears_all);
+    holds.then_some(Margin { crashes, among })
+}
+
+fn reserve(margin: &Margin) -> String {
+    match margin.crashes {
+        0 => t!("Paxos has no acceptor to spare.").to_owned(),
+        crashes => tn!(crashes, "Paxos can spare {n} acceptor.", "Paxos can spare {n} acceptors."),
+    }
 }
 
 fn are_replies_timely(world: &World) -> bool {
@@ -172,19 +172,17 @@ fn obstacle(world: &World, unserved: &NodeSet) -> String {
     let count = working_acceptors(world).count() as u64;
     let cut_off: Vec<NodeId> = unserved.iter().filter(|node| !has_quorum(world, *node)).collect();
     let rivals = proposers(world).filter(|node| unserved.contains(*node)).count();
-    if count < needed && world.running(Kind::Proposer).next().is_none() {
-        t!("No proposer is running, and too few acceptors are.").to_owned()
-    } else if (1..needed).contains(&count) {
-        tn!(
-            count,
-            "A proposal needs {needed} of the {all} acceptors, but only {n} is working.",
-            "A proposal needs {needed} of the {all} acceptors, but only {n} are working.",
-            all,
-            needed
-        )
-    } else if count > 0 && !cut_off.is_empty() {
-        t!("{nodes} can't reach a majority of the acceptors.", nodes = world.in_words(cut_off))
-    } else if count > 0 && rivals > 1 && are_replies_timely(world) {
+    if count == 0 {
+        t!("No acceptor is working.").to_owned()
+    } else if count < needed {
+        tn!(count, "Only {n} of {all} acceptors is working.", "Only {n} of {all} acceptors are working.", all)
+    } else if world.running(Kind::Proposer).next().is_none() {
+        t!("No proposer is running.").to_owned()
+    } else if world.running(Kind::Proposer).all(|proposer| !has_quorum(world, proposer)) {
+        t!("No proposer can reach a majority.").to_owned()
+    } else if !cut_off.is_empty() {
+        t!("{nodes} can't reach a majority.", nodes = names(world, cut_off))
+    } else if rivals > 1 && are_replies_timely(world) {
         t!("Proposers keep outbidding each other in a livelock.").to_owned()
     } else {
         String::new()

@@ -7,7 +7,7 @@ use crate::pbft::byzantine::SLOW;
 use crate::replies;
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::run_command;
-use netsplit_kit::status_words::{names, outages, partition};
+use netsplit_kit::status_words::{names, outages};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{
     Condition, Description, Margin, Micros, Need, NodeId, NodeSet, Observation, Request, Service, SideNote,
@@ -110,8 +110,8 @@ fn describe(world: &World, observation: &Observation) -> Description {
             recovering(world, group)
         }
         (Unknown, _) => {
-            let reason = t!("A quorum needs every remaining replica, and messages can be lost or late.");
-            Description::new(t!("Requests might get stuck."), sentences(&[&faults(world), reason]))
+            let reason = t!("A quorum needs every remaining replica, and the network is unreliable.");
+            Description::new(t!("Requests might get stuck."), reason)
         }
         (Blocked, _) => Description::new("", obstacle(world, group)),
         _ => Description::default(),
@@ -138,8 +138,8 @@ fn available(world: &World, group: Group) -> Description {
     let needed = world.config.quorum();
     let count = group.honest.count();
     if count < needed && group.has_quorum(world) {
-        let luck = t!("There is a quorum only because Byzantine replicas happen to be cooperating.");
-        return Description::new(t!("Available, but not guaranteed."), sentences(&[&faults(world), luck]));
+        let luck = t!("The quorum relies on Byzantine replicas that happen to be cooperating.");
+        return Description::new(t!("Available, but not guaranteed."), luck);
     }
     // A liar that votes correctly might carry the service through one crash more than PBFT guarantees.
     let crashes =
@@ -149,14 +149,13 @@ fn available(world: &World, group: Group) -> Description {
         Some(0) => t!("A quorum needs all {count} remaining replicas, with none to spare.", count),
         Some(crashes) => tn!(
             crashes,
-            "A quorum needs {needed} replicas, so the service can survive {n} more crash.",
-            "A quorum needs {needed} replicas, so the service can survive {n} more crashes.",
-            needed
+            "It can survive {n} replica that crashes or lies.",
+            "It can survive {n} replicas that crash or lie."
         ),
     };
     Description {
         margin: crashes.map(|crashes| Margin { crashes, among: group.honest.iter().collect() }),
-        ..Description::new("", sentences(&[&faults(world), &reserve]))
+        ..Description::new("", reserve)
     }
 }
 
@@ -176,15 +175,10 @@ fn is_sure_to_progress(world: &World) -> bool {
 
 fn recovering(world: &World, group: Group) -> Description {
     if view_timeout(world) > world.config.view_timeout {
-        let reason =
-            t!("Service will resume, but that might take a while: each failed view has doubled the timeout.");
+        let reason = t!("That might take a while: each failed view has doubled the timeout.");
         Description::new("", reason)
     } else if group.has_lost_primary(world) && group.has_quorum(world) {
-        let plan = t!("A quorum is still connected and will complete a view change.");
-        let primary = group.primary(world);
-        let is_cut_off = is_responsive(world, primary) && !spoils_votes(world, primary);
-        let cause = if is_cut_off { partition(world) } else { faults(world) };
-        Description::new(t!("A new primary is needed."), sentences(&[&cause, plan]))
+        Description::new(t!("A new primary is needed."), t!("A quorum will complete a view change."))
     } else if group.is_changing_view(world) {
         Description::new(
             t!("A view change is under way."),
@@ -202,12 +196,16 @@ fn recovering(world: &World, group: Group) -> Description {
 fn is_partition_alone_to_blame(world: &World) -> bool {
     let needed = world.config.quorum();
     let side = |replica| replicas_where(world, |it| !world.network.blocks(it, replica)).count();
-    replicas_where(world, |it| side(it) >= needed).count() == 0
-        && replicas_where(world, |it| is_responsive(world, it) && !spoils_votes(world, it)).count() >= needed
+    replicas_where(world, |it| side(it) >= needed).count() == 0 && voter_count(world) >= needed
+}
+
+/// Returns how many replicas would cast matching votes if there were no partition.
+fn voter_count(world: &World) -> u64 {
+    replicas_where(world, |it| is_responsive(world, it) && !spoils_votes(world, it)).count()
 }
 
 fn obstacle(world: &World, group: Group) -> String {
-    let count = group.voters.count();
+    let voters = voter_count(world);
     let needed = world.config.quorum();
     if is_partition_alone_to_blame(world) {
         // A further cut can divide a side that looks like a quorum.
@@ -216,10 +214,17 @@ fn obstacle(world: &World, group: Group) -> String {
         } else {
             t!("No replica can hear from the {needed} replicas that a quorum needs.", needed)
         }
-    } else if count < needed && !world.network.cuts.is_empty() {
-        sentences(&[&faults(world), &partition(world), &t!("No side has {needed} matching votes.", needed)])
-    } else if count < needed {
-        sentences(&[&faults(world), &t!("Requests get {count} of the {needed} votes needed.", count, needed)])
+    } else if voters == 0 {
+        t!("No replica can cast a matching vote.").to_owned()
+    } else if voters < needed {
+        tn!(
+            voters,
+            "Only {n} replica is running and voting correctly, and a quorum needs {needed}.",
+            "Only {n} replicas are running and voting correctly, and a quorum needs {needed}.",
+            needed
+        )
+    } else if group.voters.count() < needed {
+        t!("No side of the partition has {needed} matching votes.", needed)
     } else if !world.config.new_primary && group.has_lost_primary(world) {
         t!("The primary needs to be replaced, but view changes are turned off.").to_owned()
     } else {

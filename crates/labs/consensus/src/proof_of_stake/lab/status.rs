@@ -190,21 +190,21 @@ fn describe(world: &World, observation: &Observation) -> Description {
         t!("{share}% of the stake can vote together, and finality needs more than half.", share)
     };
     let description = match observation.state {
-        Blocked if group.has_supermajority() => Description::new(t!("New blocks can't be finalized."), ""),
-        Blocked => Description::new(t!("New blocks can't be finalized."), &evidence),
+        Blocked if group.has_supermajority() => Description::new(t!("Blocks aren't finalized."), ""),
+        Blocked => Description::new(t!("Blocks aren't finalized."), &evidence),
         Partial => divided(world, observation, &group),
         Recovering if world.config.leak && !group.has_supermajority() => {
-            let remark = t!("Inactive stake leaks away until the rest can finalize.");
-            Description::new(t!("Finality has to wait."), census(world, remark))
+            let reason = t!("Inactive stake leaks away until the rest can finalize.");
+            Description::new(t!("Finality has to wait."), reason)
         }
         Recovering => Description::new(t!("Catching up."), &evidence),
         Working if let Some(stragglers) = stragglers(world) => {
-            Description::new(t!("Blocks can be finalized."), census(world, &stragglers))
+            Description::new(t!("Blocks can be finalized."), stragglers)
         }
         Working => finalizing(world, &group),
         Unknown => Description::new(
             t!("Some validators might stop finalizing."),
-            t!("Validators whose votes are late lose stake to the leak, and some links are cut."),
+            t!("Late votes cost them stake, and some links are cut."),
         ),
         _ => Description::default(),
     };
@@ -222,25 +222,17 @@ fn divided(world: &World, observation: &Observation, group: &Electorate) -> Desc
         let reason = t!("The leak lets each side finalize its own branch.");
         Description::new(t!("Finalized blocks will conflict."), reason)
     } else if is_divided && !observation.unmet.is_empty() && group.has_supermajority() {
-        let reason =
-            t!("That side has {share}% of the stake, and the rest have too little.", share = group.percent());
+        let reason = t!("It has {share}% of the stake.", share = group.percent());
         Description::new(t!("Only one side can finalize."), reason)
     } else {
         Description::default()
     }
 }
 
-fn census(world: &World, remark: &str) -> String {
-    let count = online(world).count() as u64;
-    let all = world.config.validators;
-    let online = tn!(count, "{n} of {all} validators is online.", "{n} of {all} validators are online.", all);
-    format!("{online} {remark}")
-}
-
 fn finalizing(world: &World, group: &Electorate) -> Description {
     let headline = t!("Blocks are being finalized.");
     if let Some(slashing) = slashing(world, group).filter(|_| group.members.len() == world.nodes.len()) {
-        return Description::new(headline, census(world, &slashing));
+        return Description::new(headline, slashing);
     }
     // With the leak, any number of validators can crash.
     let can_count = !world.config.leak
@@ -248,7 +240,7 @@ fn finalizing(world: &World, group: &Electorate) -> Description {
         && group.members.iter().all(|node| world.node(*node).fault.is_none() || group.stake(*node) == 0);
     let Some(margin) = group.margin().filter(|_| can_count) else { return Description::new(headline, "") };
     let share = group.percent();
-    let remark = match margin.crashes {
+    let reason = match margin.crashes {
         0 => t!("With {share}% of the stake voting, one more crash can stop finality.", share),
         crashes => tn!(
             crashes,
@@ -257,7 +249,7 @@ fn finalizing(world: &World, group: &Electorate) -> Description {
             share
         ),
     };
-    Description { margin: Some(margin), ..Description::new(headline, census(world, &remark)) }
+    Description { margin: Some(margin), ..Description::new(headline, reason) }
 }
 
 fn slashing(world: &World, group: &Electorate) -> Option<String> {

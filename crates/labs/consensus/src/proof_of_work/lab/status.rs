@@ -9,11 +9,10 @@ use crate::proof_of_work::byzantine::TWICE;
 use crate::proof_of_work::work::difficulty;
 use crate::proof_of_work::{Node, SHOP};
 use netsplit_kit::reach::{can_talk, delivers, is_responsive};
-use netsplit_kit::status_words::outages;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, FORECAST_EVENTS, MS, Micros, Need, NodeId, NodeSet, Observation,
-    Progress, Request, SWARM_THRESHOLD, Service, SideNote, Status, Timing, sentences,
+    Progress, Request, SWARM_THRESHOLD, Service, SideNote, Status, Timing,
 };
 use netsplit_text::{t, tn};
 
@@ -146,14 +145,12 @@ fn describe(world: &World, observation: &Observation) -> Description {
 fn blocked(world: &World) -> Description {
     let miners = online(world);
     if miners.is_empty() {
-        let reason = sentences(&[t!("No miner is online. It only takes one."), &outages(world, [SHOP])]);
-        return Description::new(t!("The chain has stopped."), reason);
+        return Description::new(t!("The chain has stopped."), t!("No miner is online."));
     }
     if miners.iter().any(|miner| delivers(world, *miner, SHOP)) {
         return Description::new(t!("No new confirmations."), "");
     }
-    let share = percent(world, &miners);
-    let reason = t!("Mining goes on with {share}% of the hash rate, but no block reaches the shop.", share);
+    let reason = t!("Mining goes on, but no block reaches the shop.");
     Description::new(
         if world.is_up(SHOP) { t!("No new confirmations.") } else { t!("The shop is offline.") },
         reason,
@@ -163,26 +160,14 @@ fn blocked(world: &World) -> Description {
 fn split(world: &World, near: &[NodeId], far: &[NodeId]) -> Description {
     let own = percent(world, near);
     let rival = percent(world, far);
-    let reason = if own > rival && world.config.longest {
-        t!(
-            "The shop's side has {own}% of the hash rate versus {rival}%, so its branch should grow faster.",
-            own,
-            rival
-        )
-    } else {
-        t!(
-            "The shop's side has {own}% of the hash rate versus {rival}%, so payments are at risk.",
-            own,
-            rival
-        )
-    };
-    Description::new(t!("The miners are split."), reason)
+    let is_ahead = own > rival && world.config.longest;
+    let headline = if is_ahead { t!("The miners are split.") } else { t!("Payments are at risk.") };
+    Description::new(headline, t!("The shop's side has {own}% of the hash rate versus {rival}%.", own, rival))
 }
 
 fn overpowered(world: &World, attacker: NodeId) -> Description {
     let miner = world.title(attacker);
-    let reason =
-        t!("{miner} has at least half of the active hash rate, so it can replace confirmed blocks.", miner);
+    let reason = t!("{miner} has enough hash rate to replace confirmed blocks.", miner);
     Description::new(t!("No honest majority."), reason)
 }
 
@@ -192,28 +177,25 @@ fn catching_up(world: &World) -> Description {
         shared_with_shop(world, miner).is_some_and(|shared| shared.height < height(SHOP).min(height(miner)))
     };
     if honest(world).into_iter().any(is_forked) {
-        let reason = t!("The next blocks will settle it. Payments on the losing branch can be reversed.");
+        let reason = t!("Payments on the losing branch can be reversed.");
         Description::new(t!("The chain is still forked."), reason)
     } else {
-        let reason = t!("A node that has missed blocks fetches them when the next block arrives.");
+        let reason = t!("Nodes fetch the blocks they missed when the next one arrives.");
         Description::new(t!("Catching up."), reason)
     }
 }
 
 fn growing(world: &World) -> Description {
     let miners = online(world);
-    let count = miners.len() as u64;
-    let all = world.config.miners;
-    let census = tn!(count, "{n} of {all} miners is online.", "{n} of {all} miners are online.", all);
-    let remark = if let Some(miner) = miners.iter().find(|miner| is_rejected(world, **miner)) {
+    let reason = if let Some(miner) = miners.iter().find(|miner| is_rejected(world, **miner)) {
         t!("{miner}'s blocks fail the checks and are rejected.", miner = world.title(*miner))
     } else if let Some(miner) = miners.iter().find(|miner| has_fault(world, **miner, &TWICE)) {
         t!("{miner} tries to double-spend, which takes luck without a majority.", miner = world.title(*miner))
     } else if let Some(miner) = miners.iter().find(|miner| withholds(world, **miner)) {
         t!("{miner} withholds blocks to waste the others' work.", miner = world.title(*miner))
-    } else if count < all && world.config.retarget == 0 {
+    } else if (miners.len() as u64) < world.config.miners && world.config.retarget == 0 {
         let share = percent(world, &miners);
-        t!("Mining needs no quorum, but it's slower with {share}% of the hash rate.", share)
+        t!("It grows more slowly with {share}% of the hash rate.", share)
     } else {
         tn!(
             world.config.confirmations,
@@ -221,7 +203,7 @@ fn growing(world: &World) -> Description {
             "The shop delivers after {n} confirmations."
         )
     };
-    Description::new(t!("The chain is growing."), format!("{census} {remark}"))
+    Description::new(t!("The chain is growing."), reason)
 }
 
 fn side_note(world: &World, side: NodeSet) -> SideNote {

@@ -28,13 +28,11 @@ impl VersionSplit {
         if state == ServiceState::Recovering && hash_rate(world, &self.old) > hash_rate(world, &self.new) {
             return Description::new(
                 t!("The chain is still forked."),
-                t!(
-                    "Version 0.7 has most of the active hash rate, so its branch will eventually replace the large block's."
-                ),
+                t!("Version 0.7 has more hash rate, so it will win."),
             );
         }
         let reason = t!(
-            "Miners with {new}% of the hash rate accept a large block, and {old}% reject it.",
+            "{new}% of the hash rate accepts a large block; {old}% rejects it.",
             new = percent(world, &self.new),
             old = percent(world, &self.old)
         );

@@ -48,28 +48,15 @@ impl LogStatus for Raft {
         config.timeout_max
     }
 
-    fn describe_leader(world: &World, leader: NodeId, count: u64, all: u64) -> String {
-        t!("{leader} leads and can reach {count} of {all} servers.", leader = world.title(leader), count, all)
-    }
-
     fn describe_failover(world: &World) -> Description {
         let Some(old) = newest_leader(world, servers(world).iter()) else {
-            let reason = t!("Writes are on hold. A majority is connected and will elect a leader.");
-            return Description::new(t!("No leader."), reason);
+            return Description::new(t!("No leader."), t!("Writes wait until the majority has elected one."));
         };
         let leader = world.title(old);
         let reason = if could_lead(world, old) {
-            t!(
-                "Another server has a higher term than {leader}, which forces an election. After that, \
-                 writes will resume.",
-                leader
-            )
+            t!("Another server's term is higher than {leader}'s, which forces an election.", leader)
         } else {
-            t!(
-                "{leader} can no longer commit. A majority of servers is connected and will elect a new \
-                 leader.",
-                leader
-            )
+            t!("{leader} can't commit, so the majority will replace it.", leader)
         };
         Description::new(t!("Changing leader."), reason)
     }
@@ -82,13 +69,7 @@ impl LogStatus for Raft {
             && configuration(world).next.is_some()
             && electable(world).count() == 0;
         lacks_joint_majority.then(|| {
-            Description::new(
-                t!("Unavailable."),
-                t!(
-                    "During joint consensus, a write needs a majority of both the old membership and the new \
-                    one."
-                ),
-            )
+            Description::new("", t!("Joint consensus needs a majority of both the old and the new members."))
         })
     }
 

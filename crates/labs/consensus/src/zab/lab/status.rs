@@ -3,7 +3,7 @@
 use crate::log_service::LogService;
 use crate::log_status::{LogStatus, electable, stale_leader};
 use crate::zab::{Client, Config, Disk, Phase, Server, Step, Zab};
-use netsplit_sim::{Description, LiveContext, Micros, NodeId, Observation, sentences};
+use netsplit_sim::{Description, LiveContext, Micros, Observation, ServiceState};
 use netsplit_text::t;
 
 type World<'a> = LiveContext<'a, Zab>;
@@ -35,51 +35,32 @@ impl LogStatus for Zab {
         config.timeout_max
     }
 
-    fn describe_leader(world: &World, leader: NodeId, count: u64, all: u64) -> String {
-        let epoch = world.node(leader).disk.current_epoch;
-        let leader = world.title(leader);
-        let lead = t!(
-            "{leader} leads epoch {epoch} and can reach {count} of {all} servers.",
-            leader,
-            epoch,
-            count,
-            all
-        );
-        let reads = if world.network.rules.is_empty() {
-            ""
-        } else if world.config.sync {
-            t!("Reads at a lagging follower wait for a sync.")
-        } else {
-            t!("Reads at a lagging follower can be stale.")
-        };
-        sentences(&[&lead, reads])
-    }
-
     fn describe_failover(world: &World) -> Description {
         let majority = electable(world);
         let leaders = majority.iter().filter_map(|node| Some((leading_step(world.node(node).state?)?, node)));
         let prospective = leaders.filter(|(step, _)| *step < Step::Broadcast).max();
-        let count = majority.count();
-        let all = world.config.servers;
         let reason = match prospective.map(|(step, node)| (step, world.title(node))) {
             Some((Step::Synchronization, leader)) => {
                 t!("Synchronization: {leader} needs a majority to copy its history.", leader)
             }
             Some((_, leader)) => t!("Discovery: {leader} needs a majority to promise a new epoch.", leader),
-            None => {
-                t!("{count} of {all} servers can reach a majority and will elect a new leader.", count, all)
-            }
+            None => t!("The majority will elect a new leader.").to_owned(),
         };
         Description::new(t!("Writes are on hold."), reason)
     }
 
-    fn describe_own_case(world: &World, _: &Observation) -> Option<Description> {
-        let stale = stale_leader(world).filter(|_| !world.config.quorum)?;
-        let reason = t!(
-            "{leader} can't reach a majority, but commits on its own until it steps down.",
-            leader = world.title(stale)
-        );
-        Some(Description::new(t!("Writes are at risk."), reason))
+    fn describe_own_case(world: &World, observation: &Observation) -> Option<Description> {
+        if let Some(stale) = stale_leader(world).filter(|_| !world.config.quorum) {
+            let reason = t!("{leader} commits on its own, without a majority.", leader = world.title(stale));
+            return Some(Description::new(t!("Writes are at risk."), reason));
+        }
+        let reads = if world.config.sync {
+            t!("Reads at a lagging follower wait for a sync.")
+        } else {
+            t!("Reads at a lagging follower can be stale.")
+        };
+        let can_lag = observation.state == ServiceState::Working && !world.network.rules.is_empty();
+        can_lag.then(|| Description::new("", reads))
     }
 
     fn needs_simple_majority(world: &World) -> bool {

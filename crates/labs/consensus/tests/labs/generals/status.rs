@@ -93,10 +93,10 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn a_crash_counts_as_a_fault_until_the_general_has_regrouped() {
     let world = &mut *after_scene(&LAB, "traitor-lieutenant");
     apply(world, &kill(NodeId(1)));
-    assert_status(world, Blocked, "2 of 4 generals are traitors or down.");
+    assert_status(world, Blocked, "2 generals are faulty");
     apply(world, &restart(NodeId(1)));
     assert_eq!((judge(world, 1_600 * MS).served.len(), world.violation_count()), (2, 0));
-    assert_status(world, Working, "1 of 4 generals is a traitor.");
+    assert_status(world, Working, "1 general is faulty");
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
     apply(world, &cut(&[&[0, 1].map(NodeId), &[2, 3, 4, 5, 6].map(NodeId)]));
     assert_status(world, Blocked, "debit 500 stays chosen, but new proposals fail.");
     work_for(world, 100 * MS);
-    assert_status(world, Blocked, "P1 and P2 can't reach a majority of the acceptors. Heal the network.");
+    assert_status(world, Blocked, "No proposer can reach a majority. Heal the network.");
     apply(world, &heal());
     assert_status(world, Finished, "As a test, P1 tries fee 1.");
     work_for(world, 20_000 * MS);

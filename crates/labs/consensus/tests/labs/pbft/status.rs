@@ -65,14 +65,14 @@ fn a_crash_and_a_liar_are_one_fault_too_many() {
     apply(world, &kill(R0));
     let requests = world.client_operations().len();
     for _ in 0..10 {
-        assert_status(world, Blocked, "2 of the 3 votes needed. Restart Replica 0.");
+        assert_status(world, Blocked, "voting correctly, and a quorum needs 3. Restart Replica 0.");
         work_for(world, 300 * MS);
     }
     assert!(world.client_operations().len() <= requests + 1);
     apply(world, &restart(R0));
     assert_eq!(world.status().map(|status| status.state), Some(Recovering));
     work_for(world, 20_000 * MS);
-    assert_status(world, Working, "Replica 3 is Byzantine.");
+    assert_status(world, Working, "with none to spare.");
     assert!(world.client_operations().len() > requests + 50);
     assert_eq!(world.violation_count(), 0);
 }

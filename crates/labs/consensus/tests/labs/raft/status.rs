@@ -60,10 +60,10 @@ fn no_client_is_said_to_be_served_before_the_first_election() {
 }
 
 #[test]
-fn the_crash_of_a_client_is_acknowledged() {
+fn the_crash_of_a_client_matters_only_if_it_is_the_last() {
     let (mut world, ..) = idle_cluster();
     apply(&mut *world, &Input::Crash(CLIENT));
-    assert_status(&*world, Working, "Ann is down.");
+    assert_status(&*world, Working, "Available. It can survive 2 crashes.");
     apply(&mut *world, &Input::Crash(NodeId(6)));
     assert_status(&*world, Blocked, "No client is running. Restart Ann.");
 }
@@ -98,7 +98,7 @@ fn restarting_the_leader_is_the_remedy_for_its_only_followers_lost_log() {
         (500, "c1 write key=x value=7"),
     ];
     let mut world = scripted(&LAB, "servers=2 clients=1", 1, &inputs, 2_900).world;
-    assert_status(&*world, Blocked, "leaving 1 of 2 servers. Kill and restart n1.");
+    assert_status(&*world, Blocked, "can't catch up under n1. Kill and restart n1.");
     for input in world.status().expect("Raft has a status").remedy {
         apply(&mut *world, &input);
     }

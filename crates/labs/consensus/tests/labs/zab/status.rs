@@ -28,7 +28,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn a_failover_names_the_phases_in_order() {
     let world = &mut *after_scene(&LAB, "new-epoch");
     apply(world, &kill(NodeId(2)));
-    for words in ["will elect", "Discovery", "Synchronization", "leads epoch 3 and can reach 2 of 3"] {
+    for words in ["will elect", "Discovery", "Synchronization", "2 of 3 servers"] {
         let is_said = (0..200).any(|_| {
             run_for(world, 5 * MS);
             world.status().is_some_and(|status| status.detail.contains(words))

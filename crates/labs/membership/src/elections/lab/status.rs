@@ -106,7 +106,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
             Description::new(t!("A second leader can appear at any time."), "")
         }
         Partial | Blocked => bully_trouble(world, top),
-        _ => Description::new(outcome(world, top), census(world, top)),
+        _ => outcome(world, top),
     };
     let evidence = match observation.state {
         Partial | Blocked if observation.unmet.is_empty() => String::new(),
@@ -120,34 +120,26 @@ fn describe(world: &World, observation: &Observation) -> Description {
     Description { evidence, sides, ..words }
 }
 
-/// Returns the headline of a run in which all processes follow `top`, or are going to.
-fn outcome(world: &World, top: NodeId) -> String {
+/// Describes a run in which all processes follow `top`, or are going to.
+fn outcome(world: &World, top: NodeId) -> Description {
     let node = world.title(top);
     match leaders(world)[..] {
-        _ if is_agreed(world) => t!("{node} is the leader.", node),
-        [] => t!("No leader yet. {node} will win the election.", node),
-        [.., last] if last == top => t!("Not every process follows {node} yet.", node),
-        _ => t!("{node} is about to take over.", node),
+        _ if is_agreed(world) => {
+            let reason = tn!(
+                world.running(()).count() as u64,
+                "It needs no majority, so {n} running process is enough.",
+                "It has the highest number of the {n} running processes."
+            );
+            Description::new(t!("{node} is the leader.", node), reason)
+        }
+        [] => Description::new(t!("No leader yet."), t!("{node} will win the election.", node)),
+        [first, .., last] if last == top => Description::new(
+            t!("Not every process follows {node} yet.", node),
+            t!("{old} still acts as a leader too.", old = world.title(first)),
+        ),
+        [only] if only == top => Description::new(t!("Not every process follows {node} yet.", node), ""),
+        _ => Description::new(t!("{node} is about to take over.", node), t!("It has the highest number.")),
     }
-}
-
-fn census(world: &World, top: NodeId) -> String {
-    if let [old, .., last] = leaders(world)[..]
-        && last == top
-    {
-        return t!(
-            "{old} still acts as a leader too, but {node} has the highest number.",
-            old = world.title(old),
-            node = world.title(top)
-        );
-    }
-    tn!(
-        world.running(()).count() as u64,
-        "{n} of {all} processes is running, but {node} doesn't need a majority.",
-        "{n} of {all} processes are running, and {node} is the highest of them.",
-        all = world.config.processes,
-        node = world.title(top)
-    )
 }
 
 fn ring_trouble(world: &World) -> Description {
@@ -177,7 +169,7 @@ fn ring_trouble(world: &World) -> Description {
 fn bully_trouble(world: &World, top: NodeId) -> Description {
     let leaders = leaders(world);
     let headline = match leaders.len() {
-        0 | 1 => t!("Not every process will hear from the leader.").to_owned(),
+        0 | 1 => t!("The leader won't reach every process.").to_owned(),
         2 => t!("Split brain: {nodes} both lead.", nodes = world.in_words(leaders)),
         count => t!("Split brain: {count} processes lead.", count),
     };
@@ -185,7 +177,7 @@ fn bully_trouble(world: &World, top: NodeId) -> Description {
     let reason = if world.running(()).any(|node| !world.are_connected(top, node)) {
         t!("A timeout can't tell a partition from a crash.")
     } else if !world.config.retry && world.running(()).any(is_outranked) {
-        t!("Without a timeout, a process waits for ever for the winner's announcement.")
+        t!("Without a timeout, a process waits for ever.")
     } else {
         ""
     };

@@ -5,11 +5,11 @@ use super::live::{World, running, turn_time};
 use crate::mutual_exclusion::{Algorithm, Body, Config, Message, Process};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::{kill, restart};
-use netsplit_kit::status_words::{names, outages, partition};
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{
-    Attempt, Description, FORECAST_EVENTS, MessageId, Need, NodeId, NodeSet, Observation, Progress, Repair,
-    Request, RunOutcome, Service, SideNote, Timing, When, sentences,
+    Attempt, Description, FORECAST_EVENTS, Health, MessageId, Need, NodeId, NodeSet, Observation, Progress,
+    Repair, Request, RunOutcome, Service, SideNote, Timing, When, sentences,
 };
 use netsplit_text::{t, tn};
 
@@ -85,12 +85,14 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Working => t!("Every running process gets its turn.").to_owned(),
         _ => return Description::default(),
     };
-    let obstacle = obstacle(world).filter(|_| !unserved.is_empty());
-    let why = obstacle.unwrap_or_else(|| requirement(world).to_owned());
+    let reason = if observation.state == Working {
+        requirement(world).to_owned()
+    } else {
+        obstacle(world).filter(|_| !unserved.is_empty()).unwrap_or_default()
+    };
     let exception = if is_stopping { last_turns_reason(world) } else { "" };
-    let reason = sentences(&[&outages(world, world.ids()), &partition(world), &why, exception]);
     Description {
-        evidence: requirement(world).to_owned(),
+        evidence: sentences(&[requirement(world), exception]),
         sides: world.sides().into_iter().map(|side| side_note(world, observation, side)).collect(),
         ..Description::new(headline, reason)
     }
@@ -135,8 +137,30 @@ fn obstacle(world: &World) -> Option<String> {
     } else if world.monitors.is_deadlocked {
         Some(t!("The processes are deadlocked, waiting for votes.").to_owned())
     } else {
-        stuck_grant(world).or_else(|| forgotten_requests(world))
+        stuck_grant(world).or_else(|| forgotten_requests(world)).or_else(|| missing_peers(world))
     }
+}
+
+/// Says why not every process can reply, in the algorithms that need them all.
+fn missing_peers(world: &World) -> Option<String> {
+    if !matches!(world.config.algorithm, Algorithm::Lamport | Algorithm::RicartAgrawala) {
+        return None;
+    }
+    let down: Vec<NodeId> =
+        world.ids().filter(|node| world.nodes[node.index()].health == Health::Crashed).collect();
+    if down.is_empty() {
+        let is_partitioned = !world.network.cuts.is_empty();
+        return is_partitioned
+            .then(|| t!("All peers must reply, but the network is partitioned.").to_owned());
+    }
+    let count = down.len() as u64;
+    let nodes = names(world, down);
+    Some(tn!(
+        count,
+        "All peers must reply, but {nodes} is down.",
+        "All peers must reply, but {nodes} are down.",
+        nodes
+    ))
 }
 
 /// Names the process that has the coordinator's grant, if its release can't arrive or it has forgotten the grant.

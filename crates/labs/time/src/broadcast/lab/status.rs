@@ -5,11 +5,10 @@ use super::live::World;
 use crate::broadcast::link::ROUND;
 use crate::broadcast::{Node, Order, Post, PostId};
 use netsplit_kit::reach::{can_talk, delivers, is_responsive};
-use netsplit_kit::status_words::{outages, partition};
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Description, Need, NodeId, NodeSet, Observation, Progress, Request, Service, SideNote, Timing,
-    sentences,
 };
 use netsplit_text::t;
 
@@ -102,12 +101,11 @@ fn delivering(world: &World) -> Description {
     } else if !config.relay {
         t!("Without relaying, a crashed sender's message might reach only some members.")
     } else if is_causal {
-        t!("All members get all messages, but concurrent ones can be ordered differently.")
+        t!("Members can order concurrent messages differently.")
     } else {
-        t!("All members get all messages, but a reply can come before its question.")
+        t!("A reply can come before its question.")
     };
-    let are_all_working = world.ids().all(|node| is_responsive(world, node));
-    Description::new(headline, if are_all_working { reason } else { "" })
+    Description::new(headline, reason)
 }
 
 fn dependency(world: &World) -> &'static str {
@@ -123,20 +121,33 @@ fn is_held_back(world: &World, need: Need) -> bool {
     world.network.config.loss == 0 && delivers(world, sender(need), need.user)
 }
 
-/// Whether a member can't reach a node that it needs for the total order.
-fn lacks_places(world: &World) -> bool {
-    let mut needed = world.ids().filter(|node| world.config.sequencer().is_none_or(|it| it == *node));
-    waits_for_places(world) && needed.any(|node| members(world).any(|member| !can_talk(world, member, node)))
+/// Says why a member can't reach a node that it needs for the total order, if it can't.
+fn missing_places(world: &World) -> Option<String> {
+    let needed = || world.ids().filter(|node| world.config.sequencer().is_none_or(|it| it == *node));
+    let is_out_of_reach = |node| members(world).any(|member| !can_talk(world, member, node));
+    if !waits_for_places(world) || !needed().any(is_out_of_reach) {
+        return None;
+    }
+    let nodes = names(world, needed().filter(|node| !is_responsive(world, *node)));
+    Some(if nodes.is_empty() {
+        t!("Total order has to wait for the partition to heal.").to_owned()
+    } else {
+        t!("Total order has to wait for {nodes}.", nodes)
+    })
 }
 
 fn interrupted(world: &World, observation: &Observation) -> Description {
+    let is_stuck = observation.met.is_empty();
+    let headline =
+        if is_stuck { t!("The chat is stuck.") } else { t!("Not every member gets every message.") };
+    if observation.is_network_to_blame() {
+        return Description::new(headline, "");
+    }
+    if let Some(reason) = missing_places(world) {
+        return Description { evidence: dependency(world).to_owned(), ..Description::new(headline, reason) };
+    }
     let sides = world.sides();
-    let down = outages(world, world.ids());
-    let obstacle = if observation.is_network_to_blame() {
-        ""
-    } else if lacks_places(world) {
-        dependency(world)
-    } else if observation.unmet.iter().any(|need| is_held_back(world, *need)) {
+    let reason = if observation.unmet.iter().any(|need| is_held_back(world, *need)) {
         t!("New messages are held back behind a missing one.")
     } else if !sides.is_empty() && !sides.iter().any(|side| hears_across(observation, side)) {
         // An older message can still cross, if it has reached a member that is now on the other side.
@@ -144,13 +155,7 @@ fn interrupted(world: &World, observation: &Observation) -> Description {
     } else {
         ""
     };
-    let is_stuck = observation.met.is_empty();
-    let headline =
-        if is_stuck { t!("The chat is stuck.") } else { t!("Not every member gets every message.") };
-    let is_cut_unnamed = obstacle == dependency(world);
-    let cut = if is_cut_unnamed { partition(world) } else { String::new() };
-    let reason = if obstacle.is_empty() { String::new() } else { sentences(&[&down, &cut, obstacle]) };
-    Description { evidence: obstacle.to_owned(), ..Description::new(headline, reason) }
+    Description { evidence: reason.to_owned(), ..Description::new(headline, reason) }
 }
 
 fn hears_across(observation: &Observation, side: &NodeSet) -> bool {

@@ -6,11 +6,11 @@ use crate::clock_sync::computer::REPLY_DEADLINE;
 use crate::clock_sync::{Kind, MASTER, Method, Node, param};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::set;
-use netsplit_kit::status_words::{names, outages, partition};
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, FormattedMs, MS, Margin, Micros, Need, NodeId, NodeSet, Observation,
-    Progress, Repair, Request, Service, SideNote, Timing, sentences,
+    Progress, Repair, Request, Service, SideNote, Timing,
 };
 use netsplit_text::{t, tn};
 
@@ -91,8 +91,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Working => synchronised(world),
         Recovering if condition(world) == Condition::Impaired => {
             let bound = FormattedMs(usual_skew(world, &computers(world)));
-            let reason = t!("A clock is more than {bound} off, but polling will correct it.", bound);
-            Description::new(t!("Synchronising."), sentences(&[&recent_restarts(world), &reason]))
+            let reason = recent_restarts(world).unwrap_or_else(|| {
+                t!("A clock is more than {bound} off, but polling will correct it.", bound)
+            });
+            Description::new(t!("Synchronising."), reason)
         }
         Recovering => Description::new(t!("Synchronising."), ""),
         _ => Description::default(),
@@ -102,7 +104,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
 }
 
 /// Explains why a clock is suddenly further off than its drift since the crash would make it.
-fn recent_restarts(world: &World) -> String {
+fn recent_restarts(world: &World) -> Option<String> {
     let is_recent = |node: &NodeId| {
         let at = world.monitors.restarted(*node);
         at > 0 && world.now < at + RESTART_NEWS
@@ -110,31 +112,34 @@ fn recent_restarts(world: &World) -> String {
     let nodes = names(world, world.running(Kind::Computer).filter(is_recent));
     let others: NodeSet = computers(world).iter().filter(|node| !is_recent(node)).collect();
     if nodes.is_empty() || skew(world, &others) > usual_skew(world, &computers(world)) {
-        return String::new();
+        return None;
     }
-    t!("The restart erased the corrections on {nodes}.", nodes)
+    Some(t!("The restart erased the corrections on {nodes}.", nodes))
 }
 
 fn synchronised(world: &World) -> Description {
     let bound = FormattedMs(usual_skew(world, &computers(world)));
+    let has_margin = world.config.time_servers() > 1
+        && world.ids().all(|node| is_responsive(world, node))
+        && falsetickers(world).is_empty()
+        && world.network.cuts.is_empty()
+        && world.network.config.loss == 0
+        && 2 * world.slowest_delay() < REPLY_DEADLINE;
+    if has_margin {
+        let count = world.config.time_servers() - servers_needed(world);
+        let reason =
+            tn!(count, "NTP tolerates {count} server crash.", "NTP tolerates {count} server crashes.", count);
+        return Description {
+            margin: Some(Margin { crashes: count, among: world.running(Kind::TimeServer).collect() }),
+            ..Description::new(t!("Synchronised to within {bound}.", bound), reason)
+        };
+    }
     let accuracy = if world.config.method == Method::Berkeley {
         t!("The clocks are within {bound} of each other.", bound)
     } else {
         t!("Every running computer is within {bound} of the true time.", bound)
     };
-    let faults = sentences(&[&outages(world, world.ids()), &partition(world), &wrong_servers(world)]);
-    let has_margin = faults.is_empty()
-        && world.config.time_servers() > 1
-        && world.network.config.loss == 0
-        && 2 * world.slowest_delay() < REPLY_DEADLINE;
-    let margin = has_margin.then(|| Margin {
-        crashes: world.config.time_servers() - servers_needed(world),
-        among: world.running(Kind::TimeServer).collect(),
-    });
-    let remark = margin.as_ref().map_or(faults, |Margin { crashes: count, .. }| {
-        tn!(*count, "NTP tolerates {count} server crash.", "NTP tolerates {count} server crashes.", count)
-    });
-    Description { margin, ..Description::new(t!("Synchronised."), sentences(&[&accuracy, &remark])) }
+    Description::new(t!("Synchronised."), accuracy)
 }
 
 fn servers_needed(world: &World) -> u64 {
@@ -172,10 +177,8 @@ fn unsynchronised(world: &World, unserved: &NodeSet) -> Description {
             rate
         )
     };
-    let evidence = obstacle(world, unserved);
-    let reason = sentences(&[&outages(world, world.ids()), &partition(world), &evidence]);
-    let description = Description::new(headline, if evidence.is_empty() { "" } else { &reason });
-    Description { evidence, ..description }
+    let reason = obstacle(world, unserved);
+    Description { evidence: reason.clone(), ..Description::new(headline, reason) }
 }
 
 fn obstacle(world: &World, unserved: &NodeSet) -> String {
@@ -186,11 +189,17 @@ fn obstacle(world: &World, unserved: &NodeSet) -> String {
     if world.config.every == 0 {
         t!("Automatic polling is off.").to_owned()
     } else if is_berkeley && !is_responsive(world, MASTER) {
-        t!("Only the master corrects clocks.").to_owned()
+        t!("The master isn't responding.").to_owned()
     } else if is_berkeley && world.network.cuts.is_empty() && skew(world, unserved) > world.config.gamma {
         t!("Too few readings agree to within γ.").to_owned()
-    } else if is_berkeley || count == 0 {
+    } else if is_berkeley {
         String::new()
+    } else if world.running(Kind::TimeServer).next().is_none() {
+        t!("No time server is running.").to_owned()
+    } else if count == 0 {
+        t!("The partition blocks the polls.").to_owned()
+    } else if count < needed && world.running(Kind::TimeServer).count() as u64 >= needed {
+        t!("The partition leaves too few time servers.").to_owned()
     } else if count < needed {
         t!("A poll needs {needed} replies, but gets only {count}.", needed, count)
     } else {

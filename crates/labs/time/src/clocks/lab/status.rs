@@ -3,11 +3,11 @@
 use super::live::{World, is_example, running};
 use crate::clocks::Process;
 use netsplit_kit::script::run_command;
-use netsplit_kit::status_words::{names, outages};
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, MS, Micros, Need, NodeId, NodeSet, Observation, Progress, Request,
-    Service, SideNote, Timing, sentences,
+    Service, SideNote, Timing,
 };
 use netsplit_text::t;
 
@@ -68,21 +68,20 @@ fn sources(observation: &Observation, process: NodeId) -> NodeSet {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
-        Finished => Description::new(
-            t!("The clocks are idle."),
-            t!("Logical clocks tick only when an event occurs. Send a message."),
-        ),
+        Finished => {
+            Description::new(t!("The clocks are idle."), t!("Logical clocks tick only when an event occurs."))
+        }
         Working => connected(world),
         Blocked if running(world).len() > 1 && world.network.config.loss == 0 => {
             let reason = t!("No messages get through, so the processes' new events are concurrent.");
-            Description::new(t!("Disconnected."), sentences(&[&outages(world, world.ids()), reason]))
+            Description::new(t!("Disconnected."), reason)
         }
         Blocked if let [last] = running(world)[..] => {
             let reason = t!(
                 "The clock of {process} still ticks, but no other process hears of it.",
                 process = world.title(last)
             );
-            Description::new(t!("Disconnected."), sentences(&[&outages(world, world.ids()), &reason]))
+            Description::new(t!("Disconnected."), reason)
         }
         Blocked => Description::new(t!("Disconnected."), ""),
         Partial => divided(world, observation).unwrap_or_default(),
@@ -96,20 +95,20 @@ fn describe(world: &World, observation: &Observation) -> Description {
 }
 
 fn connected(world: &World) -> Description {
-    let down = outages(world, world.ids());
+    let are_all_running = running(world).len() == world.nodes.len();
     let reason = if !world.config.merge || !world.config.tick {
         t!("With a clock rule off, vector clocks don't capture the happened-before relation.")
     } else if !world.network.cuts.is_empty() {
-        t!("Some links are cut, but timestamps can still be relayed to every running process.")
-    } else if !down.is_empty() {
+        t!("Despite the cut, timestamps can be relayed to every running process.")
+    } else if !are_all_running {
         t!("The running processes go on ordering their events.")
     } else if world.config.rate == 0 && world.nodes.iter().all(|slot| slot.disk.events == 0) {
-        t!("There are no events yet. Send a message to make the clocks tick.")
+        t!("The clocks will tick when you send a message.")
     } else {
         t!("Messages carry timestamps, so every process can learn of the others' events.")
     };
-    let headline = if down.is_empty() { t!("Connected.") } else { t!("Still working.") };
-    Description::new(headline, sentences(&[&down, reason]))
+    let headline = if are_all_running { t!("Connected.") } else { t!("Still working.") };
+    Description::new(headline, reason)
 }
 
 fn divided(world: &World, observation: &Observation) -> Option<Description> {
@@ -125,13 +124,9 @@ fn divided(world: &World, observation: &Observation) -> Option<Description> {
     let reason = if is_heard {
         t!("{group} can send messages but can't learn of new events on {others}.", group, others)
     } else {
-        t!(
-            "The clocks still tick, but new events on {group} are concurrent with those on {others}.",
-            group,
-            others
-        )
+        t!("New events on {group} are concurrent with those on {others}.", group, others)
     };
-    Some(Description::new(t!("Partitioned."), sentences(&[&outages(world, world.ids()), &reason])))
+    Some(Description::new(t!("Partitioned."), reason))
 }
 
 fn evidence(world: &World, observation: &Observation) -> String {

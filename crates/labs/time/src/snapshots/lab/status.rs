@@ -7,11 +7,11 @@ use crate::snapshots::Bank;
 use crate::snapshots::markers::MARKER_DELAY;
 use crate::snapshots::story::euros;
 use netsplit_kit::reach::is_responsive;
-use netsplit_kit::status_words::{names, outages};
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, Need, NodeId, Observation, Progress, Repair, Request, Service,
-    ServiceState, Timing, sentences, story_or_plain,
+    ServiceState, Timing, story_or_plain,
 };
 use netsplit_text::{t, tn};
 
@@ -112,26 +112,30 @@ fn describe(world: &World, observation: &Observation) -> Description {
 
 fn blocked(world: &World) -> Description {
     let config = world.config;
-    let down = outages(world, world.ids());
+    let silent: Vec<NodeId> = world.ids().filter(|bank| !is_responsive(world, *bank)).collect();
     let reason = if !config.pass_on {
         story_or_plain(
             t!("The banks don't pass the marker on."),
             t!("The processes don't pass the marker on."),
         )
-    } else if !down.is_empty() {
-        story_or_plain(t!("Every bank has to send markers."), t!("Every process has to send markers."))
+        .to_owned()
+    } else if !silent.is_empty() {
+        let count = silent.len() as u64;
+        let nodes = names(world, silent);
+        tn!(count, "{nodes} can't send its markers.", "{nodes} can't send their markers.", nodes)
     } else if config.fifo && !world.network.cuts.is_empty() {
         story_or_plain(
             t!("Markers and payments wait at the partition."),
             t!("Markers and transfers wait at the partition."),
         )
+        .to_owned()
     } else {
-        ""
+        String::new()
     };
     let count = config.banks * (config.banks - 1);
     Description {
         evidence: t!("A snapshot needs a marker on each of the {count} channels.", count),
-        ..Description::new(t!("No new snapshot can finish."), sentences(&[&down, reason]))
+        ..Description::new(t!("No new snapshot can finish."), reason)
     }
 }
 
@@ -204,10 +208,7 @@ fn cut_by_hand(world: &World, state: ServiceState) -> Description {
     let (headline, reason) = match state {
         Finished if has_orphan => (
             t!("Your cut is inconsistent."),
-            story_or_plain(
-                t!("To try another cut, record the banks again."),
-                t!("To try another cut, record the processes again."),
-            ),
+            story_or_plain(t!("A payment crosses it backwards."), t!("A message crosses it backwards.")),
         ),
         Finished => (
             t!("Your cut is consistent."),
@@ -223,5 +224,5 @@ fn cut_by_hand(world: &World, state: ServiceState) -> Description {
         Working => (t!("You choose the cut."), task.as_str()),
         _ => (t!("Your cut is incomplete."), ""),
     };
-    Description::new(headline, sentences(&[reason, &outages(world, world.ids())]))
+    Description::new(headline, reason)
 }

@@ -66,7 +66,7 @@ fn events_must_be_concurrent_only_if_no_chain_of_messages_is_left() {
     apply(world, &cut(&[&[a], &[b]]));
     assert_status(world, Partial, "on A are concurrent with those on B and C. Heal");
     apply(world, &kill(b));
-    assert_status(world, Blocked, "B is down. No messages get through");
+    assert_status(world, Blocked, "Disconnected. No messages get through");
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn an_empty_diagram_suggests_sending_and_an_added_process_brings_traffic() {
     let settings = Settings::from([param::processes.is(4).to_pair(), param::rate.per_second(0).to_pair()]);
     let world = &mut *(FACTORY.build)(&settings, 1).expect("the settings are valid");
     run_for(world, MS);
-    assert_status(world, Working, "Send a message");
+    assert_status(world, Working, "when you send a message");
     assert_eq!(world.work().expect("a process is running").label, "Send A→B");
     work_for(world, 1_000 * MS);
     assert!(world.message_count() > 0);
