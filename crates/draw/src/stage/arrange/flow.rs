@@ -30,6 +30,8 @@ const ISLAND_WIDTH_MIN: f64 = 116.0;
 const NARROW_ISLAND: f64 = 250.0;
 /// The share of the spare room that goes to the gutters, and to the margins inside an island.
 const SPARE_SHARE: f64 = 0.15;
+/// What an island with one card weighs when the spare room is shared out. Any other weighs one less than it has cards.
+const LONE_WEIGHT: f64 = 0.25;
 
 #[derive(Clone, Copy)]
 pub struct Flow<'a> {
@@ -210,12 +212,17 @@ impl Flow<'_> {
         let (narrowest, widest) = gutter(axis);
         let spare = along(axis, rect.size() - whole.min).x;
         let widening = (spare * SPARE_SHARE / gutters).min(widest - narrowest);
-        let appetite = |extent: &Extent| along(axis, extent.max - extent.min).x;
-        let share = (spare - widening * gutters) / extents.iter().map(appetite).sum::<f64>();
+        // Room is for the links between cards. Health doesn't count, or a crash would move the cards.
+        let appetite = |((_, contents), extent): (&(usize, Tree), &Extent)| {
+            let weight = (contents.cards().len() as f64 - 1.0).max(LONE_WEIGHT);
+            weight * along(axis, extent.max - extent.min).x
+        };
+        let appetites: Vec<f64> = islands.iter().zip(&extents).map(appetite).collect();
+        let share = (spare - widening * gutters) / appetites.iter().sum::<f64>();
 
         let mut start = along(axis, rect.at).x;
-        for ((side, contents), extent) in islands.iter().zip(&extents) {
-            let length = along(axis, extent.min).x + appetite(extent) * share;
+        for (((side, contents), extent), appetite) in islands.iter().zip(&extents).zip(appetites) {
+            let length = along(axis, extent.min).x + appetite * share;
             let area = slice(rect, axis, start, length);
             let least = self.extent(contents).min;
             let heading = Rect { height: heading_height(least, axis), ..area };
