@@ -1,20 +1,24 @@
 //! Tests of how the stage shows a partition, for arbitrary sides in every lab.
 
+use crate::casualties::count_of_class;
 use crate::stage::{LOW_EMBEDS, SIZES, count, cut, draw, layout, misplaced_texts, raft, texts};
 use netsplit_catalogue::labs;
+use netsplit_draw::stage::card::fitted_layout;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::content::picture::staged;
 use netsplit_draw::stage::cuts::position::CutForm;
 use netsplit_draw::stage::layout::Layout;
-use netsplit_draw::stage::primitives::geometry::{Point, Rect};
+use netsplit_draw::stage::primitives::geometry::{Point, Rect, distance_to_segment};
 use netsplit_draw::stage::primitives::shape::{Shape, Shapes};
 use netsplit_draw::stage::route::Route;
 use netsplit_engine::lab::Lab;
-use netsplit_engine::player::Player;
-use netsplit_sim::{DeliveryStatus, Figure, Input, LossReason, MS, MessageRecord, NodeId, NodeSet};
+use netsplit_engine::player::{Player, Setup};
+use netsplit_kit::script::kill;
+use netsplit_sim::{DeliveryStatus, Figure, Input, LossReason, MS, MessageRecord, NodeId, NodeSet, Settings};
 use netsplit_test_kit::live::{a_while, at_opening, wait};
 use netsplit_test_kit::status::Dice;
 use netsplit_test_support::effort::{effort, first_seed};
+use netsplit_test_support::runs::lab;
 
 /// A laptop, an embed and a phone.
 const DEVICES: [(f64, f64); 3] = [SIZES[0], LOW_EMBEDS[1], SIZES[2]];
@@ -146,6 +150,22 @@ fn a_line_that_already_divides_the_cards_becomes_the_gutter() {
 }
 
 #[test]
+fn a_lone_node_leaves_most_of_the_stage_to_the_others() {
+    for (id, others) in [("partitions", 4), ("raft", 6)] {
+        let mut player = Player::new(Setup::new(lab(id), Settings::new(), 1)).expect("valid");
+        let rest: NodeSet = (0..=others).filter(|node| *node != 2).map(NodeId).collect();
+        player.act(&Input::Cut { sides: vec![vec![NodeId(2)].into(), rest], one_way: false }).expect("a cut");
+        let split = layout(&player, SIZES[0]);
+        let size = |area: Rect| area.width * area.height;
+        let lone = size(split.island_of(NodeId(2).into()).expect("an island"));
+        let all: f64 = split.islands.iter().map(|island| size(island.area)).sum();
+        assert!(lone < all / 3.0, "{id}: {lone} of {all}");
+        player.act(&kill(NodeId(2))).expect("a crash");
+        assert!(layout(&player, SIZES[0]) == split, "{id}: a crash moves no card");
+    }
+}
+
+#[test]
 fn each_island_names_its_nodes_and_says_whether_it_has_a_majority() {
     let mut player = raft(&[]);
     cut(&mut player, |node| [0, 3, 6].contains(&node));
@@ -172,7 +192,7 @@ fn a_majority_is_not_said_to_commit_until_it_has_a_leader() {
 }
 
 #[test]
-fn blocked_messages_end_in_the_gutter_with_one_cross_for_each_sender() {
+fn a_blocked_link_has_a_cross_in_the_gutter_and_goes_on_to_its_receiver() {
     let mut player = raft(&[]);
     cut(&mut player, |node| node == 1);
     // The leader's next heartbeats are on their way.
@@ -183,12 +203,23 @@ fn blocked_messages_end_in_the_gutter_with_one_cross_for_each_sender() {
     player.seek_time(sent + 1);
     let layout = layout(&player, SIZES[0]);
     let (drawing, _) = draw(&player, &layout, &Highlights::default());
+    let fitted = fitted_layout(&layout, &staged(&player.moment()));
     let is_cross =
         |shape: &Shape| if let Shape::Icon(_, at, _, ("stub-cross", _)) = shape { Some(*at) } else { None };
     let crosses: Vec<Point> = drawing.backdrop.0.iter().filter_map(is_cross).collect();
     let own: Vec<_> = drawing.flights.iter().filter(|(flight, _)| flight.name.from == NodeId(1)).collect();
-    assert_eq!(own.len(), 1, "the copies of a broadcast fly as one");
-    assert_eq!(crosses.iter().filter(|at| **at == own[0].0.route.at(1.0)).count(), 1);
+    assert_eq!(own.len(), 4, "one for each follower");
+    assert_eq!(count_of_class(&drawing.backdrop, "stub beyond"), 4);
+    for (flight, _) in own {
+        let stop = flight.route.at(1.0);
+        let whole = Route::between(&fitted, flight.name.from.into(), flight.name.to.into()).expect("a route");
+        let points = whole.points();
+        assert!(
+            points.windows(2).any(|piece| distance_to_segment(stop, piece[0], piece[1]) < 2.0),
+            "{flight:?}"
+        );
+        assert!(crosses.iter().any(|at| at.distance(stop) < 10.0), "{flight:?}");
+    }
     assert!(
         layout.islands.iter().all(|island| island.area.distance_to(crosses[0]) >= GAP / 2.0 / layout.scale)
     );

@@ -11,6 +11,7 @@ mod starting_values;
 mod algorithm;
 mod arrangement;
 mod by_lab;
+mod casualties;
 mod challenges;
 mod chapters;
 mod demonstrations;

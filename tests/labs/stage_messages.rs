@@ -142,7 +142,7 @@ fn one_heartbeat_of_a_broadcast_is_labelled() {
 }
 
 #[test]
-fn one_copy_of_a_blocked_broadcast_flies_to_the_gutter() {
+fn blocked_messages_fly_to_the_gutter() {
     let mut player = idle_raft();
     let [minority, majority] = [&[0, 1, 5][..], &[2, 3, 4, 6]].map(|side| side.iter().map(|id| NodeId(*id)));
     player.act(&cut(&[&minority.collect::<Vec<_>>(), &majority.collect::<Vec<_>>()])).expect("a cut");
@@ -152,12 +152,10 @@ fn one_copy_of_a_blocked_broadcast_flies_to_the_gutter() {
         wait(&mut player, 3 * MS);
         let (drawing, cuts) = draw(&player, &layout, &Highlights::default());
         let blocked = drawing.flights.iter().map(|(flight, _)| flight).filter(|it| it.ends_in_gutter(&cuts));
-        let mut broadcasts = BTreeSet::new();
         for flight in blocked {
-            assert!(broadcasts.insert((flight.sent_by, flight.face.kind.id())), "{flight:?}");
+            seen += 1;
             assert!(!flight.message_dot.gone && is_on(&flight.route, flight.message_dot.at), "{flight:?}");
         }
-        seen += broadcasts.len();
     }
     assert!(seen > 0);
 }

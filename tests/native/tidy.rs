@@ -533,7 +533,7 @@ const TEXT: &[(&str, &[&str])] = &[
     ("byz", &["paper", "panel", "byz-soft"]),
     ("client", &["paper", "panel", "client-soft"]),
     ("ok", &["paper", "panel"]),
-    ("bad", &["paper", "panel", "bad-soft"]),
+    ("bad", &["paper", "panel", "bad-soft", "down-soft"]),
     ("cut", &["paper", "panel"]),
     // The labels shown on the sides of a cut while the user draws it.
     ("side-a", &["paper"]),

@@ -162,7 +162,7 @@ impl Player {
         Moment { status: Box::new(|| self.status()), ..self.moment_without_status() }
     }
 
-    /// Like [`Player::moment`], with a blank status. Only the headings of a partition's sides need the status, so a
+    /// Like [`Player::moment`], with a blank status. Only the sides' headings and the casualties need the status, so a
     /// page can draw the rest before it has loaded the code for forecasts.
     pub fn moment_without_status(&self) -> Moment<'_> {
         let timeline = &self.timeline;

@@ -26,6 +26,8 @@ use yew::prelude::*;
 
 #[derive(Clone, Copy)]
 pub struct Extras {
+    /// Returns the moment with its status, which says who is unserved.
+    pub moment: fn(&Player) -> Moment<'_>,
     pub with_clocks: fn(Rc<Picture>, &Moment, &Highlights) -> Rc<Picture>,
     pub cuts_request: fn(&Player, &Picture, &Layout, &[NodeId]) -> CutsRequest,
     pub cuts: fn(&CutsRequest, Option<CutId>) -> Cuts,
@@ -42,6 +44,7 @@ type DrawStroke = fn(Option<&DrawnCut>, &[String], Rect, &[Spot]) -> Html;
 
 static EXTRAS: Lazy<Extras> = lazy!(
     stage_extras: Extras = Extras {
+        moment: Player::moment,
         with_clocks,
         cuts_request,
         cuts: Cuts::new,

@@ -134,12 +134,12 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let placed = use_callback(bar_place.setter(), |place: Rect, bar_place| bar_place.set(Some(place)));
     let (stop, callbacks) = use_node_callbacks(props, &svg);
     let player = &*props.player.get();
-    let moment = &player.moment_without_status();
     let light = &*props.light;
     let (width, height) = props.size;
     let frame = player.frame();
     let names = player.node_titles();
     let (extras, failure) = use_extras(width > 0.0);
+    let moment = &extras.map_or_else(|| player.moment_without_status(), |it| (it.moment)(player));
     let picture = use_picture(props, extras);
     let layout = use_layout(&picture, props, &offsets);
     let is_loading = width > 0.0 && extras.is_none() && failure.is_none();

@@ -38,7 +38,7 @@ pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
     let (kind, text_style) = match cell.state {
         CellState::Solid => ("cell", ""),
         CellState::Pending => ("cell open", ""),
-        CellState::Lost => ("cell lost", "muted"),
+        CellState::Lost => ("cell lost", "toned tone-bad"),
         CellState::Missing => ("cell missing", "toned tone-bad"),
     };
     if cell.state == CellState::Pending {

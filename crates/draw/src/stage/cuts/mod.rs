@@ -1,6 +1,7 @@
 //! Draws cuts: the islands, the tear between them, the marks on links, and the buttons that heal.
 
 pub mod between_lanes;
+mod blocked_links;
 mod gaps;
 pub mod hand_drawn;
 mod headings;
@@ -14,15 +15,10 @@ use super::primitives::measures::{GAP, PADDING, SPACE};
 use super::primitives::shape::{Align, Shapes, side_class};
 use super::primitives::text::Font;
 use super::route::Route;
-use super::route::progress::is_shown;
-use super::route::stubs::{self, Obstacles};
 use crate::numbers::{px, translate};
 use headings::Heading;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{
-    CardId, Cut, CutId, DeliveryStatus, Health, LossReason, MessageId, NodeId, NodeSet, Picture,
-    first_index_where, sorted_indices,
-};
+use netsplit_sim::{CardId, Cut, CutId, NodeId, NodeSet, Picture, sorted_indices};
 use netsplit_text::t;
 use position::{CutForm, CutLine};
 
@@ -30,15 +26,10 @@ const BUTTON_HEIGHT: f64 = 24.0;
 /// The distance from one corner of the tear to the next, and how far each stands out, in px.
 const TOOTH_LENGTH: f64 = 14.0;
 const TOOTH_DEPTH: f64 = 4.0;
-/// The radius of the cross at which a sender's messages end, and of a one-way cut's sign, in px.
-const CROSS_RADIUS: f64 = 8.0;
+/// The radius of a one-way cut's sign, in px.
 const SIGN_RADIUS: f64 = 13.0;
-const CROSS: &str = "M-3 -3L3 3M3 -3L-3 3";
 /// An arrow that is struck out, as on a road sign.
 const ONE_WAY: &str = "M-8 0H9M5.5 -3.5L9 0L5.5 3.5M-9 -9L9 9";
-/// A sender keeps its cross while one of this many latest messages is a blocked one of its own.
-const RECENT_MESSAGES: usize = 60;
-const LASTING_STUBS_MAX: usize = 3;
 
 /// Everything that the drawing of the cuts depends on.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -90,8 +81,8 @@ pub struct Cuts {
     pub buttons: Vec<Rect>,
     /// For each node, the index of its island in the layout.
     islands: Vec<Option<usize>>,
-    /// For each node, its ways to the gutter before its island and to the one after it.
-    stubs: Vec<[Option<Route>; 2]>,
+    /// The middle line of the gutter after each island but the last.
+    gutters: Vec<[Point; 2]>,
     /// The areas of the headings' words, which no line strikes through.
     headings: Vec<Rect>,
     hosts: Vec<NodeId>,
@@ -100,13 +91,11 @@ pub struct Cuts {
 
 impl Cuts {
     pub fn new(request: &CutsRequest, selected: Option<CutId>) -> Self {
-        let mut out = Self::without_stubs(request, &request.layout, selected);
-        out.find_stubs(&request.layout);
-        out
+        Self::in_layout(request, &request.layout, selected)
     }
 
-    /// Leaves out the ways to the gutter, for which a swarm has no room.
-    pub(super) fn without_stubs(request: &CutsRequest, layout: &Layout, selected: Option<CutId>) -> Self {
+    /// Like [`Cuts::new`], for a swarm, whose layout isn't part of the request.
+    pub(super) fn in_layout(request: &CutsRequest, layout: &Layout, selected: Option<CutId>) -> Self {
         let CutsRequest { cuts, sides, headings, hosts, nodes, .. } = request;
         if cuts.is_empty() {
             return Cuts::default();
@@ -118,6 +107,7 @@ impl Cuts {
         let mut out = Cuts {
             lines: cuts.iter().map(|cut| CutLine::new(cut, sides, layout, *nodes)).collect(),
             islands: (0..*nodes).map(island).collect(),
+            gutters: layout.islands.windows(2).map(|pair| pair[0].gutter_line(&pair[1])).collect(),
             hosts: hosts.clone(),
             selected,
             ..Cuts::default()
@@ -127,6 +117,7 @@ impl Cuts {
             headings[island.side].draw_island(&mut out.shapes, island);
         }
         out.draw_strip(request, layout);
+        out.headings = gaps::for_text(&out.shapes);
         for (line, button) in out.lines.iter().zip(&out.buttons).filter(|(it, _)| it.form != CutForm::Borders)
         {
             out.shapes.0.extend(seam(line, *button, &[], layout, selected).0);
@@ -181,22 +172,6 @@ impl Cuts {
         }
     }
 
-    fn find_stubs(&mut self, layout: &Layout) {
-        self.headings = gaps::for_text(&self.shapes);
-        let obstacles = Obstacles {
-            buttons: self.buttons.iter().map(|button| button.inflated(PADDING)).collect(),
-            headings: self.headings.clone(),
-        };
-        let stub = |card: CardId, own: usize, other: usize| {
-            let gutter = layout.islands[own].gutter_line(layout.islands.get(other)?);
-            stubs::to_gutter(card, gutter, layout, &obstacles)
-        };
-        let both = |(card, island): (CardId, &Option<usize>)| {
-            island.map_or([None; 2], |own| [own.wrapping_sub(1), own + 1].map(|other| stub(card, own, other)))
-        };
-        self.stubs = (0..).map(CardId).zip(&self.islands).map(both).collect();
-    }
-
     /// Draws the signs that a static figure has in place of the buttons that heal.
     pub fn signs(&self) -> impl Iterator<Item = Shapes> {
         let signs = self.lines.iter().zip(&self.buttons).filter(|(line, _)| line.form != CutForm::Links);
@@ -218,49 +193,10 @@ impl Cuts {
         self.island_of(a).zip(self.island_of(b)).is_some_and(|(a, b)| a != b)
     }
 
-    /// Returns the way from a card to the gutter, if that is where its messages to another card end.
-    pub fn stub(&self, from: NodeId, to: NodeId) -> Option<Route> {
-        let own = self.island_of(from.into())?;
-        let other = self.island_of(to.into())?;
-        let is_blocked = own != other && self.blocks(from.into(), to.into());
-        self.stubs.get(from.index()).filter(|_| is_blocked)?[usize::from(other > own)]
-    }
-
     /// Returns the fraction of a route between two nodes at which a cut stops it.
     pub fn stop(&self, from: NodeId, to: NodeId, route: &Route) -> Option<f64> {
         let blocking = self.lines.iter().filter(|line| line.cut.blocks(from, to));
         blocking.filter_map(|line| line.crossing(route)).reduce(f64::min)
-    }
-
-    /// Draws the way to the gutter, and one cross, for each sender whose messages have lately ended there.
-    pub fn draw_stubs(&self, out: &mut Shapes, moment: &Moment, layout: &Layout) {
-        let messages = &moment.trace.messages;
-        let is_later = |nth| messages.get(nth).is_some_and(|it| it.sent_by > moment.when.events);
-        let end = if self.stubs.is_empty() { 0 } else { first_index_where(messages.len(), is_later) };
-        let start = end.saturating_sub(RECENT_MESSAGES.max(self.stubs.len() * self.stubs.len()));
-        let mut stubs: Vec<Route> = Vec::new();
-        for nth in (start..end).rev() {
-            let Some(message) = messages.get(nth) else { continue };
-            let MessageId { from, to, .. } = message.name;
-            let is_flying = is_shown(message, moment.time_us, moment.when.events);
-            let is_lost = message.fate == DeliveryStatus::Lost(LossReason::Cut);
-            let is_running = moment.frame.nodes[from.index()].health != Health::Crashed;
-            // Only a few ways stay once their messages have gone, and none that has to wind past other cards.
-            let can_stay = is_lost && is_running && stubs.len() < LASTING_STUBS_MAX;
-            let is_plain = |stub: &Route| {
-                matches!(stub, Route::Straight(..)) && stub.avoids_cards(layout, (from.into(), from.into()))
-            };
-            let stub = (is_flying || can_stay).then(|| self.stub(from, to)).flatten();
-            stubs.extend(stub.filter(|stub| !stubs.contains(stub) && (is_flying || is_plain(stub))));
-        }
-        for stub in stubs {
-            out.path(
-                gaps::interrupted(&stub.points(), &self.headings).unwrap_or_else(|| stub.path()),
-                ("stub", ""),
-            );
-            out.circle(stub.at(1.0), CROSS_RADIUS, ("solid", "tone-bad"));
-            out.icon(CROSS, stub.at(1.0), 1.0, ("stub-cross", ""));
-        }
     }
 
     /// Draws the straight borders over the figures in `backdrop`, sparing their words.

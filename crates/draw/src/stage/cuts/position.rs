@@ -4,7 +4,7 @@
 use super::between_lanes::Bands;
 use crate::stage::content::sides::{Sides, side_in};
 use crate::stage::layout::Layout;
-use crate::stage::primitives::geometry::{Point, Rect, cheapest, crossing};
+use crate::stage::primitives::geometry::{Point, Rect, cheapest};
 use crate::stage::primitives::measures::{HAIR, PADDING};
 use crate::stage::route::Route;
 use netsplit_sim::{Cut, NodeId, NodeSet};
@@ -80,14 +80,7 @@ impl CutLine {
 
     /// Returns the fraction of its way at which a route first crosses the cut.
     pub fn crossing(&self, route: &Route) -> Option<f64> {
-        Route::shares().zip(Route::shares().skip(1)).find_map(|(from, to)| {
-            let a = route.at(from);
-            let b = route.at(to);
-            let pieces = self.lines.iter().flat_map(|line| line.windows(2));
-            let first =
-                pieces.filter_map(|piece| crossing(a, b, piece[0], piece[1])).min_by(f64::total_cmp)?;
-            Some(from + (to - from) * first)
-        })
+        self.lines.iter().filter_map(|line| route.crossing(line)).min_by(f64::total_cmp)
     }
 }
 

@@ -118,7 +118,7 @@ impl Stage<'_> {
         {
             return None;
         }
-        if let Some(stub) = self.cuts.stub(from, to) {
+        if let Some(stub) = self.cuts.stub(self.layout, from, to) {
             return Some(stub);
         }
         let ends = links::ends(self.layout, self.cuts, payload, message.name);
@@ -174,7 +174,7 @@ impl Stage<'_> {
         [self.attention.message, self.attention.hovered].contains(&Some(flight.number))
     }
 
-    /// Returns whether a message adds nothing to another one, or to the cross that its sender has in the gutter.
+    /// Returns whether a message adds nothing to another one, or to the cross that its link has in the gutter.
     fn is_redundant(&self, flight: &Flight, all: &[Flight]) -> bool {
         let dot = flight.message_dot;
         let is_slower_copy = |other: &Flight| {

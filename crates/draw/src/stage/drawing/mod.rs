@@ -1,6 +1,7 @@
 //! Turns a picture and its layout into shapes, for one instant. The page and the exports draw the same
 //! [`Drawing`], and differ only in that the page's is interactive.
 
+mod casualties;
 mod clock_rows;
 pub mod links;
 mod messages;
@@ -154,11 +155,15 @@ fn context<'a>(
 /// The type of [`draw_figures`], which the page loads after its first frame.
 pub type DrawFigures = fn(&Stage, &mut Drawing);
 
-/// Draws the figures, rings, cuts' lines, vector clocks and messages.
+/// Draws the figures, rings, cuts' lines, casualties, vector clocks and messages.
 pub fn draw_figures(stage: &Stage, out: &mut Drawing) {
     let flights = draw_backdrop(stage, out);
     stage.cuts.draw_borders(&mut out.backdrop, stage.layout);
-    stage.cuts.draw_stubs(&mut out.backdrop, stage.moment, stage.layout);
+    // A figure that carries the messages draws their lines too.
+    if flights.is_none() {
+        stage.cuts.draw_blocked_links(&mut out.backdrop, stage.moment, stage.layout);
+    }
+    casualties::mark(stage, &mut out.cards);
     if shows_clocks(stage.moment, stage.picture, stage.light) {
         draw_clocks(stage, out);
     }

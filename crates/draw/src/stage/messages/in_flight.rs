@@ -113,7 +113,7 @@ impl Flight {
 
     /// Returns whether the message's route ends in the gutter between two islands.
     pub fn ends_in_gutter(&self, cuts: &Cuts) -> bool {
-        cuts.stub(self.name.from, self.name.to) == Some(self.route)
+        cuts.is_stub(self.name.from, self.name.to, &self.route)
     }
 
     /// Returns the endpoints of the message's link, lower ID first.
@@ -162,7 +162,7 @@ pub fn flights(
         let is_blocked = message.is_held() || message.fate == DeliveryStatus::Lost(LossReason::Cut);
         let crossing = match () {
             () if !is_blocked => None,
-            () if cuts.stub(name.from, name.to) == Some(route) => Some(1.0),
+            () if cuts.is_stub(name.from, name.to, &route) => Some(1.0),
             () => cuts.stop(name.from, name.to, &route),
         };
         let held = message.is_held() || moment.world.holds_messages();

@@ -1,10 +1,9 @@
 //! The routes that lines and messages take from one card to another, around any cards in between.
 
 pub mod progress;
-pub(super) mod stubs;
 
 use super::layout::Layout;
-use super::primitives::geometry::{Point, Rect, path};
+use super::primitives::geometry::{Point, Rect, crossing, path};
 use super::primitives::measures::HAIR;
 use crate::numbers::{px, within};
 use netsplit_sim::{Axis, CardId};
@@ -40,9 +39,9 @@ impl Route {
         if layout.spots.len() > DETOURS_MAX {
             return Some(direct);
         }
-        // A detour stays on its island, or a working link would seem to cross the gutter.
-        let island = layout.island_of(from).filter(|island| layout.island_of(to) == Some(*island));
-        let room = island.unwrap_or(layout.bounds()).inflated(-HAIR);
+        // A detour stays on the islands of its ends, or it would cross a gutter that it needn't, or miss the tear.
+        let islands = layout.island_of(from).zip(layout.island_of(to));
+        let room = islands.map_or(layout.bounds(), |(one, other)| one.union(other)).inflated(-HAIR);
         let is_inside = |route: &Route| route.points().iter().all(|point| room.distance_to(*point) == 0.0);
         let is_clear = |route: &Route| route.avoids_cards(layout, (from, to)) && is_inside(route);
         Some([direct].into_iter().chain(detours(a, b)).find(is_clear).unwrap_or(direct))
@@ -118,6 +117,33 @@ impl Route {
             Route::Corners([.., c, d]) if share > 1.0 - APPROACH => d.towards(c, (1.0 - share) / APPROACH),
             Route::Corners([_, b, c, _]) => b.towards(c, (share - APPROACH) / (1.0 - 2.0 * APPROACH)),
         }
+    }
+
+    /// Returns the fraction of its way at which the route first crosses a polyline.
+    pub fn crossing(&self, line: &[Point]) -> Option<f64> {
+        Route::shares().zip(Route::shares().skip(1)).find_map(|(from, to)| {
+            let a = self.at(from);
+            let b = self.at(to);
+            let first =
+                line.windows(2).filter_map(|it| crossing(a, b, it[0], it[1])).min_by(f64::total_cmp)?;
+            Some(from + (to - from) * first)
+        })
+    }
+
+    /// Divides the route at a fraction of its way. A route with corners is straightened.
+    pub fn split(&self, share: f64) -> [Route; 2] {
+        let middle = self.at(share);
+        let Route::Curve([a, b, c, d]) = *self else {
+            return [Route::Straight(self.at(0.0), middle), Route::Straight(middle, self.at(1.0))];
+        };
+        // This is De Casteljau's algorithm.
+        let ab = a.towards(b, share);
+        let bc = b.towards(c, share);
+        let cd = c.towards(d, share);
+        [
+            Route::Curve([a, ab, ab.towards(bc, share), middle]),
+            Route::Curve([middle, bc.towards(cd, share), cd, d]),
+        ]
     }
 
     /// Returns evenly spaced fractions of the way, from 0 to 1.

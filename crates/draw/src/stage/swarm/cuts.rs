@@ -31,5 +31,5 @@ pub fn cuts(request: &CutsRequest, grid: &Grid, size: (f64, f64), selected: Opti
         islands: grid.islands().to_vec(),
         ..Layout::default()
     };
-    Cuts::without_stubs(request, &layout, selected)
+    Cuts::in_layout(request, &layout, selected)
 }

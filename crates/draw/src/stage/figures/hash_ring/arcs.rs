@@ -7,7 +7,7 @@ use crate::stage::primitives::geometry::{Point, Rect, path};
 use crate::stage::primitives::measures::GAP;
 use crate::stage::primitives::shape::{Align, Shapes, hue};
 use crate::stage::primitives::text::Font;
-use netsplit_sim::{HashRing, NodeId, Picture};
+use netsplit_sim::{HashRing, NodeId, Picture, StoredKey};
 
 /// The width of the arcs, in px, as in `crates/draw/styles/stage.css`.
 const BAND: f64 = 20.0;
@@ -19,10 +19,13 @@ pub const KEYS_DEPTH: f64 = BAND / 2.0 + 3.0 + 2.0 * KEY;
 const ROWS: u32 = 6;
 /// The scale of the other keys while some are marked.
 const UNMARKED: f64 = 0.7;
+/// The scale of a key that is out of reach.
+const UNREACHABLE: f64 = 1.25;
 /// The least distance between the middles of two keys.
 const KEYS_APART: f64 = 1.8 * KEY;
 
-/// Draws the arcs, the points that bound them and the stored keys. Those of unavailable nodes are faded.
+/// Draws the arcs, the points that bound them and the stored keys. Those of unavailable nodes are faded, unless
+/// no other node has the key: then they are red.
 pub fn draw(
     out: &mut Shapes,
     ring: &HashRing,
@@ -55,10 +58,19 @@ pub fn draw(
         }
         from = to;
     }
+    let unavailable: Vec<bool> = (0..picture.cards.len()).map(is_unavailable).collect();
+    let is_unreachable = |key: &StoredKey| {
+        let mut replicas = ring.stored_keys.iter().filter(|other| other.position == key.position);
+        unavailable[key.holder.index()] && replicas.all(|replica| unavailable[replica.holder.index()])
+    };
     let mut faded = Shapes::default();
     for (owner, band) in bands.into_iter().enumerate().filter(|(_, band)| !band.is_empty()) {
-        let layer = if is_unavailable(owner) { &mut faded } else { &mut *out };
-        layer.path(band, ("arc", hue_of(owner.into())));
+        if ring.stored_keys.iter().any(|key| key.holder.index() == owner && is_unreachable(key)) {
+            out.path(band, ("arc unreachable", ""));
+        } else {
+            let layer = if unavailable[owner] { &mut faded } else { &mut *out };
+            layer.path(band, ("arc", hue_of(owner.into())));
+        }
     }
     out.path(ticks, ("points", ""));
     let mut dots: Vec<Point> = Vec::new();
@@ -75,11 +87,15 @@ pub fn draw(
         };
         let at = (0..ROWS).map(place).find(is_clear).unwrap_or_else(|| place(0));
         dots.push(at);
+        if is_unreachable(key) {
+            out.circle(at, UNREACHABLE * KEY, ("stored unreachable", ""));
+            continue;
+        }
         let (radius, kind) = if key.is_marked { (KEY, "stored marked") } else { (unmarked, "stored") };
-        let layer = if is_unavailable(key.holder.index()) { &mut faded } else { &mut *out };
+        let layer = if unavailable[key.holder.index()] { &mut faded } else { &mut *out };
         layer.circle(at, radius, (kind, hue_of(key.holder)));
     }
-    if (0..picture.cards.len()).any(is_unavailable) {
+    if unavailable.contains(&true) {
         out.group(vec![("opacity", "0.25".to_owned())], faded);
     }
     out.group(Vec::new(), words);
