@@ -261,6 +261,7 @@ fn event_for_host(event: &EmbedHostEvent<'_>) -> (&'static str, Object) {
             let fields = [
                 ("state", report.status.state.as_str().into()),
                 ("text", report.status.text().into()),
+                ("instruction", report.status.instruction.as_str().into()),
                 ("brokenAssumptions", assumptions.into()),
             ];
             ("status", object(fields))

@@ -23,7 +23,7 @@ const REVEAL_SLIDE = ".reveal :is(.slides section, .slide-background)";
 // Presenter mode's type (lab.css, lesson.css), fitted into an embed. A deck scales its slides, so no size depends on the window's.
 const STYLES = new CSSStyleSheet();
 STYLES.replaceSync(`
-  .lab.embed.presenting { --status-text: 21px; --status-small: 20px; --transport: 52px; --bar: 52px; }
+  .lab.embed.presenting { --status-text: 21px; --transport: 52px; --bar: 52px; }
   .lab.embed.presenting:not(.without-status) { --status: 52px; }
   .lab.embed.presenting:not(.teaching, .without-sentence) { --bar: 58px; }
   .lab.embed.presenting.narrow:not(.teaching, .without-sentence) { --bar: 96px; }

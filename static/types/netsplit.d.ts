@@ -36,8 +36,10 @@ export interface NetsplitStory {
 export interface NetsplitStatus {
   /** `unknown` means that the lab can't tell what a fault does. */
   state: "working" | "recovering" | "partial" | "blocked" | "violated" | "finished" | "unknown";
-  /** The answer, its reason and any remedy, in plain text. */
+  /** The verdict and its cause, in plain text. */
   text: string;
+  /** What would repair an outage: `Restart n1.` It is empty if no remedy is known. */
+  instruction: string;
   /** A sentence for each of the protocol's assumptions that the run has broken. */
   brokenAssumptions: string[];
 }

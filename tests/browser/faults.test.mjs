@@ -169,6 +169,8 @@ pageTest("a stalled disk shows on the node, and a wiped disk comes with a warnin
   await bar.getByRole("button", { name: "Wipe disk" }).click();
   await status(page, name, "crashed");
   await (await tab(page, "Break it")).getByRole("note", { name: "Broken assumption" }).getByText("lost its disk").waitFor();
+  await button(page, "Broken assumption").click();
+  await page.locator(".causes").getByRole("note").getByText("lost its disk").waitFor();
 });
 
 pageTest("wiping the last copy of acknowledged data is reported immediately, with its cause", { route: "#/split-brain?seed=1" }, async ({ page }) => {
@@ -181,4 +183,7 @@ pageTest("wiping the last copy of acknowledged data is reported immediately, wit
     .getByText(/is violated: .* Cause: .*disk/)
     .waitFor();
   await (await tab(page, "Break it")).locator('[data-verdict="violated"] [data-cause="assumption"]').first().waitFor();
+  await button(await select(page, "bank"), "Restart").click();
+  await button(page.locator('[data-status-state="violated"]'), "Earlier violation").click();
+  await page.getByRole("heading", { name: /^Why is .* violated\?$/ }).waitFor();
 });

@@ -22,18 +22,20 @@ pageTest("the status follows an outage, and the stage stays in place", { route: 
   await seek(page, 1_000);
   await toMajority(page, "Restart");
   await seek(page, 1_950);
-  await line(page, "working").getByText("after the fault").waitFor();
+  await line(page, "working").waitFor();
   const playback = page.getByRole("group", { name: "Playback" });
   await playback.locator('[data-service="blocked"]').waitFor();
   await playback.getByText("you restarted").waitFor();
   assert.deepEqual(await boxOf(stage(page)), before);
 });
 
-pageTest("Do it applies the remedy, and the node's action bar makes way", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
+pageTest("a button applies the remedy, and the node's action bar makes way", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   await seek(page, 500);
   await toMajority(page, "Kill");
   const bar = await select(page, "n4");
-  await button(line(page, "blocked"), "Do it").click();
+  const remedy = line(page, "blocked").getByRole("button", { name: /^Restart n\d$/ });
+  assert.doesNotMatch(await line(page, "blocked").locator("p").textContent(), /Restart/);
+  await remedy.click();
   await line(page, "blocked").waitFor({ state: "detached" });
   await bar.waitFor({ state: "detached" });
   await select(page, "n4");

@@ -150,6 +150,23 @@ fn the_help_says_how_to_open_the_page() {
 }
 
 #[test]
+fn the_remedy_in_a_report_can_be_added_to_the_scenario() {
+    let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/remedy.json");
+    let status_after = |actions: &[serde_json::Value]| {
+        let inputs = actions.iter().map(|action| serde_json::json!({ "at_ms": 1_000, "do": action }));
+        let scenario = serde_json::json!({ "version": 1, "lab": "raft", "seed": 1, "inputs": inputs.collect::<Vec<_>>() });
+        std::fs::write(path, scenario.to_string()).unwrap();
+        let report = stdout(&["run", path, "--until", "3s", "--json"]);
+        serde_json::from_str::<serde_json::Value>(&report).unwrap()["status"].take()
+    };
+    let mut actions = Vec::from(["kill n1", "kill n2", "kill n3"].map(serde_json::Value::from));
+    let outage = status_after(&actions);
+    assert_eq!(outage["state"], "blocked");
+    actions.extend_from_slice(outage["remedy"].as_array().unwrap());
+    assert_eq!(status_after(&actions)["state"], "working");
+}
+
+#[test]
 fn a_run_reports_its_status_and_explains_a_milestone() {
     let run = ["run", "raft", "--scenario", "leader-dies", "--json", "--why"];
     let report: serde_json::Value =

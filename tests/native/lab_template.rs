@@ -49,10 +49,10 @@ fn each_card_names_its_nodes_role() {
 }
 
 #[test]
-fn the_default_status_names_a_fault_without_guessing_its_effect() {
+fn the_default_status_notices_a_fault_without_guessing_its_effect() {
     let status = |actions| status_of(&LAB, &*typed(&LAB, "", actions, 500).world);
     assert_eq!(status("").state, ServiceState::Working);
     let crashed = status("0 kill n2");
     assert_eq!(crashed.state, ServiceState::Unknown);
-    assert!(crashed.headline.contains("n2"), "{crashed:?}");
+    assert_eq!(crashed.headline, "Running with faults.");
 }

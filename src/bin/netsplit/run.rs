@@ -10,10 +10,13 @@ use netsplit_checkers::clients::whole_history;
 use netsplit_checkers::events;
 use netsplit_draw::text_export;
 use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::text::InputFormat;
 use netsplit_engine::scenario::verdict::{describe_missed_deadline, describe_status, explanations};
 use netsplit_engine::scenario::{EVENTS_MAX, Scenario, transcript};
-use netsplit_engine::status::status_of;
-use netsplit_sim::{FormattedMs, MS, Micros, Panel, Sim, StoryRecord, Trace, Value, Verdict, When};
+use netsplit_engine::status::{service_status, status_of};
+use netsplit_sim::{
+    FormattedMs, MS, Micros, Panel, ServiceState, Sim, Status, StoryRecord, Trace, Value, Verdict, When,
+};
 use netsplit_text::t;
 use serde_json::json;
 use std::fmt::Write;
@@ -185,7 +188,15 @@ fn to_text(ran: &Ran) -> String {
     if !ran.faithful {
         out += &field("", t!("recorded by another version: this run differs from the recorded one"));
     }
-    out += &field(t!("status"), status_of(ran.lab, &*ran.world).text());
+    let mut status = status_of(ran.lab, &*ran.world);
+    out += &field(t!("status"), status.text());
+    if status.state == ServiceState::Violated {
+        status = service_status(&*ran.world);
+        out += &field(t!("service"), status.text());
+    }
+    if !status.instruction.is_empty() {
+        out += &field(t!("remedy"), &status.instruction);
+    }
     let _ = writeln!(out, "\n{}", t!("milestones"));
     for line in ran.outline.story.iter() {
         let _ =
@@ -278,6 +289,12 @@ fn verdict_json(verdict: &Verdict, world: &dyn Sim) -> serde_json::Value {
     })
 }
 
+fn status_json(status: &Status, ran: &Ran) -> serde_json::Value {
+    let format = InputFormat { lab: ran.lab, nodes: ran.world.node_names() };
+    let remedy: Vec<String> = status.remedy.iter().map(|input| format.print(input)).collect();
+    json!({ "state": status.state.as_str(), "text": status.text(), "remedy": remedy })
+}
+
 fn to_json(ran: &Ran, why: Option<&Explanation>) -> String {
     let when = ran.world.when();
     let names = ran.world.short_titles();
@@ -303,7 +320,10 @@ fn to_json(ran: &Ran, why: Option<&Explanation>) -> String {
         "warnings": world.setting_warnings(), "link": route::address(&ran.scenario),
     });
     let status = status_of(ran.lab, &**world);
-    out["status"] = json!({ "state": status.state.as_str(), "text": status.text() });
+    out["status"] = status_json(&status, ran);
+    if status.state == ServiceState::Violated {
+        out["status"]["service"] = status_json(&service_status(&**world), ran);
+    }
     if let Some(why) = why {
         out["why"] = why.to_json();
     }

@@ -13,7 +13,7 @@ pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, clo
         None => return html! { <div class="banner-place"></div> },
         Some(Notice::Violation { text, cause, event, property }) => html! {
             <>
-                <p>{ text }if let Some(cause) = cause { { " " }<span class="cause">{ cause }</span> }</p>
+                <p>{ violation_view(text) }if let Some(cause) = cause { { " " }<span class="cause">{ cause }</span> }</p>
                 if let Some(event) = *event {
                     <button class="btn small" onclick={ask(Msg::ReplayCauses(event))}>{ t!("Replay what led to this") }</button>
                 } else {
@@ -79,4 +79,10 @@ pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, clo
             </div>
         </div>
     }
+}
+
+/// Marks the words that name the property, which a status line on the same screen makes redundant.
+fn violation_view(text: &str) -> Html {
+    let (verdict, how) = text.split_at(text.find(": ").map_or(0, |colon| colon + 2));
+    html! { <><span class="verdict">{ verdict }</span>{ how }</> }
 }

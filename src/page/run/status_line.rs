@@ -2,22 +2,17 @@
 
 use crate::page::widgets::icons::icon;
 use crate::page::widgets::memo::memo_view;
-use netsplit_draw::class::class;
 use netsplit_engine::controls::{Msg, Question};
-use netsplit_engine::player::{OutageCost, Player, StatusReport};
-use netsplit_sim::{Input, ServiceState};
+use netsplit_engine::player::{Player, StatusReport};
+use netsplit_sim::{Input, ServiceState, Status};
 use netsplit_text::t;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// A status with more letters than this is set in smaller type, so that two lines fit the reserved space.
-const LONG: usize = 110;
-/// About this many letters fit a narrow status line.
-const NARROW_ROOM: usize = 140;
-/// About this many letters fit a wide status line.
-const WIDE_ROOM: usize = 195;
+/// A remedy whose instruction has more letters than this gets a general label.
+const LABEL_LETTERS_MAX: usize = 26;
 
 /// How screen readers announce the changes of a status.
 #[derive(Clone, Copy)]
@@ -31,29 +26,27 @@ pub enum Voice<'a> {
 #[derive(PartialEq)]
 struct StatusLine {
     report: Rc<StatusReport>,
-    caveat: String,
-    cost: OutageCost,
+    remedy_label: String,
     dispatch: Option<Callback<Msg>>,
 }
 
 /// Renders the status, unless it is hidden. Without `dispatch`, it has no buttons.
 pub fn status_line_view(player: &Player, voice: Voice<'_>, dispatch: Option<&Callback<Msg>>) -> Html {
     let line = player.status_report().map(|report| StatusLine {
-        caveat: player.narrator.caveat(&report),
+        remedy_label: remedy_label(&report.service, player.node_titles()),
         report,
-        cost: player.outage_cost().unwrap_or_default(),
         dispatch: dispatch.cloned(),
     });
     // The states that a seek passes through aren't news.
     let parts = (!player.timeline.is_catching_up())
-        .then(|| line.as_ref().map(|line| spoken_parts(line, voice)).unwrap_or_default());
+        .then(|| line.as_ref().map(|line| spoken_parts(&line.report, voice)).unwrap_or_default());
     let line = line.map(|line| memo_view(line, line_view)).unwrap_or_default();
     html! { <>{ line }<LiveRegions {parts} /></> }
 }
 
-/// Leaves out violations, which the page's main live region announces, and the count of failures, which keeps growing.
-fn spoken_parts(StatusLine { report, caveat, cost, .. }: &StatusLine, voice: Voice<'_>) -> [String; 3] {
-    [report.service.text(), caveat.clone(), cost.duration.clone()].map(|part| match voice {
+/// Leaves out violations, which the page's main live region announces.
+fn spoken_parts(report: &StatusReport, voice: Voice<'_>) -> [String; 2] {
+    [report.service.text(), report.broken_assumptions.join(" ")].map(|part| match voice {
         Voice::Silent => String::new(),
         Voice::Named(name) if !part.is_empty() => format!("{name}: {part}"),
         _ => part,
@@ -63,14 +56,14 @@ fn spoken_parts(StatusLine { report, caveat, cost, .. }: &StatusLine, voice: Voi
 #[derive(PartialEq, Properties)]
 struct Speech {
     /// `None` keeps what was said last.
-    parts: Option<[String; 3]>,
+    parts: Option<[String; 2]>,
 }
 
 /// One region for each part, so that a change in one doesn't repeat the others. They are there even while empty,
 /// because screen readers miss text that arrives together with its region.
 #[component]
 fn LiveRegions(speech: &Speech) -> Html {
-    let spoken = use_mut_ref(<[String; 3]>::default);
+    let spoken = use_mut_ref(<[String; 2]>::default);
     if let Some(parts) = &speech.parts {
         spoken.borrow_mut().clone_from(parts);
     }
@@ -81,43 +74,23 @@ fn LiveRegions(speech: &Speech) -> Html {
         .collect()
 }
 
-/// Renders a sentence that is left out where the status would be too long with it, at `letters` in all.
-fn optional_view(text: String, letters: usize) -> Html {
-    html! { <span class={class!("cost", (letters > NARROW_ROOM).then_some("needs-width"), (letters > WIDE_ROOM).then_some("folded"))}>{ text }</span> }
-}
-
-fn line_view(StatusLine { report, caveat, cost, dispatch }: &StatusLine) -> Html {
-    let service = &report.service;
-    let state = if report.is_violation_news { ServiceState::Violated } else { service.state };
-    let violation = report.violation.as_ref().map(|violation| {
-        let detail = if report.is_violation_news { spaced(&violation.detail) } else { String::new() };
-        (violation.headline.clone(), detail, format!(" {} ", t!("Now:")))
-    });
-    // An outage matters more than an old violation.
-    let is_outage = !matches!(state, ServiceState::Violated | ServiceState::Working | ServiceState::Finished);
-    let question = if is_outage { Question::Service } else { Question::Status };
-    let (violated, detail, now) = violation.unwrap_or_default();
-    let failures = spaced(&cost.failures);
-    let letters: usize = [&violated, &detail, &now, &service.text(), caveat, &cost.duration, &failures]
-        .iter()
-        .map(|part| part.chars().count())
-        .sum();
+fn line_view(StatusLine { report, remedy_label, dispatch }: &StatusLine) -> Html {
+    let (status, question) = if report.is_violation_news {
+        (&report.status, Question::Status)
+    } else {
+        (&report.service, Question::Service)
+    };
+    let detail = (!status.detail.is_empty()).then(|| format!(" {}", status.detail));
     html! {
-        <div class={class!("status-line", (letters > LONG).then_some("long"))} tabindex="-1"
-            data-status-state={report.status.state.as_str()} data-service={state.as_str()}>
-            // A tick must not stand in front of a violation, even an old one.
-            { icon(state_icon(report.status.state)) }
+        <div class="status-line" tabindex="-1"
+            data-status-state={report.status.state.as_str()} data-service={status.state.as_str()}>
+            { icon(state_icon(status.state)) }
             // A click or tap gives the text the focus, which unfolds whatever doesn't fit.
-            <p tabindex="-1">
-                <b class="was-violated">{ violated }</b><span class="how-violated">{ detail }</span>{ now }
-                <span><b>{ service.headline.clone() }</b>{ spaced(&service.detail) }</span>
-                <span class="caveat">{ spaced(caveat) }</span>
-                { optional_view(spaced(&cost.duration), letters - failures.chars().count()) }
-                { optional_view(failures, letters) }
-            </p>
+            <p tabindex="-1"><b>{ status.headline.clone() }</b><span>{ detail }</span></p>
+            { badge_view(report, dispatch.as_ref()) }
             if let Some(dispatch) = dispatch {
                 <div class="status-buttons">
-                    if !service.remedy.is_empty() { { remedy_button(service.remedy.clone(), dispatch) } }
+                    if !status.remedy.is_empty() { { remedy_button(status, remedy_label, dispatch) } }
                     <button type="button" class="ask" onclick={dispatch.reform(move |_: MouseEvent| Msg::Why(question))}>{ t!("Why?") }</button>
                 </div>
             }
@@ -125,9 +98,45 @@ fn line_view(StatusLine { report, caveat, cost, dispatch }: &StatusLine) -> Html
     }
 }
 
-fn remedy_button(remedy: Vec<Input>, dispatch: &Callback<Msg>) -> Html {
-    let heals =
-        remedy.iter().all(|input| matches!(input, Input::Heal(_) | Input::HealAll)).then_some("heals");
+/// Renders a reminder of what the sentence leaves out. *Why?* lists the broken assumptions with either answer.
+fn badge_view(report: &StatusReport, dispatch: Option<&Callback<Msg>>) -> Html {
+    let (kind, label, title) = match &report.violation {
+        Some(violation) if !report.is_violation_news => {
+            ("violation", t!("Earlier violation"), violation.headline.clone())
+        }
+        _ if report.broken_assumptions.is_empty() => return Html::default(),
+        _ => ("assumption", t!("Broken assumption"), report.broken_assumptions.join(" ")),
+    };
+    let onclick = dispatch.map(|dispatch| dispatch.reform(|_: MouseEvent| Msg::Why(Question::Status)));
+    html! {
+        <button type="button" class="status-badge" data-badge={kind} aria-label={label} {title} disabled={dispatch.is_none()} {onclick}>
+            { icon(state_icon(ServiceState::Violated)) }<span>{ label }</span>
+        </button>
+    }
+}
+
+fn remedy_label(status: &Status, titles: &[String]) -> String {
+    let heals = status.remedy.contains(&Input::HealAll);
+    let restarts = status.remedy.iter().filter(|input| matches!(input, Input::Restart(_))).count();
+    let does_more = status.remedy.len() > usize::from(heals) + restarts;
+    let general = match (does_more, heals) {
+        (true, _) => t!("Repair the system"),
+        (false, true) => t!("Heal and restart"),
+        (false, false) => t!("Restart nodes"),
+    };
+    let exact = match status.remedy[..] {
+        [Input::HealAll] => t!("Heal").to_owned(),
+        [Input::HealAll, Input::Restart(node)] | [Input::Restart(node), Input::HealAll] => {
+            t!("Heal and restart {node}", node = &titles[node.index()])
+        }
+        _ => status.instruction.trim_end_matches('.').to_owned(),
+    };
+    let is_short = exact.chars().count() <= LABEL_LETTERS_MAX && !exact.contains(". ");
+    if is_short { exact } else { general.to_owned() }
+}
+
+fn remedy_button(status: &Status, label: &str, dispatch: &Callback<Msg>) -> Html {
+    let remedy = status.remedy.clone();
     let onclick = dispatch.reform(move |event: MouseEvent| {
         // The button is about to disappear, so the line takes over the keyboard's focus.
         if let Ok(Some(line)) = event.target_unchecked_into::<Element>().closest(".status-line") {
@@ -135,11 +144,7 @@ fn remedy_button(remedy: Vec<Input>, dispatch: &Callback<Msg>) -> Html {
         }
         Msg::ActAll(remedy.clone())
     });
-    html! { <button type="button" class={class!("remedy", heals)} title={t!("Do what the status suggests")} {onclick}>{ t!("Do it") }</button> }
-}
-
-fn spaced(text: &str) -> String {
-    if text.is_empty() { String::new() } else { format!(" {text}") }
+    html! { <button type="button" class="remedy" title={status.instruction.clone()} {onclick}>{ label }</button> }
 }
 
 fn state_icon(state: ServiceState) -> &'static str {

@@ -3,9 +3,9 @@
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::number;
 use netsplit_engine::player::queries::{self, TimeAxis, TimelineMark};
-use netsplit_engine::player::{Player, Stretch, rough_duration};
-use netsplit_sim::{Micros, ServiceState, When};
-use netsplit_text::t;
+use netsplit_engine::player::{Player, Stretch};
+use netsplit_sim::{MS, Micros, ServiceState, When};
+use netsplit_text::{shown, t};
 use yew::prelude::*;
 
 const OVERHANG_EM: f64 = 1.4;
@@ -29,6 +29,15 @@ fn percent(share: f64) -> String {
 fn label_view(text: &str, middle: f64, track_width: f64, dy: &'static str) -> Option<Html> {
     let (_, room) = TRACK_WIDTHS.into_iter().find(|(width, _)| *width >= track_width)?;
     Some(html! { <text class={class!(room)} x={percent(middle)} y="50%" {dy}>{ text.to_owned() }</text> })
+}
+
+/// Formats a duration roughly, as in `40 ms` or `1.3 s`.
+fn rough_duration(time: Micros) -> String {
+    if time < 100 * MS {
+        format!("{} ms", time.div_ceil(MS))
+    } else {
+        format!("{} s", shown(time as f64 / 1e6, 1))
+    }
 }
 
 /// Returns what a stretch can be called, longest first. The length of the last one isn't known yet.

@@ -55,6 +55,8 @@ struct AnswerPanel {
     asked_at_ms: f64,
     progress: Option<Progress>,
     answer: Answer,
+    /// Those at the time of the question, which a visit to an earlier step must not change.
+    broken_assumptions: Vec<String>,
     root: NodeRef,
     /// The element that had the focus before this panel took it.
     opener: Option<HtmlElement>,
@@ -74,7 +76,10 @@ impl Component for AnswerPanel {
             _ => None,
         };
         let steps = event.map(|event| events_behind(&player, event)).unwrap_or_default();
+        let is_about_status = matches!(question, Question::Status | Question::Service);
+        let report = is_about_status.then(|| player.status_report()).flatten();
         AnswerPanel {
+            broken_assumptions: report.map(|report| report.broken_assumptions.clone()).unwrap_or_default(),
             title: inquiry
                 .as_ref()
                 .map_or_else(|| t!("What led to this").to_owned(), |inquiry| inquiry.title.clone()),
@@ -157,6 +162,9 @@ impl Component for AnswerPanel {
                         <b>{ &answer.headline }</b>{ " " }{ &answer.detail }
                     }
                 </p>
+                if !self.broken_assumptions.is_empty() {
+                    <p role="note"><b>{ t!("Broken assumption") }{ ": " }</b>{ self.broken_assumptions.join(" ") }</p>
+                }
                 { progress }
                 { compare }
                 <ol class="say">{ for answer.steps.iter().enumerate().map(step) }</ol>

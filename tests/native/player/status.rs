@@ -1,4 +1,4 @@
-//! Tests the narrator's status: its cache, the colours of the timeline, and the cost of an outage.
+//! Tests the narrator's status: its cache and the colours of the timeline.
 
 use netsplit_catalogue::{file, labs};
 use netsplit_engine::controls::Playback;
@@ -7,7 +7,6 @@ use netsplit_engine::player::queries::{self, TimelineMark};
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::preset;
 use netsplit_engine::status::status_of;
-use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{self, Blocked, Recovering, Working};
 use netsplit_sim::{Input, MS, NodeId, Settings};
 use std::cell::Cell;
@@ -57,7 +56,7 @@ fn the_status_is_cached_during_playback_and_exact_after_an_action() {
 }
 
 #[test]
-fn the_timeline_of_a_link_shows_the_outage_and_the_status_gives_its_cost() {
+fn the_timeline_of_a_link_shows_the_outage() {
     let mut played = outage();
     let (mut opened, _) =
         Player::from_scenario(played.lab(), &queries::to_scenario(&played.timeline)).expect("it is valid");
@@ -67,10 +66,6 @@ fn the_timeline_of_a_link_shows_the_outage_and_the_status_gives_its_cost() {
         (states[0], states[1].0, states[2], states[3].1),
         ((Recovering, 0), Working, (Blocked, 1_000), 2_000)
     );
-    let cost = opened.outage_cost().expect("the outage is over").duration;
-    assert!(cost.starts_with("The system recovered 1."), "{cost}");
-    opened.seek_time(1_500 * MS);
-    assert_eq!(opened.outage_cost(), None);
     assert!(
         queries::timeline_marks(&played.timeline)
             .iter()
@@ -122,9 +117,7 @@ fn a_hidden_status_gives_nothing_away() {
     let mut player = outage();
     timeline(&mut player);
     player.narrator.set_status_hidden(true);
-    assert!(
-        player.status().text().is_empty() && player.stretches().is_empty() && player.outage_cost().is_none()
-    );
+    assert!(player.status().text().is_empty() && player.stretches().is_empty());
 }
 
 #[test]
@@ -157,90 +150,6 @@ fn a_violation_is_no_longer_news_after_an_action_at_the_same_instant() {
 }
 
 #[test]
-fn the_cost_of_an_outage_leaves_out_an_earlier_failover() {
-    let mut player = player("raft");
-    let leader =
-        player.frame().nodes.iter().position(|node| node.glyph.role.id() == "leader").expect("there is one");
-    let server = |offset: usize| NodeId::from((leader + offset) % 5);
-    player.act(&Input::Crash(server(0))).expect("the node exists");
-    player.seek_time(5_000 * MS);
-    let frame = player.frame();
-    let is_follower = |node: &NodeId| frame.nodes[node.index()].glyph.role.id() == "follower";
-    let followers: Vec<_> = (1..5).map(server).filter(is_follower).take(2).collect();
-    for follower in &followers {
-        player.act(&Input::Crash(*follower)).expect("the node exists");
-    }
-    player.seek_time(5_020 * MS);
-    player.act(&Input::Restart(followers[0])).expect("the node exists");
-    player.seek_time(6_000 * MS);
-    timeline(&mut player);
-    let cost = player.outage_cost().expect("the outage is over");
-    assert_eq!([cost.duration, cost.failures], ["The system recovered 20\u{a0}ms after the fault.", ""]);
-}
-
-#[test]
-fn the_cost_of_an_outage_goes_after_a_while() {
-    let mut player = outage();
-    player.pace.set_playing(true);
-    for _ in 0..210 {
-        player.advance_by_real_seconds(0.1);
-    }
-    timeline(&mut player);
-    assert_eq!(player.outage_cost(), None);
-}
-
-#[test]
-fn remarks_on_the_past_go_with_the_next_action_after_the_repair() {
-    let caveat = |player: &Player| player.narrator.caveat(&player.status_report().expect("it isn't hidden"));
-    let mut player = outage();
-    timeline(&mut player);
-    assert!(player.outage_cost().is_some());
-    player.act(&run_command(NodeId(5), "write", &[("key", "x"), ("value", "1")])).expect("c1 can write");
-    player.seek_time(player.current_instant().at + 500 * MS);
-    timeline(&mut player);
-    assert_eq!(player.outage_cost(), None);
-
-    for input in [Input::Wipe(NodeId(0)), Input::Restart(NodeId(0))] {
-        player.act(&input).expect("the node exists");
-        assert!(caveat(&player).contains("lost its disk"));
-    }
-    player.seek_time(player.current_instant().at + 2_000 * MS);
-    assert!(caveat(&player).contains("lost its disk"));
-    player.act(&Input::Pause(NodeId(1))).expect("the node exists");
-    assert_eq!(caveat(&player), "");
-}
-
-#[test]
-fn the_system_has_not_recovered_while_a_client_waits_to_retry() {
-    let setup =
-        Setup::new(labs::find("consistency").expect("the lab exists"), Settings::from([("rate", 0)]), 1);
-    let mut player = Player::new(setup).expect("the settings are valid");
-    player.seek_time(1_000 * MS);
-    to_majority(&mut player, Input::Crash);
-    player.act(&run_command(NodeId(3), "write", &[("key", "x"), ("value", "1")])).expect("c1 can write");
-    player.seek_time(1_100 * MS);
-    to_majority(&mut player, Input::Restart);
-    for (at, has_cost) in [(1_450, false), (4_000, true)] {
-        player.seek_time(at * MS);
-        timeline(&mut player);
-        assert_eq!(player.outage_cost().is_some(), has_cost, "at {at} ms");
-    }
-}
-
-#[test]
-fn a_restart_after_the_outage_has_ended_has_no_cost() {
-    let mut player = player("raft");
-    to_majority(&mut player, Input::Crash);
-    for (node, at, has_cost) in [(0, 2_000, true), (1, 4_000, false)] {
-        player.seek_time(at * MS);
-        player.act(&Input::Restart(NodeId(node))).expect("the node exists");
-        player.seek_time((at + 1_900) * MS);
-        timeline(&mut player);
-        assert_eq!(player.outage_cost().is_some(), has_cost);
-    }
-}
-
-#[test]
 fn another_branch_has_its_own_status_at_the_very_same_instant() {
     let mut player = player("raft");
     for seed in [1, 2] {
@@ -260,11 +169,11 @@ fn a_remedy_that_has_stopped_working_is_replaced_while_the_run_plays() {
         "inputs": [{"at_ms": 1000, "do": "kill P3"}], "show": {"at_ms": 1001}}"#;
     let lab = labs::find("mutual-exclusion").expect("the lab exists");
     let mut playback = Playback::open(lab, &file::read(text).expect("the file is valid")).expect("it opens");
-    assert!(playback.player().status().detail.ends_with("Restart P3."));
+    assert!(playback.player().status().instruction.ends_with("Restart P3."));
     playback.player_mut().pace.set_playing(true);
     let is_replaced = (0..300).any(|_| {
         playback.advance_by_real_seconds(0.1, || 0.0);
-        playback.player().status().detail.ends_with("every running process.")
+        playback.player().status().instruction.ends_with("every running process.")
     });
     assert!(is_replaced && playback.is_playing());
 }

@@ -35,8 +35,8 @@ pub struct EmbedHostReporter {
     /// Whether the run was playing at the last report.
     running: bool,
     is_changed: bool,
-    /// The state, the text and the broken assumptions of the last status reported.
-    status: Option<(ServiceState, String, Vec<String>)>,
+    /// The state, the text, the instruction and the broken assumptions of the last status reported.
+    status: Option<(ServiceState, String, String, Vec<String>)>,
     error: Option<String>,
 }
 
@@ -65,7 +65,9 @@ impl EmbedHostReporter {
         let Some(report) = player.status_report().filter(|_| !player.timeline.is_catching_up()) else {
             return;
         };
-        let status = Some((report.status.state, report.status.text(), report.broken_assumptions.clone()));
+        let instruction = report.status.instruction.clone();
+        let status =
+            Some((report.status.state, report.status.text(), instruction, report.broken_assumptions.clone()));
         if self.status != status {
             self.status = status;
             tell(EmbedHostEvent::Status(&report));

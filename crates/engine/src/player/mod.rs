@@ -25,7 +25,7 @@ mod timeline;
 pub use describe::describe_input;
 pub use edits::{EditReplayer, ReplayOutcome, mark_as_example, replace_run};
 pub(crate) use narrator::is_status_log_behind;
-pub use narrator::{Fate, Followed, Narrator, OutageCost, OwnAction, StatusReport, Wording, rough_duration};
+pub use narrator::{Fate, Followed, Narrator, OwnAction, StatusReport, Wording};
 pub use pace::{Cues, Pace, SCENE_SECONDS, SpeedMode, StopReason, WaitCondition};
 pub use pair::{InputOutcome, PlayerPair, Side};
 pub use player::{ActOutcome, PictureFilter, Player};

@@ -1,7 +1,7 @@
 //! The player, which keeps its three parts in step.
 
 use super::describe::describe_action;
-use super::narrator::{Narrator, OutageCost, OwnAction, StatusReport};
+use super::narrator::{Narrator, OwnAction, StatusReport};
 use super::pace::{Cues, FRAME, Pace, StopReason, frames};
 use super::queries::{is_in_challenge_prologue, missed_deadline, nodes_on_stage};
 use super::steps::{self, StepSize};
@@ -221,11 +221,6 @@ impl Player {
     /// Like [`Player::status`], but in parts. Returns `None` while the status is hidden.
     pub fn status_report(&self) -> Option<Rc<StatusReport>> {
         self.narrator.status_report(&self.timeline, &self.pace)
-    }
-
-    /// If the reader has just repaired an outage of their own making, says how long it lasted.
-    pub fn outage_cost(&self) -> Option<OutageCost> {
-        self.narrator.outage_cost(&self.timeline, &self.pace)
     }
 
     /// Returns the states of the recording in order, as far as they have been worked out.

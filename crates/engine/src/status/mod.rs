@@ -3,7 +3,7 @@
 mod general;
 
 use crate::lab::Lab;
-use netsplit_sim::{NodeId, Outlook, ServiceState, Sim, Status, When, sentences};
+use netsplit_sim::{NodeId, Outlook, ServiceState, Sim, Status, When};
 use netsplit_text::t;
 
 /// The latest violation of a safety property, in words.

@@ -136,7 +136,7 @@ fn otherwise(case: &Case, blame: &Blame) -> Option<String> {
         Outcome::State(state, _) => {
             let status = ending.status.as_ref()?;
             let is_partitioned = !status.sides.is_empty();
-            // The detail can name a remedy for a run that the reader isn't in, so it's only used to tell two apart.
+            // The detail is about a run that the reader isn't in, so it's only used to tell two apart.
             let is_similar = status.state == state
                 || status.state == ServiceState::Finished && !status.unserved.is_empty();
             let status = if is_similar { status.text() } else { status.headline.clone() };

@@ -53,7 +53,12 @@ pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
         "and {n} more, checked after every event"
     );
     let is_all_guaranteed = verdicts.iter().all(|verdict| verdict.given_up_by.is_empty());
-    let heading = if is_all_guaranteed { t!("What it guarantees") } else { t!("What it checks") };
+    // A tick says that nothing is corrupted, which is also true of a system that has stopped.
+    let heading = if is_all_guaranteed {
+        t!("What it guarantees, even in an outage")
+    } else {
+        t!("What it checks, even in an outage")
+    };
     html! {
         <section class="sect guarantees" aria-label={t!("Checks")}>
             <h3 title={t!("Checked after every event ({events} so far)", events = thousands(player.current_instant().events))}>{ heading }</h3>

@@ -2,7 +2,6 @@
 //! and the names of the nodes in both.
 
 mod course;
-mod outage;
 mod own_action;
 mod own_action_cache;
 mod prospect;
@@ -12,7 +11,6 @@ mod sentence;
 mod status;
 mod trail;
 
-pub use outage::{OutageCost, rough_duration};
 pub use own_action::{Fate, Followed, OwnAction};
 pub(crate) use sampling::is_status_log_behind;
 pub use status::StatusReport;
@@ -41,8 +39,6 @@ pub struct Narrator {
     own_action: OwnActionCache,
     is_status_hidden: bool,
     wording: Option<Rc<dyn Wording>>,
-    /// See [`Narrator::caveat`].
-    old_caveats: Vec<String>,
     /// Friendly names that a lesson has given to nodes.
     labels: Vec<(NodeId, String)>,
     uses_short_names: bool,
@@ -107,16 +103,12 @@ impl Narrator {
     }
 
     pub(super) fn after_action(&mut self, timeline: &Timeline, pace: &Pace) {
-        if let Some(before) = self.status.latest_if_whole() {
-            self.old_caveats.clone_from(&before.broken_assumptions);
-        }
         self.narration = Narration::of_action(timeline);
         self.after_tick(timeline, pace, 0.0);
     }
 
     pub(super) fn after_jump(&mut self) {
         self.narration = Narration::default();
-        self.old_caveats.clear();
     }
 }
 
@@ -148,14 +140,6 @@ impl Narrator {
         self.wording = wording;
     }
 
-    /// Returns the broken assumptions that the status line names. The line is about the present: once everything is
-    /// repaired, the reader's next action clears them, and only a violation brings them back.
-    pub fn caveat(&self, report: &StatusReport) -> String {
-        let is_news =
-            |line: &&str| report.violation.is_some() || self.old_caveats.iter().all(|old| old != line);
-        report.broken_assumptions.iter().map(String::as_str).filter(is_news).collect::<Vec<_>>().join(" ")
-    }
-
     /// Notes that real time has passed, so that the status also catches up while the picture stands still.
     pub fn age_status(&mut self, seconds: f64) {
         self.status.age(seconds);
@@ -180,12 +164,6 @@ impl Narrator {
     /// Returns the status of the service, even while it is hidden.
     pub(super) fn service(&self, timeline: &Timeline, pace: &Pace) -> Rc<Status> {
         self.status.report(timeline, pace, self.names(timeline).titles).service.clone()
-    }
-
-    pub(super) fn outage_cost(&self, timeline: &Timeline, pace: &Pace) -> Option<OutageCost> {
-        let report = self.status_report(timeline, pace)?;
-        (pace.seconds_since_change() < outage::SHOWN_SECONDS)
-            .then(|| outage::cost(timeline, &report.service))?
     }
 
     pub(super) fn stretches(&self, timeline: &Timeline) -> Vec<Stretch> {

@@ -451,7 +451,7 @@ fn is_busy_at(timeline: &Timeline, client: NodeId, first: u64) -> bool {
 }
 
 /// Whether the client of `operation` crashed before event `first`, which leaves the operation pending for good.
-pub(super) fn has_crashed_since(timeline: &Timeline, operation: &Operation, first: u64) -> bool {
+fn has_crashed_since(timeline: &Timeline, operation: &Operation, first: u64) -> bool {
     let inputs = timeline.applied_inputs().iter().rev();
     inputs.take_while(|timed| timed.when.events >= operation.began_in()).any(|timed| {
         timed.when.events < first

@@ -4,14 +4,13 @@
 //! its [premises](netsplit_sim::Sim::premises) change. Time renews only what no frame shows. While the run is paused
 //! and after an action, the forecast is exact.
 
-use super::outage::is_healthy;
 use crate::player::input_kinds::is_work;
 use crate::player::pace::Pace;
 use crate::player::slices::timed;
 use crate::player::timeline::Timeline;
 use crate::status::{ViolationSummary, is_on_failing_side, service_status_from};
 use netsplit_sim::{
-    Condition, Frame, Health, Micros, Need, NodeId, Outlook, Reach, ServiceState, Status, TimedInput, When,
+    Condition, Frame, Micros, Need, NodeId, Outlook, Reach, ServiceState, Status, TimedInput, When,
 };
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -104,19 +103,6 @@ impl StatusCache {
     /// Returns the time of the latest forecast, if all forecasts since the time `at` have found the same state.
     pub fn steady_after(&self, at: Micros) -> Option<Micros> {
         self.entry.borrow().as_ref().filter(|entry| entry.steady_since <= at).map(|entry| entry.when.at)
-    }
-
-    /// Returns the latest report, if it found the system working and every crash or cut repaired.
-    pub fn latest_if_whole(&self) -> Option<Rc<StatusReport>> {
-        let entry = self.entry.borrow();
-        let Entry { report, frame, .. } = entry.as_ref()?;
-        let is_whole = is_healthy(report.service.state)
-            && frame.cuts.is_empty()
-            && frame
-                .nodes
-                .iter()
-                .all(|it| it.health == Health::Up && !it.is_disk_stalled && it.fault.is_none());
-        is_whole.then(|| report.clone())
     }
 
     pub fn age(&mut self, seconds: f64) {

@@ -72,10 +72,6 @@ impl Hurry {
         self.stops.last().is_some_and(|consequence| at < *consequence) && !self.stops.contains(&at)
     }
 
-    pub fn seconds_since_change(&self) -> f64 {
-        self.seconds
-    }
-
     /// Whether a line is about messages from before the reader blocked the system. Their success would seem to
     /// contradict the status.
     pub fn is_leftover(&self, trace: &Trace, told: &StoryRecord) -> bool {

@@ -344,11 +344,6 @@ impl Pace {
         self.hurry.is_leftover(timeline.trace(), told)
             || told.when.at < recent && self.hurry.hurries_past(told.when.at)
     }
-
-    /// Returns the seconds played since the reader's last fault or repair, or since the playhead jumped.
-    pub(super) fn seconds_since_change(&self) -> f64 {
-        self.hurry.seconds_since_change()
-    }
 }
 
 /// Clamps `when` to the head if the time slice ran out, because it isn't yet known whether later events should

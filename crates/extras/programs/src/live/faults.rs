@@ -4,8 +4,8 @@ use super::World;
 use crate::cluster::{Conditions, param};
 use netsplit_kit::reach::{is_open, is_responsive};
 use netsplit_kit::script::set;
-use netsplit_kit::status_words::{names, outages};
-use netsplit_sim::{Health, Input, MS, Micros, NodeId, Repair, network_param, sentences};
+use netsplit_kit::status_words::names;
+use netsplit_sim::{Health, Input, MS, Micros, NodeId, Repair, network_param};
 use netsplit_text::t;
 
 /// Up to this delay, the network isn't to blame if a node misses a deadline.
@@ -53,19 +53,6 @@ fn stopped(world: &World) -> Vec<NodeId> {
     let services = world.config.used_services();
     let all = world.config.servers().chain(services.iter()).chain(world.config.clients());
     all.filter(|node| !is_responsive(world, *node)).collect()
-}
-
-pub fn describe(world: &World) -> String {
-    let network = if !world.network.cuts.is_empty() {
-        t!("The network is partitioned.")
-    } else if world.network.config.loss + world.config.links.peer_loss > 0 {
-        t!("Message loss is switched on.")
-    } else if is_slow(world) {
-        t!("The network is slow.")
-    } else {
-        ""
-    };
-    sentences(&[&outages(world, stopped(world)), network])
 }
 
 /// Ends every fault. Only running the program could show whether less is enough.

@@ -19,7 +19,7 @@ pub fn status(world: &World) -> Status {
         .or_else(|| diverged(world, &servers, is_calm))
         .or_else(|| starting(world, &servers))
         .or_else(|| untested(world, &servers, is_calm))
-        .unwrap_or_else(|| available(world, &servers));
+        .unwrap_or_else(|| available(world, &servers, is_calm));
     let affected = servers.iter().filter_map(|(server, evidence)| match evidence {
         Evidence::Failing(operation) => Some(operation.client),
         Evidence::Behind(_) => Some(*server),
@@ -36,13 +36,11 @@ fn any(servers: &Servers, is_wanted: impl Fn(Evidence) -> bool) -> bool {
     servers_where(servers, is_wanted).next().is_some()
 }
 
-/// Names the faults, then the `evidence`, then the remedy.
-fn outage(world: &World, state: ServiceState, headline: &str, evidence: String, note: &str) -> Status {
-    let mut status = Status::new(state, headline, sentences(&[&faults::describe(world), &evidence, note]));
+/// Gives the `evidence`, because only running the program could show which fault matters.
+fn outage(world: &World, state: ServiceState, headline: &str, evidence: String, hint: &str) -> Status {
+    let status = Status::new(state, headline, sentences(&[&evidence, hint]));
     let remedy = faults::remedy(world);
-    status.instruction = remedy.text;
-    status.remedy = remedy.inputs;
-    Status { evidence, ..status }
+    Status { evidence, remedy: remedy.inputs, instruction: remedy.text, ..status }
 }
 
 fn unavailable(world: &World, servers: &Servers) -> Option<Status> {
@@ -62,12 +60,9 @@ fn unavailable(world: &World, servers: &Servers) -> Option<Status> {
     };
     let note = if world.last_change_at.is_none() && !ledger.operations.iter().any(Operation::is_served) {
         let workload = world.config.options.workload;
-        t!(
-            "No request has succeeded yet. Check whether your program is meant for the {workload} workload.",
-            workload
-        )
+        t!("Is your program meant for the {workload} workload?", workload)
     } else {
-        words::behind(world, servers).or_else(|| words::serving(world, servers)).unwrap_or_default()
+        String::new()
     };
     let state = if is_blocked { ServiceState::Blocked } else { ServiceState::Partial };
     let headline = if is_blocked { t!("Unavailable.") } else { t!("Partly available.") };
@@ -118,24 +113,23 @@ fn untested(world: &World, servers: &Servers, is_calm: bool) -> Option<Status> {
     } else {
         t!("The next replies will show what still works.")
     };
-    let detail = sentences(&[&faults::describe(world), &words::cut_off(world).unwrap_or_default(), outlook]);
+    let detail = words::cut_off(world).unwrap_or_else(|| outlook.to_owned());
     let evidence = t!("Too few replies have arrived since then to judge every node.").to_owned();
     Some(Status { evidence, ..Status::new(ServiceState::Unknown, t!("Not confirmed yet."), detail) })
 }
 
-fn available(world: &World, servers: &Servers) -> Status {
+fn available(world: &World, servers: &Servers, is_calm: bool) -> Status {
     let evidence = words::serving(world, servers).unwrap_or_default();
-    let faults = faults::describe(world);
     let has_changed = world.last_change_at.is_some();
     let note = if has_changed && has_stale_reads(world) {
         t!("Some reads miss the latest write.")
-    } else if has_changed && faults.is_empty() && world.config.options.workload.has_final_reads() {
+    } else if has_changed && is_calm && world.config.options.workload.has_final_reads() {
         t!("No earlier write is missing.")
     } else {
-        ""
+        evidence.as_str()
     };
-    let detail = sentences(&[&faults, &evidence, note]);
-    Status { evidence, ..Status::new(ServiceState::Working, t!("Available."), detail) }
+    let status = Status::new(ServiceState::Working, t!("Available."), note);
+    Status { evidence, ..status }
 }
 
 fn side_note(world: &World, nodes: NodeSet, servers: &Servers) -> Option<SideNote> {

@@ -8,7 +8,6 @@ use crate::monitor::Difference;
 use crate::{Operation, Reply};
 use netsplit_kit::status_words::names;
 use netsplit_sim::NodeId;
-use netsplit_sim::sentences;
 use netsplit_text::{t, tn};
 
 pub type Servers<'a> = [(NodeId, Evidence<'a>)];
@@ -91,7 +90,7 @@ pub fn behind(world: &World, servers: &Servers) -> Option<String> {
     let alike =
         servers_where(servers, |state| matches!(state, Evidence::Behind(lag) if lag.difference == *oldest));
     let (count, nodes) = counted(world, alike)?;
-    let example = match oldest {
+    Some(match oldest {
         Difference::Lacks(value) => tn!(
             count,
             "{nodes} lacks the acknowledged value {value}.",
@@ -114,16 +113,7 @@ pub fn behind(world: &World, servers: &Servers) -> Option<String> {
                 acknowledged
             )
         }
-    };
-    let others = servers_where(servers, |state| matches!(state, Evidence::Behind(_))).count() as u64 - count;
-    let rest = (others > 0).then(|| {
-        tn!(
-            others,
-            "Reads are also out of date at {n} other node.",
-            "Reads are also out of date at {n} other nodes."
-        )
-    });
-    Some(sentences(&[&example, &rest.unwrap_or_default()]))
+    })
 }
 
 pub fn starting(world: &World, servers: &Servers) -> Option<String> {

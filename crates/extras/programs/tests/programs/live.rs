@@ -65,7 +65,7 @@ impl Reader {
     fn sees(&mut self, state: ServiceState, words: &str) -> &mut Self {
         let status = self.0.status();
         assert!(
-            status.state == state && status.text().contains(words),
+            status.state == state && format!("{} {}", status.text(), status.instruction).contains(words),
             "{}: {status:?}",
             self.0.lab().about.id
         );
@@ -108,7 +108,7 @@ fn a_broadcast_that_never_retries_stays_behind_after_a_partition() {
     let mut reader = Reader::opens(gossip(None), options(Broadcast));
     // This pause does no harm, and must not be blamed.
     reader.does(&Input::Pause(NodeId(0))).does(&Input::Resume(NodeId(0))).waits(SECOND);
-    reader.does(&isolate_n2()).sees(Unknown, "partitioned. n2 can't exchange messages with n0 and n1.");
+    reader.does(&isolate_n2()).sees(Unknown, "n2 can't exchange messages with n0 and n1.");
     reader.sees(Unknown, "Not confirmed yet.");
     reader.waits(SECOND / 2).sees(Partial, "the acknowledged value").learns("Because you split the network.");
     reader.does(&Input::HealAll).sees(Partial, "Not converged yet.");
@@ -208,7 +208,7 @@ fn slow_gossip_causes_no_flicker_and_recovers_from_a_partition() {
 #[test]
 fn a_kill_shows_immediately_and_lost_memory_is_a_broken_assumption() {
     let mut reader = Reader::opens(central(GCounter), options(GCounter));
-    reader.does(&Input::Crash(NodeId(0))).sees(Partial, "n0 is down. c1 has no node");
+    reader.does(&Input::Crash(NodeId(0))).sees(Partial, "c1 has no node to talk to. Restart n0.");
     reader.waits(2 * SECOND).sees(Blocked, "n1 and n2 keep their clients waiting. Restart n0.");
     reader.learns("Because you killed n0.");
     reader.does(&Input::Restart(NodeId(0))).waits(SECOND).sees(Partial, "returned 0 instead of 3");
@@ -237,7 +237,7 @@ fn a_partition_costs_availability_or_freshness() {
 #[test]
 fn a_program_for_another_workload_gets_a_hint() {
     let refusing = program(|node, _| node.reply(json!({ "code": 10 })));
-    Reader::opens(refusing, options(Kafka)).sees(Blocked, "error 10. No request has succeeded yet.");
+    Reader::opens(refusing, options(Kafka)).sees(Blocked, "error 10. Is your program meant for");
 }
 
 #[test]
