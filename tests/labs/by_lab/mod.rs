@@ -6,6 +6,7 @@ mod elections;
 mod isr;
 mod messaging;
 mod optimistic;
+mod partitions;
 mod pbft;
 mod placement;
 mod raft;

@@ -1,12 +1,12 @@
-//! The picture of the CAP theorem: two data centres, what each client was told, and which of the two
-//! guarantees still holds.
+//! The picture of the CAP theorem: a card for each of its letters, above two data centres and what each
+//! client was told.
 
 use crate::partitions::{Config, Coordination, Kind, Level, Message, Register, Strategy};
 use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::reach::is_open;
 use netsplit_kit::store_picture::{bubble, pair, person, request, travelling};
 use netsplit_sim::{
-    Block, Bubble, Card, Group, Health, Icon, NodeId, Outcome, Part, Payload, PayloadContent, Picture,
+    Block, Bubble, Card, Group, Health, Icon, NodeId, Note, Outcome, Part, Payload, PayloadContent, Picture,
     PictureContext, Tone,
 };
 use netsplit_text::t;
@@ -59,11 +59,17 @@ fn arrange(picture: &mut Picture, world: &World) {
         Block::row([client_column, server_column])
     };
 
-    let verdicts = verdicts(world, picture);
+    let cards = [consistency_card(world), availability_card(world), partition_card(world)];
+    let letters = cards.map(|card| picture.add_card(card));
+    // A small stage has no room for the third card, so a heading names the store's choice.
+    let heading = picture.add_group(Group { is_heading: true, ..Group::new(choice(world.config)) });
+    let verdicts = Block::row([letters[0], letters[1]]).tight().in_group(heading);
+
+    let wide = Block::column([Block::row(letters).tight(), Block::row([a.clone(), b_right.clone()])]);
+    let tall = Block::column([verdicts.clone(), Block::column([a.clone(), b_below.in_group(group_b)])]);
     // The smaller data centre leaves room for the verdicts above it.
-    let wide = Block::row([Block::column([verdicts.clone(), a.clone()]).tight(), b_right]);
-    let tall = Block::column([verdicts, Block::column([a, b_below.in_group(group_b)])]).tight();
-    picture.arrangements = vec![wide.clone(), tall, wide.tight()];
+    let low = Block::row([Block::column([verdicts, a]).tight(), b_right]);
+    picture.arrangements = vec![wide.tight(), tall.tight(), low.tight()];
 }
 
 fn home(world: &World, node: NodeId) -> NodeId {
@@ -76,6 +82,10 @@ fn is_up(world: &World, node: NodeId) -> bool {
 
 fn reaches(world: &World, node: NodeId, server: NodeId) -> bool {
     is_up(world, server) && is_open(world.network, node, server) && is_open(world.network, server, node)
+}
+
+fn running_servers(world: &World) -> impl Iterator<Item = NodeId> {
+    world.ids().take(world.config.servers as usize).filter(|server| is_up(world, *server))
 }
 
 fn running_clients(world: &World) -> impl Iterator<Item = NodeId> {
@@ -94,59 +104,79 @@ fn is_refusing(world: &World, server: NodeId) -> bool {
     is_up(world, server) && (peers.count() < quorum as usize || has_missed_quorum)
 }
 
-/// Adds a card for each half of the theorem, under the name of the store's choice.
-fn verdicts(world: &World, picture: &mut Picture) -> Block {
-    let choice = match world.config.strategy {
-        Strategy::WaitForAll => t!("CP store: every request needs all servers"),
-        Strategy::AskMajority => t!("CP store: every request needs a majority"),
-        _ => t!("AP store: every server answers on its own"),
-    };
-    let heading = picture.add_group(Group { is_heading: true, ..Group::new(choice) });
-    let cards = [consistency_card(world), availability_card(world)];
-    Block::row(cards.map(|card| picture.add_card(card))).tight().in_group(heading)
+fn choice(config: &Config) -> &'static str {
+    match config.strategy {
+        Strategy::WaitForAll => t!("Chooses consistency (CP): needs all servers"),
+        Strategy::AskMajority => t!("Chooses consistency (CP): needs a majority"),
+        _ => t!("Chooses availability (AP): any server answers alone"),
+    }
 }
 
-fn verdict_card(title: &str, status: &str, icon: Icon, tone: Tone) -> Card {
-    Card { icon, title: title.into(), status: status.into(), tone: Some(tone), width: 174, ..Card::default() }
+/// Returns a card whose `reason` is the first thing to go when room is short.
+fn letter_card(title: &str, status: &str, tone: Option<Tone>, reason: impl Into<String>) -> Card {
+    let icon = if tone == Some(Tone::Good) { Icon::Tick } else { Icon::Cross };
+    let reason =
+        Note { tone: tone.filter(|tone| *tone == Tone::Bad), has_two_lines: true, ..Note::new(reason) };
+    let parts = vec![Part::Note(reason)];
+    let card = Card { parts, subject: Some(0..0), width: 182, ..Card::default() };
+    Card { icon, title: title.into(), status: status.into(), tone, ..card }
+}
+
+fn partition_card(world: &World) -> Card {
+    let (status, tone) = if world.network.cuts.is_empty() {
+        (t!("none now"), None)
+    } else {
+        (t!("right now"), Some(Tone::Lead))
+    };
+    Card { icon: Icon::Fork, ..letter_card(t!("Partition"), status, tone, choice(world.config)) }
 }
 
 fn consistency_card(world: &World) -> Card {
-    let (status, icon, tone) = if world.monitors.is_inconsistent {
-        (t!("violated"), Icon::Cross, Tone::Bad)
+    let is_split =
+        running_servers(world).any(|one| running_servers(world).any(|it| !reaches(world, one, it)));
+    let (status, tone, reason) = if world.monitors.is_inconsistent {
+        (t!("violated"), Tone::Bad, t!("A read has missed the latest write"))
     } else if world.monitors.has_stale_read && world.config.is_cp() {
         // Only a local read can have been stale.
-        (t!("waived"), Icon::Cross, Tone::Lead)
+        (t!("waived"), Tone::Lead, t!("A local read has missed the latest write"))
+    } else if is_split && !world.config.is_cp() {
+        (t!("given up"), Tone::Bad, t!("A read can miss the other side's writes"))
     } else {
-        (t!("holds"), Icon::Tick, Tone::Good)
+        (t!("holds"), Tone::Good, t!("Every read has returned the latest write"))
     };
-    verdict_card(t!("Consistency"), status, icon, tone)
+    letter_card(t!("Consistency"), status, Some(tone), reason)
 }
 
 fn availability_card(world: &World) -> Card {
     let has_refused = world.monitors.is_unavailable;
-    let (status, icon, tone) = if running_clients(world).any(|client| is_refusing(world, home(world, client)))
-    {
-        (if has_refused { t!("violated") } else { t!("given up") }, Icon::Cross, Tone::Bad)
-    } else if running_clients(world).any(|client| !reaches(world, client, home(world, client))) {
+    let titles = |client: NodeId| (world.title(client), world.title(home(world, client)));
+    let refused = running_clients(world).find(|client| is_refusing(world, home(world, *client)));
+    let stranded = running_clients(world).find(|client| !reaches(world, *client, home(world, *client)));
+    let (status, tone, reason) = if let Some((client, server)) = refused.map(titles) {
+        let status = if has_refused { t!("violated") } else { t!("given up") };
+        (status, Tone::Bad, t!("{server} refuses {client}'s requests", server, client))
+    } else if let Some((client, server)) = stranded.map(titles) {
         // The theorem only counts requests that reach a running server, so this is no violation.
-        (t!("outage"), Icon::Cross, Tone::Lead)
-    } else if world.ids().take(world.config.servers as usize).any(|server| is_refusing(world, server)) {
-        (t!("at risk"), Icon::Cross, Tone::Lead)
+        (t!("outage"), Tone::Lead, t!("{client} can't reach {server}", client, server))
+    } else if let Some(server) = running_servers(world).find(|server| is_refusing(world, *server)) {
+        (t!("at risk"), Tone::Lead, t!("{server} would refuse requests", server = world.title(server)))
     } else {
-        (if has_refused { t!("restored") } else { t!("holds") }, Icon::Tick, Tone::Good)
+        let status = if has_refused { t!("restored") } else { t!("holds") };
+        (status, Tone::Good, t!("Every running server answers").to_owned())
     };
-    verdict_card(t!("Availability"), status, icon, tone)
+    letter_card(t!("Availability"), status, Some(tone), reason)
 }
 
-/// Returns whether another server has an acknowledged write that this one has missed.
-fn is_stale(world: &World, node: NodeId) -> bool {
-    world.monitors.acknowledged.iter().any(|(key, value)| {
+/// Returns an acknowledged write that `node` has missed, and that one of the `others` has.
+fn missed_write(world: &World, node: NodeId, others: &dyn Fn(NodeId) -> bool) -> Option<String> {
+    world.monitors.acknowledged.iter().find_map(|(key, value)| {
         let stored =
             |server: NodeId| world.node(server).disk.store.get(key).into_iter().flat_map(Siblings::iter);
         let own = stored(node).map(|version| version.stamp).max();
-        let versions = || world.ids().flat_map(stored);
-        let is_overwritten = versions().all(|version| version.value != *value);
-        versions().any(|version| (is_overwritten || version.value == *value) && Some(version.stamp) > own)
+        let is_overwritten = world.ids().flat_map(stored).all(|version| version.value != *value);
+        let mut versions = world.ids().filter(|other| others(*other)).flat_map(stored);
+        let missed = versions.find(|it| (is_overwritten || it.value == *value) && Some(it.stamp) > own)?;
+        Some(pair(key, &missed.value))
     })
 }
 
@@ -161,12 +191,15 @@ fn server_card(world: &World, node: NodeId) -> Card {
         _ => None,
     };
     let has_siblings = server.disk.store.iter().any(|(_, stored)| stored.len() > 1);
+    // A replica that lags for a moment is normal. One that a partition keeps behind is the lab's subject.
+    let missed = missed_write(world, node, &|other| !is_open(world.network, other, node));
     let (status, tone) = match round {
+        _ if missed.is_some() => (t!("stale").to_owned(), Tone::Bad),
         Some(round) => (
             t!("waiting · {count} of {all}", count = round.replied.count(), all = round.quorum),
             Tone::Follow,
         ),
-        None if is_stale(world, node) => (t!("stale").to_owned(), Tone::Lead),
+        None if missed_write(world, node, &|_| true).is_some() => (t!("stale").to_owned(), Tone::Lead),
         None if has_siblings && world.config.strategy == Strategy::KeepBoth => {
             (t!("siblings").to_owned(), Tone::Candidate)
         }
@@ -174,7 +207,13 @@ fn server_card(world: &World, node: NodeId) -> Card {
     };
 
     let data = if pairs.is_empty() { t!("empty").to_owned() } else { pairs.join(", ") };
-    let parts = vec![Part::Value(data, None)];
+    let value = Part::Value(data, missed.as_ref().map(|_| Tone::Bad));
+    let trouble = if is_refusing(world, node) {
+        t!("no quorum: refuses").to_owned()
+    } else {
+        missed.map(|write| t!("has missed {write}", write)).unwrap_or_default()
+    };
+    let parts = vec![value, Part::Note(Note::toned(trouble, Tone::Bad))];
     Card { icon: Icon::Database, status, tone: Some(tone), width: 150, parts, ..world.card(node) }
 }
 

@@ -143,14 +143,19 @@ fn guarantee(world: &World) -> String {
 fn side_note(world: &World, side: NodeSet) -> SideNote {
     let servers: NodeSet = working_replicas(world).iter().filter(|server| side.contains(*server)).collect();
     let answers = servers.iter().any(|server| has_quorum(world, server));
-    let text = if servers.is_empty() {
-        t!("no server running here")
-    } else if !world.config.is_cp() {
-        t!("answers might be stale")
-    } else if answers {
-        t!("has a quorum")
+    let config = world.config;
+    let is_consistent = if config.is_cp() {
+        config.ask_first && config.write_back
     } else {
-        t!("no quorum: refuses")
+        servers.len() == working_replicas(world).len()
+    };
+    let text = match (is_consistent, answers) {
+        _ if servers.is_empty() => t!("no server running here"),
+        (true, true) if config.is_cp() => t!("consistent, and available here"),
+        (true, true) => t!("available"),
+        (true, false) => t!("consistent, but not available"),
+        (false, true) => t!("available, but not consistent"),
+        (false, false) => t!("not available"),
     };
     SideNote::new(side, answers, text)
 }
