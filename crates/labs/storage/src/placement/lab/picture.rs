@@ -115,6 +115,26 @@ pub fn moved_note(world: &World, change: &Change) -> Note {
     )
 }
 
+/// Whether a key is only on nodes that have crashed, or that a partition separates from every client.
+fn is_out_of_reach(world: &World, key: u16) -> bool {
+    let is_reachable = |node: NodeId| {
+        let mut clients = world.ids().filter(|client| world.node(*client).kind == Kind::Client);
+        world.nodes[node.index()].health != Health::Crashed
+            && clients.any(|client| !world.network.blocks(client, node))
+    };
+    !storage_nodes(world.config).any(|node| is_reachable(node) && world.node(node).disk.keys.contains(&key))
+}
+
+pub fn out_of_reach_note(world: &World) -> Option<Note> {
+    let is_stored =
+        |key: u16| storage_nodes(world.config).any(|node| world.node(node).disk.keys.contains(&key));
+    let shown = map(world).keys().filter(|key| world.monitors.hidden_keys >> key & 1 == 0);
+    let count = shown.filter(|key| is_out_of_reach(world, *key) && is_stored(*key)).count() as u64;
+    let all = shown_count(world);
+    let text = tn!(count, "{n} of {all} keys is out of reach", "{n} of {all} keys are out of reach", all);
+    (count > 0).then(|| Note::toned(text, Tone::Bad))
+}
+
 fn keeper_card(world: &World) -> Card {
     let count = world.node(KEEPER).disk.map.members.len() as u64;
     let card = Card { icon: Icon::Document, status: String::new(), width: 160, ..world.card(KEEPER) };
@@ -145,7 +165,9 @@ fn node_card(world: &World, node: NodeId) -> Card {
         return Card { width: 180, parts: vec![Part::Cells { cells, lines: 2 }], ..card };
     }
 
-    let is_new = ring::marked_change(world).is_some_and(|change| change.node == node && is_member);
+    let is_new = is_member
+        && world.monitors.change.is_some_and(|change| change.node == node)
+        && ring::marked_change(world).is_some();
     // A node with a single point sits on the ring, beside the dots of its keys.
     let detail = if ring::is_single(world) && !is_spare {
         t!("at {place}", place = ring::number(world, node))
@@ -163,9 +185,14 @@ fn node_card(world: &World, node: NodeId) -> Card {
 }
 
 fn key_cells(world: &World, node: NodeId, mut keys: Vec<u16>) -> Vec<Cell> {
-    // Not all keys might fit, so those that have moved come first.
-    keys.sort_by_key(|key| !world.monitors.change.is_some_and(|change| change.moves(*key)));
+    // Not all keys might fit, so those that are out of reach or have moved come first.
+    let has_moved = |key: u16| world.monitors.change.is_some_and(|change| change.moves(key));
+    keys.sort_by_key(|key| u8::from(!is_out_of_reach(world, *key)) * 2 + u8::from(!has_moved(*key)));
     let cell = |key: u16| {
+        if is_out_of_reach(world, key) {
+            let details = t!("No running node within reach holds this key").to_owned();
+            return Cell { state: CellState::Lost, details, ..key_cell(world, key, node) };
+        }
         let is_leaving = world.node(node).disk.transfers.iter().any(|(other, _)| *other == key);
         let state = if is_leaving { CellState::Pending } else { CellState::Solid };
         Cell { state, ..key_cell(world, key, node) }

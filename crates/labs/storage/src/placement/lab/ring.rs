@@ -1,6 +1,8 @@
 //! The hash ring in the picture. It is drawn from the keeper's map, which is the newest.
 
-use super::picture::{World, key_label, map, moved_note, shown_count, shown_keys, shown_nodes};
+use super::picture::{
+    World, key_label, map, moved_note, out_of_reach_note, shown_count, shown_keys, shown_nodes,
+};
 use crate::placement::{Change, Config, Map, Member, Placement};
 use netsplit_sim::{HashRing, NodeId, Note, RingNode, StoredKey};
 use netsplit_text::{t, tn};
@@ -52,15 +54,17 @@ pub fn place(world: &World, node: NodeId) -> u16 {
     rounded(node.0) + (1..=last).filter(is_just_before).count() as u16
 }
 
-/// Returns the change whose keys stand out. A partition hides the caption that explains the marks.
+/// Returns the change whose keys stand out. A partition hides the caption that explains the marks, and keys that
+/// are out of reach take its place.
 pub fn marked_change(world: &World) -> Option<Change> {
-    if world.network.cuts.is_empty() { world.monitors.change } else { None }
+    world.monitors.change.filter(|_| world.network.cuts.is_empty() && out_of_reach_note(world).is_none())
 }
 
 pub fn ring(world: &World) -> HashRing {
     let is_single = is_single(world);
     let map = map(world);
     let is_labelled = map.keys().len() <= LABELS_MAX;
+    let marked = marked_change(world);
     let mut ring = HashRing { points: points(map, world.config), ..HashRing::default() };
     for holder in world.ids() {
         let node = world.node(holder);
@@ -70,7 +74,7 @@ pub fn ring(world: &World) -> HashRing {
             let has_arrived =
                 transfers.any(|(other, to)| *other == key && world.node(*to).disk.keys.contains(&key));
             if !has_arrived || world.config.replicas != 1 {
-                let is_marked = marked_change(world).is_some_and(|change| change.moves(key));
+                let is_marked = marked.is_some_and(|change| change.moves(key));
                 ring.stored_keys.push(StoredKey { position: position_of_key(key, map), holder, is_marked });
             }
         }
@@ -101,7 +105,9 @@ pub fn ring(world: &World) -> HashRing {
     } else {
         tn!(world.config.points, "{n} virtual node per node", "{n} virtual nodes per node")
     }));
-    if let Some(change) = &world.monitors.change {
+    if let Some(note) = out_of_reach_note(world) {
+        ring.caption.push(note);
+    } else if let Some(change) = &world.monitors.change {
         let mut note = moved_note(world, change);
         if is_single && let Some(text) = describe_change(world, change, &ring.points) {
             note.text = text;
