@@ -24,6 +24,12 @@ fn a_channel_gets_a_tray_once_it_has_caught_a_payment() {
 }
 
 #[test]
+fn the_stage_counts_the_markers_that_a_partition_holds_up() {
+    assert_eq!(count(&words("snapshots", "partition", 60, SIZES[0]), "markers held up"), 1);
+    assert_eq!(count(&words("snapshots", "partition", 90, SIZES[0]), "markers held up"), 0);
+}
+
+#[test]
 fn the_stage_adds_up_the_lost_payments() {
     let inputs = "1 kill b2; 2 b1 pay to=b2 amount=20; 3 b1 pay to=b2 amount=30";
     let words = typed_words(lab("snapshots"), "rate=0 every=0 delay_min=30 delay_max=30", inputs, 100);

@@ -48,10 +48,31 @@ fn recording(snapshot: Option<&Snapshot>, bank: NodeId) -> Option<&Recording> {
     snapshot?.parts[bank.index()].as_ref()
 }
 
+/// Whether a marker that is still missing can't arrive until a fault ends.
+fn is_held_up(world: &World, from: NodeId, to: NodeId, snapshot: Option<&Snapshot>) -> bool {
+    let is_down = |bank: NodeId| world.node(bank).state.is_none();
+    let is_unsent = is_down(from) && recording(snapshot, from).is_none();
+    is_marker_missing(snapshot, from, to) && (is_unsent || is_down(to) || world.network.blocks(from, to))
+}
+
+fn is_marker_missing(snapshot: Option<&Snapshot>, from: NodeId, to: NodeId) -> bool {
+    let is_open = recorded_channel(snapshot, from, to).is_some_and(|channel| !channel.is_closed);
+    is_open || snapshot.is_some() && recording(snapshot, to).is_none()
+}
+
+/// Whether no marker can reach a bank that has yet to record.
+fn is_left_out(world: &World, bank: NodeId, snapshot: Option<&Snapshot>) -> bool {
+    let mut senders = world.ids().filter(|from| recording(snapshot, *from).is_some());
+    snapshot.is_some() && !world.config.by_hand && senders.all(|from| is_held_up(world, from, bank, snapshot))
+}
+
 fn card(world: &World, bank: NodeId, snapshot: Option<&Snapshot>) -> Card {
     let balance = recording(snapshot, bank).map(|recording| recording.balance);
     let recorded = match balance {
         Some(balance) => Row { tone: Some(Tone::Candidate), ..Row::new(t!("recorded"), euros(balance)) },
+        None if is_left_out(world, bank, snapshot) => {
+            Row { tone: Some(Tone::Bad), ..Row::new("", t!("not recorded")) }
+        }
         None => Row::new(t!("not recorded"), ""),
     };
     let parts =
@@ -88,7 +109,8 @@ fn add_channels(picture: &mut Picture, world: &World, snapshot: Option<&Snapshot
     }
 }
 
-/// A channel is coloured while its receiver records it, and gets a tray once it has caught a payment.
+/// A channel is coloured while its receiver records it, and is red if its marker is held up. It gets a tray once it
+/// has caught a payment.
 fn channel(world: &World, from: NodeId, to: NodeId, snapshot: Option<&Snapshot>) -> LabelledArrow {
     let mut note = Note::default();
     if let Some(channel) = recorded_channel(snapshot, from, to) {
@@ -100,7 +122,7 @@ fn channel(world: &World, from: NodeId, to: NodeId, snapshot: Option<&Snapshot>)
         if channel.is_closed && has_tray {
             note.text = format!("{} → {}: {amounts}", letter(from), letter(to));
         } else if !channel.is_closed && world.node(to).state.is_some() {
-            note.tone = Some(Tone::Lead);
+            note.tone = Some(if is_held_up(world, from, to, snapshot) { Tone::Bad } else { Tone::Lead });
             if has_tray {
                 note.text = t!("recording: {amounts} so far", amounts);
             }
@@ -164,6 +186,7 @@ fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
         }
     };
 
+    let is_stuck = !by_hand && pairs(world).any(|(from, to)| is_held_up(world, from, to, snapshot));
     let parts = if by_hand {
         vec![sum, Part::Note(verdict), Part::Row(transit)]
     } else {
@@ -176,7 +199,7 @@ fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
             Some(Snapshot { number: number @ 2.., .. }) => format!("#{number}"),
             _ => String::new(),
         },
-        tone,
+        tone: if is_stuck { Some(Tone::Bad) } else { tone },
         width: if by_hand { 330 } else { 244 },
         footer: (!by_hand).then(|| Part::Note(backlog(world).or_else(|| losses(world)).unwrap_or_default())),
         parts,
@@ -238,17 +261,17 @@ fn markers(world: &World, snapshot: Option<&Snapshot>) -> Row {
     if snapshot.is_none() {
         return Row::default();
     }
-    let mut missing = Vec::new();
-    for (from, to) in pairs(world) {
-        let is_open = recorded_channel(snapshot, from, to).is_some_and(|channel| !channel.is_closed);
-        if is_open || recording(snapshot, to).is_none() {
-            missing.push(format!("{}→{}", letter(from), letter(to)));
-        }
-    }
+    let missing = pairs(world).filter(|(from, to)| is_marker_missing(snapshot, *from, *to));
+    let missing: Vec<String> = missing.map(|(from, to)| format!("{}→{}", letter(from), letter(to))).collect();
+    let held_up = pairs(world).filter(|(from, to)| is_held_up(world, *from, *to, snapshot)).count();
+    let tone = (held_up > 0).then_some(Tone::Bad);
     if matches!(missing.len(), 1 | 2) {
-        return Row::new(t!("no marker yet on"), missing.join(", "));
+        return Row { tone, ..Row::new(t!("no marker yet on"), missing.join(", ")) };
     }
     let all = pairs(world).count();
+    if held_up > 0 {
+        return Row { tone, ..Row::new(t!("markers held up"), t!("{count} of {all}", count = held_up, all)) };
+    }
     Row::new(t!("markers received"), t!("{count} of {all}", count = all - missing.len(), all))
 }
 
