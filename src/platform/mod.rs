@@ -387,6 +387,13 @@ pub fn focus_first(selectors: &[&str]) {
     let _ = element.unchecked_ref::<web_sys::HtmlElement>().focus();
 }
 
+/// Takes the focus from the element that matches `selector`, if there is one.
+pub fn blur(selector: &str) {
+    if let Some(element) = window().document().and_then(|document| document.query_selector(selector).ok()?) {
+        let _ = element.unchecked_ref::<web_sys::HtmlElement>().blur();
+    }
+}
+
 /// Returns the focused element in the document or shadow tree that contains `node`.
 pub fn focused(node: &web_sys::Node) -> Option<web_sys::Element> {
     match node.get_root_node().dyn_into::<web_sys::ShadowRoot>() {

@@ -7,10 +7,12 @@ use std::rc::Rc;
 
 /// How long the controls stay after the pointer has moved, in ms.
 const REST_MS: u32 = 3_000;
+/// A control that fades, and has the focus only because of a click.
+const CLICKED: &str = ":is(.top, .tools, .transport) button:focus:not(:focus-visible, [aria-expanded=true], .menu-list *, dialog *)";
 
 /// Watches the pointer and the keyboard's focus until it is dropped. Keys don't count, because a clicker sends them.
 pub struct RestWatch {
-    _listeners: [Listener; 3],
+    _listeners: [Listener; 4],
 }
 
 impl RestWatch {
@@ -20,7 +22,10 @@ impl RestWatch {
             let timer = timer.clone();
             platform::listen(event, move |_| timer.set(Some(show_controls())))
         };
-        RestWatch { _listeners: [listen("pointermove"), listen("pointerdown"), listen("focusin")] }
+        // The clicker's next key would give a clicked button a focus ring, and the button would then never fade.
+        platform::blur(CLICKED);
+        let click = platform::listen("click", |_| platform::blur(CLICKED));
+        RestWatch { _listeners: [listen("pointermove"), listen("pointerdown"), listen("focusin"), click] }
     }
 }
 
