@@ -8,6 +8,10 @@ netsplit_sim::config! {
             "Number of competing miners.";
         share: u64 = 0, 0..=9_900, Unit::Percent, restart, "First miner's hash rate",
             "The first miner's share of the total hash rate. At 0, all miners have the same share.";
+        second_share: u64 = 0, 0..=4_900, Unit::Percent, restart, "Second miner's hash rate",
+            "The second miner's share of the total hash rate. Miners at 0 share the rest equally.";
+        third_share: u64 = 0, 0..=4_900, Unit::Percent, restart, "Third miner's hash rate",
+            "The third miner's share of the total hash rate. Miners at 0 share the rest equally.";
         interval: u64 = 1_000_000, 10_000..=600_000_000, Unit::Ms, restart, "Block interval",
             "Average time between two blocks at the starting difficulty. Bitcoin: 10 minutes.";
         rate: u64 = 64, 1..=1_000, Unit::Count, live, "Hash rate",

@@ -52,12 +52,26 @@ pub fn find(block: Block, tries: u64) -> Option<Block> {
 }
 
 impl Config {
-    /// Returns a miner's hash rate, in ten-thousandths of a hash per interval. The total rate is
-    /// `miners × rate`. The first miner's share of that total can differ from the other miners' shares.
+    /// Returns a miner's hash rate, in ten-thousandths of a hash per interval. The total rate is `miners × rate`.
+    /// The first three miners can have shares of their own, and the others divide the rest.
     fn power(&self, miner: NodeId) -> u64 {
         let all = self.miners * self.rate;
-        let share = self.first_share();
-        if miner.0 == 1 { all * share } else { all * (10_000 - share) / (self.miners - 1).max(1) }
+        let is_even = self.second_share == 0 && self.third_share == 0;
+        let first = if is_even && self.share == 0 { 10_000 / self.miners } else { self.share };
+        let mut rest = 10_000;
+        let mut others = self.miners;
+        for (number, share) in (1_u16..).zip([first, self.second_share, self.third_share]) {
+            if share > 0 && others > 1 && u64::from(number) <= self.miners {
+                // Every miner keeps some hash rate.
+                let share = share.min(rest - (others - 1).min(100));
+                if miner.0 == number {
+                    return all * share;
+                }
+                rest -= share;
+                others -= 1;
+            }
+        }
+        all * rest / others
     }
 
     /// Returns a miner's share of the total hash rate, in ten-thousandths.
@@ -67,11 +81,7 @@ impl Config {
 
     /// Returns the first miner's share of the total hash rate, in ten-thousandths.
     pub fn first_share(&self) -> u64 {
-        match (self.miners, self.share) {
-            (1, _) => 10_000,
-            (miners, 0) => 10_000 / miners,
-            (_, share) => share,
-        }
+        self.hash_share(NodeId(1))
     }
 
     /// Returns how long `miner` takes to try `hashes` hashes, in µs.
