@@ -51,11 +51,18 @@ pub fn abridged(mut texts: impl Iterator<Item = String>) -> String {
     line
 }
 
-/// Splits `text` into lower-case words without punctuation.
+/// Splits `text` into lower-case words without punctuation. A single mark between two letters or digits is part of its
+/// word, as in `it's`, `e-bike`, `3.5` and `shop/cart`.
 pub fn words(text: &str) -> Vec<String> {
-    let is_part = |letter: char| letter.is_alphanumeric() || letter == '\'' || letter == '’';
-    let pieces = text.split(|letter: char| !is_part(letter));
-    pieces.map(|word| word.trim_matches(['\'', '’']).to_lowercase()).filter(|word| !word.is_empty()).collect()
+    let mut words = Vec::new();
+    let is_part = |letter: char| letter.is_alphanumeric() || "'’-_./@:".contains(letter);
+    for piece in text.split(|letter: char| !is_part(letter)).flat_map(|piece| piece.split("--")) {
+        words.extend(
+            piece.split("..").map(|word| word.trim_matches(|it: char| !it.is_alphanumeric()).to_lowercase()),
+        );
+    }
+    words.retain(|word: &String| !word.is_empty());
+    words
 }
 
 /// The map function: emits a count of 1 for each word.

@@ -2,7 +2,7 @@
 
 use super::map::Map;
 use super::schemes::locate;
-use super::{Context, KEEPER, Message, Timer, key_name, story};
+use super::{Context, KEEPER, Message, Timer, key_name, key_title, story};
 use netsplit_kit::client::{is_due, set_wake_timer};
 use netsplit_sim::{MS, Micros, NodeId, Outcome, narrate, ran};
 use netsplit_text::msg;
@@ -45,7 +45,7 @@ impl Client {
     /// Starts a read. Any pending read is abandoned, since its key might be permanently unavailable.
     pub fn read(&mut self, key: u16, cx: &mut Context) {
         if let Some(read) = self.pending {
-            narrate!(cx, story::GIVES_UP, key_name(read.key));
+            narrate!(cx, story::GIVES_UP, key_title(read.key));
             cx.end_operation(read.operation, Outcome::Unknown);
         }
         self.begun = true;
@@ -60,9 +60,9 @@ impl Client {
         let owners = locate(read.key, cx);
         let Some(&node) = owners.get(read.timeouts as usize % owners.len().max(1)) else { return };
         match read.asked.replace(node).filter(|before| owners.contains(before)) {
-            Some(before) if before == node => narrate!(cx, story::ASKS_AGAIN, node, key_name(key)),
-            Some(before) => narrate!(cx, story::TRIES_NEXT, before, node, key_name(key)),
-            None => narrate!(cx, story::ASKS, node, key_name(key)),
+            Some(before) if before == node => narrate!(cx, story::ASKS_AGAIN, node, key_title(key)),
+            Some(before) => narrate!(cx, story::TRIES_NEXT, before, node, key_title(key)),
+            None => narrate!(cx, story::ASKS, node, key_title(key)),
         }
         ran!(cx, "get", cx.disk.map.epoch, node);
         cx.send(node, Message::Get { key, epoch: cx.disk.map.epoch });
@@ -86,7 +86,7 @@ impl Client {
         ran!(cx, "on-value");
         cx.cancel_timer(Timer::Timeout);
         if found {
-            narrate!(cx, story::READS, from, key_name(key));
+            narrate!(cx, story::READS, from, key_title(key));
             cx.end_operation(operation, Outcome::Ok(Some(format!("v{key}"))));
         } else {
             self.missed = Some(key);

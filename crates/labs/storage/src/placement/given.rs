@@ -15,20 +15,28 @@ const NODE: &[&str] = &["node"];
 const WEIGHT: StateField = StateField::new("weight", msg!("Weight (0 for a spare node)"), NODE, Number(9));
 const LEAVES: StateField = StateField::new("leaves", msg!("About to leave"), NODE, Choice(&["no", "yes"]));
 
+const NAMES: StateField = StateField::new(
+    StateField::ITEMS_KEY,
+    msg!("Names of the keys"),
+    &["keeper"],
+    List(&StateField::LABEL, KEYS as u8),
+);
+
 const ON_RING: &[StateField] = &[
     StateField::new("keys", msg!("Positions of the keys"), &["keeper"], KEY_LIST),
+    NAMES,
     StateField::new("at", msg!("Positions on the ring"), NODE, List(&NUMBER, 8)),
     WEIGHT,
     LEAVES,
 ];
 const BY_MODULO: &[StateField] =
-    &[StateField::new("keys", msg!("Hashes of the keys"), &["keeper"], KEY_LIST), WEIGHT, LEAVES];
+    &[StateField::new("keys", msg!("Hashes of the keys"), &["keeper"], KEY_LIST), NAMES, WEIGHT, LEAVES];
 
 fn fields(config: &Config) -> &'static [StateField] {
     match config.way {
         Scheme::Ring => ON_RING,
         Scheme::Modulo => BY_MODULO,
-        Scheme::Rendezvous | Scheme::Crush => &[WEIGHT, LEAVES],
+        Scheme::Rendezvous | Scheme::Crush => &[NAMES, WEIGHT, LEAVES],
     }
 }
 

@@ -53,6 +53,11 @@ fn key_name(key: u16) -> String {
     format!("k{key}")
 }
 
+/// Returns the name that an example has given a key, or else its usual one. It is only for display.
+fn key_title(key: u16) -> String {
+    KEEPER.item_name_or(usize::from(key).wrapping_sub(1), &key_name(key))
+}
+
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum Placement {
@@ -181,7 +186,7 @@ impl Protocol for Placement {
             (Placement::Keeper(_), Command::SetWeight(node, weight)) => keeper::set_weight(node, weight, cx),
             (Placement::Keeper(keeper), Command::Hide { mask }) => keeper.hidden_keys = mask,
             (Placement::Client(_), Command::Read { key }) if !cx.disk.map.keys().contains(&key) => {
-                narrate!(cx, story::NO_SUCH_KEY, key_name(key));
+                narrate!(cx, story::NO_SUCH_KEY, key_title(key));
             }
             (Placement::Client(client), Command::Read { key }) => client.read(key, cx),
             _ => {}

@@ -3,7 +3,7 @@
 use super::map::Map;
 use super::properties::WITHIN;
 use super::schemes::{locate, owners};
-use super::{Context, KEEPER, Message, Timer, key_name, story};
+use super::{Context, KEEPER, Message, Timer, key_title, story};
 use crate::recent_interval::RecentInterval;
 use netsplit_sim::{NodeId, narrate, ran};
 use serde::Serialize;
@@ -75,7 +75,7 @@ impl Node {
     /// retries. Under an older map the key might belong to the sender, so this node would send it straight
     /// back. The key would then cross its own acknowledgement in flight and be lost.
     fn on_transfer(&mut self, from: NodeId, key: u16, epoch: u32, cx: &mut Context) {
-        ran!(cx, "on-transfer", key_name(key), epoch);
+        ran!(cx, "on-transfer", key_title(key), epoch);
         if cx.disk.map.epoch < epoch && cx.config.same_map {
             ran!(cx, "behind", cx.disk.map.epoch);
             cx.send(KEEPER, Message::Newer { epoch: cx.disk.map.epoch, disk: cx.disk.serial });
@@ -84,7 +84,7 @@ impl Node {
         ran!(cx, "store");
         if let Err(place) = cx.disk.keys.binary_search(&key) {
             cx.disk.keys.insert(place, key);
-            narrate!(cx, story::HAS, key_name(key), from);
+            narrate!(cx, story::HAS, key_title(key), from);
             // A sender with a different map doesn't know which other nodes need the key.
             if epoch != cx.disk.map.epoch {
                 ran!(cx, "forward");
@@ -172,7 +172,7 @@ fn send_transfers(cx: &mut Context) {
 fn on_transfer_done(from: NodeId, key: u16, epoch: u32, cx: &mut Context) {
     let Some(place) = cx.disk.transfers.iter().position(|transfer| *transfer == (key, from)) else { return };
     if cx.disk.map.epoch == epoch || !cx.config.same_map {
-        ran!(cx, "on-ack", key_name(key));
+        ran!(cx, "on-ack", key_title(key));
         ran!(cx, "done");
         cx.disk.transfers.remove(place);
         if cx.disk.transfers.iter().all(|(other, _)| *other != key) && !is_owner(key, cx) {

@@ -1,7 +1,7 @@
 //! The guarantees that hold while keys move.
 
 use super::schemes::owners;
-use super::{Change, Config, KEEPER, Map, Placement, story};
+use super::{Change, Config, KEEPER, Map, Placement, key_title, story};
 use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
@@ -47,7 +47,7 @@ fn is_nowhere(key: u16, slots: &[NodeState<Placement>]) -> bool {
 }
 
 fn describe_loss(key: u16) -> StoryLine {
-    sentence!(story::LOST, format!("k{key}"))
+    sentence!(story::LOST, key_title(key))
 }
 
 impl Monitors {
@@ -82,7 +82,7 @@ impl Monitors {
         let previous = Rc::make_mut(&mut self.keys);
         previous.resize(seen.nodes.len(), Vec::new());
         for key in previous[node].iter().filter(|key| !seen.is_wipe && is_nowhere(**key, seen.nodes)) {
-            report.add_story_line(sentence!(story::NOWHERE, seen.node, format!("k{key}")));
+            report.add_story_line(sentence!(story::NOWHERE, seen.node, key_title(*key)));
         }
         previous[node].clone_from(keys);
 
@@ -133,7 +133,7 @@ impl Properties for Placement {
         if let Some(Placement::Client(client)) = &seen.nodes[seen.node.index()].state
             && let Some(key) = client.missed
         {
-            let line = sentence!(story::MISSED, seen.node, format!("k{key}"));
+            let line = sentence!(story::MISSED, seen.node, key_title(key));
             report.add_violation(FOUND, &[seen.node], line);
         }
     }

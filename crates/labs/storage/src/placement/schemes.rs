@@ -2,7 +2,7 @@
 //! keys.
 
 use super::map::{Map, Member};
-use super::{Config, Context, key_name};
+use super::{Config, Context, key_title};
 use netsplit_sim::{NodeId, Value, ran, scramble_bits};
 
 netsplit_sim::choices! {
@@ -44,7 +44,7 @@ pub fn rack(node: NodeId, racks: u64) -> u64 {
 
 /// Returns a key's [`owners`] under the running node's own map.
 pub fn locate(key: u16, cx: &mut Context) -> Vec<NodeId> {
-    ran!(cx, "locate", key_name(key));
+    ran!(cx, "locate", key_title(key));
     ran!(cx, "rank");
     let owners = owners(key, &cx.disk.map, cx.config);
     ran!(cx, "owners", Value::list(owners.iter().copied()));

@@ -1,9 +1,10 @@
-use crate::placement::{Command, KEYS, Placement};
+use crate::placement::{Command, KEYS, Placement, key_title};
 use netsplit_sim::prelude::*;
 
 const NODE: ArgumentSpec =
     ArgumentSpec { name: msg!("node"), default: "n6", kind: ArgumentKind::NodeOfRole("node") };
-const KEY: ArgumentSpec = ArgumentSpec::text(msg!("key"), "k1", 3);
+const NAME_MAX: usize = netsplit_sim::StateField::LABEL_MAX as usize;
+const KEY: ArgumentSpec = ArgumentSpec::text(msg!("key"), "k1", NAME_MAX);
 const SHOWN_KEYS: ArgumentSpec = ArgumentSpec::text(msg!("keys"), "k1 k2 k3", 160);
 
 pub const COMMANDS: Commands<Placement> = commands! {
@@ -25,7 +26,7 @@ pub const COMMANDS: Commands<Placement> = commands! {
 };
 
 fn parse_read(line: &CommandCall, _: &[String]) -> Result<Command, CommandError> {
-    let key = key(line.text_arg("key", 3)?);
+    let key = key(line.text_arg("key", NAME_MAX)?);
     Ok(Command::Read { key: key.ok_or_else(|| line.invalid_argument_error("key", t!("a key, k1 to k40")))? })
 }
 
@@ -38,7 +39,10 @@ fn parse_show(line: &CommandCall, _: &[String]) -> Result<Command, CommandError>
 }
 
 fn key(name: &str) -> Option<u16> {
-    name.trim_start_matches('k').parse().ok().filter(|key| (1..=KEYS).contains(key))
+    let numbered = name.strip_prefix('k').and_then(|number| number.parse().ok());
+    let key =
+        numbered.or_else(|| (1..=KEYS).find(|key| key_title(*key) == name)).or_else(|| name.parse().ok());
+    key.filter(|key| (1..=KEYS).contains(key))
 }
 
 fn node(line: &CommandCall, names: &[String]) -> Result<NodeId, CommandError> {

@@ -3,7 +3,7 @@
 use super::picture::{map, shown_nodes, storage_nodes};
 use super::ring::{is_single, place};
 use super::status::SERVICE;
-use crate::placement::{KEEPER, Kind, Placement, Scheme, owners, param, rack};
+use crate::placement::{KEEPER, Kind, Placement, Scheme, key_name, key_title, owners, param, rack};
 use netsplit_kit::reach::can_talk;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};
@@ -37,8 +37,11 @@ fn read(world: &World, client: NodeId) -> Option<Work> {
                 .first()
                 .is_some_and(|node| !can_talk(world, client, *node))
     };
-    let key = format!("k{}", keys.clone().find(is_affected).or_else(|| keys.next())?);
-    Some(Work { input: run_command(client, "read", &[("key", &key)]), label: t!("Read {key}", key) })
+    let key = keys.clone().find(is_affected).or_else(|| keys.next())?;
+    Some(Work {
+        input: run_command(client, "read", &[("key", &key_name(key))]),
+        label: t!("Read {key}", key = key_title(key)),
+    })
 }
 
 /// A client moves on to another key once it has tried every replica in vain since the latest fault or repair.

@@ -1,4 +1,4 @@
-use crate::placement::Message;
+use crate::placement::{Message, key_title};
 use netsplit_sim::prelude::*;
 
 messages! {
@@ -13,19 +13,15 @@ messages! {
             msg!("weights") => Value::map(map.members.iter().map(|member| (member.node, member.weight))),
         ];
     Message::Transfer { key, epoch } => request(label!("Give" => "Transfer keys"), Tone::Lead),
-        label: key_name(*key),
-        fields: [msg!("key") => key_name(*key), msg!("epoch") => epoch];
+        label: key_title(*key),
+        fields: [msg!("key") => key_title(*key), msg!("epoch") => epoch];
     Message::TransferDone { key, epoch } => reply(label!("Got" => "Ack"), Tone::Follow).routine(),
-        label: t!("got k{key}", key),
-        fields: [msg!("key") => key_name(*key), msg!("epoch") => epoch];
+        label: t!("got {key}", key = key_title(*key)),
+        fields: [msg!("key") => key_title(*key), msg!("epoch") => epoch];
     Message::Get { key, epoch } => request(label!("Get"), Tone::Client),
-        label: t!("read k{key}", key),
-        fields: [msg!("key") => key_name(*key), msg!("epoch") => epoch];
+        label: t!("read {key}", key = key_title(*key)),
+        fields: [msg!("key") => key_title(*key), msg!("epoch") => epoch];
     Message::Value { key, found } => reply(label!("Value"), Tone::Good).rejection_if(!found),
-        label: if *found { format!("k{key} = v{key}") } else { t!("k{key} not found", key) },
-        fields: [msg!("key") => key_name(*key), msg!("found") => found];
-}
-
-fn key_name(key: u16) -> String {
-    format!("k{key}")
+        label: if *found { format!("{} = v{key}", key_title(*key)) } else { t!("{key} not found", key = key_title(*key)) },
+        fields: [msg!("key") => key_title(*key), msg!("found") => found];
 }

@@ -2,7 +2,9 @@
 //! to the map has moved stand out.
 
 use super::ring;
-use crate::placement::{Change, Config, KEEPER, Kind, Map, Message, Placement, Scheme, owners, rack};
+use crate::placement::{
+    Change, Config, KEEPER, Kind, Map, Message, Placement, Scheme, key_title, owners, rack,
+};
 use netsplit_sim::{
     Block, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Group, Health, Icon, NodeId, Note,
     Outcome, Part, Payload, PayloadContent, Picture, PictureContext, RingPlaces, Tone,
@@ -212,7 +214,8 @@ fn key_cell(world: &World, key: u16, node: NodeId) -> Cell {
 
 /// Returns a key's name, with the number that an example has given it.
 pub fn key_label(key: u16, map: &Map) -> String {
-    map.key_number(key).map_or_else(|| format!("k{key}"), |number| format!("k{key} ({number})"))
+    let name = key_title(key);
+    map.key_number(key).map_or_else(|| name.clone(), |number| format!("{name} ({number})"))
 }
 
 /// Whether a partition separates a client from every replica of the key that it is reading.
@@ -228,7 +231,7 @@ fn client_card(world: &World, client: NodeId) -> Card {
     let (Some(operation), Some(_)) = (world.latest_operation(client), world.node(client).state) else {
         return Card { tone: None, bubble: None, ..card };
     };
-    let key = &operation.key;
+    let key = operation.key.trim_start_matches('k').parse().map(key_title).unwrap_or_default();
     let bubble = match &operation.ended {
         None if is_read_cut_off(world, client) => Bubble::bad(t!("Can't reach {key}", key)),
         None => Bubble::new(t!("Reading {key}…", key)),

@@ -3,7 +3,7 @@
 use super::picture::{
     World, key_label, map, moved_note, out_of_reach_note, shown_count, shown_keys, shown_nodes,
 };
-use crate::placement::{Change, Config, Map, Member, Placement};
+use crate::placement::{Change, Config, Map, Member, Placement, key_title};
 use netsplit_sim::{HashRing, NodeId, Note, RingNode, StoredKey};
 use netsplit_text::{t, tn};
 
@@ -148,5 +148,6 @@ fn wanted(key: u16, map: &Map, points: &[(u32, NodeId)], has_number: bool) -> (u
     // A key just past a node would otherwise get that node's number and seem to belong to it.
     let is_just_past = points.iter().any(|(at, _)| *at < position && number(*at) == number(position));
     let place = (number(position) + u64::from(is_just_past)) % 100;
-    (position, if has_number { t!("k{key} at {place}", key, place) } else { format!("k{key}") })
+    let key = key_title(key);
+    (position, if has_number { t!("{key} at {place}", key, place) } else { key })
 }

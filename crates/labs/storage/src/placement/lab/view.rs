@@ -1,5 +1,7 @@
 use super::ring;
-use crate::placement::{Config, FailureDomain, KEEPER, Kind, Message, Monitors, Placement, Scheme, Timer};
+use crate::placement::{
+    Config, FailureDomain, KEEPER, Kind, Message, Monitors, Placement, Scheme, Timer, key_title,
+};
 use netsplit_kit::store_picture::person;
 use netsplit_sim::HashRingView;
 use netsplit_sim::prelude::*;
@@ -38,7 +40,7 @@ impl ProtocolView for Placement {
             return;
         }
         out.add_disk_field(msg!("weight"), node.disk.map.weight(node.me));
-        out.add_disk_field(msg!("keys"), Value::list(keys.iter().map(|key| format!("k{key}"))));
+        out.add_disk_field(msg!("keys"), Value::list(keys.iter().map(|key| key_title(*key))));
         if let Some(Placement::Node(state)) = node.state {
             out.add_memory_field(msg!("pending reads"), state.waiting.len());
         }
