@@ -2,14 +2,18 @@
 
 use super::primary_protocol_command;
 use crate::player::Player;
+use crate::scenario::Origin;
+use netsplit_kit::kv::KEY;
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandSpec, Frame, GlyphShape, Health, Input,
     NodeFrame, NodeId, Renaming, Sim, SortedMap, StagePosition, Work,
 };
 use netsplit_text::{t, tr};
 
-/// The argument that gets a fresh number. Others, such as an amount or a key, keep their defaults.
+/// The argument that gets a fresh number. Others, such as an amount, keep their defaults.
 const VALUE: &str = "value";
+/// The arguments that name something stored.
+const ITEMS: [&str; 3] = [KEY.name, "row", "account"];
 const OPERATIONS_SEARCHED: usize = 1_000;
 
 /// Returns what the main button does, or `None` if the reader has to choose the details.
@@ -64,9 +68,10 @@ pub fn fresh_arguments(
     target: Option<NodeId>,
 ) -> SortedMap<&'static str, String> {
     let mut fresh = SortedMap::default();
-    // In an example, a request is most likely about the key that its author has given.
-    if let Some(write) = player.world().given_writes().first() {
-        fresh.insert(netsplit_kit::kv::KEY.name, write.key.clone());
+    for argument in command.arguments.iter().filter(|argument| ITEMS.contains(&argument.name)) {
+        if let Some(item) = own_item(player) {
+            fresh.insert(argument.name, item);
+        }
     }
     if command.arguments.iter().any(needs_fresh_value) {
         let work = player.world().work();
@@ -81,6 +86,18 @@ pub fn fresh_arguments(
     } else {
         SortedMap::default()
     }
+}
+
+/// Returns what a request is most likely about: the first row or key that an example has given, or else the key
+/// that the reader used last.
+fn own_item(player: &Player) -> Option<String> {
+    let world = player.world();
+    let given =
+        world.given_items().first().copied().or_else(|| Some(world.given_writes().first()?.key.as_str()));
+    let script = player.moment_without_status().script;
+    let inputs = player.current_branch().inputs.iter().rev();
+    let mut typed = inputs.filter(|timed| Origin::of(timed, script) == Origin::Reader);
+    given.or_else(|| typed.find_map(|timed| timed.input.command()?.1.arg(KEY.name))).map(str::to_owned)
 }
 
 fn is_node(argument: &ArgumentSpec) -> bool {

@@ -5,7 +5,7 @@ use netsplit_sim::prelude::*;
 const USUAL_AMOUNT: &str = "20";
 
 const TO: ArgumentSpec = ArgumentSpec::node(msg!("to"), "b2");
-const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), USUAL_AMOUNT, 3);
+const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), USUAL_AMOUNT, 6);
 
 pub const COMMANDS: Commands<Bank> = commands! {
     "record" at "bank": "Record state",
@@ -21,7 +21,7 @@ fn parse_pay(line: &CommandCall, names: &[String]) -> Result<Command, CommandErr
     let to = line.node_arg("to", "", names, a_node)?;
     let to = to.ok_or_else(|| line.invalid_argument_error("to", a_node))?;
     let amount = line.arg("amount").unwrap_or(USUAL_AMOUNT).trim().parse().ok();
-    let amount = amount.filter(|amount| (1..=999).contains(amount));
-    let wrong = || line.invalid_argument_error("amount", t!("a whole number from 1 to 999"));
+    let amount = amount.filter(|amount| (1..=999_999).contains(amount));
+    let wrong = || line.invalid_argument_error("amount", t!("a whole number from 1 to 999999"));
     Ok(Command::Pay { to, amount: amount.ok_or_else(wrong)? })
 }

@@ -55,6 +55,12 @@ fn idle_client(world: &World) -> Option<NodeId> {
 fn transfer(world: &World, client: NodeId, amount: u64) -> Work {
     let value = |row: Row| database(world)?.rows[row.index()].image.value.map(Datum::number);
     let from = if value(Row::ALICE) < value(Row::BOB) { Row::BOB } else { Row::ALICE };
+    let amount = match value(from) {
+        Some(held @ 1..) if world.config.keeps == Dataset::Accounts && held < amount as i64 => {
+            (held as u64).div_ceil(2)
+        }
+        _ => amount,
+    };
     let label = match world.config.keeps {
         Dataset::Accounts => t!("Transfer {amount}", amount = Datum::Euros(amount as i64)),
         Dataset::Doctors => t!("Hand over the shift").to_owned(),

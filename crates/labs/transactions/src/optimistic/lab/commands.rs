@@ -8,7 +8,7 @@ const ACCOUNT: ArgumentSpec = ArgumentSpec {
     default: "Bob",
     kind: ArgumentKind::RelabelledText(ROW_NAME_MAX, msg!("row")),
 };
-const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "1", 3);
+const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "1", 5);
 
 pub const COMMANDS: Commands<Node> = commands! {
     "transfer"(ACCOUNT, AMOUNT) at "client": "Transfer",
@@ -48,6 +48,7 @@ fn row(line: &CommandCall) -> Result<NodeId, CommandError> {
 
 fn amount(line: &CommandCall) -> Result<i64, CommandError> {
     let amount = line.arg(AMOUNT.name).unwrap_or(AMOUNT.default).trim().parse().ok();
-    let wrong = || line.invalid_argument_error(AMOUNT.name, t!("a whole number from 1 to 999"));
-    amount.filter(|amount| (1..=999).contains(amount)).ok_or_else(wrong)
+    let wrong =
+        || line.invalid_argument_error(AMOUNT.name, &t!("a whole number from 1 to {max}", max = 99_999));
+    amount.filter(|amount| (1..=99_999).contains(amount)).ok_or_else(wrong)
 }

@@ -40,10 +40,11 @@ pub fn picture(world: &World) -> Picture {
     });
     let shards = ROWS.map(|row| Card {
         icon: Icon::Database,
-        status: story_or_plain(
-            t!("{account}'s account", account = account(row)),
-            t!("row {account}", account = account(row)),
-        ),
+        status: if netsplit_sim::has_plain_amounts() || !row.item_name_or(0, "").is_empty() {
+            t!("row {account}", account = account(row))
+        } else {
+            t!("{account}'s account", account = account(row))
+        },
         tone: Some(Tone::Follow),
         width: 348,
         parts: vec![Part::Table(table(row, &world.node(row).disk.row))],

@@ -63,10 +63,11 @@ pub fn transfer(world: &World, client: NodeId, amount: u64) -> Work {
     order(world, client, "transfer", amount)
 }
 
-/// The richer account pays, so the money never runs out.
+/// The richer account pays at most half of what it holds, so the money never runs out.
 fn order(world: &World, client: NodeId, command: &str, amount: u64) -> Work {
     let balance = |shard| world.node(shard).disk.shard.newest().euros;
     let from = if balance(A) < balance(B) { B } else { A };
+    let amount = (balance(from) / 2).clamp(1, amount);
     Work {
         label: t!("Transfer {amount}", amount = euros(amount)),
         input: run_command(

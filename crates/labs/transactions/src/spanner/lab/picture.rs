@@ -148,6 +148,9 @@ fn activity(world: &World, running: &Running) -> String {
             t!("Pay {amount} into {account}", amount = euros(amount), account = account(into)),
             t!("Add {amount} to {account}", amount = euros(amount), account = account(into)),
         ),
-        Job::ReadOnly => t!("Read x and y at {timestamp}", timestamp = ms(running.s_read())),
+        Job::ReadOnly => {
+            let [first, second] = SHARDS.map(account);
+            t!("Read {first} and {second} at {timestamp}", first, second, timestamp = ms(running.s_read()))
+        }
     }
 }

@@ -18,12 +18,21 @@ pub fn card(world: &World) -> Card {
     };
     let large = |row| Part::Row(Row { is_large: true, ..row });
     let mut parts: Vec<Part> = acid::Row::all().filter_map(shown).map(large).collect();
+    let list_length = parts.len() as u16;
     let missing = acid::Row::COUNT - parts.len();
     parts.push(Part::Note(anomaly(world)));
     // Rows can be inserted later.
     parts.extend((0..missing).map(|_| large(Row::default())));
     let status = t!("isolation: {level}", level = world.config.isolation.label().text());
-    Card { icon: Icon::Database, status, width: 350, parts, subject: Some(0..2), ..world.card(DATABASE) }
+    Card {
+        icon: Icon::Database,
+        status,
+        width: 350,
+        parts,
+        subject: Some(0..2),
+        list_length,
+        ..world.card(DATABASE)
+    }
 }
 
 fn on_disk(disk: &Disk, row: acid::Row) -> Option<Row> {
