@@ -98,6 +98,9 @@ macro_rules! common_tests {
         tests_from! { starting_values, $id:
             quick starting_values_are_shown_read_back_and_accepted_by_the_checkers if all_files,
         }
+        tests_from! { fit, $id:
+            quick an_authors_own_words_are_shown_whole if all_files,
+        }
         tests_from! { names, $id:
             quick a_renamed_node_has_that_one_name_everywhere if all_files,
             quick a_given_name_is_accepted_wherever_a_short_one_is if all_files,

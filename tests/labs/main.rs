@@ -18,6 +18,7 @@ mod demonstrations;
 mod disks;
 mod durability;
 mod figures;
+mod fit;
 mod frames;
 mod given;
 mod glossary;
