@@ -185,6 +185,8 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
             _ => vec!["page"],
         },
         ["src", "page", "lab", "lab_panels", "start"] => vec!["start"],
+        ["crates", "draw", "src", "stage", "explain", ..]
+        | ["src", "page", "run", "stage", "tooltip", ..] => vec!["explanations"],
         ["src", "page", "example", ..] => vec!["example"],
         // The page never downloads this part.
         ["src", "bin", ..] => vec!["command_line"],
@@ -204,6 +206,7 @@ fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>) -> String {
         "words",
         "start",
         "algorithm",
+        "explanations",
         "courses",
         "incidents",
         "practice",

@@ -35,6 +35,9 @@ macro_rules! common_tests {
             quick links_join_only_kinds_of_node_that_exchange_messages if all_files,
             quick an_instant_looks_the_same_whether_it_was_played_or_sought,
         }
+        tests_from! { explanations, $id:
+            quick every_mark_has_an_explanation_that_fits_beside_it,
+        }
         tests_from! { islands, $id:
             quick the_sides_of_any_partition_move_apart_and_return_after_healing if all_files,
         }

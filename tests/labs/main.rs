@@ -17,6 +17,7 @@ mod chapters;
 mod demonstrations;
 mod disks;
 mod durability;
+mod explanations;
 mod figures;
 mod fit;
 mod frames;

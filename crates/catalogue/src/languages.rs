@@ -94,6 +94,8 @@ pub static PRACTICE: Texts = texts!(practice);
 /// Translations of every lab's pseudocode, and for the panel that shows it.
 pub static ALGORITHM: Texts = texts!(algorithm);
 
+/// Translations of the tooltips that explain the marks on the stage.
+pub static EXPLANATIONS: Texts = texts!(explanations);
 /// Translations of the accounts of real incidents.
 pub static INCIDENTS: Texts = texts!(incidents);
 

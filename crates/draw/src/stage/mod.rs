@@ -11,13 +11,14 @@
 //! the second step and the last one use them.
 //!
 //! [`static_figure`] takes all the steps for an export, and is a good place to start reading. A run with too many
-//! nodes for cards is drawn as a [`swarm`] instead.
+//! nodes for cards is drawn as a [`swarm`] instead. [`explain`] reads the shapes back when the reader points at one.
 
 pub mod arrange;
 pub mod card;
 pub mod content;
 pub mod cuts;
 pub mod drawing;
+pub mod explain;
 mod figures;
 pub mod layout;
 pub mod messages;

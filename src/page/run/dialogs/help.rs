@@ -18,6 +18,13 @@ const KEYS: &[(&str, &str)] = &[
     ),
     (msg!("Home, End"), msg!("start or end")),
     ("1 – 9", msg!("select a node")),
+    (
+        "I",
+        msg!(
+            "on a focused node: explain its next mark, and then the rest of the \
+             stage (with Shift: go back)"
+        ),
+    ),
     ("V X C L", msg!("tools: select, kill, cut, links")),
     ("K", msg!("kill or restart the selected node")),
     ("U", msg!("pause or resume the selected node")),

@@ -4,6 +4,7 @@ use super::action_bar::action_bar_view;
 use super::cuts::{heal_buttons_view, shading_view, stroke_view};
 use super::pointer::{MessageDrag, PointerHandlers, REACTIONS, Reactions};
 use super::props::StageProps;
+use super::tooltip::{Scene, tooltip_view};
 use crate::page::widgets::lazy_view::load_error_view;
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
@@ -33,6 +34,7 @@ pub struct Extras {
     pub cuts: fn(&CutsRequest, Option<CutId>) -> Cuts,
     pub figures: DrawFigures,
     pub action_bar: fn(&StageProps, &Drawing, &Stage, Callback<Rect>) -> Html,
+    pub tooltip: fn(Scene) -> Html,
     pub reactions: Reactions,
     pub gesture: fn(&PointerHandlers, &Layout) -> Shapes,
     pub shading: fn(Option<&DrawnCut>, Rect) -> Html,
@@ -50,6 +52,7 @@ static EXTRAS: Lazy<Extras> = lazy!(
         cuts: Cuts::new,
         figures: draw_figures,
         action_bar: action_bar_view,
+        tooltip: tooltip_view,
         reactions: REACTIONS,
         gesture: gesture_shapes,
         shading: shading_view,

@@ -9,6 +9,7 @@ mod pointer;
 mod props;
 mod rate_limited_text;
 mod swarm;
+mod tooltip;
 mod view;
 
 pub use props::StageProps;

@@ -3,10 +3,10 @@
 use super::rate_limited_text::use_rate_limited_text;
 use crate::page::widgets::markup::shapes_view;
 use netsplit_draw::class::class;
-use netsplit_draw::numbers::{px, translate};
+use netsplit_draw::numbers::translate;
 use netsplit_draw::stage::card::CardDrawing;
 use netsplit_draw::stage::content::look::spoken;
-use netsplit_draw::stage::primitives::geometry::{Point, Rect};
+use netsplit_draw::stage::primitives::geometry::Point;
 use netsplit_draw::stage::primitives::measures::GAP;
 use netsplit_draw::stage::primitives::shape::Shapes;
 use netsplit_engine::player::Player;
@@ -93,7 +93,6 @@ pub fn NodeCard(props: &NodeProps) -> Html {
                 onfocus={on_focus} onblur={Callback::from(move |_| focused.set(false))}>
                 { shapes_view(&card.ground) }
                 { shapes_view(&marks) }
-                <g>{ for card.hints.iter().map(hint) }</g>
             </g>
             <g class="contents" aria-hidden="true">{ shapes_view(&card.contents) }</g>
         </g>
@@ -112,12 +111,4 @@ fn marks(card: &CardDrawing, is_selected: bool, is_pointed: bool) -> Shapes {
         out.arrowhead(tip - Point::new(1.0, 0.0), tip, POINTER_LENGTH, POINTER_WING, ("pointer", ""));
     }
     out
-}
-
-fn hint((rect, text): &(Rect, String)) -> Html {
-    html! {
-        <rect class="hit" x={px(rect.at.x)} y={px(rect.at.y)} width={px(rect.width)} height={px(rect.height)}>
-            <title>{ text }</title>
-        </rect>
-    }
 }

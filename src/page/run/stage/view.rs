@@ -8,6 +8,7 @@ use super::pointer::{
 };
 use super::props::StageProps;
 use super::swarm::SwarmCanvasStage;
+use super::tooltip::Scene;
 use crate::page::widgets::lazy_view::lazy_view;
 use crate::page::widgets::markup::{element_view, shapes_view};
 use crate::page::widgets::memo::memo_view;
@@ -159,6 +160,18 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let drawing = stage.draw_with(extras.map(|extras| extras.figures));
     let bar =
         extras.filter(|_| !hands.busy).map(|extras| (extras.action_bar)(props, &drawing, &stage, placed));
+    let tooltip = extras.map(|extras| {
+        (extras.tooltip)(Scene {
+            stage: props.clone(),
+            svg: svg.clone(),
+            picture: picture.clone(),
+            layout: layout.clone(),
+            cuts: cuts.clone(),
+            attention,
+            figures: Some(extras.figures),
+            grid: None,
+        })
+    });
     *flights.borrow_mut() = drawing.flights;
     let enlarged = drawing.close_up.as_ref().and(attention.node);
     let close_up = drawing.close_up.zip(attention.node);
@@ -186,6 +199,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     <g>{ for extras.map(|it| (it.stroke)(division, names, layout.bounds(), &layout.spots)) }</g>
                 </g>
             </svg>
+            { tooltip.unwrap_or_default() }
             { bar.unwrap_or_default() }
             { failure.unwrap_or_default() }
         </div>

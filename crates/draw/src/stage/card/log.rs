@@ -143,9 +143,6 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
     let mut filled = Vec::new();
     for (one, index, slot) in shown {
         out.contents.group(attributes(one, index, name), drawn(one, slot, window.has_only_terms));
-        if !one.details.is_empty() {
-            out.hints.push((slot, one.details.clone()));
-        }
         filled.push(index);
     }
     let mut empty = Shapes::default();

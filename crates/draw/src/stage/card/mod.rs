@@ -20,7 +20,8 @@ mod table;
 
 pub use cells::{CELL_HEIGHT, COLOURS, cell, cell_width, clock_cells, clock_corner, clock_text, clock_width};
 pub use log::{LogGrid, LogWindow};
-pub use parts::note;
+pub use meters::clock_error;
+pub use parts::{duration, note, note_text};
 pub use size::{CardSize, fitted, fitted_layout};
 
 use super::layout::{Detail, Layout, Spot};
@@ -105,8 +106,8 @@ pub struct CardDrawing {
     /// The outline and the fill, which the reader clicks.
     pub ground: Shapes,
     pub contents: Shapes,
-    /// Tooltips and the areas that they belong to.
-    pub hints: Vec<(Rect, String)>,
+    /// The index and the area of each part that is drawn, relative to the card. The footer comes after the last part.
+    pub parts: Vec<(usize, Rect)>,
     /// Where the card's log is, if it shows one.
     pub log: Option<LogWindow>,
     /// Where the tally in the card's body is on the stage, if it has one.
@@ -263,6 +264,7 @@ impl CardDrawing {
             let earlier = cx.earlier.and_then(|earlier| earlier.parts.get(nth));
             if !part.is_blank() {
                 parts::draw(self, part, earlier, rect, cx);
+                self.parts.push((nth, rect));
             }
             rect.at.y += rect.height + PART_GAP;
         }
@@ -274,6 +276,7 @@ impl CardDrawing {
         let width = if card.queue.is_some() { self.body.width } else { room.width };
         let rect =
             Rect::around(Point::new(self.body.width / 2.0, room.bottom() - height / 2.0), width, height);
+        self.parts.extend((!footer.is_blank()).then_some((card.parts.len(), rect)));
         match footer {
             Part::Note(note) => {
                 // A second line hangs into the gap below, so that the first doesn't touch the card.

@@ -180,7 +180,7 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
 }
 
 /// Returns a note's text at `time`, with its stopwatch filled in.
-fn note_text(note: &Note, time: f64) -> String {
+pub fn note_text(note: &Note, time: f64) -> String {
     let reading = match (note.since, note.until) {
         (None, None) => return note.text.clone(),
         (_, Some(until)) if time >= until as f64 && !note.text.contains(STOPWATCH) => {

@@ -50,7 +50,6 @@ impl<'a> ClockRows<'a> {
         for nth in 0..count {
             let place = grid_cell(row.at, Point::new(step, clock_room::LINE), columns, nth);
             self.draw_entry(&mut shapes, node, nth, place, &sources);
-            card.hints.push((place, self.name(nth).to_owned()));
         }
         card.contents.group(self.attributes(node), shapes);
         Some(row.moved(card.body.at))

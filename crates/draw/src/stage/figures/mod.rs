@@ -129,7 +129,9 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::Intervals(chart) => intervals::draw(&mut shapes, chart, rect),
             Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx),
         }
-        out.group(accessible_name(figure), shapes);
+        let mut attributes = accessible_name(figure);
+        attributes.push(("data-figure", index.to_string()));
+        out.group(attributes, shapes);
     }
 }
 

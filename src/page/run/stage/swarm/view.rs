@@ -7,6 +7,7 @@ use super::pointer::{PointerHandlers, SwarmPointerContext, on_node_key_down, use
 use crate::page::run::stage::action_bar::{NodeActionBar, message_action_bar_view};
 use crate::page::run::stage::cuts::{heal_buttons_view, shading_view, stroke_view};
 use crate::page::run::stage::props::StageProps;
+use crate::page::run::stage::tooltip::{Scene, tooltip_view};
 use crate::page::run::stage::view::{selected_cut, selected_message, tool_css_class};
 use crate::page::widgets::markup::shapes_view;
 use crate::page::widgets::memo::memo_view;
@@ -14,6 +15,8 @@ use crate::platform::{self, AttributeObserver};
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::px;
 use netsplit_draw::stage::cuts::Cuts;
+use netsplit_draw::stage::drawing::Attention;
+use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::layout::action_bar::Anchor;
 use netsplit_draw::stage::messages::in_flight::Flight;
 use netsplit_draw::stage::primitives::geometry::{Point, Rect};
@@ -103,6 +106,7 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
     let here = PointedNodes { cursor: *cursor, focused: *focused, hovered: hands.hovered, selected };
     let (width, height) = props.size;
     let PointerHandlers { down, moved, up, leave, click, division, .. } = hands;
+    let tooltip = tooltip(props, &svg, &grid, &cuts);
     let player = props.player.get();
     html! {
         <div class={class!("stage-view swarm", tool_css_class(props.tool), props.big.then_some("big"))}>
@@ -117,6 +121,7 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
                 { heal_buttons_view(&cuts, player.node_titles(), &props.dispatch) }
                 { stroke_view(division.as_deref(), player.node_titles(), stage, &[]) }
             </svg>
+            { tooltip }
             { bar }
         </div>
     }
@@ -138,6 +143,19 @@ fn use_ink(place: &NodeRef) -> Option<Rc<Palette>> {
         move || drop(observer)
     });
     (*ink).clone()
+}
+
+fn tooltip(props: &StageProps, svg: &NodeRef, grid: &Rc<Grid>, cuts: &Rc<Cuts>) -> Html {
+    tooltip_view(Scene {
+        stage: props.clone(),
+        svg: svg.clone(),
+        picture: Rc::default(),
+        layout: Rc::new(Layout { size: props.size, scale: 1.0, ..Layout::default() }),
+        cuts: cuts.clone(),
+        attention: Attention { steps: props.reduced, ..Attention::default() },
+        figures: None,
+        grid: Some(grid.clone()),
+    })
 }
 
 /// Renders the islands in an image of their own, because they have to lie beneath the canvases.

@@ -1,0 +1,151 @@
+//! Explains a card, and the marks around its parts: the icon, the timer, the speech bubble and the queue.
+
+use super::marks::{CARD, Mark, TEXT, TIMER, part_of};
+use super::parts;
+use super::words::{Context, Words, titled};
+use crate::describe;
+use crate::stage::card::duration;
+use netsplit_sim::{Card, CardForm, CardId, Health, Icon, NodeFrame, Part};
+use netsplit_text::{capital, t, tn, tr};
+
+pub fn explain(id: CardId, mark: &Mark, cx: &Context) -> Option<Words> {
+    let node = cx.name(id);
+    let state = cx.stage.moment.frame.nodes.get(id.index());
+    let Some(card) = cx.stage.picture.cards.get(id.index()) else { return Some(in_swarm(state?, &node, cx)) };
+    if let Some(words) = added_by_stage(&node, mark) {
+        return Some(words);
+    }
+    if let Some(part) = mark.part.and_then(|nth| part_of(card, nth)) {
+        return parts::explain(part, &node, mark, cx);
+    }
+    // A log's mark reaches below its part, and an outline shows a log without a part.
+    let log = card.parts.iter().chain(&card.footer).find(|part| matches!(part, Part::Log(_)));
+    Some(match mark.family() {
+        "mark" => return parts::explain(log?, &node, mark, cx),
+        "solid" if mark.has("tone-good") => return parts::explain(log?, &node, mark, cx),
+        "cell" if mark.attribute("data-cell").is_some() => return parts::explain(log?, &node, mark, cx),
+        "cell" => Words::new(
+            t!("The colour of {node}", node),
+            t!("Elsewhere on the stage, this colour stands for {node}.", node),
+        ),
+        TIMER => timer(card, &node, cx)?,
+        "bubble" => bubble(&node, mark, cx),
+        "rule" | "solid" => queue(card, &node)?,
+        TEXT if card.queue.is_some() && mark.area.right() <= cx.stage.layout.spot(id)?.body.at.x => {
+            queue(card, &node)?
+        }
+        CARD | TEXT | "sign" => whole(card, state, cx),
+        _ => return None,
+    })
+}
+
+/// Explains the marks that no lab asks for, and that can lie on any part.
+fn added_by_stage(node: &str, mark: &Mark) -> Option<Words> {
+    let is_count = || {
+        mark.label().strip_prefix('+').is_some_and(|rest| rest.starts_with(|it: char| it.is_ascii_digit()))
+    };
+    Some(match mark.kind {
+        "unserved" => Words::new(
+            t!("Not served"),
+            t!("Because of a fault, the service doesn't work for {node} at the moment.", node),
+        ),
+        "stranded" => Words::new(
+            t!("Entry out of reach"),
+            t!("{node} is down or cut off, and no replica within reach holds this entry.", node),
+        ),
+        TEXT | "soft" if is_count() => {
+            Words::new(mark.label(), t!("{node} has more items than fit on its card.", node))
+        }
+        _ => return None,
+    })
+}
+
+fn whole(card: &Card, state: Option<&NodeFrame>, cx: &Context) -> Words {
+    let node = &card.title;
+    if let Some(words) = state.and_then(|state| fault(state, node)) {
+        return words;
+    }
+    let sentence = match (card.form, card.icon) {
+        _ if state.is_none() => {
+            t!("This card shows a part of the system's state, and isn't a node.").to_owned()
+        }
+        (CardForm::Person, _) => {
+            t!("{node} is a client, which sends requests and waits for the replies.", node)
+        }
+        (CardForm::Crowd, _) => {
+            t!("This figure stands for many clients, which all send requests.").to_owned()
+        }
+        (_, Icon::Crown) => t!("The crown means that {node} believes it is in charge.", node),
+        (_, Icon::Hand) => t!("The raised hand means that {node} wants something from the others.", node),
+        (_, Icon::Star) => t!("The star means that {node} plays an active part at the moment.", node),
+        (_, Icon::Tick) => t!("The tick means that {node} has what it was waiting for.", node),
+        _ => t!("{node} is running, and its card shows its own view of things.", node),
+    };
+    let status = if card.form == CardForm::Disc { card.status.rsplit(" · ").next() } else { None };
+    let title = titled(node, status.unwrap_or(&card.status));
+    let title = if title.is_empty() { t!("Data").to_owned() } else { title };
+    let words = card
+        .status
+        .split(" · ")
+        .take(2)
+        .fold(Words::new(title, sentence), |words, piece| words.defining(piece, cx));
+    if words.definitions.is_empty() { words.defining(node, cx) } else { words }
+}
+
+fn in_swarm(state: &NodeFrame, node: &str, cx: &Context) -> Words {
+    let role = state.glyph.role.text();
+    let sentence = t!("Each dot is one node, and its colour and shape show its role.");
+    fault(state, node).unwrap_or_else(|| Words::new(titled(node, role), sentence).defining(role, cx))
+}
+
+/// Explains what has happened to a node, if anything.
+fn fault(state: &NodeFrame, node: &str) -> Option<Words> {
+    let sentence = match state.health {
+        Health::Crashed => {
+            t!("{node} has lost its memory, and only what is on its disk will survive a restart.", node)
+        }
+        _ if state.is_disk_stalled => {
+            t!("The disk of {node} doesn't respond, so the node has to wait as soon as it writes.", node)
+        }
+        Health::Paused => t!("{node} keeps its state, but handles nothing until it resumes.", node),
+        Health::Up => {
+            let fault = state.fault?;
+            let title = t!("{node} is Byzantine: {fault}", node, fault = tr(fault.label));
+            return Some(Words::new(title, tr(fault.about)));
+        }
+    };
+    Some(Words::new(titled(node, describe::condition(state)), sentence))
+}
+
+fn timer(card: &Card, node: &str, cx: &Context) -> Option<Words> {
+    let timer = card.timeout?;
+    let name = tr(timer.name);
+    let left = duration(timer.due as f64 - cx.stage.moment.time_us);
+    let whole = duration(timer.whole as f64);
+    let sentence =
+        t!("This timer of {node} shrinks as it runs out, and has {left} of {whole} left.", node, left, whole);
+    Some(Words::new(capital(name), sentence).defining(name, cx))
+}
+
+fn bubble(node: &str, mark: &Mark, cx: &Context) -> Words {
+    let sentence = if mark.has("bad") {
+        t!(
+            "The bubble is red because {node} got a wrong result, or hasn't got what \
+             it asked for.",
+            node
+        )
+    } else {
+        t!("The bubble shows what {node} is waiting for, or was last told.", node)
+    };
+    Words::new(titled(node, &mark.label()), sentence).defining(&mark.label(), cx)
+}
+
+fn queue(card: &Card, node: &str) -> Option<Words> {
+    let queue = card.queue.as_ref()?;
+    let count = queue.arrivals.len() as u64;
+    let title = tn!(count, "{n} request waits at {node}", "{n} requests wait at {node}", node);
+    let limit = duration(queue.too_long as f64);
+    let sentence =
+        t!("Each dot in this queue is a request, which turns amber and then, after {limit}, red.", limit);
+    Some(Words::new(title, sentence))
+}

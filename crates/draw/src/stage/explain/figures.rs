@@ -1,0 +1,348 @@
+//! Explains groups, and the marks in each kind of figure.
+
+use super::lanes;
+use super::marks::{LOST, Mark, TEXT};
+use super::messages::lost_cross;
+use super::words::{Context, Words, titled};
+use crate::stage::card::{duration, note_text};
+use crate::stage::primitives::geometry::{cheapest, distance_to_segment};
+use crate::stage::primitives::shape::{hue, tone_or_grey};
+use netsplit_sim::{Figure, HashRing, IntervalChart, LabelledArrow, Plot, SpanWaterfall};
+use netsplit_text::{capital, t, tr};
+
+pub fn group(index: u16, cx: &Context) -> Option<Words> {
+    let label = &cx.stage.picture.groups.get(usize::from(index))?.label;
+    let title = if label.is_empty() { t!("Group of nodes") } else { label };
+    Some(Words::quoting(title, t!("The heading applies to everything in this part of the picture."), cx))
+}
+
+pub fn explain(index: u16, mark: &Mark, cx: &Context) -> Option<Words> {
+    let family = mark.family();
+    match cx.stage.picture.figures.get(usize::from(index))? {
+        Figure::Note(note) => (family == TEXT).then(|| {
+            Words::quoting(
+                &note_text(note, cx.stage.moment.time_us),
+                t!("This remark is about the picture as a whole."),
+                cx,
+            )
+        }),
+        Figure::LogAxis { name, .. } => (family == TEXT).then(|| {
+            Words::quoting(
+                &capital(name),
+                t!("These numbers are positions in the logs, which line up with each other."),
+                cx,
+            )
+        }),
+        Figure::Chain { captions, .. } => {
+            matches!(family, TEXT | "region" | "cell" | "transfer").then(|| {
+                let title = if mark.texts.is_empty() { captions[1].text.clone() } else { mark.label() };
+                Words::quoting(
+                    &title,
+                    t!("Cells that are joined by arrows show the order that the caption describes."),
+                    cx,
+                )
+            })
+        }
+        Figure::Band { .. } => (family == "band").then(|| {
+            Words::quoting(
+                t!("Ring"),
+                t!("This band joins the nodes in order, and is coloured between those that \
+                    store the key."),
+                cx,
+            )
+        }),
+        Figure::Bus => (family == "link").then(|| {
+            Words::new(
+                t!("The network"),
+                t!("Every node is joined to this line, and all messages travel along it."),
+            )
+        }),
+        Figure::FingerTable(table) => Some(match family {
+            "soft" => Words::new(mark.label(), t!("The lookup has followed this finger.")),
+            "outlined" | TEXT => Words::new(
+                &table.title,
+                t!("Each finger names the first node at or after its start, as far as the \
+                    table's owner knows."),
+            ),
+            _ => return None,
+        }),
+        Figure::History(_) => lanes::history(mark, cx),
+        Figure::Sequence(_) => lanes::sequence(mark, cx),
+        Figure::CausalOrder { .. } => lanes::causal_order(mark, cx),
+        Figure::HashRing(ring) => hash_ring(ring, mark, cx),
+        Figure::BlockTree { .. } => block_tree(mark, cx),
+        Figure::Plot(own) => plot(own, mark, cx),
+        Figure::Intervals(chart) => intervals(chart, mark, cx),
+        Figure::StateTree(_) => state_tree(mark, cx),
+        Figure::Arrows(all) => arrow(all, mark, cx),
+        Figure::Channels(all) => channel(all, mark, cx),
+        Figure::Stairs { .. } => stairs(mark, cx),
+        Figure::Waterfall(spans) => waterfall(spans, mark, cx),
+    }
+}
+
+fn hash_ring(ring: &HashRing, mark: &Mark, cx: &Context) -> Option<Words> {
+    // Colours repeat, so an arc or a key can belong to any of several nodes.
+    let cards = cx.stage.picture.cards.iter().enumerate();
+    let owners = cards.filter(|(nth, card)| {
+        card.hue.map(hue) == Some(mark.colour) && ring.points.iter().any(|(_, owner)| owner.index() == *nth)
+    });
+    let owner = owners.map(|(_, card)| card.title.as_str()).collect::<Vec<_>>().join(" / ");
+    let [from, to] = mark.ends().map(|end| cx.card_near(end).map(|card| cx.name(card)).unwrap_or_default());
+    let successor = t!("Successor of {from}: {to}", from, to);
+    Some(match mark.family() {
+        "arc" => Words::new(
+            titled(t!("Arc of the ring"), &owner),
+            t!("A key that hashes to this arc belongs to the node with the same colour."),
+        ),
+        "points" => Words::new(
+            t!("Points on the ring"),
+            t!("Each gap is a node's point, which ends the arc that the node owns."),
+        ),
+        "stored" if mark.has("marked") => Words::new(
+            titled(t!("Stored key"), &owner),
+            t!("This key is outlined because the latest change gives it a new owner."),
+        ),
+        "stored" => Words::new(
+            titled(t!("Stored key"), &owner),
+            t!("A dot lies at its key's hash, and has the colour of the node that stores it."),
+        ),
+        "shaft" if mark.has("finger") => Words::quoting(
+            &t!("Finger from {from} to {to}", from, to),
+            t!("A lookup can take this shortcut across the ring."),
+            cx,
+        ),
+        "shaft" if mark.has("hop") => Words::new(
+            t!("Hop from {from} to {to}", from, to),
+            t!("The lookup has taken this step towards its key."),
+        ),
+        "shaft" if mark.has("broken") => Words::new(
+            successor,
+            t!("This arrow is red because {from} can't reach the successor that it believes in.", from),
+        ),
+        "shaft" if mark.has("appendage") => Words::new(
+            successor,
+            t!("This arrow is dashed because the ring doesn't lead back to {from}.", from),
+        ),
+        "shaft" => {
+            Words::new(successor, t!("{from} believes that {to} is the next node clockwise.", from, to))
+        }
+        "curve" | "solid" => Words::new(
+            titled(t!("Wanted key"), &mark.label()),
+            t!("The pin marks where the key that is being looked up lies on the ring."),
+        ),
+        "outlined" => Words::new(mark.label(), t!("The lookup has taken this step towards its key.")),
+        "soft" => Words::quoting(&mark.label(), t!("A lookup can take this shortcut across the ring."), cx),
+        "rule" | TEXT => Words::quoting(
+            &titled(t!("Hash ring"), &mark.label()),
+            t!("Hash values run clockwise around this circle, starting at the top."),
+            cx,
+        ),
+        _ => return None,
+    })
+}
+
+fn block_tree(mark: &Mark, cx: &Context) -> Option<Words> {
+    let sentence = match mark.family() {
+        "tree-block" | "parent-link" if mark.has("secret") => {
+            t!("This branch is dashed because its creator hasn't published it.")
+        }
+        "tree-block" if mark.has("refused") => {
+            t!("This block is outlined in red because other nodes reject it.")
+        }
+        "tree-block" if mark.has("stale") => {
+            t!("This block is pale because it is on a branch that has been abandoned.")
+        }
+        "tree-block" => t!("Each block builds on the one to its left, and the main chain is the top row."),
+        "parent-link" if mark.has("skips") => t!("The dots stand for earlier blocks that have no room here."),
+        "parent-link" => t!("A block names its parent by its hash, and the thick line is the main chain."),
+        "cell" => t!("This marker stands on the block that its node is building on."),
+        "transfer" | "outlined" => t!("One node backs two rival blocks at the same time."),
+        TEXT => t!("This remark is about the block next to it."),
+        _ => return None,
+    };
+    let title =
+        if mark.texts.is_empty() { t!("Link to a block").to_owned() } else { mark.texts.join(" · ") };
+    Some(Words::new(title, sentence).defining(mark.texts.last().copied().unwrap_or_default(), cx))
+}
+
+fn plot(plot: &Plot, mark: &Mark, cx: &Context) -> Option<Words> {
+    let is_event = mark.kind == "solid" && mark.area.width < 7.0;
+    Some(match mark.family() {
+        "solid" if is_event => Words::quoting(
+            &titled(&plot.title, &plot.events.1),
+            t!("Each dot on the axis marks one such event."),
+            cx,
+        ),
+        "curve" | "solid" => {
+            // Curves can share a colour, but each has its name at its end.
+            let is_name = |text: &&Mark| {
+                let mut curves = plot.curves.iter().filter(|curve| tone_or_grey(curve.tone) == mark.colour);
+                text.layer == mark.layer && curves.any(|curve| text.texts == [curve.name.as_str()])
+            };
+            let name = cheapest(cx.marks.iter().filter(is_name), |text| Some(text.distance(mark.ends()[1])));
+            let title = titled(&plot.title, &name.map(Mark::label).unwrap_or_default());
+            Words::quoting(
+                &title,
+                t!("This curve shows how the value has changed, and ends in a dot at its latest value."),
+                cx,
+            )
+        }
+        "plot-level" => {
+            let (_, note) = plot.levels.get(cx.count_before(mark, &|other| other.kind == mark.kind))?;
+            Words::quoting(
+                &titled(&plot.title, &note.text),
+                t!("The dashed line is a fixed level to compare the curves with."),
+                cx,
+            )
+        }
+        "rule" | TEXT => {
+            Words::quoting(&plot.title, t!("This chart grows from left to right as the run plays."), cx)
+        }
+        _ => return None,
+    })
+}
+
+fn intervals(chart: &IntervalChart, mark: &Mark, cx: &Context) -> Option<Words> {
+    let nth = cx.count_before(mark, &|other| other.kind == mark.kind);
+    Some(match mark.family() {
+        "state-taken" => {
+            let (bar, [first, last]) =
+                chart.bars.iter().filter_map(|bar| Some((bar, bar.ends.as_ref()?))).nth(nth)?;
+            Words::quoting(
+                &titled(&chart.title, &bar.caption),
+                t!("This interval reaches from {first} to {last}.", first, last),
+                cx,
+            )
+        }
+        "soft" => {
+            let bar = chart.bars.iter().filter(|bar| bar.ends.is_none()).nth(nth)?;
+            Words::quoting(
+                &titled(&chart.title, &bar.caption),
+                t!("The width of the shaded area shows how long this takes."),
+                cx,
+            )
+        }
+        "curve" if mark.has("tone-lead") => Words::quoting(
+            &chart.mark.1,
+            t!("This line marks one instant, so that you can see which intervals contain it."),
+            cx,
+        ),
+        "curve" | "transfer" | "lifeline" | TEXT => Words::quoting(
+            &titled(&chart.title, &mark.label().replace(&chart.title, "")),
+            t!("Time runs from left to right, and each bar is an interval of it."),
+            cx,
+        ),
+        _ => return None,
+    })
+}
+
+fn state_tree(mark: &Mark, cx: &Context) -> Option<Words> {
+    let sentence = match mark.family() {
+        "state-taken" => t!("The run is heading for this state of the whole system."),
+        "outlined" => {
+            t!("Each box is a state of the whole system: the current one, or one that can follow it.")
+        }
+        "barrier" | "lifeline" => t!("The barrier keeps the run from taking this step for now."),
+        "transfer" | TEXT => {
+            t!("An arrow is a step from one state to another, and its words say what causes it.")
+        }
+        _ => return None,
+    };
+    let title = if mark.texts.is_empty() { t!("Possible step").to_owned() } else { mark.texts.join(" · ") };
+    Some(Words::quoting(&title, sentence, cx))
+}
+
+/// Finds the arrow that a line or a label belongs to, and returns it with a title.
+fn arrow_of<'a>(all: &'a [LabelledArrow], mark: &Mark, cx: &Context) -> Option<(&'a LabelledArrow, String)> {
+    let [start, end] = mark.ends();
+    let cost = |arrow: &&LabelledArrow| {
+        let from = cx.stage.layout.spot(arrow.from)?;
+        let to = cx.stage.layout.spot(arrow.to)?;
+        if mark.family() == "transfer" {
+            return Some(from.port.distance_to(start) + to.port.distance_to(end));
+        }
+        let is_other = mark.texts.iter().any(|text| !arrow.label.text.contains(text.trim_end_matches('…')));
+        // Of two opposite channels, a tray hangs nearer to its receiver.
+        let aside =
+            distance_to_segment(start, from.middle(), to.middle()) + 0.01 * to.middle().distance(start);
+        Some(aside + if is_other { 1_000.0 } else { 0.0 })
+    };
+    let arrow = cheapest(all, cost)?;
+    Some((arrow, titled(&format!("{} → {}", cx.name(arrow.from), cx.name(arrow.to)), &arrow.label.text)))
+}
+
+fn arrow(all: &[LabelledArrow], mark: &Mark, cx: &Context) -> Option<Words> {
+    let (arrow, title) = arrow_of(all, mark, cx)?;
+    let sentence = match mark.family() {
+        "transfer" | "outlined" | "solid" | "barrier" | "lifeline" | TEXT if arrow.barrier.is_some() => {
+            t!("This message waits at the barrier, and hasn't been delivered.")
+        }
+        "transfer" if mark.has("pending") => t!("This arrow is dashed because a cut now blocks its way."),
+        "transfer" | "outlined" | "solid" => {
+            t!("This arrow isn't a message in flight: it shows what one node has told \
+                the other, or expects of it.")
+        }
+        _ => return None,
+    };
+    Some(Words::new(title, sentence).defining(&arrow.label.text, cx))
+}
+
+fn channel(all: &[LabelledArrow], mark: &Mark, cx: &Context) -> Option<Words> {
+    let (channel, title) = arrow_of(all, mark, cx)?;
+    let sentence = match mark.family() {
+        "transfer" if mark.has("pending") => t!("This arrow is dashed because a cut now blocks its way."),
+        "transfer" => t!("This channel carries messages in one direction only."),
+        "outlined" | "solid" if mark.texts.is_empty() => {
+            return Some(Words::new(
+                t!("Channel"),
+                t!("This hook joins a label to the channel that it is about."),
+            ));
+        }
+        "outlined" | "solid" => t!("This label says what is known about the messages in the channel."),
+        _ => return None,
+    };
+    Some(Words::new(title, sentence).defining(&channel.label.text, cx))
+}
+
+fn stairs(mark: &Mark, cx: &Context) -> Option<Words> {
+    let from = cx.name(cx.card_near(mark.ends()[0])?);
+    Some(match mark.family() {
+        "slot" => {
+            Words::new(t!("Ranking"), t!("The higher a node stands on these stairs, the higher its rank."))
+        }
+        "transfer" if mark.has("pending") => lost_cross(),
+        LOST => lost_cross(),
+        "transfer" => Words::new(
+            t!("Message from {from}", from),
+            t!("A message leaves its arrow behind, so that you can see who has told whom."),
+        ),
+        "outlined" => Words::quoting(
+            &mark.label(),
+            t!("This label names the messages on an arrow, and any number gives the \
+                order of sending."),
+            cx,
+        ),
+        _ => return None,
+    })
+}
+
+fn waterfall(spans: &SpanWaterfall, mark: &Mark, cx: &Context) -> Option<Words> {
+    if mark.kind == TEXT {
+        return Some(Words::quoting(
+            tr(spans.title),
+            t!("Each row is one span: the time that a node spent on its part of a request."),
+            cx,
+        ));
+    }
+    let is_whole = mark.kind == "solid ample";
+    let rows = cx.count_before(mark, &|other| other.kind == "solid ample") + usize::from(is_whole);
+    let bar = spans.bars.get(rows.checked_sub(1)?).filter(|_| mark.family() == "solid")?;
+    let time = if bar.is_open { t!("open").to_owned() } else { duration((bar.to - bar.from) as f64) };
+    let sentence = if is_whole {
+        t!("Where a bar is pale, the node waits for the spans below it.")
+    } else {
+        t!("Where a bar is solid, no span below it accounts for the time.")
+    };
+    Some(Words::new(titled(&cx.name(bar.node), &time), sentence))
+}

@@ -1,0 +1,373 @@
+//! Reads a drawing back as a flat list of marks, in the stage's coordinates and from back to front.
+
+use crate::stage::card::CardDrawing;
+use crate::stage::drawing::{Drawing, Stage};
+use crate::stage::primitives::geometry::{Point, Rect, cheapest, distance_to_segment};
+use crate::stage::primitives::icons;
+use crate::stage::primitives::measures::{GAP, MARK, SPACE};
+use crate::stage::primitives::shape::{Shape, Style};
+use crate::stage::route::Route;
+use crate::stage::swarm::grid::Grid;
+use crate::stage::swarm::marks::swarm_messages;
+use netsplit_sim::{Card, CardId, MessageRole, Part};
+
+/// The kinds of mark that have no CSS class of their own.
+pub const CARD: &str = "card";
+pub const PART: &str = "part";
+pub const TEXT: &str = "text";
+pub const TIMER: &str = "timer";
+pub const PADLOCK: &str = "padlock";
+pub const REQUEST: &str = "request";
+pub const REPLY: &str = "reply";
+pub const REJECTION: &str = "rejection";
+pub const LOST: &str = "lost-mark";
+
+/// The classes of shapes that only finish another mark, such as an arrow's head.
+const ORNAMENTS: [&str; 16] = [
+    "backing",
+    "blank",
+    "flash",
+    "gap",
+    "head",
+    "hit",
+    "lifeline-head",
+    "link-head",
+    "plot-area",
+    "remarked",
+    "strike",
+    "stub-cross",
+    "stub-head",
+    "transfer-head",
+    "tree-block-edge",
+    "unserved-bar",
+];
+/// Text on a shape that is at most this high is the shape's label, in px.
+const LABELLED_MAX: f64 = 80.0;
+/// Half the width of a hash ring's arcs, in px.
+const ARC: f64 = 10.0;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Layer {
+    /// Links and cuts.
+    Network,
+    Group(u16),
+    Figure(u16),
+    /// A node in a swarm counts as a card.
+    Card(CardId),
+    Message(u64),
+    /// A swarm's messages, which are painted without their numbers.
+    Swarm,
+}
+
+impl Layer {
+    /// Returns whether the layer's marks can be seen where a card is.
+    pub fn is_above_ground(self) -> bool {
+        matches!(self, Layer::Card(_) | Layer::Message(_))
+    }
+}
+
+type Attributes = [(&'static str, String)];
+
+#[derive(Clone, Debug)]
+pub struct Mark<'a> {
+    pub layer: Layer,
+    /// The shape's CSS classes.
+    pub kind: &'static str,
+    pub colour: &'static str,
+    pub area: Rect,
+    /// The straight pieces of a line. Empty for any other shape.
+    pub line: Vec<[Point; 2]>,
+    /// The lines of text that the mark consists of, or that stand on it.
+    pub texts: Vec<&'a str>,
+    /// The index of the card's part that the mark is in. The footer comes after the last part.
+    pub part: Option<usize>,
+    /// The attributes of the innermost group that has any.
+    pub attributes: &'a Attributes,
+}
+
+impl<'a> Mark<'a> {
+    fn new(layer: Layer, kind: &'static str, area: Rect) -> Self {
+        Mark {
+            layer,
+            kind,
+            colour: "",
+            area,
+            line: Vec::new(),
+            texts: Vec::new(),
+            part: None,
+            attributes: &[],
+        }
+    }
+
+    /// Returns the first class, which stays the same when the mark's state changes.
+    pub fn family(&self) -> &'static str {
+        self.kind.split(' ').next().unwrap_or_default()
+    }
+
+    /// Returns whether the shape or its group has this class.
+    pub fn has(&self, class: &str) -> bool {
+        let all = [self.kind, self.colour, self.attribute("class").unwrap_or_default()];
+        all.iter().any(|classes| classes.split(' ').any(|own| own == class))
+    }
+
+    pub fn attribute(&self, name: &str) -> Option<&'a str> {
+        attribute(self.attributes, name)
+    }
+
+    pub fn label(&self) -> String {
+        self.texts.join(" ")
+    }
+
+    /// Returns where a line starts and ends.
+    pub fn ends(&self) -> [Point; 2] {
+        let ends = self.line.first().zip(self.line.last());
+        ends.map_or([self.area.middle(); 2], |(first, last)| [first[0], last[1]])
+    }
+
+    pub fn distance(&self, point: Point) -> f64 {
+        let to_pieces = self.line.iter().map(|[from, to]| distance_to_segment(point, *from, *to));
+        let distance = to_pieces.reduce(f64::min).unwrap_or_else(|| self.area.distance_to(point));
+        if self.kind == "arc" { (distance - ARC).max(0.0) } else { distance }
+    }
+
+    /// Returns how unlikely it is that a pointer means this mark. A small mark wins over the large one beneath it.
+    pub fn cost(&self, point: Point, reach: f64) -> Option<f64> {
+        let size = match self.layer {
+            Layer::Message(_) => GAP,
+            _ if self.line.is_empty() => libm::sqrt(self.area.width.max(0.0) * self.area.height.max(0.0)),
+            _ => 3.0 * SPACE,
+        };
+        let distance = self.distance(point);
+        (distance <= reach).then_some(size + 5.0 * distance)
+    }
+}
+
+fn attribute<'a>(attributes: &'a Attributes, name: &str) -> Option<&'a str> {
+    attributes.iter().find(|(own, _)| *own == name).map(|(_, value)| value.as_str())
+}
+
+pub fn of_cards<'a>(stage: &Stage<'a>, drawing: &'a Drawing) -> Vec<Mark<'a>> {
+    let Stage { layout, picture, cuts, attention, .. } = *stage;
+    let mut out = Vec::new();
+    let network = Reader::new(Layer::Network);
+    network.read(&mut out, &cuts.shapes.0);
+    for (nth, shape) in drawing.backdrop.0.iter().enumerate() {
+        let group = layout.groups.get(nth).map(|(group, _)| Layer::Group(*group));
+        let layer = group.or_else(|| figure_of(shape, stage).map(Layer::Figure));
+        Reader::new(layer.unwrap_or(Layer::Network)).read(&mut out, std::slice::from_ref(shape));
+    }
+    network.read(&mut out, &drawing.links.0);
+    for ((id, card), drawn) in (0..).map(CardId).zip(&picture.cards).zip(&drawing.cards) {
+        let close_up = drawing.close_up.as_ref().filter(|_| attention.node.map(CardId::from) == Some(id));
+        if let Some(drawn) = close_up.or(drawn.as_ref()) {
+            out.extend(of_card(id, card, drawn));
+        }
+    }
+    network.read(&mut out, &cuts.marks.0);
+    let mut timers = Vec::new();
+    network.read(&mut timers, &drawing.timeouts.0);
+    for timer in timers {
+        let [start, _] = timer.ends();
+        let Some((id, spot)) = cheapest(layout.shown(), |(_, spot)| Some(spot.body.distance_to(start)))
+        else {
+            continue;
+        };
+        // An arc isn't read back, so a timer's ring is the top of its disc.
+        let top = Rect { height: SPACE, ..spot.body.inflated(GAP) };
+        out.push(Mark::new(Layer::Card(id), TIMER, if timer.kind == "countdown" { top } else { timer.area }));
+    }
+    let is_token =
+        |shape: &Shape| matches!(shape, Shape::Group(own, _) if attribute(own, "data-message").is_some());
+    for callout in drawing.messages.0.iter().filter(|shape| !is_token(shape)) {
+        network.read(&mut out, std::slice::from_ref(callout));
+    }
+    for (flight, bounds) in &drawing.flights {
+        let kind = message_kind(flight.face.form, flight.message_dot.gone);
+        out.push(Mark::new(Layer::Message(flight.number), kind, *bounds));
+    }
+    out
+}
+
+pub fn of_swarm<'a>(stage: &Stage<'a>, grid: &Grid) -> Vec<Mark<'a>> {
+    let mut out = Vec::new();
+    Reader::new(Layer::Network).read(&mut out, &stage.cuts.shapes.0);
+    let node = |nth: usize| Mark::new(Layer::Card(CardId(nth as u16)), CARD, grid.room(nth));
+    out.extend((0..grid.count()).map(node));
+    for (dot, at) in swarm_messages(stage.moment, grid, None, stage.attention.steps).dots {
+        out.push(Mark::new(Layer::Swarm, message_kind(dot.form, dot.gone), Rect::around(at, GAP, GAP)));
+    }
+    out
+}
+
+fn message_kind(form: MessageRole, is_lost: bool) -> &'static str {
+    match form {
+        _ if is_lost => LOST,
+        MessageRole::Request => REQUEST,
+        MessageRole::Reply => REPLY,
+        MessageRole::Rejection => REJECTION,
+    }
+}
+
+/// Returns the figure that a shape of the backdrop belongs to. The stage draws a figure with lanes by itself.
+fn figure_of(shape: &Shape, stage: &Stage) -> Option<u16> {
+    let Shape::Group(attributes, _) = shape else { return None };
+    let is_of_lanes = matches!(attribute(attributes, "class"), None | Some("sequence" | "space-time"));
+    let lanes = stage.layout.lane_figure.filter(|_| is_of_lanes).map(|figure| figure as u16);
+    attribute(attributes, "data-figure").map_or(lanes, |figure| figure.parse().ok())
+}
+
+fn of_card<'a>(id: CardId, card: &Card, drawn: &'a CardDrawing) -> Vec<Mark<'a>> {
+    let layer = Layer::Card(id);
+    let mut out = vec![Mark::new(layer, CARD, drawn.body)];
+    for (nth, area) in &drawn.parts {
+        out.push(Mark { part: Some(*nth), ..Mark::new(layer, PART, area.moved(drawn.body.at)) });
+    }
+    let mut shapes = Vec::new();
+    Reader { origin: drawn.body.at, ..Reader::new(layer) }.read(&mut shapes, &drawn.contents.0);
+    for mut mark in shapes {
+        let middle = mark.area.middle() - drawn.body.at;
+        mark.part = drawn.parts.iter().find(|(_, area)| area.distance_to(middle) < 1.0).map(|(nth, _)| *nth);
+        if !mark.part.and_then(|nth| part_of(card, nth)).is_some_and(|part| is_covered(&mark, part)) {
+            out.push(mark);
+        }
+    }
+    out
+}
+
+pub fn part_of(card: &Card, nth: usize) -> Option<&Part> {
+    card.parts.get(nth).or(card.footer.as_ref())
+}
+
+/// Returns whether a part's own explanation covers one of its shapes.
+fn is_covered(mark: &Mark, part: &Part) -> bool {
+    match part {
+        Part::Value(..)
+        | Part::Note(_)
+        | Part::Divider(_)
+        | Part::Tally(_)
+        | Part::Gauge(_)
+        | Part::ClockFace(_) => true,
+        Part::Log(_) => false,
+        Part::Cells { .. } => mark.kind == TEXT && !mark.label().starts_with('+'),
+        Part::Row(_) => matches!(mark.kind, TEXT | "slot" | "locked"),
+        Part::Table(_) => mark.kind != PADLOCK,
+        Part::Document { .. } | Part::Tags { .. } | Part::Pieces(_) | Part::VectorClock { .. } => {
+            mark.kind == TEXT
+        }
+    }
+}
+
+/// Turns the shapes of one group into marks.
+#[derive(Clone, Copy)]
+struct Reader<'a> {
+    layer: Layer,
+    attributes: &'a Attributes,
+    origin: Point,
+    scale: f64,
+}
+
+impl<'a> Reader<'a> {
+    fn new(layer: Layer) -> Self {
+        Reader { layer, attributes: &[], origin: Point::default(), scale: 1.0 }
+    }
+
+    fn read(self, out: &mut Vec<Mark<'a>>, shapes: &'a [Shape]) {
+        for shape in shapes {
+            match shape {
+                Shape::Rect(rect, _, style) => self.add(out, *style, *rect, &[]),
+                Shape::Circle(at, radius, style) => {
+                    self.add(out, *style, Rect::around(*at, 2.0 * radius, 2.0 * radius), &[]);
+                }
+                Shape::Icon(data, at, scale, style) => {
+                    let style = if *data == icons::LOCK { (PADLOCK, "") } else { *style };
+                    self.add(out, style, Rect::around(*at, SPACE * scale, SPACE * scale), &[]);
+                }
+                // These are arrowheads, and the tail of a speech bubble.
+                Shape::Path(data, (kind, _))
+                    if data.is_empty() || *kind == "solid" || kind.starts_with("bubble") => {}
+                Shape::Path(data, style) => {
+                    let (start, line) = read_path(data);
+                    let corners = line.iter().flatten().map(|at| Rect::around(*at, 0.0, 0.0));
+                    let area = corners.reduce(Rect::union).unwrap_or(Rect::around(start, MARK, MARK));
+                    self.add(out, *style, area, &line);
+                }
+                Shape::Text(text) => self.add_text(out, &text.text, text.bounds(), text.style),
+                Shape::Label(..) | Shape::Title(_) => {}
+                Shape::Group(attributes, shapes) => self.inside(attributes).read(out, shapes),
+            }
+        }
+    }
+
+    fn inside(mut self, attributes: &'a Attributes) -> Self {
+        if !attributes.is_empty() {
+            self.attributes = attributes;
+        }
+        let transform = attribute(attributes, "transform").unwrap_or_default();
+        if let [x, y, last] = numbers(transform)[..] {
+            self.origin = self.origin + Point::new(x, y);
+            self.scale = if transform.contains("scale") { last } else { 1.0 };
+        }
+        self
+    }
+
+    fn mark(self, (kind, colour): Style, area: Rect) -> Mark<'a> {
+        let area = area.scaled(self.scale).moved(self.origin);
+        Mark { colour, attributes: self.attributes, ..Mark::new(self.layer, kind, area) }
+    }
+
+    fn add(self, out: &mut Vec<Mark<'a>>, style: Style, area: Rect, line: &[[Point; 2]]) {
+        if !ORNAMENTS.contains(&style.0) {
+            let line = line.iter().map(|piece| piece.map(|at| at * self.scale + self.origin)).collect();
+            out.push(Mark { line, ..self.mark(style, area) });
+        }
+    }
+
+    /// Text belongs to the shape that was drawn just before it, if it stands on that shape.
+    fn add_text(self, out: &mut Vec<Mark<'a>>, text: &'a str, area: Rect, (_, colour): Style) {
+        let own = Mark { texts: vec![text], ..self.mark((TEXT, colour), area) };
+        let is_ground = |mark: &&mut Mark| {
+            let is_plate = mark.line.is_empty()
+                && !matches!(mark.family(), TEXT | "region" | "island" | "slot" | "locked");
+            let has_room = mark.area.height <= LABELLED_MAX && mark.area.width + GAP >= own.area.width;
+            mark.layer == own.layer && is_plate && has_room && mark.distance(own.area.middle()) == 0.0
+        };
+        if let Some(ground) = out.last_mut().filter(is_ground) {
+            ground.texts.push(text);
+        } else {
+            out.push(own);
+        }
+    }
+}
+
+fn numbers(text: &str) -> Vec<f64> {
+    text.split([' ', ',', '(', ')']).filter_map(|word| word.parse().ok()).collect()
+}
+
+/// Returns the point at which a path last started, and the straight pieces of its lines and curves.
+fn read_path(data: &str) -> (Point, Vec<[Point; 2]>) {
+    let mut pieces = Vec::new();
+    let mut start = Point::default();
+    let mut pen = start;
+    let is_command = |letter: char| letter.is_ascii_alphabetic();
+    for (command, rest) in data.matches(is_command).zip(data.split(is_command).skip(1)) {
+        let points = match (command, &numbers(rest)[..]) {
+            ("M", &[x, y]) => {
+                start = Point::new(x, y);
+                pen = start;
+                continue;
+            }
+            ("L", &[x, y]) => vec![Point::new(x, y)],
+            ("C", &[x1, y1, x2, y2, x, y]) => {
+                let curve = Route::Curve([pen, Point::new(x1, y1), Point::new(x2, y2), Point::new(x, y)]);
+                Route::shares().skip(1).map(|share| curve.at(share)).collect()
+            }
+            ("Z", _) => vec![start],
+            _ => continue,
+        };
+        for point in points {
+            pieces.push([pen, point]);
+            pen = point;
+        }
+    }
+    (start, pieces)
+}
