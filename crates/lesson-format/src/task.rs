@@ -1,7 +1,7 @@
 //! Parses the lines below `task`.
 
 use crate::directive::phrase;
-use crate::{Action, Goal, Move, Problem, ProblemKind, Step, Task, time};
+use crate::{Action, Goal, Move, Problem, ProblemKind, Step, time};
 use netsplit_text::msg;
 
 /// The most time that a goal can allow, in µs. The lesson looks this far ahead after every action.

@@ -6,8 +6,8 @@ use super::{Event, LabPage, frames};
 use crate::page::lab::lab_panels::{self, LAB_PANELS};
 use crate::page::run::{keys, solved_challenges};
 use crate::platform;
-use netsplit_catalogue::labs;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
+use netsplit_catalogue::{labs, languages};
 use netsplit_engine::controls::{AdvanceOutcome, ComparisonTarget, Dialog, LessonAction, Msg, Notice};
 use netsplit_engine::player::{Side, queries};
 use yew::platform::spawn_local;
@@ -143,6 +143,9 @@ impl LabPage {
             self.active_lesson.as_mut().and_then(|it| it.pass_time(passed, &self.playback.player()));
         let passed =
             by_lesson.unwrap_or_else(|| self.playback.advance_by_real_seconds(passed, platform::now));
+        if let Some(panels) = &mut self.panels {
+            panels.after_playing(passed, &mut self.playback);
+        }
         match passed {
             AdvanceOutcome::Unchanged | AdvanceOutcome::TimePassed => {}
             AdvanceOutcome::PanelsDue => {
@@ -284,12 +287,13 @@ impl LabPage {
     }
 }
 
-/// Loads the code for the controls, the panels and the glossary terms used in them. The panels still work if the terms fail
-/// to load.
+/// Loads the code for the controls, the panels and the glossary terms used in them. The panels still work if the terms or the
+/// translations fail to load.
 pub(super) async fn panels() -> Result<lab_panels::CreateLabPanels, LoadError> {
     spawn_local(async { drop(LAB_PANELS.load().await) });
     spawn_local(async { drop(CONTROLS.load().await) });
     let _ = labs::load_words().await;
+    let _ = languages::load_texts(&languages::START).await;
     CONTROLS.load().await?;
     LAB_PANELS.load().await
 }

@@ -69,6 +69,7 @@ export async function newPage(browser, options = {}) {
     await context.addInitScript(slowScreen, still);
     await context.addInitScript(renderInOneGo);
     await context.addInitScript(recordAnnouncements);
+    await context.addInitScript(preferBreakIt);
   }
   return newTab(context);
 }
@@ -139,6 +140,16 @@ function recordAnnouncements() {
     return observe(attachShadow.call(this, options));
   };
 }
+
+// Most tests are about what lies beyond the Start panel, so every lab opens on Break it, unless a test has `before: asNewcomer`.
+function preferBreakIt() {
+  const { getItem } = Storage.prototype;
+  Storage.prototype.getItem = function (key) {
+    return key === "netsplit.tab" && !globalThis.isNewcomer ? "break-it" : getItem.call(this, key);
+  };
+}
+
+export const asNewcomer = (page) => page.addInitScript(() => void (globalThis.isNewcomer = true));
 
 function watch(page) {
   const problems = [];

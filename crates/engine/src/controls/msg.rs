@@ -35,6 +35,7 @@ pub enum Tool {
 /// A panel beside the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
+    Start,
     BreakIt,
     Algorithm,
     Story,

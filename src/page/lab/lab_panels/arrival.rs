@@ -1,7 +1,9 @@
 //! What a lab does when the reader arrives: it joins its topic, resumes its run, and points at a rule.
 
-use super::LoadedLabPanels;
+use super::start::StartPanel;
 use super::title_row::Topic;
+use super::{LoadedLabPanels, preferred_tab};
+use crate::page::example;
 use crate::page::header::topic_bar::TopicPage;
 use crate::page::lesson::ActiveLesson;
 use crate::platform;
@@ -10,12 +12,32 @@ use netsplit_catalogue::route::ExerciseVisit;
 use netsplit_engine::controls::{Msg, Playback, Tab};
 use netsplit_engine::player::{Player, Side, SpeedMode, queries};
 use netsplit_engine::scenario::query;
+use netsplit_lessons::tour::Position;
 use std::rc::Rc;
 
 /// A bookmark gives the exponent of a fixed speed in hundredths.
 const SPEED_SCALE: f64 = 100.0;
 
 impl LoadedLabPanels {
+    /// A lab opens on the tab that the reader prefers, or else on *Start*. A link to another run opens on *Break it*.
+    pub(super) fn choose_first_tab(&mut self, address: &str, player: &Player) {
+        let capabilities = &player.lab().capabilities;
+        if !capabilities.is_listed || self.visit.is_some() || address.starts_with(example::ADDRESS) {
+            return;
+        }
+        self.start = StartPanel::new(player.lab(), &self.happens, &self.dispatch);
+        // An incident's card is in *Break it*.
+        let Some(start) = self.start.as_ref().filter(|_| incidents::index_of_run(player).is_none()) else {
+            return;
+        };
+        match preferred_tab::load().filter(|tab| *tab != Tab::Algorithm || capabilities.has_pseudocode) {
+            None if start.tour.position(player) == Position::Elsewhere => {}
+            None | Some(Tab::Start) => self.default_tab = Tab::Start,
+            Some(Tab::BreakIt) => {}
+            tab => self.tab = tab,
+        }
+    }
+
     pub(super) fn follow_query(&mut self, address: &str, playback: &mut Playback) {
         let value = |name| query::value(address.split_once('?')?.1, name);
         if let Some(speed) = value("speed").and_then(|speed| speed.parse::<i32>().ok()) {

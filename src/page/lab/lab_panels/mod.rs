@@ -5,10 +5,12 @@ mod arrival;
 mod break_it;
 mod challenges;
 mod example;
+mod preferred_tab;
 mod rule_off;
 mod search_runner;
 mod settings;
 mod slots;
+mod start;
 mod title_row;
 
 use crate::page::example::{CreateEditor, Editor, Event as ExampleEvent, Purpose, changes_picture};
@@ -23,10 +25,12 @@ use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
 use netsplit_catalogue::route::{Evidence, ExerciseVisit};
 use netsplit_draw::class::class;
 use netsplit_draw::stage::content::look::Highlights;
-use netsplit_engine::controls::{Clicker, Dialog, Msg, Notice, Playback, Tab};
+use netsplit_engine::controls::{AdvanceOutcome, Clicker, Dialog, Msg, Notice, Playback, Tab};
+use netsplit_lessons::tour::Position;
 use netsplit_sim::NodeId;
 use netsplit_text::tr;
 use search_runner::SearchRunner;
+use start::StartPanel;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -58,6 +62,8 @@ pub trait LabPanels {
     fn on_event(&mut self, event: Event, lesson: bool, playback: &mut Playback) -> bool;
     /// Advances by `seconds` of real time and returns whether the page needs to re-render.
     fn on_animation_frame(&mut self, seconds: f64, lesson: bool, playback: &mut Playback) -> bool;
+    /// Called after the run has played for a frame.
+    fn after_playing(&mut self, outcome: AdvanceOutcome, playback: &mut Playback);
     fn send_status_to_notes_window(&mut self, playback: &Playback, lesson: Option<&dyn ActiveLesson>);
     fn after_render(&mut self);
 }
@@ -70,6 +76,8 @@ pub struct LayoutSlots {
     pub title: Html,
     /// A line directly above the stage.
     pub above: Html,
+    /// Takes the place of the sentence on a small screen.
+    pub start_line: Html,
     pub diagram: Html,
     pub diagram_button: Html,
     /// The tabs and the open panel.
@@ -93,6 +101,7 @@ pub enum Event {
     /// The code that connects to the notes window finished loading, or failed to load.
     Talk(Result<ConnectToNotesWindow, LoadError>),
     Notes(NotesEvent),
+    Start(start::Action),
     OpenEditor(Purpose),
     /// The editor for examples finished loading, or failed to load.
     EditorLoaded(Result<CreateEditor, LoadError>, Purpose),
@@ -126,8 +135,11 @@ struct LoadedLabPanels {
     is_diagram_open: bool,
     /// Whether the run that the link leads to has yet to appear.
     is_opening: bool,
-    /// The index of the tab that the reader opened, if any.
+    /// The tab that the reader opened, if any.
     tab: Option<Tab>,
+    /// The tab to show until the reader opens one or selects something.
+    default_tab: Tab,
+    start: Option<StartPanel>,
     /// The exercise that the reader came from, if any.
     visit: Option<ExerciseVisit>,
     /// The index of the incident that the run plays, once the reader has been shown its card.
@@ -173,6 +185,8 @@ impl LoadedLabPanels {
             sought: None,
             is_opening: true,
             tab: None,
+            default_tab: Tab::BreakIt,
+            start: None,
             incident: None,
             offers_examples: false,
             editor: None,
@@ -189,8 +203,15 @@ impl LoadedLabPanels {
     fn introduce_incident(&mut self, playback: &Playback) {
         let incident = incidents::index_of_run(&playback.player());
         let is_new = std::mem::replace(&mut self.incident, incident) != incident;
-        if is_new && incident.is_some() && playback.is_playing() {
+        // An invitation that plays an incident has its own words for it.
+        let is_invited = |start: &StartPanel| start.tour.position(&playback.player()) != Position::Elsewhere;
+        if is_new
+            && incident.is_some()
+            && playback.is_playing()
+            && !self.start.as_ref().is_some_and(is_invited)
+        {
             self.tab = None;
+            self.default_tab = Tab::BreakIt;
             if is_screen_small() {
                 self.dispatch.emit(Msg::Dialog(Some(Dialog::Incident)));
             }
@@ -201,6 +222,9 @@ impl LoadedLabPanels {
 impl LabPanels for LoadedLabPanels {
     fn arrive(&mut self, address: &str, playback: &mut Playback, lesson: Option<&dyn ActiveLesson>) {
         self.join_topic(address, playback, lesson);
+        if lesson.is_none() {
+            self.choose_first_tab(address, &playback.player());
+        }
         self.follow_query(address, playback);
         if lesson.is_none() {
             self.arrive_at_example(address, playback);
@@ -265,6 +289,14 @@ impl LabPanels for LoadedLabPanels {
         if matches!(msg, Msg::Tab(_) | Msg::Search(_)) {
             playback.close_question();
         }
+        if let Some(start) = &mut self.start {
+            start.note_msg(&msg, &playback.player());
+            if let Msg::Tab(tab) = msg
+                && !self.shown.is_presenting()
+            {
+                preferred_tab::store(tab);
+            }
+        }
         match msg {
             Msg::Tab(tab) => self.open_tab(tab),
             Msg::Search(_) if let Some(tester) = &self.tester => tester.start_test(),
@@ -305,6 +337,11 @@ impl LabPanels for LoadedLabPanels {
                     tester.on_event(event, playback);
                 }
             }
+            Event::Start(action) => {
+                if let Some(start) = &mut self.start {
+                    start.act(action, playback);
+                }
+            }
             Event::OpenEditor(purpose) => self.open_example(purpose, playback),
             Event::EditorLoaded(Ok(create), purpose) => self.create_editor(create, purpose, playback),
             Event::EditorLoaded(Err(why), _) => self.dispatch.emit(Msg::ShowError(why.to_string())),
@@ -335,6 +372,12 @@ impl LabPanels for LoadedLabPanels {
         }
         let is_edited = self.editor.as_mut().is_some_and(|editor| editor.on_animation_frame(playback));
         self.advance_search(seconds, playback) || is_under_way || is_edited
+    }
+
+    fn after_playing(&mut self, outcome: AdvanceOutcome, playback: &mut Playback) {
+        if let Some(start) = &mut self.start {
+            start.tour.follow(playback, outcome);
+        }
     }
 
     fn send_status_to_notes_window(&mut self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) {

@@ -33,13 +33,15 @@ impl LoadedLabPanels {
             (None, Some(_)) => Html::default(),
         };
         let example = self.shown_editor().map(Editor::slots).unwrap_or_default();
+        let (start, start_line) = self.start_views(&playback.player()).unzip();
         LayoutSlots {
+            start_line: start_line.unwrap_or_default(),
             header: self.header(playback, lesson),
             title: memo_view(title, title_row::title_row_view),
             above: html! { <>{ above }{ example.at_stage }</> },
             diagram: drawer_view(diagram),
             diagram_button: drawer_button_view(is_open, toggle_diagram),
-            panels: html! { <>{ example.panel }{ self.tabs(playback, lesson.is_some()) }</> },
+            panels: html! { <>{ example.panel }{ self.tabs(playback, lesson.is_some(), start) }</> },
             blackout: self.shown.blackout_view(),
         }
     }
@@ -116,7 +118,18 @@ impl LoadedLabPanels {
         })
     }
 
-    fn tabs(&self, playback: &Playback, is_lesson: bool) -> Html {
+    /// Renders the *Start* panel and its line, if the page has that tab now.
+    fn start_views(&self, player: &Player) -> Option<(Html, Html)> {
+        let is_shown = !self.shown.is_presenting() && !player.current_branch().is_example;
+        let start = self.start.as_ref().filter(|_| is_shown)?;
+        let is_open = self.tab.unwrap_or(self.default_tab) == Tab::Start;
+        Some(if is_open { start.views(player) } else { (Html::default(), Html::default()) })
+    }
+
+    fn tabs(&self, playback: &Playback, is_lesson: bool, start: Option<Html>) -> Html {
+        let is_there = |tab: &Tab| *tab != Tab::Start || start.is_some();
+        let tab = self.tab.filter(is_there);
+        let default_tab = Some(self.default_tab).filter(is_there).unwrap_or(Tab::BreakIt);
         let player = playback.player_at_last_panel_refresh(Side::Left).clone();
         let own_panel = match self.visit {
             Some(ExerciseVisit { evidence: Evidence::Panel(index), .. }) => Some(usize::from(index)),
@@ -146,9 +159,9 @@ impl LoadedLabPanels {
         html! {
             <>
                 <h2 class="unseen">{ t!("Panels") }</h2>
-                <TabbedPanels {player} selection={playback.selection} tab={self.tab} {own_panel} {is_lesson} is_open={self.are_panels_open}
+                <TabbedPanels {player} selection={playback.selection} {tab} {default_tab} {own_panel} {is_lesson} is_open={self.are_panels_open}
                     has_answer={playback.open_question().is_some()} dispatch={self.dispatch.clone()} close={self.close_panels.clone()}
-                    {break_it} settings={self.by_settings(playback, settings::settings_view)} />
+                    {start} {break_it} settings={self.by_settings(playback, settings::settings_view)} />
                 { to_incident }
                 <button class="diagram-tab" aria-expanded={is_diagram_open.to_string()}
                     onclick={self.happens.reform(move |_| Event::Diagram { is_open: !is_diagram_open })}>{ t!("Diagram") }</button>

@@ -24,8 +24,10 @@ pub struct PanelsProps {
     /// Whether the answer to *Why?* is open.
     pub has_answer: bool,
     pub dispatch: Callback<Msg>,
-    /// The tab that the reader has opened, or `None` for the lab's default tab.
+    /// The tab that the reader has opened, if any.
     pub tab: Option<Tab>,
+    /// The tab to show until the reader opens one or selects something.
+    pub default_tab: Tab,
     /// The index of the lab-specific panel to open initially, if the link specifies one.
     pub own_panel: Option<usize>,
     /// A lesson opens on *Inspect*, because its text is about the state of the nodes.
@@ -34,13 +36,15 @@ pub struct PanelsProps {
     pub is_open: bool,
     /// Closes the sheet.
     pub close: Callback<()>,
-    /// The contents of the *Break it* and *Settings* tabs.
+    /// The contents of the *Start* tab, if there is one, and of the *Break it* and *Settings* tabs.
+    pub start: Option<Html>,
     pub break_it: Html,
     pub settings: Html,
 }
 
 /// The main tabs. The lab's further panels are listed inside *Inspect*.
-const TABS: [(Tab, &str); 5] = [
+const TABS: [(Tab, &str); 6] = [
+    (Tab::Start, "Start"),
     (Tab::BreakIt, msg!("Break it")),
     (Tab::Algorithm, msg!("Algorithm")),
     (Tab::Story, msg!("Story")),
@@ -65,6 +69,11 @@ pub fn prefetch_panels() {
         // A panel that fails to load is fetched again when its tab is opened.
         let _ = (CLIENTS_PANEL.load().await, EXTRA_PANEL.load().await);
     });
+}
+
+/// Elsewhere, "Start" is a verb.
+fn translated(tab: Tab, title: &'static str) -> &'static str {
+    if tab == Tab::Start { t!(tab: "Start") } else { tr(title) }
 }
 
 fn own_id() -> AttrValue {
@@ -105,7 +114,7 @@ impl TabList<'_> {
             html! {
                 <button {key} type="button" role="tab" aria-controls={panel.clone()} aria-selected={is_selected.to_string()}
                     tabindex={if is_selected { "0" } else { "-1" }} title={(tab == Tab::Settings).then(|| tr(title))} onclick={open.reform(move |_| tab)}>
-                    if tab == Tab::Settings { { icon(icons::CONTROLS) }<span class="unseen">{ tr(title) }</span> } else { { tr(title) } }
+                    if tab == Tab::Settings { { icon(icons::CONTROLS) }<span class="unseen">{ tr(title) }</span> } else { { translated(tab, title) } }
                     <span class={class!((flagged == Some(tab)).then_some("alarm"))} aria-hidden="true"></span>
                 </button>
             }
@@ -130,7 +139,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     // Until the reader picks a tab, selecting something shows its details. An answer has its own list.
     let has_details = props.selection.is_some() && !props.has_answer;
     let inspects = props.is_lesson || props.own_panel.is_some() || has_details;
-    let wanted = props.tab.unwrap_or(if inspects { inspect } else { Tab::BreakIt });
+    let wanted = props.tab.unwrap_or(if inspects { inspect } else { props.default_tab });
     // A link or an earlier run can name a panel that this run doesn't have.
     let place = all.iter().position(|(tab, _)| *tab == wanted).unwrap_or(all.len() - 1);
     let (shown, title) = all[place];
@@ -151,9 +160,11 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let flagged = violated.then_some(Tab::BreakIt);
     let panel = &*id;
     let [list, inner] = lists;
-    let tabs = TABS
-        .into_iter()
-        .filter(|(tab, _)| *tab != Tab::Algorithm || player.lab().capabilities.has_pseudocode);
+    let tabs = TABS.into_iter().filter(|(tab, _)| match tab {
+        Tab::Start => props.start.is_some(),
+        Tab::Algorithm => player.lab().capabilities.has_pseudocode,
+        _ => true,
+    });
     let main = TabList { tabs: tabs.collect(), selected, flagged, panel, list };
     let further = all.iter().copied().skip(TABS.len());
     let tabs = std::iter::once((Tab::Inspect, msg!("Details"))).chain(further).collect();
@@ -167,7 +178,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
                     { further.view("subtabs", t!("What to inspect"), &props.dispatch.reform(Msg::Tab)) }
                 }
                 <div class="panel-place">
-                    <div key={place} class="panel" role="tabpanel" id={panel.clone()} tabindex="0" aria-label={tr(title)}>
+                    <div key={place} class="panel" role="tabpanel" id={panel.clone()} tabindex="0" aria-label={translated(shown, title)}>
                         { panel_view(props, shown, &panels) }
                     </div>
                 </div>
@@ -181,6 +192,7 @@ fn panel_view(props: &PanelsProps, shown: Tab, own_panels: &[Panel]) -> Html {
     let dispatch = props.dispatch.clone();
     let shared = PanelProps { player, selection: props.selection, dispatch };
     match shown {
+        Tab::Start => props.start.clone().unwrap_or_default(),
         Tab::BreakIt => props.break_it.clone(),
         Tab::Algorithm => {
             let PanelProps { player, selection, dispatch } = shared;

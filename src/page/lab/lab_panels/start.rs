@@ -1,0 +1,189 @@
+//! The *Start* panel, and the line that stands in for it while the panels are a closed sheet.
+
+use super::Event;
+use crate::page::header::topic_bar::TopicPage;
+use crate::page::widgets::memo::memo_view;
+use crate::platform;
+use netsplit_catalogue::{lessons, starts};
+use netsplit_engine::controls::{Msg, Playback, Tab};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::Player;
+use netsplit_lessons::tour::{Position, Tour, first_sentence};
+use netsplit_text::{t, tr};
+use yew::prelude::*;
+
+/// What the panel's main button does.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Action {
+    Take,
+    /// Nothing, because an invitation is playing.
+    Wait,
+    Resume,
+    OpenLesson,
+    StartAgain,
+}
+
+pub struct StartPanel {
+    pub tour: Tour,
+    /// Whether the line has made way for the story's sentence, whose place it takes.
+    is_line_hidden: bool,
+    happens: Callback<Event>,
+    dispatch: Callback<Msg>,
+}
+
+#[derive(Clone, PartialEq)]
+struct Content {
+    position: Position,
+    heading: String,
+    text: String,
+    label: String,
+    action: Action,
+    happens: Callback<Event>,
+    dispatch: Callback<Msg>,
+}
+
+impl StartPanel {
+    /// Returns `None` if the lab has no `start.md`.
+    pub fn new(lab: &'static Lab, happens: &Callback<Event>, dispatch: &Callback<Msg>) -> Option<Self> {
+        let tour = Tour::new(lab, starts::of(lab.about.id)?)?;
+        Some(StartPanel { tour, is_line_hidden: false, happens: happens.clone(), dispatch: dispatch.clone() })
+    }
+
+    pub fn act(&mut self, action: Action, playback: &mut Playback) {
+        self.is_line_hidden = false;
+        playback.close_question();
+        match action {
+            // After a failure, the panel offers to start again.
+            Action::Take => drop(self.tour.take(playback)),
+            Action::Wait => {}
+            Action::Resume => playback.set_playing(true),
+            Action::OpenLesson => {
+                // Otherwise the run could overwrite the new address.
+                playback.set_playing(false);
+                return platform::go(&TopicPage::Lesson.address(playback.player().lab().about.id));
+            }
+            Action::StartAgain => self.tour.start_again(playback),
+        }
+        playback.refresh_after_change();
+    }
+
+    /// Somebody who steps through the run, or goes on after the last invitation, wants the story's sentence.
+    pub fn note_msg(&mut self, msg: &Msg, player: &Player) {
+        self.is_line_hidden |= match msg {
+            Msg::Forward(_) | Msg::Back(_) => true,
+            Msg::Act(_) => self.tour.position(player) == Position::After(self.tour.start.invitations.len()),
+            _ => false,
+        };
+    }
+
+    /// Renders the panel and the line.
+    pub fn views(&self, player: &Player) -> (Html, Html) {
+        let content = self.content(player);
+        let has_line = !self.is_line_hidden && content.position != Position::Elsewhere;
+        let line = if has_line { memo_view(content.clone(), line_view) } else { Html::default() };
+        (memo_view(content, panel_view), line)
+    }
+
+    fn content(&self, player: &Player) -> Content {
+        let start = &self.tour.start;
+        let about = player.lab().about;
+        let position = self.tour.position(player);
+        let (heading, text) = match position {
+            Position::Elsewhere => (tr(about.title), tr(&start.purpose)),
+            Position::After(0) => (tr(&start.title), tr(&start.purpose)),
+            Position::After(count) => {
+                let outcome = tr(&start.invitations[count - 1].outcome);
+                outcome.split_at(first_sentence(outcome).len())
+            }
+            Position::During(index) => {
+                (start.invitations[index].watch.as_deref().map_or(t!("Watch what happens."), tr), "")
+            }
+        };
+        let has_lesson = || lessons::teaching(about.id).next().is_some();
+        let (label, action) = match (position, self.tour.offer(player)) {
+            (_, Some(invitation)) => (tr(&invitation.label), Action::Take),
+            (Position::During(index), _) if player.pace.is_playing() => {
+                (tr(&start.invitations[index].label), Action::Wait)
+            }
+            (Position::During(_), _) => (t!("Keep watching"), Action::Resume),
+            (Position::After(count), _) if count == start.invitations.len() && has_lesson() => {
+                (t!("Take the lesson"), Action::OpenLesson)
+            }
+            _ => (t!("Start from the beginning"), Action::StartAgain),
+        };
+        Content {
+            position,
+            heading: heading.to_owned(),
+            text: text.trim_start().to_owned(),
+            label: label.to_owned(),
+            action,
+            happens: self.happens.clone(),
+            dispatch: self.dispatch.clone(),
+        }
+    }
+}
+
+/// The button is never disabled or replaced, so that it keeps the focus.
+fn button_view(content: &Content) -> Html {
+    let action = content.action;
+    html! {
+        <button type="button" class="btn primary" data-invitation={(action == Action::Take).then_some("")}
+            aria-disabled={(action == Action::Wait).then_some("true")}
+            onclick={content.happens.reform(move |_| Event::Start(action))}>{ content.label.clone() }</button>
+    }
+}
+
+fn line_view(content: &Content) -> Html {
+    html! {
+        <section class="start-line" aria-label={t!(tab: "Start")}>
+            <p aria-live="polite">{ content.heading.clone() }</p>
+            { button_view(content) }
+        </section>
+    }
+}
+
+fn panel_view(content: &Content) -> Html {
+    let hint = match (content.position, content.action) {
+        (Position::After(0), Action::Take) => {
+            Some(t!("Or drag a line to split the network. Point at anything to see what it is."))
+        }
+        (Position::Elsewhere, _) => {
+            Some(t!("This run has taken its own course. A short tour begins with a fresh one."))
+        }
+        _ => None,
+    };
+    let is_outcome = matches!(content.position, Position::After(1..));
+    let is_over = matches!(content.action, Action::OpenLesson | Action::StartAgain);
+    html! {
+        <section class="sect start">
+            <div class="start-text" aria-live="polite" data-outcome={is_outcome.then_some("")}>
+                <h3>{ content.heading.clone() }</h3>
+                <p>{ content.text.clone() }</p>
+            </div>
+            { button_view(content) }
+            if let Some(hint) = hint { <p class="start-hint">{ hint }</p> }
+            if is_over { { further_view(content) } }
+        </section>
+    }
+}
+
+fn further_view(content: &Content) -> Html {
+    // Either entry disappears when it is pressed, so it passes the focus on.
+    let break_it = content.dispatch.reform(|_: MouseEvent| {
+        platform::focus_first(&[".tabs > :nth-child(2)"]);
+        Msg::Tab(Tab::BreakIt)
+    });
+    let start_again = content.happens.reform(|_: MouseEvent| {
+        platform::focus_first(&[".start > .btn"]);
+        Event::Start(Action::StartAgain)
+    });
+    html! {
+        <div class="start-further">
+            <h3>{ t!("Go further") }</h3>
+            <button type="button" class="scene" onclick={break_it}>{ t!("Break it yourself") }</button>
+            if content.action != Action::StartAgain {
+                <button type="button" class="scene" onclick={start_again}>{ t!("Start from the beginning") }</button>
+            }
+        </div>
+    }
+}
