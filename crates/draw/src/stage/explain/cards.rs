@@ -12,10 +12,12 @@ pub fn explain(id: CardId, mark: &Mark, cx: &Context) -> Option<Words> {
     let node = cx.name(id);
     let state = cx.stage.moment.frame.nodes.get(id.index());
     let Some(card) = cx.stage.picture.cards.get(id.index()) else { return Some(in_swarm(state?, &node, cx)) };
-    if let Some(words) = added_by_stage(&node, mark) {
+    let part = mark.part.and_then(|nth| part_of(card, nth));
+    let counts_entries = mark.kind == TEXT && matches!(part, Some(Part::Log(_)));
+    if let Some(words) = added_by_stage(&node, mark).filter(|_| !counts_entries) {
         return Some(words);
     }
-    if let Some(part) = mark.part.and_then(|nth| part_of(card, nth)) {
+    if let Some(part) = part {
         return parts::explain(part, &node, mark, cx);
     }
     // A log's mark reaches below its part, and an outline shows a log without a part.
@@ -70,16 +72,18 @@ fn whole(card: &Card, state: Option<&NodeFrame>, cx: &Context) -> Words {
             t!("This card shows a part of the system's state, and isn't a node.").to_owned()
         }
         (CardForm::Person, _) => {
-            t!("{node} is a client, which sends requests and waits for the replies.", node)
+            t!("{node} is a client: it uses the service, but doesn't provide it.", node)
         }
         (CardForm::Crowd, _) => {
             t!("This figure stands for many clients, which all send requests.").to_owned()
         }
-        (_, Icon::Crown) => t!("The crown means that {node} believes it is in charge.", node),
+        (_, Icon::Crown) => t!("The crown means that {node} has the leading role, as far as it knows.", node),
         (_, Icon::Hand) => t!("The raised hand means that {node} wants something from the others.", node),
-        (_, Icon::Star) => t!("The star means that {node} plays an active part at the moment.", node),
-        (_, Icon::Tick) => t!("The tick means that {node} has what it was waiting for.", node),
-        _ => t!("{node} is running, and its card shows its own view of things.", node),
+        (_, Icon::Star) => t!("The star means that {node} has news or instructions for the others.", node),
+        (_, Icon::Tick) => {
+            t!("The tick means that {node} has what counts here, such as the data or a lock.", node)
+        }
+        _ => t!("{node} is running, and its card shows its current state.", node),
     };
     let status = if card.form == CardForm::Disc { card.status.rsplit(" · ").next() } else { None };
     let title = titled(node, status.unwrap_or(&card.status));

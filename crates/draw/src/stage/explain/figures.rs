@@ -91,6 +91,14 @@ fn hash_ring(ring: &HashRing, mark: &Mark, cx: &Context) -> Option<Words> {
     let [from, to] = mark.ends().map(|end| cx.card_near(end).map(|card| cx.name(card)).unwrap_or_default());
     let successor = t!("Successor of {from}: {to}", from, to);
     Some(match mark.family() {
+        "arc" if mark.has("unreachable") => Words::new(
+            t!("Arc of the ring"),
+            t!("This arc is red because its node holds keys that no client can reach."),
+        ),
+        "stored" if mark.has("unreachable") => Words::new(
+            t!("Stored key"),
+            t!("This key is red because every node that stores it is down or cut off."),
+        ),
         "arc" => Words::new(
             titled(t!("Arc of the ring"), &owner),
             t!("A key that hashes to this arc belongs to the node with the same colour."),

@@ -127,7 +127,7 @@ impl<'a> Mark<'a> {
     pub fn distance(&self, point: Point) -> f64 {
         let to_pieces = self.line.iter().map(|[from, to]| distance_to_segment(point, *from, *to));
         let distance = to_pieces.reduce(f64::min).unwrap_or_else(|| self.area.distance_to(point));
-        if self.kind == "arc" { (distance - ARC).max(0.0) } else { distance }
+        if self.family() == "arc" { (distance - ARC).max(0.0) } else { distance }
     }
 
     /// Returns how unlikely it is that a pointer means this mark. A small mark wins over the large one beneath it.

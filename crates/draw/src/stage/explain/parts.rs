@@ -69,8 +69,10 @@ fn in_log(log: &Log, node: &str, mark: &Mark, cx: &Context) -> Option<Words> {
             let index: Option<u64> = mark.attribute("data-index")?.parse().ok();
             let cell = log.cells.iter().find(|cell| cell.index == index)?;
             let sentence = match cell.state {
-                CellState::Solid => t!("A solid entry is final, as far as {node} knows.", node),
-                CellState::Pending => t!("A dashed entry isn't final yet, as far as {node} knows.", node),
+                CellState::Solid => t!("A solid entry is settled, as far as {node} knows.", node),
+                CellState::Pending => {
+                    t!("A dashed entry turns solid when {node} learns that it is settled.", node)
+                }
                 CellState::Lost => {
                     t!("This entry is struck out because {node} has lost or deleted it.", node)
                 }
@@ -78,10 +80,10 @@ fn in_log(log: &Log, node: &str, mark: &Mark, cx: &Context) -> Option<Words> {
             };
             Words::quoting(&cell_title(cell), sentence, cx)
         }
-        "slot" => Words::new(t!("Empty slot"), t!("{node} has no entry at this position in its log.", node)),
+        "slot" => Words::new(t!("Empty slot"), t!("{node} has no entry at this position.", node)),
         TEXT => Words::new(
             t!("Earlier entries"),
-            t!("The log of {node} begins further back than its card has room to show.", node),
+            t!("{node} has earlier entries than its card has room to show.", node),
         ),
         "mark" | "solid" => {
             let nth = cx.count_before(mark, &|other| other.kind == mark.kind);
@@ -90,16 +92,13 @@ fn in_log(log: &Log, node: &str, mark: &Mark, cx: &Context) -> Option<Words> {
             let title = if label.is_empty() { t!("Mark in the log") } else { label };
             Words::new(
                 title,
-                t!(
-                    "For {node}, this boundary has passed the entries on its left, but none on its right.",
-                    node
-                ),
+                t!("As far as {node} knows, this boundary has passed only the entries on its left.", node),
             )
             .defining(label, cx)
         }
         PART => Words::new(
-            t!("The log of {node}", node),
-            t!("Each cell is one entry, and new entries are added on the right."),
+            t!("The entries at {node}", node),
+            t!("Each cell is one entry, and their order runs from left to right."),
         ),
         _ => return None,
     })
@@ -136,7 +135,7 @@ fn document(node: &str, mark: &Mark) -> Words {
     } else if mark.has("lost") {
         t!("This text is deleted, but {node} still keeps a record of it.", node)
     } else {
-        t!("This is what {node} has now, and the colours show where each piece came from.", node)
+        t!("This is what {node} holds now, and the colours tell its pieces apart.", node)
     };
     Words::new(titled(node, &mark.label()), sentence)
 }
