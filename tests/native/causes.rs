@@ -26,7 +26,7 @@ fn the_command_line_tells_assumptions_rules_and_settings_apart() {
     let runs: [(&[&str], _, _); 3] = [
         (&["raft", "--scenario", "wiped-disk"], "assumption", 1),
         (&["crates/labs/transactions/tests/labs/spanner/cases/spanner-new-then-old.json"], "rule", 0),
-        (&["#/partitions"], "setting", 0),
+        (&["partitions", "--scenario", "read-refused"], "setting", 0),
     ];
     for (arguments, kind, assumptions) in runs {
         let report = report(arguments);
