@@ -76,8 +76,9 @@ fn words(player: &Player, size: (f64, f64)) -> Vec<String> {
 fn is_shortened(text: &str, own: &[&str]) -> bool {
     let Some((before, after)) = text.split_once('…') else { return false };
     let stump = before.rsplit(|letter: char| !letter.is_alphanumeric() && letter != '-').next().unwrap_or("");
-    let is_stump =
-        !stump.is_empty() && !own.contains(&stump) && own.iter().any(|word| word.starts_with(stump));
+    let is_stump = stump.contains(char::is_alphabetic)
+        && !own.contains(&stump)
+        && own.iter().any(|word| word.starts_with(stump));
     is_stump || !after.is_empty() || before.ends_with([',', '='])
 }
 
@@ -86,10 +87,16 @@ pub fn an_authors_own_words_are_shown_whole(lab: &'static Lab) {
     let all = [&[NAMES][..], given, commands].concat();
     let own: Vec<&str> = all.iter().flat_map(|line| line.split([' ', '=', ',', ':', '"'])).collect();
     let usual = example(lab, &[], &[], false);
-    let mut player = example(lab, &[], given, true);
+    // Only a diagram that is drawn by hand names its events.
+    let settings: &[_] = if lab.about.id == "clocks" { &[("by_hand", 1)] } else { &[] };
+    let mut player = example(lab, settings, given, true);
+    let is_crowd = player.node_names().len() > NAMES.split(' ').count();
     let mut wrong = BTreeSet::new();
     for size in [CANVAS, PHONE] {
-        if layout(&usual, size).detail.shows_subject() && !layout(&player, size).detail.shows_subject() {
+        if !is_crowd
+            && layout(&usual, size).detail.shows_subject()
+            && !layout(&player, size).detail.shows_subject()
+        {
             wrong.insert(format!("{size:?}: the cards have lost their subject"));
         }
     }

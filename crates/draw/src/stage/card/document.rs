@@ -4,7 +4,7 @@ use super::cells::ROUNDING;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, HAIR, SMALL_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes, hue};
-use crate::stage::primitives::text::Font;
+use crate::stage::primitives::text::{CONDENSED, Font};
 use netsplit_sim::{Cell, CellState};
 
 /// The height of a line, in px.
@@ -75,7 +75,7 @@ fn lines(stretches: &[Cell], setting: Setting, room: f64) -> Vec<Vec<Piece<'_>>>
             let ends_line = word.ends_with('\n');
             let mut text = word.trim_end().to_owned();
             if !has_line_breaks {
-                text = font.fitted(&(text + if ends_line { " /" } else { "" }), room);
+                text = font.fitted(&(text + if ends_line { " /" } else { "" }), room / CONDENSED);
             }
             let width = match label {
                 "" if word.ends_with(' ') || ends_line && !has_line_breaks => {
@@ -84,6 +84,8 @@ fn lines(stretches: &[Cell], setting: Setting, room: f64) -> Vec<Vec<Piece<'_>>>
                 "" => font.width(&text),
                 _ => font.width(&text).max(Font::Small.width(label)) + 2.0 * PLATE_GAP + PLATE_GAP,
             };
+            let can_condense = font == Font::Bold && !has_labels && font.width(&text) * CONDENSED <= room;
+            let width = if can_condense { width.min(room) } else { width };
             if used > 0.0 && used + width > room + ROUNDING {
                 lines.push(std::mem::take(&mut line));
                 used = 0.0;
@@ -149,9 +151,10 @@ fn highlighted(out: &mut Shapes, piece: &Piece, font: Font, corner: Point) {
     } else if let Some(colour) = colour.filter(|_| !is_lost) {
         out.rect(plate, SMALL_CORNER, ("entry", colour));
     }
-    let width = font.width(&piece.text);
+    // A comma hangs beyond its room.
+    let width = font.width(&piece.text).min(piece.width.max(font.width(",")));
     let style = (if is_lost { "muted faint" } else { "" }, "");
-    out.text(&piece.text, start + Point::new(width / 2.0, 0.0), Align::Middle, font, style);
+    out.text_within(&piece.text, width, start + Point::new(width / 2.0, 0.0), Align::Middle, font, style);
     if is_lost {
         out.line(start, start + Point::new(width, 0.0), ("strike", ""));
     }

@@ -2,7 +2,8 @@
 
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
 use crate::stage::primitives::text::Font;
-use netsplit_sim::{Card, CardForm, Part};
+use netsplit_sim::{Card, CardForm, Note, Part};
+use netsplit_text::t;
 
 /// The width that a person's figure takes.
 pub const SMALL_FIGURE: f64 = 27.0;
@@ -58,8 +59,11 @@ pub fn lowered(part: &Part) -> Part {
         Part::Table(table) => {
             let hidden = table.lines.iter().skip(2).filter(|line| !line.is_empty()).count();
             table.lines.truncate(2);
-            if let Some((heading, _)) = table.columns.first_mut().filter(|_| hidden > 0) {
-                *heading = format!("+{hidden} {heading}");
+            if let Some(line) = table.lines.last_mut().filter(|_| hidden > 0) {
+                line.resize(table.columns.len(), Note::default());
+                if let Some(free) = line.iter_mut().rfind(|cell| cell.text.is_empty()) {
+                    *free = Note::new(t!("+{count} more", count = hidden));
+                }
             }
         }
         _ => {}

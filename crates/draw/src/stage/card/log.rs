@@ -7,7 +7,7 @@ use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{PADDING, SMALL_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes};
-use crate::stage::primitives::text::Font;
+use crate::stage::primitives::text::{CONDENSED, Font};
 use netsplit_sim::{Cell, CellState, Figure, Log, LogMark, Part, Picture};
 
 /// The gap between two cells, in px.
@@ -20,6 +20,8 @@ const WIDE_CELLS_MAX: f64 = 8.0;
 /// The width of the narrowest cell, and the most that spare room adds to a cell.
 const CELL_MIN: f64 = 28.0;
 const STRETCH_MAX: f64 = 12.0;
+/// The text of a wider cell is condensed, so that more of the log fits.
+const CELL_PLAIN_MAX: f64 = 68.0;
 /// With this many terms in a log, their order says more than its commands.
 const MANY_TERMS: usize = 4;
 /// A label that takes more than this share of its cell is no short term, and can't stand for the cell.
@@ -62,6 +64,7 @@ impl LogGrid {
             logs().filter(|log| prefers_terms || terms(log) >= MANY_TERMS).filter_map(|log| log.cells.last());
         let term = varied.map(|cell| Font::SmallBold.width(&cell.above)).fold(0.0, f64::max);
         let cell_width = newest.map(cell_width).fold(CELL_MIN, f64::max);
+        let cell_width = cell_width.min(CELL_PLAIN_MAX).max(cell_width * CONDENSED + GAP);
         LogGrid {
             term_width: (term > 0.0 && term < TERM_SHARE_MAX * cell_width).then_some(term + GAP),
             last,

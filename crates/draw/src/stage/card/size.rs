@@ -5,7 +5,7 @@ use super::{clock_room, line_size, outline};
 use crate::stage::layout::{Detail, Layout, Spot};
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, HAIR};
-use crate::stage::primitives::text::Font;
+use crate::stage::primitives::text::{CONDENSED, Font};
 use netsplit_sim::{Card, CardForm, Part, Picture};
 use std::borrow::Cow;
 use std::ops::Range;
@@ -229,7 +229,9 @@ impl CardSize {
     /// Returns the measurements without the room for an example's own words, which are then condensed.
     #[must_use]
     pub fn without_extra_width(&self) -> Self {
-        CardSize { width: self.width - self.extra_width, extra_width: 0.0, ..*self }
+        // A disc holds nothing but its name.
+        let least = if self.form == CardForm::Disc { libm::ceil(self.width * CONDENSED) } else { 0.0 };
+        CardSize { width: (self.width - self.extra_width).max(least), extra_width: 0.0, ..*self }
     }
 
     /// Returns whether the card's subject is a log, which has a use for any width.

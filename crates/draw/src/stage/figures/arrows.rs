@@ -95,7 +95,7 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
     out.line(from, parked.middle(), ("transfer", ""));
     barrier(out, at, to, label.tone);
     pill(out, &label.text, parked, label.tone);
-    let lines = Font::SmallBold.two_lines(words, WORDS_WIDTH);
+    let lines = Font::SmallBold.two_whole_lines(words, WORDS_WIDTH);
     let area = plate_area(&lines, parked.middle());
     let outwards = parked.middle() - layout.ellipse.middle();
     // Beside a level line, the words would lie on the barrier.

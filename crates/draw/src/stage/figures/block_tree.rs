@@ -236,7 +236,12 @@ fn block(
 fn span_for_markers(place: Rect, others: impl Iterator<Item = Rect>, cx: FigureContext) -> (f64, f64) {
     let mut span = (HAIR, cx.layout.size.0 - HAIR);
     let is_named = cx.moment.frame.nodes.iter().any(|node| cx.moment.world.given_name(node.id).is_some());
-    for other in others.filter(|other| is_named && (other.at.y - place.at.y).abs() < 1.0) {
+    if !is_named {
+        return span;
+    }
+    // Further out, a marker would seem to stand on the next block.
+    span = (span.0.max(place.middle().x - COLUMN_NARROW), span.1.min(place.middle().x + COLUMN_NARROW));
+    for other in others.filter(|other| (other.at.y - place.at.y).abs() < 1.0) {
         let halfway = f64::midpoint(place.middle().x, other.middle().x);
         if other.at.x < place.at.x {
             span.0 = span.0.max(halfway + HAIR);

@@ -28,7 +28,7 @@ const TRAY_PLACES: [f64; 5] = [0.8, 0.65, 0.5, 0.35, 0.2];
 /// The length of the head of a channel's arrow, and half its width.
 const HEAD_LENGTH: f64 = 7.0;
 const HEAD_WING: f64 = 3.0;
-/// The greatest width of a label that comes in two halves, and of any other.
+/// The greatest width of the second half of a label that comes in two, and the usual width of any other.
 const HALVED_TEXT_WIDTH: f64 = 100.0;
 const TEXT_WIDTH: f64 = 76.0;
 /// The diameter of the dot by which a tray hangs from its channel.
@@ -103,10 +103,10 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
             continue;
         }
         let lines = match label.text.split_once(": ") {
-            Some(halves) => {
-                <[&str; 2]>::from(halves).map(|half| Font::SmallBold.fitted(half, HALVED_TEXT_WIDTH)).to_vec()
+            Some((heading, contents)) => {
+                vec![heading.to_owned(), Font::SmallBold.fitted(contents, HALVED_TEXT_WIDTH)]
             }
-            None => Font::SmallBold.two_lines(&label.text, TEXT_WIDTH),
+            None => Font::SmallBold.two_whole_lines(&label.text, TEXT_WIDTH),
         };
         let size = plate_area(&lines, Point::default());
         let size = Rect::around(

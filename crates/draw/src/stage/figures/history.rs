@@ -141,16 +141,22 @@ fn draw_bar(out: &mut Shapes, bar: &OperationBar, rect: Rect, font: Font, has_fu
     if let Some(tone) = bar.remark.tone {
         shapes.rect(rect, BAR_CORNER, ("remarked", tone_class(tone)));
     }
-    let lines = font.two_lines(&bar.text, rect.width - 2.0 * BAR_PADDING);
+    let room = rect.width - 2.0 * BAR_PADDING;
+    let lines = if has_full_width {
+        font.two_condensed_lines(&bar.text, room)
+    } else {
+        font.two_lines(&bar.text, room)
+    };
     let remark = if bar.remark.text.is_empty() { 0.0 } else { font.height() };
     let height = font.height() * lines.len() as f64;
     let is_whole = lines.join(" ") == bar.text && font.width(&bar.remark.text) < rect.width;
     // A bar that is still growing, or is leaving the stage, shows no stumps of words.
     if height + remark <= rect.height - 2.0 && (is_whole || has_full_width) {
-        shapes.lines(&lines, rect.middle() - Point::new(0.0, remark / 2.0), font, ("", ""));
+        shapes.lines_within(&lines, room, rect.middle() - Point::new(0.0, remark / 2.0), font, ("", ""));
         let below = rect.middle() + Point::new(0.0, height / 2.0);
-        shapes.text(
-            &font.fitted(&bar.remark.text, rect.width - 2.0),
+        shapes.text_within(
+            &bar.remark.text,
+            rect.width - 2.0,
             below,
             Align::Middle,
             font,

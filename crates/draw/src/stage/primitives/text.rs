@@ -195,6 +195,12 @@ impl Font {
         if is_whole(&lines, text) { lines } else { self.two_lines(text, room / CONDENSED) }
     }
 
+    /// Like [`Font::two_lines`], for a label that can be up to twice as wide as `room` rather than lose a word.
+    pub fn two_whole_lines(self, text: &str, room: f64) -> Vec<String> {
+        let mut wrappings = (10..20).map(|tenths| self.two_lines(text, room * f64::from(tenths) / 10.0));
+        wrappings.find(|lines| is_whole(lines, text)).unwrap_or_else(|| self.two_lines(text, 2.0 * room))
+    }
+
     /// Returns the width of the widest of `lines`, in px.
     pub fn widest(self, lines: &[String]) -> f64 {
         lines.iter().map(|line| self.width(line)).fold(0.0, f64::max)

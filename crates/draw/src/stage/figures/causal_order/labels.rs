@@ -139,21 +139,6 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
     areas
 }
 
-/// The most room for a process in the name of an event, in px.
-const PROCESS_NAME_MAX: f64 = 96.0;
-
-fn name(plan: &Plan, event: &EventRecord) -> String {
-    let node = event.node.index();
-    let number = event.clock.vector.get(node).copied().unwrap_or(0);
-    if let Some(given) = plan.moment.world.given_event_name(event.node, number) {
-        return given.to_owned();
-    }
-    let names = plan.moment.world.short_titles();
-    let process =
-        Font::SmallBold.fitted_name(&names[node], &mut names.iter().map(String::as_str), PROCESS_NAME_MAX);
-    netsplit_sim::event_name(&process, number)
-}
-
 /// Returns where an event's name goes: across the lane from its timestamp.
 fn name_area(plan: &Plan, placed: &Placed, name: &str, layout: &Layout) -> Rect {
     let dot = plan.position(placed);
@@ -178,7 +163,7 @@ pub fn names(out: &mut Shapes, plan: &Plan, light: &Highlights, layout: &Layout,
     let latest = events().next_back().filter(|_| light.pointed.is_empty());
     let remarked = latest.and_then(|latest| Some([latest.number, concurrent(plan, latest)?.0.number]));
     for placed in events().filter(|placed| placed.along >= plan.lanes.span.0 + GAP) {
-        let name = name(plan, placed.event);
+        let name = plan.name(placed.event);
         let mut words = light.sentence.split(|letter: char| !letter.is_alphanumeric() && letter != '.');
         let is_mentioned = words.any(|word| word.trim_end_matches('.') == name)
             || remarked.is_some_and(|pair| pair.contains(&placed.number));
@@ -315,11 +300,10 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
                 ("toned halo", "tone-bad"),
             );
         } else {
-            let first = name(plan, other.event);
-            let second = name(plan, latest.event);
+            let first = plan.name(other.event);
+            let second = plan.name(latest.event);
             let remark = t!("{first} and {second} are concurrent", first, second);
-            // Events with long names need longer lines.
-            let lines = Font::Small.two_lines(&remark, (0.7 * Font::Small.width(&remark)).max(96.0));
+            let lines = Font::Small.two_whole_lines(&remark, (0.7 * Font::Small.width(&remark)).max(96.0));
             write(other, Some(latest), &lines, ("toned halo", "tone-cand"));
         }
     }

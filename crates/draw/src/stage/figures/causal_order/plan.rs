@@ -26,6 +26,9 @@ const SLANT_DOWN: f64 = 28.0;
 /// In a tight diagram, the distance between a send and its receipt, and the room for a name between labels, in px.
 const TIGHT_SLANT: f64 = 30.0;
 const NAME_ROOM: f64 = 18.0;
+/// A name that is wider than this needs more room than its timestamp, with this much around it, in px.
+const SHORT_NAME: f64 = 34.0;
+const AROUND_NAME: f64 = 24.0;
 /// The sizes at which a tight diagram is tried. If even the smallest doesn't fit, it scrolls at full size.
 const TIGHT_SCALES: [f64; 6] = [1.0, 0.9, 0.8, 0.72, 0.64, 1.0];
 /// How far an arrow stays from the events that it only passes, in px.
@@ -205,7 +208,22 @@ impl<'a> Plan<'a> {
         let (number, vector) = self.label_widths(event.displayed_logical_clock());
         let gap = if self.is_tight && self.lanes.is_tall { 1.0 } else { 5.0 };
         let is_short = self.lanes.is_tall || self.is_crowded();
-        self.scale * if is_short { LABEL_HEIGHT + gap } else { number + vector + 10.0 }
+        let name = if self.has_names && !self.lanes.is_tall {
+            Font::SmallBold.width(&self.name(event))
+        } else {
+            0.0
+        };
+        let name = if name > SHORT_NAME { name + AROUND_NAME } else { 0.0 };
+        self.scale * f64::max(name, if is_short { LABEL_HEIGHT + gap } else { number + vector + 10.0 })
+    }
+
+    /// Returns the name that an example has given an event, or else its process's name and its number.
+    pub fn name(&self, event: &EventRecord) -> String {
+        let world = self.moment.world;
+        let node = event.node.index();
+        let number = event.clock.vector.get(node).copied().unwrap_or(0);
+        let given = world.given_event_name(event.node, number);
+        given.map_or_else(|| netsplit_sim::event_name(&world.short_titles()[node], number), str::to_owned)
     }
 
     /// Returns the widths of the two halves of a label at full size: the Lamport timestamp and the vector.

@@ -6,7 +6,7 @@ use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, HAIR, SMALL_CORNER, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes};
 use crate::stage::primitives::text::{CONDENSED, Font};
-use netsplit_sim::{FingerTable, Note};
+use netsplit_sim::{Finger, FingerTable, Note};
 use netsplit_text::t;
 
 /// The height of the title and of each row, in px.
@@ -18,6 +18,8 @@ const ACROSS_WIDTH: f64 = 350.0;
 const ACROSS_HEIGHT: f64 = 3.0 * LINE + 24.0;
 /// The width of the headings when the fingers are listed across, in px.
 const HEADINGS: f64 = 80.0;
+/// The room that a finger's start needs there.
+const NARROW_COLUMN: f64 = 28.0;
 /// The padding at the table's sides.
 const INSET: f64 = 10.0;
 /// On a narrower stage, the table runs across.
@@ -93,22 +95,35 @@ fn across(out: &mut Shapes, table: &FingerTable, rect: Rect) {
     let at = |x: f64, row: f64| Point::new(x, rect.at.y + LINE * (row + 0.5));
     out.text(t!(finger: "start"), at(rect.at.x, 0.0), Align::Start, Font::Small, ("muted", ""));
     out.text(t!("successor"), at(rect.at.x, 1.0), Align::Start, Font::Small, ("muted", ""));
-    let step = (rect.width - HEADINGS) / f64::from(FingerTable::ROWS);
-    for (nth, finger) in table.fingers.iter().enumerate() {
-        let column = Rect::new(rect.at.x + HEADINGS + step * nth as f64, rect.at.y, step, rect.height);
-        out.rect(column, SMALL_CORNER, ground(table, nth));
-        let x = column.middle().x;
-        out.text(&finger.start, at(x, 0.0), Align::Middle, Font::Body, ("", ""));
-    }
-    // Neighbouring fingers often lead to one node. Long names need the room of all its columns.
+    let room = rect.width - HEADINGS;
+    let step = room / f64::from(FingerTable::ROWS);
+    // Neighbouring fingers often lead to one node. A long name is written once, and its columns are as wide as it needs.
     let is_tight = table.fingers.iter().any(|finger| Font::Bold.width(&finger.node) > step);
+    let runs = || table.fingers.chunk_by(|one, next| is_tight && one.node == next.node);
+    let need = |run: &[Finger]| (Font::Bold.width(&run[0].node) + GAP).max(NARROW_COLUMN * run.len() as f64);
+    let total: f64 = runs().map(need).sum();
     let mut left = rect.at.x + HEADINGS;
-    for fingers in table.fingers.chunk_by(|one, next| is_tight && one.node == next.node) {
-        let width = step * fingers.len() as f64;
-        let room = if is_tight { width - HAIR } else { width };
-        let node = fitted_node(table, &fingers[0].node, room);
+    let mut nth = 0;
+    for run in runs() {
+        let width = if is_tight { room * need(run) / total } else { step };
+        let step = width / run.len() as f64;
+        for (place, finger) in run.iter().enumerate() {
+            let column = Rect::new(left + step * place as f64, rect.at.y, step, rect.height);
+            out.rect(column, SMALL_CORNER, ground(table, nth));
+            out.text_within(
+                &finger.start,
+                step,
+                at(column.middle().x, 0.0),
+                Align::Middle,
+                Font::Body,
+                ("", ""),
+            );
+            nth += 1;
+        }
+        let room = if is_tight { width - GAP } else { width };
+        let node = fitted_node(table, &run[0].node, room);
         out.text_within(&node, room, at(left + width / 2.0, 1.0), Align::Middle, Font::Bold, ("", ""));
-        if fingers.len() > 1 {
+        if run.len() > 1 {
             out.line(at(left + GAP, 0.5), at(left + width - GAP, 0.5), ("rule", ""));
         }
         left += width;
