@@ -75,7 +75,7 @@ pub fn describe(world: &World, observation: &Observation) -> Description {
         _ => t!("Jitter spreads the retries out, so fewer of them collide."),
     };
     let (headline, why) = match observation.state {
-        Blocked if observation.unmet.is_empty() => (t!("No client is running."), ""),
+        Blocked if observation.unmet.is_empty() => ("", ""),
         Blocked => (t!("No client can update the row."), ""),
         Partial if !observation.unmet.is_empty() => (t!("Only some clients can update the row."), ""),
         Partial => (t!("Updates can get stuck."), ""),

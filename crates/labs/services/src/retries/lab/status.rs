@@ -83,7 +83,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     }
     let is_anyone_unserved = !observation.unmet.is_empty();
     let (headline, why) = match observation.state {
-        Blocked if !is_anyone_unserved => (t!("No client is running."), ""),
+        Blocked if !is_anyone_unserved => ("", ""),
         Blocked if let Some(storm) = storm(world, observation) => return storm,
         Partial if is_anyone_unserved && is_behind(world) => (t!("At least half of the requests fail."), ""),
         Partial if is_anyone_unserved => (t!("Half of the requests fail."), ""),

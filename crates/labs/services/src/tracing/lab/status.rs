@@ -49,7 +49,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let can_fail = !observation.poorly_served.is_empty() || do_slow_orders_fail(config);
     let (headline, why) = match observation.state {
         Blocked if observation.unmet.is_empty() => (t!("No orders arrive."), String::new()),
-        Blocked => (t!("Orders fail."), obstacle(world, observation).unwrap_or_default()),
+        Blocked => (t!("Every new order fails."), obstacle(world, observation).unwrap_or_default()),
         Partial if world.network.config.loss > 0 || can_fail && !is_complete => {
             (t!("Orders can fail, and spans go missing."), String::new())
         }

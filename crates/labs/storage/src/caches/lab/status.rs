@@ -101,9 +101,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
         Working => Description::new("", availability(world)),
         _ if world.config.admitted == 0 => Description::new(t!("The site is switched off."), turned_away),
-        _ if world.running(Kind::WebServer).next().is_none() => {
-            Description::new(t!("No web server is running."), "")
-        }
+        _ if world.running(Kind::WebServer).next().is_none() => Description::default(),
         _ if is_price_invalid(world) => Description::new(
             t!("Reads fail."),
             story_or_plain(

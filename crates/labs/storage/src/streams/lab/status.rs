@@ -6,6 +6,7 @@ use crate::coverage::needs_of;
 use crate::streams::input::LENGTH;
 use crate::streams::{OPERATOR, SINK, SOURCES, Task, saved};
 use netsplit_kit::reach::is_responsive;
+use netsplit_kit::status_words::outages;
 use netsplit_sim::ServiceState::{Blocked, Recovering, Working};
 use netsplit_sim::{
     Condition, Description, Input, Need, NodeId, NodeSet, Observation, Progress, Repair, Request, Service,
@@ -150,7 +151,10 @@ fn obstacle(world: &World) -> Description {
         ),
         [] if is_rolling_back(world) => Description::new(t!("The rollback can't finish."), ""),
         [] => Description::new(t!("No new checkpoint can complete."), ""),
-        _ => Description::new(t!("No window can fire."), ""),
+        _ if !world.is_up(OPERATOR) => {
+            Description::new(t!("No window can fire."), outages(world, [OPERATOR]))
+        }
+        _ => Description::new(t!("No window can fire."), t!("Neither source reaches the operator.")),
     }
 }
 
