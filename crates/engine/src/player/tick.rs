@@ -78,7 +78,7 @@ impl<'a> Tick<'a> {
     fn finish(&mut self, stop: Option<Stop>) -> StopReason {
         self.pace
             .finish_tick(self.timeline, self.seconds, |timeline, pace| self.narrator.service(timeline, pace));
-        self.narrator.after_tick(self.timeline, self.pace, self.seconds);
+        self.narrator.after_tick(self.timeline, self.pace, self.seconds * self.pace.haste());
         let here = self.timeline.current_instant();
         match stop {
             Some((when, why)) if when == here || when == When::after_all_events_at(here.at) => why,
