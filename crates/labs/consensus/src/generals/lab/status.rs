@@ -90,7 +90,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let description = if world.is_up(COMMANDER) {
         Description::new(headline(world, observation), reason(world, observation))
     } else if world.config.lieutenants().any(|node| !world.is_up(node)) {
-        Description::new(t!("No order can be carried out."), "")
+        Description::new(t!("No order can be carried out."), t!("The commander is down."))
     } else {
         let reason = t!("Without orders, the lieutenants retreat.");
         Description::new(t!("The commander is down."), reason)

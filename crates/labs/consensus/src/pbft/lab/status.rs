@@ -113,6 +113,11 @@ fn describe(world: &World, observation: &Observation) -> Description {
             let reason = t!("A quorum needs every remaining replica, and the network is unreliable.");
             Description::new(t!("Requests might get stuck."), reason)
         }
+        (Blocked | Partial, _)
+            if let Some(reason) = stranded_clients(world, group, &observation.unserved()) =>
+        {
+            Description::new("", reason)
+        }
         (Blocked, _) => Description::new("", obstacle(world, group)),
         _ => Description::default(),
     };
@@ -202,6 +207,13 @@ fn is_partition_alone_to_blame(world: &World) -> bool {
 /// Returns how many replicas would cast matching votes if there were no partition.
 fn voter_count(world: &World) -> u64 {
     replicas_where(world, |it| is_responsive(world, it) && !spoils_votes(world, it)).count()
+}
+
+fn stranded_clients(world: &World, group: Group, unserved: &NodeSet) -> Option<String> {
+    let is_cut_off = |client| group.members.iter().all(|replica| world.network.blocks(client, replica));
+    let is_cause = group.has_quorum(world) && !unserved.is_empty() && unserved.iter().all(is_cut_off);
+    let clients = names(world, unserved.iter());
+    is_cause.then(|| t!("The partition separates {clients} from the quorum.", clients))
 }
 
 fn obstacle(world: &World, group: Group) -> String {

@@ -195,7 +195,7 @@ fn growing(world: &World) -> Description {
         t!("{miner} withholds blocks to waste the others' work.", miner = world.title(*miner))
     } else if (miners.len() as u64) < world.config.miners && world.config.retarget == 0 {
         let share = percent(world, &miners);
-        t!("It grows more slowly with {share}% of the hash rate.", share)
+        t!("Blocks take longer with {share}% of the hash rate.", share)
     } else {
         tn!(
             world.config.confirmations,

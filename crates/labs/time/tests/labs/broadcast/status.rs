@@ -65,7 +65,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 fn the_remedy_for_a_lost_message_is_to_resend_it() {
     let mut world = replay_file(&LAB, &case_text(&LAB, "broadcast-rule-would-mend")).world;
     let status = world.status().expect("the lab has a status");
-    assert!(status.detail.ends_with("Turn “Resend until acknowledged” on."), "{status:?}");
+    assert_eq!(status.instruction, "Turn “Resend until acknowledged” on.");
     for input in &status.remedy {
         apply(&mut *world, input);
     }

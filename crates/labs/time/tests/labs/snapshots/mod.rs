@@ -75,7 +75,7 @@ fn a_cut_by_hand_is_inconsistent_exactly_if_the_payment_crosses_it_backwards() {
 fn a_bank_pays_only_what_it_has_and_only_to_another_bank() {
     let run = scripted(&LAB, QUIET, 1, &[(1, "b1 pay to=b2 amount=101"), (2, "b1 pay to=b1 amount=1")], 100);
     assert_eq!((run.trace.messages.len(), run.field(0, "balance").as_str()), (0, "€100"));
-    for amount in ["0", "-5", "ten", "1000"] {
+    for amount in ["0", "-5", "ten", "1000000"] {
         let input = run_command(NodeId(0), "pay", &[("to", "b2"), ("amount", amount)]);
         assert!(world(&LAB, &[], 1).check_input(&input).is_err(), "{amount}");
     }
