@@ -693,7 +693,7 @@ fn the_loss_of_all_users_does_not_hide_the_cause_that_the_status_names() {
         cluster.act(&kill(node), 100);
     }
     cluster.wait(1_000);
-    assert!(cluster.player.status().text().contains("a new lease needs 2"));
+    assert!(cluster.player.status().text().contains("a lease needs 2"));
     let answer = format!("{:?}", cluster.why(Question::Status).steps);
     assert!(answer.contains("You kill Replica 3"), "{answer}");
 }
