@@ -1,0 +1,53 @@
+// Tests the Start panel, and that the page remembers the reader's tab. tests/labs/start.rs takes every lab's invitations.
+import { asNewcomer } from "./support/browser.mjs";
+import { assert, axe, pageTest, ready } from "./support/lib.mjs";
+import { boxOf, button, go, nodes, stage } from "./support/lab.mjs";
+
+const selectedTab = (page) => page.getByRole("tablist", { name: "Panels" }).getByRole("tab", { selected: true }).textContent();
+const crashed = async (page) => (await nodes(page)).filter(({ status }) => status === "crashed").length;
+
+const INVITATIONS = [
+  ["Kill the leader", "The others elected a new leader.", 1],
+  ["Kill two more servers", "Two of five aren't a majority.", 3],
+  ["Restart one server", "Three of five are enough to go on.", 2],
+];
+
+for (const [name, size, selector] of [
+  ["a laptop", "laptop", ".start"],
+  ["a phone", { width: 390, height: 664 }, ".start-line"],
+]) {
+  pageTest(`on ${name}, a newcomer takes Raft's invitations with one key`, { route: "#/raft", size, before: asNewcomer }, async ({ page }) => {
+    const start = page.locator(selector);
+    await start.getByText("Five servers keep one log").waitFor();
+    const room = await boxOf(stage(page));
+    await button(page, "Kill the leader").focus();
+    for (const [label, outcome, down] of INVITATIONS) {
+      assert.equal(await page.locator(":focus").textContent(), label);
+      await page.keyboard.press("Enter");
+      await start.getByText(outcome).waitFor();
+      assert.equal(await crashed(page), down, label);
+      assert.deepEqual(await boxOf(stage(page)), room, label);
+    }
+    assert.deepEqual(await axe(page, { within: [selector] }), []);
+    await page.keyboard.press("Enter");
+    await page.waitForURL(/#\/lesson\//);
+  });
+}
+
+pageTest(
+  "a link to a scene opens on Break it, and a chosen tab outlasts the lab",
+  { route: "#/raft?scenario=split-vote", before: asNewcomer },
+  async ({ page }) => {
+    assert.equal(await selectedTab(page), "Break it");
+    await page.getByRole("tab", { name: "Start" }).click();
+    await button(page, "Start from the beginning").click();
+    await button(page, "Kill the leader").waitFor();
+
+    await page.getByRole("tab", { name: "Story" }).click();
+    await go(page, new URL("#/isr", page.url()).href);
+    assert.equal(await selectedTab(page), "Story");
+    await page.reload();
+    await ready(page);
+    assert.equal(await selectedTab(page), "Story");
+  },
+);
