@@ -76,9 +76,9 @@ impl<'a> Tick<'a> {
 
     /// Returns the reason, if any, to pause after a tick that was due to end at `stop`.
     fn finish(&mut self, stop: Option<Stop>) -> StopReason {
-        self.pace
-            .finish_tick(self.timeline, self.seconds, |timeline, pace| self.narrator.service(timeline, pace));
-        self.narrator.after_tick(self.timeline, self.pace, self.seconds * self.pace.haste());
+        let seconds = self.seconds * self.pace.haste();
+        self.pace.finish_tick(self.timeline, seconds, |timeline, pace| self.narrator.service(timeline, pace));
+        self.narrator.after_tick(self.timeline, self.pace, seconds);
         let here = self.timeline.current_instant();
         match stop {
             Some((when, why)) if when == here || when == When::after_all_events_at(here.at) => why,

@@ -6,12 +6,13 @@ use crate::moves::aim;
 use netsplit_engine::player::{Cues, Player, WaitCondition, queries};
 use netsplit_engine::scenario::Origin;
 use netsplit_engine::status::service_status_without_remedy;
+use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::Goal;
 use netsplit_lesson_format::start::Instruction;
 use netsplit_sim::{Input, Micros, ServiceState};
 
-/// How often the status is checked within a goal's time. A state that comes and goes in between is missed.
-const STATUS_CHECKS: u64 = 40;
+/// How often the status or a property is checked within a goal's time. A state that comes and goes in between is missed.
+const CHECKS: u64 = 40;
 /// The length of a frame while a plan is timed, in seconds.
 const TICK_SECONDS: f64 = 0.1;
 /// How many frames of a plan are timed. The rest is estimated.
@@ -54,8 +55,10 @@ impl Plan {
                     }
                 }
                 Instruction::Wait(time) => trial.seek_time(now + time),
-                Instruction::Goal { goal: Goal::Status(state), within } => {
-                    reach_status(&mut trial, state, *within)?;
+                Instruction::Goal { goal: Goal::Status(wanted), within } => {
+                    if !poll(&mut trial, *within, |trial| state(trial).as_str() == wanted) {
+                        return Err(format!("the status is {} instead of {wanted}", state(&trial).as_str()));
+                    }
                 }
                 Instruction::Goal { goal: Goal::Event(name), within } => {
                     let wait = WaitCondition { aim: Some(aim(name)), since, until: now + within };
@@ -129,17 +132,23 @@ fn state(trial: &Player) -> ServiceState {
     }
 }
 
-fn reach_status(trial: &mut Player, wanted: &str, within: Micros) -> Result<(), String> {
-    for _ in 0..=STATUS_CHECKS {
-        if state(trial).as_str() == wanted {
-            return Ok(());
+/// Skips ahead in steps until `is_met`, and returns whether that happens in time.
+fn poll(trial: &mut Player, within: Micros, is_met: impl Fn(&Player) -> bool) -> bool {
+    for _ in 0..CHECKS {
+        if is_met(trial) {
+            return true;
         }
-        trial.seek_time(trial.current_instant().at + within.div_ceil(STATUS_CHECKS));
+        trial.seek_time(trial.current_instant().at + within.div_ceil(CHECKS));
     }
-    Err(format!("the status is {} instead of {wanted}", state(trial).as_str()))
+    is_met(trial)
 }
 
 fn reach_event(trial: &mut Player, wait: &WaitCondition) -> Option<()> {
+    // A violation that the settings announce doesn't stop the run.
+    if matches!(wait.aim, Some(Aim::Violate(_))) {
+        let within = wait.until - trial.current_instant().at;
+        return poll(trial, within, |trial| wait.is_met(&trial.timeline)).then_some(());
+    }
     trial.pace.set_pause_condition(Some(wait.clone()));
     // A violation on the way interrupts the wait.
     while !wait.is_met(&trial.timeline) {
