@@ -33,8 +33,12 @@ fn count_on_each_card(drawing: &Drawing, class: &str) -> Vec<usize> {
 
 #[test]
 fn only_the_client_that_is_refused_gets_a_sign() {
-    let drawing = drawn("partitions", "rate=0", "10 cut n1 c1 | n2 n3 c2", 100);
-    assert_eq!(count_on_each_card(&drawing, "unserved")[..5], [0, 0, 0, 1, 0]);
+    // By the later time, the refusal has violated Availability.
+    for until_ms in [100, 600] {
+        let drawing =
+            drawn("partitions", "rate=0", "10 cut n1 c1 | n2 n3 c2; 20 c1 read to=n1 key=x", until_ms);
+        assert_eq!(count_on_each_card(&drawing, "unserved")[..5], [0, 0, 0, 1, 0], "at {until_ms} ms");
+    }
 }
 
 #[test]

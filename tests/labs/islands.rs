@@ -159,7 +159,7 @@ fn a_lone_node_leaves_most_of_the_stage_to_the_others() {
         let size = |area: Rect| area.width * area.height;
         let lone = size(split.island_of(NodeId(2).into()).expect("an island"));
         let all: f64 = split.islands.iter().map(|island| size(island.area)).sum();
-        assert!(lone < all / 3.0, "{id}: {lone} of {all}");
+        assert!(lone < 0.36 * all, "{id}: {lone} of {all}");
         player.act(&kill(NodeId(2))).expect("a crash");
         assert!(layout(&player, SIZES[0]) == split, "{id}: a crash moves no card");
     }

@@ -159,7 +159,9 @@ impl Player {
 
     /// Returns the instant at the playhead, for the stage to draw.
     pub fn moment(&self) -> Moment<'_> {
-        Moment { status: Box::new(|| self.status()), ..self.moment_without_status() }
+        // The stage shows what works now, even after a violation.
+        let status = || self.status_report().map_or_else(|| self.status(), |report| report.service.clone());
+        Moment { status: Box::new(status), ..self.moment_without_status() }
     }
 
     /// Like [`Player::moment`], with a blank status. Only the sides' headings and the casualties need the status, so a

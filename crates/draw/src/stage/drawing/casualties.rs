@@ -22,9 +22,14 @@ pub fn mark(stage: &Stage, cards: &mut [Option<CardDrawing>]) {
         return;
     }
     let status = (stage.moment.status)();
+    // A sign on every server, or on dozens of them, would single out none.
+    let is_anyone_served =
+        frame.nodes.iter().any(|it| it.health == Health::Up && !status.unserved.contains(it.id));
+    let marks_servers = is_anyone_served && !stage.layout.is_crowded();
     for (node, card) in frame.nodes.iter().zip(cards) {
         let Some(card) = card else { continue };
-        if node.health == Health::Up && status.unserved.contains(node.id) {
+        if node.health == Health::Up && status.unserved.contains(node.id) && (card.is_person || marks_servers)
+        {
             mark_unserved(card);
         }
         let Some(window) = card.log else { continue };

@@ -49,7 +49,7 @@ fn added_by_stage(node: &str, mark: &Mark) -> Option<Words> {
     Some(match mark.kind {
         "unserved" => Words::new(
             t!("Not served"),
-            t!("Because of a fault, the service doesn't work for {node} at the moment.", node),
+            t!("Because of a fault, the service can't meet all of {node}'s needs at the moment.", node),
         ),
         "stranded" => Words::new(
             t!("Entry out of reach"),

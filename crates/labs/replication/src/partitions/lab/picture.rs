@@ -128,7 +128,9 @@ fn partition_card(world: &World) -> Card {
     } else {
         (t!("right now"), Some(Tone::Lead))
     };
-    Card { icon: Icon::Fork, ..letter_card(t!("Partition"), status, tone, choice(world.config)) }
+    // As the widest card, it makes a phone prefer the arrangements without it.
+    let card = letter_card(t!("Network partition"), status, tone, choice(world.config));
+    Card { icon: Icon::Fork, width: 224, ..card }
 }
 
 fn consistency_card(world: &World) -> Card {
@@ -192,7 +194,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
     };
     let has_siblings = server.disk.store.iter().any(|(_, stored)| stored.len() > 1);
     // A replica that lags for a moment is normal. One that a partition keeps behind is the lab's subject.
-    let missed = missed_write(world, node, &|other| !is_open(world.network, other, node));
+    let missed = missed_write(world, node, &|other| is_up(world, node) && world.network.blocks(other, node));
     let (status, tone) = match round {
         _ if missed.is_some() => (t!("stale").to_owned(), Tone::Bad),
         Some(round) => (

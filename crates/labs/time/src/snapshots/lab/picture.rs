@@ -200,6 +200,7 @@ fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
             _ => String::new(),
         },
         tone: if is_stuck { Some(Tone::Bad) } else { tone },
+        subject: is_stuck.then_some(2..3),
         width: if by_hand { 330 } else { 244 },
         footer: (!by_hand).then(|| Part::Note(backlog(world).or_else(|| losses(world)).unwrap_or_default())),
         parts,
