@@ -153,15 +153,19 @@ fn from_given_state(asked: &Player, answered: &Player) -> Option<(Player, Player
     }
 
     let given = player(&rest)?;
-    let mut told = story(&given).into_iter();
     let has_same_story =
-        story(answered).iter().skip(story(asked).len()).all(|line| told.any(|it| it == *line));
+        is_subsequence(story(answered).get(story(asked).len()..).unwrap_or_default(), &story(&given));
     let ending = state(&given);
     let has_same_ending = state(answered).iter().all(|field| ending.contains(field));
     let start = player(&start)?;
     let figures = |it: &Player| it.world().picture().map(|picture| picture.figures);
     let has_same_start = !state(asked).is_empty() && figures(&start) == figures(asked);
     (has_same_start && has_same_story && has_same_ending).then_some((start, given))
+}
+
+fn is_subsequence<T: PartialEq>(part: &[T], whole: &[T]) -> bool {
+    let mut rest = whole.iter();
+    part.iter().all(|item| rest.any(|other| other == item))
 }
 
 /// Returns the fields that have a value.
@@ -173,8 +177,12 @@ fn state(player: &Player) -> Vec<(NodeId, &'static str, Value)> {
     player.frame().nodes.iter().flat_map(|node| fields(node.id)).collect()
 }
 
-/// Returns the story so far, as each line's node and id.
-fn story(player: &Player) -> Vec<(Option<NodeId>, &'static str)> {
-    let lines = player.trace().story.iter().take(player.timeline.story_line_count_at_playhead());
-    lines.map(|record| (record.node, record.line.id)).collect()
+/// Returns the story so far, as each line's node, id and values. Times are left out, because a given state starts at 0.
+fn story(player: &Player) -> Vec<(Option<NodeId>, &'static str, Vec<&Value>)> {
+    let mut lines = Vec::new();
+    for record in player.trace().story.iter().take(player.timeline.story_line_count_at_playhead()) {
+        let values = record.line.args.iter().filter(|value| !matches!(value, Value::Time(_)));
+        lines.push((record.node, record.line.id, values.collect()));
+    }
+    lines
 }

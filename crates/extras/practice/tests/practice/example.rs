@@ -61,6 +61,13 @@ fn every_exercise_opens_as_an_example_that_plays_to_its_answer() {
 }
 
 #[test]
+fn a_transaction_keeps_its_number_when_an_earlier_one_is_removed() {
+    let task =
+        Task { kind: kinds::find("serializability").expect("it exists"), level: Level::Apply, seed: 0 };
+    assert_eq!(check(task, 2), Ok(()));
+}
+
+#[test]
 fn the_logs_of_an_election_become_given_lines() {
     let task = Task { kind: kinds::find("elections").expect("it exists"), level: Level::Recognise, seed: 0 };
     let text = text_in(&example::address(task, 0).expect("it has a part")).expect("it has a run");
