@@ -34,7 +34,7 @@ fn recipe(id: &str) -> (&'static [&'static str], &'static [&'static str]) {
             &["s1 items=seats balance=1250", "s2 items=bookings balance=4800"],
             &["c1 transfer account=seats amount=1200", "c2 read"],
         ),
-        "caches" => (&["DB items=headphones price=249"], &["W1 read"]),
+        "caches" => (&["DB items=headphones price=1250"], &["W1 read"]),
         "isr" => (&["b1 values=order-17,order-18"], &["p1 produce value=order-19"]),
         "mapreduce" => {
             (&["master text=\"helmet saddle e-bike helmet pedals e-bike saddle derailleur helmet\""], &[])

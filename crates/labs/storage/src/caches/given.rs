@@ -5,7 +5,7 @@ use netsplit_sim::{FieldSyntax, GivenState, NodeState, StartingState, StateField
 use netsplit_text::msg;
 
 const FIELDS: &[StateField] = &[
-    StateField::new("price", msg!("Value"), &["database"], FieldSyntax::Number(999)).derived(),
+    StateField::new("price", msg!("Value"), &["database"], FieldSyntax::Number(99_999)).derived(),
     StateField::new(StateField::ITEMS_KEY, msg!("Item name"), &["database"], StateField::LABEL),
 ];
 

@@ -5,11 +5,11 @@ use crate::caches::{Command, Job, Kind, Node, Price, Timer};
 use netsplit_sim::prelude::*;
 
 const PRICE: ArgumentSpec =
-    ArgumentSpec { name: "price", default: "12", kind: ArgumentKind::RelabelledText(3, msg!("value")) };
+    ArgumentSpec { name: "price", default: "12", kind: ArgumentKind::RelabelledText(5, msg!("value")) };
 
 fn parse_price(line: &CommandCall) -> Result<Price, CommandError> {
-    let euros = line.arg("price").and_then(|text| text.trim().parse().ok()).filter(|euros| *euros < 1_000);
-    let error = || line.invalid_argument_error("price", t!("a whole number below 1000"));
+    let euros = line.arg("price").and_then(|text| text.trim().parse().ok()).filter(|euros| *euros < 100_000);
+    let error = || line.invalid_argument_error("price", t!("a whole number below 100000"));
     euros.map(Price).ok_or_else(error)
 }
 
