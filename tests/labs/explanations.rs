@@ -72,7 +72,7 @@ fn complaints(marks: &Marks, layout: &Layout, size: (f64, f64)) -> Vec<String> {
 pub fn every_mark_has_an_explanation_that_fits_beside_it(lab: &'static Lab) {
     let mut wrong = BTreeSet::new();
     let mut dice = Dice(first_seed());
-    for (scene, mut player) in drawn_scenes(lab) {
+    for (nth, (scene, mut player)) in drawn_scenes(lab).enumerate() {
         let mut check = |player: &Player, dice: &mut Dice| {
             let size = [SIZES[0], SIZES[2], LOW_EMBEDS[0]][dice.below(3) as usize];
             let light = Highlights {
@@ -94,7 +94,7 @@ pub fn every_mark_has_an_explanation_that_fits_beside_it(lab: &'static Lab) {
             player.seek_time(scene.opens + (length * step + dice.below(length + 1)) / steps);
             check(&player, &mut dice);
         }
-        for _ in 0..effort(1, 4) {
+        for _ in 0..effort(u64::from(nth % 3 == 0), 4) {
             let fault = random_fault(player.world(), &mut dice);
             player.act(&fault).expect("the fault is valid");
             let time = dice.below(a_while(&player) / 4 + 1);

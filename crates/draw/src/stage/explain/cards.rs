@@ -86,7 +86,8 @@ fn whole(card: &Card, state: Option<&NodeFrame>, cx: &Context) -> Words {
         _ => t!("{node} is running, and its card shows its current state.", node),
     };
     let status = if card.form == CardForm::Disc { card.status.rsplit(" · ").next() } else { None };
-    let title = titled(node, status.unwrap_or(&card.status));
+    let status = status.unwrap_or(&card.status);
+    let title = titled(node, if status.eq_ignore_ascii_case(node) { "" } else { status });
     let title = if title.is_empty() { t!("Data").to_owned() } else { title };
     let words = card
         .status

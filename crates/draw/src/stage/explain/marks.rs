@@ -219,7 +219,12 @@ fn figure_of(shape: &Shape, stage: &Stage) -> Option<u16> {
 fn of_card<'a>(id: CardId, card: &Card, drawn: &'a CardDrawing) -> Vec<Mark<'a>> {
     let layer = Layer::Card(id);
     let mut out = vec![Mark::new(layer, CARD, drawn.body)];
-    for (nth, area) in &drawn.parts {
+    let is_shown = |(nth, _): &&(usize, Rect)| match part_of(card, *nth) {
+        Some(Part::Tags { tags, .. }) => !tags.is_empty(),
+        Some(Part::Divider(name)) => !name.is_empty(),
+        _ => true,
+    };
+    for (nth, area) in drawn.parts.iter().filter(is_shown) {
         out.push(Mark { part: Some(*nth), ..Mark::new(layer, PART, area.moved(drawn.body.at)) });
     }
     let mut shapes = Vec::new();

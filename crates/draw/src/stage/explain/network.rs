@@ -104,7 +104,7 @@ fn tear(mark: &Mark, cx: &Context) -> Words {
         ),
         _ => Words::new(
             t!("Network partition"),
-            t!("No message gets from one of these sides to another: {sides}.", sides = sides.join(" | ")),
+            t!("No message gets from one of these sides to another: {sides}.", sides = sides.join("; ")),
         ),
     }
 }

@@ -18,9 +18,8 @@ pub fn explain(part: &Part, node: &str, mark: &Mark, cx: &Context) -> Option<Wor
             t!("Something at {node} is locked or held back, and has to wait until it is released.", node),
         ),
         (Part::Log(log), _) => in_log(log, node, mark, cx)?,
-        (Part::Cells { cells, .. } | Part::Row(Row { cells, .. }), "cell") => {
-            loose_cell(cells, node, mark, cx)
-        }
+        (Part::Cells { cells, .. }, "cell") => loose_cell(cells, "", node, mark, cx),
+        (Part::Row(row), "cell") => loose_cell(&row.cells, &row.name, node, mark, cx),
         (Part::Cells { cells, .. }, PART | TEXT) => Words::new(
             tn!(cells.len() as u64, "{n} item", "{n} items"),
             t!("Each cell here is one piece of data at {node}.", node),
@@ -45,7 +44,7 @@ pub fn explain(part: &Part, node: &str, mark: &Mark, cx: &Context) -> Option<Wor
         (Part::Table(table), PART) => {
             let headings: Vec<&str> = table.columns.iter().map(|(heading, _)| heading.as_str()).collect();
             Words::new(
-                headings.join(" · "),
+                headings.join(" · ").trim_start_matches(" · "),
                 t!("This table shows what {node} stores, with one record in each line.", node),
             )
         }
@@ -112,10 +111,11 @@ pub fn cell_title(cell: &Cell) -> String {
     }
 }
 
-fn loose_cell(cells: &[Cell], node: &str, mark: &Mark, cx: &Context) -> Words {
+fn loose_cell(cells: &[Cell], row: &str, node: &str, mark: &Mark, cx: &Context) -> Words {
     let cell = cells.get(cx.count_before(mark, &|other| other.family() == "cell"));
     let note = cell.and_then(|cell| cell.note.as_ref()).map_or("", |note| note.text.as_str());
     let title = titled(&cell.map_or_else(|| mark.label(), cell_title), note);
+    let title = titled(row, &title);
     let sentence = match cell.map(|cell| cell.state).unwrap_or_default() {
         CellState::Solid => t!("This cell is one item that {node} holds or keeps track of.", node),
         CellState::Pending => {

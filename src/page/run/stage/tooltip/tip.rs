@@ -61,7 +61,7 @@ impl Tip {
                         <div ref={&self.tooltip} role="tooltip" class="tip open">
                             <div><b>{ &shown.words.title }</b></div>
                             <div>{ &shown.words.sentence }</div>
-                            { for shown.words.definitions.iter().map(|definition| html! { <div><i>{ definition }</i></div> }) }
+                            { for shown.words.definitions.iter().map(String::as_str).map(definition_view) }
                             if self.stop == Some(0) {
                                 <div>{ t!("Press I for the next mark.") }</div>
                             }
@@ -154,6 +154,11 @@ fn focused_node(scene: &Scene) -> Option<NodeId> {
 
 fn spoken(words: &Words) -> String {
     format!("{}. {} {}", words.title, words.sentence, words.definitions.join(" "))
+}
+
+fn definition_view(definition: &str) -> Html {
+    let (term, meaning) = definition.split_once(": ").unwrap_or_default();
+    html! { <div><i>{ term }</i>{ " – " }{ meaning }</div> }
 }
 
 fn outline_view(shown: &Explanation) -> Html {
