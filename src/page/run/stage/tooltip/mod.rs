@@ -27,6 +27,8 @@ use yew::prelude::*;
 
 /// How long the pointer or the focus has to rest before the first tooltip appears.
 const REST_MS: u32 = 350;
+/// After this long, a touch is no longer a tap.
+const HOLD_MS: u32 = 500;
 
 /// What the stage was drawn from. While a tooltip is open, it draws the stage again to find its mark.
 #[derive(Properties)]
@@ -58,6 +60,8 @@ pub fn tooltip_view(scene: Scene) -> Html {
 enum Request {
     Hover(Point),
     Tap(Point),
+    /// A finger rests on a node that a tap would kill.
+    Hold(Point),
     Focus,
     Next,
     Previous,
@@ -67,7 +71,8 @@ enum Message {
     Ask(Request),
     Show(Request),
     Press { is_touch: bool },
-    Click(Point),
+    Release,
+    Click { at: Point, is_on_node: bool },
     Close,
 }
 
@@ -105,8 +110,15 @@ impl Component for Tooltip {
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         match message {
-            Message::Click(at) if self.is_touch => self.ask(ctx, Request::Tap(at)),
-            Message::Click(_) => false,
+            Message::Click { at, is_on_node } => {
+                // A tooltip would hide what follows the crash.
+                let kills = is_on_node && ctx.props().stage.tool == Tool::Kill;
+                self.is_touch && !kills && self.ask(ctx, Request::Tap(at))
+            }
+            Message::Release => {
+                self.timer = None;
+                false
+            }
             Message::Ask(request) => self.ask(ctx, request),
             Message::Show(request) => {
                 self.tip.get_mut().request = Some(request);
@@ -121,7 +133,7 @@ impl Component for Tooltip {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Scene) -> bool {
-        if ctx.props().stage.tool == Tool::Select { self.tip.get_mut().is_open() } else { self.close() }
+        if is_cutting(ctx) { self.close() } else { self.tip.get_mut().is_open() }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -144,8 +156,8 @@ impl Component for Tooltip {
 impl Tooltip {
     /// Answers a request once the pointer has rested and the explanations have loaded. Returns whether it can do so now.
     fn ask(&mut self, ctx: &Context<Self>, request: Request) -> bool {
-        // With any other tool, the pointer is aiming.
-        if ctx.props().stage.tool != Tool::Select {
+        let is_needless = matches!(request, Request::Hold(_)) && ctx.props().stage.tool != Tool::Kill;
+        if is_cutting(ctx) || is_needless {
             return false;
         }
         let tip = self.tip.get_mut();
@@ -164,7 +176,11 @@ impl Tooltip {
                 link.send_message(Message::Show(request));
             }
         };
-        let rest = if matches!(request, Request::Hover(_) | Request::Focus) { REST_MS } else { 0 };
+        let rest = match request {
+            Request::Hover(_) | Request::Focus => REST_MS,
+            Request::Hold(_) => HOLD_MS,
+            Request::Tap(_) | Request::Next | Request::Previous => 0,
+        };
         self.timer = Some(Timeout::new(rest, move || yew::platform::spawn_local(show)));
         false
     }
@@ -175,6 +191,10 @@ impl Tooltip {
         self.closings.set(self.closings.get().wrapping_add(1));
         self.tip.get_mut().close()
     }
+}
+
+fn is_cutting(ctx: &Context<Tooltip>) -> bool {
+    matches!(ctx.props().stage.tool, Tool::Cut | Tool::Links)
 }
 
 fn listen(ctx: &Context<Tooltip>) -> Option<Vec<EventListener>> {
@@ -192,8 +212,9 @@ fn listen(ctx: &Context<Tooltip>) -> Option<Vec<EventListener>> {
             }
         })
     };
-    let on_stage = ["pointermove", "pointerleave", "click", "focusin", "focusout", "keydown"];
-    let mut listeners: Vec<EventListener> = on_stage.into_iter().map(|name| on(&svg, name)).collect();
+    let pointer = ["pointerdown", "pointermove", "pointerup", "pointercancel", "pointerleave", "click"];
+    let names = pointer.into_iter().chain(["focusin", "focusout", "keydown"]);
+    let mut listeners: Vec<EventListener> = names.map(|name| on(&svg, name)).collect();
     listeners.extend(["pointerdown", "keydown"].map(|name| on(&window, name)));
     Some(listeners)
 }
@@ -208,18 +229,22 @@ fn anywhere(event: &Event) -> Option<Message> {
 fn on_stage(event: &Event, svg: &NodeRef) -> Option<Message> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let is_on_button = || target.closest(".pill").ok().flatten().is_some();
+    let is_on_node = || target.closest("[data-node]").ok().flatten().is_some();
+    let is_touch = event.dyn_ref::<PointerEvent>().is_some_and(|event| event.pointer_type() == "touch");
     let point = || {
         let (x, y) = platform::pointer_in(svg, event.unchecked_ref());
         Point::new(x, y)
     };
     Some(match event.type_().as_str() {
-        "pointermove" if event.dyn_ref::<PointerEvent>()?.pointer_type() == "touch" => return None,
+        "pointerdown" if is_touch && is_on_node() => Message::Ask(Request::Hold(point())),
+        "pointerup" => Message::Release,
+        "pointermove" | "pointerleave" if is_touch => return None,
         "pointermove" if event.dyn_ref::<MouseEvent>()?.buttons() == 0 && !is_on_button() => {
             Message::Ask(Request::Hover(point()))
         }
         // While it captures, this listener also hears of the pointer leaving each card.
         "pointerleave" if target.tag_name() != "svg" => return None,
-        "click" if !is_on_button() => Message::Click(point()),
+        "click" if !is_on_button() => Message::Click { at: point(), is_on_node: is_on_node() },
         "focusin" if target.matches(":focus-visible").ok()? && !is_on_button() => {
             Message::Ask(Request::Focus)
         }

@@ -98,7 +98,7 @@ impl Tip {
         let stop = self.stop.take();
         self.shown = match request {
             Request::Hover(point) => at(point, MOUSE_REACH),
-            Request::Tap(point) => at(point, FINGER_REACH),
+            Request::Tap(point) | Request::Hold(point) => at(point, FINGER_REACH),
             Request::Focus | Request::Next | Request::Previous => {
                 let tour = marks.tour(focused_node(scene));
                 let count = tour.len().max(1);
