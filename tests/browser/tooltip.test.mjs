@@ -1,6 +1,6 @@
 // The tooltip that explains a mark on the stage. tests/labs/explanations.rs checks its words and its place in every lab.
 import { assert, hostTest } from "./support/lib.mjs";
-import { boxOf, eventually, node, pause, stage } from "./support/lab.mjs";
+import { boxOf, eventually, glided, node, pause, stage } from "./support/lab.mjs";
 
 const HOST = `<!doctype html><html lang="en"><head><title>Host</title><link rel="icon" href="data:,">
 <script type="module" src="/netsplit.js"></script></head><body><main><h1>Host</h1>
@@ -36,9 +36,10 @@ hostTest("a mouse, a finger and the keyboard all explain the marks in an embed",
   await closes();
 
   await page.mouse.move(0, 0);
-  await page.touchscreen.tap(...middle(await cell(1)));
+  // In an embed a tap kills a node, so the finger rests on it. Playwright can only tap.
+  const [clientX, clientY] = middle(await cell(1));
+  await node(page, "n1").dispatchEvent("pointerdown", { pointerType: "touch", clientX, clientY });
   await says("A solid entry");
-  assert.equal(await node(page, "n1").getAttribute("aria-pressed"), "true", "the tap still selects the node");
   await page.getByRole("heading", { name: "Host" }).tap();
   await closes();
 
@@ -51,5 +52,14 @@ hostTest("a mouse, a finger and the keyboard all explain the marks in an embed",
   });
   await page.locator(".stage-view [aria-live]").filter({ hasText: "Election timeout. This timer of n2" }).waitFor({ state: "attached" });
   await page.locator("netsplit-lab").evaluate((lab) => lab.input("kill n2"));
+  await closes();
+
+  await page.locator("netsplit-lab").evaluate((lab) => lab.input("cut n3"));
+  await page.locator('[data-side="n3"]').waitFor();
+  await glided(page);
+  await page.touchscreen.tap(...middle(await boxOf(page.locator('[data-side="n3"] text').first())));
+  await says("This side holds n3");
+  await page.touchscreen.tap(...middle(await cell(1)));
+  await page.locator('[data-node="n1"][data-status="crashed"]').waitFor();
   await closes();
 });
