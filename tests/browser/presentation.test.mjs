@@ -277,3 +277,11 @@ if (THOROUGH)
       await page.waitForSelector(".blackout[hidden]", { state: "attached" });
     },
   );
+
+pageTest("Present fades although it was clicked and a key followed", { route: "#/lesson/leader-election", size: "projector" }, async ({ page }) => {
+  await ready(page);
+  await button(page, "Present").click();
+  await page.keyboard.press("PageDown");
+  await page.waitForSelector('[data-resting="on"]', { state: "attached" });
+  await eventually("it fades", async () => (await button(page, "Present").evaluate((it) => getComputedStyle(it).opacity)) === "0");
+});
