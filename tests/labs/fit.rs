@@ -88,7 +88,7 @@ pub fn an_authors_own_words_are_shown_whole(lab: &'static Lab) {
     let own: Vec<&str> = all.iter().flat_map(|line| line.split([' ', '=', ',', ':', '"'])).collect();
     let usual = example(lab, &[], &[], false);
     // Only a diagram that is drawn by hand names its events.
-    let settings: &[_] = if lab.about.id == "clocks" { &[("by_hand", 1)] } else { &[] };
+    let settings: &[_] = if lab.about.id == "clocks" { &[("by_hand", 1), ("rate", 0)] } else { &[] };
     let mut player = example(lab, settings, given, true);
     let is_crowd = player.node_names().len() > NAMES.split(' ').count();
     let mut wrong = BTreeSet::new();

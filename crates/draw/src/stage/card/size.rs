@@ -176,6 +176,8 @@ pub struct CardSize {
     extra_width: f64,
     /// The width of a card that shows only its name.
     name_width: f64,
+    /// The least width of a card with a body. Among given names, it is that of the longest, so that peers hold as much.
+    least_width: f64,
     /// The width of the name's share of a line.
     pub(super) line_name: f64,
     /// The height of the parts that are shown in full, compactly, in a line and with only a header.
@@ -196,6 +198,9 @@ impl CardSize {
             for (other, peer) in cards.iter().enumerate() {
                 if (card.form, card.width) == (peer.form, peer.width) {
                     sizes[nth].line_name = sizes[nth].line_name.max(sizes[other].line_name);
+                    if card.form == CardForm::Box && card.extra_width > 0 {
+                        sizes[nth].least_width = sizes[nth].least_width.max(sizes[other].name_width);
+                    }
                 }
             }
         }
@@ -216,6 +221,7 @@ impl CardSize {
             width,
             extra_width,
             name_width: if card.form == CardForm::Sheet { width } else { name_width.max(PERSON_WIDTH) },
+            least_width: 0.0,
             line_name: line_size::name_width(card, has_log),
             parts: [Detail::Full, Detail::Compact, Detail::Line, Detail::Header].map(height),
             clock_entries: card.clock_entries,
@@ -268,7 +274,8 @@ impl CardSize {
                 ((self.name_width * widen.max(1.0)).max(clock), self.parts[3])
             }
         };
-        let width = libm::round(width).max(libm::ceil(self.name_width));
+        let least = if detail.shows_subject() { self.least_width } else { 0.0 };
+        let width = libm::round(width).max(libm::ceil(self.name_width.max(least)));
         let footer = self.footer.get(detail as usize).copied().unwrap_or_default();
         if is_person(self.form) {
             let bubble = if detail < Detail::Header && !self.is_silent { BUBBLE } else { 0.0 };

@@ -23,6 +23,8 @@ pub fn draw(out: &mut Shapes, table: &Table, rect: Rect) {
     let mut left = rect.at.x;
     for (column, (heading, share)) in table.columns.iter().enumerate() {
         let right = left + rect.width * f64::from(*share) / WHOLE;
+        // The last column can use the card's padding.
+        let end = if column + 1 == table.columns.len() { right + GAP } else { right };
         out.text(heading, Point::new(left, rect.at.y + TABLE_LINE / 2.0), Align::Start, Font::Bold, ("", ""));
         for (line, cells) in table.lines.iter().enumerate() {
             let Some(cell) = cells.get(column) else { continue };
@@ -37,7 +39,7 @@ pub fn draw(out: &mut Shapes, table: &Table, rect: Rect) {
                 at.x += LOCK_WIDTH + HAIR + 1.0;
             }
             let font = if cell.tone.is_some() { Font::SmallBold } else { Font::Small };
-            out.text_within(&cell.text, right - at.x, at, Align::Start, font, ink(cell.tone, ""));
+            out.text_within(&cell.text, end - at.x, at, Align::Start, font, ink(cell.tone, ""));
         }
         left = right;
     }

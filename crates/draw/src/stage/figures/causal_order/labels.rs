@@ -162,7 +162,8 @@ pub fn names(out: &mut Shapes, plan: &Plan, light: &Highlights, layout: &Layout,
     let events = || plan.events.iter().filter(|placed| placed.event.kind != EventKind::Start);
     let latest = events().next_back().filter(|_| light.pointed.is_empty());
     let remarked = latest.and_then(|latest| Some([latest.number, concurrent(plan, latest)?.0.number]));
-    for placed in events().filter(|placed| placed.along >= plan.lanes.span.0 + GAP) {
+    let reach = |placed: &Placed| GAP.max(plan.scale * plan.name_length(placed.event) / 2.0);
+    for placed in events().filter(|placed| placed.along >= plan.lanes.span.0 + reach(placed)) {
         let name = plan.name(placed.event);
         let mut words = light.sentence.split(|letter: char| !letter.is_alphanumeric() && letter != '.');
         let is_mentioned = words.any(|word| word.trim_end_matches('.') == name)

@@ -172,7 +172,8 @@ impl<'a> Plan<'a> {
         let own = self.events.iter().rfind(|placed| placed.event.node == node);
         let apart = |own: &Placed| {
             let whole = f64::midpoint(self.length(own.event), self.length(like));
-            if self.alternates_labels() {
+            let are_names_short = self.name_length(own.event) + self.name_length(like) <= 0.0;
+            if self.alternates_labels() && are_names_short {
                 whole.min(whole / 2.0 + NAME_ROOM * self.scale).max(step)
             } else {
                 whole
@@ -208,13 +209,18 @@ impl<'a> Plan<'a> {
         let (number, vector) = self.label_widths(event.displayed_logical_clock());
         let gap = if self.is_tight && self.lanes.is_tall { 1.0 } else { 5.0 };
         let is_short = self.lanes.is_tall || self.is_crowded();
-        let name = if self.has_names && !self.lanes.is_tall {
-            Font::SmallBold.width(&self.name(event))
-        } else {
-            0.0
-        };
-        let name = if name > SHORT_NAME { name + AROUND_NAME } else { 0.0 };
-        self.scale * f64::max(name, if is_short { LABEL_HEIGHT + gap } else { number + vector + 10.0 })
+        self.scale
+            * f64::max(
+                self.name_length(event),
+                if is_short { LABEL_HEIGHT + gap } else { number + vector + 10.0 },
+            )
+    }
+
+    /// Returns the room that an event's name takes along its lane, or 0 if it needs no more than any timestamp.
+    pub fn name_length(&self, event: &EventRecord) -> f64 {
+        let is_along = self.has_names && !self.lanes.is_tall;
+        let width = if is_along { Font::SmallBold.width(&self.name(event)) } else { 0.0 };
+        if width > SHORT_NAME { width + AROUND_NAME } else { 0.0 }
     }
 
     /// Returns the name that an example has given an event, or else its process's name and its number.
