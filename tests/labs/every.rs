@@ -73,10 +73,10 @@ macro_rules! common_tests {
             shipping under_random_faults_the_status_is_short_and_names_only_faults_that_matter,
         }
         tests_from! { start, $id:
-            quick the_texts_are_short,
-            quick the_lab_opens_healthy,
-            quick each_invitation_plays_to_its_goal_within_seconds,
-            quick each_invitation_reaches_its_goal_whenever_it_is_taken,
+            quick the_texts_are_short if start,
+            quick the_lab_opens_healthy if start,
+            quick each_invitation_plays_to_its_goal_within_seconds if start,
+            quick each_invitation_reaches_its_goal_whenever_it_is_taken if start,
         }
         tests_from! { demonstrations, $id:
             shipping the_five_demonstrations_go_as_written,

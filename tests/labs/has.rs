@@ -1,5 +1,6 @@
 //! What a lab has so far. `every.rs` spares an unfinished lab the checks of the parts that it lacks.
 
+use netsplit_catalogue::starts;
 use netsplit_engine::lab::Lab;
 use netsplit_lab_folders::folder_of;
 use netsplit_lab_text::missing_files;
@@ -17,6 +18,10 @@ pub fn all_files(lab: &Lab) -> bool {
 
 pub fn transcripts(lab: &Lab) -> bool {
     golden_files::is_updating() || folder_of(lab.about.id).path.join("golden").exists()
+}
+
+pub fn start(lab: &Lab) -> bool {
+    starts::of(lab.about.id).is_some()
 }
 
 pub fn subject(lab: &Lab) -> bool {

@@ -27,8 +27,11 @@ const WATCH_SECONDS_MAX: f64 = 10.0;
 const DELAYS: [[u64; 4]; 5] =
     [[0, 0, 0, 0], [3, 41, 7, 19], [17, 2, 59, 5], [53, 11, 1, 97], [131, 73, 29, 2]];
 
-fn read(lab: &Lab) -> Option<Start> {
-    LabText::read(folder_of(lab.about.id)).unwrap_or_else(|why| panic!("{why}")).start
+fn read(lab: &Lab) -> Start {
+    LabText::read(folder_of(lab.about.id))
+        .unwrap_or_else(|why| panic!("{why}"))
+        .start
+        .expect("the lab has a start.md")
 }
 
 struct Visit {
@@ -116,7 +119,7 @@ impl Visit {
 }
 
 pub fn the_texts_are_short(lab: &'static Lab) {
-    let Some(Start { title, purpose, invitations }) = read(lab) else { return };
+    let Start { title, purpose, invitations } = read(lab);
     assert!((3..=4).contains(&invitations.len()), "write three or four invitations");
     let words = |text: &str| text.split_whitespace().count();
     let characters = |text: &str| text.chars().count();
@@ -139,9 +142,6 @@ pub fn the_texts_are_short(lab: &'static Lab) {
 }
 
 pub fn the_lab_opens_healthy(lab: &'static Lab) {
-    if read(lab).is_none() {
-        return;
-    }
     let mut player = at_opening(lab);
     for timed in &player.current_branch().inputs {
         let is_fault = matches!(
@@ -170,7 +170,7 @@ pub fn the_lab_opens_healthy(lab: &'static Lab) {
 }
 
 pub fn each_invitation_plays_to_its_goal_within_seconds(lab: &'static Lab) {
-    let Some(start) = read(lab) else { return };
+    let start = read(lab);
     println!("\n{}\n{}", start.title, start.purpose);
     let mut visit = Visit::new(lab, &start);
     for (index, invitation) in start.invitations.iter().enumerate() {
@@ -187,7 +187,7 @@ pub fn each_invitation_plays_to_its_goal_within_seconds(lab: &'static Lab) {
 }
 
 pub fn each_invitation_reaches_its_goal_whenever_it_is_taken(lab: &'static Lab) {
-    let Some(start) = read(lab) else { return };
+    let start = read(lab);
     let mut wrong = Vec::new();
     for (nth, delays) in DELAYS.iter().enumerate() {
         // A script must not rely on English labels.
@@ -213,7 +213,7 @@ pub fn each_invitation_reaches_its_goal_whenever_it_is_taken(lab: &'static Lab) 
 
 fn visit_to_raft() -> Visit {
     let raft = lab("raft");
-    Visit::new(raft, &read(raft).expect("Raft has a start.md"))
+    Visit::new(raft, &read(raft))
 }
 
 #[test]

@@ -63,10 +63,7 @@ pub fn all_files() -> BTreeSet<PathBuf> {
 
 /// Returns the files that the build can do without, but that the lab still needs before it is shipped.
 pub fn missing_files(lab: &LabFolder) -> Vec<PathBuf> {
-    let kinds = NAMES
-        .iter()
-        .map(|(kind, _)| *kind)
-        .filter(|kind| !matches!(kind, FileKind::Incidents | FileKind::Start));
+    let kinds = NAMES.iter().map(|(kind, _)| *kind).filter(|kind| *kind != FileKind::Incidents);
     let texts = kinds.map(|kind| kind.path_in(lab));
     texts
         .chain([lab.algorithm(), lab.chapter(), lab.counterexamples()])
