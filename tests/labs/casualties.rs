@@ -42,6 +42,12 @@ fn only_the_client_that_is_refused_gets_a_sign() {
 }
 
 #[test]
+fn the_clients_of_an_available_store_get_no_sign() {
+    let drawing = drawn("partitions", "rate=0 strategy=the-latest-wins", "10 cut n1 c1 | n2 n3 c2", 100);
+    assert_eq!(count_on_each_card(&drawing, "unserved")[..5], [0; 5]);
+}
+
+#[test]
 fn an_entry_stands_out_once_no_running_replica_holds_it() {
     let stranded = |kills: &str| {
         let drawing =

@@ -12,6 +12,7 @@ fn the_stage_says_what_a_store_gives_up_and_who_suffers() {
 
 #[test]
 fn a_low_phone_shows_the_two_sides_as_cards() {
-    // Only a card's header has room for this word, and a line has none.
-    assert_eq!(count(&words("partitions", "read-refused", 400, (390.0, 350.0)), "stale"), 1);
+    // A server that is only a line has no room to say that it is stale.
+    let shown = words("partitions", "read-refused", 400, (390.0, 350.0));
+    assert_eq!(["stale", "violated"].map(|text| count(&shown, text)), [1, 1]);
 }

@@ -28,8 +28,7 @@ pub fn mark(stage: &Stage, cards: &mut [Option<CardDrawing>]) {
     let marks_servers = is_anyone_served && !stage.layout.is_crowded();
     for (node, card) in frame.nodes.iter().zip(cards) {
         let Some(card) = card else { continue };
-        if node.health == Health::Up && status.unserved.contains(node.id) && (card.is_person || marks_servers)
-        {
+        if node.health == Health::Up && is_unserved(&status, node.id) && (card.is_person || marks_servers) {
             mark_unserved(card);
         }
         let Some(window) = card.log else { continue };
@@ -37,6 +36,12 @@ pub fn mark(stage: &Stage, cards: &mut [Option<CardDrawing>]) {
             card.contents.rect(slot, SMALL_CORNER, ("stranded", ""));
         }
     }
+}
+
+/// On a side that still works, a node lacks at most the other side's news, and a sign would contradict the heading.
+fn is_unserved(status: &Status, node: NodeId) -> bool {
+    let is_on_working_side = status.sides.iter().any(|side| side.is_working && side.nodes.contains(node));
+    status.unserved.contains(node) && !is_on_working_side
 }
 
 fn mark_unserved(card: &mut CardDrawing) {

@@ -66,7 +66,8 @@ fn arrange(picture: &mut Picture, world: &World) {
     let verdicts = Block::row([letters[0], letters[1]]).tight().in_group(heading);
 
     let wide = Block::column([Block::row(letters).tight(), Block::row([a.clone(), b_right.clone()])]);
-    let tall = Block::column([verdicts.clone(), Block::column([a.clone(), b_below.in_group(group_b)])]);
+    let tall =
+        Block::column([verdicts.clone(), Block::column([a.clone(), b_below.in_group(group_b)]).tight()]);
     // The smaller data centre leaves room for the verdicts above it.
     let low = Block::row([Block::column([verdicts, a]).tight(), b_right]);
     picture.arrangements = vec![wide.tight(), tall.tight(), low.tight()];
@@ -118,7 +119,7 @@ fn letter_card(title: &str, status: &str, tone: Option<Tone>, reason: impl Into<
     let reason =
         Note { tone: tone.filter(|tone| *tone == Tone::Bad), has_two_lines: true, ..Note::new(reason) };
     let parts = vec![Part::Note(reason)];
-    let card = Card { parts, subject: Some(0..0), width: 182, ..Card::default() };
+    let card = Card { parts, subject: Some(0..0), width: 174, ..Card::default() };
     Card { icon, title: title.into(), status: status.into(), tone, ..card }
 }
 
