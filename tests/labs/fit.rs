@@ -193,6 +193,14 @@ fn a_given_name_takes_no_article() {
 }
 
 #[test]
+fn the_status_calls_a_renamed_master_by_its_name() {
+    let mut player = example(lab("mapreduce"), &[], &["master name=scheduler"], false);
+    act(&mut player, "kill master");
+    let status = player.world().status().unwrap().text();
+    assert!(status.contains("scheduler") && !status.contains("master"), "{status}");
+}
+
+#[test]
 fn three_miners_can_have_their_own_hash_rates() {
     let settings = [("miners", 4), ("share", 4_000), ("second_share", 3_000), ("third_share", 2_000)];
     let shown = words(&example(lab("proof-of-work"), &settings, &[], false), SIZES[0]);

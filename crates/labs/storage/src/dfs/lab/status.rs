@@ -97,18 +97,23 @@ fn risk(world: &World) -> Description {
         Some((one, other)) => (
             t!("Appends might get stuck."),
             t!(
-                "The master doesn't know that {one} can't reach {other}.",
+                "{master} doesn't know that {one} can't reach {other}.",
+                master = the_master(),
                 one = world.title(one),
                 other = world.title(other)
             ),
         ),
         None if waits_for_a_write(world) => (
             t!("Missing replicas might not be replaced."),
-            t!("The master hasn't noticed a stalled disk.").to_owned(),
+            t!("{master} hasn't noticed a stalled disk.", master = the_master()),
         ),
         None => (
             t!("A new chunk might get too few replicas."),
-            t!("The master still counts on {servers}.", servers = names(world, unnoticed_failures(world))),
+            t!(
+                "{master} still counts on {servers}.",
+                master = the_master(),
+                servers = names(world, unnoticed_failures(world))
+            ),
         ),
     };
     Description::new(headline, why)
@@ -154,7 +159,7 @@ fn failing(world: &World, observation: &Observation) -> Description {
     } else if world.config.is_nfs() {
         String::new()
     } else if unserved.iter().all(|client| !world.are_connected(client, MASTER)) {
-        t!("The master, which locates the chunks, is out of reach.").to_owned()
+        t!("{master}, which locates the chunks, is out of reach.", master = the_master())
     } else if fewest_replicas(world) == 0 && !observation.is_network_to_blame() {
         replication(world)
     } else {
@@ -167,7 +172,8 @@ fn whereabouts(world: &World) -> String {
     let stranded = stranded_replicas(world).filter(|_| is_responsive(world, MASTER));
     let Some((chunk, holders)) = stranded else { return String::new() };
     t!(
-        "The master can't reach chunk {chunk} on {servers}.",
+        "{master} can't reach chunk {chunk} on {servers}.",
+        master = the_master(),
         chunk = chunk + 1,
         servers = world.in_words(holders)
     )
@@ -208,4 +214,9 @@ fn side_note(world: &World, observation: &Observation, side: NodeSet) -> SideNot
         (false, t!("out of service"))
     };
     SideNote::new(side, is_working, text)
+}
+
+/// Returns the master as the subject of a sentence.
+fn the_master() -> String {
+    MASTER.given_name_or(t!("The master"))
 }

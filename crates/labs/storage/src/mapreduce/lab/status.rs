@@ -64,14 +64,17 @@ fn repairs(world: &World) -> Vec<Repair> {
 fn describe(world: &World, observation: &Observation) -> Description {
     let done = t!("The job is done.");
     let description = match (observation.state, current_job(world)) {
-        _ if job(world).is_none() => {
-            Description::new(t!("No job can run."), t!("The master is down and has no standby."))
-        }
+        _ if job(world).is_none() => Description::new(
+            t!("No job can run."),
+            t!("{master} is down and has no standby.", master = the_master()),
+        ),
         (Finished, Some(job)) if !job.exists() => {
-            Description::new(t!("No job yet."), t!("The master is waiting for a text."))
+            Description::new(t!("No job yet."), t!("{master} is waiting for a text.", master = the_master()))
         }
         (Finished, _) if needs_rerun(world) => Description::new(done, t!("Next, the job runs again.")),
-        (Finished, _) => Description::new(done, t!("The master has the result of every reduce task.")),
+        (Finished, _) => {
+            Description::new(done, t!("{master} has the result of every reduce task.", master = the_master()))
+        }
         (Working, Some(job)) => Description::new(t!("The job is running."), division(world, job)),
         (Recovering | Partial, Some(job)) => {
             let headline = if world.monitors.has_earlier_result(job.id) {
@@ -88,8 +91,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
     };
     let reach = tn!(
         world.config.workers,
-        "The master can reach {count} of {n} worker.",
-        "The master can reach {count} of {n} workers.",
+        "{master} can reach {count} of {n} worker.",
+        "{master} can reach {count} of {n} workers.",
+        master = the_master(),
         count = usable_workers(world).count()
     );
     let rule = match observation.state {
@@ -120,12 +124,18 @@ fn division(world: &World, job: &Job) -> String {
     match usable_workers(world).count() as u64 {
         0 => String::new(),
         _ if !unheard.is_empty() => {
-            t!("The master is waiting to hear from {workers}.", workers = names(world, unheard.iter()))
+            t!(
+                "{master} is waiting to hear from {workers}.",
+                master = the_master(),
+                workers = names(world, unheard.iter())
+            )
         }
         _ if world.config.straggler > 1 && job.is_busy(last) => {
             t!("{worker} is a straggler.", worker = world.title(last))
         }
-        count => tn!(count, "The master can use {n} worker.", "The master can use {n} workers."),
+        count => {
+            tn!(count, "{master} can use {n} worker.", "{master} can use {n} workers.", master = the_master())
+        }
     }
 }
 
@@ -156,7 +166,7 @@ fn obstacle(world: &World, job: &Job) -> String {
     let broken_link = usable_workers(world)
         .find_map(|a| Some([a, usable_workers(world).find(|b| !world.are_connected(a, *b))?]));
     if usable_workers(world).next().is_none() {
-        t!("The master can't reach any worker.").to_owned()
+        t!("{master} can't reach any worker.", master = the_master())
     } else if !world.config.again && is_output_lost(world, job) {
         t!("Some map output is missing, and re-execution is off.").to_owned()
     } else if let Some(ends) = broken_link {
@@ -174,4 +184,9 @@ fn side_note(world: &World, side: NodeSet, is_stuck: bool) -> SideNote {
         None => (false, t!("gets no tasks")),
     };
     SideNote::new(side, is_working, text)
+}
+
+/// Returns the master as the subject of a sentence.
+fn the_master() -> String {
+    MASTER.given_name_or(t!("The master"))
 }
