@@ -105,7 +105,7 @@ pageTest("one button leads through the story, and the picture shows only what ha
   const before = await places();
   await accept("Save on both sides", /has saved A. The smaller can't save B.*log/);
   assert.deepEqual(await places(), before, "the servers stay where they are when their logs appear");
-  assert.equal(await page.locator(":is(.stub-cross, .mote.gone):visible").count(), 0);
+  assert.equal(await page.locator(":is(.stub-cross, .stub-head, .mote.gone):visible").count(), 0);
   assert.ok((await page.locator("[data-cell][data-committed=false]").count()) > 0);
   await accept("Heal the network", /The logs differ. n\d won the latest election/);
   await says(page, /No running server has B now.*app/);
