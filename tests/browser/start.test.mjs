@@ -18,7 +18,7 @@ for (const [name, size, selector] of [
 ]) {
   pageTest(`on ${name}, a newcomer takes Raft's invitations with one key`, { route: "#/raft", size, before: asNewcomer }, async ({ page }) => {
     const start = page.locator(selector);
-    await start.getByText("Five servers keep one log").waitFor();
+    await start.getByText("Keep data safe when servers crash").waitFor();
     const room = await boxOf(stage(page));
     await button(page, "Kill the leader").focus();
     for (const [label, outcome, down] of INVITATIONS) {

@@ -58,7 +58,7 @@ hostTest("a mouse, a finger and the keyboard all explain the marks in an embed",
   await page.locator('[data-side="n3"]').waitFor();
   await glided(page);
   await page.touchscreen.tap(...middle(await boxOf(page.locator('[data-side="n3"] text').first())));
-  await says("This side holds n3");
+  await says("This side contains n3");
   await page.touchscreen.tap(...middle(await cell(1)));
   await page.locator('[data-node="n1"][data-status="crashed"]').waitFor();
   await closes();

@@ -126,7 +126,10 @@ fn hash_ring(ring: &HashRing, mark: &Mark, cx: &Context) -> Option<Words> {
         ),
         "shaft" if mark.has("broken") => Words::new(
             successor,
-            t!("This arrow is red because {from} can't reach the successor that it believes in.", from),
+            t!(
+                "This arrow is red because {from} can't reach the node that it thinks is its successor.",
+                from
+            ),
         ),
         "shaft" if mark.has("appendage") => Words::new(
             successor,
@@ -238,7 +241,7 @@ fn intervals(chart: &IntervalChart, mark: &Mark, cx: &Context) -> Option<Words> 
         ),
         "curve" | "transfer" | "lifeline" | TEXT => Words::quoting(
             &titled(&chart.title, &mark.label().replace(&chart.title, "")),
-            t!("Time runs from left to right, and each bar is an interval of it."),
+            t!("Time runs from left to right, and each bar shows a period of time."),
             cx,
         ),
         _ => return None,

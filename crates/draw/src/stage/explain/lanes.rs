@@ -56,7 +56,7 @@ pub fn sequence(mark: &Mark, cx: &Context) -> Option<Words> {
     Some(match mark.family() {
         "lifeline" => lifeline(mark, cx),
         "transfer" if mark.has("ignored") => arrow(t!("This message arrived, but its receiver ignores it.")),
-        "transfer" => arrow(t!("An arrow leads from the sending of a message to as far as it has come.")),
+        "transfer" => arrow(t!("This arrow shows how far a message has travelled.")),
         LOST if lane(mark.area.middle(), 1.0, cx).is_some() => {
             Words::new(t!("Cross on a time line"), t!("The node crashed here, or a message to it was lost."))
         }

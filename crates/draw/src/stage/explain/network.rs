@@ -121,7 +121,7 @@ fn side(mark: &Mark, cx: &Context) -> Words {
     Words::new(
         title,
         t!(
-            "This side holds {nodes}, and its heading says what it can still do.",
+            "This side contains {nodes}, and the heading says what still works here.",
             nodes = names(&members, cx)
         ),
     )

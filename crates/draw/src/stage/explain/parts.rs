@@ -38,7 +38,7 @@ pub fn explain(part: &Part, node: &str, mark: &Mark, cx: &Context) -> Option<Wor
         }
         (Part::Divider(name), PART) => Words::quoting(
             name,
-            t!("{node} has passed the rows above this line, but not yet those below it.", node),
+            t!("{node} is finished with the rows above this line, but not with those below it.", node),
             cx,
         ),
         (Part::Table(table), PART) => {
@@ -75,7 +75,7 @@ fn in_log(log: &Log, node: &str, mark: &Mark, cx: &Context) -> Option<Words> {
                 CellState::Lost => {
                     t!("This entry is struck out because {node} has lost or deleted it.", node)
                 }
-                CellState::Missing => t!("{node} lacks the entry that belongs in this place.", node),
+                CellState::Missing => t!("{node} is missing this entry.", node),
             };
             Words::quoting(&cell_title(cell), sentence, cx)
         }
@@ -155,7 +155,7 @@ fn tally(votes: &Votes, node: &str, cx: &Context) -> Words {
     let Votes { yes, voters, needed, .. } = *votes;
     let sentence = match votes.outcome() {
         Some(true) => {
-            t!("{node} has counted {yes} of {voters}, and {needed} are enough.", node, yes, voters, needed)
+            t!("{node} has counted {yes} of {voters}, and needed {needed}.", node, yes, voters, needed)
         }
         Some(false) => {
             t!("{node} has been refused too often to reach {needed} of {voters}.", node, needed, voters)
@@ -188,11 +188,7 @@ fn clock_face(dial: Option<&ClockDial>, node: &str, time: f64) -> Words {
     let error = duration(clock_error(dial, time).abs() as f64);
     Words::new(
         title,
-        t!(
-            "The hand turns once a second, and the red wedge is its distance from \
-             the true time: {error}.",
-            error
-        ),
+        t!("The hand turns once a second, and the red wedge is the clock's error: {error}.", error),
     )
 }
 
