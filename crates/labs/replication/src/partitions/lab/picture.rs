@@ -143,7 +143,7 @@ fn consistency_card(world: &World) -> Card {
         // Only a local read can have been stale.
         (t!("waived"), Tone::Lead, t!("A local read has missed the latest write"))
     } else if is_split && !world.config.is_cp() {
-        (t!("given up"), Tone::Bad, t!("A read can miss the other side's writes"))
+        (t!("at risk"), Tone::Bad, t!("A read can miss the other side's writes"))
     } else {
         (t!("holds"), Tone::Good, t!("Every read has returned the latest write"))
     };
