@@ -1,4 +1,4 @@
-use crate::placement::{Message, key_title};
+use crate::placement::{Message, key_name, key_title};
 use netsplit_sim::prelude::*;
 
 messages! {
@@ -16,12 +16,21 @@ messages! {
         label: key_title(*key),
         fields: [msg!("key") => key_title(*key), msg!("epoch") => epoch];
     Message::TransferDone { key, epoch } => reply(label!("Got" => "Ack"), Tone::Follow).routine(),
-        label: t!("got {key}", key = key_title(*key)),
+        label: given(*key).map_or_else(|| t!("got k{key}", key), |key| t!("got {key}", key)),
         fields: [msg!("key") => key_title(*key), msg!("epoch") => epoch];
     Message::Get { key, epoch } => request(label!("Get"), Tone::Client),
-        label: t!("read {key}", key = key_title(*key)),
+        label: given(*key).map_or_else(|| t!("read k{key}", key), |key| t!("read {key}", key)),
         fields: [msg!("key") => key_title(*key), msg!("epoch") => epoch];
     Message::Value { key, found } => reply(label!("Value"), Tone::Good).rejection_if(!found),
-        label: if *found { format!("{} = v{key}", key_title(*key)) } else { t!("{key} not found", key = key_title(*key)) },
+        label: match given(*key) {
+            _ if *found => format!("{} = v{key}", key_title(*key)),
+            Some(key) => t!("{key} not found", key),
+            None => t!("k{key} not found", key),
+        },
         fields: [msg!("key") => key_title(*key), msg!("found") => found];
+}
+
+/// Returns a key's given name. Transcripts record a label's arguments, so an unnamed key has to stay a number there.
+fn given(key: u16) -> Option<String> {
+    Some(key_title(key)).filter(|title| *title != key_name(key))
 }
