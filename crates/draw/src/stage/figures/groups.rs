@@ -19,6 +19,10 @@ pub fn heading_width(group: &Group) -> f64 {
 pub fn draw(out: &mut Shapes, groups: &[Group], layout: &Layout) {
     for &(index, rect) in &layout.groups {
         let Some(group) = groups.get(usize::from(index)) else { continue };
+        // A cramped island drops its regions, and one that only the other island kept would misstate who belongs.
+        if group.members.as_ref().is_some_and(|members| !has_room_for(members, index, layout)) {
+            continue;
+        }
         let mut patches =
             group.members.as_ref().map_or_else(|| vec![rect], |members| patches(members, rect, layout));
         let mut shapes = Shapes::default();
@@ -39,6 +43,13 @@ pub fn draw(out: &mut Shapes, groups: &[Group], layout: &Layout) {
         }
         out.group(Vec::new(), shapes);
     }
+}
+
+/// Returns whether every member on the stage lies in a region of the group with this index.
+fn has_room_for(members: &NodeSet, index: u16, layout: &Layout) -> bool {
+    let is_inside =
+        |body: &Rect| layout.groups.iter().any(|(group, rect)| *group == index && rect.overlaps(body));
+    layout.shown().all(|(card, spot)| !members.contains(NodeId(card.0)) || is_inside(&spot.body))
 }
 
 fn label(out: &mut Shapes, group: &Group, rect: Rect, layout: &Layout) {
