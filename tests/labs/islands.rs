@@ -109,9 +109,11 @@ pub fn the_sides_of_any_partition_move_apart_and_return_after_healing(lab: &'sta
             let split = layout(&player, size);
             let (_, cuts) = draw(&player, &split, &Highlights::default());
             let mut faults = misplaced_texts(&player, &split, &Highlights::default());
+            // A stage that is too low to keep the strip free makes room for it when a partition begins.
+            let has_kept_room = home.strip.is_some_and(|strip| strip.height > 0.0);
             if home.strip.is_none() {
                 faults.extend(faults_of_islands(&player, &sides, &split));
-            } else if split != *home {
+            } else if has_kept_room && split != *home {
                 faults.push("a card has left a place that has a meaning".to_owned());
             }
             let shown = sides.iter().filter(|side| hull(side, &split).is_some()).count();
