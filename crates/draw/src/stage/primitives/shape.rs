@@ -11,7 +11,7 @@ use crate::numbers::{number, px, translate};
 use netsplit_sim::Tone;
 
 /// How much wider than its room text can be and still count as fitting, in px.
-const ROUNDING: f64 = 0.01;
+const ROUNDING: f64 = 0.1;
 
 /// A shape's CSS classes: what it is, then its colour. Either can be empty.
 pub type Style = (&'static str, &'static str);
