@@ -41,8 +41,8 @@ async function assertWithin(limit, page) {
     sizes.some(([name, size]) => name.endsWith("_bg.wasm") && size > 0),
     `the main module wasn't counted:\n${list}`,
   );
-  console.error(`         ${total.toFixed(0)} KiB: ${page.url().replace(/.*\/\/[^/]*/, "")}`);
-  assert.ok(total <= limit, `${total.toFixed(0)} KiB before the first frame, but the limit is ${limit} KiB:\n${list}`);
+  console.error(`         ${total.toFixed(1)} KiB: ${page.url().replace(/.*\/\/[^/]*/, "")}`);
+  assert.ok(total <= limit, `${total.toFixed(1)} KiB before the first frame, but the limit is ${limit} KiB:\n${list}`);
 }
 
 const OPTIONS = { chromium: "the sizes are the same in every browser", before: (page) => page.addInitScript(watchForFirstNode) };
