@@ -47,8 +47,13 @@ function measure() {
 }
 
 for (const { id } of sample(native("list"), 6, 1)) {
-  pageTest(`${id}: after a split, the stage has half of the window, among 40 controls`, { route: `#/${id}`, still: true }, async ({ page }) => {
+  pageTest(`${id}: it opens with 32 controls, and after a split the stage has half of the window`, { route: `#/${id}`, still: true }, async ({ page }) => {
     await pause(page);
+    await tab(page, "Start");
+    await button(page, "Why?").first().waitFor();
+    const atFirst = (await page.evaluate(measure)).controls;
+    assert.ok(atFirst.length <= 32, `${atFirst.length} controls: ${atFirst.join(" | ")}`);
+    await tab(page, "Break it");
     await split(page, {});
     await scenarioMenu(page).waitFor();
     for (const size of [SIZES.projector, SIZES.laptop]) {
