@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
 import { current, enterAnswer as enter } from "./support/homework.mjs";
-import { boxOf, button, eventually, go, lab } from "./support/lab.mjs";
+import { boxOf, button, eventually, go, lab, menu } from "./support/lab.mjs";
 import { native, nativeText } from "./support/native.mjs";
 
 const exercises = (...args) => native("exam", "--seed", "2027", "--kinds", ...args).variants[0].exercises;
@@ -65,7 +65,7 @@ pageTest("a wrong answer links to its run and back, and the next exercise is of 
   assert.match(page.url(), /#\/practice\/vector-clocks\?level=2&seed=\d+$/);
   assert.ok(!page.url().endsWith(exercise.link));
 
-  await page.getByRole("banner").getByRole("link", { name: "Practice", exact: true }).click();
+  await link(await menu(page), "Practice").click();
   await page.locator("[data-kind=vector-clocks]").getByRole("img", { name: "not solved" }).waitFor();
   await button(page, "Reset my results").click();
   await button(page, "Yes, delete all my results").click();
