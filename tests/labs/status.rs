@@ -3,10 +3,13 @@
 
 use netsplit_engine::lab::Lab;
 use netsplit_engine::status::{service_status_without_remedy, status_of};
-use netsplit_sim::{Health, Input, NodeFrame, NodeId, ServiceState, Sim, Status};
+use netsplit_kit::script::cut;
+use netsplit_sim::{Health, Input, MS, NodeFrame, NodeId, ServiceState, Sim, Status};
 use netsplit_test_kit::live::{a_while, after_opening};
-use netsplit_test_kit::status::{Dice, apply, work_for};
+use netsplit_test_kit::runs;
+use netsplit_test_kit::status::{Dice, apply, running, work_for};
 use netsplit_test_support::effort::{effort, first_seed};
+use netsplit_test_support::runs::lab;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// One status in 20 can be longer than [`Status::WORDS_MAX`], but none can be longer than this.
@@ -51,6 +54,36 @@ pub fn under_random_faults_the_status_is_short_and_names_only_faults_that_matter
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert!(20 * long <= cases, "{long} of {cases} statuses have more than {} words", Status::WORDS_MAX);
+}
+
+#[test]
+fn a_status_that_blames_a_harmless_fault_is_caught() {
+    let raft = lab("raft");
+    let caught = |world: &dyn Sim, detail: &str| {
+        harmless_fault(world, &Status { detail: detail.to_owned(), ..status_of(raft, world) })
+    };
+    let world = &mut *runs::world(raft, &[], 1);
+    work_for(world, 600 * MS);
+    let servers = running(world, "server");
+    let clients = running(world, "client");
+
+    apply(world, &Input::Crash(servers[0]));
+    work_for(world, 2_000 * MS);
+    assert_eq!(caught(world, "n1 is down.").as_deref(), Some("n1"));
+
+    // Now there is an outage, but the crash isn't its cause.
+    apply(world, &cut(&[&clients, &servers]));
+    assert_eq!(caught(world, "n1 is down.").as_deref(), Some("n1"));
+    assert_eq!(caught(world, "A partition cuts off Ann and Ben."), None);
+
+    // Now the partition isn't the cause either.
+    apply(world, &Input::HealAll);
+    apply(world, &cut(&[&servers[..1], &servers[1..]]));
+    for client in clients {
+        apply(world, &Input::Crash(client));
+    }
+    assert_eq!(caught(world, "A partition cuts off n1.").as_deref(), Some("the partition"));
+    assert_eq!(caught(world, "Ann and Ben are down."), None);
 }
 
 fn crash_or_partition(world: &dyn Sim, dice: &mut Dice) -> Input {

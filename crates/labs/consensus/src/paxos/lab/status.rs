@@ -157,8 +157,10 @@ fn margin(world: &World, observation: &Observation) -> Option<Margin> {
 
 fn reserve(margin: &Margin) -> String {
     match margin.crashes {
-        0 => t!("Paxos has no acceptor to spare.").to_owned(),
-        crashes => tn!(crashes, "Paxos can spare {n} acceptor.", "Paxos can spare {n} acceptors."),
+        0 => t!("Paxos can't survive an acceptor crash.").to_owned(),
+        crashes => {
+            tn!(crashes, "Paxos can survive {n} acceptor crash.", "Paxos can survive {n} acceptor crashes.")
+        }
     }
 }
 

@@ -179,7 +179,7 @@ fn whereabouts(world: &World) -> String {
     )
 }
 
-/// Says how many replicas the worst-off chunks have.
+/// Says how many replicas the worst-off chunks have on the master's side of any partition.
 fn replication(world: &World) -> String {
     let counts = replica_counts(world);
     let count = fewest_replicas(world);
@@ -189,9 +189,15 @@ fn replication(world: &World) -> String {
         _ if world.config.is_nfs() => t!("Only one server stores the file.").to_owned(),
         [] => t!("The file is still empty.").to_owned(),
         _ if count >= all => tn!(count, "Every chunk has {n} replica.", "Every chunk has {n} replicas."),
-        [chunk] if count == 0 => t!("No up-to-date replica of chunk {chunk} can be reached.", chunk),
+        [chunk] if count == 0 => {
+            t!("{master} reaches no up-to-date replica of chunk {chunk}.", master = the_master(), chunk)
+        }
         _ if count == 0 => {
-            t!("{chunks} chunks have no reachable, up-to-date replica.", chunks = worst.len())
+            t!(
+                "{master} reaches no up-to-date replica for {chunks} chunks.",
+                master = the_master(),
+                chunks = worst.len()
+            )
         }
         [chunk] => t!("Chunk {chunk} is down to {count} of {all} replicas.", chunk, count, all),
         _ => t!("Some chunks have {count} of {all} replicas.", count, all),

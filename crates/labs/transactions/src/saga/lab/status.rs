@@ -63,6 +63,8 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Working if is_atomic(world) => Description::new(t!("Transactions can commit."), principle(world)),
         Working => Description::new(t!("Sagas can finish."), principle(world)),
         Recovering => Description::new("", t!("Delayed orders will finish, after a retry if necessary.")),
+        // Without customers, the cause given is their outage, which doesn't explain a problem in the shop.
+        Blocked if observation.unmet.is_empty() => Description::default(),
         Blocked if broken_hop(world).is_some() && !observation.is_network_to_blame() => interrupted(world),
         _ => Description::new("", obstacle(world, observation).unwrap_or_default()),
     };
