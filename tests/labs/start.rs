@@ -99,6 +99,12 @@ impl Visit {
         if self.position() != Position::After(index + 1) {
             return Err(format!("it ends at {:?}", self.position()));
         }
+        if self.playback.is_playing() {
+            return Err("the run plays on, and will overtake the outcome".to_owned());
+        }
+        if let Some(notice) = &self.playback.notice {
+            return Err(format!("on a phone, this notice hides the outcome: {}", notice.text()));
+        }
         let player = self.playback.player();
         let state = player.clone_with_current_branch_only().status().state.as_str();
         match self.tour.start.invitations[index].script.last() {
@@ -256,6 +262,15 @@ fn the_tour_allows_for_requests_but_not_for_other_faults_or_runs() {
         visit.tour.start_again(&mut visit.playback);
         assert_eq!(visit.position(), Position::After(0));
     }
+}
+
+#[test]
+fn the_visitors_own_action_ends_the_pause_after_an_invitation() {
+    let mut visit = visit_to_raft();
+    visit.skip().expect("the leader can be killed");
+    assert!(!visit.playback.is_playing());
+    visit.send(Msg::Act(Input::Crash(NodeId(4))));
+    assert!(visit.playback.is_playing());
 }
 
 #[test]

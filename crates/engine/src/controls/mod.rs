@@ -130,8 +130,8 @@ pub struct Playback {
     highlight: Rc<SortedSet<u64>>,
     question: Option<OpenQuestion>,
     is_paused_by_question: bool,
-    /// Whether only a violation has paused the run, so that the reader's next action resumes it.
-    is_paused_by_violation: bool,
+    /// Whether the run has paused by itself to show something, such as a violation.
+    resumes_on_action: bool,
     step_replay: Option<StepReplay>,
     /// The goal's status at the last check.
     goal: GoalStatus,
@@ -186,7 +186,7 @@ impl Playback {
             highlight: Rc::default(),
             question: None,
             is_paused_by_question: false,
-            is_paused_by_violation: false,
+            resumes_on_action: false,
             step_replay: None,
             goal: goal_status(&first),
             is_replaying_edit: false,
@@ -284,11 +284,17 @@ impl Playback {
         self.for_each_player(|player| player.pace.set_playing(running));
     }
 
+    /// Pauses to show something. Unlike the reader's own pause, this one ends with their next action.
+    pub fn pause_until_next_action(&mut self) {
+        self.set_playing(false);
+        self.resumes_on_action = true;
+    }
+
     /// Makes the current pause the reader's own.
     fn cancel_resuming(&mut self) {
         self.step_replay = None;
         self.is_paused_by_question = false;
-        self.is_paused_by_violation = false;
+        self.resumes_on_action = false;
     }
 
     fn for_each_player(&self, act: impl Fn(&mut Player)) {
@@ -358,9 +364,9 @@ impl Playback {
         }
         if let Some(stop) = stops.into_iter().find(|stop| *stop != StopReason::NotStopped) {
             // A lesson decides for itself when its run continues.
-            self.is_paused_by_violation =
+            self.resumes_on_action =
                 stop == StopReason::Violation && !self.player().timeline.branches.is_current_read_only();
-            if self.is_paused_by_violation && looping::end(self).is_some() {
+            if self.resumes_on_action && looping::end(self).is_some() {
                 self.set_playing(true);
                 return AdvanceOutcome::Jumped;
             }

@@ -158,7 +158,7 @@ impl Playback {
             let why = explain(&self.current_player(side).get(), input);
             self.notice = why.map(Notice::Explanation);
         }
-        if self.is_paused_by_violation {
+        if self.resumes_on_action {
             self.set_playing(true);
         }
 
@@ -167,7 +167,7 @@ impl Playback {
         {
             let was_playing = self.is_playing();
             self.set_playing(false);
-            self.is_paused_by_violation = was_playing;
+            self.resumes_on_action = was_playing;
             self.report_stop(StopReason::Violation, Side::BOTH[side]);
         }
         self.say_stuck();

@@ -108,7 +108,7 @@ impl Tour {
         is_possible.then_some(invitation)
     }
 
-    /// Takes the next invitation, and starts playing.
+    /// Takes the next invitation, and plays the run until it reaches the goal.
     ///
     /// # Errors
     /// Tells the invitation's author why it can't reach its goal in this run. It is then no longer on offer.
@@ -152,6 +152,13 @@ impl Tour {
 
     /// Does what the invitation has planned for this time. Call it after every frame, with that frame's outcome.
     pub fn follow(&mut self, playback: &mut Playback, outcome: AdvanceOutcome) {
+        // The notice would cover the invitation's outcome, and the visitor never asked for a scenario.
+        if playback.notice == Some(Notice::SceneEnd)
+            && self.position(&playback.player()) != Position::Elsewhere
+        {
+            playback.notice = None;
+            playback.pause_until_next_action();
+        }
         let Some(mut performance) = self.performance.take() else { return };
         if outcome == AdvanceOutcome::Stopped(StopReason::WaitEnded) {
             playback.set_playing(true);
@@ -172,6 +179,8 @@ impl Tour {
         // The invitation explains its own violations.
         playback.notice.take_if(|notice| matches!(notice, Notice::Violation { .. }));
         let Some(next) = performance.beats.front() else {
+            // Otherwise ongoing work would soon change the picture that the outcome describes.
+            playback.pause_until_next_action();
             return self.end_performance(&mut playback.player_mut());
         };
         // A violation or the end of a scene pauses the run, but it can lie on the way to the goal.

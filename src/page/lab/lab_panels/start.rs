@@ -134,9 +134,16 @@ fn button_view(content: &Content) -> Html {
 }
 
 fn line_view(content: &Content) -> Html {
+    // This is only a short cut to the tab below, so the keyboard doesn't need it.
+    let open_panel = content.dispatch.reform(|_: MouseEvent| Msg::Tab(Tab::Start));
     html! {
         <section class="start-line" aria-label={t!(tab: "Start")}>
-            <p aria-live="polite">{ content.heading.clone() }</p>
+            <p aria-live="polite" onclick={open_panel}>
+                { content.heading.clone() }
+                if !content.text.is_empty() {
+                    { " " }<span class="start-more" aria-hidden="true">{ t!("Read more") }</span>
+                }
+            </p>
             { button_view(content) }
         </section>
     }
@@ -147,9 +154,7 @@ fn panel_view(content: &Content) -> Html {
         (Position::After(0), Action::Take) => {
             Some(t!("Or drag a line to split the network. Point at anything to see what it is."))
         }
-        (Position::Elsewhere, _) => {
-            Some(t!("This run has taken its own course. A short tour begins with a fresh one."))
-        }
+        (Position::Elsewhere, _) => Some(t!("For a short tour of the main idea, start a new run.")),
         _ => None,
     };
     let is_outcome = matches!(content.position, Position::After(1..));

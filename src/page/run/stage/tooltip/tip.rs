@@ -28,7 +28,6 @@ pub struct Tip {
     stop: Option<usize>,
     /// What a screen reader has been told. It is `None` until the keyboard is used, and doesn't follow the run.
     spoken: Option<String>,
-    layer: NodeRef,
     tooltip: NodeRef,
 }
 
@@ -52,7 +51,7 @@ impl Tip {
         html! {
             <>
                 if let Some(shown) = &self.shown {
-                    <div ref={&self.layer}>
+                    <div class="tip-layer">
                         <svg width={px(width)} height={px(height)} aria-hidden="true">
                             <g transform={scene.layout.transform()} fill="none" stroke="currentColor" stroke-width="2" data-explained="">
                                 { outline_view(shown) }
@@ -117,18 +116,13 @@ impl Tip {
         };
     }
 
-    /// Lays the tooltip over the stage. It borrows the look of a glossary term's, so that no style sheet has to load.
+    /// Sizes the tooltip, and moves it beside its mark.
     pub fn place(&self, scene: &Scene) {
-        let elements = self.layer.cast::<HtmlElement>().zip(self.tooltip.cast::<HtmlElement>());
-        let Some((shown, (layer, tooltip))) = self.shown.as_ref().zip(elements) else { return };
+        let Some((shown, tooltip)) = self.shown.as_ref().zip(self.tooltip.cast::<HtmlElement>()) else {
+            return;
+        };
         let font = if scene.stage.big { 18.0 } else { 13.0 };
         let width = (WIDTH_MAX * font).min(scene.stage.size.0 - PADDING);
-        for (name, value) in
-            [("position", "absolute"), ("inset", "0"), ("z-index", "2"), ("pointer-events", "none")]
-        {
-            set(&layer, name, value);
-        }
-        set(&tooltip, "position", "absolute");
         set(&tooltip, "font-size", &length(font));
         set(&tooltip, "max-width", &length(width));
         let size = Point::new(f64::from(tooltip.offset_width()), f64::from(tooltip.offset_height()));
