@@ -199,7 +199,8 @@ fn lines_in_both_spellings(player: &Player) -> Vec<[String; 2]> {
     ]
     .map(str::to_owned)
     .into();
-    let plain = NODE_ACTIONS.iter().filter(|it| !it.starts_with("cut") && **it != "byzantine");
+    let plain =
+        NODE_ACTIONS.iter().filter(|it| !it.starts_with("cut") && **it != "isolate" && **it != "byzantine");
     patterns.extend(plain.map(|action| format!("{action} $")));
     patterns.extend(player.lab().byzantine_faults().iter().map(|fault| format!("byzantine @ {}", fault.id)));
     let spellings = [player.node_names(), player.node_titles()];

@@ -29,7 +29,7 @@ fn at_task_of(text: &str) -> (Guide, Player) {
 
 /// Acts, and plays until the lesson has a verdict or twenty seconds have passed.
 fn attempt(action: &str, guide: &mut Guide, player: &mut Player) -> Option<TaskProgress> {
-    player.act(&line::read(action, player).expect("it is an action")).expect("the action is valid");
+    player.act(&line::read(action, player).expect("it is an action")[0]).expect("the action is valid");
     for _ in 0..200 {
         guide.follow(player);
         if guide.task_progress() != Some(TaskProgress::Trying) {
@@ -81,7 +81,7 @@ fn a_task_can_be_tried_any_number_of_times() {
     let (mut guide, mut player) = at_task();
     let start = player.timeline.playhead.digest();
     for _ in 0..100 {
-        player.act(&line::read("kill n1", &player).expect("n1 exists")).expect("n1 is up");
+        player.act(&line::read("kill n1", &player).expect("n1 exists")[0]).expect("n1 is up");
         guide.restart_task(&mut player);
     }
     assert_eq!(player.timeline.playhead.digest(), start);

@@ -16,8 +16,7 @@ const SUMMARISED: usize = 3;
 pub const TEXT_MAX: usize = 12;
 
 /// The key argument of the `write` and `read` commands.
-pub const KEY: ArgumentSpec =
-    ArgumentSpec { name: msg!("key"), default: "x", kind: ArgumentKind::Text(TEXT_MAX) };
+pub const KEY: ArgumentSpec = ArgumentSpec::item(msg!("key"), "x", TEXT_MAX);
 /// The value argument of the `write` command.
 pub const VALUE: ArgumentSpec =
     ArgumentSpec { name: msg!("value"), default: "1", kind: ArgumentKind::Text(TEXT_MAX) };

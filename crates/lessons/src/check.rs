@@ -7,7 +7,7 @@ use super::vocabulary::{self, StageTexts, Vocabulary};
 use super::{OpenError, TaskProgress, open};
 use netsplit_catalogue::examples;
 use netsplit_engine::player::Player;
-use netsplit_engine::scenario::given_names::parse_input;
+use netsplit_engine::scenario::given_names::parse_inputs;
 use netsplit_engine::search::outcomes;
 use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::{Action, Goal, Lesson, Move, Phrase, Piece, SourcePos, Step, read};
@@ -207,7 +207,7 @@ fn check_move(item: &Move, player: &Player) -> Vec<Finding> {
     let finding = |why, warning| Finding { place: item.place, why, warning };
     let unreadable = phrases
         .iter()
-        .filter_map(|phrase| parse_input(player.lab(), player.world(), &example(phrase, nodes)).err());
+        .filter_map(|phrase| parse_inputs(player.lab(), player.world(), &example(phrase, nodes)).err());
     let errors = unreadable.map(|why| why.to_string()).chain(errors).map(|why| finding(why, false));
     let warnings = phrases.iter().filter_map(|phrase| node_name_warning(phrase, nodes));
     errors.chain(warnings.map(|why| finding(why, true))).collect()

@@ -75,13 +75,16 @@ pub fn parse_embed_command(line: &str, player: &Player) -> Result<Msg, ParseErro
         ("new", "run") => Msg::NewRun,
         ("seek", time) => Msg::SeekTime(micros(time).ok_or_else(|| ParseError::Time(line.to_owned()))?),
         ("scenario", id) => Msg::Scene(scene(player, id)?),
-        _ => Msg::Act(read_input(line, player)?),
+        _ => match <[Input; 1]>::try_from(read_inputs(line, player)?) {
+            Ok([input]) => Msg::Act(input),
+            Err(inputs) => Msg::ActAll(inputs),
+        },
     })
 }
 
 /// Parses an input. A user-written protocol would silently accept a misspelt argument or role, so those
 /// mistakes are caught here.
-fn read_input(line: &str, player: &Player) -> Result<Input, ParseError> {
+fn read_inputs(line: &str, player: &Player) -> Result<Vec<Input>, ParseError> {
     let read = line::read(line, player);
     let Some(source) = player.lab().backend().source() else { return Ok(read?) };
     let commands = player.world().commands();
@@ -91,8 +94,8 @@ fn read_input(line: &str, player: &Player) -> Result<Input, ParseError> {
         let is_node = nodes.iter().any(|node| node.eq_ignore_ascii_case(name));
         source.contains(name) || !is_node && source.to_ascii_lowercase().contains(name)
     };
-    let is_wrong_command = match &read {
-        Ok(Input::Command { command, .. }) => !commands.iter().any(|spec| accepts(spec, command)),
+    let is_wrong_command = match read.as_deref() {
+        Ok([Input::Command { command, .. }]) => !commands.iter().any(|spec| accepts(spec, command)),
         Err(ActionError::Text(TextError::Form(text, _))) => {
             nodes.iter().any(|node| text.split(' ').next() == Some(node))
         }

@@ -6,7 +6,7 @@ use super::roles;
 use netsplit_engine::controls::requests::main_work;
 use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::player::Player;
-use netsplit_engine::scenario::given_names::{parse_input, with_short_names};
+use netsplit_engine::scenario::given_names::{parse_inputs, with_short_names};
 use netsplit_engine::scenario::text::NODE_ACTIONS;
 use netsplit_lesson_format::{Phrase, Piece, Role, phrase};
 use netsplit_sim::Input;
@@ -16,7 +16,7 @@ use netsplit_text::tr;
 ///
 /// # Errors
 /// Fails if no node holds a named role, or if the line isn't a valid input.
-pub fn read(line: &str, player: &Player) -> Result<Input, ActionError> {
+pub fn read(line: &str, player: &Player) -> Result<Vec<Input>, ActionError> {
     let names = player.node_names();
     // A given name would otherwise be taken for a role.
     let line = with_short_names(line, player.world());
@@ -38,7 +38,7 @@ pub fn read(line: &str, player: &Player) -> Result<Input, ActionError> {
         }
     }
     let text = roles::fill(&pieces, player, &[])?;
-    Ok(parse_input(player.lab(), player.world(), format!("{text} {behaviour}").trim())?)
+    Ok(parse_inputs(player.lab(), player.world(), format!("{text} {behaviour}").trim())?)
 }
 
 /// Like [`read`], but also accepts `press` for the main button, and `split LABEL` for a suggested partition.
@@ -50,7 +50,7 @@ pub fn read_with_buttons(line: &str, player: &Player) -> Result<Vec<Input>, Stri
         return Ok(vec![main_work(player, None).ok_or("there is no main button")?.input]);
     }
     let Some(label) = line.strip_prefix("split ") else {
-        return Ok(vec![read(line, player).map_err(|why| why.to_string())?]);
+        return read(line, player).map_err(|why| why.to_string());
     };
     let (labels, mut inputs): (Vec<_>, Vec<_>) = suggested_splits(player).into_iter().unzip();
     let place = labels.iter().position(|offered| offered == tr(label));
@@ -96,7 +96,10 @@ mod tests {
     fn a_byzantine_behaviour_is_not_taken_for_a_role() {
         let lab = labs::find("pbft").expect("it exists"); // tidy-ok: a test
         let player = Player::new(Setup::new(lab, Settings::new(), 1)).expect("the lab as it is");
-        assert!(matches!(read("byzantine r0 silent", &player), Ok(Input::Byzantine(NodeId(0), _))));
+        assert!(matches!(
+            read("byzantine r0 silent", &player).as_deref(),
+            Ok([Input::Byzantine(NodeId(0), _)])
+        ));
     }
 
     #[test]
@@ -111,7 +114,7 @@ mod tests {
         for line in ["kill leader", "kill {leader}", " kill  leader "] {
             assert_eq!(
                 read(line, &player).map_err(|why| why.to_string()),
-                Ok(Input::Crash(leader)),
+                Ok(vec![Input::Crash(leader)]),
                 "{line}"
             );
         }
@@ -119,7 +122,7 @@ mod tests {
         assert_eq!(read("cut leader", &player).map_err(|why| why.to_string()), cut);
         let name = &player.node_names()[leader.index()];
         assert_eq!(read(&format!("cut {name} | others"), &player).map_err(|why| why.to_string()), cut);
-        let Ok(Input::Cut { sides, one_way: false }) = cut else { panic!("{cut:?}") };
+        let Ok([Input::Cut { sides, one_way: false }]) = cut.as_deref() else { panic!("{cut:?}") };
         assert!(sides[0].iter().eq([leader]) && sides[1].len() == player.node_names().len() - 1, "{sides:?}");
         assert_eq!(
             read("restart crashed", &player).unwrap_err().to_string(),
@@ -128,7 +131,7 @@ mod tests {
         player.act(&Input::Crash(leader)).expect("it is up");
         assert_eq!(
             read("restart crashed", &player).map_err(|why| why.to_string()),
-            Ok(Input::Restart(leader))
+            Ok(vec![Input::Restart(leader)])
         );
         for (line, found, remedy) in [
             ("kill n9", "`n9`", "n1, n2, n3, n4, n5, c1, c2"),

@@ -6,7 +6,7 @@ use super::roles::{self, RoleNotHeld};
 use super::said::{self, Said};
 use netsplit_engine::lab::RejectedInput;
 use netsplit_engine::player::{Player, Setup, SpeedMode, WaitCondition};
-use netsplit_engine::scenario::given_names::parse_input;
+use netsplit_engine::scenario::given_names::parse_inputs;
 use netsplit_engine::scenario::text::TextError;
 use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace, Part, Phrase, ProblemKind, Role};
@@ -48,10 +48,12 @@ impl Guide {
             }
             Action::Begin { settings, given } => self.begin_anew(settings, given, player)?,
             Action::Do(phrase) => {
-                let input = self.input(phrase, player)?;
-                player.timeline.act_without_undo(&input)?;
+                let inputs = self.inputs(phrase, player)?;
+                for input in &inputs {
+                    player.timeline.act_without_undo(input)?;
+                }
                 // As by hand, the message arrives before the next line, which might deliver the reply.
-                if matches!(input, Input::Deliver(_)) && player.world().holds_messages() {
+                if matches!(inputs[..], [Input::Deliver(_)]) && player.world().holds_messages() {
                     player.seek_time(now);
                 }
             }
@@ -101,10 +103,10 @@ impl Guide {
         Ok(None)
     }
 
-    /// Returns the input that a phrase stands for at the playhead.
-    pub(super) fn input(&self, phrase: &Phrase, player: &Player) -> Result<Input, ActionError> {
+    /// Returns the inputs that a phrase stands for at the playhead.
+    pub(super) fn inputs(&self, phrase: &Phrase, player: &Player) -> Result<Vec<Input>, ActionError> {
         let text = roles::fill(phrase, player, &self.current.aliases)?;
-        Ok(parse_input(player.lab(), player.world(), &text)?)
+        Ok(parse_inputs(player.lab(), player.world(), &text)?)
     }
 
     /// Replaces the lesson's run with a fresh run, clearing all highlights, hidden nodes and assigned names.

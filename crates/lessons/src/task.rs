@@ -249,7 +249,9 @@ impl Guide {
     /// Each role is looked up after the inputs before it, as it is in a row of `do` lines.
     fn apply_solution(&self, player: &mut Player) -> Result<(), ActionError> {
         for phrase in self.task().into_iter().flat_map(|task| &task.solution) {
-            player.timeline.act_without_undo(&self.input(phrase, player)?)?;
+            for input in self.inputs(phrase, player)? {
+                player.timeline.act_without_undo(&input)?;
+            }
         }
         Ok(())
     }

@@ -87,6 +87,10 @@ impl ArgumentSpec {
         ArgumentSpec { name, default, kind: ArgumentKind::Text(length_max) }
     }
 
+    pub const fn item(name: &'static str, default: &'static str, length_max: usize) -> Self {
+        ArgumentSpec { name, default, kind: ArgumentKind::Item(length_max, name) }
+    }
+
     pub const fn node(name: &'static str, default: &'static str) -> Self {
         ArgumentSpec { name, default, kind: ArgumentKind::Node }
     }
@@ -98,6 +102,8 @@ pub enum ArgumentKind {
     Text(usize),
     /// Like `Text`, but a form shows this label instead of the argument's name, which old links rely on.
     RelabelledText(usize, &'static str),
+    /// Like `RelabelledText`, for the name of something stored, such as a key or a row. A form suggests the run's own.
+    Item(usize, &'static str),
     /// The name of a node that offers the command.
     Node,
     /// The name of a node with this role (see [`NodeSpec::role`](super::NodeSpec::role)).

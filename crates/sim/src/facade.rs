@@ -13,7 +13,7 @@ use super::display::view::CommandGestures;
 use super::history::{Operation, PrunedOperations};
 use super::ids::{FormattedMs, Micros, NodeId, When};
 use super::input::{Input, InputError, MessageId};
-use super::live::{Condition, Ending, Need, Outlook, Resizing, Split, Status, System, Work};
+use super::live::{Condition, Ending, Need, Outlook, Resizing, Spans, Split, Status, System, Work};
 use super::network::{Cut, NetworkConfig};
 use super::properties::Verdict;
 use super::trace::Trace;
@@ -104,6 +104,17 @@ impl dyn Sim {
         self.status_from(&mut Outlook::default(), false)
     }
 
+    /// Returns how long requests and recoveries take now, if the lab has a [service](crate::Live::service).
+    pub fn spans(&self) -> Option<Spans> {
+        self.service().map(|system| Spans::new(system.timing(), &system.faults()))
+    }
+
+    /// Returns the inputs with which every running user asks for what it needs, as the status does in its forecasts.
+    pub fn requests(&self) -> Vec<Input> {
+        let Some(system) = self.service() else { return Vec::new() };
+        system.needs().into_iter().flat_map(|need| system.request(need).inputs).collect()
+    }
+
     /// If the run is stuck, returns a message that explains why and suggests a fix.
     pub fn stuck_explanation(&self) -> Option<String> {
         let time = || FormattedMs(self.when().at);
@@ -179,6 +190,8 @@ pub trait Sim: Any {
     /// Returns each node's given name, or else its short one. They are shown where titles would be too long, and
     /// on the command line.
     fn short_titles(&self) -> &[String];
+    /// Returns the sites, in the order of their first nodes.
+    fn sites(&self) -> &[crate::Site];
     /// Whether the run began with a [given state](crate::GivenState), apart from names.
     fn is_state_given(&self) -> bool;
     /// Returns the name that an example has given one of a node's events, which are numbered from 1.

@@ -99,6 +99,10 @@ impl StateField {
     /// Whether a node has crashed before the run begins. Every lab has this field.
     pub const HEALTH: Self =
         StateField::new("health", msg!("Health"), &[], FieldSyntax::Choice(&["up", "crashed"]));
+    /// The [site](crate::Site) that a node is in. Every lab has this field.
+    pub const SITE: Self = StateField::new("site", msg!("Site"), &[], FieldSyntax::Text(16));
+    /// The fields of every lab.
+    pub const COMMON: &'static [Self] = &[Self::NAME, Self::HEALTH, Self::SITE];
 
     /// The key of a field that names what a node stores: one text, or a list. See [`NodeId::item_name_or`].
     pub const ITEMS_KEY: &'static str = "items";
@@ -133,7 +137,7 @@ impl StateField {
     /// Returns the fields of a node with this `role`: those of every lab, and then the protocol's `own`.
     pub fn all_for(role: &str, own: &'static [StateField]) -> impl Iterator<Item = &'static StateField> {
         let own = own.iter().filter(move |field| field.at.is_empty() || field.at.contains(&role));
-        [&StateField::NAME, &StateField::HEALTH].into_iter().chain(own)
+        StateField::COMMON.iter().chain(own)
     }
 }
 
@@ -258,9 +262,10 @@ impl GivenState {
         Ok(())
     }
 
-    /// Whether anything but names is given.
+    /// Whether anything but names and sites is given.
     pub fn has_state(&self) -> bool {
-        self.0.iter().any(|(_, key, _)| *key != StateField::NAME.key && *key != StateField::ITEMS_KEY)
+        let stateless = [StateField::NAME.key, StateField::SITE.key, StateField::ITEMS_KEY];
+        self.0.iter().any(|(_, key, _)| !stateless.contains(key))
     }
 
     /// Returns a node's value for a field, or [`Value::None`].

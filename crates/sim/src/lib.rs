@@ -25,6 +25,7 @@ mod queue;
 mod renaming;
 mod rng;
 pub mod setting;
+mod site;
 mod step;
 mod trace;
 mod world;
@@ -76,8 +77,8 @@ pub use input::{
 };
 pub use live::{
     Attempt, Condition, Description, Ending, FORECAST_EVENTS, Fault, Live, LiveContext, Margin, Need,
-    Observation, Outlook, Progress, Reach, Repair, Request, Resizing, Service, ServiceState, SideNote, Split,
-    Status, Timing, Titles, Work, describe_faults, describe_partition, names_or_count, sentences,
+    Observation, Outlook, Progress, Reach, Repair, Request, Resizing, Service, ServiceState, SideNote, Spans,
+    Split, Status, Timing, Titles, Work, describe_faults, describe_partition, names_or_count, sentences,
 };
 pub use netsplit_text::{Label, label};
 pub use network::{Cut, CutId, DelayRule, LinkKind, Network, NetworkConfig, network_param};
@@ -90,6 +91,7 @@ pub use protocol::{Context, NodeSpec, NodeState, Protocol};
 pub use renaming::Renaming;
 pub use rng::{DELAY_MAX, DelayDistribution, MessageRandomDraws, Probability, RandomStream, scramble_bits};
 pub use setting::Setting;
+pub use site::Site;
 pub use step::{NodeEvent, StepEffects, run_one_handler};
 pub use trace::{
     AppearanceChange, DeliveryStatus, EventKind, EventRecord, InputRecord, LossReason, MessageRecord,

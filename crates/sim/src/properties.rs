@@ -30,6 +30,15 @@ pub struct PropertyDescription {
     /// `No term ever has two leaders. (§5.2)`.
     pub about: &'static str,
     pub kind: PropertyKind,
+    /// Whether a violation means that acknowledged data was lost.
+    #[serde(skip)]
+    pub is_durability: bool,
+}
+
+impl PropertyDescription {
+    pub const fn new(label: Label, about: &'static str, kind: PropertyKind) -> Self {
+        PropertyDescription { label, about, kind, is_durability: false }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -135,13 +144,13 @@ impl PropertyReport {
 }
 
 /// Declares a protocol's properties, each as `NAME "Published Name": "what it says";`. Append
-/// `, eventually WITHIN` for a property that must hold within that many µs of the last fault. To reword a
-/// name, write `"Old Name" => "New Name"`.
+/// `, eventually WITHIN` for a property that must hold within that many µs of the last fault, or `, durability`
+/// for one that [guards data](PropertyDescription::is_durability). To reword a name, write `"Old Name" => "New Name"`.
 ///
 /// Generates `PROPERTIES` and one constant per property, for use with [`PropertyReport::add_violation`].
 #[macro_export]
 macro_rules! properties {
-    ($($(#[$doc:meta])* $name:ident $id:literal $(=> $text:literal)?: $about:expr $(, eventually $within:expr)?;)+) => {
+    ($($(#[$doc:meta])* $name:ident $id:literal $(=> $text:literal)?: $about:expr $(, $tag:ident $($within:expr)?)?;)+) => {
         #[derive(Clone, Copy)]
         #[allow(non_camel_case_types, clippy::upper_case_acronyms, reason = "named like the constants")]
         enum PropertyIndex { $($name),+ }
@@ -150,11 +159,14 @@ macro_rules! properties {
         const PROPERTIES: &[$crate::PropertyDescription] = &[$($crate::PropertyDescription {
             label: $crate::label!($id $(=> $text)?),
             about: $about,
-            kind: $crate::properties!(@kind $($within)?),
+            kind: $crate::properties!(@kind $($tag $($within)?)?),
+            is_durability: $crate::properties!(@is_durability $($tag)?),
         }),+];
     };
-    (@kind) => { $crate::PropertyKind::Safety };
-    (@kind $within:expr) => { $crate::PropertyKind::Eventually($within) };
+    (@kind $(durability)?) => { $crate::PropertyKind::Safety };
+    (@kind eventually $within:expr) => { $crate::PropertyKind::Eventually($within) };
+    (@is_durability durability) => { true };
+    (@is_durability $(eventually)?) => { false };
 }
 
 /// The state passed to the monitors after each event or fault.

@@ -115,7 +115,7 @@ fn given_fields(lab: &Lab) -> Vec<GivenField> {
         let nodes = nodes.map(|(name, _)| (*name).to_owned()).collect();
         GivenField { field, nodes, syntax: field.syntax.describe(&roster) }
     };
-    let fields = [&StateField::NAME, &StateField::HEALTH].into_iter().chain(world.state_fields());
+    let fields = StateField::COMMON.iter().chain(world.state_fields());
     fields.map(describe).filter(|it| !it.nodes.is_empty()).collect()
 }
 

@@ -19,8 +19,8 @@ use yew::prelude::*;
 
 /// A swarm has too many nodes to give each a form.
 const FORMS_MAX: usize = 40;
-/// The name and the health come before a lab's own fields.
-const COMMON_FIELDS: usize = 2;
+/// These come before a lab's own fields.
+const COMMON_FIELDS: usize = StateField::COMMON.len();
 const DONE_ID: &str = "set-up-done";
 
 struct Forms<'a> {

@@ -13,6 +13,7 @@ fn every_input_can_be_written_and_read() {
         |line: &'static str| line.split(' ').next().filter(|word| !nodes.iter().any(|name| name == word));
     let mut actions: Vec<&str> = include_str!("../../fuzz/lines.txt").lines().filter_map(first).collect();
     actions.push("byzantine"); // Only where nodes lie.
+    actions.push("isolate"); // It is printed as a cut.
     actions.sort_unstable();
     actions.dedup();
     let mut known = ACTIONS.to_vec();

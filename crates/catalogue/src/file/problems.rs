@@ -73,7 +73,7 @@ fn in_parts(text: &str, file: &File) -> Vec<Problem> {
         (1..).zip(file.inputs.iter().zip(&parts.inputs)).skip(settings.given().count())
     {
         match action.read(number, lab, run.world()) {
-            Ok(stamped) => inputs.push((stamped, number, raw)),
+            Ok(stamped) => inputs.extend(stamped.into_iter().map(|timed| (timed, number, raw))),
             Err(why) => found.push(Problem { place: place(text, raw), why }),
         }
     }

@@ -12,8 +12,6 @@ use netsplit_text::{t, tr};
 
 /// The argument that gets a fresh number. Others, such as an amount, keep their defaults.
 const VALUE: &str = "value";
-/// The arguments that name something stored.
-const ITEMS: [&str; 3] = [KEY.name, "row", "account"];
 const OPERATIONS_SEARCHED: usize = 1_000;
 
 /// Returns what the main button does, or `None` if the reader has to choose the details.
@@ -68,7 +66,9 @@ pub fn fresh_arguments(
     target: Option<NodeId>,
 ) -> SortedMap<&'static str, String> {
     let mut fresh = SortedMap::default();
-    for argument in command.arguments.iter().filter(|argument| ITEMS.contains(&argument.name)) {
+    for argument in
+        command.arguments.iter().filter(|argument| matches!(argument.kind, ArgumentKind::Item(..)))
+    {
         if let Some(item) = own_item(player) {
             fresh.insert(argument.name, item);
         }

@@ -1,7 +1,7 @@
 //! A readable one-line text format for inputs, used in scenario files, transcripts and lessons.
 //!
 //! `kill n1` · `restart n1` · `pause n1` · `resume n1` · `wipe n1` · `stall n1` · `unstall n1` ·
-//! `cut n1 n2 | n3 n4 n5` · `cut-one-way n1 | n2` ·
+//! `cut n1 n2 | n3 n4 n5` · `cut-one-way n1 | n2` · `isolate n1` ·
 //! `heal` ·
 //! `heal 2` · `skew n1 offset=5 drift=200` (ms, ppm) · `c1 write to=n3 key=x value=5` · `set loss 2.5` ·
 //! `slow from=n1 to=n2,n3 kind=Ping min=10 max=20` (ms) · `usual-delays` · `drop n1>n2#5` ·
@@ -24,6 +24,13 @@ pub enum TextError {
     Empty,
     #[error("{}", t!("there is no node called `{name}`. This run has {known}", name = .0, known = .1))]
     NoNode(String, String),
+    #[error("{}", t!(
+        "there is no node or site called `{name}`. Nodes: {nodes}. Sites: {sites}",
+        name = .0,
+        nodes = .1,
+        sites = .2
+    ))]
+    NoNodeOrSite(String, String, String),
     #[error("{}", t!("a `given` line must come before anything else happens. Move it to the top"))]
     LateGiven,
     /// The first word looks like a misspelt action. The second field is the suggested spelling.
@@ -56,6 +63,7 @@ pub const ACTIONS: &[&str] = &[
     "unstall",
     "cut",
     "cut-one-way",
+    "isolate",
     "heal",
     "set",
     "slow",
@@ -75,7 +83,7 @@ pub const ACTIONS: &[&str] = &[
 ];
 
 /// The actions that take nodes as arguments.
-pub const NODE_ACTIONS: [&str; 13] = [
+pub const NODE_ACTIONS: [&str; 14] = [
     "kill",
     "restart",
     "pause",
@@ -89,6 +97,7 @@ pub const NODE_ACTIONS: [&str; 13] = [
     "skew",
     "cut",
     "cut-one-way",
+    "isolate",
 ];
 
 /// Parses and formats inputs using the node names of a particular run.
@@ -242,6 +251,12 @@ impl InputFormat<'_> {
                 sides: rest.split('|').map(|side| self.node_set(side)).collect::<Result<_, _>>()?,
                 one_way: word == "cut-one-way",
             },
+            "isolate" => {
+                let alone = self.node_set(rest)?;
+                let others =
+                    (0..self.nodes.len()).map(NodeId::from).filter(|node| !alone.contains(*node)).collect();
+                Input::Cut { sides: vec![alone, others], one_way: false }
+            }
             "ongoing" => {
                 let (node, command) = first_word(rest);
                 Input::Work { node: self.node(node)?, command: Self::parse_command(line, command.trim())? }

@@ -9,6 +9,7 @@ use crate::samples::{self, Exercise};
 use crate::{causes, properties};
 use netsplit_engine::extras::{PLAYGROUND_ID, PLAYGROUND_PREFIX};
 use netsplit_engine::lab::{Backend, Capabilities, Compression, EventCost, Lab, SearchMethod};
+use netsplit_kit::kv::KEY;
 use netsplit_kit::lab::{About, FaultModel, Faults, Participants};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
@@ -286,7 +287,11 @@ fn commands(manifest: &Manifest, has_clients: bool) -> Vec<CommandSpec> {
     let argument = |(name, default): &(String, String)| ArgumentSpec {
         name: name.clone().leak(),
         default: crate::interner::shortened(default, ARGUMENT_CHARS_MAX).leak(),
-        kind: ArgumentKind::Text(ARGUMENT_CHARS_MAX),
+        kind: if name == KEY.name {
+            ArgumentKind::Item(ARGUMENT_CHARS_MAX, KEY.name)
+        } else {
+            ArgumentKind::Text(ARGUMENT_CHARS_MAX)
+        },
     };
     let command = |(handler, arguments): (&Handler, &Arguments)| CommandSpec {
         name: handler.name,

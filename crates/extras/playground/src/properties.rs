@@ -44,13 +44,9 @@ const MESSAGES_PER_SECOND_MAX: u64 = 10_000;
 /// there are clients, then the absence of errors.
 pub fn descriptions(manifest: &Manifest, has_clients: bool) -> Vec<PropertyDescription> {
     let own = |kind: PropertyKind| {
-        move |property: &Handler| PropertyDescription {
-            label: Label::untranslated(property.name),
-            about: "",
-            kind,
-        }
+        move |property: &Handler| PropertyDescription::new(Label::untranslated(property.name), "", kind)
     };
-    let built_in = |label, about| PropertyDescription { label, about, kind: PropertyKind::Safety };
+    let built_in = |label, about| PropertyDescription::new(label, about, PropertyKind::Safety);
     let safety = manifest.safety.iter().map(own(PropertyKind::Safety));
     let liveness = manifest.liveness.iter().map(own(PropertyKind::Eventually(DEADLINE)));
     let linearizability =

@@ -33,7 +33,7 @@ pub struct NodeForm {
     /// What the page calls the node.
     pub title: String,
     pub role: &'static str,
-    /// Each field with its text, which is empty if nothing is given. The name and the health come first.
+    /// Each field with its text, which is empty if nothing is given. The [common](StateField::COMMON) ones come first.
     pub fields: Vec<(&'static StateField, String)>,
 }
 
@@ -84,7 +84,8 @@ impl Start {
         if lab.build(&run.settings, run.seed).is_err() {
             start.settings = Start::of(lab, &super::run_so_far(player)).settings;
         }
-        let naming_keys = [StateField::NAME.key, StateField::EVENTS.key, StateField::ITEMS_KEY];
+        let naming_keys =
+            [StateField::NAME.key, StateField::SITE.key, StateField::EVENTS.key, StateField::ITEMS_KEY];
         start.values.retain(|(_, key, _)| naming_keys.iter().any(|naming| key == naming));
         for (node, name) in player.frame().nodes.iter().zip(world.node_names()) {
             let mut state = printed_state(lab, world, node.id);
@@ -260,8 +261,7 @@ impl Start {
 
     fn given(&self) -> Vec<GivenLine> {
         let Ok(world) = self.lab.build(&self.settings, self.seed) else { return Vec::new() };
-        let fields =
-            [StateField::NAME, StateField::HEALTH].into_iter().chain(world.state_fields().iter().copied());
+        let fields = StateField::COMMON.iter().chain(world.state_fields());
         let keys: Vec<_> = fields.map(|field| field.key).collect();
         let line = |node: &String| {
             let mut own: Vec<_> = self.values.iter().filter(|(other, ..)| other == node).collect();

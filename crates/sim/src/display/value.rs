@@ -21,6 +21,12 @@ pub struct Glyph {
     pub epoch: Option<Epoch>,
 }
 
+impl Glyph {
+    pub fn is_client(self) -> bool {
+        self.shape == GlyphShape::Square
+    }
+}
+
 /// A protocol's epoch, such as a term, a ballot or a view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Epoch {

@@ -16,18 +16,21 @@ const CYCLES_TO_SETTLE: u64 = 2;
 
 /// The spans of time that a forecast works with, in µs. They grow with the lab's timeouts and the network's delays.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Spans {
+pub struct Spans {
     /// The most that a request takes while nothing is wrong.
     pub usual: Micros,
     /// A timeout and a new request.
     pub cycle: Micros,
+    /// How long a fault takes to have its full effect.
     pub settling: Micros,
+    /// An impairment that is still there after this long lasts.
     pub recovery: Micros,
+    /// A request that isn't served within this time won't be.
     pub horizon: Micros,
 }
 
 impl Spans {
-    pub fn new(timing: Timing, faults: &Faults) -> Self {
+    pub(crate) fn new(timing: Timing, faults: &Faults) -> Self {
         let usual = (timing.work + timing.hops * faults.slowest_delay).max(1);
         let cycle = usual + timing.timeout;
         Spans {

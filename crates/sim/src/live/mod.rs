@@ -15,6 +15,7 @@ mod system;
 
 pub use context::LiveContext;
 pub use faults::{Fault, Titles, describe_faults, describe_partition, names_or_count, sentences};
+pub use forecast::Spans;
 pub use observe::{Observation, Reach};
 pub use report::Outlook;
 pub use service::{

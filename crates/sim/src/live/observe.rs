@@ -33,7 +33,7 @@ pub struct Observation {
     /// remedy is known, a fault is only blamed if there is no other.
     pub culprits: Vec<Fault>,
     /// The longest wait of a user who is served, in µs.
-    pub(super) longest_wait: Micros,
+    pub longest_wait: Micros,
     /// If the forecast ran out of events while a request could still succeed, how far it looked, in µs.
     pub(super) looked_ahead: Option<Micros>,
     /// The most violations that a copy of the world had in the end.

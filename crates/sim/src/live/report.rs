@@ -19,6 +19,11 @@ pub struct Outlook {
 }
 
 impl Outlook {
+    /// Returns what the copies' users experienced, if any copy ran.
+    pub fn observation(&self) -> Option<&Observation> {
+        self.observation.as_ref()
+    }
+
     /// Returns how far the copies could run, if any did.
     pub fn reach(&self) -> Option<Reach> {
         Some(self.observation.as_ref()?.reach)
@@ -90,6 +95,11 @@ fn own_words(world: &dyn System, observation: &Observation, titles: Titles) -> D
         words.sides.retain(|side| !side.is_working);
     }
     let is_overwhelming = |fault: &Fault| matches!(fault, Fault::Loss(share) if *share >= OVERWHELMING_LOSS);
+    // A lab's reason is about its servers, which don't explain why there are no requests.
+    let lacks_requests = observation.state == ServiceState::Blocked
+        && !observation.has_users()
+        && words.headline.is_empty()
+        && !observation.culprits.is_empty();
     if observation.state == ServiceState::Unknown && observation.looked_ahead.is_some() {
         Description { sides: words.sides, ..Description::default() }
     } else if observation.state == ServiceState::Working && is_slowed(world, observation) {
@@ -97,7 +107,7 @@ fn own_words(world: &dyn System, observation: &Observation, titles: Titles) -> D
         delays.retain(|fault| matches!(fault, Fault::SlowLinks(_) | Fault::Delays(_)));
         let reason = describe_faults(&delays, titles);
         Description { sides: words.sides, ..Description::new(t!("Working, but slowly."), reason) }
-    } else if observation.culprits.iter().any(is_overwhelming) {
+    } else if lacks_requests || observation.culprits.iter().any(is_overwhelming) {
         Description { reason: String::new(), ..words }
     } else {
         words

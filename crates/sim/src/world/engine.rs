@@ -100,6 +100,7 @@ pub(super) struct Engine<T: ?Sized = dyn ErasedProtocol> {
     pub given_names: GivenNames,
     /// See [`crate::Sim::short_titles`].
     pub short_titles: Rc<[String]>,
+    pub sites: Rc<[crate::Site]>,
     pub is_state_given: bool,
     pub given_writes: Rc<[crate::GivenWrite]>,
     pub violations: Vec<(Violation, Vec<Cause>)>,
@@ -165,6 +166,7 @@ impl<T> Engine<T> {
             short_titles: names.clone(),
             names,
             given_names: GivenNames::default(),
+            sites: Rc::default(),
             is_state_given: false,
             given_writes: Rc::default(),
             violations: Vec::new(),

@@ -4,7 +4,7 @@ use super::World;
 use super::engine::Engine;
 use super::inputs::templates;
 use crate::{
-    GivenLine, GivenState, Health, ProtocolView, Renaming, SettingError, Settings, StateField, Value,
+    GivenLine, GivenState, Health, ProtocolView, Renaming, SettingError, Settings, Site, StateField, Value,
 };
 use netsplit_text::t;
 use std::rc::Rc;
@@ -52,7 +52,22 @@ impl Engine {
         }
         self.given_names.nodes = node_names.into();
         self.is_state_given = given.has_state();
+        self.sites = self.read_sites(&given, lines)?.into();
         Ok(given)
+    }
+
+    fn read_sites(&self, given: &GivenState, lines: &[&GivenLine]) -> Result<Vec<Site>, SettingError> {
+        let mut sites = Vec::new();
+        for node in self.node_ids() {
+            let Some(name) = given.get(node, StateField::SITE.key).as_text() else { continue };
+            let placed = if self.names.iter().chain(&*self.short_titles).any(|taken| taken == name) {
+                Err(t!("a node is already called {name}. Give the site another name", name))
+            } else {
+                Site::place(&mut sites, name, node)
+            };
+            placed.map_err(|why| self.blame_last_line(lines, &self.names[node.index()], why))?;
+        }
+        Ok(sites)
     }
 
     fn blame_last_line(&self, lines: &[&GivenLine], node: &str, why: String) -> SettingError {

@@ -258,6 +258,10 @@ impl<P: ProtocolView> Sim for World<P> {
         &self.0.short_titles
     }
 
+    fn sites(&self) -> &[crate::Site] {
+        &self.0.sites
+    }
+
     fn is_state_given(&self) -> bool {
         self.0.is_state_given
     }

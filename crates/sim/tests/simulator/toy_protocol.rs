@@ -113,12 +113,8 @@ macro_rules! toy {
         impl Properties for $name {
             type Monitors = Watch;
             const PROPERTIES: &'static [PropertyDescription] = &[
-                PropertyDescription { label: label!("Counts Once"), about: "", kind: PropertyKind::Safety },
-                PropertyDescription {
-                    label: label!("Hears"),
-                    about: "",
-                    kind: PropertyKind::Eventually(500_000),
-                },
+                PropertyDescription::new(label!("Counts Once"), "", PropertyKind::Safety),
+                PropertyDescription::new(label!("Hears"), "", PropertyKind::Eventually(500_000)),
             ];
             fn check_after_event(_: &mut Watch, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
                 let node = &seen.nodes[seen.node.index()];

@@ -87,12 +87,14 @@ fn argument_view(
         values.set(changed);
     });
     let label = match argument.kind {
-        ArgumentKind::RelabelledText(_, label) => label,
+        ArgumentKind::RelabelledText(_, label) | ArgumentKind::Item(_, label) => label,
         _ => argument.name,
     };
     let oninput = set.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let control = match argument.kind {
-        ArgumentKind::Text(longest) | ArgumentKind::RelabelledText(longest, _) => {
+        ArgumentKind::Text(longest)
+        | ArgumentKind::Item(longest, _)
+        | ArgumentKind::RelabelledText(longest, _) => {
             html! { <input class="field" name={argument.name} {value} maxlength={longest.to_string()} {oninput} autocomplete="off" /> }
         }
         ArgumentKind::Nodes => {

@@ -19,7 +19,7 @@
 mod print;
 
 use crate::lab::Lab;
-use crate::scenario::given_names::parse_input;
+use crate::scenario::given_names::parse_inputs;
 use crate::scenario::text::TextError;
 use crate::scenario::{Goal, Scenario, ScenarioError, silence};
 use netsplit_kit::lab::Aim;
@@ -136,7 +136,7 @@ pub fn read(lab: &'static Lab, file: File) -> Result<Scenario, FileError> {
     let world = lab.build(&settings, file.seed)?;
     let mut inputs = Vec::new();
     for (number, action) in (1..).zip(&file.inputs).skip(settings.given().count()) {
-        inputs.push((action.read(number, lab, &*world)?, number));
+        inputs.extend(action.read(number, lab, &*world)?.into_iter().map(|timed| (timed, number)));
     }
     inputs.sort_by_key(|(stamped, _)| stamped.when.at);
     let (inputs, numbers): (Vec<_>, Vec<_>) = inputs.into_iter().unzip();
@@ -184,14 +184,14 @@ impl FileInput {
         GivenLine::parse(&self.what).filter(|_| self.at_ms == 0.0)
     }
 
-    /// Parses the input. `number` is its position in the file, for error messages.
+    /// Parses the action, which is several inputs if it names a site. `number` is its position in the file, for error messages.
     ///
     /// # Errors
     /// Fails if the action or its time is invalid.
-    pub fn read(&self, number: usize, lab: &Lab, world: &dyn Sim) -> Result<TimedInput, FileError> {
-        let input = parse_input(lab, world, &self.what).map_err(|why| FileError::Input(number, why))?;
+    pub fn read(&self, number: usize, lab: &Lab, world: &dyn Sim) -> Result<Vec<TimedInput>, FileError> {
+        let inputs = parse_inputs(lab, world, &self.what).map_err(|why| FileError::Input(number, why))?;
         let when = instant(self.at_ms, self.after).ok_or(FileError::Time(number, self.at_ms))?;
-        Ok(TimedInput { when, input })
+        Ok(inputs.into_iter().map(|input| TimedInput { when, input }).collect())
     }
 }
 

@@ -16,7 +16,7 @@ const fn argument(name: &'static str, default: &'static str) -> ArgumentSpec {
     ArgumentSpec { name, default, kind: ArgumentKind::Text(TEXT_MAX) }
 }
 
-const KEY: ArgumentSpec = argument(msg!("key"), "1");
+const KEY: ArgumentSpec = ArgumentSpec::item(msg!("key"), "1", TEXT_MAX);
 const KEYS: ArgumentSpec = argument(msg!("keys"), "1");
 const MESSAGE: ArgumentSpec = argument(msg!("message"), "100");
 

@@ -27,7 +27,8 @@ netsplit_sim::properties! {
         "Every process that doesn't crash eventually decides, with probability 1. Only the coin ensures \
          this: without it, an adversary can postpone the decision for ever.", eventually DEADLINE;
     DURABILITY "Durability":
-        "A decided value is never lost. At least one process remembers that it has decided or proposed it.";
+        "A decided value is never lost. At least one process remembers that it has decided or proposed it.",
+        durability;
 }
 
 #[derive(Clone, Debug, Default)]

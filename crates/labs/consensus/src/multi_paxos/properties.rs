@@ -27,7 +27,7 @@ netsplit_sim::properties! {
     LIVENESS "Liveness":
         liveness::ABOUT, eventually liveness::DEADLINE;
     DURABILITY "Durability":
-        committed::ABOUT;
+        committed::ABOUT, durability;
 }
 
 /// A server's progress when the monitors last checked it.

@@ -28,7 +28,8 @@ netsplit_sim::properties! {
         "Every learner eventually learns the chosen value. This holds if a proposer has got that value \
          chosen and keeps answering learners.", eventually DEADLINE;
     DURABILITY "Durability":
-        "A chosen value is never lost. At least one acceptor stores it, so that later proposers can adopt it.";
+        "A chosen value is never lost. At least one acceptor stores it, so that later proposers can adopt it.",
+        durability;
 }
 
 #[derive(Clone, Debug, Default)]

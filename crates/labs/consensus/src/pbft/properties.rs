@@ -34,7 +34,7 @@ netsplit_sim::properties! {
         "Once the network recovers, every waiting client eventually gets its result. This is only guaranteed \
          if at most f replicas are faulty.", eventually DEADLINE;
     DURABILITY "Durability":
-        committed::ABOUT;
+        committed::ABOUT, durability;
 }
 
 #[derive(Clone, Debug, Default)]

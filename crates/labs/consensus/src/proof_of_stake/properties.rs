@@ -24,7 +24,7 @@ netsplit_sim::properties! {
     FINALITY "Finality":
         "Honest validators never finalize conflicting checkpoints. This is only guaranteed if Byzantine \
          validators hold less than a third of the stake.";
-    DURABILITY "Durability": "A finalized block is never lost. At least one validator stores it.";
+    DURABILITY "Durability": "A finalized block is never lost. At least one validator stores it.", durability;
 }
 
 /// Liveness is checked only if the deadline leaves time for this many checkpoints.

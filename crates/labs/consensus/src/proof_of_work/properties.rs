@@ -32,10 +32,10 @@ netsplit_sim::properties! {
         "A confirmed payment is never reversed, provided that enough confirmations are required. After \
          delivering the goods, the shop never switches to a longer chain without the payment. Nor does an \
          honest miner once a payment between miners is confirmed. Each extra confirmation makes a reversal \
-         less likely.";
+         less likely.", durability;
     DURABILITY "Durability":
         "A confirmed block or payment is never lost. Once it has enough confirmations, at least one node \
-         stores it.";
+         stores it.", durability;
     ONE_DELIVERY "Delivered Only Once": "The shop never delivers the goods twice for the same payment.";
 }
 

@@ -43,7 +43,7 @@ netsplit_sim::properties! {
          too. After a server has been removed, both are only guaranteed if servers ignore candidates while \
          they hear from a leader.", eventually liveness::DEADLINE;
     DURABILITY "Durability":
-        committed::ABOUT;
+        committed::ABOUT, durability;
 }
 
 /// What the monitors compare from one event to the next.

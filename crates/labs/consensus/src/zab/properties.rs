@@ -47,7 +47,8 @@ netsplit_sim::properties! {
     LIVENESS "Liveness":
         liveness::ABOUT, eventually liveness::DEADLINE;
     DURABILITY "Durability":
-        "A committed write is never lost. It stays on at least one disk, and every later leader has it.";
+        "A committed write is never lost. It stays on at least one disk, and every later leader has it.",
+        durability;
 }
 
 /// A server's progress as of the previous check.

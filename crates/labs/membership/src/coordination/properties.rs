@@ -24,7 +24,7 @@ netsplit_sim::properties! {
     WHOLE "Whole Configuration": "No client uses parts of two different configurations. (§2.3)";
     DURABILITY "Durability":
         "The service never loses a znode, a sequence number or a configuration that it has shown to a \
-         client. (§2.3)";
+         client. (§2.3)", durability;
 }
 
 #[derive(Clone, Debug, Default)]

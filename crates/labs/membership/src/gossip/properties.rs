@@ -27,9 +27,10 @@ netsplit_sim::properties! {
          guaranteed if death certificates are kept until they have reached every node.";
     DURABILITY "Durability":
         "The newest update is never lost. It's on a node or in flight until the item is deleted or an update with \
-         a later timestamp replaces it.";
+         a later timestamp replaces it.", durability;
     LATER_SURVIVES "Later Write Survives":
-        "The latest update or deletion never loses to an earlier one. This is only guaranteed if the clocks agree.";
+        "The latest update or deletion never loses to an earlier one. This is only guaranteed if the clocks agree.",
+        durability;
 }
 
 #[derive(Clone, Debug, Default)]

@@ -23,7 +23,7 @@ netsplit_sim::properties! {
     LIVENESS "Liveness":
         "Once faults stop, every waiting client eventually gets a reply. Until then, one failed link between \
          two neighbours can block all writes.", eventually liveness::DEADLINE;
-    DURABILITY "Durability": durability::ABOUT;
+    DURABILITY "Durability": durability::ABOUT, durability;
 }
 
 #[derive(Clone, Debug, Default)]

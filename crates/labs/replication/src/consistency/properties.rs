@@ -38,8 +38,8 @@ netsplit_sim::properties! {
     MONOTONIC_READS "Monotonic Reads":
         "A client never gets older data than before. Unless the store is linearizable, the client has to \
          stay with one server or use causal tokens. Its session ends if it crashes.";
-    DURABILITY "Durability": losses::ABOUT;
-    LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
+    DURABILITY "Durability": losses::ABOUT, durability;
+    LATER_SURVIVES "Later Write Survives": write_order::ABOUT, durability;
 }
 
 #[derive(Clone, Debug, Default)]

@@ -30,7 +30,7 @@ netsplit_sim::properties! {
          invariant like this.";
     DURABILITY "Durability":
         "A saved change is never lost. It's always on a device or on its way to one. A title never loses \
-         to an older one from the same device.";
+         to an older one from the same device.", durability;
 }
 
 #[derive(Clone, Debug, Default)]

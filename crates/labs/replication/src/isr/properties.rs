@@ -27,7 +27,7 @@ netsplit_sim::properties! {
          is elected next, no committed record is lost.";
     NO_COMMITTED_RECORD_LOST "No Committed Record Lost":
         "No committed record is lost. A record that was committed in one leader epoch is in the logs of all \
-         later leaders.";
+         later leaders.", durability;
     LOG_MATCHING "Log Matching":
         "Replicas agree up to the high watermark. A follower's log and its leader's are identical up to the \
          lower of their two high watermarks.";
@@ -36,7 +36,7 @@ netsplit_sim::properties! {
     NO_ACKNOWLEDGED_RECORD_LOST "No Acknowledged Record Lost":
         "No acknowledged record is lost. A record that was acknowledged to its producer is in the logs of \
          all later leaders. This can fail with acks=1, after an unclean leader election, or if brokers \
-         crash before they flush.";
+         crash before they flush.", durability;
     MIN_ISR "Enough Copies":
         "A record is committed only when enough brokers have it. It must be stored on at least \
          min.insync.replicas brokers (or on all of them, if there are fewer), whatever acks is.";

@@ -33,8 +33,8 @@ netsplit_sim::properties! {
          A read must never miss an acknowledged write because no running leader has it, even if a restart \
          restores it later. A write is exempt if it loses a conflict, even to an older write through clock \
          skew. Under last write wins, it's also exempt once a later write to its key is acknowledged, \
-         whatever the timestamps.";
-    LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
+         whatever the timestamps.", durability;
+    LATER_SURVIVES "Later Write Survives": write_order::ABOUT, durability;
 }
 
 #[derive(Clone, Debug, Default)]

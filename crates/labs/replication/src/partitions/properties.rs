@@ -30,8 +30,8 @@ netsplit_sim::properties! {
     CONVERGENCE "Convergence":
         "All replicas eventually agree. Once clients stop writing, the replicas end up with the same \
          data.", eventually CONVERGES_WITHIN;
-    DURABILITY "Durability": losses::ABOUT;
-    LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
+    DURABILITY "Durability": losses::ABOUT, durability;
+    LATER_SURVIVES "Later Write Survives": write_order::ABOUT, durability;
 }
 
 #[derive(Clone, Debug, Default)]

@@ -15,7 +15,7 @@ pub const MODEL: Model = Model::KeyValue;
 netsplit_sim::properties! {
     NOTHING_LOST "No Acknowledged Write Lost":
         "An acknowledged write survives every failover. It's in the log of every later primary. Setting \
-         a replication timeout gives up this guarantee.";
+         a replication timeout gives up this guarantee.", durability;
     SAME_ORDER "Same Order": "Within a view, all servers apply the updates in the same order.";
     NO_DIRTY_READ "No Dirty Read":
         "A write that a client has read is never rolled back. It's in the log of every later primary. \

@@ -35,7 +35,7 @@ netsplit_sim::properties! {
          write wins, clock skew can break this guarantee.";
     NO_LOST_WRITE "No Lost Write":
         "No acknowledged write is lost. At least one node keeps it until a client that has seen it replaces \
-         or deletes it. Values that a client has read must also survive a disk wipe.";
+         or deletes it. Values that a client has read must also survive a disk wipe.", durability;
     CONVERGENCE "Convergence":
         "All replicas eventually agree. The store is eventually consistent: once faults and requests have \
          stopped, all replicas of a key end up with the same versions, and no hints are \

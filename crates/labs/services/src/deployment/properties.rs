@@ -25,7 +25,7 @@ netsplit_sim::properties! {
         "Every rollout eventually ends: the new version is in use or withdrawn.", eventually WITHIN;
     DURABILITY "Durability":
         "The database never loses a record that it has stored, and the balancer never forgets a rollout that \
-            it has started.";
+            it has started.", durability;
     ORDER_LIMIT "Order Limit": "A server stops placing an order once that order has been filled.";
 }
 

@@ -18,7 +18,7 @@ netsplit_sim::properties! {
         "The queue accepts each order only once, and never before an earlier one.";
     KEPT "No Order Is Lost":
         "No acknowledged order is lost. Once the queue has acknowledged an order, it's in the queue, with a \
-         packer, packed or dead-lettered.";
+         packer, packed or dead-lettered.", durability;
     CUSTOMERS "A Customer's Orders In Order":
         "Each customer's orders are packed in sequence. Dead-lettered orders are skipped, and a redelivered \
          order can still be packed again after a later one.";
@@ -27,7 +27,7 @@ netsplit_sim::properties! {
         "No order is shipped twice, but only if handled orders are remembered in a shared database.";
     DURABILITY "Durability":
         "The shop keeps every order until the queue has stored it. After that, “No Order Is Lost” applies \
-         instead. A shared database never loses a shipment it has confirmed.";
+         instead. A shared database never loses a shipment it has confirmed.", durability;
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -22,7 +22,7 @@ netsplit_sim::properties! {
         "The service catches up after the last fault. Its queue shrinks until its replies arrive in time \
          again. This is checked only for a single service with a load of up to 50%.", eventually WITHIN;
     ONE_PROBE "One Probe": "A half-open circuit breaker never has more than one probe in flight.";
-    DURABILITY "Durability": "The row never loses an update that it has confirmed to a client.";
+    DURABILITY "Durability": "The row never loses an update that it has confirmed to a client.", durability;
 }
 
 #[derive(Clone, Debug, Default)]

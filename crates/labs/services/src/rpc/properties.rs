@@ -24,7 +24,8 @@ netsplit_sim::properties! {
     NOT_EXPIRED "No Expired Call Runs":
         "The server never takes money for a call that has waited in the queue for all the time that it had \
          left when it was sent. Time spent in transit doesn't count.";
-    DURABILITY "Durability": "The server never loses a payment that it has reported to a customer.";
+    DURABILITY "Durability": "The server never loses a payment that it has reported to a customer.",
+        durability;
 }
 
 #[derive(Clone, Copy, Debug, Default)]

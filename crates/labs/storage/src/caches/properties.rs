@@ -19,7 +19,8 @@ netsplit_sim::properties! {
         "When several web servers get a cache miss on the same key, only one of them queries the database. \
          (§3.2.1)";
     DURABILITY "Durability":
-        "The database keeps a committed price until a later write replaces it. A cached copy doesn't count.";
+        "The database keeps a committed price until a later write replaces it. A cached copy doesn't count.",
+        durability;
     STABILITY "Cache Stability":
         "A failed query never removes a correct price from the cache. Otherwise, an overloaded database \
          brings more queries on itself.";

@@ -18,7 +18,8 @@ const DRIFT_PPM_MAX: u32 = 100;
 netsplit_sim::properties! {
     KEPT "No Acknowledged Append Is Lost":
         "An acknowledged line stays in the file, and no read misses it. When a client reads a chunk, it gets \
-        every line of that chunk that was acknowledged before the read began. NFS doesn't guarantee this.";
+        every line of that chunk that was acknowledged before the read began. NFS doesn't guarantee this.",
+        durability;
     ENOUGH_COPIES "Enough Copies" => "Enough Replicas":
         "Every chunk eventually has enough replicas. This holds once all faults are over. Only replicas that \
          the master considers up to date count, and their contents aren't compared.", eventually WITHIN;

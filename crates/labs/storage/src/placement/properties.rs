@@ -18,7 +18,7 @@ netsplit_sim::properties! {
          the current map assigns it to, and on no others.", eventually WITHIN;
     DURABILITY "Durability":
         "No key is ever lost. At every moment, at least one node stores it. The keeper never loses a \
-        change to the cluster map either.";
+        change to the cluster map either.", durability;
 }
 
 #[derive(Clone, Debug, Default)]

@@ -22,7 +22,7 @@ netsplit_sim::properties! {
         "Once the faults have stopped, every waiting client eventually gets its reply.", eventually 5_000 * MS;
     DURABILITY "Durability":
         "A write that has been acknowledged or read is never lost. A copy exists until a later write \
-         replaces it. The controller also keeps every configuration it has published.";
+         replaces it. The controller also keeps every configuration it has published.", durability;
     HANDED_OVER "Every Hand-over Finishes":
         "Every shard eventually reaches its new owner. Once the faults have stopped, all groups catch up with \
          the latest configuration, even if no client is waiting.", eventually 5_000 * MS;

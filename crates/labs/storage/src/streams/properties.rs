@@ -15,7 +15,7 @@ netsplit_sim::properties! {
         "Every event is eventually counted. The last sum published for each window includes all of that \
          window's events, regardless of the order in which they arrived.", eventually 2_000 * MS;
     DURABILITY "Durability":
-        "The latest complete checkpoint is never lost, so the job can always roll back to it.";
+        "The latest complete checkpoint is never lost, so the job can always roll back to it.", durability;
 }
 
 #[derive(Clone, Debug, Default)]

@@ -15,7 +15,8 @@ netsplit_sim::properties! {
         "Every download eventually finishes. Once all faults are over, every peer gets all the pieces. \
          Whether they are intact is checked separately.", eventually WITHIN;
     DURABILITY "Durability":
-        "No piece of the current file is ever lost. The seed or a peer always stores an intact copy.";
+        "No piece of the current file is ever lost. The seed or a peer always stores an intact copy.",
+        durability;
 }
 
 /// The ID of the latest torrent for which each milestone was narrated.

@@ -17,7 +17,8 @@ netsplit_sim::properties! {
         "Every snapshot eventually completes. Each bank records its balance and receives a marker on each of \
          its incoming channels. (§3.3)", eventually 2_000 * MS;
     DURABILITY "Durability":
-        "Money is neither lost nor created. It's always in one bank or in a payment that is on its way.";
+        "Money is neither lost nor created. It's always in one bank or in a payment that is on its way.",
+        durability;
 }
 
 /// The most global states that are remembered for one snapshot.

@@ -30,7 +30,7 @@ netsplit_sim::properties! {
         "Transactions are never left waiting for each other in a cycle. A deadlock that the database \
          detects and breaks doesn't count.";
     DURABLE "Durable":
-        "Once the database has committed a transaction, no crash can undo it.";
+        "Once the database has committed a transaction, no crash can undo it.", durability;
 }
 
 /// Once the graph has more transactions than this, it is rebuilt from only the transactions that can still be

@@ -54,7 +54,8 @@ netsplit_sim::properties! {
          every process that knows of the transaction eventually decides.", eventually DECIDED_WITHIN;
     DURABILITY "Durability":
         "A committed transaction is never forgotten. Once the client or a participant learns of the commit, the \
-         decision stays on record, and each participant's part of the transaction survives on its disk.";
+         decision stays on record, and each participant's part of the transaction survives on its disk.",
+        durability;
 }
 
 /// The properties at risk if a timeout expires early, but only ever leads to a safe decision.

@@ -24,7 +24,7 @@ netsplit_sim::properties! {
         "As long as clients are waiting, some transaction eventually finishes. However, an individual \
          transaction can abort again and again.", eventually 5_000 * MS;
     DURABILITY "Durability":
-        "A committed write is never lost. Its shard stores it until a later write replaces it.";
+        "A committed write is never lost. Its shard stores it until a later write replaces it.", durability;
 }
 
 /// The number of each row's newest version.

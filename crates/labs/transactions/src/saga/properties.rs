@@ -28,7 +28,7 @@ netsplit_sim::properties! {
     DURABILITY "Durability":
         "A service never loses its books. They hold its opening balances and the result of every step or \
          compensation that it has committed. The order service keeps a saga's log for as long as it has \
-         work to do for that saga.";
+         work to do for that saga.", durability;
 }
 
 #[derive(Clone, Copy, Debug, Default)]

@@ -21,7 +21,7 @@ netsplit_sim::properties! {
         "No transaction waits for ever, and an aborted transaction eventually succeeds. (§4.2.1)",
         eventually 5_000 * MS;
     DURABILITY "Durability":
-        "A committed write is never lost. Its shard stores it until a later write replaces it.";
+        "A committed write is never lost. Its shard stores it until a later write replaces it.", durability;
 }
 
 /// The timestamp and the client of each account's newest commit.

@@ -3,7 +3,7 @@ use netsplit_sim::prelude::*;
 
 const MAX_KEY: usize = 12;
 
-const KEY: ArgumentSpec = ArgumentSpec::text(msg!("key"), "lamp", MAX_KEY);
+const KEY: ArgumentSpec = ArgumentSpec::item(msg!("key"), "lamp", MAX_KEY);
 
 pub const COMMANDS: Commands<Chord> = commands! {
     "look-up"(KEY) at "node": "Look up",

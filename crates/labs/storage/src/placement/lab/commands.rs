@@ -4,7 +4,7 @@ use netsplit_sim::prelude::*;
 const NODE: ArgumentSpec =
     ArgumentSpec { name: msg!("node"), default: "n6", kind: ArgumentKind::NodeOfRole("node") };
 const NAME_MAX: usize = netsplit_sim::StateField::LABEL_MAX as usize;
-const KEY: ArgumentSpec = ArgumentSpec::text(msg!("key"), "k1", NAME_MAX);
+const KEY: ArgumentSpec = ArgumentSpec::item(msg!("key"), "k1", NAME_MAX);
 const SHOWN_KEYS: ArgumentSpec = ArgumentSpec::text(msg!("keys"), "k1 k2 k3", 160);
 
 pub const COMMANDS: Commands<Placement> = commands! {

@@ -4,7 +4,7 @@ use netsplit_kit::kv::VALUE;
 use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
-const KEY: ArgumentSpec = ArgumentSpec::text(msg!("key"), "K", 1);
+const KEY: ArgumentSpec = ArgumentSpec::item(msg!("key"), "K", 1);
 const GROUP: ArgumentSpec =
     ArgumentSpec { name: msg!("group"), default: "g2", kind: ArgumentKind::NodeOfRole("group") };
 const NEW_GROUP: ArgumentSpec = ArgumentSpec { default: "g3", ..GROUP };

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 /// The maximum length of a number, in characters.
 const TEXT_MAX: usize = 7;
 
-const ROW: ArgumentSpec = ArgumentSpec::text(msg!("row"), "alice", ROW_NAME_MAX);
+const ROW: ArgumentSpec = ArgumentSpec::item(msg!("row"), "alice", ROW_NAME_MAX);
 const VALUE: ArgumentSpec = ArgumentSpec::text(msg!("value"), "50", TEXT_MAX);
 const MORE: ArgumentSpec = ArgumentSpec::text(msg!("more"), "-50", TEXT_MAX);
 const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "10", TEXT_MAX);

@@ -3,11 +3,8 @@ use crate::optimistic::{Command, Config, Job, Node, ROWS, account, account_id, l
 use netsplit_sim::prelude::*;
 use std::sync::LazyLock;
 
-const ACCOUNT: ArgumentSpec = ArgumentSpec {
-    name: "account",
-    default: "Bob",
-    kind: ArgumentKind::RelabelledText(ROW_NAME_MAX, msg!("row")),
-};
+const ACCOUNT: ArgumentSpec =
+    ArgumentSpec { name: "account", default: "Bob", kind: ArgumentKind::Item(ROW_NAME_MAX, msg!("row")) };
 const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "1", 5);
 
 pub const COMMANDS: Commands<Node> = commands! {

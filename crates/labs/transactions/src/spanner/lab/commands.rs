@@ -2,11 +2,8 @@ use crate::forms::ROW_NAME_MAX;
 use crate::spanner::{Command, Job, Node, SHARDS, account, account_id};
 use netsplit_sim::prelude::*;
 
-const ACCOUNT: ArgumentSpec = ArgumentSpec {
-    name: "account",
-    default: "x",
-    kind: ArgumentKind::RelabelledText(ROW_NAME_MAX, msg!("row")),
-};
+const ACCOUNT: ArgumentSpec =
+    ArgumentSpec { name: "account", default: "x", kind: ArgumentKind::Item(ROW_NAME_MAX, msg!("row")) };
 const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "10", 5);
 
 pub const COMMANDS: Commands<Node> = commands! {
