@@ -15,6 +15,7 @@ mod render;
 mod run;
 mod say;
 mod split;
+mod survive;
 mod table;
 mod why;
 
@@ -93,6 +94,15 @@ enum Verb {
     ///
     /// The exit code is 0 if no violation is found, 1 if a violation is found, and 2 if there is an error.
     Explore(explore::Args),
+    /// Find out which failures a cluster survives.
+    ///
+    /// Tries every single crash, then more crashes until the service stops, the loss of each site, the network
+    /// partitions and each failed link. Every failure is injected into several runs while requests are under
+    /// way, and the table gives the worst result. If there are too many failures, Netsplit tries a sample and
+    /// says so.
+    ///
+    /// A file or a link supplies the settings, the sites and the delays. Its own faults are ignored.
+    Survive(survive::Args),
     /// Compare replication strategies during a network partition.
     ///
     /// Isolates one of three servers for three seconds, during which a client on each side of the partition
@@ -172,6 +182,7 @@ fn main() -> ExitCode {
         Verb::List(args) => list::list(&args).map(with_success),
         Verb::Run(args) => run::run(&args).map(with_success),
         Verb::Explore(args) => explore::explore(&args),
+        Verb::Survive(args) => survive::survive(&args).map(with_success),
         Verb::Split(args) => Ok(with_success(split::split(&args))),
         Verb::Lesson(args) => lesson::lesson(&args).map(with_success),
         Verb::Render(args) => render::render(&args).map(with_success),

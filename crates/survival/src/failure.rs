@@ -1,0 +1,245 @@
+//! The failures that are worth trying on a cluster.
+
+use crate::Cluster;
+use crate::subsets::Subsets;
+use netsplit_sim::{Input, NodeId, NodeSet, names_in_words};
+use netsplit_text::t;
+
+/// The most failures in a group. That covers every crash and split of seven servers.
+const FAILURES_MAX: usize = 36;
+/// A cluster with more servers than this has slow runs and many groups, so its samples are smaller.
+const SMALL_CLUSTER_MAX: usize = 9;
+const LARGE_CLUSTER_FAILURES_MAX: usize = 12;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// Some servers crash at the same time.
+    Crash,
+    /// All servers of one site crash.
+    SiteLoss,
+    /// The network splits between sites. A client stays with its site.
+    SiteSplit,
+    /// The network splits between servers, wherever they are.
+    Split,
+    /// Two servers can't reach each other, but both reach all other nodes.
+    Link,
+}
+
+impl Kind {
+    /// The kind's name in JSON.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Kind::Crash => "crash",
+            Kind::SiteLoss => "site-loss",
+            Kind::SiteSplit => "site-split",
+            Kind::Split => "split",
+            Kind::Link => "link",
+        }
+    }
+
+    /// Whether clients end up on one side or the other.
+    pub fn is_split(self) -> bool {
+        matches!(self, Kind::SiteSplit | Kind::Split)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    pub kind: Kind,
+    /// The servers that crash, or those on each side of a cut.
+    pub sides: Vec<NodeSet>,
+    /// What a sentence calls each of the `sides`, such as `n1 and n2` or `Dublin`.
+    pub labels: Vec<String>,
+    /// The failure as lines of a script, such as `kill Dublin`. They don't say where the clients are.
+    pub actions: Vec<String>,
+}
+
+impl Failure {
+    fn of_servers(kind: Kind, sides: Vec<NodeSet>, cluster: &Cluster) -> Self {
+        let names: Vec<_> = sides.iter().map(|side| cluster.names(side)).collect();
+        let actions = match &names[..] {
+            [one, other] => vec![format!("cut {} | {}", one.join(" "), other.join(" "))],
+            _ => names.concat().iter().map(|name| format!("kill {name}")).collect(),
+        };
+        let labels = sides.iter().map(|side| names_in_words(&cluster.titles(side))).collect();
+        Failure { kind, sides, labels, actions }
+    }
+
+    /// Returns the one server that crashes or is cut off, if that is all that happens.
+    pub(crate) fn sole_victim(&self) -> Option<NodeId> {
+        let is_alone = matches!(self.kind, Kind::Crash | Kind::Split) && self.sides[0].len() == 1;
+        self.sides[0].iter().next().filter(|_| is_alone)
+    }
+
+    /// Returns the ways to place the clients in one trial, so that each side gets to serve one. In each way, there is
+    /// a set of clients for each side. `turn` decides which side gets the first client.
+    pub(crate) fn placements(&self, cluster: &Cluster, turn: usize) -> Vec<Vec<NodeSet>> {
+        let mut settled = vec![NodeSet::default(); self.sides.len()];
+        if !self.kind.is_split() {
+            return vec![settled];
+        }
+        let mut roaming = Vec::new();
+        for client in cluster.clients.iter().copied() {
+            let site = cluster.site_of(client).filter(|_| self.kind == Kind::SiteSplit);
+            let is_home =
+                |side: &NodeSet| site.is_some_and(|site| side.iter().any(|it| site.nodes.contains(it)));
+            match self.sides.iter().position(is_home) {
+                Some(side) => settled[side].insert(client),
+                None => roaming.push(client),
+            }
+        }
+        let turns = if roaming.len() == 1 { 0..self.sides.len() } else { turn..turn + 1 };
+        let place = |turn: usize| {
+            let mut sides = settled.clone();
+            for (nth, client) in roaming.iter().enumerate() {
+                sides[(nth + turn) % self.sides.len()].insert(*client);
+            }
+            sides
+        };
+        turns.map(place).collect()
+    }
+
+    /// Returns the inputs that cause the failure, with these `clients` on each side.
+    pub(crate) fn inputs(&self, clients: &[NodeSet]) -> Vec<Input> {
+        if let [victims] = &self.sides[..] {
+            return victims.iter().map(Input::Crash).collect();
+        }
+        let sides =
+            self.sides.iter().zip(clients).map(|(servers, clients)| servers.iter().chain(clients.iter()));
+        vec![Input::Cut { sides: sides.map(Iterator::collect).collect(), one_way: false }]
+    }
+
+    /// Returns the inputs that end the failure.
+    pub(crate) fn repair(&self) -> Vec<Input> {
+        match &self.sides[..] {
+            [victims] => victims.iter().map(Input::Restart).collect(),
+            _ => vec![Input::HealAll],
+        }
+    }
+
+    /// Names the failure below its section's heading.
+    pub(crate) fn label(&self) -> String {
+        match self.kind {
+            Kind::Crash | Kind::SiteLoss | Kind::Split => self.labels[0].clone(),
+            Kind::SiteSplit => self.labels.join(" | "),
+            Kind::Link => t!("{one} and {other}", one = &self.labels[0], other = &self.labels[1]),
+        }
+    }
+}
+
+/// Failures of one kind and one size, such as the crashes of two servers.
+#[derive(Clone, Debug)]
+pub struct Group {
+    pub kind: Kind,
+    /// How many servers or sites crash, or are on the smaller side.
+    pub size: usize,
+    pub failures: Vec<Failure>,
+    /// Whether the group has further failures, which are too many to try.
+    pub is_sample: bool,
+}
+
+impl Group {
+    /// Returns the groups in the order of the table.
+    pub(crate) fn all(cluster: &Cluster) -> Vec<Group> {
+        let count = cluster.servers.len();
+        let most = if count <= SMALL_CLUSTER_MAX { FAILURES_MAX } else { LARGE_CLUSTER_FAILURES_MAX };
+        let servers = |subset: &[usize]| subset.iter().map(|nth| cluster.servers[*nth]).collect::<NodeSet>();
+        let mut groups = Vec::new();
+        for size in sizes(count) {
+            // A single point of failure must not be missed.
+            let subsets = Subsets::of_size(size, count, if size == 1 { FAILURES_MAX } else { most });
+            groups.push(Group::of(Kind::Crash, size, &subsets, |victims| {
+                Failure::of_servers(Kind::Crash, vec![servers(victims)], cluster)
+            }));
+        }
+        groups.extend(Group::of_sites(cluster));
+        for size in sizes(count / 2) {
+            groups.push(Group::of(Kind::Split, size, &Subsets::smaller_sides(size, count, most), |side| {
+                let sides = vec![servers(side), servers(&complement(side, count))];
+                Failure::of_servers(Kind::Split, sides, cluster)
+            }));
+        }
+        groups.push(Group::of(Kind::Link, 1, &Subsets::of_size(2, count, most), |ends| {
+            Failure::of_servers(Kind::Link, vec![servers(&ends[..1]), servers(&ends[1..])], cluster)
+        }));
+        groups.retain(|group| !group.failures.is_empty());
+        groups
+    }
+
+    fn of_sites(cluster: &Cluster) -> Vec<Group> {
+        let places = Place::all(cluster);
+        let count = places.len();
+        let losses = Subsets::of_size(1, cluster.sites.len(), FAILURES_MAX);
+        let mut groups = vec![Group::of(Kind::SiteLoss, 1, &losses, |lost| {
+            let Place { servers, label, in_action } = places[lost[0]].clone();
+            let actions = vec![format!("kill {in_action}")];
+            Failure { kind: Kind::SiteLoss, sides: vec![servers], labels: vec![label], actions }
+        })];
+        for size in 1..=count / 2 {
+            let subsets = Subsets::smaller_sides(size, count, FAILURES_MAX);
+            groups.push(Group::of(Kind::SiteSplit, size, &subsets, |side| {
+                let [one, other] = [side, &complement(side, count)].map(|side| Place::union(side, &places));
+                Failure {
+                    kind: Kind::SiteSplit,
+                    actions: vec![format!("cut {} | {}", one.in_action, other.in_action)],
+                    sides: vec![one.servers, other.servers],
+                    labels: vec![one.label, other.label],
+                }
+            }));
+        }
+        groups
+    }
+
+    fn of(kind: Kind, size: usize, subsets: &Subsets, failure: impl Fn(&[usize]) -> Failure) -> Self {
+        let failures = subsets.chosen.iter().map(|subset| failure(subset)).collect();
+        Group { kind, size, failures, is_sample: subsets.is_sample }
+    }
+}
+
+/// The servers of one or more sites, or those that are in no site.
+#[derive(Clone)]
+struct Place {
+    servers: NodeSet,
+    label: String,
+    in_action: String,
+}
+
+impl Place {
+    /// Returns the sites, and then one place for all other servers if there are any.
+    fn all(cluster: &Cluster) -> Vec<Place> {
+        let mut places = Vec::new();
+        for site in &cluster.sites {
+            places.push(Place {
+                servers: cluster.servers_in(site),
+                label: site.name.clone(),
+                in_action: site.name.clone(),
+            });
+        }
+        let servers: NodeSet =
+            cluster.servers.iter().copied().filter(|it| cluster.site_of(*it).is_none()).collect();
+        if !servers.is_empty() {
+            let label = names_in_words(&cluster.titles(&servers));
+            places.push(Place { label, in_action: cluster.names(&servers).join(" "), servers });
+        }
+        places
+    }
+
+    fn union(members: &[usize], places: &[Place]) -> Place {
+        let members = || members.iter().map(|nth| &places[*nth]);
+        Place {
+            servers: members().flat_map(|place| place.servers.iter()).collect(),
+            label: names_in_words(&members().map(|place| place.label.clone()).collect::<Vec<_>>()),
+            in_action: members().map(|place| place.in_action.as_str()).collect::<Vec<_>>().join(" "),
+        }
+    }
+}
+
+fn complement(subset: &[usize], count: usize) -> Vec<usize> {
+    (0..count).filter(|member| subset.binary_search(member).is_err()).collect()
+}
+
+/// Returns every size up to `largest` for a small cluster. For a large one, the later sizes grow faster and faster.
+fn sizes(largest: usize) -> impl Iterator<Item = usize> {
+    let next = move |size: usize| if size < SMALL_CLUSTER_MAX { size + 1 } else { (4 * size).min(largest) };
+    std::iter::successors((largest > 0).then_some(1), move |size| (*size < largest).then(|| next(*size)))
+}

@@ -1,0 +1,127 @@
+//! A world that gets its lab's ongoing work and remembers its inputs, so that a link can play it again.
+
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::status::service_status_from;
+use netsplit_sim::{
+    FORECAST_EVENTS, Input, Micros, NodeSet, Outlook, RunOutcome, ServiceState, SettingError, Sim, Status,
+    TimedInput, When,
+};
+
+/// If a lab doesn't say how long things take, a request is given this many message delays.
+const DELAYS_PER_REQUEST: u64 = 4;
+/// And a fault is given this many requests' time to have its effect.
+const REQUESTS_TO_SETTLE: u64 = 20;
+/// How often a recovering system is given more time.
+const WAITS_MAX: usize = 10;
+
+pub struct Run {
+    pub world: Box<dyn Sim>,
+    /// The run so far. It shows no instant yet.
+    scenario: Scenario,
+}
+
+impl Clone for Run {
+    fn clone(&self) -> Self {
+        Run { world: self.world.fork(), scenario: self.scenario.clone() }
+    }
+}
+
+/// The status, with what its forecast has seen.
+pub struct Reading {
+    pub status: Status,
+    /// The users who get at least part of what they need.
+    pub served: NodeSet,
+    /// The longest wait of a user who is served, in µs.
+    pub longest_wait: Option<Micros>,
+}
+
+impl Run {
+    /// Boots the nodes of `setup` with another seed. Of its inputs, only the delays and the settings are kept.
+    pub fn start(lab: &Lab, setup: &Scenario, seed: u64) -> Result<Self, SettingError> {
+        let scenario = Scenario {
+            lab: setup.lab.clone(),
+            settings: setup.settings.clone(),
+            seed,
+            ..Scenario::default()
+        };
+        let mut run = Run { world: lab.build(&scenario.settings, seed)?, scenario };
+        run.wait(0);
+        let inputs = setup.inputs.iter().map(|timed| timed.input.clone());
+        run.act(
+            inputs.filter(|input| matches!(input, Input::Rule(_) | Input::ClearRules | Input::Set { .. })),
+        );
+        if run.world.holds_messages() {
+            let held = run.world.held_messages().into_iter().map(Input::Deliver);
+            run.act([Input::Hold(false)].into_iter().chain(held));
+        }
+        Ok(run)
+    }
+
+    /// Applies those of the inputs that the world accepts.
+    pub fn act(&mut self, inputs: impl IntoIterator<Item = Input>) {
+        for input in inputs {
+            let when = self.world.when();
+            if self.world.apply_input(&input, None).is_ok() {
+                self.scenario.inputs.push(TimedInput { when, input });
+            }
+        }
+    }
+
+    /// Runs for `time` µs, or for as many events as a forecast does.
+    pub fn wait(&mut self, time: Micros) {
+        let When { at, events } = self.world.when();
+        let end = When { at: at + time, events: events + FORECAST_EVENTS };
+        loop {
+            let now = self.world.when().at;
+            let due = self
+                .world
+                .work_interval()
+                .map(|every| (now / every + 1) * every)
+                .filter(|due| *due <= end.at);
+            let until = When { at: due.unwrap_or(end.at), ..end };
+            while self.world.run(until, None) == RunOutcome::Violated {}
+            if due != Some(self.world.when().at) {
+                return;
+            }
+            self.act(self.world.ongoing_work());
+        }
+    }
+
+    /// Runs for long enough that the latest input has its full effect.
+    pub fn let_settle(&mut self) {
+        let settling = self.world.spans().map(|spans| spans.settling);
+        self.wait(settling.unwrap_or(REQUESTS_TO_SETTLE * self.usual_wait()));
+    }
+
+    /// Runs until the system is no longer recovering, unless that takes very long.
+    pub fn let_recover(&mut self) -> Reading {
+        for _ in 0..WAITS_MAX {
+            let reading = self.read();
+            if reading.status.state != ServiceState::Recovering {
+                return reading;
+            }
+            self.let_settle();
+        }
+        self.read()
+    }
+
+    /// Returns a guess at how long a request takes, in µs.
+    pub fn usual_wait(&self) -> Micros {
+        DELAYS_PER_REQUEST * self.world.network_config().delay_max
+    }
+
+    pub fn read(&self) -> Reading {
+        let mut outlook = Outlook::default();
+        let status = service_status_from(&*self.world, &mut outlook, false);
+        let Some(observation) = outlook.observation() else {
+            return Reading { status, served: NodeSet::default(), longest_wait: None };
+        };
+        Reading { status, served: observation.served(), longest_wait: Some(observation.longest_wait) }
+    }
+
+    /// Returns the run so far, as a scenario that shows the present instant.
+    pub fn scenario(&self) -> Scenario {
+        Scenario { shown: self.world.when(), ..self.scenario.clone() }
+    }
+}

@@ -1,0 +1,58 @@
+//! Says in a few words how the failures of a row end.
+
+use crate::trial::Trial;
+use crate::{Failure, Kind, Outcome};
+use netsplit_sim::{MS, Micros, ServiceState};
+use netsplit_text::t;
+
+pub fn verdict(worst: &Outcome, failures: &[&Failure], trials: &[&Trial]) -> String {
+    let service = match worst.state {
+        ServiceState::Working | ServiceState::Finished => recovery(trials),
+        ServiceState::Recovering => t!("recovers very slowly").to_owned(),
+        ServiceState::Unknown => t!("can't tell").to_owned(),
+        ServiceState::Partial => partial_service(worst, failures),
+        ServiceState::Blocked | ServiceState::Violated => t!("stops").to_owned(),
+    };
+    match worst.violations.first() {
+        _ if worst.is_data_lost() => t!("{service}, and loses data", service),
+        Some(property) => t!("{service}, and violates {property}", service, property = property.label.text()),
+        None => service,
+    }
+}
+
+fn recovery(trials: &[&Trial]) -> String {
+    let mut interruptions: Vec<Micros> =
+        trials.iter().filter_map(|trial| trial.outcome.interruption).collect();
+    interruptions.sort_unstable();
+    let Some(median) = interruptions.get(interruptions.len() / 2) else { return t!("works").to_owned() };
+    let time = rough_time(*median);
+    if 2 * interruptions.len() > trials.len() {
+        t!("back in about {time}", time)
+    } else {
+        t!("works, or is back in about {time}", time)
+    }
+}
+
+/// Rounds to one digit, because a few runs don't tell more.
+fn rough_time(time: Micros) -> String {
+    let ms = time.div_ceil(MS).max(1);
+    let unit = 10_u64.pow(ms.ilog10());
+    let rounded = (ms + unit / 2) / unit * unit;
+    if rounded < 1_000 { format!("{rounded} ms") } else { format!("{} s", rounded / 1_000) }
+}
+
+fn partial_service(worst: &Outcome, failures: &[&Failure]) -> String {
+    let working_side = match worst.sides[..] {
+        [Some(ServiceState::Working), Some(ServiceState::Blocked)] => Some(0),
+        [Some(ServiceState::Blocked), Some(ServiceState::Working)] => Some(1),
+        _ => None,
+    };
+    match (working_side, failures) {
+        (Some(side), [failure]) if failure.kind == Kind::SiteSplit => {
+            t!("works only in {site}", site = &failure.labels[side])
+        }
+        (Some(0), _) => t!("works only on the cut-off side").to_owned(),
+        (Some(_), _) => t!("works only on the other side").to_owned(),
+        (None, _) => t!("works only in part").to_owned(),
+    }
+}
