@@ -30,6 +30,7 @@ mod search;
 mod session_guarantees;
 mod side_by_side;
 mod starting_state;
+mod survival;
 mod tidy;
 mod tidy_support;
 mod trace_export;

@@ -10,6 +10,8 @@ const FAILURES_MAX: usize = 36;
 /// A cluster with more servers than this has slow runs and many groups, so its samples are smaller.
 const SMALL_CLUSTER_MAX: usize = 9;
 const LARGE_CLUSTER_FAILURES_MAX: usize = 12;
+/// A single point of failure must not be missed, so only a swarm's single crashes are sampled.
+const SINGLE_CRASHES_MAX: usize = 64;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -65,14 +67,28 @@ impl Failure {
         Failure { kind, sides, labels, actions }
     }
 
-    /// Returns the one server that crashes or is cut off, if that is all that happens.
-    pub(crate) fn sole_victim(&self) -> Option<NodeId> {
-        let is_alone = matches!(self.kind, Kind::Crash | Kind::Split) && self.sides[0].len() == 1;
-        self.sides[0].iter().next().filter(|_| is_alone)
+    /// Returns the crash of no server, which shows what happens without any failure.
+    pub(crate) fn none(cluster: &Cluster) -> Self {
+        Failure::of_servers(Kind::Crash, vec![NodeSet::default()], cluster)
     }
 
-    /// Returns the ways to place the clients in one trial, so that each side gets to serve one. In each way, there is
-    /// a set of clients for each side. `turn` decides which side gets the first client.
+    /// Returns the one server that crashes or is cut off, or the two ends of a link. Larger failures have none.
+    pub(crate) fn single_nodes(&self) -> impl Iterator<Item = NodeId> {
+        let sides = match self.kind {
+            Kind::Crash | Kind::Split => &self.sides[..1],
+            Kind::Link => &self.sides[..],
+            Kind::SiteLoss | Kind::SiteSplit => &[],
+        };
+        sides.iter().filter(|side| side.len() == 1).flat_map(NodeSet::iter)
+    }
+
+    /// Whether this failure hits all the servers that `other` does.
+    pub(crate) fn includes(&self, other: &Failure) -> bool {
+        other.sides[0].iter().all(|server| self.sides[0].contains(server))
+    }
+
+    /// Returns the ways to place the clients in one trial, so that each client can visit each side. In each way,
+    /// there is a set of clients for each side. `turn` decides which side gets the first client.
     pub(crate) fn placements(&self, cluster: &Cluster, turn: usize) -> Vec<Vec<NodeSet>> {
         let mut settled = vec![NodeSet::default(); self.sides.len()];
         if !self.kind.is_split() {
@@ -88,7 +104,7 @@ impl Failure {
                 None => roaming.push(client),
             }
         }
-        let turns = if roaming.len() == 1 { 0..self.sides.len() } else { turn..turn + 1 };
+        let ways = if roaming.is_empty() { 1 } else { self.sides.len() };
         let place = |turn: usize| {
             let mut sides = settled.clone();
             for (nth, client) in roaming.iter().enumerate() {
@@ -96,7 +112,7 @@ impl Failure {
             }
             sides
         };
-        turns.map(place).collect()
+        (turn..turn + ways).map(place).collect()
     }
 
     /// Returns the inputs that cause the failure, with these `clients` on each side.
@@ -136,6 +152,8 @@ pub struct Group {
     pub failures: Vec<Failure>,
     /// Whether the group has further failures, which are too many to try.
     pub is_sample: bool,
+    /// Whether some crashes are left out, because a part of each is already known to stop the service.
+    pub is_pruned: bool,
 }
 
 impl Group {
@@ -145,9 +163,9 @@ impl Group {
         let most = if count <= SMALL_CLUSTER_MAX { FAILURES_MAX } else { LARGE_CLUSTER_FAILURES_MAX };
         let servers = |subset: &[usize]| subset.iter().map(|nth| cluster.servers[*nth]).collect::<NodeSet>();
         let mut groups = Vec::new();
-        for size in sizes(count) {
-            // A single point of failure must not be missed.
-            let subsets = Subsets::of_size(size, count, if size == 1 { FAILURES_MAX } else { most });
+        // That nothing works without any server is only worth a row if there is just one.
+        for size in sizes(if count > 1 { count - 1 } else { count }) {
+            let subsets = Subsets::of_size(size, count, if size == 1 { SINGLE_CRASHES_MAX } else { most });
             groups.push(Group::of(Kind::Crash, size, &subsets, |victims| {
                 Failure::of_servers(Kind::Crash, vec![servers(victims)], cluster)
             }));
@@ -192,7 +210,7 @@ impl Group {
 
     fn of(kind: Kind, size: usize, subsets: &Subsets, failure: impl Fn(&[usize]) -> Failure) -> Self {
         let failures = subsets.chosen.iter().map(|subset| failure(subset)).collect();
-        Group { kind, size, failures, is_sample: subsets.is_sample }
+        Group { kind, size, failures, is_sample: subsets.is_sample, is_pruned: false }
     }
 }
 

@@ -4,8 +4,8 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::status::service_status_from;
 use netsplit_sim::{
-    FORECAST_EVENTS, Input, Micros, NodeSet, Outlook, RunOutcome, ServiceState, SettingError, Sim, Status,
-    TimedInput, When,
+    FORECAST_EVENTS, Input, Micros, NodeSet, Observation, Outlook, RunOutcome, ServiceState, SettingError,
+    Sim, Status, TimedInput, When,
 };
 
 /// If a lab doesn't say how long things take, a request is given this many message delays.
@@ -32,6 +32,8 @@ pub struct Reading {
     pub status: Status,
     /// The users who get at least part of what they need.
     pub served: NodeSet,
+    /// Whether all users get all that they need, promptly and reliably.
+    pub is_everyone_served: bool,
     /// The longest wait of a user who is served, in µs.
     pub longest_wait: Option<Micros>,
 }
@@ -114,10 +116,14 @@ impl Run {
     pub fn read(&self) -> Reading {
         let mut outlook = Outlook::default();
         let status = service_status_from(&*self.world, &mut outlook, false);
-        let Some(observation) = outlook.observation() else {
-            return Reading { status, served: NodeSet::default(), longest_wait: None };
-        };
-        Reading { status, served: observation.served(), longest_wait: Some(observation.longest_wait) }
+        let observation = outlook.observation();
+        Reading {
+            status,
+            served: observation.map(Observation::served).unwrap_or_default(),
+            is_everyone_served: observation
+                .is_some_and(|it| it.unmet.is_empty() && it.poorly_served.is_empty()),
+            longest_wait: observation.map(|it| it.longest_wait),
+        }
     }
 
     /// Returns the run so far, as a scenario that shows the present instant.

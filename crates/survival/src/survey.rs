@@ -1,11 +1,11 @@
 //! Tries one failure after another, so that the caller can show results as they come, or stop.
 
 use crate::run::Run;
-use crate::trial::Trial;
+use crate::trial::{Harm, Trial};
 use crate::{Cluster, Failure, Group, Kind, Outcome};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
-use netsplit_sim::{ServiceState, SettingError};
+use netsplit_sim::{Input, SettingError};
 
 /// Each failure is tried this often, each time with another seed and at a later point of a request.
 const TRIALS: u64 = 6;
@@ -21,10 +21,21 @@ pub struct Finding {
     pub(crate) trials: Vec<Trial>,
 }
 
+impl Finding {
+    fn new(failure: Failure, group: usize, healthy: &[Run], cluster: &Cluster) -> Self {
+        let runs = healthy.iter().enumerate();
+        let trials: Vec<_> = runs.map(|(turn, run)| Trial::new(&failure, run, cluster, turn)).collect();
+        let outcome = Outcome::worst(trials.iter().map(|trial| &trial.outcome));
+        Finding { failure, outcome, group, trials }
+    }
+}
+
 pub struct Survey {
     cluster: Cluster,
     /// For each trial, a run without faults, in which a request is under way.
     healthy: Vec<Run>,
+    /// What happens without a failure. Gossip, for one, misses some nodes even then.
+    pub(crate) baseline: Finding,
     groups: Vec<Group>,
     findings: Vec<Finding>,
 }
@@ -39,19 +50,23 @@ impl Survey {
         for trial in 0..TRIALS {
             let mut run = Run::start(lab, setup, setup.seed.wrapping_add(trial))?;
             let request_time = run.let_recover().longest_wait.unwrap_or(run.usual_wait());
-            run.act(run.world.work().map(|work| work.input));
+            // A main button that changes a setting would change the question.
+            run.act(
+                run.world.work().map(|work| work.input).filter(|input| !matches!(input, Input::Set { .. })),
+            );
             run.wait(request_time * (trial + 1) / TRIALS);
             healthy.push(run);
         }
         let cluster = Cluster::of(&*healthy[0].world);
-        Ok(Survey { groups: Group::all(&cluster), cluster, healthy, findings: Vec::new() })
+        let baseline = Finding::new(Failure::none(&cluster), 0, &healthy, &cluster);
+        Ok(Survey { groups: Group::all(&cluster), cluster, healthy, baseline, findings: Vec::new() })
     }
 
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    /// Returns the failures to try. Groups of many crashes are dropped once fewer are known to stop the service.
+    /// Returns the failures to try. A crash is dropped once a part of it is known to stop the service.
     pub fn groups(&self) -> &[Group] {
         &self.groups
     }
@@ -72,17 +87,22 @@ impl Survey {
     /// Tries the next failure. Returns `None` if the survey is complete.
     pub fn advance(&mut self) -> Option<&Finding> {
         let (group, failure) = self.next_failure()?;
-        let runs = self.healthy.iter().enumerate();
-        let trials: Vec<_> = runs.map(|(turn, run)| Trial::new(failure, run, &self.cluster, turn)).collect();
-        let outcome = Outcome::worst(trials.iter().map(|trial| &trial.outcome));
-        self.findings.push(Finding { failure: failure.clone(), outcome, group, trials });
-
-        let Group { kind, size, ref failures, .. } = self.groups[group];
-        let blocked = self.findings_in(group).filter(|it| it.outcome.state == ServiceState::Blocked);
-        if kind == Kind::Crash && blocked.count() == failures.len() {
-            self.groups.retain(|other| other.kind != Kind::Crash || other.size <= size);
+        let finding = Finding::new(failure.clone(), group, &self.healthy, &self.cluster);
+        if finding.failure.kind == Kind::Crash && finding.outcome.harm() == Harm::Stopped {
+            self.prune(&finding);
         }
+        self.findings.push(finding);
         self.findings.last()
+    }
+
+    /// Drops the larger crashes that include a fatal one. All of them are in later groups.
+    fn prune(&mut self, fatal: &Finding) {
+        for group in self.groups[fatal.group + 1..].iter_mut().filter(|group| group.kind == Kind::Crash) {
+            let count = group.failures.len();
+            group.failures.retain(|failure| !failure.includes(&fatal.failure));
+            group.is_pruned |= group.failures.len() < count;
+        }
+        self.groups.retain(|group| !group.failures.is_empty());
     }
 
     pub(crate) fn findings_in(&self, group: usize) -> impl Iterator<Item = &Finding> {

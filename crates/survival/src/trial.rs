@@ -11,6 +11,8 @@ pub struct Outcome {
     /// The state of the service once things have settled, whatever was violated. A split counts as `Partial` if only
     /// one of its sides serves a client.
     pub state: ServiceState,
+    /// Whether the service is `Partial` only because the lab calls it impaired, as when it has lost capacity.
+    pub is_only_degraded: bool,
     /// For a split, what the users on each side get, or `None` if a side has none.
     pub sides: Vec<Option<ServiceState>>,
     /// How long requests had to wait until the service was back, in µs. It is `None` if they weren't held up, or if
@@ -22,6 +24,9 @@ pub struct Outcome {
     pub status: String,
     /// The run, which shows the instant at which the outcome is plain.
     pub scenario: Scenario,
+    /// How many events followed the failure. Nodes that are stuck keep asking, so of two runs that end alike, the
+    /// busier one has more to show.
+    events: u64,
 }
 
 impl Outcome {
@@ -29,20 +34,28 @@ impl Outcome {
         self.violations.iter().any(|property| property.is_durability)
     }
 
-    /// Whether every user is served in the end, and no data is lost.
+    /// Whether the service keeps running for every user, even if degraded, and no data is lost.
     pub fn is_survived(&self) -> bool {
-        severity(self.state) == 0 && !self.is_data_lost()
+        self.harm() <= Harm::Degraded && !self.is_data_lost()
+    }
+
+    pub(crate) fn harm(&self) -> Harm {
+        if self.is_only_degraded { Harm::Degraded } else { Harm::of(self.state) }
     }
 
     /// Combines outcomes, of which there must be at least one. The run is the worst one's.
     pub(crate) fn worst<'a>(outcomes: impl Iterator<Item = &'a Outcome> + Clone) -> Outcome {
         let badness =
-            |it: &&Outcome| (it.is_data_lost(), it.violations.len(), severity(it.state), it.interruption);
+            |it: &&Outcome| (it.is_data_lost(), it.harm(), it.violations.len(), it.interruption, it.events);
         let mut worst = outcomes.clone().max_by_key(badness).expect("there is an outcome").clone();
         for outcome in outcomes {
-            worst.state = worse(worst.state, outcome.state);
+            if outcome.harm() > worst.harm() {
+                worst.state = outcome.state;
+                worst.is_only_degraded = outcome.is_only_degraded;
+                worst.status.clone_from(&outcome.status);
+            }
             for (side, other) in worst.sides.iter_mut().zip(&outcome.sides) {
-                *side = side.iter().chain(other).copied().reduce(worse);
+                *side = side.iter().chain(other).copied().max_by_key(|state| Harm::of(*state));
             }
             for property in &outcome.violations {
                 if worst.violations.iter().all(|known| known.label != property.label) {
@@ -54,26 +67,34 @@ impl Outcome {
     }
 }
 
-/// Returns 0 for a service that is as good as ever, and more the worse it is.
-pub(crate) fn severity(state: ServiceState) -> u8 {
-    match state {
-        ServiceState::Working | ServiceState::Finished => 0,
-        ServiceState::Recovering => 1,
-        ServiceState::Unknown => 2,
-        ServiceState::Partial => 3,
-        ServiceState::Blocked | ServiceState::Violated => 4,
-    }
+/// What a failure does to the service, from the mildest to the worst.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Harm {
+    None,
+    Degraded,
+    SlowRecovery,
+    Unknown,
+    Partial,
+    Stopped,
 }
 
-fn worse(one: ServiceState, other: ServiceState) -> ServiceState {
-    if severity(other) > severity(one) { other } else { one }
+impl Harm {
+    fn of(state: ServiceState) -> Self {
+        match state {
+            ServiceState::Working | ServiceState::Finished => Harm::None,
+            ServiceState::Recovering => Harm::SlowRecovery,
+            ServiceState::Unknown => Harm::Unknown,
+            ServiceState::Partial => Harm::Partial,
+            ServiceState::Blocked | ServiceState::Violated => Harm::Stopped,
+        }
+    }
 }
 
 /// One failure at one instant of one seed's run.
 #[derive(Clone, Debug)]
 pub(crate) struct Trial {
     pub outcome: Outcome,
-    /// If the failure hit only the leader, the lab's word for that role.
+    /// If the failure hit only the leader or one of its links, the lab's word for that role.
     pub leader: Option<&'static str>,
     /// How many runs the trial took.
     pub runs: usize,
@@ -82,24 +103,32 @@ pub(crate) struct Trial {
 impl Trial {
     /// Injects the failure into copies of `healthy`. See [`Failure::placements`] for `turn`.
     pub fn new(failure: &Failure, healthy: &Run, cluster: &Cluster, turn: usize) -> Self {
-        let placements = failure.placements(cluster, turn);
-        let outcomes: Vec<_> = placements.iter().map(|clients| play(failure, clients, healthy)).collect();
+        let mut outcomes: Vec<Outcome> = Vec::new();
+        let mut runs = 0;
+        for clients in failure.placements(cluster, turn) {
+            let outcome = play(failure, &clients, healthy);
+            runs += 1;
+            // Otherwise the clients might just be on the wrong sides.
+            let is_conclusive =
+                outcome.harm() != Harm::Stopped && clients.iter().all(|side| !side.is_empty());
+            if is_conclusive {
+                outcomes.retain(Outcome::is_data_lost);
+            }
+            outcomes.push(outcome);
+            if is_conclusive {
+                break;
+            }
+        }
         let mut outcome = Outcome::worst(outcomes.iter());
         // A lab's only client gets nothing on one side, but a second client would be served on the other.
-        if outcome.state == ServiceState::Blocked
-            && outcomes.iter().any(|it| it.state != ServiceState::Blocked)
-        {
+        if outcome.harm() == Harm::Stopped && outcomes.iter().any(|it| it.harm() != Harm::Stopped) {
             outcome.state = ServiceState::Partial;
         }
 
         let is_crowned = |node: &NodeId| healthy.world.glyph(*node).shape == GlyphShape::Crown;
         let has_one_leader = cluster.servers.iter().copied().filter(is_crowned).count() == 1;
-        let leader = failure.sole_victim().filter(|victim| has_one_leader && is_crowned(victim));
-        Trial {
-            outcome,
-            leader: leader.map(|node| healthy.world.glyph(node).role.text()),
-            runs: outcomes.len(),
-        }
+        let leader = failure.single_nodes().find(|node| has_one_leader && is_crowned(node));
+        Trial { outcome, leader: leader.map(|node| healthy.world.glyph(node).role.text()), runs }
     }
 }
 
@@ -111,6 +140,7 @@ fn play(failure: &Failure, clients: &[NodeSet], healthy: &Run) -> Outcome {
     run.let_settle();
     let settled = run.let_recover();
     let mut scenario = run.scenario();
+    let events = run.world.when().events - struck.world.when().events;
     let mut violations = new_violations(&run, healthy);
 
     // What a cut-off leader has acknowledged is often only thrown away when it hears from the others again.
@@ -123,10 +153,11 @@ fn play(failure: &Failure, clients: &[NodeSet], healthy: &Run) -> Outcome {
     }
 
     let state = settled.status.state;
-    let first = (severity(state) == 0).then(|| struck.read());
+    let first = (Harm::of(state) == Harm::None).then(|| struck.read());
     let sides = failure.sides.iter().zip(clients).filter(|_| failure.kind.is_split());
     Outcome {
         state,
+        is_only_degraded: state == ServiceState::Partial && settled.is_everyone_served,
         sides: sides.map(|(servers, clients)| state_of_side(servers, clients, &settled)).collect(),
         interruption: first
             .filter(|it| it.status.state == ServiceState::Recovering)
@@ -134,6 +165,7 @@ fn play(failure: &Failure, clients: &[NodeSet], healthy: &Run) -> Outcome {
         violations,
         status: settled.status.text(),
         scenario,
+        events,
     }
 }
 

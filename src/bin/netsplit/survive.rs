@@ -83,6 +83,7 @@ fn finding_to_json(Finding { failure, outcome, .. }: &Finding, survey: &Survey) 
         "kind": failure.kind.as_str(),
         "actions": failure.actions,
         "state": outcome.state,
+        "only_degraded": outcome.is_only_degraded,
         "status": outcome.status,
         "sides": sides.collect::<Vec<_>>(),
         "interruption_ms": outcome.interruption.map(|time| time.div_ceil(MS)),

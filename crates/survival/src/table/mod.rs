@@ -3,12 +3,14 @@
 mod summary;
 mod verdict;
 
-use crate::trial::{Trial, severity};
+use crate::trial::{Harm, Trial};
 use crate::{Failure, Finding, Group, Kind, Outcome, Survey};
 use netsplit_text::{t, tn};
 
-/// A row lists at most this many failures by name.
-const LISTED_MAX: usize = 3;
+/// A row's label names at most this many nodes.
+const NAMES_MAX: usize = 8;
+/// And it gives an example only if that has at most this many.
+const EXAMPLE_NAMES_MAX: usize = 3;
 
 /// What a survey has found so far, in words. A group appears once all of its failures have been tried.
 #[derive(Clone, Debug)]
@@ -78,14 +80,19 @@ impl<'a> Cases<'a> {
         Cases { failures: vec![&finding.failure], trials }
     }
 
+    fn take_from(&mut self, other: &mut Self) {
+        self.failures.append(&mut other.failures);
+        self.trials.append(&mut other.trials);
+    }
+
     fn worst(&self) -> Outcome {
         Outcome::worst(self.trials.iter().map(|trial| &trial.outcome))
     }
 
     /// What has to be equal for two failures to share a row.
-    fn class(&self) -> (u8, bool) {
+    fn class(&self) -> (Harm, bool) {
         let worst = self.worst();
-        (severity(worst.state), worst.is_data_lost())
+        (worst.harm(), worst.is_data_lost())
     }
 
     /// Joins the cases of each class, the mildest first.
@@ -95,8 +102,7 @@ impl<'a> Cases<'a> {
         all.dedup_by(|later, kept| {
             let is_alike = later.class() == kept.class();
             if is_alike {
-                kept.failures.append(&mut later.failures);
-                kept.trials.append(&mut later.trials);
+                kept.take_from(later);
             }
             is_alike
         });
@@ -117,47 +123,82 @@ fn rows(group: &Group, findings: &[&Finding]) -> Vec<Row> {
     }
 
     // Which node leads depends on the seed, so the leader's row takes its trials from several failures.
-    let leaders = Cases {
-        failures: Vec::new(),
-        trials: cases(|trial| trial.leader.is_some()).flat_map(|cases| cases.trials).collect(),
-    };
-    let leader = leaders.trials.first().and_then(|trial| trial.leader);
-    let others = Cases::merge(cases(|trial| trial.leader.is_none()).collect());
-    let label = |cases: &Cases| match (others.len(), leader) {
-        (1, Some(_)) if !group.is_sample => t!("Any other node").to_owned(),
-        (1, _) if group.failures.len() > 1 => label_of_all(group),
-        _ => label_of_some(&cases.failures, group),
-    };
-    let first = leader.map(|role| leaders.row(t!("The {role}", role)));
-    first.into_iter().chain(others.iter().map(|cases| cases.row(label(cases)))).collect()
+    let mut leaders = Cases { failures: Vec::new(), trials: Vec::new() };
+    for mut cases in cases(|trial| trial.leader.is_some()).filter(|cases| !cases.trials.is_empty()) {
+        leaders.take_from(&mut cases);
+    }
+    let mut rows = Vec::new();
+    if let Some(role) = leaders.trials.first().and_then(|trial| trial.leader) {
+        let is_link = group.kind == Kind::Link;
+        rows.push(leaders.row(if is_link {
+            t!("A link to the {role}", role)
+        } else {
+            t!("The {role}", role)
+        }));
+    }
+
+    let mut others = Cases::merge(cases(|trial| trial.leader.is_none()).collect());
+    // If all other rows can name their failures, the largest one comes last and stands for the rest.
+    let largest = (0..others.len()).max_by_key(|index| others[*index].failures.len());
+    let rest = largest.filter(|largest| {
+        let are_others_named = others.iter().enumerate().all(|(index, it)| index == *largest || is_short(it));
+        are_others_named && (others[*largest].failures.len() > 1 || !is_short(&others[*largest]))
+    });
+    let rest = rest.map(|index| others.remove(index));
+    rows.extend(others.iter().map(|cases| cases.row(label_of_some(cases, group))));
+    let follows_others = !rows.is_empty() || group.is_pruned;
+    rows.extend(rest.map(|cases| cases.row(label_of_rest(group, follows_others))));
+    rows
 }
 
-fn label_of_all(group: &Group) -> String {
+/// Returns how many nodes a failure's label names.
+fn names_in(failure: &Failure) -> usize {
+    if failure.kind == Kind::Link { 2 } else { failure.sides[0].len() }
+}
+
+/// Whether a label has room for all the failures.
+fn is_short(cases: &Cases) -> bool {
+    let names = names_in(cases.failures[0]);
+    names * cases.failures.len() <= if names == 1 { NAMES_MAX } else { NAMES_MAX / 2 }
+}
+
+fn label_of_rest(group: &Group, follows_others: bool) -> String {
     let size = group.size as u64;
     let count = group.failures.len();
-    match (group.kind, group.is_sample) {
-        (Kind::Link, false) => t!("Any link").to_owned(),
-        (Kind::Link, true) => t!("Any link in a sample of {count}", count),
-        (_, false) => tn!(size, "Any node", "Any {size} nodes", size),
-        (_, true) => {
-            tn!(size, "One node, in a sample of {count}", "{size} nodes, in a sample of {count}", size, count)
-        }
+    match (group.kind == Kind::Link, group.is_sample, follows_others) {
+        (true, false, false) => t!("Any link").to_owned(),
+        (true, false, true) => t!("Any other link").to_owned(),
+        (false, false, false) => tn!(size, "Any node", "Any {n} nodes"),
+        (false, false, true) => tn!(size, "Any other node", "Any other {n} nodes"),
+        (_, true, false) => t!("{failures} (a sample of {count})", failures = noun(group), count),
+        (_, true, true) => t!("{failures} (the rest of a sample of {count})", failures = noun(group), count),
     }
 }
 
-fn label_of_some(failures: &[&Failure], group: &Group) -> String {
-    let labels: Vec<String> = failures.iter().map(|failure| failure.label()).collect();
-    let is_single = failures[0].sole_victim().is_some();
+fn label_of_some(cases: &Cases, group: &Group) -> String {
+    let labels: Vec<String> = cases.failures.iter().map(|failure| failure.label()).collect();
+    let names = names_in(cases.failures[0]);
+    if is_short(cases) {
+        return labels.join(if names == 1 { ", " } else { "; " });
+    }
+    let failures = noun(group);
     let count = labels.len();
     let total = group.failures.len();
-    let example = &labels[0];
-    if group.is_sample {
-        t!("{example}, and others like it ({count} in a sample of {total})", example, count, total)
-    } else if is_single {
-        labels.join(", ")
-    } else if count <= LISTED_MAX {
-        labels.join("; ")
+    let share = if group.is_sample {
+        t!("{failures} ({count} in a sample of {total})", failures, count, total)
     } else {
-        t!("{example}, and others like it ({count} of {total})", example, count, total)
+        t!("{failures} ({count} of {total})", failures, count, total)
+    };
+    if names <= EXAMPLE_NAMES_MAX {
+        t!("{share}, such as {example}", share, example = &labels[0])
+    } else {
+        share
     }
+}
+
+fn noun(group: &Group) -> String {
+    if group.kind == Kind::Link {
+        return t!("Links").to_owned();
+    }
+    tn!(group.size as u64, "Single nodes", "Sets of {n} nodes")
 }

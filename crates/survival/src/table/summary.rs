@@ -1,50 +1,99 @@
 //! The sentences above and below the table.
 
-use super::complete_groups;
+use super::{complete_groups, verdict};
+use crate::trial::Harm;
 use crate::{Finding, Kind, Survey};
 use netsplit_sim::{names_in_words, sentences};
 use netsplit_text::{t, tn};
 
 /// Says how many crashes the cluster survives, and names the nodes and sites whose loss alone it doesn't.
 pub fn summary(survey: &Survey) -> String {
-    let crashes = complete_groups(survey).filter(|(group, _)| group.kind == Kind::Crash);
-    let mut is_sample = false;
-    let mut tolerated = 0;
-    for (group, _) in crashes.take_while(|(_, findings)| findings.iter().all(|it| it.outcome.is_survived())) {
-        is_sample |= group.is_sample;
-        tolerated = group.size as u64;
+    let baseline = &survey.baseline.outcome;
+    let flaw = match baseline.harm() {
+        Harm::Unknown => {
+            return t!("Even without a failure, the status can't tell whether the service works.").to_owned();
+        }
+        Harm::None if !baseline.is_data_lost() => String::new(),
+        _ => t!("Even without a failure, it {verdict}.", verdict = verdict::verdict(baseline, &[], &[])),
+    };
+    if baseline.harm() == Harm::Stopped {
+        return flaw;
     }
-    let margin = match (tolerated, is_sample) {
-        (0, _) => String::new(),
-        (count, false) => tn!(count, "It survives any one crash.", "It survives any {count} crashes.", count),
-        (count, true) => tn!(
+    sentences(&[&flaw, &margin(survey), &weak_points(survey)])
+}
+
+/// What a failure adds to the flaws that the system has anyway.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Effect {
+    None,
+    Degrades,
+    Fatal,
+}
+
+fn effect(Finding { outcome, .. }: &Finding, survey: &Survey) -> Effect {
+    let baseline = &survey.baseline.outcome;
+    match outcome.harm() {
+        _ if outcome.is_data_lost() && !baseline.is_data_lost() => Effect::Fatal,
+        harm if harm <= baseline.harm() => Effect::None,
+        Harm::Degraded => Effect::Degrades,
+        _ => Effect::Fatal,
+    }
+}
+
+fn margin(survey: &Survey) -> String {
+    let mut count = 0;
+    let mut is_sample = false;
+    let mut is_degraded = false;
+    for (group, findings) in complete_groups(survey).filter(|(group, _)| group.kind == Kind::Crash) {
+        let worst = findings.iter().map(|finding| effect(finding, survey)).max();
+        // A margin without any harm says more than a larger one with some.
+        if worst == Some(Effect::Fatal) || worst == Some(Effect::Degrades) && count > 0 && !is_degraded {
+            break;
+        }
+        count = group.size as u64;
+        is_sample |= group.is_sample;
+        is_degraded |= worst == Some(Effect::Degrades);
+    }
+    match (count, is_sample, is_degraded) {
+        (0, ..) | (_, true, true) => String::new(),
+        (_, false, false) => {
+            tn!(count, "It survives any one crash.", "It survives any {n} crashes.")
+        }
+        (_, false, true) => tn!(
+            count,
+            "It keeps running after any one crash, but can be degraded.",
+            "It keeps running after any {n} crashes, but can be degraded."
+        ),
+        (_, true, false) => tn!(
             count,
             "In a sample, it survived every single crash.",
-            "In a sample, it survived up to {count} crashes.",
-            count
+            "In a sample, it survived up to {n} crashes."
         ),
-    };
+    }
+}
 
-    let is_single = |it: &&Finding| match it.failure.kind {
-        Kind::Crash => it.failure.sole_victim().is_some(),
-        kind => kind == Kind::SiteLoss,
+fn weak_points(survey: &Survey) -> String {
+    let losses = |kind: Kind, wanted: Effect| -> Vec<String> {
+        let is_single = |it: &&Finding| kind == Kind::SiteLoss || it.failure.sides[0].len() == 1;
+        let singles = survey.findings().iter().filter(|it| it.failure.kind == kind).filter(is_single);
+        singles.filter(|it| effect(it, survey) == wanted).map(|it| it.failure.label()).collect()
     };
-    let fatal = survey.findings().iter().filter(is_single).filter(|it| !it.outcome.is_survived());
-    let names: Vec<String> = fatal.map(|it| it.failure.label()).collect();
+    let fatal = [losses(Kind::Crash, Effect::Fatal), losses(Kind::SiteLoss, Effect::Fatal)].concat();
     let has_tried_sites = complete_groups(survey).any(|(group, _)| group.kind == Kind::SiteLoss);
-    let weak_points = if !names.is_empty() {
+    if !fatal.is_empty() {
         tn!(
-            names.len() as u64,
+            fatal.len() as u64,
             "{names} is a single point of failure.",
             "{names} are single points of failure.",
-            names = names_in_words(&names)
+            names = names_in_words(&fatal)
         )
-    } else if has_tried_sites {
+    } else if !has_tried_sites {
+        String::new()
+    } else if losses(Kind::SiteLoss, Effect::Degrades).is_empty() {
         t!("It also survives the loss of any one site.").to_owned()
     } else {
-        String::new()
-    };
-    sentences(&[&margin, &weak_points])
+        t!("The loss of a site degrades it, but doesn't stop it.").to_owned()
+    }
 }
 
 pub fn footnote(survey: &Survey) -> String {

@@ -1,17 +1,18 @@
 //! Says in a few words how the failures of a row end.
 
-use crate::trial::Trial;
+use crate::trial::{Harm, Trial};
 use crate::{Failure, Kind, Outcome};
 use netsplit_sim::{MS, Micros, ServiceState};
 use netsplit_text::t;
 
 pub fn verdict(worst: &Outcome, failures: &[&Failure], trials: &[&Trial]) -> String {
-    let service = match worst.state {
-        ServiceState::Working | ServiceState::Finished => recovery(trials),
-        ServiceState::Recovering => t!("recovers very slowly").to_owned(),
-        ServiceState::Unknown => t!("can't tell").to_owned(),
-        ServiceState::Partial => partial_service(worst, failures),
-        ServiceState::Blocked | ServiceState::Violated => t!("stops").to_owned(),
+    let service = match worst.harm() {
+        Harm::None => recovery(trials),
+        Harm::Degraded => t!("is degraded").to_owned(),
+        Harm::SlowRecovery => t!("recovers very slowly").to_owned(),
+        Harm::Unknown => t!("can't tell").to_owned(),
+        Harm::Partial => partial_service(worst, failures),
+        Harm::Stopped => t!("stops").to_owned(),
     };
     match worst.violations.first() {
         _ if worst.is_data_lost() => t!("{service}, and loses data", service),
@@ -26,7 +27,7 @@ fn recovery(trials: &[&Trial]) -> String {
     interruptions.sort_unstable();
     let Some(median) = interruptions.get(interruptions.len() / 2) else { return t!("works").to_owned() };
     let time = rough_time(*median);
-    if 2 * interruptions.len() > trials.len() {
+    if interruptions.len() == trials.len() {
         t!("back in about {time}", time)
     } else {
         t!("works, or is back in about {time}", time)
@@ -51,8 +52,10 @@ fn partial_service(worst: &Outcome, failures: &[&Failure]) -> String {
         (Some(side), [failure]) if failure.kind == Kind::SiteSplit => {
             t!("works only in {site}", site = &failure.labels[side])
         }
-        (Some(0), _) => t!("works only on the cut-off side").to_owned(),
-        (Some(_), _) => t!("works only on the other side").to_owned(),
+        (Some(side), [failure, ..]) if failure.sides[side].len() > failure.sides[1 - side].len() => {
+            t!("works only on the larger side").to_owned()
+        }
+        (Some(_), _) => t!("works only on one side").to_owned(),
         (None, _) => t!("works only in part").to_owned(),
     }
 }

@@ -1,0 +1,60 @@
+//! Tests the lines that place nodes in sites, and the actions that name a site.
+
+use super::{file_of, placed_in, setup};
+use netsplit_catalogue::{file, link};
+use netsplit_sim::{Input, NodeId, NodeSet};
+use netsplit_test_support::runs::{assert_says, lab};
+
+fn three_and_two_with(line: &str) -> Vec<String> {
+    let mut lines = placed_in(&["Frankfurt", "Frankfurt", "Frankfurt", "Dublin", "Dublin"]);
+    lines.push(line.to_owned());
+    lines
+}
+
+fn inputs_of(line: &str) -> Vec<Input> {
+    setup("raft", &[], &three_and_two_with(line)).inputs.into_iter().map(|timed| timed.input).collect()
+}
+
+fn cut(one: &[u16], other: &[u16]) -> Input {
+    let side = |ids: &[u16]| ids.iter().copied().map(NodeId).collect::<NodeSet>();
+    Input::Cut { sides: vec![side(one), side(other)], one_way: false }
+}
+
+fn error_of(settings: &[(&str, String)], lines: &[String]) -> String {
+    file::read(&file_of("raft", settings, lines)).expect_err("the file has a mistake").to_string()
+}
+
+#[test]
+fn an_action_on_a_site_is_that_action_on_its_nodes() {
+    assert_eq!(inputs_of("kill Dublin"), [Input::Crash(NodeId(3)), Input::Crash(NodeId(4))]);
+    assert_eq!(inputs_of("cut Frankfurt | Dublin"), [cut(&[0, 1, 2], &[3, 4])]);
+    assert_eq!(
+        inputs_of("slow from=Frankfurt to=Dublin min=11 max=13"),
+        inputs_of("slow from=n1,n2,n3 to=n4,n5 min=11 max=13")
+    );
+}
+
+#[test]
+fn a_client_without_a_site_still_reaches_an_isolated_site() {
+    assert_eq!(inputs_of("isolate Dublin"), [cut(&[3, 4], &[0, 1, 2])]);
+    assert_eq!(inputs_of("isolate n5"), [cut(&[4], &[0, 1, 2, 3, 5, 6])]);
+}
+
+#[test]
+fn a_link_keeps_the_sites() {
+    let run = link::decode(&link::encode(&setup("raft", &[], &three_and_two_with("kill Dublin")))).unwrap();
+    let world = lab("raft").build(&run.settings, run.seed).unwrap();
+    let sites: Vec<_> = world.sites().iter().map(|site| (site.name.as_str(), site.nodes.len())).collect();
+    assert_eq!(sites, [("Frankfurt", 3), ("Dublin", 2)]);
+}
+
+#[test]
+fn a_wrong_site_gets_an_error_with_a_remedy() {
+    assert_says(&error_of(&[], &three_and_two_with("kill Paris")), &["`Paris`", "Frankfurt, Dublin"]);
+    assert_says(&error_of(&[], &placed_in(&["n2"])), &["already called n2", "another name"]);
+    let nine = placed_in(&["A", "B", "C", "D", "E", "F", "G", "H", "I"]);
+    assert_says(
+        &error_of(&[("servers", "9".to_owned())], &nine),
+        &["n9", "at most 8 sites", "one of the others"],
+    );
+}
