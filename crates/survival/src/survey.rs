@@ -34,7 +34,7 @@ pub struct Survey {
     cluster: Cluster,
     /// For each trial, a run without faults, in which a request is under way.
     healthy: Vec<Run>,
-    /// What happens without a failure. Gossip, for one, misses some nodes even then.
+    /// What happens without a failure, which some setups already get wrong.
     pub(crate) baseline: Finding,
     groups: Vec<Group>,
     findings: Vec<Finding>,

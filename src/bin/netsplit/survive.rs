@@ -20,7 +20,7 @@ Examples:
   netsplit survive isr --set acks=1 --json
 
   # Try a cluster whose nodes are in sites, as in `given n1 site=Frankfurt`
-  netsplit survive cluster.md";
+  netsplit survive my-example.md";
 
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]

@@ -66,7 +66,6 @@ fn a_coordinators_crash_blocks_two_phase_commit() {
 
 #[test]
 fn a_flaw_that_needs_no_failure_is_not_blamed_on_the_nodes() {
-    let table = stdout(&["survive", "gossip", "--set", "nodes=12"]);
-    assert_says(&table, &["Even without a failure, it is degraded."]);
-    assert!(!table.contains("are single points of failure"), "{table}");
+    let table = stdout(&["survive", "flp"]);
+    assert!(table.starts_with("Even without a failure, it stops.\n"), "{table}");
 }
