@@ -1,7 +1,8 @@
 // Tests the Start panel, and that the page remembers the reader's tab. tests/labs/start.rs takes every lab's invitations.
-import { asNewcomer } from "./support/browser.mjs";
+import { asNewcomer, sample } from "./support/browser.mjs";
 import { assert, axe, pageTest, ready } from "./support/lib.mjs";
 import { boxOf, button, go, nodes, stage } from "./support/lab.mjs";
+import { native } from "./support/native.mjs";
 
 const selectedTab = (page) => page.getByRole("tablist", { name: "Panels" }).getByRole("tab", { selected: true }).textContent();
 const crashed = async (page) => (await nodes(page)).filter(({ status }) => status === "crashed").length;
@@ -60,3 +61,14 @@ pageTest(
     assert.equal(await selectedTab(page), "Story");
   },
 );
+
+const CONTROLS_MAX = 32;
+const CONTROL = ":is(a[href], button, input, select, textarea, summary):visible";
+
+for (const { id } of sample(native("list"), 12, 4)) {
+  pageTest(`${id} opens with at most ${CONTROLS_MAX} controls`, { route: `#/${id}`, still: true, before: asNewcomer }, async ({ page }) => {
+    await page.locator(".start button").first().waitFor();
+    const controls = await page.locator(CONTROL).allTextContents();
+    assert.ok(controls.length <= CONTROLS_MAX, controls.join(", "));
+  });
+}
