@@ -31,7 +31,7 @@ fn main() {
         }
     };
     write("lessons.rs", lessons(&files, "", |file| Some(file.path.clone())));
-    write("algorithms.rs", algorithms());
+    check_algorithms();
     write("starts.rs", starts(&labs));
     write("contents", headings(&files, |_| None));
     write("taught", files.iter().filter_map(|file| taught(file, &labs)).collect::<String>());
@@ -98,17 +98,13 @@ fn lessons(files: &[LessonFile], code: &str, path: impl Fn(&LessonFile) -> Optio
     list + "]"
 }
 
-/// Returns the labs' pseudocode, as Rust source for a list of ids and texts.
-fn algorithms() -> String {
-    let mut list = String::from("&[\n");
+/// The page downloads a lab's pseudocode as it is written (xtask/src/site_files.rs).
+fn check_algorithms() {
     for lab in netsplit_lab_folders::labs().iter().filter(|lab| lab.algorithm().exists()) {
         let file = lab.algorithm();
         println!("cargo::rerun-if-changed={}", file.display());
-        let text = read(&file);
-        Algorithm::read(&text).unwrap_or_else(|why| panic!("{}: {why}", file.display()));
-        writeln!(list, "    ({:?}, {text:?}),", lab.id).expect("a text can be written");
+        Algorithm::read(&read(&file)).unwrap_or_else(|why| panic!("{}: {why}", file.display()));
     }
-    list + "]"
 }
 
 /// Returns the labs' *Start* panels, as Rust source for a list of ids and bytes.

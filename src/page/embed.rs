@@ -97,7 +97,8 @@ impl EmbedAttributes {
 
 /// Opens the lab or lesson at `address` (such as `#/beacon?seed=7`), taking over the `root` element. `home`
 /// is the base URL of Netsplit's files and `language` is a language code. `tell` is called with the name and
-/// details of each event. If `root` has the attribute `data-slide`, the type is a projector's.
+/// details of each event, and `load_file` with the path of each further file that the lab needs.
+/// If `root` has the attribute `data-slide`, the type is a projector's.
 ///
 /// # Errors
 /// Fails if the address can't be embedded or part of the program fails to load.
@@ -109,8 +110,10 @@ pub async fn embed(
     language: String,
     options: EmbedAttributes,
     tell: Function,
+    load_file: Function,
 ) -> Result<Engine, JsError> {
     platform::set_home(&home);
+    platform::load_files_with(load_file);
     let language = LANGUAGE.with(|first| first.get_or_init(|| language).clone());
     // If the translation fails to load, show the lab anyway.
     if let Err(why) = languages::switch_to(&language).await {

@@ -4,6 +4,7 @@ use super::example;
 use super::lab::example_route::LOAD_EDITOR;
 use super::lesson::{LOAD_LESSON, OPEN_LESSON};
 use super::plugins::{self, Obstacle};
+use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
 use netsplit_catalogue::route::{self, Route, RouteError, playground};
 use netsplit_catalogue::{labs, languages, lessons};
@@ -78,9 +79,15 @@ fn left_out(extra: Extra) -> RouteLoadResult {
 async fn load_route_resources(route: &Route) -> Result<Option<String>, LoadError> {
     match route {
         Route::Lesson { which, .. } | Route::Print(which) => {
+            let is_played = matches!(route, Route::Lesson { .. });
+            let styles = is_played.then(|| platform::load_style_sheet("lesson.css"));
             let _ = labs::load_words().await;
             OPEN_LESSON.load().await?;
-            LOAD_LESSON.load().await?(which.clone()).await
+            let refusal = LOAD_LESSON.load().await?(which.clone()).await?;
+            if let Some(styles) = styles {
+                styles.await.ok_or(LoadError)?;
+            }
+            Ok(refusal)
         }
         Route::Practice(_) | Route::Exam(_) | Route::Homework(_) | Route::Mark(_) => {
             let Some(practice) = plugins::PRACTICE.get() else { return Ok(None) };

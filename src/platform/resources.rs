@@ -1,9 +1,34 @@
-//! Style sheets and scripts that only some pages need.
+//! Style sheets, scripts and texts that only some pages need.
 
-use super::{saved_file, window};
-use js_sys::{Promise, Reflect};
+use super::{fetch_long_text, saved_file, window};
+use js_sys::{Function, Promise, Reflect};
+use std::cell::RefCell;
+use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Element;
+
+thread_local! {
+    static EMBED_LOADER: RefCell<Option<Function>> = const { RefCell::new(None) };
+}
+
+/// Leaves the loading to an embed's script, which knows where our files are and keeps styles out of the host page.
+pub fn load_files_with(loader: Function) {
+    EMBED_LOADER.set(Some(loader));
+}
+
+/// Asks the script of an embed or of a saved file for a file. Returns `None` on the site itself.
+fn load_by_script(path: &str) -> Option<Promise> {
+    let loaded = EMBED_LOADER.with_borrow(|loader| loader.as_ref()?.call1(&JsValue::NULL, &path.into()).ok());
+    loaded.map(Promise::from).or_else(|| saved_file::load(path))
+}
+
+/// Returns one of the site's text files, or `None` if loading fails.
+pub async fn load_text(path: &str) -> Option<String> {
+    match load_by_script(path) {
+        Some(loaded) => JsFuture::from(loaded).await.ok()?.as_string(),
+        None => fetch_long_text(path).await.ok(),
+    }
+}
 
 /// Adds one of the site's style sheets to the page, unless it has already been added. Resolves to `None` if
 /// loading fails.
@@ -19,7 +44,7 @@ pub fn load_script(path: &str) -> impl Future<Output = Option<()>> + use<> {
 
 fn load(tag: &str, attributes: [(&str, &str); 2]) -> impl Future<Output = Option<()>> + use<> {
     let (_, path) = attributes[0];
-    let packed = saved_file::load(path);
+    let packed = load_by_script(path);
     let element = if packed.is_none() { add(tag, attributes) } else { None };
     async move {
         match packed {

@@ -46,7 +46,7 @@ pub fn lacks_lab(id: &str) -> bool {
     lacks(&format!("#/{id}"))
 }
 
-/// Loads a style sheet or a script from the file.
+/// Loads a style sheet, a script or a text from the file.
 pub(super) fn load(path: &str) -> Option<Promise> {
     call("load", path).map(Promise::from)
 }

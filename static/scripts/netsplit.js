@@ -27,7 +27,7 @@ const here = (file) => new URL(file, import.meta.url).href;
 // Where links to Netsplit lead. Copies for other sites name index.html, because some servers, such as Vite's, have no page for a folder.
 const HOME = here(FILES.page);
 
-/** @type {Promise<typeof Program & { styles: CSSStyleSheet }> | undefined} */
+/** @type {Promise<typeof Program & { styles: CSSStyleSheet, embedStyles: CSSStyleSheet }> | undefined} */
 let loading;
 /** @type {Promise<void> | undefined} */
 let partsRequested;
@@ -37,11 +37,30 @@ let partsRequested;
  * @param {string | null} [lab]
  */
 export function load(lab, language = "en") {
-  const rules = () => FILES.styles.split(" ").map((name) => text(here(name)));
-  loading ??= Promise.all([start(), ...rules()]).then(([engine, ...texts]) => ({ ...engine, styles: sheet(isolated(texts.join(""))) }));
+  /** @param {string} names */
+  const joined = async (names) => sheet(isolated((await Promise.all(names.split(" ").map((name) => text(here(name))))).join("")));
+  loading ??= Promise.all([start(), joined(FILES.styles), joined("embed.css")]).then(([engine, styles, embedStyles]) => ({ ...engine, styles, embedStyles }));
   if (FILES.loader) partsRequested = import(here(FILES.loader)).then(({ preload }) => preload(lab ? [lab] : [], language)).catch(() => {});
   loading.catch(() => (loading = undefined));
   return loading;
+}
+
+// The style sheets that the program has asked for since it started, which all labs on the page share.
+const LATE_STYLES = sheet("");
+/** @type {Map<string, string>} */
+const lateRules = new Map();
+
+/**
+ * Returns the text of one of Netsplit's files. A style sheet also takes effect, but only inside the labs (src/platform/resources.rs).
+ * @param {string} path
+ */
+async function loadFile(path) {
+  const content = lateRules.get(path) ?? (await text(here(path)));
+  if (path.endsWith(".css") && !lateRules.has(path)) {
+    lateRules.set(path, content);
+    LATE_STYLES.replaceSync(isolated([...lateRules.values()].join("")));
+  }
+  return content;
 }
 
 /** @returns {Promise<typeof import("./slide.js")>} */
@@ -57,12 +76,15 @@ export const slides = () => import(here("slide.js"));
  * @param {string} [example]
  */
 export async function mount(place, address, language, asked, tell, example) {
-  const { embed, EmbedAttributes } = await load(address.match(/[\w-]+/)?.[0], language);
+  const { embed, EmbedAttributes, embedStyles } = await load(address.match(/[\w-]+/)?.[0], language);
+  const root = /** @type {Document | ShadowRoot} */ (place.getRootNode());
+  // An embed's rules come last, because they override some of a lesson's.
+  if (root.adoptedStyleSheets?.includes(embedStyles) === false) root.adoptedStyleSheets = [...root.adoptedStyleSheets, LATE_STYLES, embedStyles];
   if (isOn(asked("slide"))) (await slides()).enlarge(place);
   const lines = FIGURE.filter(asked).map((name) => `${name}=${asked(name)?.replace(/\s+/g, " ")}`);
   const figure = lines.length > 0 || example ? lines.join("\n") : undefined;
   const options = new EmbedAttributes(asked("controls") ?? "", autoplayOf(asked), loopOf(asked), isOn(asked("pseudocode")), figure, example);
-  return embed(place, HOME, address, language, options, tell);
+  return embed(place, HOME, address, language, options, tell, loadFile);
 }
 
 async function start() {

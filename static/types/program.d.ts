@@ -9,7 +9,15 @@ declare module "netsplit-web" {
   export default function init(options: { module_or_path: WebAssembly.Module | URL | Promise<Response> }): Promise<unknown>;
   export function initSync(): WebAssembly.Exports & { __indirect_function_table: WebAssembly.Table };
   export function start(root: Element, language: string): Promise<void>;
-  export function embed(root: Element, home: string, address: string, language: string, options: EmbedAttributes, tell: Tell): Promise<Engine>;
+  export function embed(
+    root: Element,
+    home: string,
+    address: string,
+    language: string,
+    options: EmbedAttributes,
+    tell: Tell,
+    loadFile: (path: string) => Promise<string>,
+  ): Promise<Engine>;
 
   /** Receives an embed's events. */
   export type Tell = (name: string, detail: object) => void;

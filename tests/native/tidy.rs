@@ -23,7 +23,6 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("lazy", &[]),
     ("languages", &["lazy"]),
     ("labs", &["lazy", "languages", "protocols"]),
-    ("algorithms", &[]),
     ("starts", &[]),
     ("examples", &["lazy", "protocols"]),
     ("incidents", &["lazy", "languages"]),

@@ -46,6 +46,7 @@ pub fn make(folder: &Path, profile: Profile) -> Outcome {
     write(&fresh.join("index.html"), text)?;
     chapters::write_into(&fresh, true)?;
     crate::pictures::fill_gaps(&fresh)?;
+    site_files::write_algorithms(&fresh)?;
     site_files::write_loader(&fresh)?;
     if profile == Profile::Web {
         shrink(&fresh)?;
@@ -62,6 +63,7 @@ pub fn finish_for_trunk() -> Outcome {
         return failed("only Trunk runs this command. Use `cargo xtask build` or `trunk build`");
     };
     chapters::write_into(&page, false)?;
+    site_files::write_algorithms(&page)?;
     site_files::write_loader(&page)?;
     site_files::write_list(&page)
 }
@@ -225,10 +227,11 @@ mod tests {
         let link = format!("<link rel=\"stylesheet\" href=\"./{style}\">");
         assert_eq!(text, format!("<p>Hello</p>\n{link}\n{}", names(&modules)));
         let later =
-            format!("{page}<link data-trunk rel=\"css\" href=\"static/styles/poll.css\" data-later>\n");
+            format!("{page}<link data-trunk rel=\"css\" href=\"static/styles/status.css\" data-later>\n");
         let (text, both) = put_files(&later, &folder, &modules).unwrap_or_else(|_| panic!("it is made"));
-        let poll = both.strip_prefix(&format!("{style} ")).expect("the first sheet is the same");
-        assert!(text.ends_with(&format!("<link rel=\"stylesheet\" href=\"./{poll}\" disabled>\n")), "{text}");
+        let second = both.strip_prefix(&format!("{style} ")).expect("the first sheet is the same");
+        let link = format!("<link rel=\"stylesheet\" href=\"./{second}\" disabled>\n");
+        assert!(text.ends_with(&link), "{text}");
         let absent = format!("{page}<img src=\"static/icons/icon.svg\">");
         assert!(put_files(&absent, &folder, &modules).is_err(), "it would not be there");
         let _ = std::fs::remove_dir_all(folder);

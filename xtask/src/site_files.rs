@@ -2,7 +2,7 @@
 //! (static/scripts/save).
 
 use crate::Outcome;
-use crate::files::{cannot, entries, read, read_text, write};
+use crate::files::{cannot, entries, make_folder, read, read_text, write};
 use crate::run::root;
 use base64::{Engine, engine::general_purpose::STANDARD};
 use sha2::{Digest, Sha256};
@@ -24,6 +24,16 @@ pub fn write_loader(page: &Path) -> Outcome {
         }
     }
     write(&page.join(LOADER), script + "export {};\n")
+}
+
+/// Gives each lab's pseudocode a file of its own, so that a download needs only that of its labs.
+pub fn write_algorithms(page: &Path) -> Outcome {
+    let folder = page.join("algorithms");
+    make_folder(&folder)?;
+    for lab in netsplit_lab_folders::labs().iter().filter(|lab| lab.algorithm().exists()) {
+        write(&folder.join(format!("{}.txt", lab.id)), read(&lab.algorithm())?)?;
+    }
+    Ok(())
 }
 
 /// Writes files.json, which has the hash of every file, the size of every module and the folder of every lab.

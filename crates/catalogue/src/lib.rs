@@ -1,7 +1,6 @@
 //! The labs, lessons and languages that Netsplit ships, loaded on demand. Links, URLs and scenario files name
 //! a lab by its id, so they are read here too.
 
-pub mod algorithms;
 pub mod examples;
 pub mod file;
 pub mod incidents;

@@ -256,7 +256,7 @@ impl Component for LabPage {
                     HostMode::Page | HostMode::Measured => self.full_page(ctx, controls),
                 } }
                 if self.embeds_pseudocode() {
-                    <div class="embed-algorithm" role="group" aria-label={t!("Algorithm")}>{ pseudocode }</div>
+                    <div class="embed-panel" role="group" aria-label={t!("Algorithm")}>{ pseudocode }</div>
                 }
                 { floating_answer }
                 { dialog }

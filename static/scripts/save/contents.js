@@ -9,7 +9,7 @@ const SITE_ONLY =
   /^(bench|board|catalogue|courses?|dropped_file|editor.*|embed-dialog|example.*|export|find.*|glossary|home|lessons_.+|own_runs|practice.*|programs.*|rules|save|split|systems|talk)$/;
 // A saved file has no embeds, and carries its one lesson ready parsed.
 const FOLDERS_ONLY = /^(embed.*|markdown|slide)$/;
-const LESSONS_ONLY = /^(lessons|print)$/;
+const LESSONS_ONLY = /^(lessons?|print)$/;
 const PLAYGROUND_ONLY = /^playground/;
 const BUILT_IN_LABS_ONLY = /^(algorithm|incident.*)$/;
 
@@ -50,6 +50,7 @@ export function contents(site, parts, { labs, translations, languages, hasLesson
   const matching = (pattern) => Object.keys(site.hashes).filter((path) => pattern.test(path));
   return [
     ...matching(/^[^/]+\.css$/).filter((path) => isWanted(path.replace(".css", ""))),
+    ...labs.map((id) => `algorithms/${id}.txt`).filter((path) => path in site.hashes),
     ...(hasProgram ? matching(/^playground\/(?!exercises|new|.*\.d\.ts)/) : []),
     ...modules,
   ];

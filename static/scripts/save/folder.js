@@ -38,7 +38,7 @@ export async function makeFolder(site, parts, order, compiled, collect) {
   const loose = files(labs).filter((path) => path.startsWith("playground/") && !path.endsWith(".md"));
   // Readers get the first pack to see a lab, and the second only to use its lessons and tools. Each further lab has its own.
   const lists = [
-    [...site.styles, site.wasm, ...files(labs.slice(0, 1), FIRST), "font/inter.woff2"],
+    [...site.styles, "embed.css", site.wasm, ...files(labs.slice(0, 1), FIRST), "font/inter.woff2"],
     files(labs.slice(0, 1)),
     ...labs.slice(1).map((id) => files([id])),
   ];

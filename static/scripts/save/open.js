@@ -93,6 +93,7 @@ function serve(files) {
   });
   return oncePerPath(async (path) => {
     if (!files.has(path)) throw new Error(`${path} isn't in this file`);
+    if (path.endsWith(".txt")) return decode(files.get(path));
     return path.endsWith(".css") ? addStyles(decode(files.get(path))) : import(moduleAddress(path));
   });
 }

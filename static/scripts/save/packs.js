@@ -147,7 +147,11 @@ async function startPage() {
   const language = available(wanted());
   document.documentElement.lang = language;
   /** @param {string} path */
-  const load = async (path) => (path.endsWith(".css") ? addStyles(await (await fetch(FOLDER + path)).text()) : import(FOLDER + path));
+  const load = async (path) => {
+    if (path.endsWith(".js")) return import(FOLDER + path);
+    const text = await (await fetch(FOLDER + path)).text();
+    return path.endsWith(".css") ? addStyles(text) : text;
+  };
   for (const sheet of ABOUT.styles) await load(sheet);
   if (new URLSearchParams(search).has("embed")) {
     document.documentElement.dataset.theme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";

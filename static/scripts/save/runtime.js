@@ -10,7 +10,7 @@ export function addStyles(rules) {
 }
 
 /**
- * Tells the program that it has only `pages`, and that `load` has its style sheets and scripts (src/platform/saved_file.rs).
+ * Tells the program that it has only `pages`, and that `load` has its style sheets, scripts and texts (src/platform/saved_file.rs).
  * @param {Addresses} addresses
  * @param {Load} load
  */

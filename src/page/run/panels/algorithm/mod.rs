@@ -1,5 +1,6 @@
 //! A lab's live pseudocode, in the *Algorithm* tab or beside an embed's stage. It loads when it is first shown.
 
+mod load;
 mod panel;
 mod rows;
 

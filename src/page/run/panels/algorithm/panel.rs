@@ -1,15 +1,17 @@
 //! The component that keeps the pseudocode in step with the run, and runs to the line that the reader chooses.
 
 use super::AlgorithmProps;
+use super::load::{load, loaded};
 use super::rows::{Listing, sources_view};
+use crate::page::widgets::lazy_view::load_error_view;
 use crate::platform::{self, SizeObserver};
-use netsplit_catalogue::{algorithms, languages};
+use netsplit_catalogue::lazy::LoadError;
 use netsplit_draw::describe;
 use netsplit_engine::controls::Msg;
 use netsplit_engine::player::Player;
 use netsplit_lesson_format::algorithm::Algorithm;
 use netsplit_lessons::algorithm::{Follower, Use, find_use, listing};
-use netsplit_text::{clock, spoken, t};
+use netsplit_text::{clock, t};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -17,8 +19,8 @@ use yew::prelude::*;
 const SCROLL_MARGIN: f64 = 30.0;
 
 pub enum Event {
-    /// The translations have arrived, or have failed to, which leaves the listing in English.
-    Translated,
+    Load,
+    Loaded(Result<Algorithm<'static>, LoadError>),
     /// The reader chose the line with this index.
     Choose {
         line: usize,
@@ -35,7 +37,8 @@ pub enum Event {
 pub struct AlgorithmPanel {
     algorithm: Algorithm<'static>,
     follower: Follower,
-    is_translated: bool,
+    /// `None` while the pseudocode is loading.
+    download: Option<Result<(), LoadError>>,
     /// Once the reader has touched the listing, it no longer scrolls by itself during playback.
     is_touched: bool,
     /// The event whose lines were last scrolled into view, and whether the run was playing. Pausing unfolds sections.
@@ -49,14 +52,14 @@ impl Component for AlgorithmPanel {
     type Properties = AlgorithmProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        ctx.link().send_future(async {
-            let _ = languages::load_texts(&languages::ALGORITHM).await;
-            Event::Translated
-        });
+        let algorithm = loaded(ctx.props().player.get().lab().about.id);
+        if algorithm.is_none() {
+            ctx.link().send_message(Event::Load);
+        }
         let mut panel = AlgorithmPanel {
-            algorithm: algorithms::of(ctx.props().player.get().lab().about.id).unwrap_or_default(),
+            download: algorithm.is_some().then_some(Ok(())),
+            algorithm: algorithm.unwrap_or_default(),
             follower: Follower::default(),
-            is_translated: spoken().code == "en",
             is_touched: false,
             revealed: None,
             scroller: NodeRef::default(),
@@ -73,14 +76,24 @@ impl Component for AlgorithmPanel {
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        let is_about_loading = matches!(event, Event::Load | Event::Loaded(_));
         match event {
-            Event::Translated => self.is_translated = true,
+            Event::Load => {
+                self.download = None;
+                let lab = ctx.props().player.get().lab().about.id;
+                ctx.link().send_future(async move { Event::Loaded(load(lab).await) });
+            }
+            Event::Loaded(algorithm) => {
+                self.download = Some(algorithm.map(|algorithm| self.algorithm = algorithm));
+                self.follower = Follower::default();
+                Component::changed(self, ctx, ctx.props());
+            }
             Event::Choose { line } => self.run_to(line, ctx.props()),
             Event::Touched => self.is_touched = true,
             Event::Resized => drop(self.scroll_to_marks()),
             Event::Return { branch } => ctx.props().dispatch.emit(Msg::Branch(branch)),
         }
-        matches!(event, Event::Translated)
+        is_about_loading
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
@@ -91,7 +104,7 @@ impl Component for AlgorithmPanel {
             self.observer = SizeObserver::new(&scroller, move |_, _| link.send_message(Event::Resized));
         }
         let is_playing = ctx.props().player.get().pace.is_playing();
-        let execution = if self.is_translated { self.follower.execution() } else { None };
+        let execution = self.follower.execution().filter(|_| matches!(self.download, Some(Ok(()))));
         let event = execution.map(|execution| (execution.when.events, is_playing));
         let may_scroll = !(self.is_touched && is_playing);
         if std::mem::replace(&mut self.revealed, event) != event && may_scroll {
@@ -100,8 +113,10 @@ impl Component for AlgorithmPanel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        if !self.is_translated {
-            return html! { <p class="hint loading" role="status">{ t!("Loading…") }</p> };
+        match &self.download {
+            None => return html! { <p class="hint loading" role="status">{ t!("Loading…") }</p> },
+            Some(Err(why)) => return load_error_view(why, ctx.link().callback(|_| Event::Load)),
+            Some(Ok(())) => {}
         }
         let player = &*ctx.props().player.get();
         let algorithm = &self.algorithm;
