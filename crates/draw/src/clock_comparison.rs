@@ -57,7 +57,7 @@ impl Stamp {
                     },
                 )
             }
-            Selection::Cut(_) | Selection::Pair(..) => return None,
+            Selection::Site(_) | Selection::Cut(_) | Selection::Pair(..) => return None,
         };
         (!stamp.clock.vector.is_empty()).then_some(stamp)
     }

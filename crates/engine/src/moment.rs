@@ -2,7 +2,8 @@
 
 use crate::lab::Lab;
 use netsplit_sim::{
-    Frame, MessageRecord, Micros, NodeId, NodeSet, Picture, Renaming, Sim, Status, TimedInput, Trace, When,
+    Frame, MessageRecord, Micros, NodeId, NodeSet, Picture, Renaming, Sim, Site, Status, TimedInput, Trace,
+    When,
 };
 use std::rc::Rc;
 
@@ -62,6 +63,7 @@ pub struct NodeNames<'a> {
     pub titles: &'a [String],
     /// The friendly names that a lesson has given to nodes, such as `your bank`. A later one replaces an earlier one.
     pub given: &'a [(NodeId, String)],
+    pub sites: &'a [Site],
 }
 
 impl<'a> NodeNames<'a> {

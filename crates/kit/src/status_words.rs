@@ -2,7 +2,8 @@
 
 use crate::reach::is_responsive;
 use netsplit_sim::{
-    Fault, Health, LiveContext, NodeId, ProtocolView, describe_faults, describe_partition, names_or_count,
+    Fault, Health, LiveContext, NodeId, ProtocolView, Titles, describe_faults, describe_partition,
+    names_or_count,
 };
 
 /// Names up to three nodes, and counts beyond that: `n1 and 4 other nodes`.
@@ -19,10 +20,11 @@ pub fn outages<P: ProtocolView>(world: &LiveContext<P>, nodes: impl IntoIterator
     };
     let faults: Vec<Fault> =
         nodes.into_iter().filter(|node| !is_responsive(world, *node)).map(fault).collect();
-    describe_faults(&faults, &|node| world.title(node))
+    describe_faults(&faults, Titles { of_node: &|node| world.title(node), sites: world.sites() })
 }
 
 /// Says who is cut off, as in `A partition cuts off n1.` The text is empty if there is no partition.
 pub fn partition<P: ProtocolView>(world: &LiveContext<P>) -> String {
-    describe_partition(&world.network.cuts, world.nodes.len(), &|node| world.title(node))
+    let titles = Titles { of_node: &|node| world.title(node), sites: world.sites() };
+    describe_partition(&world.network.cuts, world.nodes.len(), titles)
 }

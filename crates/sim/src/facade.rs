@@ -14,7 +14,7 @@ use super::history::{Operation, PrunedOperations};
 use super::ids::{FormattedMs, Micros, NodeId, When};
 use super::input::{Input, InputError, MessageId};
 use super::live::{Condition, Ending, Need, Outlook, Resizing, Spans, Split, Status, System, Work};
-use super::network::{Cut, NetworkConfig};
+use super::network::{Cut, Network, NetworkConfig};
 use super::properties::Verdict;
 use super::trace::Trace;
 use netsplit_text::t;
@@ -235,6 +235,7 @@ pub trait Sim: Any {
     fn holds_messages(&self) -> bool;
     /// Returns the value of a protocol or network parameter.
     fn setting(&self, key: &str) -> Option<i64>;
+    fn network(&self) -> &Network;
     fn network_config(&self) -> &NetworkConfig;
     fn setting_warnings(&self) -> Vec<String>;
 

@@ -62,6 +62,11 @@ impl DelayRule {
         DelayRule { from: NodeSet::default(), to: NodeSet::default(), kind: Some(kind.to_owned()), delay }
     }
 
+    /// Returns the typical delay, in µs.
+    pub fn median(&self) -> Micros {
+        self.delay.sample(u64::MAX / 2)
+    }
+
     fn matches(&self, from: NodeId, to: NodeId, kind: &str) -> bool {
         let on = |set: &NodeSet, node| set.is_empty() || set.contains(node);
         on(&self.from, from) && on(&self.to, to) && self.kind.as_deref().is_none_or(|k| k == kind)
@@ -102,7 +107,11 @@ pub struct Network {
     pub config: NetworkConfig,
     /// The delay rules added during the run. The first match wins.
     pub rules: Vec<DelayRule>,
-    /// The lab's own delay rules, tried after `rules`. They are derived from the settings, so they are left
+    /// The rules that only give the [distance](crate::Site::is_distance) between sites, newest first. They are tried
+    /// after `rules`. They are no faults, so clearing the rules leaves them in force.
+    #[serde(skip)]
+    pub distances: Vec<DelayRule>,
+    /// The lab's own delay rules, tried last. They are derived from the settings, so they are left
     /// out of the digest.
     #[serde(skip)]
     pub usual: Vec<DelayRule>,
@@ -148,14 +157,15 @@ impl Network {
 
     /// Whether the network is so lossy or slow that even a correct protocol might miss `deadline` (in µs).
     pub(crate) fn is_too_poor_for(&self, deadline: Micros) -> bool {
-        let medians = self.rules.iter().map(|rule| rule.delay.sample(u64::MAX / 2));
+        let medians = self.rules.iter().chain(&self.distances).map(DelayRule::median);
         let delay = medians.fold(self.config.delay_max, Micros::max);
         self.config.loss >= TOTAL_LOSS / 2 || delay.saturating_mul(DELAYS_PER_DEADLINE) > deadline
     }
 
     /// Maps the random `draw` to a delay on this link, in µs.
     pub fn sample_delay(&self, from: NodeId, to: NodeId, kind: &str, draw: u64) -> Micros {
-        let rule = self.rules.iter().chain(&self.usual).find(|rule| rule.matches(from, to, kind));
+        let all = [&self.rules, &self.distances, &self.usual];
+        let rule = all.into_iter().find_map(|rules| rules.iter().find(|rule| rule.matches(from, to, kind)));
         let dial = DelayDistribution::Uniform { min: self.config.delay_min, max: self.config.delay_max };
         rule.map_or(dial, |rule| rule.delay).sample(draw)
     }

@@ -169,6 +169,8 @@ pub struct Context<'a, P: Protocol> {
     /// The longest usual message delay, in µs. A node can't know it, so only the narration may depend on it.
     pub delay_max: Micros,
     pub config: &'a P::Config,
+    /// The run's sites. [`Site::of`](crate::Site::of) finds the one that a node is in.
+    pub sites: &'a [crate::Site],
     /// The persistent state, which survives a crash.
     pub disk: &'a mut P::Disk,
     pub fault: Option<&'static ByzantineFault>,

@@ -1,6 +1,7 @@
 //! Sites: the data centres, zones, racks or hosts in which an example has placed its nodes.
 
-use crate::{NodeId, NodeSet};
+use crate::live::SLOW_DELAY;
+use crate::{DelayRule, Input, NodeId, NodeSet, Trace};
 use netsplit_text::t;
 
 /// A named set of nodes that fail together. A node is in at most one site.
@@ -13,6 +14,64 @@ pub struct Site {
 impl Site {
     /// The most sites in one run.
     pub const MAX: usize = 8;
+
+    /// Returns the site that a node is in.
+    pub fn of(sites: &[Site], node: NodeId) -> Option<&Site> {
+        sites.iter().find(|site| site.nodes.contains(node))
+    }
+
+    pub fn is_within(&self, nodes: &NodeSet) -> bool {
+        self.nodes.iter().all(|node| nodes.contains(node))
+    }
+
+    /// Whether `nodes` are one or more whole sites, and nothing else.
+    pub fn make_up(sites: &[Site], nodes: &NodeSet) -> bool {
+        let is_covered = |node| Site::of(sites, node).is_some_and(|site| site.is_within(nodes));
+        !nodes.is_empty() && nodes.iter().all(is_covered)
+    }
+
+    /// Returns the names of the whole sites among `nodes`, and the `title` of each other node.
+    pub fn names(sites: &[Site], nodes: &NodeSet, title: &dyn Fn(NodeId) -> String) -> Vec<String> {
+        let mut names = Vec::new();
+        for node in nodes.iter() {
+            match Site::of(sites, node).filter(|site| site.is_within(nodes)) {
+                Some(site) if names.contains(&site.name) => {}
+                Some(site) => names.push(site.name.clone()),
+                None => names.push(title(node)),
+            }
+        }
+        names
+    }
+
+    /// Returns the inputs that do the same to each of the site's nodes, such as [`Input::Crash`].
+    pub fn inputs(&self, action: fn(NodeId) -> Input) -> Vec<Input> {
+        self.nodes.iter().map(action).collect()
+    }
+
+    /// Returns the site that was killed or restarted in one go, if the input number `place` is a part of that.
+    pub fn struck_by<'a>(sites: &'a [Site], trace: &Trace, place: usize) -> Option<&'a Site> {
+        let target = |place: usize| {
+            let record = trace.inputs.get(place)?;
+            match record.input {
+                Input::Crash(node) => Some((node, true, record.when.at)),
+                Input::Restart(node) => Some((node, false, record.when.at)),
+                _ => None,
+            }
+        };
+        let (node, is_crash, at) = target(place)?;
+        let site = Site::of(sites, node)?;
+        let first = place.checked_sub(site.nodes.iter().position(|other| other == node)?)?;
+        let mut all = (first..).zip(site.nodes.iter());
+        all.all(|(place, node)| target(place) == Some((node, is_crash, at))).then_some(site)
+    }
+
+    /// Whether a rule only says how far apart some sites are. A delay that people would notice is a fault instead.
+    pub fn is_distance(sites: &[Site], rule: &DelayRule) -> bool {
+        rule.kind.is_none()
+            && Site::make_up(sites, &rule.from)
+            && Site::make_up(sites, &rule.to)
+            && rule.median() < SLOW_DELAY
+    }
 
     /// Puts a node into the site called `name`, which is added to `sites` if it is new.
     ///

@@ -43,6 +43,7 @@ pub fn run_one_handler<P: Protocol>(
         now: 0,
         delay_max: 0,
         config,
+        sites: &[],
         fault: slot.byzantine_fault(),
         disk: &mut slot.disk,
         rng: &mut RandomStream::new(0, me),

@@ -1,6 +1,6 @@
 //! Tells screen readers about faults and repairs, which other readers see on the stage.
 
-use netsplit_engine::player::{Player, describe_input};
+use netsplit_engine::player::{Player, describe_recorded_input};
 use netsplit_sim::Input;
 use yew::prelude::*;
 
@@ -17,11 +17,18 @@ pub fn spoken_faults_view(player: &Player, is_speaking: bool) -> Html {
 fn latest_faults(player: &Player) -> String {
     let inputs = &player.trace().inputs;
     let end = inputs.first_index_where(|record| record.when > player.current_instant());
-    let recent = (end.saturating_sub(INPUTS_MAX)..end).filter_map(|index| inputs.get(index));
-    let faults = recent.filter(|record| record.applied && is_fault_or_repair(&record.input));
-    let time = faults.clone().next_back().map(|record| record.when.at);
-    let latest = faults.filter(|record| Some(record.when.at) == time);
-    latest.map(|record| describe_input(&record.input, player.names())).collect::<Vec<_>>().join(", ")
+    let recent = (end.saturating_sub(INPUTS_MAX)..end).filter_map(|place| Some((place, inputs.get(place)?)));
+    let faults = recent.filter(|(_, record)| record.applied && is_fault_or_repair(&record.input));
+    let time = faults.clone().next_back().map(|(_, record)| record.when.at);
+    let mut words = Vec::new();
+    for (place, _) in faults.filter(|(_, record)| Some(record.when.at) == time) {
+        let next = describe_recorded_input(player.trace(), place, player.names());
+        // All the crashes of a site have the same words.
+        if words.last() != Some(&next) {
+            words.push(next);
+        }
+    }
+    words.join(", ")
 }
 
 fn is_fault_or_repair(input: &Input) -> bool {

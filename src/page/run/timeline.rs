@@ -104,7 +104,7 @@ pub fn marks_view(player: &Player, axis: &TimeAxis, scale: Micros, has_labels: b
         shapes.push(
             html! { <line class={class} x1={percent(share)} x2={percent(share)} y1="-3" y2={bottom} /> },
         );
-        if has_labels && let TimelineMark::Action(Some(text)) = mark {
+        if has_labels && let TimelineMark::Action(Some(text)) = &mark {
             let middle = share.clamp(0.1, 0.9);
             let width = label_width(text);
             let needs =

@@ -67,9 +67,8 @@ fn the_timeline_of_a_link_shows_the_outage() {
         ((Recovering, 0), Working, (Blocked, 1_000), 2_000)
     );
     assert!(
-        queries::timeline_marks(&played.timeline)
-            .iter()
-            .any(|(when, mark)| (when.at, *mark) == (1_000 * MS, TimelineMark::Action(Some("you killed"))))
+        queries::timeline_marks(&played.timeline).iter().any(|(when, mark)| (when.at, mark)
+            == (1_000 * MS, &TimelineMark::Action(Some("you killed".to_owned()))))
     );
 }
 

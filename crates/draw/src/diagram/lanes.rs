@@ -2,7 +2,7 @@
 
 use super::scale::Lanes;
 use netsplit_engine::moment::NodeNames;
-use netsplit_engine::player::describe_input;
+use netsplit_engine::player::describe_recorded_input;
 use netsplit_engine::player::queries::TimeAxis;
 use netsplit_sim::{
     AppearanceChange, Glyph, GlyphShape, Health, Input, InputRecord, Micros, NodeId, Tone, Trace, When,
@@ -149,9 +149,10 @@ pub fn marks(
     };
     let mut label_end = f64::NEG_INFINITY;
     let mut out = Vec::new();
-    for record in trace.inputs.iter_from(start).take_while(is_within).filter(is_notable).take(MARKS_MAX) {
+    let records = (start..).zip(trace.inputs.iter_from(start).take_while(is_within));
+    for (place, record) in records.filter(|(_, record)| is_notable(record)).take(MARKS_MAX) {
         let Some(sign) = sign(&record.input, lanes) else { continue };
-        let words = describe_input(&record.input, names);
+        let words = describe_recorded_input(trace, place, names);
         let at = match record.input {
             // These are marked on the event that they cause.
             Input::Command { .. } | Input::Restart(_) | Input::Timeout(_) => {

@@ -1,6 +1,6 @@
-//! A node's action bar covers part of the stage, so it closes when the reader turns to something else.
+//! The action bar of a node or a site covers part of the stage, so it closes when the reader turns to something else.
 
-use super::{Msg, Playback, Question, Selection};
+use super::{Msg, Playback, Question, Selection, sites};
 use crate::player::network_links::isolate_node_input;
 use netsplit_sim::Input;
 
@@ -16,18 +16,26 @@ impl Playback {
 
     /// The bar's own buttons don't close it here, because one of them might have the keyboard's focus.
     pub(super) fn close_action_bar_if_done(&mut self, msg: &Msg) {
-        let Some(Selection::Node(node)) = self.selection else { return };
+        if !matches!(self.selection, Some(Selection::Node(_) | Selection::Site(_))) {
+            return;
+        }
         let is_done = match msg {
-            Msg::Act(cut @ Input::Cut { .. }) => {
-                let count = self.current_player(self.side).get().node_names().len();
-                isolate_node_input(node, count).as_ref() != Some(cut)
-            }
+            Msg::Act(cut @ Input::Cut { .. }) => self.isolation_of_selection().as_ref() != Some(cut),
             Msg::Why(question) => !matches!(question, Question::Waiting(_)),
             Msg::Act(Input::Heal(_) | Input::HealAll) | Msg::ActAll(_) | Msg::Tool(_) => true,
             _ => false,
         };
         if is_done {
             self.close_action_bar();
+        }
+    }
+
+    fn isolation_of_selection(&self) -> Option<Input> {
+        let player = self.current_player(self.side).get();
+        match self.selection? {
+            Selection::Node(node) => isolate_node_input(node, player.node_names().len()),
+            Selection::Site(nth) => sites::isolate(player.world().sites().get(nth)?, player.world()),
+            _ => None,
         }
     }
 }

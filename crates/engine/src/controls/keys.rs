@@ -67,6 +67,9 @@ fn letter(key: &str, player: &PlayerHandle, selection: Option<Selection>) -> Opt
         "x" => Msg::Tool(Tool::Kill),
         "c" => Msg::Tool(Tool::Cut),
         "l" => Msg::Tool(Tool::Links),
+        "k" if let Some(Selection::Site(nth)) = selection => {
+            Msg::ActAll(super::sites::kill_or_restart(player.world().sites().get(nth)?, &frame))
+        }
         "k" => match (node?, health?) {
             (node, Health::Crashed) => Msg::Act(Input::Restart(node)),
             (node, _) => Msg::Act(Input::Crash(node)),

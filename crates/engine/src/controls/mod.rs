@@ -29,6 +29,7 @@ pub mod rounds;
 mod runs;
 mod screen_reader;
 pub mod search;
+pub mod sites;
 pub mod splits;
 mod status_logs;
 pub mod text_editing;
@@ -44,7 +45,7 @@ pub use no_effect::{ExplainAction, explain_action};
 pub use notice::{Notice, caption_of_run, current_challenge};
 pub use permissions::Permissions;
 pub use questions::OpenQuestion;
-pub use runs::RunController;
+pub use runs::{RunController, delays_for_new_run, settings_for_new_run};
 pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
 
 use crate::lab::{Lab, SearchMethod};

@@ -10,6 +10,8 @@ use netsplit_sim::{CommandIssuer, CommandSpec, CutId, Input, Micros, NodeId, Sim
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Selection {
     Node(NodeId),
+    /// A site, by its index among the world's sites.
+    Site(usize),
     /// A message, by its number in the trace.
     Message(u64),
     /// An event, counted from 1.
@@ -182,6 +184,16 @@ pub enum Msg {
     CodeChanged,
     /// An action on the search card, where the reader searches for a violation.
     Search(SearchCardAction),
+    /// Open or close *What can it survive?*
+    SurvivalTable {
+        is_open: bool,
+    },
+    /// Play another run of the lab from the instant `from`, as a new branch.
+    Watch {
+        run: Box<Scenario>,
+        name: String,
+        from: When,
+    },
     Lesson(LessonAction),
     /// Ask why an event happened, and replay the steps of the answer one by one.
     ReplayCauses(u64),

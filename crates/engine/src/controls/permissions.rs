@@ -42,6 +42,7 @@ impl Permissions {
             Msg::Tool(Tool::Cut | Tool::Links) | Msg::Dialog(Some(Dialog::Split)) => self.has(Self::SPLIT),
             Msg::Dialog(Some(Dialog::Command(..))) => self.has(Self::WORK),
             Msg::Select(Some(Selection::Node(_))) => self.has(Self::KILL) || self.has(Self::WORK),
+            Msg::Select(Some(Selection::Site(_))) => self.has(Self::KILL) || self.has(Self::SPLIT),
             Msg::Undo => self != Self::NOTHING,
             Msg::Select(Some(Selection::Message(_)))
             | Msg::Dialog(Some(Dialog::Skew(_)))

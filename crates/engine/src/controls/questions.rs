@@ -51,7 +51,7 @@ impl Playback {
             | Msg::ByHand(_)
             | Msg::Undo
             | Msg::Branch(_)
-            | Msg::Select(None | Some(Selection::Node(_))) => self.close_question(),
+            | Msg::Select(None | Some(Selection::Node(_) | Selection::Site(_))) => self.close_question(),
             Msg::Forward(_) | Msg::Back(_) => self.cancel_resuming(),
             _ => self.step_replay = None,
         }

@@ -2,7 +2,7 @@
 
 use crate::lab::Lab;
 use crate::moment::NodeNames;
-use netsplit_sim::{Config, Input, MessageId, NetworkConfig, NodeId, format_decimal};
+use netsplit_sim::{Config, Input, MessageId, NetworkConfig, NodeId, NodeSet, Site, Trace, format_decimal};
 use netsplit_text::{marked, t, tr};
 
 /// Like [`describe_input`], but calls a rule by its label.
@@ -12,6 +12,24 @@ pub(super) fn describe_action(lab: &Lab, input: &Input, names: NodeNames) -> Str
         Input::Set { key, value: 0 } if let Some(rule) = rule(key) => t!("without “{rule}”", rule),
         Input::Set { key, .. } if let Some(rule) = rule(key) => t!("with “{rule}”", rule),
         _ => describe_input(input, names),
+    }
+}
+
+/// Describes the input number `place` of a run. If a whole site was killed or restarted, it says so instead.
+pub fn describe_recorded_input(trace: &Trace, place: usize, names: NodeNames) -> String {
+    let Some(record) = trace.inputs.get(place) else { return String::new() };
+    match Site::struck_by(names.sites, trace, place) {
+        Some(site) => describe_site_action(site, &record.input),
+        None => describe_input(&record.input, names),
+    }
+}
+
+/// `input` is the crash or the restart of one of the site's nodes.
+pub fn describe_site_action(site: &Site, input: &Input) -> String {
+    if matches!(input, Input::Crash(_)) {
+        t!("{node} killed", node = site.name)
+    } else {
+        t!("{node} restarted", node = site.name)
     }
 }
 
@@ -29,7 +47,14 @@ pub fn describe_input(input: &Input, names: NodeNames) -> String {
         Input::Unstall(node) => t!("{node}'s disk working again", node = name(node)),
         Input::Timeout(node) => t!("{node} timed out", node = name(node)),
         Input::Cut { sides, one_way } => {
-            let sides = sides.iter().map(|side| side.names_or_count(names.titles)).collect::<Vec<_>>();
+            let describe = |side: &NodeSet| {
+                if Site::make_up(names.sites, side) {
+                    Site::names(names.sites, side, &|_| String::new()).join(", ")
+                } else {
+                    side.names_or_count(names.titles)
+                }
+            };
+            let sides = sides.iter().map(describe).collect::<Vec<_>>();
             t!("split {sides}", sides = sides.join(if *one_way { " ⊣ " } else { " | " }))
         }
         Input::Heal(_) => t!("partition healed").to_owned(),

@@ -22,7 +22,8 @@ mod steps;
 mod tick;
 mod timeline;
 
-pub use describe::describe_input;
+pub(crate) use describe::describe_site_action;
+pub use describe::{describe_input, describe_recorded_input};
 pub use edits::{EditReplayer, ReplayOutcome, mark_as_example, replace_run};
 pub(crate) use narrator::is_status_log_behind;
 pub use narrator::{Fate, Followed, Narrator, OwnAction, StatusReport, Wording};

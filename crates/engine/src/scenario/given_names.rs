@@ -3,7 +3,7 @@
 
 use super::text::{ACTIONS, InputFormat, NODE_ACTIONS, TextError};
 use crate::lab::Lab;
-use netsplit_sim::{Input, NodeId, Renaming, Sim, parse_arguments, quote_argument};
+use netsplit_sim::{Input, NodeId, Renaming, Sim, Site, parse_arguments, quote_argument};
 
 /// The actions that take one node, and so become several inputs if they name a site.
 const FOR_EACH_NODE: [&str; 7] = ["kill", "restart", "pause", "resume", "wipe", "stall", "unstall"];
@@ -79,13 +79,16 @@ fn list(nodes: impl Iterator<Item = NodeId>, world: &dyn Sim) -> String {
     nodes.map(|node| world.node_names()[node.index()].as_str()).collect::<Vec<_>>().join(",")
 }
 
-/// Returns the line that cuts off the site called `name`, if there is one. A client without a site still reaches it.
+/// Returns the line that cuts off the site called `name`, if there is one.
 fn cut_around_site(name: &str, world: &dyn Sim) -> Option<String> {
     let site = world.sites().iter().find(|site| site.name == name.trim_matches('"'))?;
-    let has_site = |node: NodeId| world.sites().iter().any(|site| site.nodes.contains(node));
+    Some(format!("cut {} | {}", list(site.nodes.iter(), world), list(nodes_beyond(site, world), world)))
+}
+
+/// Returns the nodes that a site can't reach once it is isolated. A client without a site isn't among them.
+pub fn nodes_beyond(site: &Site, world: &dyn Sim) -> impl Iterator<Item = NodeId> {
     let others = (0..world.node_names().len()).map(NodeId::from).filter(|node| !site.nodes.contains(*node));
-    let others = others.filter(|node| has_site(*node) || !world.glyph(*node).is_client());
-    Some(format!("cut {} | {}", list(site.nodes.iter(), world), list(others, world)))
+    others.filter(|node| Site::of(world.sites(), *node).is_some() || !world.glyph(*node).is_client())
 }
 
 /// Whether a command's argument names one or more nodes. A command doesn't declare the `to` of a client's request.

@@ -6,7 +6,7 @@ use crate::controls::primary_protocol_command;
 use crate::lab::SettingChanges;
 use crate::player::Player;
 use crate::scenario::Origin;
-use netsplit_sim::{CommandIssuer, Input, Micros, NetworkConfig, NodeId, Sim, TimedInput};
+use netsplit_sim::{CommandIssuer, Input, Micros, NetworkConfig, NodeId, Sim, Site, TimedInput};
 
 #[derive(Clone)]
 pub enum Change {
@@ -127,6 +127,7 @@ pub fn find(
             Input::Command { command, .. } if work.contains(&command.name.as_str()) => continue,
             // A script changes other settings to start and stop its clients.
             Input::Set { key, .. } if !is_risky(key) && branch.origin_of(timed) == Origin::Script => continue,
+            Input::Rule(rule) if Site::is_distance(start.sites(), rule) => continue,
             Input::Cut { .. } => cuts.push(place),
             _ => {}
         }

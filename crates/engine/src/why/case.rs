@@ -7,7 +7,7 @@ use super::settings::weakening_settings;
 use crate::lab::Settings;
 use crate::player::{Player, Setup, queries};
 use crate::scenario::{DryRun, Scenario};
-use netsplit_sim::{Cause, Input, MS, Micros, ServiceState, Sim, Status, TimedInput, Trace, When};
+use netsplit_sim::{Cause, Input, MS, Micros, ServiceState, Sim, Site, Status, TimedInput, Trace, When};
 use netsplit_text::t;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -73,6 +73,15 @@ impl Case {
             earlier.ended_by = earlier.ended_by.filter(|repair| *repair < action);
         }
         case
+    }
+
+    pub fn sites(&self) -> &[Site] {
+        self.snapshots[0].0.sites()
+    }
+
+    /// Returns the site that was killed or restarted in one go, if `action` is a part of that.
+    pub fn site_struck_by(&self, action: &Action) -> Option<&Site> {
+        Site::struck_by(self.sites(), &self.trace, action.place()?)
     }
 
     pub fn instant_of(&self, action: &Action) -> When {

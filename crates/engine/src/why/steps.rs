@@ -4,7 +4,7 @@ use super::actions::Action;
 use super::case::Case;
 use super::outcome::{Outcome, SentenceKind};
 use super::replay;
-use super::words::{action_sentence, nodes_in_words};
+use super::words::{action_sentence, names_of, nodes_in_words};
 use crate::player::queries::was_under_way;
 use netsplit_sim::{
     Cut, DeliveryStatus, FormattedMs, Input, LossReason, MS, MessageRecord, NodeId, NodeSet, StoryRecord,
@@ -50,8 +50,15 @@ pub async fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
     let causes: Vec<_> = numbered.filter(|(index, _)| shown.contains(index)).map(|(_, it)| it).collect();
     let mut steps = Vec::new();
     if !matches!(subject.outcome, Outcome::Input) {
-        let is_crowded = causes.len() > ACTION_STEPS_MAX;
-        let moments: Vec<_> = causes.chunk_by(|one, next| is_crowded && one.at == next.at).collect();
+        // One action speaks for all that strike the same site.
+        let mut told = causes.clone();
+        told.dedup_by(|next, one| {
+            let is_same_kind = one.victim().is_some() == next.victim().is_some();
+            let site = case.site_struck_by(one);
+            one.at == next.at && is_same_kind && site.is_some() && site == case.site_struck_by(next)
+        });
+        let is_crowded = told.len() > ACTION_STEPS_MAX;
+        let moments: Vec<_> = told.chunk_by(|one, next| is_crowded && one.at == next.at).collect();
         let groups = moments.chunks(moments.len().div_ceil(ACTION_STEPS_MAX).max(1));
         steps.extend(groups.map(|group| action_step(case, group)).filter(|step| !step.text.is_empty()));
         if let [cause] = causes[..] {
@@ -100,7 +107,9 @@ fn action_step(case: &Case, moments: &[&[&Action]]) -> Step {
         }
     };
     let killed = |action: &&Action| match action.input() {
-        Some(Input::Crash(node)) if action.is_readers => Some(case.names[node.index()].clone()),
+        Some(Input::Crash(node)) if action.is_readers => {
+            Some(case.site_struck_by(action).map_or(&case.names[node.index()], |site| &site.name).clone())
+        }
         _ => None,
     };
     let victims = |actions: &[&Action]| {
@@ -195,7 +204,7 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<(NodeId, Step)> {
             t!("The partition drops messages from {from} to {to}.", from, to)
         }
         DeliveryStatus::Lost(LossReason::Dead) => tn!(
-            receivers.len() as u64,
+            names_of(case, &receivers).len() as u64,
             "{to} is down, so messages to it from {from} are lost.",
             "{to} are down, so messages to them from {from} are lost.",
             from,

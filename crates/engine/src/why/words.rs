@@ -5,7 +5,7 @@ use super::blame::Blame;
 use super::case::Case;
 use super::outcome::Outcome;
 use netsplit_sim::{
-    CardForm, FormattedMs, Input, MS, MessageId, NodeId, NodeSet, ServiceState, names_in_words,
+    CardForm, FormattedMs, Input, MS, MessageId, NodeId, NodeSet, ServiceState, Site, names_in_words,
 };
 use netsplit_text::{t, tn, tr};
 use std::mem::discriminant;
@@ -167,17 +167,26 @@ fn otherwise(case: &Case, blame: &Blame) -> Option<String> {
     })
 }
 
-pub fn nodes_in_words(case: &Case, nodes: &NodeSet) -> String {
-    names_in_words(&nodes.iter().map(|node| case.names[node.index()].clone()).collect::<Vec<_>>())
+/// See [`Site::names`].
+pub fn names_of(case: &Case, nodes: &NodeSet) -> Vec<String> {
+    Site::names(case.sites(), nodes, &|node| case.names[node.index()].clone())
 }
 
-/// Returns the node that an action strikes, if one clause can name several such nodes.
-fn target(action: &Action) -> Option<NodeId> {
-    match action.input()? {
-        Input::Crash(node) | Input::Restart(node) | Input::Pause(node) | Input::Byzantine(node, 1..) => {
-            Some(*node)
+pub fn nodes_in_words(case: &Case, nodes: &NodeSet) -> String {
+    names_in_words(&names_of(case, nodes))
+}
+
+/// Returns the nodes that an action strikes, if one clause can name several such nodes. A site that was struck in one
+/// go counts as a whole, even if fewer of its nodes would have been enough.
+fn targets(case: &Case, action: &Action) -> Vec<NodeId> {
+    match action.input() {
+        _ if let Some(site) = case.site_struck_by(action) => site.nodes.iter().collect(),
+        Some(
+            Input::Crash(node) | Input::Restart(node) | Input::Pause(node) | Input::Byzantine(node, 1..),
+        ) => {
+            vec![*node]
         }
-        _ => None,
+        _ => Vec::new(),
     }
 }
 
@@ -198,7 +207,7 @@ fn clauses(case: &Case, set: &[usize]) -> Vec<String> {
                 || kind(other) == kind(action) && !is_repeated(other) && !is_repeated(action)
         };
         let alike = || actions().filter(is_alike);
-        let nodes = alike().filter_map(target).collect();
+        let nodes = alike().flat_map(|other| targets(case, other)).collect();
         for input in action.inputs() {
             let count = alike().count() as u64;
             let own = action.is_readers.then(|| readers_clause(case, &input, &nodes, count)).flatten();
@@ -247,7 +256,7 @@ fn readers_clause(case: &Case, input: &Input, nodes: &NodeSet, count: u64) -> Op
 
 /// Describes `count` inputs of the same kind as `input`, which together strike `nodes`.
 fn clause(case: &Case, input: &Input, nodes: &NodeSet, count: u64) -> String {
-    let struck = nodes.len() as u64;
+    let struck = names_of(case, nodes).len() as u64;
     let nodes = nodes_in_words(case, nodes);
     let name = |node: &NodeId| &case.names[node.index()];
     match input {
@@ -322,9 +331,16 @@ fn is_the_rest(case: &Case, sides: &[NodeSet], nth: usize) -> bool {
 
 /// Describes an action as a step.
 pub fn action_sentence(case: &Case, action: &Action) -> String {
-    let name = |node: &NodeId| &case.names[node.index()];
+    let site = case.site_struck_by(action);
+    let name = |node: &NodeId| site.map_or(&case.names[node.index()], |site| &site.name);
     let sentence = |input: &Input| match (input, action.is_readers) {
         (Input::Crash(node), true) => t!("You kill {node}.", node = name(node)),
+        (Input::Crash(node), false) if site.is_some() => {
+            t!("An outage takes down {site}.", site = name(node))
+        }
+        (Input::Restart(node), false) if site.is_some() => {
+            t!("After the outage, {site} restarts.", site = name(node))
+        }
         (Input::Crash(node), false) => t!("A crash takes down {node}.", node = name(node)),
         (Input::Restart(node), true) => t!("You restart {node}.", node = name(node)),
         (Input::Pause(node), true) => t!("You pause {node}.", node = name(node)),
@@ -332,7 +348,7 @@ pub fn action_sentence(case: &Case, action: &Action) -> String {
         (Input::Cut { sides, one_way: false }, true) if sides.len() == 2 => {
             let small = usize::from(sides[1].len() < sides[0].len());
             let [nodes, others] = [small, 1 - small].map(|side| side_in_words(case, &sides[side]));
-            if is_the_rest(case, sides, 1 - small) {
+            if is_the_rest(case, sides, 1 - small) && !Site::make_up(case.sites(), &sides[1 - small]) {
                 t!("You cut {nodes} off from the rest.", nodes)
             } else {
                 t!("You cut {nodes} off from {others}.", nodes, others)

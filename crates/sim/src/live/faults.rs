@@ -1,18 +1,36 @@
 //! The faults that are in force, and the sentences that name them.
 
 use crate::ids::FormattedRoundedMs;
-use crate::{Cut, MS, Micros, NodeId, NodeSet, Param, names_in_words, network_param};
+use crate::{Cut, MS, Micros, NodeId, NodeSet, Param, Site, names_in_words, network_param};
 use netsplit_text::{t, tn, tr};
 
 /// People notice delays from this length on.
-const SLOW_DELAY: Micros = 500 * MS;
+pub const SLOW_DELAY: Micros = 500 * MS;
 const SECOND: Micros = 1_000 * MS;
 const NAMES_MAX: usize = 3;
 /// With more letters in its names, a sentence about a partition would crowd out the rest of the status.
 const PARTITION_LETTERS_MAX: usize = 30;
 
-/// Returns a node's title. A swarm has too many nodes to list all their titles for one sentence.
-pub type Titles<'a> = &'a dyn Fn(NodeId) -> String;
+/// What nodes are called in a sentence.
+#[derive(Clone, Copy)]
+pub struct Titles<'a> {
+    /// Returns a node's title. A swarm has too many nodes to list all their titles for one sentence.
+    pub of_node: &'a dyn Fn(NodeId) -> String,
+    pub sites: &'a [Site],
+}
+
+impl Titles<'_> {
+    /// See [`Site::names`].
+    pub(super) fn of(self, nodes: &NodeSet) -> Vec<String> {
+        Site::names(self.sites, nodes, self.of_node)
+    }
+
+    /// Like [`Titles::of`], but names no site if the list is so long that its end will be counted as nodes.
+    fn few(self, nodes: &NodeSet) -> Vec<String> {
+        let names = self.of(nodes);
+        if names.len() <= NAMES_MAX { names } else { Titles { sites: &[], ..self }.of(nodes) }
+    }
+}
 
 /// One thing that differs from a healthy run with the default settings, and can be undone.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -122,17 +140,21 @@ pub fn describe_partition(cuts: &[Cut], node_count: usize, titles: Titles) -> St
     if let [Cut { sides, one_way: false, .. }] = cuts
         && let [one, other] = &sides[..]
     {
+        // A client without a site reaches all sites, and nobody counts it among the rest.
+        let is_everybody = one.len() + other.len() == node_count
+            || !titles.sites.is_empty() && names_every_site(titles.sites, [one, other]);
+        let [one, other] = [one, other].map(|side| titles.few(side));
         let (small, large) = if other.len() < one.len() { (other, one) } else { (one, other) };
-        let nodes = few_names(small, titles);
+        let nodes = names_or_count(&small);
         let letters = nodes.chars().count();
         let count = small.len() + large.len();
         if count <= NAMES_MAX {
-            let others = few_names(large, titles);
+            let others = names_or_count(&large);
             if letters + others.chars().count() <= PARTITION_LETTERS_MAX {
                 return t!("A partition separates {nodes} from {others}.", nodes, others);
             }
         }
-        if count == node_count && small.len() <= NAMES_MAX && letters <= PARTITION_LETTERS_MAX {
+        if is_everybody && small.len() <= NAMES_MAX && letters <= PARTITION_LETTERS_MAX {
             // Several nodes might well be the side that works, which nobody would call cut off.
             return if small.len() == 1 {
                 t!("A partition cuts off {nodes}.", nodes)
@@ -142,6 +164,10 @@ pub fn describe_partition(cuts: &[Cut], node_count: usize, titles: Titles) -> St
         }
     }
     if cuts.is_empty() { "" } else { t!("The network is partitioned.") }.to_owned()
+}
+
+fn names_every_site(sites: &[Site], sides: [&NodeSet; 2]) -> bool {
+    sites.iter().all(|site| sides.iter().any(|side| site.is_within(side)))
 }
 
 /// Describes a fault that belongs to no node.
@@ -184,11 +210,8 @@ pub(super) fn nodes_with(faults: &[Fault], kind: fn(NodeId) -> Fault) -> NodeSet
 
 /// Fills in a sentence with the number and the names of `nodes`. The text is empty if there are none.
 pub(super) fn sentence_about(nodes: &NodeSet, titles: Titles, sentence: fn(u64, &str) -> String) -> String {
-    if nodes.is_empty() { String::new() } else { sentence(nodes.len() as u64, &few_names(nodes, titles)) }
-}
-
-fn few_names(nodes: &NodeSet, titles: Titles) -> String {
-    names_or_count(&nodes.iter().map(titles).collect::<Vec<_>>())
+    let names = titles.few(nodes);
+    if names.is_empty() { String::new() } else { sentence(names.len() as u64, &names_or_count(&names)) }
 }
 
 /// Lists up to three names, and counts beyond that: `n1 and 4 other nodes`.

@@ -23,7 +23,7 @@ pub use service::{
 };
 pub use status::{Margin, ServiceState, SideNote, Status};
 
-pub(crate) use faults::Faults;
+pub(crate) use faults::{Faults, SLOW_DELAY};
 pub(crate) use observe::observe;
 pub(crate) use report::status;
 pub(crate) use system::System;

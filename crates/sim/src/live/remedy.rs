@@ -2,7 +2,7 @@
 
 use super::faults::{Titles, nodes_with, sentence_about, sentences};
 use super::{Fault, Need, Observation, Repair, System, network_setting, observe};
-use crate::{Health, Input, NodeId, Param, ServiceState, Unit, names_in_words, network_param};
+use crate::{Health, Input, NodeId, Param, ServiceState, Site, Unit, names_in_words, network_param};
 use netsplit_text::{t, tn, tr};
 use std::mem::discriminant;
 
@@ -82,7 +82,28 @@ pub(super) fn find(world: &dyn System, now: &Observation) -> Advice {
     if is_more_than_repair && best.effect == Effect::Helps {
         remedy = search.shrink(remedy, Trial { effect: Effect::HelpsUnsafely, ..best });
     }
-    Advice::Remedy { culprits: search.culprits(&remedy), remedy }
+    let culprits = with_whole_sites(world, &search.culprits(&remedy));
+    let wider = Remedy { undone: with_whole_sites(world, &remedy.undone), ..remedy.clone() };
+    if wider != remedy && search.try_out(&wider).effect >= best.effect {
+        remedy = wider;
+    }
+    Advice::Remedy { remedy, culprits }
+}
+
+/// Replaces the crash of a node whose whole site is down with the crashes of all the site's nodes. One node might be
+/// enough to restore the service, but people think of the site as one thing.
+fn with_whole_sites(world: &dyn System, faults: &[Fault]) -> Vec<Fault> {
+    let crashed = nodes_with(&world.faults().in_force, Fault::Crash);
+    let mut all = Vec::new();
+    for fault in faults {
+        let site = if let Fault::Crash(node) = fault { Site::of(world.sites(), *node) } else { None };
+        match site.filter(|site| site.is_within(&crashed)) {
+            Some(_) if all.contains(fault) => {}
+            Some(site) => all.extend(site.nodes.iter().map(Fault::Crash)),
+            None => all.push(*fault),
+        }
+    }
+    all
 }
 
 struct Search<'a> {
@@ -284,7 +305,8 @@ impl Remedy {
                 return sentence_about(&nodes, titles, sentence);
             }
             // `n1 and 3 other nodes` wouldn't say which ones can be left as they are.
-            sentence(nodes.len() as u64, &names_in_words(&nodes.iter().map(titles).collect::<Vec<_>>()))
+            let names = titles.of(&nodes);
+            sentence(names.len() as u64, &names_in_words(&names))
         };
         let mut all: Vec<String> = self.undone.iter().filter_map(|fault| instruction(*fault)).collect();
         all.extend([

@@ -10,6 +10,8 @@ use netsplit_text::{t, tn};
 
 /// From this share of lost messages on, in hundredths of a per cent, no other reason matters.
 const OVERWHELMING_LOSS: i64 = 9_900;
+/// A site's name is worth a status that is longer than [`Status::WORDS_MAX`]. A general headline comes on top of this.
+const WORDS_WITH_SITE_MAX: usize = 20;
 
 /// What copies of a world have shown. Finding that out is slow, and putting it into words is quick.
 #[derive(Default)]
@@ -51,11 +53,12 @@ pub(crate) fn status(world: &dyn System, outlook: &mut Outlook, wants_remedy: bo
 
 fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<&Advice>) -> Status {
     let all_titles = world.node_titles();
-    let titles: Titles = &|node: NodeId| all_titles[node.index()].clone();
+    let titles = Titles { of_node: &|node: NodeId| all_titles[node.index()].clone(), sites: world.sites() };
     let words = own_words(world, observation, titles);
     // A lab's reason tells what lost or slow messages lead to, but not that they are lost or slow.
     let needs_cause = words.reason.is_empty() || observation.culprits.iter().any(|it| it.is_poor_network());
-    let cause = if needs_cause { general_cause(world, observation, advice, titles) } else { String::new() };
+    let cause = general_cause(world, observation, advice, titles);
+    let cause = if needs_cause || adds_site(&cause, &words, titles) { cause } else { String::new() };
     let mut detail = sentences(&[&cause, &words.reason]);
     if detail.is_empty() && words.headline.is_empty() {
         detail = general_effect(observation, titles);
@@ -85,6 +88,13 @@ fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<
         margin: words.margin,
         sides: words.sides,
     }
+}
+
+/// Whether `cause` names a site that the lab's words leave out, and there is room for both. Labs only count nodes.
+fn adds_site(cause: &str, words: &Description, titles: Titles) -> bool {
+    let names_site = |text: &str| titles.sites.iter().any(|site| text.contains(&site.name));
+    let length = || sentences(&[&words.headline, cause, &words.reason]).split(' ').count();
+    names_site(cause) && !names_site(&words.reason) && length() <= WORDS_WITH_SITE_MAX
 }
 
 /// Returns the lab's words, as far as they apply.

@@ -88,6 +88,7 @@ impl Engine {
         let local = HandlerCallContext {
             now: runtime.skew.local_time(self.now),
             delay_max: self.network.config.delay_max,
+            sites: &self.sites,
             stream: &mut stream,
             next_operation: self.history.len() as u32,
             listening: false,

@@ -427,6 +427,7 @@ impl Engine {
         let local = HandlerCallContext {
             now: runtime.skew.local_time(self.now),
             delay_max: self.network.config.delay_max,
+            sites: &self.sites,
             stream: &mut runtime.stream,
             next_operation: self.history.len() as u32,
             listening: trace.is_some(),

@@ -37,6 +37,7 @@ pub struct HandlerCallContext<'a> {
     pub now: Micros,
     /// The longest usual message delay, in µs.
     pub delay_max: Micros,
+    pub sites: &'a [crate::Site],
     pub stream: &'a mut RandomStream,
     /// The number of the next operation.
     pub next_operation: u32,

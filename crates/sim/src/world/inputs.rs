@@ -7,12 +7,13 @@ use super::{Engine, OptionalTrace};
 use crate::display::story::{StoryLine, StoryTemplate};
 use crate::display::value::{Health, Value};
 use crate::given_names::NameScope;
-use crate::ids::{Micros, NodeId, NodeSet};
+use crate::ids::{Micros, NodeId, NodeSet, names_in_words};
 use crate::input::{CommandCall, Input, InputError, MessageId};
 use crate::network::{Cut, LinkKind};
 use crate::param::{Config, Param, SettingError};
 use crate::queue::QueuedEvent;
 use crate::rng::{DELAY_MAX, RandomStream};
+use crate::site::Site;
 use crate::trace::{DeliveryStatus, EventKind, InputRecord, LossReason, Trace};
 use netsplit_text::{marked, t, tr};
 
@@ -27,6 +28,8 @@ pub(super) use templates;
 templates! {
     CRASHED "world.crashed" "A crash takes down {0}. Anything not saved to disk is lost.";
     RESTARTED "world.restarted" "After the crash, {0} restarts.";
+    SITE_CRASHED "world.crashed" "An outage takes down {1}. Anything not saved to disk is lost.";
+    SITE_RESTARTED "world.restarted" "After the outage, {1} restarts.";
     PAUSED "world.paused" "A process pause freezes {0}: messages and timers have to wait.";
     RESUMED "world.resumed" "After the pause, {0} handles the messages and timers that have been waiting.";
     CUT "world.cut" "A partition separates {0} from {1}.";
@@ -40,6 +43,7 @@ templates! {
     SKEWED "world.skewed" "{0}'s clock is now off by {1} and drifts by {2} ppm.";
     SET "world.set" "“{0}” is now {1}.";
     RULED "world.ruled" "From now on, some messages have special delays.";
+    DISTANCE "world.distance" "Messages from {0} to {1} take about {2}.";
     UNRULED "world.unruled" "All messages have their usual delays again.";
     DROPPED "world.dropped" "A message from {0} to {1} is dropped.";
     DOUBLED "world.doubled" "A message from {0} to {1} is duplicated.";
@@ -93,11 +97,12 @@ impl Engine {
         Ok(())
     }
 
-    /// Whether an input counts as a fault. Commands, reseeding and changes to protocol settings don't.
+    /// Whether an input counts as a fault. Commands, reseeding, distances and changes to protocol settings don't.
     fn is_fault(&self, input: &Input) -> bool {
         match input {
             Input::Command { .. } | Input::Work { .. } | Input::Reseed(_) => false,
             Input::Set { key, .. } => self.protocol.setting(key).is_none(),
+            Input::Rule(rule) => !Site::is_distance(&self.sites, rule),
             _ => true,
         }
     }
@@ -215,6 +220,11 @@ impl Engine {
                 self.give_command(*node, command, trace)
             }
             Input::Set { key, value } => self.set(key, *value, trace),
+            Input::Rule(rule) if Site::is_distance(&self.sites, rule) => {
+                self.network.distances.insert(0, rule.clone());
+                let args = vec![self.group(&rule.from), self.group(&rule.to), Value::Time(rule.median())];
+                self.narrate_if_changed(true, &DISTANCE, args, trace)
+            }
             Input::Rule(rule) => {
                 self.network.rules.push(rule.clone());
                 self.narrate_if_changed(true, &RULED, Vec::new(), trace)
@@ -275,6 +285,31 @@ impl Engine {
         changed
     }
 
+    /// Narrates a crash or a restart, with the second template if it completes that of a whole site.
+    fn narrate_outage(
+        &self,
+        node: NodeId,
+        templates: [&'static StoryTemplate; 2],
+        trace: &mut OptionalTrace,
+    ) {
+        let place = (self.inputs as usize).wrapping_sub(1);
+        let site = trace.as_deref().and_then(|trace| Site::struck_by(&self.sites, trace, place));
+        let mut args = vec![node.into()];
+        if let Some(site) = site {
+            args.push(Value::Text(site.name.clone()));
+        }
+        self.narrate_if_changed(true, templates[usize::from(site.is_some())], args, trace);
+    }
+
+    /// Returns some nodes as a sentence names them: by their sites if it can.
+    fn group(&self, nodes: &NodeSet) -> Value {
+        Value::List(if Site::make_up(&self.sites, nodes) {
+            vec![Value::Text(names_in_words(&Site::names(&self.sites, nodes, &|_| String::new())))]
+        } else {
+            nodes.iter().map(Value::Node).collect()
+        })
+    }
+
     fn cut_template(&self, first: usize, second: usize) -> &'static StoryTemplate {
         if first + second <= NAMED_MAX || first + second < self.protocol.node_count() {
             &CUT
@@ -311,7 +346,8 @@ impl Engine {
 
     fn crash(&mut self, node: NodeId, trace: &mut OptionalTrace) -> bool {
         let was_running = self.take_down(node, trace);
-        if self.narrate_if_changed(was_running, &CRASHED, vec![node.into()], trace) {
+        if was_running {
+            self.narrate_outage(node, [&CRASHED, &SITE_CRASHED], trace);
             self.show_to_monitors(node, trace);
         }
         was_running
@@ -363,7 +399,7 @@ impl Engine {
             if self.faults.crashed.contains(node) {
                 self.faults.restarted.insert(node);
             }
-            self.narrate_if_changed(true, &RESTARTED, vec![node.into()], trace);
+            self.narrate_outage(node, [&RESTARTED, &SITE_RESTARTED], trace);
             self.start_node(node, trace);
         }
         crashed
@@ -445,7 +481,7 @@ impl Engine {
         }
         self.network.cuts.push(cut);
 
-        let group = |side: &NodeSet| Value::List(side.iter().map(Value::Node).collect());
+        let group = |side: &NodeSet| self.group(side);
         let (template, args) = match sides {
             _ if one_way && is_stream => (&CUT_STREAM, vec![group(&sides[0]), group(&rest)]),
             _ if one_way => (&CUT_ONE_WAY, vec![group(&sides[0]), group(&rest)]),

@@ -39,7 +39,8 @@ impl Engine {
     }
 
     fn slowest_delay(&self) -> Micros {
-        let rules = self.network.effective_rules().iter().chain(&self.network.usual);
+        let rules =
+            self.network.effective_rules().iter().chain(&self.network.distances).chain(&self.network.usual);
         rules.map(longest_likely_delay).fold(self.network.config.delay_max, Micros::max)
     }
 

@@ -136,7 +136,7 @@ impl<P: ProtocolView> Callee<'_, P> {
         local: HandlerCallContext,
         effects: &mut HandlerEffects<P>,
     ) {
-        let HandlerCallContext { now, delay_max, stream, next_operation, listening, .. } = local;
+        let HandlerCallContext { now, delay_max, sites, stream, next_operation, listening, .. } = local;
         let command = effects.command.take();
         effects.sends.clear();
         effects.outbox.receivers.clear();
@@ -147,6 +147,7 @@ impl<P: ProtocolView> Callee<'_, P> {
             now,
             delay_max,
             config: self.config,
+            sites,
             fault: slot.byzantine_fault(),
             disk: &mut slot.disk,
             rng: stream,

@@ -21,6 +21,10 @@ impl<T: ErasedProtocol> EngineFacts for Engine<T> {
         self.given_names.node(node)
     }
 
+    fn sites(&self) -> &[crate::Site] {
+        &self.sites
+    }
+
     fn last_change_at(&self) -> Option<Micros> {
         self.input_times.last_change_at
     }

@@ -357,6 +357,10 @@ impl<P: ProtocolView> Sim for World<P> {
         self.engine().setting(key)
     }
 
+    fn network(&self) -> &crate::Network {
+        &self.0.network
+    }
+
     fn network_config(&self) -> &NetworkConfig {
         &self.0.network.config
     }

@@ -336,7 +336,7 @@ fn selected_nodes(selection: Option<Selection>, player: &PlayerHandle) -> Vec<u1
             let name = player.trace().message(n).map(|message| message.name);
             name.into_iter().flat_map(|name| [name.from.0, name.to.0]).collect()
         }
-        Some(Selection::Cut(_)) | None => Vec::new(),
+        Some(Selection::Site(_) | Selection::Cut(_)) | None => Vec::new(),
     }
 }
 

@@ -209,7 +209,7 @@ pub fn describe_failure_inputs(lab: &Lab, failure: &mut Failure) -> Vec<(Micros,
     // Inputs from before the search's starting point aren't part of the schedule.
     let first = run.inputs.len().saturating_sub(failure.inputs as usize);
     let titles = world.node_titles();
-    let names = NodeNames { short: world.node_names(), titles: &titles, given: &[] };
+    let names = NodeNames { short: world.node_names(), titles: &titles, given: &[], sites: world.sites() };
     failure.text = names.with_titles(&failure.text);
     run.inputs[first..]
         .iter()

@@ -51,7 +51,7 @@ impl Narrator {
         let world = timeline.world();
         let titles =
             if self.uses_short_names { world.short_titles() } else { &timeline.current_branch().titles };
-        NodeNames { short: world.node_names(), titles, given: &self.labels }
+        NodeNames { short: world.node_names(), titles, given: &self.labels, sites: world.sites() }
     }
 
     /// Uses the short names as titles, as the command line does. A name from a `given` line stays.

@@ -44,8 +44,12 @@ fn command_in_words(timeline: &Timeline, command: &CommandCall) -> Option<String
     let world = timeline.world();
     let spec = world.commands().into_iter().find(|spec| spec.name == command.name)?;
     let mut values = Vec::new();
-    let names =
-        NodeNames { short: world.node_names(), titles: &timeline.current_branch().titles, given: &[] };
+    let names = NodeNames {
+        short: world.node_names(),
+        titles: &timeline.current_branch().titles,
+        given: &[],
+        sites: world.sites(),
+    };
     for argument in spec.arguments {
         let Some(value) = command.arg(argument.name).filter(|it| !it.is_empty()) else { continue };
         values.push(if argument.kind.names_nodes() {

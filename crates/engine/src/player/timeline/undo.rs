@@ -46,6 +46,12 @@ impl UndoHistory {
         }
     }
 
+    pub(crate) fn rename_last_action(&mut self, action: &str) {
+        if let Some(last) = self.0.last_mut() {
+            action.clone_into(&mut last.action);
+        }
+    }
+
     pub(super) fn has_action_at(&self, when: When) -> bool {
         self.0.iter().any(|undo| undo.cursor == when)
     }

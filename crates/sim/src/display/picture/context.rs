@@ -4,7 +4,7 @@ use super::{Card, CardForm, Part, Row};
 use crate::given_names::NameScope;
 use crate::{
     ClockDial, Countdown, Micros, Network, NodeContext, NodeId, NodeState, NodeView, Operation, ProtocolView,
-    SharedVec,
+    SharedVec, Site,
 };
 use netsplit_text::tr;
 
@@ -15,6 +15,7 @@ const FIELD_ROWS: usize = 3;
 pub(crate) trait EngineFacts {
     fn name(&self, node: NodeId) -> &str;
     fn given_name(&self, node: NodeId) -> Option<&str>;
+    fn sites(&self) -> &[Site];
     fn true_time(&self, node: NodeId, local: Micros) -> Micros;
     fn true_dial(&self, node: NodeId, local: ClockDial) -> ClockDial;
     /// Returns the countdown of the timer in this slot, if it is running.
@@ -63,6 +64,10 @@ impl<'a, P: ProtocolView> PictureContext<'a, P> {
         }
         let name = self.engine.name(node);
         P::title(&self.node(node), name).unwrap_or_else(|| name.to_owned())
+    }
+
+    pub fn sites(&self) -> &'a [Site] {
+        self.engine.sites()
     }
 
     /// Returns a card with a node's name, role, epoch and colour, and an empty body.

@@ -39,6 +39,8 @@ pub struct Picture {
     /// One card per node, in id order, followed by the cards that aren't nodes.
     pub cards: Vec<Card>,
     pub groups: Vec<Group>,
+    /// The groups from this index on are the boxes of the run's [sites](crate::Site), in order. The stage adds them.
+    pub first_site_group: Option<u16>,
     pub figures: Vec<Figure>,
     /// Alternative ways to arrange the same contents, best first: typically one for a wide stage and one for a
     /// tall stage. The stage takes the one that shows the most.

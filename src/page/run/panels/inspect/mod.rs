@@ -30,7 +30,7 @@ pub fn inspector_view(props: &PanelProps) -> Html {
         Some(Selection::Event(n)) => event::event_details_view(&player, n, dispatch),
         Some(Selection::Cut(id)) => cut(&player, id, dispatch),
         Some(Selection::Pair(a, b)) => event_comparison::event_comparison_view(&player, a, b, dispatch),
-        None => Html::default(),
+        Some(Selection::Site(_)) | None => Html::default(),
     };
     html! {
         <>
