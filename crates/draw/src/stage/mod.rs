@@ -8,7 +8,7 @@
 //! 6. [`drawing`] turns all of that into lists of shapes, which the page and the exports render.
 //!
 //! The steps share the [`primitives`]. [`card`] and `figures` measure and draw the parts of a picture, so both
-//! the second step and the last one use them.
+//! the second step and the last one use them. A run with [`sites`] gets a box for each.
 //!
 //! [`static_figure`] takes all the steps for an export, and is a good place to start reading. A run with too many
 //! nodes for cards is drawn as a [`swarm`] instead. [`explain`] reads the shapes back when the reader points at one.
@@ -24,5 +24,6 @@ pub mod layout;
 pub mod messages;
 pub mod primitives;
 pub mod route;
+pub mod sites;
 pub mod static_figure;
 pub mod swarm;

@@ -1,6 +1,6 @@
 //! Draws the stage as a static figure, which looks the same as on the page but isn't interactive.
 
-use super::arrange::{LayoutRequest, Viewport};
+use super::arrange::{LayoutRequest, Viewport, with_sites};
 use super::card::CardDrawing;
 use super::content::look::{Highlights, spoken};
 use super::content::picture::{staged, with_clocks};
@@ -14,7 +14,7 @@ use crate::markup::{Element, Markup};
 use crate::numbers::translate;
 use crate::stage::primitives::geometry::Insets;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{Cut, Health, NodeId, NodeSet};
+use netsplit_sim::{Cut, Health, NodeId, NodeSet, names_in_words};
 use netsplit_text::{t, tn};
 
 /// The top and bottom margins of a figure. They are small because no controls overlay the figure.
@@ -32,6 +32,11 @@ pub fn about(moment: &Moment, light: &Highlights) -> String {
     let nodes = frame.nodes.iter().filter(|node| !light.hides(node.id));
     let nodes = nodes.map(|node| spoken(node, &names[node.id.index()]));
     let mut out = format!("{}.", nodes.collect::<Vec<_>>().join("; "));
+    for site in moment.world.sites() {
+        let nodes = site.nodes.iter().map(|node| names[node.index()].clone()).collect::<Vec<_>>();
+        out += " ";
+        out += &t!("{site} contains {nodes}.", site = site.name, nodes = names_in_words(&nodes));
+    }
     let mut flights = moment.messages_in_flight(0);
     flights.retain(|(_, message)| !light.hides_link((message.name.from, message.name.to)));
     let (routine, others): (Vec<_>, Vec<_>) =
@@ -102,7 +107,7 @@ pub fn texts(moment: &Moment, hidden: &[NodeId], is_outline: bool) -> Vec<String
 
 /// Returns the shapes of the stage and of its cuts, and their transform.
 fn draw(moment: &Moment, viewport: Viewport, light: &Highlights) -> (Drawing, Cuts, String) {
-    let picture = with_clocks(staged(moment), moment, light);
+    let picture = with_sites(with_clocks(staged(moment), moment, light), moment);
     let layout = LayoutRequest::of(moment, &picture, viewport, light).arrange();
     let cuts = Cuts::new(&CutsRequest::new(moment, &picture, &layout, &light.hidden), None);
     let stage = Stage {

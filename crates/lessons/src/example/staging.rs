@@ -1,6 +1,6 @@
 //! Turns what an example's text says about its picture into the stage's terms, and the author's gestures into text.
 
-use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
+use netsplit_draw::stage::arrange::{LayoutRequest, Viewport, with_sites};
 use netsplit_draw::stage::content::look::{Canvas, CardOffset, Highlights};
 use netsplit_draw::stage::content::picture::{staged, with_clocks};
 use netsplit_draw::stage::layout::Layout;
@@ -35,7 +35,7 @@ fn size(staging: &Staging) -> (f64, f64) {
 fn layout(staging: &Staging, step: &Highlights, player: &Player) -> Layout {
     let light = Highlights { canvas: highlights(staging).canvas, ..step.clone() };
     let moment = player.moment_without_status();
-    let picture = with_clocks(staged(&moment), &moment, &light);
+    let picture = with_sites(with_clocks(staged(&moment), &moment, &light), &moment);
     let viewport = Viewport { size: size(staging), insets: INSETS, big: false };
     LayoutRequest::of(&moment, &picture, viewport, &light).arrange()
 }

@@ -24,19 +24,23 @@ const LETTERS_MAX: usize = 44;
 /// The attribute of a bar that has found no free place on the stage.
 const DOCKED: &str = "data-docked";
 
-/// Renders the action bar beside the selection. The bar is HTML, so its anchor is in CSS pixels.
+/// Returns the anchor of a bar that stands beside this area of the picture. The bar is HTML, so it is in CSS pixels.
+pub fn anchor_at(around: Rect, props: &StageProps, drawing: &Drawing, stage: &Stage) -> Anchor {
+    let layout = stage.layout;
+    let solids = drawing.solids.iter().copied().chain(tables_and_charts(stage));
+    let waiting = drawing.flights.iter().filter(|(flight, _)| flight.held).map(|(_, bounds)| *bounds);
+    let walls = solids.chain(waiting).map(|solid| layout.on_screen(&solid)).collect();
+    Anchor {
+        around: layout.on_screen(&around),
+        room: Rect::new(0.0, 0.0, props.size.0, props.size.1),
+        walls: Rc::new(walls),
+    }
+}
+
+/// Renders the action bar beside the selected node or message.
 pub fn action_bar_view(props: &StageProps, drawing: &Drawing, stage: &Stage, placed: Callback<Rect>) -> Html {
     let layout = stage.layout;
-    let anchor = |around: Rect| {
-        let solids = drawing.solids.iter().copied().chain(tables_and_charts(stage));
-        let waiting = drawing.flights.iter().filter(|(flight, _)| flight.held).map(|(_, bounds)| *bounds);
-        let walls = solids.chain(waiting).map(|solid| layout.on_screen(&solid)).collect();
-        Anchor {
-            around: layout.on_screen(&around),
-            room: Rect::new(0.0, 0.0, props.size.0, props.size.1),
-            walls: Rc::new(walls),
-        }
-    };
+    let anchor = |around: Rect| anchor_at(around, props, drawing, stage);
     match props.selection {
         Some(Selection::Node(node)) => {
             let Some(spot) = layout.spot(node) else { return Html::default() };
@@ -106,7 +110,7 @@ fn scroll_into_window(bar: &HtmlElement) {
 
 /// Positions a bar beside its anchor, or below the stage if it would cover a card, and reports its bounds to `placed`.
 #[hook]
-fn use_anchored(bar: NodeRef, anchor: Anchor, contents: String, placed: Callback<Rect>) {
+pub fn use_anchored(bar: NodeRef, anchor: Anchor, contents: String, placed: Callback<Rect>) {
     use_effect_with((anchor, contents), move |(anchor, _)| {
         let Some(element) = bar.cast::<HtmlElement>() else { return };
         let beside = anchor.place(f64::from(element.offset_width()), f64::from(element.offset_height()));
@@ -326,13 +330,13 @@ pub fn MessageActionBar(props: &MessageActionBarProps) -> Html {
     }
 }
 
-fn button(key: &str, label: &str, dispatch: &Callback<Msg>, msg: Msg) -> Html {
+pub fn button(key: &str, label: &str, dispatch: &Callback<Msg>, msg: Msg) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| dispatch.emit(msg.clone()));
     html! { <button key={key.to_owned()} class="btn" type="button" {onclick}>{ label }</button> }
 }
 
-fn close(dispatch: &Callback<Msg>) -> Html {
+pub fn close(dispatch: &Callback<Msg>) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| dispatch.emit(Msg::Select(None)));
     html! { <button key="close" class="btn close" type="button" aria-label={t!("Close")} {onclick}>{ "×" }</button> }

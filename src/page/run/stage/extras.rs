@@ -4,6 +4,7 @@ use super::action_bar::action_bar_view;
 use super::cuts::{heal_buttons_view, shading_view, stroke_view};
 use super::pointer::{MessageDrag, PointerHandlers, REACTIONS, Reactions};
 use super::props::StageProps;
+use super::sites::SITES;
 use super::tooltip::{Scene, tooltip_view};
 use crate::page::widgets::lazy_view::load_error_view;
 use crate::platform;
@@ -88,17 +89,18 @@ fn gesture_shapes(hands: &PointerHandlers, layout: &Layout) -> Shapes {
 }
 
 /// Returns the extras once they have loaded, and the error to show if they can't be. Loading starts when
-/// `is_shown` says that the stage has drawn its nodes.
+/// `is_shown` says that the stage has drawn its nodes. If the run `has_sites`, their code loads too.
 #[hook]
-pub fn use_extras(is_shown: bool) -> (Option<Extras>, Option<Html>) {
+pub fn use_extras(is_shown: bool, has_sites: bool) -> (Option<Extras>, Option<Html>) {
     let failure = use_state(|| None::<LoadError>);
     let attempt = use_state(|| 0_u32);
     let report = failure.setter();
-    use_effect_with((is_shown, *attempt), move |_| {
-        if is_shown && EXTRAS.get().is_none() {
+    use_effect_with((is_shown, has_sites, *attempt), move |_| {
+        if is_shown && (EXTRAS.get().is_none() || has_sites && SITES.get().is_none()) {
             spawn_local(async move {
                 platform::next_paint().await;
-                report.set(EXTRAS.load().await.err());
+                let failure = if has_sites { SITES.load().await.err() } else { None };
+                report.set(EXTRAS.load().await.err().or(failure));
             });
         }
     });

@@ -8,6 +8,7 @@ mod node;
 mod pointer;
 mod props;
 mod rate_limited_text;
+mod sites;
 mod swarm;
 mod tooltip;
 mod view;

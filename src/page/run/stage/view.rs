@@ -7,6 +7,7 @@ use super::pointer::{
     NodeDragOffsets, PointerContext, use_node_click_handler, use_node_key_handler, use_pointer_handlers,
 };
 use super::props::StageProps;
+use super::sites::{SITES, Sites};
 use super::swarm::SwarmCanvasStage;
 use super::tooltip::Scene;
 use crate::page::widgets::lazy_view::lazy_view;
@@ -52,16 +53,19 @@ pub fn unmeasured_stage_view() -> Html {
 static SWARM: Lazy<fn(&StageProps) -> Html> =
     lazy!(crowd: fn(&StageProps) -> Html = |props| html! { <SwarmCanvasStage ..props.clone() /> });
 
-/// Returns the picture to draw, which has room for vector clocks once the code for those has loaded.
+/// Returns the picture to draw, which has room for vector clocks and sites once the code for those has loaded.
 #[hook]
-fn use_picture(props: &StageProps, extras: Option<Extras>) -> Rc<Picture> {
-    let picture =
-        use_memo((props.player.clone(), props.light.clone(), extras.is_some()), |(player, light, _)| {
-            let player = player.get();
-            let moment = player.moment_without_status();
-            let picture = staged(&moment);
-            if let Some(extras) = extras { (extras.with_clocks)(picture, &moment, light) } else { picture }
-        });
+fn use_picture(props: &StageProps, extras: Option<Extras>, sites: Option<Sites>) -> Rc<Picture> {
+    let wanted = (props.player.clone(), props.light.clone(), [extras.is_some(), sites.is_some()]);
+    let picture = use_memo(wanted, |(player, light, _)| {
+        let player = player.get();
+        let moment = player.moment_without_status();
+        let mut picture = staged(&moment);
+        if let Some(extras) = extras {
+            picture = (extras.with_clocks)(picture, &moment, light);
+        }
+        if let Some(sites) = sites { (sites.arrange)(picture, &moment) } else { picture }
+    });
     Rc::clone(&*picture)
 }
 
@@ -139,9 +143,11 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let (width, height) = props.size;
     let frame = player.frame();
     let names = player.node_titles();
-    let (extras, failure) = use_extras(width > 0.0);
+    let has_sites = !player.world().sites().is_empty();
+    let (extras, failure) = use_extras(width > 0.0, has_sites);
+    let sites = SITES.get().filter(|_| has_sites);
     let moment = &extras.map_or_else(|| player.moment_without_status(), |it| (it.moment)(player));
-    let picture = use_picture(props, extras);
+    let picture = use_picture(props, extras, sites);
     let layout = use_layout(&picture, props, &offsets);
     let is_loading = width > 0.0 && extras.is_none() && failure.is_none();
     let cuts = use_cuts(props, &picture, &layout, extras);
@@ -157,9 +163,12 @@ pub fn SvgStage(props: &StageProps) -> Html {
         steps: props.reduced,
     };
     let stage = Stage { moment, picture: &picture, layout: &layout, cuts: &cuts, light, attention };
-    let drawing = stage.draw_with(extras.map(|extras| extras.figures));
-    let bar =
-        extras.filter(|_| !hands.busy).map(|extras| (extras.action_bar)(props, &drawing, &stage, placed));
+    let figures = extras.map(|extras| sites.map_or(extras.figures, |sites| sites.figures));
+    let drawing = stage.draw_with(figures);
+    let bar = extras.filter(|_| !hands.busy).map(|extras| {
+        let of_site = sites.and_then(|sites| (sites.action_bar)(props, &drawing, &stage, &placed));
+        of_site.unwrap_or_else(|| (extras.action_bar)(props, &drawing, &stage, placed))
+    });
     let tooltip = extras.map(|extras| {
         (extras.tooltip)(Scene {
             stage: props.clone(),
@@ -168,7 +177,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
             layout: layout.clone(),
             cuts: cuts.clone(),
             attention,
-            figures: Some(extras.figures),
+            figures,
             grid: None,
         })
     });
@@ -189,6 +198,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     { memo_view(drawing.backdrop, shapes_view) }
                     { memo_view(drawing.links, shapes_view) }
                     <g class="motes">{ shapes_view(&drawing.dots) }</g>
+                    { sites.map(|it| (it.buttons)(props, &drawing.sites)).unwrap_or_default() }
                     { cards_view(drawing.cards, enlarged, props, division, stop, &callbacks) }
                     { memo_view(cuts.clone(), |cuts| shapes_view(&cuts.marks)) }
                     <g class="timeouts">{ shapes_view(&drawing.timeouts) }</g>

@@ -2,7 +2,7 @@
 //! without the other sides' cards, so no lab needs a second layout. What is on no side stands beside the islands.
 
 use super::flow::{Flow, along, gutter, island_size};
-use super::tree::{Selection, Tree, Variant, grids};
+use super::tree::{Selection, Tree, Variant};
 use super::{FigureRole, LayoutRequest};
 use crate::stage::layout::{Detail, GROUP_LABEL_HEIGHT, GROUP_PADDING, Layout};
 use crate::stage::primitives::geometry::{Point, Rect};
@@ -117,14 +117,17 @@ impl Splitter<'_> {
         let rest = Selection {
             keeps_card: &is_neutral,
             keeps_figure: &|figure| self.role(figure) == FigureRole::Chart,
-            keeps_group: &|_, inner| {
-                self.has_chart(inner) || self.cards_in(inner).into_iter().all(is_neutral)
+            keeps_group: &|group, inner| {
+                self.request().is_site(group)
+                    || self.has_chart(inner)
+                    || self.cards_in(inner).into_iter().all(is_neutral)
             },
             ..self.everything()
         };
         let mut variants = rest.variants_of(self.arrangement);
         if !self.has_chart(self.arrangement) {
-            variants.extend(variants.first().map(|first| grids(&first.tree)).unwrap_or_default());
+            variants
+                .extend(variants.first().map(|first| self.request().grids(&first.tree)).unwrap_or_default());
         }
         self.measured(variants)
     }
@@ -132,10 +135,12 @@ impl Splitter<'_> {
     fn island_variants(&self, side: usize, axis: Axis) -> Vec<Measured> {
         let caption = self.caption();
         let is_own = |card: CardId| self.side_of(card) == Some(side);
-        // The same outline on two islands would read as two groups, unless nodes join and leave it.
+        // The same outline on two islands would read as two groups, unless nodes join and leave it or it is a site.
         let keeps_group = |group: u16, inner: &Block| {
             let is_whole = !self.has_chart(inner) && self.cards_in(inner).into_iter().all(is_own);
-            Some(group) != caption && (is_whole || self.request().changing_groups.contains(&group))
+            let is_divisible =
+                self.request().changing_groups.contains(&group) || self.request().is_site(group);
+            Some(group) != caption && (is_whole || is_divisible)
         };
         let space_for = |line: Axis, block: &Block| {
             let elsewhere = Selection { keeps_figure: &|_| false, ..self.everything() };
@@ -155,7 +160,7 @@ impl Splitter<'_> {
         all.extend(own.variants().into_iter().map(|(_, variant)| variant));
         let wanted = all.first().map(|first| first.tree.cards()).unwrap_or_default();
         if wanted.len() <= FULL_GRID_MAX || self.flow.options.detail != Detail::Full {
-            all.extend(all.first().map(|first| grids(&first.tree)).unwrap_or_default());
+            all.extend(all.first().map(|first| self.request().grids(&first.tree)).unwrap_or_default());
         }
         // Another arrangement can show other cards, as one for a phone might.
         all.retain(|it| {

@@ -7,14 +7,17 @@ mod flow;
 mod islands;
 mod ring;
 mod search;
+mod sites;
 mod tree;
+
+pub use sites::with_sites;
 
 use super::card::CardSize;
 use super::content::look::Highlights;
 use super::content::sides::Sides;
 use super::figures;
 use super::figures::groups::heading_width;
-use super::layout::Extent;
+use super::layout::{Extent, LEGEND_HEIGHT};
 use crate::stage::primitives::geometry::{Insets, Point};
 use crate::stage::primitives::measures::PADDING;
 use netsplit_engine::moment::Moment;
@@ -82,8 +85,10 @@ pub struct LayoutRequest {
     figures: Vec<FigureSize>,
     /// The indices of the groups that nodes join and leave.
     changing_groups: Vec<u16>,
+    /// See [`Picture::first_site_group`].
+    first_site_group: Option<u16>,
     /// The width that each group needs for its heading, in px. A heading can change during a run, and is written to
-    /// fit above all of its cards, so this is empty unless they are hidden or in outline.
+    /// fit above all of its cards, so this is 0 unless they are hidden or in outline, or the group is a site.
     heading_widths: Vec<f64>,
     has_curved_links: bool,
     /// The nodes that a lesson hides. They take no room.
@@ -135,6 +140,7 @@ impl LayoutRequest {
                 .filter(|(_, it)| it.members.is_some())
                 .map(|(nth, _)| nth)
                 .collect(),
+            first_site_group: picture.first_site_group,
             heading_widths: Vec::new(),
             has_curved_links: picture.has_curved_links,
             hidden: hidden.to_vec(),
@@ -169,12 +175,25 @@ impl LayoutRequest {
             scaled_to,
             side_order: light.canvas.as_ref().map(|_| sides.listed_order(&moment.frame.cuts)),
             is_outline: light.is_outline,
-            heading_widths: picture.groups.iter().filter(|_| is_narrowed).map(heading_width).collect(),
             is_figure: light.is_figure && canvas.is_none(),
             is_state_given: moment.world.is_state_given(),
             is_partitioned: !sides.all.is_empty(),
             ..Self::new(picture, viewport, &light.hidden)
         };
+        for (nth, group) in (0..).zip(&picture.groups) {
+            whole.heading_widths.push(if is_narrowed || whole.is_site(nth) {
+                heading_width(group)
+            } else {
+                0.0
+            });
+        }
+        if picture.first_site_group.is_some() {
+            // A long status reaches into the stage, where it would cover the boxes' headings.
+            whole.viewport.insets.top += PADDING;
+        } else if whole.is_fixed && !moment.world.sites().is_empty() {
+            whole.viewport.insets.bottom +=
+                LEGEND_HEIGHT * if viewport.big { search::PROJECTOR_SCALE } else { 1.0 };
+        }
         let has_islands = whole.is_partitioned && !whole.is_fixed;
         for offset in canvas.map_or(&[][..], |canvas| &canvas.offsets) {
             let node = moment.names.short.iter().position(|name| *name == offset.node);
@@ -192,6 +211,15 @@ impl LayoutRequest {
             }
         }
         LayoutRequest { islands, nodes: moment.frame.nodes.len(), ..whole }
+    }
+
+    fn is_site(&self, group: u16) -> bool {
+        self.first_site_group.is_some_and(|first| group >= first)
+    }
+
+    /// Returns the cards of a tree in plain rows, unless that would take them out of their sites.
+    fn grids(&self, tree: &tree::Tree) -> Vec<tree::Variant> {
+        if self.first_site_group.is_some() { Vec::new() } else { tree::grids(tree) }
     }
 
     /// Gives up detail, but not the subject, so that words are 20 px high. An example keeps its picture.

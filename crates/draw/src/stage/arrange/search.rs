@@ -2,7 +2,7 @@
 
 use super::flow::Flow;
 use super::islands::Splitter;
-use super::tree::{Options, Selection, Tree, Variant, grids};
+use super::tree::{Options, Selection, Tree, Variant};
 use super::{FigureRole, FigureSize, LayoutRequest, Viewport};
 use crate::numbers::within;
 use crate::stage::card::CardSize;
@@ -417,7 +417,7 @@ impl Search<'_> {
             let mut firsts = all.clone();
             firsts.dedup_by_key(|(_, variant)| variant.tree.cards().len());
             for (nth, first) in firsts {
-                for mut grid in grids(&first.tree) {
+                for mut grid in request.grids(&first.tree) {
                     if let Tree::Line(_, _, rows) = &mut grid.tree {
                         rows.extend(arrows.clone());
                     }

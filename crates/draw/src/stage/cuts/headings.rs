@@ -7,7 +7,7 @@ use crate::stage::primitives::measures::{GAP, HAIR, LARGE_CORNER, PADDING, SPACE
 use crate::stage::primitives::shape::{Align, Shapes, Style, side_class};
 use crate::stage::primitives::text::Font;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{Health, NodeId, NodeSet, Picture, ServiceState, SideNote, names_in_words};
+use netsplit_sim::{Health, NodeId, NodeSet, Picture, ServiceState, SideNote, Site, names_in_words};
 use netsplit_text::{capital, t};
 
 /// A heading names at most this many nodes, and counts any more.
@@ -153,8 +153,10 @@ fn majority(count: usize, all: usize, is_any_down: bool) -> (String, bool) {
 /// Says whom side `nth` can't reach, which is true in any lab.
 fn cut_off(moment: &Moment, picture: &Picture, sides: &Sides, nth: usize) -> String {
     let others = sides.all.iter().enumerate().filter(|(other, _)| *other != nth).map(|(_, side)| side);
-    let count: usize = others.clone().map(NodeSet::len).sum();
-    if count > NAMES_MAX {
+    let others: NodeSet = others.flat_map(NodeSet::iter).collect();
+    let sites = moment.world.sites();
+    let count = others.len();
+    if count > NAMES_MAX && !Site::make_up(sites, &others) {
         t!("cut off from {count} nodes", count)
     } else {
         let title = |node: NodeId| {
@@ -164,7 +166,7 @@ fn cut_off(moment: &Moment, picture: &Picture, sides: &Sides, nth: usize) -> Str
                 .map_or(&moment.names.titles[node.index()], |card| &card.title)
                 .clone()
         };
-        let names: Vec<String> = others.flat_map(NodeSet::iter).map(title).collect();
+        let names = Site::names(sites, &others, &title);
         t!("cut off from {nodes}", nodes = names_in_words(&names))
     }
 }

@@ -19,6 +19,7 @@ use super::layout::{Detail, Layout};
 use super::messages::in_flight::{Flight, LinkTraffic};
 use super::primitives::geometry::{Point, Rect, cheapest};
 use super::primitives::shape::{Shapes, Text};
+use super::sites::{SiteDrawing, SiteHeading};
 use clock_rows::ClockRows;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{CardId, Frame, Health, MessageRecord, NodeId, Part, PayloadContent, Picture};
@@ -67,6 +68,7 @@ pub struct Drawing {
     pub flights: Vec<(Flight, Rect)>,
     /// Cards and whatever else mustn't be covered.
     pub solids: Vec<Rect>,
+    pub sites: Vec<SiteHeading>,
 }
 
 /// Draws the cards of a picture. `earlier` is the same picture a moment ago, and `time` is in µs.
@@ -154,6 +156,19 @@ fn context<'a>(
 
 /// The type of [`draw_figures`], which the page loads after its first frame.
 pub type DrawFigures = fn(&Stage, &mut Drawing);
+
+/// Like [`draw_figures`], but also draws the sites. The page loads this only for a run that has any.
+pub fn draw_sites_and_figures(stage: &Stage, out: &mut Drawing) {
+    let sites = SiteDrawing::of_cards(stage.moment, stage.picture, stage.layout);
+    for (nth, shape) in sites.boxes {
+        out.backdrop.0[nth] = shape;
+    }
+    out.backdrop.0.extend(sites.beneath_cards.0);
+    out.solids.extend(sites.badges.texts().into_iter().map(Text::bounds));
+    out.messages.0.extend(sites.badges.0);
+    out.sites = sites.headings;
+    draw_figures(stage, out);
+}
 
 /// Draws the figures, rings, cuts' lines, casualties, vector clocks and messages.
 pub fn draw_figures(stage: &Stage, out: &mut Drawing) {
@@ -244,7 +259,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
 
 impl Stage<'_> {
     pub fn draw(&self) -> Drawing {
-        self.draw_with(Some(draw_figures))
+        self.draw_with(Some(draw_sites_and_figures))
     }
 
     /// Like [`Stage::draw`], but leaves out the figures and the messages if `figures` is `None`.

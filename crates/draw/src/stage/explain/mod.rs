@@ -12,6 +12,7 @@ mod marks;
 mod messages;
 mod network;
 mod parts;
+mod sites;
 mod words;
 
 use super::card::fitted_layout;
@@ -136,6 +137,7 @@ impl<'a> Marks<'a> {
         let cx = Context { stage, glossary: self.glossary, marks: &self.all };
         let words = match mark.layer {
             _ if mark.attribute("data-clock-of").is_some() => parts::added_clock(mark, &cx),
+            _ if let Some(words) = sites::explain(mark, &cx) => Some(words),
             Layer::Card(card) => cards::explain(card, mark, &cx),
             Layer::Message(number) => messages::explain(number, mark, &cx),
             Layer::Swarm => Some(messages::in_swarm(mark)),

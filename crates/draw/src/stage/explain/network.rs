@@ -79,7 +79,7 @@ pub fn cut(mark: &Mark, cx: &Context) -> Option<Words> {
     })
 }
 
-fn names(nodes: &NodeSet, cx: &Context) -> String {
+pub fn names(nodes: &NodeSet, cx: &Context) -> String {
     if nodes.len() > NAMES_MAX {
         return t!("{count} nodes", count = nodes.len());
     }

@@ -21,6 +21,8 @@ pub fn draw(out: &mut Shapes, groups: &[Group], layout: &Layout) {
         let Some(group) = groups.get(usize::from(index)) else { continue };
         // A cramped island drops its regions, and one that only the other island kept would misstate who belongs.
         if group.members.as_ref().is_some_and(|members| !has_room_for(members, index, layout)) {
+            // The backdrop starts with one shape for each of the layout's groups.
+            out.group(Vec::new(), Shapes::default());
             continue;
         }
         let mut patches =

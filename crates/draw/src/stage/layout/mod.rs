@@ -16,6 +16,8 @@ use netsplit_sim::{Axis, CardId, SortedMap};
 /// The padding of a group at its sides and bottom, and the height of its label, in px.
 pub const GROUP_PADDING: f64 = 8.0;
 pub const GROUP_LABEL_HEIGHT: f64 = 26.0;
+/// The room below a picture for the legend of its sites, in CSS pixels.
+pub const LEGEND_HEIGHT: f64 = 36.0;
 /// With more cards than this, the stage is crowded.
 const UNCROWDED_MAX: usize = 20;
 

@@ -2,12 +2,13 @@
 //! elements that look alike into a single path.
 
 use super::cuts::{cuts, request, sides};
-use super::grid::Grid;
+use super::grid::{Grid, with_legend};
 use super::marks::{Dot, SwarmNodeLook, groups, swarm_messages};
 use super::outline::{self, Pen, is_solid, outline, sign};
 use crate::markup::{Element, Markup};
 use crate::numbers::number;
 use crate::stage::primitives::geometry::{Insets, Point};
+use crate::stage::sites::SiteDrawing;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{Health, MessageRole, Tone};
 
@@ -16,8 +17,10 @@ use netsplit_sim::{Health, MessageRole, Tone};
 pub fn figure(moment: &Moment, size: (f64, f64), insets: Insets, big: bool) -> Markup {
     let frame = moment.frame;
     let sides = sides(moment);
+    let insets = with_legend(insets, !moment.world.sites().is_empty());
     let grid = Grid::new(frame.nodes.len(), size, insets).divided(&sides);
-    let cuts = cuts(&request(moment, &sides), &grid, size, None);
+    let mut cuts = cuts(&request(moment, &sides), &grid, size, None);
+    cuts.shapes.0.extend(SiteDrawing::of_swarm(moment, &|node| grid.room(node), size).beneath_cards.0);
     let faces = frame.nodes.iter().map(SwarmNodeLook::of).zip(0..);
     let widen = if big { 1.4 } else { 1.0 };
     let dots = swarm_messages(moment, &grid, None, false).dots;

@@ -3,7 +3,7 @@
 //! an island.
 
 use crate::stage::content::sides::Sides;
-use crate::stage::layout::Island;
+use crate::stage::layout::{Island, LEGEND_HEIGHT};
 use crate::stage::primitives::geometry::{Insets, Point, Rect, cheapest, crossing};
 use crate::stage::primitives::measures::GAP;
 use netsplit_sim::{NodeSet, sorted_indices};
@@ -24,6 +24,11 @@ const HEADING_TWO_LINES: f64 = 36.0;
 const NARROW: f64 = 250.0;
 /// The share of the stage that the islands divide equally, so that a single node's island has room for its heading.
 const EQUAL_SHARE: f64 = 0.4;
+
+/// Returns the margins of a swarm's stage, with room for a legend if the run has sites.
+pub fn with_legend(insets: Insets, has_sites: bool) -> Insets {
+    Insets { bottom: insets.bottom + if has_sites { LEGEND_HEIGHT } else { 0.0 }, ..insets }
+}
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Grid {

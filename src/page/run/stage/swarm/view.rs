@@ -7,6 +7,7 @@ use super::pointer::{PointerHandlers, SwarmPointerContext, on_node_key_down, use
 use crate::page::run::stage::action_bar::{NodeActionBar, message_action_bar_view};
 use crate::page::run::stage::cuts::{heal_buttons_view, shading_view, stroke_view};
 use crate::page::run::stage::props::StageProps;
+use crate::page::run::stage::sites::{site_action_bar_view, site_buttons_view};
 use crate::page::run::stage::tooltip::{Scene, tooltip_view};
 use crate::page::run::stage::view::{selected_cut, selected_message, tool_css_class};
 use crate::page::widgets::markup::shapes_view;
@@ -22,8 +23,9 @@ use netsplit_draw::stage::messages::in_flight::Flight;
 use netsplit_draw::stage::primitives::geometry::{Point, Rect};
 use netsplit_draw::stage::primitives::shape::Shapes;
 use netsplit_draw::stage::route::Route;
+use netsplit_draw::stage::sites::{SiteDrawing, SiteHeading};
 use netsplit_draw::stage::swarm::cuts::{cuts, request, sides};
-use netsplit_draw::stage::swarm::grid::Grid;
+use netsplit_draw::stage::swarm::grid::{Grid, with_legend};
 use netsplit_draw::stage::swarm::marks::{SwarmMessages, SwarmNodeLook, census, swarm_messages};
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
 use netsplit_engine::moment::NodeNames;
@@ -33,20 +35,26 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
 
-/// Returns the places of the nodes, and the cuts between them.
+/// Returns the places of the nodes, the cuts between them with the sites' colours, and the legend's entries.
 #[hook]
-fn use_islands(props: &StageProps) -> (Rc<Grid>, Rc<Cuts>) {
+fn use_islands(props: &StageProps) -> (Rc<Grid>, Rc<Cuts>, Vec<SiteHeading>) {
     let player = props.player.get();
     let moment = player.moment();
     let count = moment.frame.nodes.len();
     let sides = use_memo((moment.frame.cuts.clone(), count), |_| sides(&moment));
-    let grid = use_memo((sides.clone(), count, props.viewport()), |(sides, count, viewport)| {
-        Grid::new(*count, viewport.size, viewport.insets).divided(sides)
+    let insets = with_legend(props.viewport().insets, !moment.world.sites().is_empty());
+    let grid = use_memo((sides.clone(), count, props.size, insets), |(sides, count, size, insets)| {
+        Grid::new(*count, *size, *insets).divided(sides)
     });
-    let wanted = (request(&moment, &sides), props.viewport(), selected_cut(props.selection));
-    let cuts =
-        use_memo(wanted, |(request, viewport, selected)| cuts(request, &grid, viewport.size, *selected));
-    (grid, cuts)
+    let sites = SiteDrawing::of_swarm(&moment, &|node| grid.room(node), props.size);
+    let wanted =
+        (request(&moment, &sides), props.viewport(), selected_cut(props.selection), sites.beneath_cards);
+    let cuts = use_memo(wanted, |(request, viewport, selected, sites)| {
+        let mut cuts = cuts(request, &grid, viewport.size, *selected);
+        cuts.shapes.0.extend_from_slice(&sites.0);
+        cuts
+    });
+    (grid, cuts, sites.headings)
 }
 
 /// Draws a swarm's nodes and messages on canvases.
@@ -60,7 +68,7 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
     let focused = use_state_eq(|| false);
     let ink = use_ink(&svg);
     let frame = props.player.get().frame();
-    let (grid, cuts) = use_islands(props);
+    let (grid, cuts, sites) = use_islands(props);
     let stage = Rect::new(0.0, 0.0, props.size.0, props.size.1);
     let faces =
         use_memo(props.player.clone(), |_| frame.nodes.iter().map(SwarmNodeLook::of).collect::<Vec<_>>());
@@ -82,7 +90,9 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
         let set = cursor.setter();
         move |selected| selected.iter().for_each(|node| set.set(*node))
     });
-    let bar = bar(props, &frame, &grid, stage, &air, hands.division.is_some());
+    let anchor = |around| Anchor { around, room: stage, walls: Rc::default() };
+    let bar = site_action_bar_view(props, &sites, &anchor, &Callback::noop())
+        .unwrap_or_else(|| bar(props, &frame, &grid, stage, &air, hands.division.is_some()));
     let ground = ink.map(|ink| PaintContext {
         grid: grid.clone(),
         size: props.size,
@@ -118,6 +128,7 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
                 onpointerup={up.clone()} onpointercancel={up} onpointerleave={leave} onclick={click}>
                 { shading_view(division.as_deref(), stage) }
                 <g class="nodes">{ for here.picks(&frame, player.names(), &grid, props.size, &listeners) }</g>
+                { site_buttons_view(props, &sites) }
                 { heal_buttons_view(&cuts, player.node_titles(), &props.dispatch) }
                 { stroke_view(division.as_deref(), player.node_titles(), stage, &[]) }
             </svg>
