@@ -4,6 +4,7 @@ use super::{LessonSource, RouteError};
 use crate::labs::find_lab;
 use crate::link;
 use netsplit_engine::scenario::preset::{fresh, from_challenge, from_scene};
+use netsplit_engine::scenario::site_delays;
 use netsplit_engine::scenario::{Scenario, payload};
 
 /// Returns the URL of the moment that a scenario shows.
@@ -32,7 +33,12 @@ pub fn start_address(scenario: &Scenario) -> Result<String, RouteError> {
     };
     // A query has no way to say these lines.
     if scenario.settings.given().ne(begun.settings.given()) {
-        return Ok(address(&Scenario { settings: scenario.settings.clone(), seed: scenario.seed, ..begun }));
+        let Scenario { settings, seed, inputs, .. } = scenario.clone();
+        let sites = lab.build(&settings, seed).map(|world| world.sites().to_vec()).unwrap_or_default();
+        let mut delays = site_delays::inputs(&site_delays::read(&inputs, &sites), lab, &settings);
+        delays.retain(|delay| !begun.inputs.contains(delay) && begun.goal.is_none());
+        let inputs = [delays, begun.inputs.clone()].concat();
+        return Ok(address(&Scenario { settings, seed, inputs, ..begun }));
     }
     let mut query: Vec<String> = named.into_iter().collect();
     if scenario.seed != begun.seed || query.is_empty() {

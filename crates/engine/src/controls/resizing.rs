@@ -3,7 +3,7 @@
 
 use super::Msg;
 use super::carry_over::{Renumbering, readers_faults};
-use super::runs::settings_for_new_run;
+use super::runs::{delays_for_new_run, settings_for_new_run};
 use crate::player::Player;
 use crate::scenario::{Origin, Scenario, preset};
 use netsplit_sim::{Input, Resizing, RunOutcome, Sim, TimedInput, Unit, When};
@@ -127,13 +127,17 @@ fn size_change(player: &Player, key: &'static str, step: i64, live: Option<Input
         return offer(1, t!("With these settings, you can't change the number of nodes.").to_owned(), None);
     }
 
-    let inputs = faults_for(player, &*world);
-    if inputs.is_empty() {
+    let mut inputs: Vec<TimedInput> =
+        delays_for_new_run(player).iter().filter_map(|delay| delay.input(world.sites())).collect();
+    let mut faults = faults_for(player, &*world);
+    faults.retain(|fault| !inputs.contains(fault));
+    if faults.is_empty() {
         let note = t!("This starts a new run with “{setting}” set to {value}.", setting, value);
         return offer(count, note, Some(Msg::RestartWithSetting(key, value)));
     }
     let note =
         t!("This starts a new run with “{setting}” set to {value}, and keeps your faults.", setting, value);
+    inputs.append(&mut faults);
     let shown = When::after_all_events_at(0);
     let run = Scenario { settings, seed, inputs, shown, ..preset::fresh(player.lab()) };
     offer(count, note, Some(Msg::Resized(Box::new(run))))

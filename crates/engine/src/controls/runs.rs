@@ -5,6 +5,7 @@ use super::{Msg, Notice, PlayerHandle};
 use crate::lab::Settings;
 use crate::player::{ActOutcome, Player, Setup, Side, StepSize, StopReason, queries};
 use crate::scenario::preset;
+use crate::scenario::site_delays::{self, SiteDelay};
 use netsplit_sim::{Input, Micros, TimedInput, When};
 
 /// Controls a single run, or two runs in lockstep. A single run counts as the left side and ignores `side`
@@ -100,7 +101,10 @@ fn requested_run(player: &Player, msg: &Msg) -> Option<(Setup, Vec<TimedInput>)>
     let lab = player.lab();
     let setup = &player.current_branch().setup;
     // A scene's script wouldn't work with a different seed or different settings.
-    let unscripted = |settings, seed| Some((Setup::new(lab, settings, seed), Vec::new()));
+    let unscripted = |settings, seed| {
+        let delays = site_delays::inputs(&delays_for_new_run(player), lab, &settings);
+        Some((Setup::new(lab, settings, seed), delays))
+    };
     match msg {
         Msg::StartOver => Some((setup.clone(), scripted_inputs(player))),
         Msg::NewRun => unscripted(settings_for_new_run(player), setup.seed.wrapping_add(1)),
@@ -126,7 +130,7 @@ fn requested_run(player: &Player, msg: &Msg) -> Option<(Setup, Vec<TimedInput>)>
 
 /// Returns the reader's settings. An opening scene can silence the clients for its duration, but the reader
 /// didn't ask for that. Any changes that the scene has yet to make to the settings are therefore applied too.
-pub(super) fn settings_for_new_run(player: &Player) -> Settings {
+pub fn settings_for_new_run(player: &Player) -> Settings {
     let branch = player.current_branch();
     let now = player.current_instant();
     let mut settings = queries::scenario_without_injected_faults(&player.timeline).settings_at(now);
@@ -141,12 +145,21 @@ pub(super) fn settings_for_new_run(player: &Player) -> Settings {
     settings
 }
 
-/// Returns the run's scripted inputs: those that set up its goal, or else its scene's script.
+/// Returns the delays between the run's sites. They belong to its setup, although they are inputs.
+pub fn delays_for_new_run(player: &Player) -> Vec<SiteDelay> {
+    site_delays::read(&player.current_branch().inputs, player.world().sites())
+}
+
+/// Returns the run's scripted inputs: those that set up its goal, or else its sites' delays and its scene's script.
 fn scripted_inputs(player: &Player) -> Vec<TimedInput> {
     let branch = player.current_branch();
     if let Some(goal) = &branch.setup.goal {
         return branch.inputs[..goal.given as usize].to_vec();
     }
     let Setup { lab, settings, seed, scene, .. } = &branch.setup;
-    preset::script(lab, *scene, settings, *seed)
+    let script = preset::script(lab, *scene, settings, *seed);
+    let mut inputs = site_delays::inputs(&delays_for_new_run(player), lab, settings);
+    inputs.retain(|delay| !script.contains(delay));
+    inputs.extend(script);
+    inputs
 }

@@ -9,6 +9,7 @@ use super::tick::Tick;
 use super::timeline::{Arrival, Branch, CatchUpProgress, Checkpoint, Setup, SkipOutcome, Stretch, Timeline};
 use crate::lab::{Lab, RejectedInput};
 use crate::moment::{Moment, NodeNames};
+use crate::scenario::site_delays::SiteDelay;
 use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
 use netsplit_sim::{
     Frame, Input, Micros, Picture, ServiceState, SettingError, Sim, Status, StoryRecord, TimedInput, Trace,
@@ -445,7 +446,10 @@ impl Player {
         branch.name = name;
         // A search that starts mid-run begins with a reseed. Earlier inputs belong to the original run.
         let first = scenario.inputs.iter().rposition(|timed| matches!(timed.input, Input::Reseed(_)));
-        self.timeline.injected.add(&scenario.inputs[first.unwrap_or(0)..]);
+        let mut injected = scenario.inputs[first.unwrap_or(0)..].to_vec();
+        // *Heal* must not take away the distance between sites.
+        injected.retain(|timed| SiteDelay::of(timed, self.world().sites()).is_none());
+        self.timeline.injected.add(&injected);
         self.seek(scenario.shown);
         self.after_catching_up(earliest, move |player| player.rewind_to_lead_in(earliest));
         self.pace.set_playing(true);

@@ -15,6 +15,7 @@ mod role_binding;
 #[expect(clippy::module_inception, reason = "the scenario is what this folder is about")]
 mod scenario;
 pub mod silence;
+pub mod site_delays;
 pub mod text;
 pub mod transcript;
 pub mod verdict;
