@@ -49,6 +49,7 @@ async fn begin(message: Vec<u8>) -> Option<platform::Work> {
     }
     let begin = match kind {
         JobKind::Search => &BEGIN_SEARCH,
+        JobKind::Survey => &page::BEGIN_SURVEY,
         JobKind::Test => plugins::PROGRAMS.get()?.begin_test,
     };
     begin.load().await.inspect_err(platform::warn).ok()?(job.to_vec()).await

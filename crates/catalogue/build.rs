@@ -98,7 +98,7 @@ fn lessons(files: &[LessonFile], code: &str, path: impl Fn(&LessonFile) -> Optio
     list + "]"
 }
 
-/// The page downloads a lab's pseudocode as it is written (xtask/src/site_files.rs).
+/// The page downloads a lab's pseudocode as it is written (`xtask/src/site_files.rs`).
 fn check_algorithms() {
     for lab in netsplit_lab_folders::labs().iter().filter(|lab| lab.algorithm().exists()) {
         let file = lab.algorithm();
@@ -183,6 +183,7 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
         ["src", "page", "lab", "lab_panels", "start"] => vec!["start"],
         ["crates", "draw", "src", "stage", "explain", ..]
         | ["src", "page", "run", "stage", "tooltip", ..] => vec!["explanations"],
+        ["crates", "survival", ..] | ["src", "page", "run", "survival", ..] => vec!["survival"],
         ["src", "page", "example", ..] => vec!["example"],
         // The page never downloads this part.
         ["src", "bin", ..] => vec!["command_line"],
@@ -203,6 +204,7 @@ fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>) -> String {
         "start",
         "algorithm",
         "explanations",
+        "survival",
         "courses",
         "incidents",
         "practice",

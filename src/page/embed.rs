@@ -122,8 +122,9 @@ pub async fn embed(
 
     let mut highlights = Highlights::default();
     if let Some(text) = options.example {
+        let figure = options.figure.clone().unwrap_or_default();
         (address, highlights) =
-            OPEN_EXAMPLE.load().await?(text, address).await.map_err(|why| JsError::new(&why))?;
+            OPEN_EXAMPLE.load().await?(text, address, figure).await.map_err(|why| JsError::new(&why))?;
     }
     let mut route = match route_loader::parse_and_load_route(&address).await? {
         RouteLoadResult::Route(route @ (Route::Lab(_) | Route::Lesson { .. })) => route,

@@ -12,12 +12,12 @@ use std::pin::Pin;
 /// The address of a lesson or a run and how its stage looks, or else an error message.
 type Opened = Result<(String, Highlights), String>;
 
-/// Takes the example's text and the address that the element's attributes make.
-type OpenExample = fn(String, String) -> Pin<Box<dyn Future<Output = Opened>>>;
+/// Takes the example's text, the address that the element's attributes make, and its figure's attributes.
+type OpenExample = fn(String, String, String) -> Pin<Box<dyn Future<Output = Opened>>>;
 
 pub static OPEN_EXAMPLE: Lazy<OpenExample> = lazy!(embed_example: OpenExample = open);
 
-fn open(text: String, address: String) -> Pin<Box<dyn Future<Output = Opened>>> {
+fn open(text: String, address: String, figure: String) -> Pin<Box<dyn Future<Output = Opened>>> {
     Box::pin(async move {
         let example = InlineExample::read(&text, &address)?;
         if let Some(lesson) = example.lesson_address() {
@@ -25,7 +25,7 @@ fn open(text: String, address: String) -> Pin<Box<dyn Future<Output = Opened>>> 
         }
         labs::load(&example.lesson.lab).await.map_err(|why| why.to_string())?;
         start_slice(platform::now);
-        let mut playthrough = example.playthrough()?;
+        let mut playthrough = example.playthrough(&figure)?;
         loop {
             if let Some(run) = example.advance(&mut playthrough)? {
                 return Ok((run, example.highlights()));

@@ -18,3 +18,4 @@ mod run;
 mod widgets;
 
 pub use app::App;
+pub use run::survival::BEGIN_SURVEY;

@@ -22,6 +22,8 @@ pub fn cores_to_spare() -> usize {
 pub enum JobKind {
     /// The engine's search for a violation.
     Search,
+    /// The runs behind *What can it survive?*
+    Survey,
     /// A test of a user's WebAssembly module.
     Test,
 }

@@ -82,6 +82,7 @@ export async function mount(place, address, language, asked, tell, example) {
   if (root.adoptedStyleSheets?.includes(embedStyles) === false) root.adoptedStyleSheets = [...root.adoptedStyleSheets, LATE_STYLES, embedStyles];
   if (isOn(asked("slide"))) (await slides()).enlarge(place);
   const lines = FIGURE.filter(asked).map((name) => `${name}=${asked(name)?.replace(/\s+/g, " ")}`);
+  if (isOn(asked("survival"))) lines.push("survival=on");
   const figure = lines.length > 0 || example ? lines.join("\n") : undefined;
   const options = new EmbedAttributes(asked("controls") ?? "", autoplayOf(asked), loopOf(asked), isOn(asked("pseudocode")), figure, example);
   return embed(place, HOME, address, language, options, tell, loadFile);
@@ -191,7 +192,7 @@ const FRAME = sheet(`
 export function hasOwnLook(asked, address) {
   const [page, query] = address.split("?");
   const settings = page.endsWith("/lesson") ? [] : [...new URLSearchParams(query).keys()].filter((name) => name !== "seed");
-  return page.includes("/m/") || settings.length > 0 || ["hide", "show", "names"].some(asked) || asked("detail") === "outline";
+  return page.includes("/m/") || settings.length > 0 || ["hide", "show", "names", "sites"].some(asked) || asked("detail") === "outline";
 }
 
 /**

@@ -145,12 +145,16 @@ export interface NetsplitAttributes {
   show?: string;
   /** The nodes' names, in order: `Oslo Rome Bern`, or `New York, Rome`. */
   names?: string;
-  /** What readers can do: any of `kill`, `split` and `work`, or `nothing`. */
+  /** The sites and their numbers of servers, which fill them in order: `Frankfurt:3 Dublin:2`, or `New York:2, Rome:1`. */
+  sites?: string;
+  /** What readers can do: any of `kill`, `split`, `work` and `move`, or `nothing`. */
   allow?: string;
   /** Simulated seconds for each real second, from 0.0001 to 1000. */
   speed?: number | string;
   /** Shows the lab's live pseudocode beside the stage, or below it in a narrow embed. */
   pseudocode?: "" | "on" | "off" | boolean;
+  /** Shows the table *What can it survive?* beside the stage, or below it in a narrow embed. */
+  survival?: "" | "on" | "off" | boolean;
   /**
    * `off`: time stands still at first. A moment stands still unless this is there, and so does, on a phone or where the reader saves data,
    * every lab: it is a picture until somebody plays it.

@@ -39,7 +39,7 @@ fn words_on_stage(player: &Player, is_outline: bool) -> Vec<String> {
 fn run_of(text: &str, address: &str) -> Result<String, String> {
     let example = InlineExample::read(text, address)?;
     assert_eq!(example.lesson_address(), None);
-    Ok(example.advance(&mut example.playthrough()?)?.expect("there are no time slices"))
+    Ok(example.advance(&mut example.playthrough("")?)?.expect("there are no time slices"))
 }
 
 pub fn every_attribute_of_a_figure_works(lab: &'static Lab) {
@@ -204,4 +204,29 @@ fn an_embedded_figure_7_shows_every_log_from_its_start() {
     let cards = draw(&player, &request(&player, (798.0, 480.0), &light).arrange(), &light).0.cards;
     let firsts: Vec<u64> = cards.iter().flatten().filter_map(|card| Some(card.log?.first)).collect();
     assert_eq!(firsts, [1; 7]);
+}
+
+#[test]
+fn sites_take_the_servers_in_order_and_a_server_can_move() {
+    let (figure, mut playback) = open("#/raft?seed=1", "sites=Frankfurt:3 Dublin:2 Paris:0\nsurvival=on");
+    let sizes = |playback: &Playback| -> Vec<usize> {
+        playback.player().world().sites().iter().map(|site| site.nodes.len()).collect()
+    };
+    assert_eq!(sizes(&playback), [3, 2]);
+    assert!(figure.allows_moving && figure.sites == ["Frankfurt", "Dublin", "Paris"]);
+    let msg = parse_embed_command("move n3 Paris", &playback.player()).expect("it is valid");
+    playback.handle_msg(Side::Left, msg);
+    assert_eq!(sizes(&playback), [2, 1, 2]);
+    let msg = parse_embed_command("kill Dublin", &playback.player()).expect("it is valid");
+    assert_eq!(msg, Msg::ActAll(vec![Input::Crash(NodeId(3)), Input::Crash(NodeId(4))]));
+
+    for (attributes, remedy) in [
+        ("sites=Frankfurt", "such as `Frankfurt:3 Dublin:2`"),
+        ("sites=Frankfurt:4 Dublin:2", "Lower the numbers"),
+        ("sites=n1:2", "another name"),
+        ("allow=move", "`survival`"),
+    ] {
+        let why = error("#/raft?seed=1", attributes);
+        assert!(why.contains(remedy), "{attributes}: {why}");
+    }
 }

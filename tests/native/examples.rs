@@ -2,7 +2,8 @@
 
 use crate::command_line::run_cli;
 use netsplit_catalogue::{file, link};
-use netsplit_engine::player::Player;
+use netsplit_engine::controls::{Msg, Playback, delays_for_new_run};
+use netsplit_engine::player::{Player, Side};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_lessons::example::{self, Choice, Content, Example, Playthrough, Start, read_lesson, run_of};
@@ -208,5 +209,48 @@ fn the_command_line_gives_each_possible_answer_a_run_and_each_impossible_one_a_r
         let elected =
             story.lines().rfind(|line| line.contains("leader elected")).expect("a leader is elected");
         assert!(elected.contains(outcome["answer"].as_str().unwrap()), "{story}");
+    }
+}
+
+fn two_sites() -> Start {
+    let mut start = Start::blank(lab("raft"));
+    start.set_setting("servers", 5).unwrap();
+    start.spread_over(&["Frankfurt".to_owned(), "New York".to_owned()]).unwrap();
+    start.set_delay_between("Frankfurt", "New York", "12").unwrap();
+    start
+}
+
+#[test]
+fn sites_and_their_delays_are_part_of_an_examples_start() {
+    let mut start = two_sites();
+    assert_eq!(start.sites().iter().map(|site| site.nodes.len()).collect::<Vec<_>>(), [3, 2]);
+    assert!(start.rename_site("Frankfurt", "n1").is_err_and(|why| why.contains("already called n1")));
+    assert!(start.set_delay_between("Frankfurt", "New York", "soon").is_err());
+    start.rename_site("Frankfurt", "Bonn").unwrap();
+    start.set_field("n3", "site", "New York").unwrap();
+
+    let mut example = Example::new(&start);
+    assert!(
+        example.text().contains("do slow from=\"New York\" to=Bonn min=11 max=13\n"),
+        "{}",
+        example.text()
+    );
+    assert_eq!(Example::read(&example.text()).unwrap().text(), example.text());
+    let run = run_of(&example.text()).unwrap();
+    assert_eq!(Start::of(start.lab, &run).delay_between("Bonn", "New York"), Some(12 * MS));
+
+    let mut player = player_of(&run);
+    player.seek_time(50 * MS);
+    caption(&mut example, &player, "Later.");
+    assert_eq!((example.steps.len(), example.text().matches("slow").count()), (1, 2), "{}", example.text());
+}
+
+#[test]
+fn a_new_run_keeps_the_sites_and_their_delays() {
+    let mut playback = Playback::from_player(player_of(&two_sites().scenario()));
+    for msg in [Msg::NewRun, Msg::StartOver, Msg::RestartWithSetting("servers", 4), Msg::RestartWithSeed(9)] {
+        playback.handle_msg(Side::Left, msg.clone());
+        let player = playback.player();
+        assert_eq!((player.world().sites().len(), delays_for_new_run(&player).len()), (2, 2), "{msg:?}");
     }
 }

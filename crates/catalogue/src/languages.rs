@@ -99,6 +99,9 @@ pub static EXPLANATIONS: Texts = texts!(explanations);
 /// Translations of the accounts of real incidents.
 pub static INCIDENTS: Texts = texts!(incidents);
 
+/// Translations for *What can it survive?*
+pub static SURVIVAL: Texts = texts!(survival);
+
 pub static COURSES: Texts = texts!(courses);
 
 pub static PLAYGROUND: Texts = texts!(playground);

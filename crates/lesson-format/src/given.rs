@@ -1,10 +1,11 @@
-//! Moves `given` lines out of the steps, because they describe how a run starts.
+//! Moves `given` lines and the delays between sites out of the steps, because they describe how a run starts.
 
-use crate::{Action, Lesson, Move, Problem, ProblemKind};
+use crate::{Action, Lesson, Move, Piece, Problem, ProblemKind, SourcePos};
 
 /// Attaches each `given` line to the `begin` before it or, in the first run, to the lesson itself.
 pub fn move_to_start(lesson: &mut Lesson, problems: &mut Vec<Problem>) {
     let mut has_run_begun = false;
+    let mut has_moves = false;
     for step in &mut lesson.steps {
         let mut kept: Vec<Move> = Vec::new();
         for Move { place, what } in std::mem::take(&mut step.moves) {
@@ -14,7 +15,15 @@ pub fn move_to_start(lesson: &mut Lesson, problems: &mut Vec<Problem>) {
                     problems.push(Problem { place, wrong: ProblemKind::LateGiven });
                 }
                 (Action::Given(line), _) => lesson.given.push((place, line)),
+                (Action::Do(ref phrase), _)
+                    if let [Piece::Text(line)] = &phrase[..]
+                        && !has_moves
+                        && is_delay_between_sites(line, &lesson.given) =>
+                {
+                    lesson.delays.push((place, line.clone()));
+                }
                 (what, _) => {
+                    has_moves = true;
                     has_run_begun |= what.changes_run();
                     kept.push(Move { place, what });
                 }
@@ -22,6 +31,23 @@ pub fn move_to_start(lesson: &mut Lesson, problems: &mut Vec<Problem>) {
         }
         step.moves = kept;
     }
+}
+
+/// Whether a line reads like `slow from=Frankfurt to=Dublin min=11 max=13`.
+fn is_delay_between_sites(line: &str, given: &[(SourcePos, String)]) -> bool {
+    let sites = || given.iter().filter_map(|(_, given)| site_in(given));
+    let joins = |from| sites().any(|to| line.starts_with(&format!("slow from={from} to={to} ")));
+    line.starts_with("slow ") && !line.contains(" kind=") && sites().any(joins)
+}
+
+/// Returns the site in a `given` line as it is written, with any quotation marks.
+fn site_in(line: &str) -> Option<&str> {
+    let (_, rest) = line.split_once(" site=")?;
+    let end = match rest.strip_prefix('"') {
+        Some(quoted) => quoted.find('"')? + 2,
+        None => rest.find(' ').unwrap_or(rest.len()),
+    };
+    Some(&rest[..end])
 }
 
 impl Action {

@@ -28,6 +28,8 @@ pub struct Lesson {
     pub settings: Vec<(String, String)>,
     /// The `given` lines that set up the first run, each with its position and without its first word.
     pub given: Vec<(SourcePos, String)>,
+    /// The `slow` actions between sites that directly follow those lines, each with its position.
+    pub delays: Vec<(SourcePos, String)>,
     pub seed: Option<u64>,
     /// The one picture that every wide output shows. Our own lessons have none, and are arranged for each screen.
     pub staging: Option<Staging>,

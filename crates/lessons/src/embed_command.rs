@@ -1,8 +1,10 @@
 //! Text commands that a host page sends to an embedded lab.
 
+use crate::figure::sites;
 use crate::{ActionError, RoleNotHeld, line};
 use netsplit_engine::controls::{LessonAction, Msg};
 use netsplit_engine::player::{Player, StepSize};
+use netsplit_engine::scenario::given_names::renaming;
 use netsplit_engine::scenario::text::TextError;
 use netsplit_engine::scenario::{ScenarioError, preset};
 use netsplit_lesson_format::Role;
@@ -23,6 +25,9 @@ pub enum ParseError {
         t!("`{line}` needs a simulated time in milliseconds, for example `seek 1200`", line = .0)
     )]
     Time(String),
+    /// A node can't move to that site, for this reason.
+    #[error("{0}")]
+    Move(String),
     /// The user's program has no command with this name and these arguments.
     #[error("{}", t!(
         "`{line}` doesn't match any command in this protocol. Check the name and arguments. Available commands: {commands}",
@@ -75,11 +80,20 @@ pub fn parse_embed_command(line: &str, player: &Player) -> Result<Msg, ParseErro
         ("new", "run") => Msg::NewRun,
         ("seek", time) => Msg::SeekTime(micros(time).ok_or_else(|| ParseError::Time(line.to_owned()))?),
         ("scenario", id) => Msg::Scene(scene(player, id)?),
+        ("move", what) => move_node(what, player).map_err(ParseError::Move)?,
         _ => match <[Input; 1]>::try_from(read_inputs(line, player)?) {
             Ok([input]) => Msg::Act(input),
             Err(inputs) => Msg::ActAll(inputs),
         },
     })
+}
+
+/// Parses what follows the word `move`, such as `n3 Dublin`.
+fn move_node(what: &str, player: &Player) -> Result<Msg, String> {
+    let what = renaming(player.world()).first(what);
+    let (node, site) =
+        what.split_once(' ').ok_or(t!("`move` needs a node and a site, for example `move n3 Dublin`"))?;
+    Ok(Msg::Resized(Box::new(sites::moved(player, node, site.trim().trim_matches('"'))?)))
 }
 
 /// Parses an input. A user-written protocol would silently accept a misspelt argument or role, so those

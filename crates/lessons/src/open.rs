@@ -4,9 +4,11 @@ use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::resolve;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, Setup, mark_as_example};
+use netsplit_engine::scenario::given_names::parse_input;
+use netsplit_engine::scenario::text::TextError;
 use netsplit_engine::scenario::{Scenario, ScenarioError, preset, silence};
 use netsplit_lesson_format::{Lesson, SourcePos};
-use netsplit_sim::{GivenLine, SettingError, StateField, When};
+use netsplit_sim::{GivenLine, SettingError, StateField, TimedInput, When};
 use netsplit_text::t;
 
 #[derive(Debug, thiserror::Error)]
@@ -29,6 +31,9 @@ pub enum Why {
     /// The lab has no such scenario. Holds the requested id and a list of the valid ids.
     #[error("{}", t!("this lab has no scenario `{id}`. Available scenarios: {known}", id = .0, known = .1))]
     Scene(String, String),
+    /// The delay between sites at this position can't be read.
+    #[error("{1}")]
+    Delay(SourcePos, Box<TextError>),
 }
 
 /// Creates a player at the start of a lesson's run.
@@ -46,20 +51,21 @@ pub fn player(lesson: &Lesson) -> Result<Player, OpenError> {
                 .map_or(settings, |(place, _)| *place),
             Why::Scenario(ScenarioError::NoLab(..)) => lab,
             Why::Scene(..) => scenario,
+            Why::Delay(place, _) => *place,
             _ => settings,
         };
         OpenError { place, why }
     })
 }
 
-/// Returns a player at the start of the same run, with the `given` lines of `names` added.
+/// Returns a player at the start of the same run, with more `given` lines.
 ///
 /// # Errors
 /// Fails if a line doesn't fit the run.
-pub fn renamed(player: &Player, names: &[GivenLine]) -> Result<Player, SettingError> {
+pub fn renamed(player: &Player, given: &[GivenLine]) -> Result<Player, SettingError> {
     let branch = player.current_branch();
     let mut setup = branch.setup.clone();
-    setup.settings.give(names.iter().cloned());
+    setup.settings.give(given.iter().cloned());
     let mut renamed = Player::from_recording(setup, branch.inputs.clone(), When::after_all_events_at(0))?;
     if branch.is_example {
         mark_as_example(&mut renamed);
@@ -86,6 +92,7 @@ fn in_lab(lesson: &Lesson) -> Result<Player, Why> {
         check_names(lab, &run)?;
     }
     preset::rebind_roles(lab, &mut run);
+    run.inputs.splice(..0, delays(lesson, lab, &run)?);
     resolve::check(&run)?;
     let mut player =
         Player::from_recording(Setup::from_scenario(lab, &run), run.inputs, When::after_all_events_at(0))?;
@@ -93,6 +100,18 @@ fn in_lab(lesson: &Lesson) -> Result<Player, Why> {
         mark_as_example(&mut player);
     }
     Ok(player)
+}
+
+fn delays(lesson: &Lesson, lab: &Lab, run: &Scenario) -> Result<Vec<TimedInput>, Why> {
+    if lesson.delays.is_empty() {
+        return Ok(Vec::new());
+    }
+    let world = lab.build(&run.settings, run.seed)?;
+    let read = |(place, line): &(SourcePos, String)| {
+        let input = parse_input(lab, &*world, line).map_err(|why| Why::Delay(*place, Box::new(why)))?;
+        Ok(TimedInput { when: When::after_all_events_at(0), input })
+    };
+    lesson.delays.iter().map(read).collect()
 }
 
 /// Refuses a name that two nodes have.

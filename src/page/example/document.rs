@@ -35,7 +35,7 @@ impl Document {
         if lesson.lab != lab.about.id {
             return Err(vec![Finding::error(lesson.places[0], other_lab(&lesson.lab))]);
         }
-        let after_given = lesson.given.last().map_or(0, |(place, _)| place.line + 2);
+        let after_given = lesson.delays.last().or(lesson.given.last()).map_or(0, |(place, _)| place.line + 2);
         let steps = lesson.steps.iter().filter(|step| !step.moves.is_empty());
         self.step_lines = steps.map(|step| step.place.line.max(after_given)).collect();
         self.playthrough = Some(Playthrough::new(lesson).map_err(|why| vec![why])?);

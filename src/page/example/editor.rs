@@ -61,7 +61,7 @@ pub fn actions(inputs: &[TimedInput]) -> Vec<Input> {
 pub struct ExampleEditor {
     pub lab: &'static Lab,
     pub send: Callback<Event>,
-    dispatch: Callback<Msg>,
+    pub dispatch: Callback<Msg>,
     pub document: Document,
     /// The latest text that fits into a link, as the link holds it.
     pub payload: String,
@@ -393,7 +393,7 @@ impl Editor for ExampleEditor {
             }
             Msg::CodeChanged | Msg::Select(_) | Msg::Dialog(_) | Msg::Tool(_) => return Some(msg),
             Msg::Act(_) | Msg::ActAll(_) => {}
-            Msg::Tab(_) | Msg::Search(_) => {
+            Msg::Tab(_) | Msg::Search(_) | Msg::SurvivalTable { .. } => {
                 self.set_up = None;
                 self.shown = Shown::OtherPanels;
             }
@@ -448,10 +448,14 @@ impl Editor for ExampleEditor {
 
     fn css_classes(&self) -> String {
         class!(
-            matches!(self.shown, Shown::Steps | Shown::Text).then_some("example-open open-right"),
+            self.covers_panels().then_some("example-open open-right"),
             (self.shown == Shown::Text).then_some("as-text"),
             self.set_up.as_ref().map(|_| "setting-up")
         )
+    }
+
+    fn covers_panels(&self) -> bool {
+        matches!(self.shown, Shown::Steps | Shown::Text)
     }
 
     fn address(&self, playback: &Playback) -> Option<String> {

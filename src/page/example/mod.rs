@@ -10,6 +10,7 @@ mod panel;
 mod saving;
 mod set_up;
 mod set_up_form;
+mod set_up_sites;
 mod stage;
 mod steps;
 mod text;
@@ -57,6 +58,8 @@ pub trait Editor {
     fn slots(&self) -> Slots;
     fn stage_highlights(&self) -> Option<Rc<Highlights>>;
     fn css_classes(&self) -> String;
+    /// Whether the example stands where the lab's usual panels do.
+    fn covers_panels(&self) -> bool;
     /// Returns the address that holds the example, once it is more than the run on the screen.
     fn address(&self, playback: &Playback) -> Option<String>;
     /// Returns what *Share* offers, on the same condition.

@@ -105,7 +105,10 @@ impl ExampleEditor {
         let has_fields = !world.state_fields().is_empty();
         let is_checked =
             has_fields && world.is_state_given() && player.current_branch().setup.scene.is_none();
-        let lines = self.set_up.as_ref().map(|set_up| set_up.start.given_lines().join("\n"));
+        let lines = self
+            .set_up
+            .as_ref()
+            .map(|set_up| [set_up.start.given_lines(), set_up.start.delay_lines()].concat().join("\n"));
         html! {
             <div class="example-start">
                 if let Some(lines) = lines {

@@ -1,11 +1,11 @@
 //! *Set up*: changing how the example starts.
 
-use super::editor::{ExampleEditor, Request, Shown};
+use super::editor::{self, ExampleEditor, Request, Shown};
 use super::history::Change;
-use super::outcomes;
-use netsplit_engine::controls::{Playback, Selection};
+use super::{outcomes, set_up_sites};
+use netsplit_engine::controls::{Msg, Playback, Selection};
 use netsplit_engine::player::Player;
-use netsplit_engine::scenario::Scenario;
+use netsplit_engine::scenario::site_delays::SiteDelay;
 use netsplit_lessons::example::{Example, Start};
 use netsplit_sim::{Micros, Param, StateField, TimedInput};
 use serde::{Deserialize, Serialize};
@@ -16,15 +16,20 @@ pub enum Event {
     /// Holds the node's short name, the field's key and the text.
     Field(String, &'static str, String),
     Setting(&'static Param, String),
+    Site(set_up_sites::Event),
     Blank,
     FromScreen,
     Done,
+    /// Like `Done`, and opens *What can it survive?*
+    Survey,
 }
 
 pub struct SetUp {
     pub start: Start,
     /// The settings that decide which nodes there are.
     pub structural: Vec<&'static Param>,
+    /// The names of the sites, in the order of their rows. Unlike `start`, this has those without a node too.
+    pub sites: Vec<String>,
     pub typed: Vec<Typed>,
     /// What was on the screen, if the forms began with the example's own start instead.
     pub screen: Option<Screen>,
@@ -48,7 +53,20 @@ pub struct Screen {
 
 impl SetUp {
     fn new(start: Start, screen: Option<Screen>) -> Self {
-        SetUp { structural: structural(&start), start, typed: Vec::new(), screen, before_setting: None }
+        let structural = structural(&start);
+        let mut set_up =
+            SetUp { structural, start, sites: Vec::new(), typed: Vec::new(), screen, before_setting: None };
+        set_up.list_new_sites();
+        set_up
+    }
+
+    /// A setting can bring sites with it.
+    fn list_new_sites(&mut self) {
+        for site in self.start.sites() {
+            if !self.sites.contains(&site.name) {
+                self.sites.push(site.name);
+            }
+        }
     }
 
     fn set_setting(&mut self, param: &'static Param, text: &str) -> Result<(), String> {
@@ -56,6 +74,7 @@ impl SetUp {
         let mut start = self.before_setting.get_or_insert_with(|| (param.key, self.start.clone())).1.clone();
         start.set_setting(param.key, param.parse(text).map_err(|why| why.to_string())?)?;
         self.start = start;
+        self.list_new_sites();
         // Other fields might have gone or lost their values, and a value that was refused might fit now.
         let refused = self.refused();
         self.typed.clear();
@@ -90,7 +109,7 @@ impl SetUp {
         setting.or_else(|| self.start.nodes().first().map(|node| field_id(&node.name, "name")))
     }
 
-    fn note(&mut self, id: &str, text: String, result: Result<(), String>) {
+    pub(super) fn note(&mut self, id: &str, text: String, result: Result<(), String>) {
         self.typed.retain(|typed| typed.id != id);
         self.typed.push(Typed { id: id.to_owned(), text, mistake: result.err() });
     }
@@ -104,7 +123,8 @@ fn structural(start: &Start) -> Vec<&'static Param> {
 /// drawn by hand, so that its events can be named afterwards.
 fn lasting_actions(player: &Player) -> Vec<TimedInput> {
     if player.world().clock_display().is_some() && player.current_instant().at == 0 {
-        player.timeline.applied_inputs().to_vec()
+        let is_drawn = |timed: &&TimedInput| SiteDelay::of(timed, player.world().sites()).is_none();
+        player.timeline.applied_inputs().iter().filter(is_drawn).cloned().collect()
     } else {
         Start::partitions_on_screen(player)
     }
@@ -206,6 +226,12 @@ impl ExampleEditor {
                 set_up.note(&id, text, result);
                 actions = actions_for(&set_up.start, playback);
             }
+            Event::Site(event) => {
+                id = event.field_id();
+                self.focus = event.next_focus();
+                set_up.on_site_event(event);
+                set_up.before_setting = None;
+            }
             Event::Blank => {
                 *set_up = SetUp::new(Start::blank(self.lab), set_up.screen.take());
                 let text = Example::new(&set_up.start).text();
@@ -220,6 +246,13 @@ impl ExampleEditor {
                 self.focus = Some(SECTION_ID.to_owned());
             }
             Event::Done => return self.finish_set_up(),
+            Event::Survey => {
+                self.finish_set_up();
+                if self.set_up.is_none() {
+                    self.dispatch.emit(Msg::SurvivalTable { is_open: true });
+                }
+                return;
+            }
         }
         let start = set_up.start.clone();
         if set_up.refused().iter().any(|typed| typed.id == id) {
@@ -231,11 +264,14 @@ impl ExampleEditor {
 
     fn show_start(&mut self, actions: Vec<TimedInput>, playback: &mut Playback) {
         let Some(set_up) = &self.set_up else { return };
+        let mut run = set_up.start.scenario();
+        let delays = editor::actions(&run.inputs);
         // Once there are steps, they make the partitions.
-        let inputs = if self.document.steps().is_empty() { actions } else { Vec::new() };
-        let run = Scenario { inputs, ..set_up.start.scenario() };
+        if self.document.steps().is_empty() {
+            run.inputs.extend(actions);
+        }
         self.show_run(&run, playback);
-        self.kept_actions.clear();
+        self.kept_actions = delays;
     }
 
     fn finish_set_up(&mut self) {

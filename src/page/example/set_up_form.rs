@@ -23,18 +23,19 @@ const FORMS_MAX: usize = 40;
 const COMMON_FIELDS: usize = StateField::COMMON.len();
 const DONE_ID: &str = "set-up-done";
 
-struct Forms<'a> {
-    set_up: &'a SetUp,
-    nodes: &'a [NodeForm],
+pub struct Forms<'a> {
+    pub set_up: &'a SetUp,
+    pub nodes: &'a [NodeForm],
     /// What each node's fields come to, if some of them follow from others.
     booted: Vec<Vec<(&'static str, String)>>,
-    player: &'a Player,
-    send: Callback<Event>,
+    pub player: &'a Player,
+    pub send: Callback<Event>,
 }
 
 impl ExampleEditor {
     pub(super) fn set_up_view(&self, set_up: &SetUp, player: &Player) -> Html {
         let mut nodes = set_up.start.nodes();
+        let offers_sites = (2..=FORMS_MAX).contains(&nodes.len());
         nodes.truncate(FORMS_MAX);
         let has_derived = nodes.iter().flat_map(|node| &node.fields).any(|(field, _)| field.is_derived);
         let booted = if has_derived { set_up.start.booted_state() } else { Vec::new() };
@@ -50,7 +51,9 @@ impl ExampleEditor {
                     <div class="set-up-settings">
                         <button class="btn" onclick={forms.send.reform(|_| Event::Blank)}>{ t!("Start from blank") }</button>
                         { set_up.structural.iter().map(|param| forms.structural_view(param)).collect::<Html>() }
+                        if offers_sites { { forms.add_site_button() } }
                     </div>
+                    if offers_sites { { forms.sites_view() } }
                     { tables.iter().map(|table| forms.table_view(table)).collect::<Html>() }
                     <details class="set-up-others">
                         <summary>{ t!("Other settings") }</summary>
@@ -71,6 +74,9 @@ impl ExampleEditor {
                         }
                     </span></span>
                     { self.undo_button(player) }
+                    if !set_up.sites.is_empty() {
+                        <button class="btn" onclick={forms.send.reform(|_| Event::Survey)}>{ t!("What can it survive?") }</button>
+                    }
                     <button class="btn primary" id={DONE_ID} onclick={forms.send.reform(|_| Event::Done)}>{ t!(finish: "Done") }</button>
                 </div>
             </section>
@@ -137,17 +143,17 @@ fn short_label(label: &str) -> &str {
 }
 
 impl Forms<'_> {
-    fn typed(&self, id: &str) -> Option<&Typed> {
+    pub fn typed(&self, id: &str) -> Option<&Typed> {
         self.set_up.typed.iter().find(|typed| typed.id == id)
     }
 
     /// Returns the id of the text that says what is wrong with a field.
-    fn mistake_id(&self, id: &str) -> Option<String> {
+    pub fn mistake_id(&self, id: &str) -> Option<String> {
         self.typed(id)?.mistake.as_ref().map(|_| format!("{id}-mistake"))
     }
 
     /// Says what is wrong with a field. The reason was worded for a text file, with the field's key and backticks.
-    fn mistake_view(&self, id: &str, key: &str, label: &str) -> Option<Html> {
+    pub fn mistake_view(&self, id: &str, key: &str, label: &str) -> Option<Html> {
         let why = self.typed(id)?.mistake.as_ref()?;
         let why = capital(&why.replacen(&format!("`{key}`"), &format!("`{}`", short_label(label)), 1));
         let piece = |(i, text): (usize, &str)| {

@@ -17,6 +17,7 @@ use crate::page::run::panels::{AlgorithmProps, algorithm_view};
 use crate::page::run::playback_bar::{play_button_view, playback_controls_view};
 use crate::page::run::spoken_faults::spoken_faults_view;
 use crate::page::run::status_line::{Voice, status_line_view};
+use crate::page::run::survival::{SurvivalProps, survival_view};
 use crate::page::run::warnings::warnings_view;
 use crate::page::run::why::answer_view;
 use crate::page::widgets::icons::{self, icon};
@@ -27,7 +28,8 @@ use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::controls::{
-    DescribeOutcome, Dialog, ExplainAction, Msg, Notice, Permissions, Playback, Tool, explain_action,
+    DescribeOutcome, Dialog, ExplainAction, Msg, Notice, Permissions, Playback, PlayerHandle, Tool,
+    explain_action,
 };
 use netsplit_engine::player::{Player, Side, queries};
 use netsplit_text::t;
@@ -54,6 +56,8 @@ pub struct ControlSlots {
     pub spoken_faults: Html,
     /// The pseudocode beside an embed.
     pub pseudocode: Option<Html>,
+    /// *What can it survive?* beside an embed, with its heading.
+    pub table: Html,
 }
 
 /// The code that a lab's first frame can do without.
@@ -118,12 +122,28 @@ impl LabPage {
                     dispatch: self.dispatch.clone(),
                 })
             }),
+            table: self.embedded_table(&player),
             status: memo_view((player, self.dispatch.clone()), run_status_view),
             transport: self.transport(),
             dialog: memo_view(self.dialog_props(), active_dialog_view),
             spoken_faults: spoken_faults_view(&self.player(), self.voice),
             answer: answer_view(&self.playback, std::slice::from_ref(&self.dispatch)),
         }
+    }
+
+    fn embedded_table(&self, player: &PlayerHandle) -> Html {
+        let Some(figure) = self.place.figure().filter(|figure| figure.shows_table) else {
+            return Html::default();
+        };
+        let has_sites = !figure.sites.is_empty() || !player.get().world().sites().is_empty();
+        let props = SurvivalProps {
+            player: player.clone(),
+            memory: None,
+            spare_sites: (figure.allows_moving && has_sites).then(|| figure.sites.clone()),
+            dispatch: self.dispatch.clone(),
+        };
+        let title = t!("What can it survive?");
+        html! { <div class="embed-table" role="group" aria-label={title} tabindex="0"><h2>{ title }</h2>{ survival_view(props) }</div> }
     }
 
     fn status_line(&self, has_buttons: bool) -> Html {

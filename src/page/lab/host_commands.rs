@@ -88,7 +88,7 @@ impl LabPage {
                     // Commands with `waits` set come from links in the host page's text, and a reader who
                     // clicks such a link wants to see its effect.
                     let resumes = command.waits
-                        && matches!(action, EmbedCommandAction::Do(Msg::Act(_)))
+                        && matches!(action, EmbedCommandAction::Do(Msg::Act(_) | Msg::ActAll(_)))
                         && matches!(self.playback.notice, Some(Notice::Violation { .. }));
                     self.perform_host_action(action);
                     if resumes

@@ -240,6 +240,7 @@ impl Component for LabPage {
         let dialog = std::mem::take(&mut controls.dialog);
         let spoken_faults = std::mem::take(&mut controls.spoken_faults);
         let pseudocode = controls.pseudocode.take();
+        let table = std::mem::take(&mut controls.table);
         let has_tabs = !self.place.is_embedded() && self.active_lesson.is_none();
         let floating_answer = (!has_tabs).then(|| std::mem::take(&mut controls.answer));
         html! {
@@ -258,6 +259,7 @@ impl Component for LabPage {
                 if self.embeds_pseudocode() {
                     <div class="embed-panel" role="group" aria-label={t!("Algorithm")}>{ pseudocode }</div>
                 }
+                if self.place.figure().is_some_and(|figure| figure.shows_table) { <div class="embed-panel">{ table }</div> }
                 { floating_answer }
                 { dialog }
                 { spoken_faults }
@@ -286,9 +288,9 @@ fn open_run(route: &Route, place: &HostMode) -> (Playback, Option<Box<dyn Active
         }
         Route::Lesson { which, step } => {
             let open = OPEN_LESSON.get().expect("the application has loaded what gives lessons");
-            let names = place.figure().map(|figure| figure.names.clone()).unwrap_or_default();
+            let given = place.figure().map(|figure| figure.given.clone()).unwrap_or_default();
             let (active_lesson, player) =
-                open(which, *step, &names).expect("the application has looked at the lesson");
+                open(which, *step, &given).expect("the application has looked at the lesson");
             (Playback::from_player(player), Some(active_lesson))
         }
         Route::Catalogue

@@ -213,7 +213,8 @@ impl LabPage {
     /// Returns whether the reader can do this. The host page can do anything.
     fn is_allowed(&self, msg: &Msg) -> bool {
         let might_answer = self.active_lesson.is_some() && matches!(msg, Msg::Select(_));
-        might_answer || self.place.permissions().allows(msg)
+        let moves = matches!(msg, Msg::Resized(_)) && self.place.figure().is_some_and(|it| it.allows_moving);
+        might_answer || moves || self.place.permissions().allows(msg)
     }
 
     fn key(&mut self, event: &KeyboardEvent) -> bool {
@@ -229,7 +230,10 @@ impl LabPage {
             Some(panels) => panels.handle_msg(msg, &mut self.playback),
             None => Some(msg),
         };
-        if matches!(msg, Some(Msg::StartOver | Msg::NewRun | Msg::Opening | Msg::Scene(_))) {
+        if matches!(
+            msg,
+            Some(Msg::StartOver | Msg::NewRun | Msg::Opening | Msg::Scene(_) | Msg::Watch { .. })
+        ) {
             self.cancel_pending_commands();
         }
         match msg {

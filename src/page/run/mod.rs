@@ -18,6 +18,7 @@ pub mod solved_challenges;
 pub mod spoken_faults;
 pub mod stage;
 pub mod status_line;
+pub mod survival;
 mod timeline;
 pub mod warnings;
 pub mod why;

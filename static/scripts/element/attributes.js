@@ -3,7 +3,7 @@
 /** @typedef {(name: string) => string | null} Asked Returns the text of an attribute, or `null` if it is absent. */
 
 // The attributes with which an author makes a figure (crates/lessons/src/figure).
-export const FIGURE = ["detail", "hide", "show", "names", "allow", "speed"];
+export const FIGURE = ["detail", "hide", "show", "names", "sites", "allow", "speed"];
 // Attributes that aren't lab parameters. `OURS` belong to this element, and `HTML` to HTML or a framework.
 export const OURS = new Set([
   "lab",
@@ -14,6 +14,7 @@ export const OURS = new Set([
   "theme",
   "controls",
   "pseudocode",
+  "survival",
   "autoplay",
   "loop",
   "height",

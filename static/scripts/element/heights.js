@@ -11,8 +11,8 @@ const LESSON_HEIGHT = 560;
 const PHONE_EXTRA = 232;
 // An example is watched step by step, so its picture and its buttons have to fit on a phone's screen together.
 const PHONE_EXAMPLE_HEIGHT = 660;
-// There, the pseudocode goes below the lab.
-const PSEUDOCODE_EXTRA = 290;
+// There, the pseudocode or the table goes below the lab.
+const PANEL_EXTRA = 290;
 // How much lower a figure is in outline, without its status, without its sentence or its timeline, and without both. The second number of
 // each pair is for a phone.
 const SAVED = { outline: [0, 84], status: [32, 32], either: [36, 42], both: [40, 86] };
@@ -36,9 +36,9 @@ export function usualHeight(asked, isLesson, isPhone, isExample) {
     lacks("status") ? SAVED.status : undefined,
     [undefined, SAVED.either, SAVED.both][["sentence", "timeline"].filter(lacks).length],
   ];
-  const hasPseudocode = isOn(asked("pseudocode"));
-  if (isExample && isPhone && !hasPseudocode) return PHONE_EXAMPLE_HEIGHT;
-  // Beside pseudocode, the stage is as narrow as on a phone.
-  const extra = hasPseudocode ? PHONE_EXTRA + (isPhone ? PSEUDOCODE_EXTRA : 0) : isPhone ? PHONE_EXTRA : 0;
+  const hasPanel = isOn(asked("pseudocode")) || isOn(asked("survival"));
+  if (isExample && isPhone && !hasPanel) return PHONE_EXAMPLE_HEIGHT;
+  // Beside a panel, the stage is as narrow as on a phone.
+  const extra = hasPanel ? PHONE_EXTRA + (isPhone ? PANEL_EXTRA : 0) : isPhone ? PHONE_EXTRA : 0;
   return saved.reduce((height, pair) => height - (pair?.[Number(isPhone)] ?? 0), (isLesson ? LESSON_HEIGHT : HEIGHT) + extra);
 }

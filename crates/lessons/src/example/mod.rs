@@ -6,11 +6,13 @@
 pub mod link;
 mod playthrough;
 mod script;
+mod sites;
 pub mod staging;
 mod start;
 mod step;
 
 pub use playthrough::{Playthrough, run_of};
+pub(crate) use start::explain;
 pub use start::{NodeForm, Start};
 pub use step::{Choice, Content, Step};
 
@@ -34,6 +36,7 @@ pub struct Example {
     /// What those lines say about the picture.
     staging: Staging,
     title: String,
+    /// The `given` lines, and the delays between sites.
     given: Vec<String>,
     pub steps: Vec<Step>,
     /// The summary, exactly as it was written.
@@ -69,14 +72,15 @@ impl Example {
         let end = titles.next().unwrap_or(lines.len());
         let title = title_line.map_or("", |line| &lines[line][2..]).to_owned();
         let summary = lines[end..].join("\n");
+        let start_lines = lesson.given.iter().chain(&lesson.delays).map(|(place, _)| place.line as usize - 1);
         // Blanking these lines leaves the numbers of the others as they are.
-        for line in
-            title_line.into_iter().chain(lesson.given.iter().map(|(place, _)| place.line as usize - 1))
-        {
+        for line in title_line.into_iter().chain(start_lines) {
             lines[line] = "";
         }
         let steps = step::split(&lesson, &lines[..end], body + 1);
-        let given = lesson.given.iter().map(|(_, line)| format!("given {line}")).collect();
+        let given = lesson.given.iter().map(|(_, line)| format!("given {line}"));
+        let delays = lesson.delays.iter().map(|(_, line)| format!("do {}", line.replace('{', "{{")));
+        let given = given.chain(delays).collect();
         Ok(Example { front, staging: lesson.staging.unwrap_or_default(), title, given, steps, summary })
     }
 
@@ -100,11 +104,11 @@ impl Example {
         self.title = step::escape(title);
     }
 
-    /// Replaces the lab, the settings, the seed and the `given` lines. The steps stay as they are.
+    /// Replaces the lab, the settings, the seed, the `given` lines and the delays. The steps stay as they are.
     pub fn set_start(&mut self, start: &Start) {
         self.remove_front_lines(&["lab", "settings", "seed"]);
         self.front.splice(..0, start.front_lines());
-        self.given = start.given_lines();
+        self.given = [start.given_lines(), start.delay_lines()].concat();
     }
 
     pub fn staging(&self) -> Staging {

@@ -26,10 +26,15 @@ impl Playthrough {
     /// # Errors
     /// Fails if the lab, a setting or a `given` line is wrong.
     pub fn new(lesson: Lesson) -> Result<Self, Finding> {
-        let mut player = open::player(&lesson).map_err(|why| Finding::error(why.place, why.to_string()))?;
+        let player = open::player(&lesson).map_err(|why| Finding::error(why.place, why.to_string()))?;
+        Ok(Playthrough::of(lesson, player))
+    }
+
+    /// `player` must be at the start of the lesson's run.
+    pub(crate) fn of(lesson: Lesson, mut player: Player) -> Self {
         let start = run_so_far(&player);
         let guide = Guide::begin_in_slices(Rc::new(lesson), &mut player);
-        Ok(Playthrough { guide, player, start, ends: Vec::new(), highlights: Vec::new(), is_over: false })
+        Playthrough { guide, player, start, ends: Vec::new(), highlights: Vec::new(), is_over: false }
     }
 
     /// Plays until the time slice is over. Returns whether the example has ended.

@@ -3,6 +3,7 @@
 use super::Start;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
+use netsplit_engine::scenario::site_delays::SiteDelay;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_sim::{Micros, TimedInput, When, format_decimal};
 
@@ -31,14 +32,22 @@ pub fn between(lab: &Lab, earlier: &Scenario, later: &Scenario) -> Vec<String> {
     lines
 }
 
-pub fn from_start(lab: &Lab, run: &Scenario) -> Vec<String> {
+/// Returns the lines from the start of the example's first run, which already has the delays between its sites.
+pub fn from_start(lab: &'static Lab, run: &Scenario) -> Vec<String> {
+    let sites = Start::of(lab, run).sites();
+    let mut run = run.clone();
+    run.inputs.retain(|timed| SiteDelay::of(timed, &sites).is_none());
+    all_lines(lab, &run)
+}
+
+fn all_lines(lab: &Lab, run: &Scenario) -> Vec<String> {
     between(lab, &Scenario { inputs: Vec::new(), shown: When::default(), ..run.clone() }, run)
 }
 
 /// Returns the lines that leave the `previous` run and play `run` from its start.
 pub fn in_new_run(lab: &'static Lab, previous: Option<&Scenario>, run: &Scenario) -> Vec<String> {
     let previous = Start::of(lab, previous.unwrap_or(run));
-    [Start::of(lab, run).begin_lines(&previous), from_start(lab, run)].concat()
+    [Start::of(lab, run).begin_lines(&previous), all_lines(lab, run)].concat()
 }
 
 fn wait(from: Micros, until: Micros) -> Option<String> {

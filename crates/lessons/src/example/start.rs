@@ -4,6 +4,7 @@ use netsplit_catalogue::examples;
 use netsplit_engine::lab::{Lab, Settings};
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::given_names::renaming;
+use netsplit_engine::scenario::site_delays::{self, SiteDelay};
 use netsplit_engine::scenario::{Scenario, preset, silence};
 use netsplit_engine::search::outcomes;
 use netsplit_kit::starting_values;
@@ -22,6 +23,7 @@ pub struct Start {
     seed: u64,
     /// Each given value: the node's short name, the field's key and the text.
     values: Vec<(String, String, String)>,
+    pub(super) delays: Vec<SiteDelay>,
 }
 
 /// One node as the editor shows it.
@@ -41,9 +43,11 @@ impl Start {
     /// Returns the start of a valid run.
     pub fn of(lab: &'static Lab, run: &Scenario) -> Self {
         let settings = run.settings.without_given();
-        let mut start = Start { lab, settings, seed: run.seed, values: Vec::new() };
+        let mut start = Start { lab, settings, seed: run.seed, values: Vec::new(), delays: Vec::new() };
+        let is_plain = !run.settings.has_given() && run.inputs.is_empty();
+        let world = (!is_plain).then(|| lab.build(&run.settings, run.seed).ok()).flatten();
+        start.delays = site_delays::read(&run.inputs, world.as_deref().map_or(&[], Sim::sites));
         // Short names stay valid when a node is renamed again.
-        let world = run.settings.has_given().then(|| lab.build(&run.settings, run.seed).ok()).flatten();
         for line in run.settings.given() {
             let short = world.as_deref().map(|it| line.with_short_names(&renaming(it), it.state_fields()));
             let line = short.as_ref().unwrap_or(line);
@@ -57,7 +61,7 @@ impl Start {
     /// Returns a start with nothing given, and without requests or faults of the lab's own.
     pub fn blank(lab: &'static Lab) -> Self {
         let settings = blank_settings(lab).map(|setting| setting.to_pair()).collect();
-        Start { lab, settings, seed: preset::DEFAULT_SEED, values: Vec::new() }
+        Start { lab, settings, seed: preset::DEFAULT_SEED, values: Vec::new(), delays: Vec::new() }
     }
 
     /// Returns a start from the nodes' state at the playhead. Messages in flight, timers and any value that a field
@@ -66,8 +70,9 @@ impl Start {
         let lab = player.lab();
         let world = player.world();
         let mut run = super::run_so_far(player);
-        let has_only_cuts = run.inputs.iter().all(|timed| matches!(timed.input, Input::Cut { .. }));
-        let is_as_typed = run.shown.at == 0 && has_only_cuts && run.settings.has_given();
+        let is_only_network_changed =
+            run.inputs.iter().all(|timed| matches!(timed.input, Input::Cut { .. } | Input::Rule(_)));
+        let is_as_typed = run.shown.at == 0 && is_only_network_changed && run.settings.has_given();
         // Fields that were left empty should go on following the others. A swarm has too many nodes to copy.
         if is_as_typed || player.frame().is_swarm() {
             return Start::of(lab, &run);
@@ -118,7 +123,7 @@ impl Start {
 
     /// Returns the text of each node's fields once it has booted. This includes those that follow from others.
     pub fn booted_state(&self) -> Vec<Vec<(&'static str, String)>> {
-        let Some(world) = outcomes::booted(self.lab, &self.scenario().settings) else { return Vec::new() };
+        let Some(world) = outcomes::booted(self.lab, &self.all_settings()) else { return Vec::new() };
         (0..world.node_names().len()).map(|node| printed_state(self.lab, &*world, node.into())).collect()
     }
 
@@ -131,9 +136,16 @@ impl Start {
 
     /// Returns the run, at the instant at which its nodes have booted.
     pub fn scenario(&self) -> Scenario {
+        let settings = self.all_settings();
+        let inputs = site_delays::inputs(&self.delays, self.lab, &settings);
+        let shown = When::after_all_events_at(0);
+        Scenario { settings, seed: self.seed, inputs, shown, ..preset::fresh(self.lab) }
+    }
+
+    fn all_settings(&self) -> Settings {
         let mut settings = self.settings.clone();
         settings.give(self.given());
-        Scenario { settings, seed: self.seed, shown: When::after_all_events_at(0), ..preset::fresh(self.lab) }
+        settings
     }
 
     /// Returns every node with its fields.
@@ -219,7 +231,7 @@ impl Start {
 
     /// Says why no real run gets to this state, if the lab knows a reason.
     pub fn objections(&self) -> Vec<String> {
-        outcomes::objections(self.lab, examples::of(self.lab), &self.scenario().settings)
+        outcomes::objections(self.lab, examples::of(self.lab), &self.all_settings())
     }
 
     /// Whether two runs of one lab start in the same way, however their settings are written.
@@ -232,7 +244,7 @@ impl Start {
     }
 
     pub(super) fn front_lines(&self) -> Vec<String> {
-        let silenced = silence::silenced_setting(self.lab, &self.scenario().settings).map(|rate| rate.key);
+        let silenced = silence::silenced_setting(self.lab, &self.all_settings()).map(|rate| rate.key);
         let changed = self.settings_text(|param| if Some(param.key) == silenced { 0 } else { param.default });
         let mut lines = vec![format!("lab: {}", self.lab.about.id)];
         lines.extend((!changed.is_empty()).then(|| format!("settings:{changed}")));
@@ -282,8 +294,8 @@ impl Start {
             .concat()
     }
 
-    fn build(&self) -> Result<Box<dyn Sim>, SettingError> {
-        self.lab.build(&self.scenario().settings, self.seed)
+    pub(super) fn build(&self) -> Result<Box<dyn Sim>, SettingError> {
+        self.lab.build(&self.all_settings(), self.seed)
     }
 
     /// Whether the settings alone keep a node down at the start, as they do a spare.
@@ -297,7 +309,7 @@ impl Start {
         found.map_or("", |(.., text)| text)
     }
 
-    fn put(&mut self, node: &str, key: &str, text: &str) {
+    pub(super) fn put(&mut self, node: &str, key: &str, text: &str) {
         self.values.retain(|(other, other_key, _)| other != node || other_key != key);
         if !text.is_empty() {
             self.values.push((node.to_owned(), key.to_owned(), text.to_owned()));
@@ -312,7 +324,7 @@ fn blank_settings(lab: &'static Lab) -> impl Iterator<Item = Setting> {
 }
 
 /// Leaves out the `given` line, which somebody who types into a field has never seen.
-fn explain(why: &SettingError) -> String {
+pub(crate) fn explain(why: &SettingError) -> String {
     if let SettingError::Given(_, why) = why { why.clone() } else { why.to_string() }
 }
 

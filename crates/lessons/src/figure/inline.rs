@@ -1,7 +1,9 @@
 //! An example whose text stands inside the element.
 
+use super::{attribute, sites};
 use crate::check::Finding;
 use crate::example::{Playthrough, link, read_lesson, staging};
+use crate::open;
 use netsplit_catalogue::route::{self, LessonSource};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::scenario::{Scenario, query};
@@ -63,12 +65,20 @@ impl InlineExample {
             .unwrap_or_default()
     }
 
-    /// Starts to work out the run of an example without captions. Its lab must be loaded.
+    /// Starts to work out the run of an example without captions. Its lab must be loaded. The example can name the
+    /// sites in `figure`, which has the attributes that [`Figure::read`](super::Figure::read) takes.
     ///
     /// # Errors
     /// Fails if the lab, a setting or a `given` line is wrong.
-    pub fn playthrough(&self) -> Result<Playthrough, String> {
-        Playthrough::new(self.lesson.clone()).map_err(|why| describe(&why, self.added_lines))
+    pub fn playthrough(&self, figure: &str) -> Result<Playthrough, String> {
+        let mut player = open::player(&self.lesson)
+            .map_err(|why| describe(&Finding::error(why.place, why.to_string()), self.added_lines))?;
+        let mut setup = player.current_branch().setup.clone();
+        let given = sites::place(&mut setup, &sites::read(attribute(figure, "sites"))?)?;
+        if !given.is_empty() {
+            player = open::renamed(&player, &given).map_err(|why| why.to_string())?;
+        }
+        Ok(Playthrough::of(self.lesson.clone(), player))
     }
 
     /// Plays for a time slice. At the end, returns the address of a plain run with the example's actions.

@@ -3,6 +3,7 @@
 
 mod inline;
 mod parts;
+pub mod sites;
 
 pub use inline::InlineExample;
 pub(crate) use parts::leave_out_figures;
@@ -28,15 +29,24 @@ const ACTIONS: [(&str, Permissions); 4] = [
     ("work", Permissions::WORK),
     ("nothing", Permissions::NOTHING),
 ];
+/// The word of `allow` for moving a server to another site.
+const MOVE: &str = "move";
 /// The most characters of a wrong word that an error repeats.
 const QUOTED_MAX: usize = 40;
 
 /// What an author has chosen.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Figure {
     pub permissions: Permissions,
-    /// The `given` lines that rename the nodes.
-    pub names: Vec<GivenLine>,
+    /// The `given` lines that rename the nodes and place them in sites.
+    pub given: Vec<GivenLine>,
+    /// The names of the sites, including those without a server.
+    pub sites: Vec<String>,
+    /// Whether *What can it survive?* stands beside the stage.
+    pub shows_table: bool,
+    /// Whether readers can move a server to another site, which they do above that table.
+    pub allows_moving: bool,
     pub hidden_nodes: Vec<NodeId>,
     pub hides_labels: bool,
     /// The CSS classes that say what is hidden or forbidden, such as `without-status`.
@@ -52,23 +62,28 @@ pub struct Figure {
 
 impl Figure {
     /// Reads `attributes`, which has a `name=value` on each line, for a lab or a lesson that has been loaded. The
-    /// nodes of a lab's run are renamed in place.
+    /// nodes of a lab's run are renamed and put into their sites in place.
     ///
     /// # Errors
     /// Says which value is wrong, and lists the right ones.
     pub fn read(attributes: &str, route: &mut Route) -> Result<Figure, String> {
-        let value = |name: &str| {
-            let found = attributes.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix('='));
-            found.unwrap_or_default().trim()
-        };
+        let value = |name: &str| attribute(attributes, name);
         let mut setup = setup_of(route)?;
         let mut figure = Figure {
             is_outline: is_outline(value("detail"))?,
             permissions: permissions(value("allow"))?,
             speed: speed(value("speed"))?,
-            names: rename(&mut setup, &words(value("names")))?,
+            given: rename(&mut setup, &words(value("names")))?,
             ..Figure::default()
         };
+        let sites = sites::read(value("sites"))?;
+        figure.given.extend(sites::place(&mut setup, &sites)?);
+        for (name, _) in sites {
+            if figure.sites.iter().all(|known| known != name) {
+                figure.sites.push(name.to_owned());
+            }
+        }
+        figure.choose_table(route, value("survival"), value("allow"))?;
         figure.choose_parts(&setup, value("hide"), value("show"))?;
         let forbidden = ACTIONS.iter().filter(|(_, action)| !figure.permissions.has(*action));
         let absent = figure.hidden_frame_parts.iter().chain(forbidden.map(|(name, _)| name));
@@ -106,6 +121,19 @@ impl Figure {
         playback.handle_msg(Side::Left, self.script.clone().map_or(Msg::StartOver, Msg::Resized));
         playback.player_mut().timeline.history.clear();
         self.apply_to(playback);
+    }
+
+    fn choose_table(&mut self, route: &Route, survival: &str, allow: &str) -> Result<(), String> {
+        let names_moving = words(allow).contains(&MOVE);
+        self.shows_table = !survival.is_empty();
+        self.allows_moving = self.shows_table && (names_moving || allow.is_empty());
+        if self.shows_table && !matches!(route, Route::Lab(_)) {
+            return Err(t!("`survival` doesn't work with a lesson. Remove it, or embed the lab").to_owned());
+        }
+        if names_moving && !self.shows_table {
+            return Err(t!("readers move servers beside the table. Add the attribute `survival`").to_owned());
+        }
+        Ok(())
     }
 
     /// `show` hides the others of each kind that it mentions: frame parts, nodes and the lab's own parts.
@@ -174,6 +202,11 @@ impl Choice {
     }
 }
 
+fn attribute<'a>(attributes: &'a str, name: &str) -> &'a str {
+    let found = attributes.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix('='));
+    found.unwrap_or_default().trim()
+}
+
 fn known_names<'a>(world: &'a dyn Sim, parts: &'a Parts) -> Vec<&'a str> {
     /// A swarm's nodes are only numbered.
     const NODES_MAX: usize = 30;
@@ -224,9 +257,10 @@ fn is_outline(detail: &str) -> Result<bool, String> {
 
 fn permissions(list: &str) -> Result<Permissions, String> {
     let mut all = if list.is_empty() { Permissions::ALL } else { Permissions::NOTHING };
-    for word in words(list) {
+    let known = || [&ACTIONS.map(|(name, _)| name)[..], &[MOVE]].concat();
+    for word in words(list).into_iter().filter(|word| *word != MOVE) {
         let action = ACTIONS.iter().find(|(name, _)| *name == word);
-        all = all.with(action.ok_or_else(|| unknown("allow", word, &ACTIONS.map(|(name, _)| name)))?.1);
+        all = all.with(action.ok_or_else(|| unknown("allow", word, &known()))?.1);
     }
     Ok(all)
 }

@@ -1,5 +1,6 @@
 //! Merges the failures that end alike into rows, and sums them up.
 
+mod markdown;
 mod summary;
 mod verdict;
 

@@ -3,6 +3,7 @@
 use super::challenges::challenge_list_view;
 use super::settings::param_view;
 use crate::page::run::panels::fold_view;
+use crate::page::widgets::icons::{self, icon};
 use crate::platform::saved_file;
 use netsplit_engine::controls::{Dialog, Msg};
 use netsplit_engine::player::Player;
@@ -13,6 +14,18 @@ use yew::prelude::*;
 
 /// The number of rows for rules. If there are more rules, the last row unfolds the rest.
 const RULE_ROWS: usize = 2;
+
+pub const TABLE_BUTTON_ID: &str = "survival-button";
+
+/// Renders the button that opens *What can it survive?*, and then is its heading and the way back.
+pub fn table_button_view(is_open: bool, dispatch: &Callback<Msg>) -> Html {
+    let onclick = dispatch.reform(move |_| Msg::SurvivalTable { is_open: !is_open });
+    html! {
+        <button type="button" class="survival-button" id={TABLE_BUTTON_ID} aria-expanded={is_open.to_string()} {onclick}>
+            { t!("What can it survive?") }{ icon(if is_open { icons::BACK } else { icons::FORWARD }) }
+        </button>
+    }
+}
 
 pub fn rules_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let rules: Vec<&'static Param> = player.lab().params().filter(|param| param.rule).collect();

@@ -18,7 +18,7 @@ use crate::page::lesson::ActiveLesson;
 use crate::page::plugins::{self, Tester, TesterCallbacks, TesterEvent};
 use crate::page::run::dialogs::share_example::EditedExample;
 use crate::page::run::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
-use crate::page::run::{panels, search};
+use crate::page::run::{panels, search, survival};
 use crate::platform;
 use netsplit_catalogue::incidents;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
@@ -149,6 +149,11 @@ struct LoadedLabPanels {
     leaving: Vec<platform::Listener>,
     /// The id of the control that the link points at, until that control has appeared.
     sought: Option<String>,
+    /// Whether *What can it survive?* takes the place of the rest of *Break it*.
+    is_table_open: bool,
+    /// Whether the table's button has yet to get the focus.
+    focuses_table: bool,
+    table: survival::Memory,
     search: SearchRunner,
     /// Takes the place of `search` in a module's lab.
     tester: Option<Box<dyn Tester>>,
@@ -183,6 +188,9 @@ impl LoadedLabPanels {
             topic: None,
             leaving: Vec::new(),
             sought: None,
+            is_table_open: false,
+            focuses_table: false,
+            table: survival::Memory::default(),
             is_opening: true,
             tab: None,
             default_tab: Tab::BreakIt,
@@ -212,6 +220,7 @@ impl LoadedLabPanels {
         {
             self.tab = None;
             self.default_tab = Tab::BreakIt;
+            self.is_table_open = false;
             if is_screen_small() {
                 self.dispatch.emit(Msg::Dialog(Some(Dialog::Incident)));
             }
@@ -286,7 +295,7 @@ impl LabPanels for LoadedLabPanels {
             }
             _ => msg,
         };
-        if matches!(msg, Msg::Tab(_) | Msg::Search(_)) {
+        if matches!(msg, Msg::Tab(_) | Msg::Search(_) | Msg::SurvivalTable { .. }) {
             playback.close_question();
         }
         if let Some(start) = &mut self.start {
@@ -299,6 +308,11 @@ impl LabPanels for LoadedLabPanels {
         }
         match msg {
             Msg::Tab(tab) => self.open_tab(tab),
+            Msg::SurvivalTable { is_open } => {
+                self.open_tab(Tab::BreakIt);
+                self.is_table_open = is_open;
+                self.focuses_table = true;
+            }
             Msg::Search(_) if let Some(tester) = &self.tester => tester.start_test(),
             Msg::Search(ask) => self.handle_search_msg(ask, playback),
             other => {
@@ -395,6 +409,7 @@ impl LabPanels for LoadedLabPanels {
         if let Some(editor) = &mut self.editor {
             editor.after_render();
         }
+        self.focuses_table = self.focuses_table && !platform::focus(break_it::TABLE_BUTTON_ID);
         self.sought.take_if(|id| platform::reveal(id));
     }
 }

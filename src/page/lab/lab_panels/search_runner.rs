@@ -149,6 +149,7 @@ impl LoadedLabPanels {
             self.search.wants_focus = (!has_editor(playback)).then_some("hunt-go");
         }
         self.are_panels_open = true;
+        self.is_table_open = false;
         if self.search.state.form == SearchRequest::default() {
             self.search.state().form = SearchRequest::for_lab(playback.player().lab());
         }

@@ -10,10 +10,11 @@ use crate::page::run::incident::{Place, incident_button, incident_view};
 use crate::page::run::panels::{self, TabbedPanels};
 use crate::page::run::run_header::{RunHeader, RunPage, run_header_view};
 use crate::page::run::search::search_card_view;
+use crate::page::run::survival::{SurvivalProps, survival_view};
 use crate::page::widgets::icons::{self, icon};
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use netsplit_catalogue::route::{Evidence, ExerciseVisit};
-use netsplit_engine::controls::{LessonAction, Msg, Playback, Tab};
+use netsplit_engine::controls::{LessonAction, Msg, Playback, PlayerHandle, Tab};
 use netsplit_engine::player::{Player, Side};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
@@ -126,6 +127,20 @@ impl LoadedLabPanels {
         Some(if is_open { start.views(player) } else { (Html::default(), Html::default()) })
     }
 
+    fn table_view(&self, player: &PlayerHandle) -> Html {
+        // The next table is compared with the one that the reader has seen, and not with a half-made setup's.
+        if self.shown_editor().is_some_and(Editor::covers_panels) {
+            return Html::default();
+        }
+        let memory = Some(self.table.clone());
+        let dispatch = self.dispatch.clone();
+        let table =
+            survival_view(SurvivalProps { player: player.clone(), memory, spare_sites: None, dispatch });
+        // On a phone, the open panel hides the usual button.
+        let set_up = self.example_opener().map(|open| example::set_up_button("btn small", &open));
+        html! { <><div class="narrow-only survival-set-up">{ set_up }</div><div>{ table }</div></> }
+    }
+
     fn tabs(&self, playback: &Playback, is_lesson: bool, start: Option<Html>) -> Html {
         let is_there = |tab: &Tab| *tab != Tab::Start || start.is_some();
         let tab = self.tab.filter(is_there);
@@ -145,7 +160,9 @@ impl LoadedLabPanels {
         let incident = memo_view((player.clone(), self.dispatch.clone()), |(player, dispatch)| {
             incident_view(&player.get(), Place::Panel, dispatch).unwrap_or_default()
         });
-        let break_it = html! {
+        // A row's run would leave a lesson, and would give away the answer to an exercise.
+        let has_table = player.get().lab().capabilities.is_listed && !is_lesson && self.visit.is_none();
+        let rest = html! {
             <>
                 { incident }
                 { memo_view((player.clone(), self.dispatch.clone()), panels::guarantees_view) }
@@ -154,6 +171,12 @@ impl LoadedLabPanels {
                 { self.by_settings(playback, break_it::next_steps_view) }
             </>
         };
+        let table_button = has_table.then(|| {
+            let from = (self.is_table_open, self.dispatch.clone());
+            memo_view(from, |(is_open, dispatch)| break_it::table_button_view(*is_open, dispatch))
+        });
+        let body = if has_table && self.is_table_open { self.table_view(&player) } else { rest };
+        let break_it = html! { <>{ table_button }{ body }</> };
         let to_incident = incident_button(&player.get(), &self.dispatch);
         let is_diagram_open = self.is_diagram_open && !self.are_panels_open;
         html! {

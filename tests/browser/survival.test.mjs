@@ -1,0 +1,89 @@
+// Tests What can it survive?, the sites in Set up, and both in an embed. tests/native/survival checks the answers themselves.
+import { assert, axe, hostTest, pageTest } from "./support/lib.mjs";
+import { field } from "./support/example.mjs";
+import { button, eventually, go, state, tab } from "./support/lab.mjs";
+
+const SURVIVE = "What can it survive?";
+const table = (page, phase) => page.locator(`[data-survival=${phase}]`);
+const row = (page, section, name) => page.getByRole("list", { name: section, exact: true }).getByRole("button", { name });
+const crashed = (page, count) => eventually(`${count} nodes are down`, async () => (await page.locator("[data-node][data-status=crashed]").count()) === count);
+
+pageTest("the table can be stopped and copied, and shows that a fourth server gains nothing", { route: "#/raft?servers=3", quick: true }, async ({ page }) => {
+  const panel = await tab(page, "Break it");
+  // A click from outside could come after the end.
+  await panel.evaluate((panel) => {
+    const observer = new MutationObserver(() => {
+      const stop = panel.querySelector("[data-survival=running] .survival-action");
+      if (stop) observer.disconnect();
+      stop?.click();
+    });
+    observer.observe(panel, { childList: true, subtree: true });
+  });
+  await button(panel, SURVIVE).click();
+  await button(page, "Try again").click();
+  await table(page, "complete").getByText("It survives any one crash.").waitFor();
+
+  await (await tab(page, "Settings")).getByLabel(/^Servers/).fill("4");
+  await page.keyboard.press("Tab");
+  await tab(page, "Break it");
+  await table(page, "complete").getByText("It survives any one crash.").waitFor();
+  assert.doesNotMatch(await row(page, "Nodes crash", /^Any 2/).textContent(), /Changed|New/);
+  await page.getByText(/rows? ha(s|ve) changed/).waitFor();
+
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = async (text) => void (globalThis.copied = text);
+  });
+  await button(page, "Copy as Markdown").click();
+  assert.match(await eventually("it is copied", () => page.evaluate(() => globalThis.copied)), /\| Nodes crash \| Outcome \|\n\|---\|---\|\n\| The leader \| /);
+});
+
+pageTest("a third site in Set up changes the rows, and a row plays its run", { route: "#/raft?seed=7", size: "phone" }, async ({ page, url }) => {
+  await button(page, "Set up").click();
+  await button(page, "Add sites").click();
+  await field(page, "Name of site 2").fill("n1");
+  await page.getByRole("alert").getByText("already called n1").waitFor();
+  await field(page, "Name of site 2").fill("New York");
+  await field(page, "Frankfurt – New York").fill("12");
+  await button(page, SURVIVE).click();
+  await table(page, "complete").getByText("Frankfurt is a single point of failure.").waitFor();
+
+  await row(page, "A site fails", /^Frankfurt/).click();
+  await crashed(page, 3);
+  assert.equal(await row(page, "A site fails", /^Frankfurt/).getAttribute("aria-current"), "true");
+  await button(page, "Back to your run").click();
+  await crashed(page, 0);
+
+  await button(page.getByRole("tabpanel"), "Set up").click();
+  await button(page, "Add a site").click();
+  await page.getByRole("radio", { name: "c1: No site" }).press("ArrowUp");
+  assert.ok(await page.getByRole("radio", { name: "c1: Dublin" }).isChecked());
+  assert.deepEqual(await axe(page, { within: [".set-up"] }), []);
+  const address = await page.evaluate(() => location.hash);
+  await button(page, SURVIVE).click();
+  await table(page, "complete").getByText("survives the loss of any one site").waitFor();
+  assert.match(await row(page, "A site fails", /^Frankfurt/).textContent(), /Changed\. Before: stops/);
+  assert.deepEqual(await axe(page, { within: [".panel"] }), []);
+
+  await go(page, url(address));
+  assert.equal(await field(page, "Frankfurt – New York").inputValue(), "12");
+});
+
+const ARTICLE = `<!doctype html><html lang="en"><head><title>Sites</title><link rel="icon" href="data:,">
+<script type="module" src="/netsplit.js"></script></head><body><main><h1>Sites</h1>
+<netsplit-lab lab="raft" servers="3" sites="Frankfurt:2 Dublin:1 Paris:0" allow="kill split move" survival>
+  <script type="text/netsplit">do slow from=Frankfurt to=Dublin min=11 max=13</script>
+</netsplit-lab></main></body></html>`;
+
+hostTest("an embed has sites and their table, and its reader can move a server", ARTICLE, {}, async ({ page }) => {
+  const figure = page.locator("netsplit-lab");
+  await table(page, "complete").getByText("Frankfurt is a single point of failure.").waitFor();
+  await figure.evaluate((lab) => lab.input("kill Frankfurt"));
+  await crashed(page, 2);
+  await figure.getByRole("combobox", { name: "n2" }).selectOption("Paris");
+  await table(page, "complete").getByText("survives the loss of any one site").waitFor();
+  assert.ok((await state(page)).running);
+  assert.equal(await page.locator("link[rel=stylesheet]").count(), 0, "no style reaches the host page");
+
+  await figure.evaluate((lab) => lab.setAttribute("sites", "Frankfurt:3 Dublin:2"));
+  await figure.getByRole("alert").getByText("Lower the numbers").waitFor();
+});
