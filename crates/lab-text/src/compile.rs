@@ -40,7 +40,8 @@ fn about(lab: &LabText) -> String {
     let LabText { id, about, scenes, comparisons, challenges, has_pseudocode, has_chapter, .. } = lab;
     format!(
         "kit::About {{ id: {id:?}, standard_name: {}, title: {}, group: {}, hook: {}, also: {}, \
-         about: {}, source: {}, simplifications: {}, opening: kit::Opening {{ scene: {}, subject: {} }}, \
+         about: {}, source: {}, simplifications: {}, replicated: {}, \
+         opening: kit::Opening {{ scene: {}, subject: {} }}, \
          family: {}, scenes: {}, comparisons: {}, challenges: {}, story: CODE.story, \
          experiments: CODE.experiments, fault_model: CODE.fault_model, judged: CODE.judged, \
          measured: CODE.measured, has_pseudocode: {has_pseudocode}, has_chapter: {has_chapter} }}",
@@ -52,6 +53,7 @@ fn about(lab: &LabText) -> String {
         text(&about.description),
         text(&about.source),
         list(about.simplifications.iter().map(text)),
+        text(&about.replicated),
         optional(about.opening.as_ref()),
         text(&about.subject),
         optional(about.family.as_ref()),

@@ -39,6 +39,7 @@ pub struct About {
     pub(crate) source: Text,
     pub(crate) description: Text,
     pub simplifications: Vec<Text>,
+    pub(crate) replicated: Text,
     pub opening: Option<Text>,
     pub subject: Text,
     pub fixed: Vec<Setting>,
@@ -130,8 +131,18 @@ impl LabText {
 }
 
 fn about(document: &Document) -> Result<About, Problem> {
-    const KEYS: [&str; 9] =
-        ["standard-name", "group", "family", "hook", "also", "source", "fixed", "opening", "subject"];
+    const KEYS: [&str; 10] = [
+        "standard-name",
+        "group",
+        "family",
+        "hook",
+        "also",
+        "source",
+        "fixed",
+        "opening",
+        "subject",
+        "replicated",
+    ];
     let top = &document.sections[0];
     top.allow_keys(&KEYS)?;
     Ok(About {
@@ -143,7 +154,8 @@ fn about(document: &Document) -> Result<About, Problem> {
         also: top.field_or_empty("also"),
         source: top.field_or_empty("source"),
         description: top.prose()?,
-        simplifications: document.items().cloned().collect(),
+        simplifications: top.field("replicated").into_iter().chain(document.items()).cloned().collect(),
+        replicated: top.field_or_empty("replicated"),
         opening: top.field("opening").cloned(),
         subject: top.field_or_empty("subject"),
         fixed: Setting::list(top.field("fixed"))?,

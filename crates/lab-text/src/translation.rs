@@ -3,7 +3,8 @@
 use crate::{Document, FileKind, Text};
 
 /// The keys whose values readers see.
-const PROSE_KEYS: [&str; 7] = ["group", "hook", "also", "date", "remedy", "differences", "watch"];
+const PROSE_KEYS: [&str; 8] =
+    ["group", "hook", "also", "replicated", "date", "remedy", "differences", "watch"];
 
 /// A text that readers see.
 pub struct Translatable {

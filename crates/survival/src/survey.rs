@@ -36,6 +36,8 @@ pub struct Survey {
     healthy: Vec<Run>,
     /// What happens without a failure, which some setups already get wrong.
     pub(crate) baseline: Finding,
+    /// See `replicated` in the lab's `About`.
+    pub(crate) replicated: &'static str,
     groups: Vec<Group>,
     findings: Vec<Finding>,
 }
@@ -59,7 +61,15 @@ impl Survey {
         }
         let cluster = Cluster::of(&*healthy[0].world);
         let baseline = Finding::new(Failure::none(&cluster), 0, &healthy, &cluster);
-        Ok(Survey { groups: Group::all(&cluster), cluster, healthy, baseline, findings: Vec::new() })
+        let groups = Group::all(&cluster);
+        Ok(Survey {
+            cluster,
+            healthy,
+            baseline,
+            replicated: lab.about.replicated,
+            groups,
+            findings: Vec::new(),
+        })
     }
 
     pub fn cluster(&self) -> &Cluster {

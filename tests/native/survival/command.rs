@@ -65,6 +65,11 @@ fn a_coordinators_crash_blocks_two_phase_commit() {
 }
 
 #[test]
+fn the_table_says_which_node_stands_for_a_replicated_service() {
+    assert_says(&stdout(&["survive", "chain"]), &["Master is a single point", "replicates it with Paxos"]);
+}
+
+#[test]
 fn a_flaw_that_needs_no_failure_is_not_blamed_on_the_nodes() {
     let table = stdout(&["survive", "flp"]);
     assert!(table.starts_with("Even without a failure, it stops.\n"), "{table}");

@@ -84,6 +84,7 @@ impl About {
             about: "",
             source: "",
             simplifications: &[],
+            replicated: "",
             opening: Opening { scene: None, subject: "" },
             scenes: &[],
             family: None,
@@ -124,6 +125,8 @@ pub struct About {
     pub source: &'static str,
     /// The parts of its source that the lab omits or departs from, each described in a sentence or two.
     pub simplifications: &'static [&'static str],
+    /// If one node stands for a replicated service, the simplification that says so. Otherwise it is empty.
+    pub replicated: &'static str,
     pub opening: Opening,
     /// One-click scenarios.
     pub scenes: &'static [Scene],

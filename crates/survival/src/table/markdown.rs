@@ -9,7 +9,8 @@ impl Row {
     pub fn detail(&self) -> Option<&str> {
         let is_partial = self.outcome.state == ServiceState::Partial;
         let has_working_side = self.outcome.sides.contains(&Some(ServiceState::Working));
-        (is_partial && !has_working_side).then_some(self.outcome.status.as_str())
+        (self.outcome.is_only_degraded || is_partial && !has_working_side)
+            .then_some(self.outcome.status.as_str())
     }
 }
 

@@ -4,7 +4,7 @@ use super::{complete_groups, verdict};
 use crate::trial::Harm;
 use crate::{Finding, Kind, Survey};
 use netsplit_sim::{names_in_words, sentences};
-use netsplit_text::{t, tn};
+use netsplit_text::{t, tn, tr};
 
 /// Says how many crashes the cluster survives, and names the nodes and sites whose loss alone it doesn't.
 pub fn summary(survey: &Survey) -> String {
@@ -99,9 +99,10 @@ fn weak_points(survey: &Survey) -> String {
 pub fn footnote(survey: &Survey) -> String {
     let trials = survey.findings().iter().flat_map(|finding| &finding.trials);
     let runs = survey.run_count();
-    if trials.into_iter().any(|trial| trial.outcome.is_data_lost()) {
+    let losses = if trials.into_iter().any(|trial| trial.outcome.is_data_lost()) {
         t!("Acknowledged data was lost in some of these {runs} runs.", runs)
     } else {
         t!("No check found lost data in these {runs} runs.", runs)
-    }
+    };
+    sentences(&[&losses, tr(survey.replicated)])
 }

@@ -110,7 +110,7 @@ impl Row {
         let outcome = &row.outcome;
         let grade = match outcome.state {
             _ if !outcome.violations.is_empty() => Grade::Failed,
-            _ if outcome.is_survived() => Grade::Survived,
+            _ if outcome.is_survived() && !outcome.is_only_degraded => Grade::Survived,
             ServiceState::Blocked | ServiceState::Violated => Grade::Failed,
             _ => Grade::Impaired,
         };

@@ -34,7 +34,7 @@ impl ProtocolView for SplitBrain {
         };
         let (role, shape, tone) = match node.kind {
             Kind::Replica => (label!("replica"), GlyphShape::Plain, Tone::Follow),
-            Kind::Storage => (label!("storage"), GlyphShape::Square, Tone::Good),
+            Kind::Storage => (label!("storage"), GlyphShape::Plain, Tone::Good),
             Kind::Power => (label!("power switch"), GlyphShape::Plain, Tone::Good),
             Kind::Worker => worker.map_or((label!("worker"), GlyphShape::Plain, Tone::Client), worker_glyph),
         };
