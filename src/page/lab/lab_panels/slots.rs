@@ -160,8 +160,9 @@ impl LoadedLabPanels {
         let incident = memo_view((player.clone(), self.dispatch.clone()), |(player, dispatch)| {
             incident_view(&player.get(), Place::Panel, dispatch).unwrap_or_default()
         });
-        // A row's run would leave a lesson, and would give away the answer to an exercise.
-        let has_table = player.get().lab().capabilities.is_listed && !is_lesson && self.visit.is_none();
+        // The table would give away the answers of a lesson or an exercise. A shared setup opens as a lesson too.
+        let is_taught = is_lesson && !player.get().timeline.branches.all()[0].is_example;
+        let has_table = player.get().lab().capabilities.is_listed && !is_taught && self.visit.is_none();
         let rest = html! {
             <>
                 { incident }
