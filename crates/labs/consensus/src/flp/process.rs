@@ -210,8 +210,14 @@ fn tell_all(message: Message, cx: &mut Context) {
     }
 }
 
-/// Starts the next step: broadcasts `vote` and counts it as the first vote received.
+/// Starts the next step, and goes on if its votes have already arrived.
 fn say(vote: Vote, cx: &mut Context) {
+    begin_step(vote, cx);
+    go_on(cx);
+}
+
+/// Broadcasts `vote` and counts it as the first vote received.
+fn begin_step(vote: Vote, cx: &mut Context) {
     cx.disk.said.push(vote);
     if is_done(cx) {
         ran!(cx, "stop");
@@ -234,7 +240,6 @@ fn say(vote: Vote, cx: &mut Context) {
     if !cx.config.by_hand {
         cx.set_timer(Timer::Again, cx.config.patience);
     }
-    go_on(cx);
 }
 
 /// Records a vote. Only the first N − t votes of a step count; later ones are ignored.
@@ -244,11 +249,16 @@ fn hear(from: NodeId, vote: Vote, cx: &mut Context) {
     }
 }
 
-/// Advances to the next step once N − t votes have arrived.
+/// Advances to the next step once N − t votes have arrived. A process that catches up can take very many steps.
 fn go_on(cx: &mut Context) {
-    if (cx.disk.heard.len() as u64) < cx.config.quorum() || is_done(cx) {
-        return;
+    while cx.disk.heard.len() as u64 >= cx.config.quorum() && !is_done(cx) {
+        let vote = finish_step(cx);
+        begin_step(vote, cx);
     }
+}
+
+/// Evaluates the votes of a step, and returns this process's vote in the next one.
+fn finish_step(cx: &mut Context) -> Vote {
     let heard: Vec<Vote> = cx.disk.heard.iter().map(|(_, vote)| *vote).collect();
     if cx.disk.step().is_multiple_of(2) {
         ran!(cx, "on-reports", digits(&heard));
@@ -262,8 +272,7 @@ fn go_on(cx: &mut Context) {
         } else {
             ran!(cx, "not-sure");
         }
-        say(vote, cx);
-        return;
+        return vote;
     }
     let round = cx.disk.round();
     ran!(cx, "on-proposals", digits(&heard));
@@ -291,5 +300,5 @@ fn go_on(cx: &mut Context) {
         }
     }
     ran!(cx, "next-round");
-    say(Some(cx.disk.x), cx);
+    Some(cx.disk.x)
 }
