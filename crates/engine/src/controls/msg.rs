@@ -21,6 +21,13 @@ pub enum Selection {
     Pair(u64, u64),
 }
 
+impl Selection {
+    /// Whether the inspector has anything to say about it.
+    pub fn has_details(self) -> bool {
+        !matches!(self, Selection::Site(_))
+    }
+}
+
 /// What a click or drag on the stage does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {

@@ -1,7 +1,7 @@
 //! What each of the reader's messages does to the playback.
 
 use super::{Msg, Notice, Playback, Selection, Tool, by_hand, notice, sites};
-use crate::player::{Side, StopReason, describe_site_action};
+use crate::player::{Side, StopReason};
 use netsplit_sim::{Input, Micros};
 use netsplit_text::{t, tr};
 
@@ -9,7 +9,7 @@ impl Playback {
     /// Handles a message for one side. Hands the message back if it doesn't concern the runs.
     pub fn handle_msg(&mut self, side: Side, msg: Msg) -> Option<Msg> {
         self.interrupt_answer(&msg);
-        self.end_finished_task(side, &msg);
+        end_finished_task(self, side, &msg);
         match msg {
             Msg::SetRunning(true) | Msg::TogglePlay if self.is_time_stopped() => {
                 self.set_by_hand(side, false);
@@ -75,18 +75,6 @@ impl Playback {
             other => return self.start_run(other),
         }
         None
-    }
-
-    /// Closes the action bar and puts the tool for killing away, if the reader has turned to something else.
-    fn end_finished_task(&mut self, side: Side, msg: &Msg) {
-        // Killing a site takes several inputs, but is no different from killing a node.
-        if matches!(msg, Msg::ActAll(inputs) if self.describe_site_action(side, inputs).is_some()) {
-            return;
-        }
-        self.close_action_bar_if_done(msg);
-        if self.tool == Tool::Kill && msg.starts_another_task() {
-            self.put_tool_away();
-        }
     }
 
     fn pause_at(&mut self, at: Micros) {
@@ -170,7 +158,7 @@ impl Playback {
             }
         }
 
-        if let Some(action) = self.describe_site_action(side, inputs) {
+        if let Some(action) = sites::describe_action(inputs, self.current_player(side)) {
             self.for_each_player(|player| player.timeline.history.rename_last_action(&action));
         }
         if let ([input], Some(explain), None) = (inputs, self.explain_action, &self.notice) {
@@ -193,11 +181,6 @@ impl Playback {
         self.announcer.age_seconds = f64::INFINITY;
     }
 
-    fn describe_site_action(&self, side: Side, inputs: &[Input]) -> Option<String> {
-        let player = self.current_player(side).get();
-        Some(describe_site_action(sites::struck_by(inputs, player.world())?, inputs.first()?))
-    }
-
     fn violation_counts(&self) -> Vec<usize> {
         self.current_players.iter().map(|player| player.get().world().violation_count()).collect()
     }
@@ -216,5 +199,18 @@ impl Playback {
             self.notice = self.notice.take().or(notice);
         }
         None
+    }
+}
+
+/// Closes the action bar and puts the tool for killing away, if the reader has turned to something else.
+fn end_finished_task(playback: &mut Playback, side: Side, msg: &Msg) {
+    // Killing a site takes several inputs, but is no different from killing a node.
+    if matches!(msg, Msg::ActAll(inputs) if sites::describe_action(inputs, playback.current_player(side)).is_some())
+    {
+        return;
+    }
+    playback.close_action_bar_if_done(msg);
+    if playback.tool == Tool::Kill && msg.starts_another_task() {
+        playback.put_tool_away();
     }
 }

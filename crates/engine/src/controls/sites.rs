@@ -1,5 +1,7 @@
 //! What the reader can do to a whole site.
 
+use super::handle::PlayerHandle;
+use crate::player::describe_site_action;
 use crate::scenario::given_names::nodes_beyond;
 use netsplit_sim::{Frame, Health, Input, NodeSet, Sim, Site};
 
@@ -15,10 +17,10 @@ pub fn isolate(site: &Site, world: &dyn Sim) -> Option<Input> {
     (!others.is_empty()).then(|| Input::Cut { sides: vec![site.nodes.clone(), others], one_way: false })
 }
 
-/// Returns the site that `inputs` kill or restart, if that is all they do.
-pub(super) fn struck_by<'a>(inputs: &[Input], world: &'a dyn Sim) -> Option<&'a Site> {
-    world
-        .sites()
-        .iter()
-        .find(|site| site.inputs(Input::Crash) == inputs || site.inputs(Input::Restart) == inputs)
+/// Describes `inputs` if all that they do is kill or restart one site.
+pub(super) fn describe_action(inputs: &[Input], player: &PlayerHandle) -> Option<String> {
+    let player = player.get();
+    let is_struck =
+        |site: &&Site| site.inputs(Input::Crash) == inputs || site.inputs(Input::Restart) == inputs;
+    Some(describe_site_action(player.world().sites().iter().find(is_struck)?, inputs.first()?))
 }

@@ -4,7 +4,7 @@ use super::actions::Action;
 use super::case::Case;
 use super::outcome::{Outcome, SentenceKind};
 use super::replay;
-use super::words::{action_sentence, names_of, nodes_in_words};
+use super::words::{action_sentence, names_of, nodes_in_words, without_site_repeats};
 use crate::player::queries::was_under_way;
 use netsplit_sim::{
     Cut, DeliveryStatus, FormattedMs, Input, LossReason, MS, MessageRecord, NodeId, NodeSet, StoryRecord,
@@ -50,13 +50,7 @@ pub async fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
     let causes: Vec<_> = numbered.filter(|(index, _)| shown.contains(index)).map(|(_, it)| it).collect();
     let mut steps = Vec::new();
     if !matches!(subject.outcome, Outcome::Input) {
-        // One action speaks for all that strike the same site.
-        let mut told = causes.clone();
-        told.dedup_by(|next, one| {
-            let is_same_kind = one.victim().is_some() == next.victim().is_some();
-            let site = case.site_struck_by(one);
-            one.at == next.at && is_same_kind && site.is_some() && site == case.site_struck_by(next)
-        });
+        let told = without_site_repeats(case, &shown);
         let is_crowded = told.len() > ACTION_STEPS_MAX;
         let moments: Vec<_> = told.chunk_by(|one, next| is_crowded && one.at == next.at).collect();
         let groups = moments.chunks(moments.len().div_ceil(ACTION_STEPS_MAX).max(1));

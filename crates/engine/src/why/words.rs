@@ -72,7 +72,7 @@ fn outlook(case: &Case) -> String {
 fn relation(case: &Case, blame: &Blame) -> String {
     match &blame.sets[..] {
         [] => anyway(case, blame),
-        [set] if set.len() == 1 => String::new(),
+        _ if without_site_repeats(case, &blame.causes()).len() == 1 => String::new(),
         [_] => t!("These causes act together.").to_owned(),
         _ if !blame.is_each_enough => String::new(),
         // Each set leads to the same state, but not always to the headline that the question quotes.
@@ -145,9 +145,10 @@ fn otherwise(case: &Case, blame: &Blame) -> Option<String> {
             }
             let status = status.trim_end_matches('.');
             // The replay lacked all the causes, and says nothing about leaving out only one.
-            if blame.causes().len() > 1 && is_partitioned {
+            let are_several = without_site_repeats(case, &blame.causes()).len() > 1;
+            if are_several && is_partitioned {
                 t!("With none of them, a partition would remain, and the status would be “{status}”.", status)
-            } else if blame.causes().len() > 1 {
+            } else if are_several {
                 t!("With none of them, the status would have been “{status}”.", status)
             } else {
                 t!("Otherwise, the status would have been “{status}”.", status)
@@ -165,6 +166,19 @@ fn otherwise(case: &Case, blame: &Blame) -> Option<String> {
             t!("Otherwise, this wouldn't have happened at this point.").to_owned()
         }
     })
+}
+
+/// Returns the actions with these indices. Of those that strike a site in one go, the first speaks for all.
+pub fn without_site_repeats<'a>(case: &'a Case, indices: &[usize]) -> Vec<&'a Action> {
+    let numbered = case.actions.iter().enumerate();
+    let mut actions: Vec<_> =
+        numbered.filter(|(index, _)| indices.contains(index)).map(|(_, it)| it).collect();
+    actions.dedup_by(|next, one| {
+        let is_same_kind = one.victim().is_some() == next.victim().is_some();
+        let site = case.site_struck_by(one);
+        one.at == next.at && is_same_kind && site.is_some() && site == case.site_struck_by(next)
+    });
+    actions
 }
 
 /// See [`Site::names`].

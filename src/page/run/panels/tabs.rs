@@ -137,7 +137,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let typing = panels.iter().position(|panel| matches!(panel, Panel::Terminals(_) | Panel::Documents(_)));
     let inspect = props.own_panel.or(typing).map_or(Tab::Inspect, |index| Tab::Own { index });
     // Until the reader picks a tab, selecting something shows its details. An answer has its own list.
-    let has_details = props.selection.is_some() && !props.has_answer;
+    let has_details = props.selection.is_some_and(Selection::has_details) && !props.has_answer;
     let inspects = props.is_lesson || props.own_panel.is_some() || has_details;
     let wanted = props.tab.unwrap_or(if inspects { inspect } else { props.default_tab });
     // A link or an earlier run can name a panel that this run doesn't have.

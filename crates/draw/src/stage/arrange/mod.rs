@@ -63,6 +63,10 @@ impl FigureRole {
     }
 }
 
+fn has_lanes(figure: &Figure) -> bool {
+    matches!(figure, Figure::CausalOrder { .. } | Figure::Sequence(_))
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct FigureSize {
     /// On a screen and in presenter mode.
@@ -104,8 +108,8 @@ pub struct LayoutRequest {
     is_figure: bool,
     /// Whether an example has given the nodes their state, so that all of each log matters.
     is_state_given: bool,
-    /// Whether an example's own words have asked for wider cards.
-    has_long_words: bool,
+    /// Whether an example's own words or its sites take room that the lab hasn't planned for.
+    has_additions: bool,
     /// The cards on each side of the partition. It is empty without islands.
     islands: Vec<Vec<CardId>>,
     /// The number of cards that are nodes.
@@ -129,7 +133,6 @@ impl LayoutRequest {
             role: FigureRole::of(figure),
             is_chart: matches!(figure, Figure::Note(_)) || FigureRole::of(figure) == FigureRole::Chart,
         };
-        let has_lanes = |figure: &Figure| matches!(figure, Figure::CausalOrder { .. } | Figure::Sequence(_));
         LayoutRequest {
             viewport,
             arrangements: picture.arrangements.clone(),
@@ -151,7 +154,7 @@ impl LayoutRequest {
             is_outline: false,
             is_figure: false,
             is_state_given: false,
-            has_long_words: picture.cards.iter().any(|card| card.extra_width > 0),
+            has_additions: picture.cards.iter().any(|card| card.extra_width > 0),
             islands: Vec::new(),
             nodes: 0,
             side_order: None,
@@ -187,10 +190,12 @@ impl LayoutRequest {
                 0.0
             });
         }
+        let has_sites = !moment.world.sites().is_empty();
+        whole.has_additions |= has_sites;
         if picture.first_site_group.is_some() {
             // A long status reaches into the stage, where it would cover the boxes' headings.
             whole.viewport.insets.top += PADDING;
-        } else if whole.is_fixed && !moment.world.sites().is_empty() {
+        } else if whole.is_fixed && has_sites {
             whole.viewport.insets.bottom +=
                 LEGEND_HEIGHT * if viewport.big { search::PROJECTOR_SCALE } else { 1.0 };
         }

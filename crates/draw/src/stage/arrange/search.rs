@@ -152,11 +152,11 @@ impl LayoutRequest {
         Layout { scale: layout.scale * scale, ..layout }
     }
 
-    /// An example's long words mustn't cost a picture its subject or its figures. The cards give up their extra width
-    /// first, and then the whole picture gets a little smaller.
+    /// An example's long words or sites mustn't cost a picture its subject or its figures. The cards give up their extra
+    /// width first, and then the whole picture gets a little smaller.
     fn fill_or_step_down(&self) -> Layout {
         let mut best = self.fill_viewport();
-        if !self.has_long_words || self.is_outline {
+        if !self.has_additions || self.is_outline {
             return best;
         }
         let is_chart = |figure: &FigureSize| figure.is_chart && !figure.is_caption;

@@ -1,7 +1,7 @@
 //! Rearranges a picture for a run with sites. The sites' cards leave their places, and a box for each site takes the
 //! place of the smallest block that held them all. Everything around that block stays as the lab has arranged it.
 
-use super::FigureRole;
+use super::{FigureRole, has_lanes};
 use crate::stage::content::sides::Sides;
 use crate::stage::sites::distances;
 use netsplit_engine::moment::Moment;
@@ -29,9 +29,15 @@ pub fn with_sites(mut picture: Rc<Picture>, moment: &Moment) -> Rc<Picture> {
     let entries = if has_caption { distances::caption(moment.world) } else { Vec::new() };
     if !entries.is_empty() {
         let note = Note { has_two_lines: entries.len() > ONE_LINE_MAX, ..Note::new(entries.join(" · ")) };
-        let caption = Block::Figure(own.add_figure(Figure::Note(note)));
+        // The last lane has labels below it, so a blank line keeps the caption away.
+        let gap = own.figures.iter().any(has_lanes).then(Note::default);
+        let below: Vec<Block> = gap
+            .into_iter()
+            .chain([note])
+            .map(|note| Block::Figure(own.add_figure(Figure::Note(note))))
+            .collect();
         for arrangement in &mut own.arrangements {
-            *arrangement = Block::column([arrangement.clone(), caption.clone()]).tight();
+            *arrangement = Block::column([arrangement.clone()].into_iter().chain(below.clone())).tight();
         }
     }
     picture

@@ -165,6 +165,7 @@ pub fn draw_sites_and_figures(stage: &Stage, out: &mut Drawing) {
     }
     out.backdrop.0.extend(sites.beneath_cards.0);
     out.solids.extend(sites.badges.texts().into_iter().map(Text::bounds));
+    out.solids.extend(sites.headings.iter().map(|heading| heading.area));
     out.messages.0.extend(sites.badges.0);
     out.sites = sites.headings;
     draw_figures(stage, out);

@@ -53,7 +53,9 @@ pub fn on_cards(out: &mut SiteDrawing, moment: &Moment, layout: &Layout) {
     let areas = layout.figures.iter().chain(&layout.groups).map(|(_, area)| *area);
     let areas = areas.chain(layout.shown().map(|(_, spot)| spot.room));
     let bottom = areas.map(|area| area.bottom()).fold(0.0, f64::max);
-    legend(out, moment, (bottom + PADDING).min(layout.size.1 - ENTRY_HEIGHT - HAIR), layout.size.0);
+    // The last lane has labels below it.
+    let gap = if layout.lanes().is_some() { SPACE + PADDING } else { PADDING };
+    legend(out, moment, (bottom + gap).min(layout.size.1 - ENTRY_HEIGHT - HAIR), layout.size.0);
 }
 
 pub fn in_swarm(out: &mut SiteDrawing, moment: &Moment, cell: &dyn Fn(usize) -> Rect, size: (f64, f64)) {

@@ -36,7 +36,7 @@ pub fn inspector_view(props: &PanelProps) -> Html {
         <>
             <div>{ selected }</div>
             <div>
-                if props.selection.is_none() {
+                if !props.selection.is_some_and(Selection::has_details) {
                     { latest(&player, dispatch) }
                     { event_comparison::comparison_hint_view(&player, dispatch) }
                     { summary(&player) }
