@@ -41,6 +41,9 @@ macro_rules! common_tests {
         tests_from! { islands, $id:
             quick the_sides_of_any_partition_move_apart_and_return_after_healing if all_files,
         }
+        tests_from! { sites, $id:
+            quick each_node_is_shown_in_its_site_also_when_one_is_down_or_cut_through if all_files,
+        }
         tests_from! { arrangement, $id:
             quick every_output_of_a_random_example_shows_the_editors_picture if all_files,
         }

@@ -2,6 +2,7 @@
 
 use crate::stage::{LOW_EMBEDS, SIZES, draw, drawn_scenes, raft, request};
 use netsplit_catalogue::labs;
+use netsplit_draw::stage::arrange::with_sites;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::content::picture::{staged, with_clocks};
 use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
@@ -22,7 +23,7 @@ use std::collections::BTreeSet;
 const TOOLTIP: Point = Point::new(325.0, 110.0);
 
 /// Draws the stage, lets `edit` change the drawing, and hands its marks to `check`.
-fn with_marks<T>(
+pub fn with_marks<T>(
     player: &Player,
     size: (f64, f64),
     light: &Highlights,
@@ -33,12 +34,12 @@ fn with_marks<T>(
     let (mut drawing, cuts) = draw(player, layout, light);
     edit(&mut drawing);
     let moment = &player.moment();
-    let picture = &with_clocks(staged(moment), moment, light);
+    let picture = &with_sites(with_clocks(staged(moment), moment, light), moment);
     let stage = Stage { moment, picture, layout, cuts: &cuts, light, attention: Attention::default() };
     check(&Marks::of_cards(&stage, &drawing, labs::words_of(player.lab())), layout)
 }
 
-fn complaints(marks: &Marks, layout: &Layout, size: (f64, f64)) -> Vec<String> {
+pub fn complaints(marks: &Marks, layout: &Layout, size: (f64, f64)) -> Vec<String> {
     let mut wrong = Vec::new();
     for explanation in marks.explain_all() {
         let explanation = match explanation {

@@ -37,6 +37,7 @@ mod scenes;
 mod scripts;
 mod sequences;
 mod settings;
+mod sites;
 mod stage;
 mod stage_clocks;
 mod stage_messages;

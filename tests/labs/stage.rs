@@ -2,7 +2,7 @@
 
 use crate::frames;
 use netsplit_catalogue::labs;
-use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
+use netsplit_draw::stage::arrange::{LayoutRequest, Viewport, with_sites};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::content::picture::{staged, with_clocks};
 use netsplit_draw::stage::cuts::hand_drawn::Stroke;
@@ -33,7 +33,7 @@ pub const LOW_EMBEDS: [(f64, f64); 2] = [(618.0, 310.0), (718.0, 310.0)];
 
 pub fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
     let moment = player.moment();
-    let picture = with_clocks(staged(&moment), &moment, light);
+    let picture = with_sites(with_clocks(staged(&moment), &moment, light), &moment);
     LayoutRequest::of(&moment, &picture, Viewport { size, insets: Insets::both(8.0), big: false }, light)
 }
 
@@ -43,6 +43,7 @@ pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
 
 pub fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
     let picture = with_clocks(staged(&player.moment()), &player.moment(), light);
+    let picture = with_sites(picture, &player.moment());
     let cuts = Cuts::new(&CutsRequest::new(&player.moment(), &picture, layout, &light.hidden), None);
     (
         Stage {

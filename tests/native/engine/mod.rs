@@ -8,4 +8,5 @@ mod playback;
 mod role_binding;
 mod schedule;
 mod search_state;
+mod site_words;
 mod why;
