@@ -109,10 +109,11 @@ if (THOROUGH)
     },
   );
 
-exampleTest("the gallery links to the guide and to all four examples", "", {}, async ({ page }) => {
+exampleTest("the gallery links to the guide and to all five examples", "", {}, async ({ page }) => {
   assert.deepEqual(await page.getByRole("link").evaluateAll((links) => links.map((link) => link.getAttribute("href"))), [
     "../guides/embedding.html",
     "raft-essay/",
+    "data-centres/",
     "tutorial/",
     "react/dist/",
     "mdbook/book/",

@@ -24,7 +24,7 @@ const setting = (name) => readFileSync(join(ROOT, "Cargo.toml"), "utf8").match(n
 export function pack() {
   rmSync(OUT, { recursive: true, force: true });
   cpSync(join(ROOT, "xtask/npm"), FOLDER, { recursive: true });
-  // The essay belongs only on our own site.
+  // The essays belong only on our own site.
   cpSync(join(ROOT, "dist"), join(FOLDER, "netsplit"), { recursive: true, filter: (path) => path !== join(ROOT, "dist/examples") });
   adaptSite();
   cpSync(join(ROOT, "docs"), join(FOLDER, "docs"), { recursive: true, filter: (path) => !FOR_DEVELOPERS.includes(basename(path)) });
@@ -41,10 +41,10 @@ export function pack() {
   return FOLDER;
 }
 
-// Changes netsplit.js and the pages that link to the essay, and then each file that has the hash of one that has changed.
+// Changes netsplit.js and the pages that link to an essay, and then each file that has the hash of one that has changed.
 function adaptSite() {
   const hashOf = (text) => createHash("sha256").update(text).digest("base64");
-  const withoutEssay = (html) => html.replace(/<a href="..\/examples\/raft-essay\/">(.*?)<\/a>/g, "$1").replace("<html ", "<html data-packaged ");
+  const withoutEssay = (html) => html.replace(/<a href="..\/examples\/[a-z-]+\/">(.*?)<\/a>/g, "$1").replace("<html ", "<html data-packaged ");
   const changes = [];
   for (const name of ["netsplit.js", "guides/embedding.html", "index.html", "files.json", "sw.js"]) {
     const file = join(FOLDER, "netsplit", name);

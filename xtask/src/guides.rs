@@ -142,7 +142,7 @@ fn link(target: &str, text: &str, has_live_labs: bool) -> String {
     let address = match (guide, env!("CARGO_PKG_REPOSITORY")) {
         (Some(name), _) => file_name(name) + fragment,
         _ if file.is_empty() || file.contains("://") => target.to_owned(),
-        _ if path == "examples/raft-essay" && has_live_labs => format!("{file}/"),
+        _ if crate::web::ESSAYS.contains(&path.as_str()) && has_live_labs => format!("{file}/"),
         (_, "") if text.contains(['.', '/']) && path.ends_with(text) => {
             return format!("<code>{}{{}}</code>", path.trim_end_matches(text));
         }

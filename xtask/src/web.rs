@@ -10,14 +10,18 @@ use std::process::Stdio;
 use std::time::{Duration, SystemTime};
 
 const PORT: u16 = 8080;
+/// The examples that the site serves.
+pub const ESSAYS: [&str; 2] = ["examples/raft-essay", "examples/data-centres"];
 
 /// Builds the published page in `dist/` and prints its download sizes.
 pub fn build() -> Outcome {
     let dist = root().join("dist");
     page::make(&dist, Profile::Web)?;
     offline::write(&dist)?;
-    // The essay comes after the lists of files, so that it is neither cached nor in an author's download.
-    page::copy(&root().join("examples/raft-essay"), &dist.join("examples"))?;
+    // The essays come after the lists of files, so that they are neither cached nor in an author's download.
+    for essay in ESSAYS {
+        page::copy(&root().join(essay), &dist.join("examples"))?;
+    }
     let mut sizes = command("node");
     sizes.args(["xtask/scripts/sizes.mjs", "dist"]);
     step("download sizes", sizes)
