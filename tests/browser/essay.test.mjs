@@ -1,4 +1,4 @@
-// Tests examples/raft-essay, which uses most of what docs/embedding.md offers an author.
+// Tests examples/raft-essay and examples/data-centres, which use most of what docs/embedding.md offers an author.
 import { assert, exampleTest } from "./support/lib.mjs";
 import { eventually } from "./support/lab.mjs";
 
@@ -31,6 +31,44 @@ exampleTest("every figure of the Raft essay starts, and its text names and contr
   }
   await page.getByRole("button", { name: "Crash both" }).click();
   await eventually("both followers have crashed", async () => (await page.locator("#commit [data-status=crashed]").count()) === 2);
+});
+
+exampleTest("every figure of the data centre essay starts, and a third site lets the cluster survive Frankfurt", "data-centres/", { still: true }, async ({ page }) => {
+  const figures = await page.locator("netsplit-lab").all();
+  assert.ok(figures.length >= 6);
+  for (const figure of figures) {
+    await figure.scrollIntoViewIfNeeded();
+    await eventually(`${await figure.getAttribute("id")} starts`, () => figure.evaluate((lab) => lab.state));
+  }
+  const figure = page.locator("#three-sites");
+  const press = (name) => page.locator("figure:has(#three-sites) figcaption").getByRole("button", { name }).click();
+  const crashed = (count) => eventually(`${count} servers are down`, async () => (await figure.locator("[data-status=crashed]").count()) === count);
+  const says = (status) => eventually(`the status matches ${status}`, () => figure.getByText(status).count());
+  await press("Take Frankfurt down");
+  await crashed(3);
+  await says(/Unavailable/);
+  await press("Move n3 to Paris");
+  await crashed(0);
+  await press("Take Frankfurt down");
+  await crashed(2);
+  await figure.evaluate((lab) => lab.seek(2000));
+  await says(/With 3 of 5 servers/);
+});
+
+exampleTest("in the data centre essay, a write after start over takes as long as the text says", "data-centres/", { still: true }, async ({ page }) => {
+  const figure = page.locator("#remote-write");
+  await figure.scrollIntoViewIfNeeded();
+  await eventually("it starts", () => figure.evaluate((lab) => lab.state));
+  const isSavedAt = async (ms) => {
+    await figure.evaluate((lab, ms) => lab.seek(ms), ms);
+    return (await figure.getByText(/Saved/).count()) > 0;
+  };
+  await figure.evaluate(async (lab) => {
+    await lab.input("start over");
+    await lab.input("c1 write to=n1 key=x value=1");
+  });
+  await eventually("it is saved after 13 ms", () => isSavedAt(13));
+  await eventually("it isn't saved after 11 ms", async () => !(await isSavedAt(11)));
 });
 
 for (const touch of [true, false]) {

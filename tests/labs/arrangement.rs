@@ -4,7 +4,7 @@ use crate::given::random_start;
 use crate::islands::random_sides;
 use crate::stage::{SIZES, draw, raft, request, texts};
 use netsplit_draw::export::{self, FigureOptions};
-use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
+use netsplit_draw::stage::arrange::{LayoutRequest, Viewport, with_sites};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::content::picture::{staged, with_clocks};
 use netsplit_draw::stage::content::sides::Sides;
@@ -72,7 +72,7 @@ fn assert_one_picture(author: &Player, staging: &Staging, sides: &[NodeSet]) {
     for (output, size, big) in OUTPUTS {
         let light = Highlights { is_figure: !big, ..light.clone() };
         let moment = player.moment();
-        let picture = with_clocks(staged(&moment), &moment, &light);
+        let picture = with_sites(with_clocks(staged(&moment), &moment, &light), &moment);
         let wanted =
             LayoutRequest::of(&moment, &picture, Viewport { size, insets: Insets::both(9.0), big }, &light);
         let layout = if big { wanted.for_presenter() } else { wanted }.arrange_or_shrink();

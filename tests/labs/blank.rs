@@ -119,7 +119,7 @@ fn form_texts(player: &Player) -> Vec<String> {
         texts.extend([spec.label, spec.about].map(str::to_owned));
         for argument in spec.arguments {
             let label = match argument.kind {
-                ArgumentKind::RelabelledText(_, label) => label,
+                ArgumentKind::RelabelledText(_, label) | ArgumentKind::Item(_, label) => label,
                 _ => argument.name,
             };
             texts.extend([label, argument.default].map(str::to_owned));

@@ -44,6 +44,7 @@ mod stage_messages;
 mod start;
 mod status;
 mod subject;
+mod swarms;
 mod text;
 mod verdicts;
 mod vocabulary;

@@ -12,6 +12,9 @@ const FOLDERS_ONLY = /^(embed.*|markdown|slide)$/;
 const LESSONS_ONLY = /^(lessons?|print)$/;
 const PLAYGROUND_ONLY = /^playground/;
 const BUILT_IN_LABS_ONLY = /^(algorithm|incident.*)$/;
+const SWARMS_ONLY = /^crowd$/;
+// The labs that can have too many nodes for cards. tests/labs/swarms.rs checks this list.
+const SWARM_LABS = ["playground", "gossip", "proof-of-work"];
 
 // A folder's packs are unpacked in order, so the parts that a reader waits for come directly after the lab.
 export const FIRST = ["page", "playback", "embed", "links", "stage_extras", "controls"];
@@ -37,7 +40,15 @@ export function contents(site, parts, { labs, translations, languages, hasLesson
   const [own, all] = [labs, Object.keys(site.folders)].map((ids) => ids.flatMap(namesOf));
   const hasProgram = labs.includes("playground");
   const hasBuiltIn = isFolder ? labs.some((id) => id !== "playground") : !hasProgram;
-  const unwanted = [SITE_ONLY, !isFolder && FOLDERS_ONLY, !hasLessons && LESSONS_ONLY, !hasProgram && PLAYGROUND_ONLY, !hasBuiltIn && BUILT_IN_LABS_ONLY];
+  const hasSwarm = labs.some((id) => SWARM_LABS.includes(id));
+  const unwanted = [
+    SITE_ONLY,
+    !isFolder && FOLDERS_ONLY,
+    !hasLessons && LESSONS_ONLY,
+    !hasProgram && PLAYGROUND_ONLY,
+    !hasBuiltIn && BUILT_IN_LABS_ONLY,
+    !hasSwarm && SWARMS_ONLY,
+  ];
   /** @param {string} name */
   const isWanted = (name) => (all.includes(name) ? own.includes(name) : !unwanted.some((pattern) => pattern !== false && pattern.test(name)));
 

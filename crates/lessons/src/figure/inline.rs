@@ -8,7 +8,7 @@ use netsplit_catalogue::route::{self, LessonSource};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::scenario::{Scenario, query};
 use netsplit_lesson_format::{Action, Lesson};
-use netsplit_sim::{Micros, When, parse_fixed_point};
+use netsplit_sim::{Input, Micros, TimedInput, When, parse_fixed_point};
 use netsplit_text::t;
 
 /// The attributes that aren't settings of the lab.
@@ -89,16 +89,22 @@ impl InlineExample {
         if !playthrough.advance().map_err(|why| describe(&why, self.added_lines))? {
             return Ok(None);
         }
+        let run = playthrough.ends().last().unwrap_or(playthrough.start());
         let shown = match query::value(&self.query, "at") {
+            // Delays at the start are part of the setup, so the reader's first action must come after them.
+            None if run.inputs.first().is_some_and(is_initial_delay) => When::after_all_events_at(0),
             None => When::default(),
             Some(ms) => {
                 let at = parse_fixed_point(ms, 3).and_then(|at| Micros::try_from(at).ok());
                 When::after_all_events_at(at.ok_or(t!("`at` must be a time in milliseconds, such as 700"))?)
             }
         };
-        let run = playthrough.ends().last().unwrap_or(playthrough.start());
         Ok(Some(route::address(&Scenario { shown, digest: None, ..run.clone() })))
     }
+}
+
+fn is_initial_delay(timed: &TimedInput) -> bool {
+    timed.when.at == 0 && matches!(timed.input, Input::Rule(_))
 }
 
 fn front_matter(lab: &str, query: &str) -> String {

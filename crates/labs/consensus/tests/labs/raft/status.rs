@@ -65,7 +65,7 @@ fn the_crash_of_a_client_matters_only_if_it_is_the_last() {
     apply(&mut *world, &Input::Crash(CLIENT));
     assert_status(&*world, Working, "Available. It can survive 2 crashes.");
     apply(&mut *world, &Input::Crash(NodeId(6)));
-    assert_status(&*world, Blocked, "No client is running. Restart Ann.");
+    assert_status(&*world, Blocked, "Ann and Ben are down. Restart Ann.");
 }
 
 #[test]
