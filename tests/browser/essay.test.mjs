@@ -33,27 +33,32 @@ exampleTest("every figure of the Raft essay starts, and its text names and contr
   await eventually("both followers have crashed", async () => (await page.locator("#commit [data-status=crashed]").count()) === 2);
 });
 
-exampleTest("every figure of the data centre essay starts, and a third site lets the cluster survive Frankfurt", "data-centres/", { still: true }, async ({ page }) => {
-  const figures = await page.locator("netsplit-lab").all();
-  assert.ok(figures.length >= 6);
-  for (const figure of figures) {
-    await figure.scrollIntoViewIfNeeded();
-    await eventually(`${await figure.getAttribute("id")} starts`, () => figure.evaluate((lab) => lab.state));
-  }
-  const figure = page.locator("#three-sites");
-  const press = (name) => page.locator("figure:has(#three-sites) figcaption").getByRole("button", { name }).click();
-  const crashed = (count) => eventually(`${count} servers are down`, async () => (await figure.locator("[data-status=crashed]").count()) === count);
-  const says = (status) => eventually(`the status matches ${status}`, () => figure.getByText(status).count());
-  await press("Take Frankfurt down");
-  await crashed(3);
-  await says(/Unavailable/);
-  await press("Move n3 to Paris");
-  await crashed(0);
-  await press("Take Frankfurt down");
-  await crashed(2);
-  await figure.evaluate((lab) => lab.seek(2000));
-  await says(/With 3 of 5 servers/);
-});
+exampleTest(
+  "every figure of the data centre essay starts, and a third site lets the cluster survive Frankfurt",
+  "data-centres/",
+  { still: true },
+  async ({ page }) => {
+    const figures = await page.locator("netsplit-lab").all();
+    assert.ok(figures.length >= 6);
+    for (const figure of figures) {
+      await figure.scrollIntoViewIfNeeded();
+      await eventually(`${await figure.getAttribute("id")} starts`, () => figure.evaluate((lab) => lab.state));
+    }
+    const figure = page.locator("#three-sites");
+    const press = (name) => page.locator("figure:has(#three-sites) figcaption").getByRole("button", { name }).click();
+    const crashed = (count) => eventually(`${count} servers are down`, async () => (await figure.locator("[data-status=crashed]").count()) === count);
+    const says = (status) => eventually(`the status matches ${status}`, () => figure.getByText(status).count());
+    await press("Take Frankfurt down");
+    await crashed(3);
+    await says(/Unavailable/);
+    await press("Move n3 to Paris");
+    await crashed(0);
+    await press("Take Frankfurt down");
+    await crashed(2);
+    await figure.evaluate((lab) => lab.seek(2000));
+    await says(/With 3 of 5 servers/);
+  },
+);
 
 exampleTest("in the data centre essay, a write after start over takes as long as the text says", "data-centres/", { still: true }, async ({ page }) => {
   const figure = page.locator("#remote-write");

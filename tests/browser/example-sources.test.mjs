@@ -1,5 +1,5 @@
 // Tests the examples that start from a blank diagram or from an exercise.
-import { assert, pageTest } from "./support/lib.mjs";
+import { assert, pageTest, ready } from "./support/lib.mjs";
 import { button, eventually, node } from "./support/lab.mjs";
 
 pageTest("a lecturer draws two messages that cross, and plays them as an example", { route: "#/clocks" }, async ({ page }) => {
@@ -11,6 +11,8 @@ pageTest("a lecturer draws two messages that cross, and plays them as an example
   await eventually("the address holds the run", () => page.url().includes("&run="));
   await page.reload();
   await page.getByText("Next: Message from A to B").waitFor();
+  // A drag needs code that loads after the first frame.
+  await ready(page);
   await node(page, "B").dragTo(node(page, "A"));
   await button(page, "Deliver it").click();
   await page.getByText("Next: Message from B to A").waitFor();

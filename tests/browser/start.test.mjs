@@ -35,14 +35,10 @@ for (const [name, size, selector] of [
   });
 }
 
-pageTest(
-  "on a phone, the line leads to the rest of its text",
-  { route: "#/raft", size: { width: 390, height: 664 }, before: asNewcomer },
-  async ({ page }) => {
-    await page.getByText("Read more").click();
-    await page.getByText("etcd and Consul work this way.").waitFor();
-  },
-);
+pageTest("on a phone, the line leads to the rest of its text", { route: "#/raft", size: { width: 390, height: 664 }, before: asNewcomer }, async ({ page }) => {
+  await page.getByText("Read more").click();
+  await page.getByText("etcd and Consul work this way.").waitFor();
+});
 
 pageTest(
   "a link to a scene opens on Break it, and a chosen tab outlasts the lab",
