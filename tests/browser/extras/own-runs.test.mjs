@@ -1,15 +1,15 @@
 // Tests the page that opens other programs' logs against docs/own-runs.md.
 import { readFileSync } from "node:fs";
-import { THOROUGH, assert, axe, pageTest } from "./support/lib.mjs";
-import { boxOf, button, eventually, state } from "./support/lab.mjs";
-import { LONG, choose, example, lines } from "./support/own-runs.mjs";
+import { THOROUGH, assert, axe, pageTest } from "../support/lib.mjs";
+import { boxOf, button, eventually, state } from "../support/lab.mjs";
+import { LONG, choose, example, lines } from "../support/own-runs.mjs";
 
 const from = (name) => ({ route: `#/open?from=own_runs/${name}`, fresh: true });
 const selected = (page, line) => page.locator(`[role=option][aria-selected=true][data-line="${line}"]`).waitFor();
 const findings = (page) => page.getByRole("region", { name: "Findings" });
 const link = (page, name) => page.getByRole("link", { name });
 const shown = (page) => lines(page).getByRole("option").allTextContents();
-const testFile = (name) => readFileSync(new URL(`../../crates/extras/logs/tests/logs/files/${name}`, import.meta.url), "utf8");
+const testFile = (name) => readFileSync(new URL(`../../../crates/extras/logs/tests/logs/files/${name}`, import.meta.url), "utf8");
 
 const drop = (page, files) =>
   page.evaluate((files) => {
@@ -217,7 +217,7 @@ pageTest("a counter that converges passes, and its stale read is only a remark",
 });
 
 pageTest("a stale read is drawn inside the partition that it happened in", { route: "#/open", fresh: true }, async ({ page }) => {
-  await choose(page, "history.edn", readFileSync(new URL("../../crates/extras/logs/tests/logs/files/cases/fault-intervals.edn", import.meta.url), "utf8"));
+  await choose(page, "history.edn", readFileSync(new URL("../../../crates/extras/logs/tests/logs/files/cases/fault-intervals.edn", import.meta.url), "utf8"));
   await findings(page).getByText("Partition: n1 | n2 n3, from 200 ms to 900 ms").waitFor();
   const partition = await page.locator("rect.own-bars").boundingBox();
   const read = await page.locator(".own-bar-label", { hasText: "read" }).boundingBox();

@@ -1,9 +1,9 @@
 // Tests the playground against docs/playground.md.
 import { readFileSync } from "node:fs";
-import { DOWNLOADS, THOROUGH, assert, axe, hostTest, pageTest, sample } from "./support/lib.mjs";
-import { native, nativeText } from "./support/native.mjs";
-import { alert, announced, boxOf, button, dialog, enter, eventually, go, node, pause, record, seek, select, slider, state, status } from "./support/lab.mjs";
-import { MISTAKES, addressOf, explanations, inStart, samples, wrongExplanations } from "./support/playground.mjs";
+import { DOWNLOADS, THOROUGH, assert, axe, hostTest, pageTest, sample } from "../support/lib.mjs";
+import { native, nativeText } from "../support/native.mjs";
+import { alert, announced, boxOf, button, dialog, enter, eventually, go, node, pause, record, seek, select, slider, state, status } from "../support/lab.mjs";
+import { MISTAKES, addressOf, explanations, inStart, samples, wrongExplanations } from "../support/playground.mjs";
 
 const code = (page) => page.getByRole("textbox", { name: "Code", exact: true });
 const text = (page) => code(page).evaluate((code) => code.getRootNode().host.text);
@@ -13,7 +13,7 @@ const mistake = (page) => page.locator(".code-mistake");
 const tryIt = (page) => page.getByRole("region", { name: "Playground" }).getByRole("button", { name: "Try to break it" }).click();
 const found = (page) => page.locator('[data-search="found"]').waitFor();
 const badge = (page, words) => page.locator(".stage-view").getByText(words, { exact: true }).waitFor();
-const solution = (id) => readFileSync(new URL(`../../crates/extras/playground/tests/playground/solutions/${id}.js`, import.meta.url), "utf8");
+const solution = (id) => readFileSync(new URL(`../../../crates/extras/playground/tests/playground/solutions/${id}.js`, import.meta.url), "utf8");
 const PING = "#/playground?example=ping";
 
 pageTest("an edit replays the same faults to the same moment, and the link includes the code", { route: PING }, async ({ page, context }) => {

@@ -1,10 +1,10 @@
 // Links to a program's failure, as the command line prints them.
 import { fileURLToPath } from "node:url";
-import { assert, pageTest, sample } from "./support/lib.mjs";
-import { alert, boxOf, button, eventually, go } from "./support/lab.mjs";
-import { native } from "./support/native.mjs";
+import { assert, pageTest, sample } from "../support/lib.mjs";
+import { alert, boxOf, button, eventually, go } from "../support/lab.mjs";
+import { native } from "../support/native.mjs";
 
-const PAXOS = fileURLToPath(new URL("../../crates/extras/playground/tests/playground/programs/paxos--counts-duplicates.js", import.meta.url));
+const PAXOS = fileURLToPath(new URL("../../../crates/extras/playground/tests/playground/programs/paxos--counts-duplicates.js", import.meta.url));
 
 for (const size of sample(["projector", "phone"], 2, 1)) {
   pageTest(`a link to a failure opens on its violation, on a ${size}`, { size, route: null }, async ({ page, url }) => {

@@ -1,12 +1,12 @@
 // Tests homework from the teacher's link to the marks.
 import { readFileSync } from "node:fs";
-import { DOWNLOADS, THOROUGH, assert, axe, pageTest } from "./support/lib.mjs";
-import { answerAll, download, exercises, field } from "./support/homework.mjs";
-import { button, enter, eventually, go, lab, pause, seek, select } from "./support/lab.mjs";
-import { native } from "./support/native.mjs";
+import { DOWNLOADS, THOROUGH, assert, axe, pageTest } from "../support/lib.mjs";
+import { answerAll, download, exercises, field } from "../support/homework.mjs";
+import { button, enter, eventually, go, lab, pause, seek, select } from "../support/lab.mjs";
+import { native } from "../support/native.mjs";
 
 // A native test made this hand-in, which has full marks.
-const PUBLISHED = readFileSync(new URL("../../crates/extras/practice/tests/cases/homework-hand-in.txt", import.meta.url), "utf8");
+const PUBLISHED = readFileSync(new URL("../../../crates/extras/practice/tests/cases/homework-hand-in.txt", import.meta.url), "utf8");
 const WEEK_3 = "kinds=elections:2,ring:1:10&challenges=raft/same-term&seed=7&title=Week%203";
 
 const handInLink = (page) => field(page, "The link with your answers").inputValue();
@@ -151,7 +151,7 @@ const ELECTIONS = "#/mark?kinds=elections:2&seed=7";
 const handIn = (name) => ({
   name,
   mimeType: "text/plain",
-  buffer: readFileSync(new URL(`../../crates/extras/practice/tests/cases/homework/${name}`, import.meta.url)),
+  buffer: readFileSync(new URL(`../../../crates/extras/practice/tests/cases/homework/${name}`, import.meta.url)),
 });
 const addFiles = (page, ...names) => page.locator("[data-homework=mark] input[type=file]").setInputFiles(names.map(handIn));
 

@@ -1,8 +1,8 @@
 // Tests that a module can do no more than stop its own run, with an error that explains why.
 import { readFileSync } from "node:fs";
-import { THOROUGH, assert, axe, sample } from "./support/lib.mjs";
-import { alert, button, eventually, node, play, realTime, select, state, status, tab } from "./support/lab.mjs";
-import { dropModule, hostileModule, moduleTest } from "./support/modules.mjs";
+import { THOROUGH, assert, axe, sample } from "../support/lib.mjs";
+import { alert, button, eventually, node, play, realTime, select, state, status, tab } from "../support/lab.mjs";
+import { dropModule, hostileModule, moduleTest } from "../support/modules.mjs";
 
 const route = "#/lessons";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-const read = (path) => readFileSync(new URL(`../../crates/extras/playground/src/${path}`, import.meta.url));
+const read = (path) => readFileSync(new URL(`../../../crates/extras/playground/src/${path}`, import.meta.url));
 const module = new WebAssembly.Module(read("sandbox/quickjs.wasm"));
 
 // Loads a program and returns the number of steps that loading took.

@@ -3,12 +3,12 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { assert, axe, pageTest } from "./support/lib.mjs";
-import { nativeText } from "./support/native.mjs";
-import { choose, lines } from "./support/own-runs.mjs";
+import { assert, axe, pageTest } from "../support/lib.mjs";
+import { nativeText } from "../support/native.mjs";
+import { choose, lines } from "../support/own-runs.mjs";
 
 const OPEN = { route: "#/open", fresh: true };
-const SERVER = fileURLToPath(new URL("../native/extras/server.js", import.meta.url));
+const SERVER = fileURLToPath(new URL("../../native/extras/server.js", import.meta.url));
 const region = (page, name) => page.getByRole("region", { name });
 
 pageTest("a native program's recording opens at its violation, and shows the partition", OPEN, async ({ page }) => {

@@ -1,9 +1,9 @@
 // Tests exercises and exams. The answers come from the command line, so these tests also show that it generates the same exercises.
 import { readFileSync } from "node:fs";
-import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
-import { current, enterAnswer as enter } from "./support/homework.mjs";
-import { boxOf, button, eventually, go, lab, menu } from "./support/lab.mjs";
-import { native, nativeText } from "./support/native.mjs";
+import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "../support/lib.mjs";
+import { current, enterAnswer as enter } from "../support/homework.mjs";
+import { boxOf, button, eventually, go, lab, menu } from "../support/lab.mjs";
+import { native, nativeText } from "../support/native.mjs";
 
 const exercises = (...args) => native("exam", "--seed", "2027", "--kinds", ...args).variants[0].exercises;
 const link = (page, name) => page.getByRole("link", { name, exact: true });

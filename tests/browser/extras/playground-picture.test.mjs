@@ -1,11 +1,11 @@
 // Tests the cards, figures and message contents that a playground program describes.
 import { readFileSync } from "node:fs";
-import { assert, pageTest } from "./support/lib.mjs";
-import { boxOf, eventually, node, seek, select, stage, status } from "./support/lab.mjs";
-import { addressOf } from "./support/playground.mjs";
+import { assert, pageTest } from "../support/lib.mjs";
+import { boxOf, eventually, node, seek, select, stage, status } from "../support/lab.mjs";
+import { addressOf } from "../support/playground.mjs";
 
-const EVERY_PART = readFileSync(new URL("../../crates/extras/playground/tests/playground/every-part.js", import.meta.url), "utf8");
-const GALLERY = readFileSync(new URL("../../crates/extras/playground/tests/playground/gallery.js", import.meta.url), "utf8");
+const EVERY_PART = readFileSync(new URL("../../../crates/extras/playground/tests/playground/every-part.js", import.meta.url), "utf8");
+const GALLERY = readFileSync(new URL("../../../crates/extras/playground/tests/playground/gallery.js", import.meta.url), "utf8");
 const shows = (page, words) => eventually(`the stage shows ${words}`, async () => (await stage(page).textContent()).includes(words));
 
 pageTest(

@@ -1,7 +1,7 @@
 // Tests the courses, their editor and the ladder of challenges.
 import { readFileSync } from "node:fs";
-import { THOROUGH, assert, axe, pageTest } from "./support/lib.mjs";
-import { menu } from "./support/lab.mjs";
+import { THOROUGH, assert, axe, pageTest } from "../support/lib.mjs";
+import { menu } from "../support/lab.mjs";
 
 const link = (within, name) => within.getByRole("link", { name, exact: true });
 const button = (within, name) => within.getByRole("button", { name, exact: true });
@@ -85,7 +85,7 @@ pageTest("every edited course is kept, and the editor says when the browser refu
 
 const withHomework = (page) =>
   page.route("**/course.md", (route) =>
-    route.fulfill({ body: readFileSync(new URL("../../crates/extras/practice/tests/cases/homework/course.md", import.meta.url)) }),
+    route.fulfill({ body: readFileSync(new URL("../../../crates/extras/practice/tests/cases/homework/course.md", import.meta.url)) }),
   );
 if (THOROUGH)
   pageTest(

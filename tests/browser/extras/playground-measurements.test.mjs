@@ -1,10 +1,10 @@
 // Programs with many nodes, their measurements, and programs that don't load.
 import { readFileSync } from "node:fs";
-import { assert, pageTest } from "./support/lib.mjs";
-import { node, seek, tab } from "./support/lab.mjs";
-import { addressOf } from "./support/playground.mjs";
+import { assert, pageTest } from "../support/lib.mjs";
+import { node, seek, tab } from "../support/lab.mjs";
+import { addressOf } from "../support/playground.mjs";
 
-const BROADCAST = readFileSync(new URL("../../crates/extras/playground/tests/playground/programs/broadcast25.js", import.meta.url), "utf8");
+const BROADCAST = readFileSync(new URL("../../../crates/extras/playground/tests/playground/programs/broadcast25.js", import.meta.url), "utf8");
 const MEASURED = `${BROADCAST}export const measurements = { "<b>Nodes</b>": (all) => all.length };`;
 
 pageTest("a program with 25 nodes runs and shows its measurements", { route: addressOf(MEASURED) }, async ({ page }) => {

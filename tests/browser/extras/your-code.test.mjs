@@ -1,8 +1,8 @@
 // Tests the page Your code, and how modules are opened, kept and replaced.
-import { THOROUGH, assert, axe, pageTest } from "./support/lib.mjs";
-import { button, eventually, node, state, status, tool } from "./support/lab.mjs";
-import { dropModule, moduleTest, sampleModule } from "./support/modules.mjs";
-import { example, lines } from "./support/own-runs.mjs";
+import { THOROUGH, assert, axe, pageTest } from "../support/lib.mjs";
+import { button, eventually, node, state, status, tool } from "../support/lab.mjs";
+import { dropModule, moduleTest, sampleModule } from "../support/modules.mjs";
+import { example, lines } from "../support/own-runs.mjs";
 
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const title = (page, name) => page.getByRole("heading", { level: 1, name, exact: true }).waitFor();

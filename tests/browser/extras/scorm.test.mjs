@@ -1,15 +1,15 @@
 // Plays a homework's SCORM 1.2 package in scorm-again, an existing implementation of a learning platform's side of the standard.
 import { readFileSync, writeFileSync } from "node:fs";
 import { extname } from "node:path";
-import { TYPES } from "../../xtask/scripts/server.mjs";
-import { DOWNLOADS, assert, pageTest, serve } from "./support/lib.mjs";
-import { answerAll, download, exercises, field } from "./support/homework.mjs";
-import { button, eventually } from "./support/lab.mjs";
-import { native } from "./support/native.mjs";
-import { unzip } from "./support/saved-file.mjs";
+import { TYPES } from "../../../xtask/scripts/server.mjs";
+import { DOWNLOADS, assert, pageTest, serve } from "../support/lib.mjs";
+import { answerAll, download, exercises, field } from "../support/homework.mjs";
+import { button, eventually } from "../support/lab.mjs";
+import { native } from "../support/native.mjs";
+import { unzip } from "../support/saved-file.mjs";
 
 const HOMEWORK = "#/homework?kinds=elections:2&challenges=raft/same-term:18&seed=7&variants=1";
-const RUNTIME = readFileSync(new URL("node_modules/scorm-again/dist/scorm12.min.js", import.meta.url), "utf8");
+const RUNTIME = readFileSync(new URL("../node_modules/scorm-again/dist/scorm12.min.js", import.meta.url), "utf8");
 const PLATFORM = `<!doctype html><title>Course</title><link rel="icon" href="data:,"><script src="/runtime.js"></script><body>`;
 
 // Launches the package with the data of earlier visits, and returns the frame that shows the homework.

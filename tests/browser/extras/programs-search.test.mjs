@@ -2,10 +2,10 @@
 import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { DOWNLOADS, THOROUGH, assert, axe } from "./support/lib.mjs";
-import { eventually, state, unfreezeTime } from "./support/lab.mjs";
-import { dropModule, hostileModule, moduleTest, sampleModule } from "./support/modules.mjs";
-import { native } from "./support/native.mjs";
+import { DOWNLOADS, THOROUGH, assert, axe } from "../support/lib.mjs";
+import { eventually, state, unfreezeTime } from "../support/lab.mjs";
+import { dropModule, hostileModule, moduleTest, sampleModule } from "../support/modules.mjs";
+import { native } from "../support/native.mjs";
 
 const route = "#/lessons";
 const region = (page) => page.getByRole("region", { name: "Search for a violation", exact: true });
