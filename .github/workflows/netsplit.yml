@@ -48,6 +48,28 @@ jobs:
           path: target/packages/netsplit-*
           if-no-files-found: error
 
+  extras:
+    # The weekly run of `test` includes these tests.
+    if: github.event_name != 'schedule'
+    runs-on: ubuntu-latest
+    container: rust:1.95.0-trixie
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          cache: false
+      - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
+        with:
+          cache-directories: /usr/local/cargo/netsplit-tools
+          key: ${{ hashFiles('xtask/src/tools.rs') }}
+          cache-bin: false
+      - run: cargo xtask test --extras
+
   crates:
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -133,7 +155,7 @@ jobs:
         uses: actions/deploy-pages@v5
 
   release:
-    needs: [test, crates, binaries]
+    needs: [test, extras, crates, binaries]
     if: startsWith(github.ref, 'refs/tags/v')
     runs-on: ubuntu-latest
     permissions:

@@ -1,4 +1,4 @@
-// Opens each extra once. The quick tier's command line has no extras, so the tests that go further are in the full tier.
+// Opens each extra once. The tests that go further are in extras/, and `cargo xtask test --extras` runs them.
 import { assert, pageTest } from "./support/lib.mjs";
 import { alert, pause, seek, stage, state } from "./support/lab.mjs";
 import { dropModule } from "./support/modules.mjs";

@@ -29,8 +29,9 @@ cargo xtask <command>
   serve [--port N]              Serve the page at http://127.0.0.1:8080/ and rebuild it on every change
   serve --release               Serve the optimised page, whose saved files and embeds are small
   test                          Check formatting, and test the core and every lab, natively and in Chromium
-  test --full                   Also run the lints, the extras' tests and the slow tests, and test the published page in three browsers
-  test --thorough               Like --full, but with more random cases and every lab instead of a sample
+  test --full                   Also run the lints and the slow tests, and test the published page in three browsers
+  test --extras                 Test the exercises, the playground, programs and the log viewer
+  test --thorough               Run all of these, with more random cases and every lab instead of a sample
   test --only native            Run the quick tests that need no browser
   test --only browser           Build the published page and run the full tier's browser tests
   test --only slow              Run only the steps that --full adds

@@ -1,8 +1,9 @@
-//! `cargo xtask test`: two tiers of tests.
+//! `cargo xtask test`: the tiers of tests.
 //!
 //! The quick tier is `cargo test`, plus a sample of the browser tests on the development build of the page. The slow
-//! tier adds the lints, the extras' tests, the tests that are marked `#[ignore]`, the published build and the other
-//! browsers. `--full` runs both tiers, and `--thorough` runs them with more cases and some further checks.
+//! tier adds the lints, the tests that are marked `#[ignore]`, the published build and the other browsers. `--full`
+//! runs both. The extras rarely change and need Wasmtime, so their tests are a tier of their own. `--thorough` runs
+//! everything, with more cases and some further checks.
 
 use crate::browsers::Browsers;
 use crate::page::{self, Profile};
@@ -26,7 +27,7 @@ const PAGE: &str = "--features=web,code-splitting";
 /// `cargo xtask test [OPTIONS]`
 pub fn test(options: &[&str]) -> Outcome {
     match options {
-        [] => Browsers::Chromium.install_if_interactive()?,
+        [] | ["--extras"] => Browsers::Chromium.install_if_interactive()?,
         ["--full"] | ["--only", "slow" | "browser"] | ["--engine", _] => {
             Browsers::All.install_if_interactive()?;
         }
@@ -36,7 +37,9 @@ pub fn test(options: &[&str]) -> Outcome {
     let summary = match options {
         [] => quick_tier()?,
         ["--full"] => quick_tier().and_then(|_| slow_tier())?,
-        ["--thorough"] => return thorough(),
+        ["--extras"] => extras_tier()?,
+        ["--thorough"] if std::env::var_os(THOROUGH).is_some() => thorough_tier()?,
+        ["--thorough"] => return restart_thoroughly(),
         ["--only", "slow"] => slow_tier()?,
         ["--only", "native"] => format().and_then(|()| core_tests()).map(|()| String::new())?,
         ["--only", "browser"] => browser("chromium")?,
@@ -55,10 +58,14 @@ fn quick_tier() -> Outcome<String> {
     let folder = root().join("target/tested-page");
     let prepare_page =
         || in_parallel(|| Browsers::Chromium.install(), || page::make(&folder, Profile::Serve));
-    in_parallel(prepare_page, || step("building the core's tests", test_core(&["--no-run"])))?;
+    in_parallel(prepare_page, build_core)?;
     let mut sample = browser_tests(Browsers::Chromium)?;
     sample.arg("--quick").arg("--page").arg(folder);
     in_parallel(core_tests, || step_with_last_line("a sample of the browser tests", sample))
+}
+
+fn build_core() -> Outcome {
+    step("building the core's tests", test_core(&["--no-run"]))
 }
 
 fn core_tests() -> Outcome {
@@ -69,33 +76,57 @@ fn core_tests() -> Outcome {
 fn slow_tier() -> Outcome<String> {
     tools::wasm_target()?;
     // Much of the published build uses only one core, so the native steps run beside it.
-    in_parallel(|| lints().and_then(|()| tests_outside_the_core()), build_pages)?;
-    let in_browsers = with_go(browser_tests(Browsers::All)?)?;
-    let summary = in_parallel(slow_tests, || step_with_last_line("browser tests", in_browsers))?;
-    if std::env::var_os(THOROUGH).is_some() {
-        weekly_checks()?;
-    }
-    Ok(summary)
+    in_parallel(|| lints().and_then(|()| xtask_tests()).and_then(|()| build_core()), build_pages)?;
+    let in_browsers = browser_tests(Browsers::All)?;
+    in_parallel(slow_tests, || step_with_last_line("browser tests", in_browsers))
 }
 
-fn tests_outside_the_core() -> Outcome {
-    build_everything()?;
-    let extras = ["--test=logs", "--test=playground", "--test=practice", "--test=programs"];
-    step("the extras' tests", test_everything(&extras)?)?;
-    step("the extras' commands", test_everything(&["--test=all", "extras::"])?)?;
-    step("unit tests", test_everything(&["--tests", "tests::"])?)
+/// The profile is the one that xtask itself was built with, so its libraries aren't compiled again.
+fn xtask_tests() -> Outcome {
+    step("xtask's tests", test_core(&["--package=xtask", "--profile=dev"]))
 }
 
 /// Runs the tests that are marked `#[ignore]`. They give way to the browser tests, which can time out.
 fn slow_tests() -> Outcome {
     let mut tests = tools::cargo_when_idle(&TEST);
-    tests.args(EVERYTHING).args(["--tests", "--", "--ignored"]);
-    step("slow tests", with_go(tests)?)
+    tests.args(["--tests", "--", "--ignored"]);
+    step("slow tests", tests)
+}
+
+/// Runs all tests of the extras, natively and on the published page.
+fn extras_tier() -> Outcome<String> {
+    tools::wasm_target()?;
+    in_parallel(native_tests_of_extras, web::build)?;
+    let mut in_browser = with_go(browser_tests(Browsers::Chromium)?)?;
+    in_browser.arg("--extras");
+    step_with_last_line("the extras' browser tests", in_browser)
+}
+
+fn native_tests_of_extras() -> Outcome {
+    step("building the extras' tests", test_everything(&["--no-run"])?)?;
+    let of_crates = ["--test=logs", "--test=playground", "--test=practice", "--test=programs"];
+    let of_commands = ["--test=all", "extras::", "--", "--include-ignored"];
+    let mut tests = test_everything(&of_crates)?;
+    tests.args(["--", "--include-ignored"]);
+    step("the extras' tests", tests)?;
+    step("the extras' commands", test_everything(&of_commands)?)?;
+    step("unit tests", test_everything(&["--tests", "tests::"])?)
+}
+
+/// Runs every test. Those in the browsers come last, because some of them need the command line with its extras.
+fn thorough_tier() -> Outcome<String> {
+    quick_tier()?;
+    in_parallel(|| lints().and_then(|()| slow_tests()), build_pages)?;
+    native_tests_of_extras()?;
+    let summary = step_with_last_line("browser tests", with_go(browser_tests(Browsers::All)?)?)?;
+    weekly_checks()?;
+    Ok(summary)
 }
 
 fn weekly_checks() -> Outcome {
     let second_opinion = ["--features=second-opinion", "--test=stateright", "--test=automerge"];
     step("second opinion", test_everything(&second_opinion)?)?;
+    step("lints without the extras", clippy(&[PAGE]))?;
     step("lints with all features", clippy(&["--all-features"]))?;
     for extra in ["logs", "playground", "practice", "programs"] {
         step(&format!("lints with only {extra}"), clippy(&[PAGE, "--features", extra]))?;
@@ -106,9 +137,9 @@ fn weekly_checks() -> Outcome {
     docs()
 }
 
-/// Runs both tiers in a new process, so that every step inherits the `THOROUGH` environment variable.
-fn thorough() -> Outcome {
-    let mut again = cargo(&["xtask", "test", "--full"]);
+/// Starts xtask again, so that every step inherits the `THOROUGH` environment variable.
+fn restart_thoroughly() -> Outcome {
+    let mut again = cargo(&["xtask", "test", "--thorough"]);
     // A new seed each time lets the weekly runs add up, instead of repeating the same schedules.
     let now = || UNIX_EPOCH.elapsed().unwrap_or_default().as_secs().to_string();
     let seed = std::env::var(SEED).unwrap_or_else(|_| now());
@@ -155,8 +186,7 @@ fn lints() -> Outcome {
         step(&format!("types of JavaScript ({config})"), tools::typescript(config)?)?;
     }
     tools::clippy()?;
-    step("lints", clippy(&[PAGE, "--features=extras"]))?;
-    step("lints without the extras", clippy(&[PAGE]))
+    step("lints", clippy(&[PAGE, "--features=extras"]))
 }
 
 fn clippy(features: &[&str]) -> Command {
@@ -186,10 +216,6 @@ fn test_everything(options: &[&str]) -> Outcome<Command> {
     with_go(test)
 }
 
-fn build_everything() -> Outcome {
-    step("building the extras' tests", test_everything(&["--no-run"])?)
-}
-
 /// Installs Go if possible, and then forbids `tests` to skip what needs it.
 fn with_go(mut tests: Command) -> Outcome<Command> {
     if tools::go()? {
@@ -207,8 +233,8 @@ fn build_pages() -> Outcome {
 
 /// Runs the full tier's browser tests that an engine supports.
 fn browser(engine: &str) -> Outcome<String> {
-    in_parallel(build_everything, build_pages)?;
-    let mut run = with_go(browser_tests(Browsers::All)?)?;
+    in_parallel(build_core, build_pages)?;
+    let mut run = browser_tests(Browsers::All)?;
     run.env("ENGINE", engine);
     step_with_last_line("browser tests", run)
 }

@@ -1,4 +1,4 @@
-// Builds Go programs as WebAssembly modules, and drops them on a page. Only the full tier has Go, so none of these tests can be `quick`.
+// Builds Go programs as WebAssembly modules, and drops them on a page. Only the extras' tier has Go, so these tests belong in extras/.
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, readdirSync, renameSync } from "node:fs";

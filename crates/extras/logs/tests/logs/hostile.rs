@@ -46,7 +46,7 @@ fn exercise(text: &str) {
 }
 
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn randomly_damaged_files_cause_no_panic() {
     const PIECES: [&str; 16] = [
         "{",
@@ -97,7 +97,7 @@ fn randomly_damaged_files_cause_no_panic() {
 }
 
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn hostile_files_are_refused_or_drawn_without_crashing() {
     let invoke = "{:process 0 :type :invoke :f :write :value ";
     let circle = r#"{"spanId":"1","parentSpanId":"1","name":"</text><script>","startTimeUnixNano":0,"endTimeUnixNano":18446744073709551615}"#;

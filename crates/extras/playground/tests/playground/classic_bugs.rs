@@ -23,7 +23,7 @@ fn assert_found(mut runs: impl Iterator<Item = u64>, from: &str, to: &str, prope
 }
 
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn a_deposed_leader_that_serves_reads_is_found() {
     let append = "node.disk.log.push({ term: node.disk.term, op });";
     let read_locally = r#"if (op.kind === "read" && termAt(node, node.commit) === node.disk.term)
@@ -32,14 +32,14 @@ fn a_deposed_leader_that_serves_reads_is_found() {
 }
 
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn a_leader_that_commits_an_earlier_terms_entry_by_counting_replicas_is_found() {
     assert_found(aimed(), " && termAt(node, n) === node.disk.term", "", "Leader completeness");
 }
 
 /// Needs a contested election in which two links are slow.
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn a_follower_that_forgets_its_vote_when_it_hears_from_a_leader_is_found() {
     let follow = "node.role = \"follower\";\n    resetElection(node);";
     assert_found(aimed(), follow, &["node.disk.votedFor = null;", follow].concat(), "Election safety");
@@ -47,7 +47,7 @@ fn a_follower_that_forgets_its_vote_when_it_hears_from_a_leader_is_found() {
 
 /// Needs votes that are slow while the requests for them are not. One schedule in 16 slows down kinds of message.
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn a_candidate_that_counts_votes_from_an_earlier_term_is_found() {
     assert_found(
         (2..800).step_by(16),

@@ -157,7 +157,7 @@ fn the_built_in_courses_name_only_things_that_exist() {
 }
 
 #[test]
-#[ignore = "only needed to ship a lab: `cargo xtask test --full` runs it"]
+#[ignore = "only needed to ship a lab: `cargo xtask test --extras` runs it"]
 fn every_topic_fills_a_week_and_suggests_homework_that_was_not_practised() {
     let contents = Contents::load();
     for card in labs::cards() {

@@ -33,7 +33,7 @@ fn exercise(kind: &Kind, level: Level, seed: u64) -> Exercise {
 }
 
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn exercises_are_sound_and_hard_to_guess() {
     let seeds =
         std::env::var("SEEDS").map_or(effort(60, 600), |seeds| seeds.parse().expect("SEEDS is a number"));
@@ -254,7 +254,7 @@ impl Tally {
 }
 
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn exercises_accept_the_same_answers_in_every_language() {
     let keys = || {
         let key = |(kind, level), seed| {

@@ -43,7 +43,7 @@ fn check(task: Task, index: usize) -> Result<(), String> {
 }
 
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn every_exercise_opens_as_an_example_that_plays_to_its_answer() {
     let mut mistakes = Vec::new();
     for kind in kinds::ALL.iter().copied().chain(kinds::find("safety-raft")) {

@@ -239,7 +239,7 @@ fn exam_of(item: Item, variants: u32) -> Exam {
 }
 
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn moodle_gives_full_marks_to_exactly_the_right_answers_of_every_kind() {
     for (kind, level) in kinds::ALL.iter().flat_map(|kind| Level::ALL.map(|level| (*kind, level))) {
         let exam = exam_of(Item { kind, level, points: None }, effort(4, 12));

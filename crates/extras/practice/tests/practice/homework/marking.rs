@@ -58,7 +58,7 @@ fn each_task_earns_its_points_and_the_hardest_part_comes_first() {
 }
 
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
+#[ignore = "slow: `cargo xtask test --extras` runs it"]
 fn marks_depend_on_neither_the_students_language_nor_the_teachers() {
     for level in Level::ALL {
         for kind in kinds::ALL.iter().copied().chain(kinds::find("safety-raft")) {
