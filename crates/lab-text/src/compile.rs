@@ -48,7 +48,7 @@ fn about(lab: &LabText) -> String {
     let LabText { id, about, scenes, comparisons, challenges, has_pseudocode, has_chapter, .. } = lab;
     format!(
         "kit::About {{ id: {id:?}, standard_name: {}, title: {}, group: {}, hook: {}, also: {}, \
-         about: {}, source: {}, simplifications: {}, caveat: {}, product: {}, \
+         about: {}, source: {}, simplifications: {}, caveat: {}, no_table: {}, product: {}, \
          opening: kit::Opening {{ scene: {}, subject: {} }}, \
          family: {}, scenes: {}, comparisons: {}, challenges: {}, story: CODE.story, \
          experiments: CODE.experiments, fault_model: CODE.fault_model, judged: CODE.judged, \
@@ -62,6 +62,7 @@ fn about(lab: &LabText) -> String {
         text(&about.source),
         list(about.simplifications.iter().map(text)),
         text(&about.caveat),
+        text(&about.no_table),
         lab.product.as_ref().map_or_else(|| "None".to_owned(), product),
         optional(about.opening.as_ref()),
         text(&about.subject),

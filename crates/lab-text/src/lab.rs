@@ -42,6 +42,7 @@ pub struct About {
     pub(crate) description: Text,
     pub simplifications: Vec<Text>,
     pub(crate) caveat: Text,
+    pub(crate) no_table: Text,
     pub opening: Option<Text>,
     pub subject: Text,
     pub fixed: Vec<Setting>,
@@ -134,7 +135,7 @@ impl LabText {
 }
 
 fn about(document: &Document) -> Result<About, Problem> {
-    const KEYS: [&str; 10] = [
+    const KEYS: [&str; 11] = [
         "standard-name",
         "group",
         "family",
@@ -145,6 +146,7 @@ fn about(document: &Document) -> Result<About, Problem> {
         "opening",
         "subject",
         "caveat",
+        "no-table",
     ];
     let top = &document.sections[0];
     top.allow_keys(&KEYS)?;
@@ -159,6 +161,7 @@ fn about(document: &Document) -> Result<About, Problem> {
         description: top.prose()?,
         simplifications: top.field("caveat").into_iter().chain(document.items()).cloned().collect(),
         caveat: top.field_or_empty("caveat"),
+        no_table: top.field_or_empty("no-table"),
         opening: top.field("opening").cloned(),
         subject: top.field_or_empty("subject"),
         fixed: Setting::list(top.field("fixed"))?,

@@ -3,8 +3,8 @@
 use crate::{Document, FileKind, Text};
 
 /// The keys whose values readers see.
-const PROSE_KEYS: [&str; 9] =
-    ["group", "hook", "also", "replicated", "date", "remedy", "differences", "watch", "caveat"];
+const PROSE_KEYS: [&str; 10] =
+    ["group", "hook", "also", "replicated", "date", "remedy", "differences", "watch", "caveat", "no-table"];
 
 /// A text that readers see.
 pub struct Translatable {

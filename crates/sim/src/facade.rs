@@ -264,7 +264,7 @@ pub trait Sim: Any {
     /// See [`Live::status`](crate::Live::status).
     fn own_status(&self) -> Option<Status>;
     /// Returns this world as a system to observe, if the lab has a [service](crate::Live::service).
-    #[doc(hidden)]
+    /// Its methods answer as the fields of [`Service`](crate::Service) with the same names do.
     fn service(&self) -> Option<&dyn System>;
     /// Returns what an [`Outlook`] starts from, if the status needs one.
     fn premises(&self) -> Option<(Condition, Vec<Need>)>;

@@ -87,6 +87,7 @@ impl About {
             source: "",
             simplifications: &[],
             caveat: "",
+            no_table: "",
             product: None,
             opening: Opening { scene: None, subject: "" },
             scenes: &[],
@@ -128,9 +129,10 @@ pub struct About {
     pub source: &'static str,
     /// The parts of its source that the lab omits or departs from, each described in a sentence or two.
     pub simplifications: &'static [&'static str],
-    /// The simplification that *What can it survive?* points out, for example that one node stands for a replicated
-    /// service. It can be empty.
+    /// The simplification that *What can it survive?* points out. It can be empty.
     pub caveat: &'static str,
+    /// Why *What can it survive?* has no table for this lab, in one sentence. It is empty if there is a table.
+    pub no_table: &'static str,
     /// The real product that the lab can stand in for.
     pub product: Option<&'static Product>,
     pub opening: Opening,

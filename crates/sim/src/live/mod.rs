@@ -23,11 +23,11 @@ pub use service::{
     Attempt, Condition, Description, FORECAST_EVENTS, Need, Progress, Repair, Request, Service, Timing,
 };
 pub use status::{Margin, ServiceState, SideNote, Status};
+pub use system::System;
 
 pub(crate) use faults::{Faults, SLOW_DELAY};
 pub(crate) use observe::observe;
 pub(crate) use report::status;
-pub(crate) use system::System;
 
 use crate::{Config, Input, Micros, NetworkConfig, NodeId, NodeSet, Param, ProtocolView, StoryLine, Value};
 

@@ -37,6 +37,19 @@ pub struct Service<P: ProtocolView> {
     pub reliance: fn(P::Kind, &P::Config) -> Option<&'static str>,
     /// Puts an observation into words. Whatever is left empty gets a general sentence.
     pub describe: fn(&LiveContext<P>, &Observation) -> Description,
+
+    // Only *What can it survive?* asks the questions below.
+    /// Whether one node of this kind stands for a whole replicated service, which no single crash takes down.
+    pub is_replicated: fn(P::Kind) -> bool,
+    /// The node without which no client gets anywhere, such as a load balancer. In a partition, clients stay with it.
+    pub gateway: Option<NodeId>,
+    /// Whether no user waits for a need to be met, as when it is for replication in the background.
+    pub is_background: fn(Need) -> bool,
+    /// Says how much of the service fails, in the lab's own unit, such as keys. A lab needs this if its needs differ in
+    /// weight, or if only some of the requests for one need fail.
+    pub shortfall: fn(&LiveContext<P>, &Observation) -> u64,
+    /// Describes acknowledged data that a fault has made the protocol discard, although no property forbids that.
+    pub discarded: fn(&LiveContext<P>) -> Option<String>,
 }
 
 impl<P: ProtocolView> Service<P> {
@@ -59,6 +72,11 @@ impl<P: ProtocolView> Service<P> {
             restart_first: |_| Vec::new(),
             reliance: |_, _| None,
             describe: |_, _| Description::default(),
+            is_replicated: |_| false,
+            gateway: None,
+            is_background: |_| false,
+            shortfall: |_, _| 0,
+            discarded: |_| None,
         }
     }
 }

@@ -172,6 +172,26 @@ impl<P: ProtocolView> System for World<P> {
     fn describe(&self, observation: &Observation) -> Description {
         (service::<P>().describe)(&self.live_context(), observation)
     }
+
+    fn is_replicated(&self, node: NodeId) -> bool {
+        (service::<P>().is_replicated)(self.live_context().node(node).kind)
+    }
+
+    fn gateway(&self) -> Option<NodeId> {
+        service::<P>().gateway
+    }
+
+    fn is_background(&self, need: Need) -> bool {
+        (service::<P>().is_background)(need)
+    }
+
+    fn shortfall(&self, observation: &Observation) -> u64 {
+        (service::<P>().shortfall)(&self.live_context(), observation)
+    }
+
+    fn discarded(&self) -> Option<String> {
+        (service::<P>().discarded)(&self.live_context())
+    }
 }
 
 impl<P: ProtocolView> World<P> {

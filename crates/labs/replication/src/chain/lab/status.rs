@@ -25,6 +25,7 @@ pub const SERVICE: Service<ChainReplication> = Service {
     repairs,
     reliance,
     describe,
+    is_replicated: |kind| kind == Kind::Master,
     ..Service::new(needs, request, timing)
 };
 

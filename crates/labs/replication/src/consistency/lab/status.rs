@@ -21,6 +21,7 @@ pub const SERVICE: Service<SharedMemory> = Service {
     are_parts_exclusive: true,
     condition: |world| impaired_if(is_out_of_step(world) || is_site_deserted(world)),
     describe,
+    is_background: |need| need.part == REPLICATION,
     ..Service::new(needs, request, timing)
 };
 

@@ -12,8 +12,14 @@ use netsplit_sim::{
 };
 use netsplit_text::{t, tn};
 
-pub const SERVICE: Service<Replica> =
-    Service { progress, events_max, condition, describe, ..Service::new(needs, request, timing) };
+pub const SERVICE: Service<Replica> = Service {
+    progress,
+    events_max,
+    condition,
+    describe,
+    is_background: |need| author_of(need) != need.user,
+    ..Service::new(needs, request, timing)
+};
 
 /// The most events that random edits cause in a forecast. Each edit makes the note longer, and merging it slower.
 const EDIT_EVENTS_MAX: u64 = 5_000;

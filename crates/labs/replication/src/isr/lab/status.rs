@@ -14,8 +14,14 @@ use netsplit_sim::{
 };
 use netsplit_text::{t, tn};
 
-pub const SERVICE: Service<Isr> =
-    Service { progress, condition, reliance, describe, ..Service::new(needs, request, timing) };
+pub const SERVICE: Service<Isr> = Service {
+    progress,
+    condition,
+    reliance,
+    describe,
+    is_replicated: |kind| kind == Kind::Controller,
+    ..Service::new(needs, request, timing)
+};
 
 fn reliance(kind: Kind, _: &Config) -> Option<&'static str> {
     matches!(kind, Kind::Broker).then(|| t!("Only the leader serves clients."))

@@ -19,8 +19,18 @@ use netsplit_text::{t, tn};
 /// At a moderate load, a call hardly ever finds this many others in the queue.
 const LONGEST_QUEUE: u64 = 8;
 
-pub const SERVICE: Service<Retries> =
-    Service { progress, condition, repairs, reliance, describe, ..Service::new(needs, request, timing) };
+/// The node that the clients call: the first layer, or else the only server.
+const FRONT: NodeId = NodeId(0);
+
+pub const SERVICE: Service<Retries> = Service {
+    progress,
+    condition,
+    repairs,
+    reliance,
+    describe,
+    gateway: Some(FRONT),
+    ..Service::new(needs, request, timing)
+};
 
 fn reliance(kind: Kind, config: &Config) -> Option<&'static str> {
     let is_called = matches!(kind, Kind::Service | Kind::Layer);

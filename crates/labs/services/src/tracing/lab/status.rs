@@ -4,7 +4,7 @@ use super::calls::{cut_call, reporters};
 use super::live::{World, order};
 use crate::disruption::needs_of;
 use crate::tracing::customer::GIVES_UP;
-use crate::tracing::{COLLECTOR, CUSTOMER, Config, Kind, SERVICES, Tracing};
+use crate::tracing::{COLLECTOR, CUSTOMER, Config, Kind, SERVICES, Tracing, WEB};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{
     Condition, Description, Fault, Need, NodeId, NodeSet, Observation, Request, Service, SideNote, Timing,
@@ -13,7 +13,7 @@ use netsplit_sim::{
 use netsplit_text::{t, tn};
 
 pub const SERVICE: Service<Tracing> =
-    Service { condition, reliance, describe, ..Service::new(needs, request, timing) };
+    Service { condition, reliance, describe, gateway: Some(WEB), ..Service::new(needs, request, timing) };
 
 fn reliance(kind: Kind, config: &Config) -> Option<&'static str> {
     (kind == Kind::Service && config.wait).then(|| t!("One failed call fails the whole order."))

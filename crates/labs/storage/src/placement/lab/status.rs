@@ -18,6 +18,8 @@ pub const SERVICE: Service<Placement> = Service {
     are_parts_exclusive: true,
     reliance,
     describe,
+    is_replicated: |kind| kind == Kind::Keeper,
+    shortfall: unreadable_keys,
     ..Service::new(needs, request, timing)
 };
 
@@ -77,10 +79,19 @@ fn timing(world: &World) -> Timing {
     Timing { hops: 8, work: (world.config.replicas + 1) * world.config.look, timeout: world.config.look }
 }
 
-fn describe(world: &World, observation: &Observation) -> Description {
+fn coverage(world: &World, observation: &Observation) -> Coverage {
     let groups = key_groups(world);
     let size = |part: u32| groups.iter().find(|(key, _)| *key == part).map_or(0, |(_, size)| *size);
-    let coverage = Coverage::new(observation, map(world).keys().len(), &size);
+    Coverage::new(observation, map(world).keys().len(), &size)
+}
+
+fn unreadable_keys(world: &World, observation: &Observation) -> u64 {
+    let coverage = coverage(world, observation);
+    coverage.worst().map_or(0, |(_, readable)| (coverage.all - readable) as u64)
+}
+
+fn describe(world: &World, observation: &Observation) -> Description {
+    let coverage = coverage(world, observation);
     let description = if observation.state == ServiceState::Working {
         Description::new("", availability(world))
     } else {

@@ -29,6 +29,7 @@ pub const SERVICE: Service<Shop> = Service {
     condition,
     reliance,
     describe,
+    gateway: Some(ORDER_SERVICE),
     ..Service::new(|world| separate_needs(world, world.running(Kind::Customer)), request, timing)
 };
 

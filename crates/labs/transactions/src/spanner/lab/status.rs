@@ -27,6 +27,7 @@ pub const SERVICE: Service<Node> = Service {
     condition,
     reliance,
     describe,
+    is_replicated: |kind| kind != Kind::Client,
     ..Service::new(|world| separate_needs(world, world.running(Kind::Client)), request, timing)
 };
 
