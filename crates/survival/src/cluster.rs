@@ -1,14 +1,20 @@
 //! The nodes of a run, sorted by what can happen to them.
 
-use netsplit_sim::{Health, NodeId, NodeSet, Sim, Site};
+use netsplit_sim::{Health, NodeId, NodeSet, Sim, Site, System};
+
+const SMALL_CLUSTER_MAX: usize = 9;
 
 /// The nodes that are running when the failures begin. A spare that has never started is left out.
 #[derive(Clone, Debug)]
 pub struct Cluster {
-    /// Every node that isn't a client. Only these crash.
+    /// The single machines. Only these count when nodes crash or are cut off.
     pub servers: Vec<NodeId>,
+    /// The nodes that each stand for a replicated service, such as Kafka's controller.
+    pub services: Vec<NodeId>,
     pub clients: Vec<NodeId>,
-    /// The sites that have a server.
+    /// See [`netsplit_sim::Service::gateway`].
+    pub gateway: Option<NodeId>,
+    /// The sites that have a server or a service.
     pub sites: Vec<Site>,
     /// The names in actions, indexed by id.
     names: Vec<String>,
@@ -20,20 +26,35 @@ impl Cluster {
     pub(crate) fn of(world: &dyn Sim) -> Self {
         let frame = world.frame();
         let running = frame.nodes.iter().filter(|node| node.health != Health::Crashed).map(|node| node.id);
-        let (clients, servers): (Vec<_>, Vec<_>) =
+        let (clients, hosts): (Vec<_>, Vec<_>) =
             running.partition(|node| frame.nodes[node.index()].is_client());
-        let has_server = |site: &&Site| servers.iter().any(|server| site.nodes.contains(*server));
+        let is_in_use = |site: &&Site| hosts.iter().any(|host| site.nodes.contains(*host));
+        let system = world.service();
+        let (services, servers) =
+            hosts.iter().partition(|host| system.is_some_and(|it| it.is_replicated(**host)));
         Cluster {
-            sites: world.sites().iter().filter(has_server).cloned().collect(),
+            sites: world.sites().iter().filter(is_in_use).cloned().collect(),
             servers,
+            services,
             clients,
+            gateway: system.and_then(System::gateway),
             names: world.node_names().to_vec(),
             titles: world.node_titles(),
         }
     }
 
-    pub(crate) fn servers_in(&self, site: &Site) -> NodeSet {
-        self.servers.iter().copied().filter(|server| site.nodes.contains(*server)).collect()
+    /// Whether the runs are so slow, and the failures so many, that fewer of them are tried.
+    pub(crate) fn is_large(&self) -> bool {
+        self.servers.len() > SMALL_CLUSTER_MAX
+    }
+
+    /// Returns the servers and the services.
+    pub(crate) fn hosts(&self) -> NodeSet {
+        self.servers.iter().chain(&self.services).copied().collect()
+    }
+
+    pub(crate) fn hosts_in(&self, site: &Site) -> NodeSet {
+        self.hosts().iter().filter(|host| site.nodes.contains(*host)).collect()
     }
 
     pub(crate) fn site_of(&self, node: NodeId) -> Option<&Site> {

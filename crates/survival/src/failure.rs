@@ -7,9 +7,9 @@ use netsplit_text::t;
 
 /// The most failures in a group. That covers every crash and split of seven servers.
 const FAILURES_MAX: usize = 36;
-/// A cluster with more servers than this has slow runs and many groups, so its samples are smaller.
-const SMALL_CLUSTER_MAX: usize = 9;
 const LARGE_CLUSTER_FAILURES_MAX: usize = 12;
+/// Each split between sites has a row of its own. This many cover five sites.
+const SITE_SPLITS_MAX: usize = 10;
 /// A single point of failure must not be missed, so only a swarm's single crashes are sampled.
 const SINGLE_CRASHES_MAX: usize = 64;
 
@@ -17,6 +17,8 @@ const SINGLE_CRASHES_MAX: usize = 64;
 pub enum Kind {
     /// Some servers crash at the same time.
     Crash,
+    /// A node that stands for a replicated service crashes, as if all its replicas had.
+    ServiceLoss,
     /// All servers of one site crash.
     SiteLoss,
     /// The network splits between sites. A client stays with its site.
@@ -32,6 +34,7 @@ impl Kind {
     pub fn as_str(self) -> &'static str {
         match self {
             Kind::Crash => "crash",
+            Kind::ServiceLoss => "service-loss",
             Kind::SiteLoss => "site-loss",
             Kind::SiteSplit => "site-split",
             Kind::Split => "split",
@@ -48,7 +51,7 @@ impl Kind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
     pub kind: Kind,
-    /// The servers that crash, or those on each side of a cut.
+    /// The nodes that crash, or those on each side of a cut. Clients aren't among them.
     pub sides: Vec<NodeSet>,
     /// What a sentence calls each of the `sides`, such as `n1 and n2` or `Dublin`.
     pub labels: Vec<String>,
@@ -77,7 +80,7 @@ impl Failure {
         let sides = match self.kind {
             Kind::Crash | Kind::Split => &self.sides[..1],
             Kind::Link => &self.sides[..],
-            Kind::SiteLoss | Kind::SiteSplit => &[],
+            Kind::ServiceLoss | Kind::SiteLoss | Kind::SiteSplit => &[],
         };
         sides.iter().filter(|side| side.len() == 1).flat_map(NodeSet::iter)
     }
@@ -96,10 +99,7 @@ impl Failure {
         }
         let mut roaming = Vec::new();
         for client in cluster.clients.iter().copied() {
-            let site = cluster.site_of(client).filter(|_| self.kind == Kind::SiteSplit);
-            let is_home =
-                |side: &NodeSet| site.is_some_and(|site| side.iter().any(|it| site.nodes.contains(it)));
-            match self.sides.iter().position(is_home) {
+            match self.home_of(client, cluster) {
                 Some(side) => settled[side].insert(client),
                 None => roaming.push(client),
             }
@@ -113,6 +113,14 @@ impl Failure {
             sides
         };
         (turn..turn + ways).map(place).collect()
+    }
+
+    /// Returns the side on which a client stays: the one with its whole site, or else the one with the gateway.
+    fn home_of(&self, client: NodeId, cluster: &Cluster) -> Option<usize> {
+        let side_with =
+            |nodes: NodeSet| self.sides.iter().position(|side| nodes.iter().all(|node| side.contains(node)));
+        let with_site = cluster.site_of(client).and_then(|site| side_with(cluster.hosts_in(site)));
+        with_site.or_else(|| side_with(vec![cluster.gateway?].into()))
     }
 
     /// Returns the inputs that cause the failure, with these `clients` on each side.
@@ -136,7 +144,7 @@ impl Failure {
     /// Names the failure below its section's heading.
     pub(crate) fn label(&self) -> String {
         match self.kind {
-            Kind::Crash | Kind::SiteLoss | Kind::Split => self.labels[0].clone(),
+            Kind::Crash | Kind::ServiceLoss | Kind::SiteLoss | Kind::Split => self.labels[0].clone(),
             Kind::SiteSplit => self.labels.join(" | "),
             Kind::Link => t!("{one} and {other}", one = &self.labels[0], other = &self.labels[1]),
         }
@@ -152,7 +160,7 @@ pub struct Group {
     pub failures: Vec<Failure>,
     /// Whether the group has further failures, which are too many to try.
     pub is_sample: bool,
-    /// Whether some crashes are left out, because a part of each is already known to stop the service.
+    /// Whether some failures are left out, because a part of each is already known to stop the service.
     pub is_pruned: bool,
 }
 
@@ -160,25 +168,39 @@ impl Group {
     /// Returns the groups in the order of the table.
     pub(crate) fn all(cluster: &Cluster) -> Vec<Group> {
         let count = cluster.servers.len();
-        let most = if count <= SMALL_CLUSTER_MAX { FAILURES_MAX } else { LARGE_CLUSTER_FAILURES_MAX };
+        let most = if cluster.is_large() { LARGE_CLUSTER_FAILURES_MAX } else { FAILURES_MAX };
         let servers = |subset: &[usize]| subset.iter().map(|nth| cluster.servers[*nth]).collect::<NodeSet>();
         let mut groups = Vec::new();
         // That nothing works without any server is only worth a row if there is just one.
-        for size in sizes(if count > 1 { count - 1 } else { count }) {
+        let most_crashes = if count > 1 { count - 1 } else { count };
+        for size in sizes(cluster, most_crashes) {
             let subsets = Subsets::of_size(size, count, if size == 1 { SINGLE_CRASHES_MAX } else { most });
             groups.push(Group::of(Kind::Crash, size, &subsets, |victims| {
                 Failure::of_servers(Kind::Crash, vec![servers(victims)], cluster)
             }));
         }
+        let services = Subsets::of_size(1, cluster.services.len(), FAILURES_MAX);
+        groups.push(Group::of(Kind::ServiceLoss, 1, &services, |lost| {
+            Failure::of_servers(Kind::ServiceLoss, vec![vec![cluster.services[lost[0]]].into()], cluster)
+        }));
         groups.extend(Group::of_sites(cluster));
-        for size in sizes(count / 2) {
-            groups.push(Group::of(Kind::Split, size, &Subsets::smaller_sides(size, count, most), |side| {
-                let sides = vec![servers(side), servers(&complement(side, count))];
-                Failure::of_servers(Kind::Split, sides, cluster)
+        for size in sizes(cluster, count / 2) {
+            // The services stay with the others, so it matters which of two equal halves is cut off.
+            let subsets = if cluster.services.is_empty() {
+                Subsets::smaller_sides(size, count, most)
+            } else {
+                Subsets::of_size(size, count, most)
+            };
+            groups.push(Group::of(Kind::Split, size, &subsets, |side| {
+                let side = servers(side);
+                let others = cluster.hosts().iter().filter(|host| !side.contains(*host)).collect();
+                Failure::of_servers(Kind::Split, vec![side, others], cluster)
             }));
         }
-        groups.push(Group::of(Kind::Link, 1, &Subsets::of_size(2, count, most), |ends| {
-            Failure::of_servers(Kind::Link, vec![servers(&ends[..1]), servers(&ends[1..])], cluster)
+        let hosts: Vec<NodeId> = cluster.hosts().iter().collect();
+        groups.push(Group::of(Kind::Link, 1, &Subsets::of_size(2, hosts.len(), most), |ends| {
+            let sides = ends.iter().map(|end| vec![hosts[*end]].into()).collect();
+            Failure::of_servers(Kind::Link, sides, cluster)
         }));
         groups.retain(|group| !group.failures.is_empty());
         groups
@@ -194,9 +216,14 @@ impl Group {
             Failure { kind: Kind::SiteLoss, sides: vec![servers], labels: vec![label], actions }
         })];
         for size in 1..=count / 2 {
-            let subsets = Subsets::smaller_sides(size, count, FAILURES_MAX);
+            let subsets = Subsets::smaller_sides(size, count, SITE_SPLITS_MAX);
             groups.push(Group::of(Kind::SiteSplit, size, &subsets, |side| {
-                let [one, other] = [side, &complement(side, count)].map(|side| Place::union(side, &places));
+                let [mut one, mut other] =
+                    [side, &complement(side, count)].map(|side| Place::union(side, &places));
+                // The second side never has fewer places, so only a tie between them needs a look at their servers.
+                let is_first_larger = 2 * size == count && one.servers.len() > other.servers.len();
+                let larger = if is_first_larger { &mut one } else { &mut other };
+                larger.add_services_without_site(cluster);
                 Failure {
                     kind: Kind::SiteSplit,
                     actions: vec![format!("cut {} | {}", one.in_action, other.in_action)],
@@ -228,7 +255,7 @@ impl Place {
         let mut places = Vec::new();
         for site in &cluster.sites {
             places.push(Place {
-                servers: cluster.servers_in(site),
+                servers: cluster.hosts_in(site),
                 label: site.title.clone(),
                 in_action: site.name.clone(),
             });
@@ -240,6 +267,16 @@ impl Place {
             places.push(Place { label, in_action: cluster.names(&servers).join(" "), servers });
         }
         places
+    }
+
+    /// A replicated service is spread over the sites, so the larger side is likely to have its majority.
+    fn add_services_without_site(&mut self, cluster: &Cluster) {
+        let services: NodeSet =
+            cluster.services.iter().copied().filter(|it| cluster.site_of(*it).is_none()).collect();
+        self.servers = self.servers.iter().chain(services.iter()).collect();
+        for name in cluster.names(&services) {
+            self.in_action += &format!(" {name}");
+        }
     }
 
     fn union(members: &[usize], places: &[Place]) -> Place {
@@ -256,8 +293,12 @@ fn complement(subset: &[usize], count: usize) -> Vec<usize> {
     (0..count).filter(|member| subset.binary_search(member).is_err()).collect()
 }
 
-/// Returns every size up to `largest` for a small cluster. For a large one, the later sizes grow faster and faster.
-fn sizes(largest: usize) -> impl Iterator<Item = usize> {
-    let next = move |size: usize| if size < SMALL_CLUSTER_MAX { size + 1 } else { (4 * size).min(largest) };
-    std::iter::successors((largest > 0).then_some(1), move |size| (*size < largest).then(|| next(*size)))
+/// Returns the numbers of servers to try, up to `largest`. A large cluster gets the first few, and those at which
+/// the usual quorums of a third and a half begin to fail.
+fn sizes(cluster: &Cluster, largest: usize) -> impl Iterator<Item = usize> {
+    let tolerated = [3, 2].map(|share| cluster.servers.len().saturating_sub(1) / share);
+    (1..=largest).filter(move |size| {
+        let is_at_quorum = tolerated.contains(size) || tolerated.contains(&(size - 1));
+        !cluster.is_large() || *size <= 3 || *size == largest || is_at_quorum
+    })
 }

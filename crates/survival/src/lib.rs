@@ -4,6 +4,8 @@
 
 mod cluster;
 mod failure;
+mod healthy;
+mod outcome;
 mod run;
 mod subsets;
 mod survey;
@@ -12,6 +14,6 @@ mod trial;
 
 pub use cluster::Cluster;
 pub use failure::{Failure, Group, Kind};
+pub use outcome::Outcome;
 pub use survey::{Finding, Survey};
 pub use table::{Row, Section, Table};
-pub use trial::Outcome;

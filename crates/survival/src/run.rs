@@ -4,8 +4,8 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::status::service_status_from;
 use netsplit_sim::{
-    FORECAST_EVENTS, Input, Micros, NodeSet, Observation, Outlook, RunOutcome, ServiceState, SettingError,
-    Sim, Status, TimedInput, When,
+    FORECAST_EVENTS, Input, Micros, NodeSet, Outlook, RunOutcome, ServiceState, SettingError, Sim, Status,
+    TimedInput, Trace, When,
 };
 
 /// If a lab doesn't say how long things take, a request is given this many message delays.
@@ -16,6 +16,7 @@ const REQUESTS_TO_SETTLE: u64 = 20;
 const WAITS_MAX: usize = 10;
 
 pub struct Run {
+    pub lab: &'static Lab,
     pub world: Box<dyn Sim>,
     /// The run so far. It shows no instant yet.
     scenario: Scenario,
@@ -23,31 +24,47 @@ pub struct Run {
 
 impl Clone for Run {
     fn clone(&self) -> Self {
-        Run { world: self.world.fork(), scenario: self.scenario.clone() }
+        Run { lab: self.lab, world: self.world.fork(), scenario: self.scenario.clone() }
     }
 }
 
 /// The status, with what its forecast has seen.
 pub struct Reading {
     pub status: Status,
-    /// The users who get at least part of what they need.
+    /// The users who get at least part of what they wait for.
     pub served: NodeSet,
-    /// Whether all users get all that they need, promptly and reliably.
-    pub is_everyone_served: bool,
+    /// The users who wait for something in vain.
+    pub unserved: NodeSet,
+    pub shortfall: Shortfall,
     /// The longest wait of a user who is served, in µs.
     pub longest_wait: Option<Micros>,
 }
 
+/// How much of what users wait for fails. It ranks the outages of one lab.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Shortfall {
+    /// See [`netsplit_sim::Service::shortfall`].
+    pub by_lab: u64,
+    /// The needs that aren't met, and the users that are poorly served.
+    observed: usize,
+}
+
+impl Shortfall {
+    pub fn is_none(self) -> bool {
+        self == Shortfall::default()
+    }
+}
+
 impl Run {
     /// Boots the nodes of `setup` with another seed. Of its inputs, only the delays and the settings are kept.
-    pub fn start(lab: &Lab, setup: &Scenario, seed: u64) -> Result<Self, SettingError> {
+    pub fn start(lab: &'static Lab, setup: &Scenario, seed: u64) -> Result<Self, SettingError> {
         let scenario = Scenario {
             lab: setup.lab.clone(),
             settings: setup.settings.clone(),
             seed,
             ..Scenario::default()
         };
-        let mut run = Run { world: lab.build(&scenario.settings, seed)?, scenario };
+        let mut run = Run { lab, world: lab.build(&scenario.settings, seed)?, scenario };
         run.wait(0);
         let inputs = setup.inputs.iter().map(|timed| timed.input.clone());
         run.act(
@@ -85,7 +102,11 @@ impl Run {
     /// Runs for `time` µs, or for as many events as a forecast does.
     pub fn wait(&mut self, time: Micros) {
         let When { at, events } = self.world.when();
-        let end = When { at: at + time, events: events + FORECAST_EVENTS };
+        self.wait_until(When { at: at + time, events: events + FORECAST_EVENTS });
+    }
+
+    /// Runs until the time or the number of events is reached.
+    pub fn wait_until(&mut self, end: When) {
         loop {
             let now = self.world.when().at;
             let due = self
@@ -128,13 +149,22 @@ impl Run {
     pub fn read(&self) -> Reading {
         let mut outlook = Outlook::default();
         let status = service_status_from(&*self.world, &mut outlook, false);
-        let observation = outlook.observation();
+        let Some((system, observation)) = self.world.service().zip(outlook.observation()) else {
+            let unserved = status.unserved.clone();
+            let shortfall = Shortfall { by_lab: 0, observed: unserved.len() };
+            return Reading { status, served: NodeSet::default(), unserved, shortfall, longest_wait: None };
+        };
+        let unmet = observation.unmet.iter().filter(|need| !system.is_background(**need));
+        let met = observation.met.iter().filter(|need| !system.is_background(**need));
         Reading {
             status,
-            served: observation.map(Observation::served).unwrap_or_default(),
-            is_everyone_served: observation
-                .is_some_and(|it| it.unmet.is_empty() && it.poorly_served.is_empty()),
-            longest_wait: observation.map(|it| it.longest_wait),
+            served: met.map(|need| need.user).collect(),
+            shortfall: Shortfall {
+                by_lab: system.shortfall(observation),
+                observed: unmet.clone().count() + observation.poorly_served.len(),
+            },
+            unserved: unmet.map(|need| need.user).collect(),
+            longest_wait: Some(observation.longest_wait),
         }
     }
 
@@ -142,4 +172,11 @@ impl Run {
     pub fn scenario(&self) -> Scenario {
         Scenario { shown: self.world.when(), ..self.scenario.clone() }
     }
+}
+
+/// Plays a run's scenario again from its start.
+pub fn replay(lab: &Lab, scenario: &Scenario, trace: Option<&mut Trace>) -> Box<dyn Sim> {
+    let mut world = lab.build(&scenario.settings, scenario.seed).expect("the run began with these settings");
+    scenario.play(&mut *world, trace);
+    world
 }

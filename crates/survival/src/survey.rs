@@ -1,15 +1,17 @@
 //! Tries one failure after another, so that the caller can show results as they come, or stop.
 
+use crate::healthy::{Healthy, TRIALS};
+use crate::outcome::Harm;
 use crate::run::Run;
-use crate::trial::{Harm, Trial};
+use crate::trial::{Bench, Trial};
 use crate::{Cluster, Failure, Group, Kind, Outcome};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_kit::lab::Product;
-use netsplit_sim::{Input, NodeFrame, SettingError, Settings};
+use netsplit_sim::{NodeFrame, SettingError, Settings};
 
-/// Each failure is tried this often, each time with another seed and at a later point of a request.
-const TRIALS: usize = 6;
+/// A large cluster has many failures that are alike, so each needs fewer trials.
+const LARGE_CLUSTER_TRIALS: usize = 2;
 
 /// A failure, and what its trials have shown.
 #[derive(Clone, Debug)]
@@ -31,17 +33,15 @@ impl Finding {
 
 pub struct Survey {
     cluster: Cluster,
-    /// For each trial, a run without faults, in which a request is under way.
-    healthy: Vec<Run>,
+    /// One for each trial.
+    healthy: Vec<Healthy>,
     /// The runs that have only booted so far. Each becomes healthy when its first trial is due.
     booted: std::vec::IntoIter<Run>,
     /// The trials of the failure that is being tried.
     trials: Vec<Trial>,
-    /// What happens without a failure, which some setups already get wrong. Only the summary needs it, so it waits
-    /// until the first group has its rows.
+    /// What happens without a failure, which some setups already get wrong.
     pub(crate) baseline: Option<Outcome>,
-    /// See `caveat` in the lab's `About`.
-    pub(crate) caveat: &'static str,
+    pub(crate) lab: &'static Lab,
     pub(crate) product: Option<&'static Product>,
     groups: Vec<Group>,
     findings: Vec<Finding>,
@@ -52,19 +52,19 @@ impl Survey {
     ///
     /// # Errors
     /// Fails if the settings are invalid.
-    pub fn new(lab: &Lab, setup: &Scenario) -> Result<Self, SettingError> {
+    pub fn new(lab: &'static Lab, setup: &Scenario) -> Result<Self, SettingError> {
         let setup = with_clients(lab, setup);
         let start = |turn: usize| Run::start(lab, &setup, setup.seed.wrapping_add(turn as u64));
-        let first = with_request_under_way(start(0)?, 0);
-        let cluster = Cluster::of(&*first.world);
+        let first = Healthy::new(start(0)?, 0);
+        let cluster = Cluster::of(&*first.run.world);
         Ok(Survey {
-            groups: Group::all(&cluster),
+            groups: if lab.about.no_table.is_empty() { Group::all(&cluster) } else { Vec::new() },
             cluster,
             healthy: vec![first],
             booted: (1..TRIALS).map(start).collect::<Result<Vec<_>, _>>()?.into_iter(),
             trials: Vec::new(),
             baseline: None,
-            caveat: lab.about.caveat,
+            lab,
             product: lab.product(&setup.settings),
             findings: Vec::new(),
         })
@@ -74,7 +74,7 @@ impl Survey {
         &self.cluster
     }
 
-    /// Returns the failures to try. A crash is dropped once a part of it is known to stop the service.
+    /// Returns the failures to try. A failure is dropped once a part of it is known to stop the service.
     pub fn groups(&self) -> &[Group] {
         &self.groups
     }
@@ -89,7 +89,7 @@ impl Survey {
     }
 
     pub fn is_complete(&self) -> bool {
-        self.baseline.is_some() && self.next_failure().is_none()
+        self.next_failure().is_none()
     }
 
     /// Returns how many groups have been tried in full, and so have their rows in the table.
@@ -108,18 +108,13 @@ impl Survey {
 
     /// Runs one trial, which is short enough to fit between a page's frames. Does nothing if the survey is complete.
     pub fn step(&mut self) {
-        let next = self.next_failure().map(|(group, failure)| (group, failure.clone()));
-        match next.filter(|(group, _)| *group == 0 || self.baseline.is_some()) {
-            Some((group, failure)) => {
-                if let Some(trials) = self.add_trial(&failure) {
-                    self.add_finding(Finding::new(failure, group, trials));
-                }
-            }
-            None if self.baseline.is_none() => {
-                let trials = self.add_trial(&Failure::none(&self.cluster));
-                self.baseline = trials.map(|all| Outcome::worst(all.iter().map(|trial| &trial.outcome)));
-            }
-            None => {}
+        let Some((group, failure)) = self.next_failure() else { return };
+        let failure = failure.clone();
+        if self.baseline.is_none() {
+            let trials = self.add_trial(&Failure::none(&self.cluster));
+            self.baseline = trials.map(|all| Outcome::worst(all.iter().map(|trial| &trial.outcome)));
+        } else if let Some(trials) = self.add_trial(&failure) {
+            self.add_finding(Finding::new(failure, group, trials));
         }
     }
 
@@ -127,32 +122,41 @@ impl Survey {
     fn add_trial(&mut self, failure: &Failure) -> Option<Vec<Trial>> {
         let turn = self.trials.len();
         if turn == self.healthy.len() {
-            self.healthy.extend(self.booted.next().map(|run| with_request_under_way(run, turn)));
+            self.healthy.extend(self.booted.next().map(|run| Healthy::new(run, turn)));
         }
-        self.trials.push(Trial::new(failure, &self.healthy[turn], &self.cluster, turn));
-        (self.trials.len() == TRIALS).then(|| std::mem::take(&mut self.trials))
+        let flaws = self.baseline.as_ref().map_or(&[][..], |baseline| &baseline.violations);
+        let bench = Bench { cluster: &self.cluster, healthy: &self.healthy[turn], flaws };
+        self.trials.push(bench.try_failure(failure, turn));
+        let wanted = if self.cluster.is_large() { LARGE_CLUSTER_TRIALS } else { TRIALS };
+        (self.trials.len() == wanted).then(|| std::mem::take(&mut self.trials))
     }
 
     fn add_finding(&mut self, finding: Finding) {
-        if finding.failure.kind == Kind::Crash && finding.outcome.harm() == Harm::Stopped {
-            self.prune(&finding);
-        }
-        self.findings.push(finding);
-    }
-
-    /// Drops the larger crashes that include a fatal one. All of them are in later groups.
-    fn prune(&mut self, fatal: &Finding) {
-        for group in self.groups[fatal.group + 1..].iter_mut().filter(|group| group.kind == Kind::Crash) {
+        let failure = &finding.failure;
+        let harm = finding.outcome.harm;
+        let later = self.groups[finding.group + 1..].iter_mut().filter(|group| group.kind == failure.kind);
+        for group in later {
             let count = group.failures.len();
-            group.failures.retain(|failure| !failure.includes(&fatal.failure));
+            if failure.kind == Kind::Crash && failure.sides[0].len() > 1 && harm > Harm::Unknown {
+                // The margin is known now, and further rows would only list the lucky sets.
+                group.failures.clear();
+            } else if matches!(failure.kind, Kind::Crash | Kind::Split) && harm == Harm::Stopped {
+                group.failures.retain(|larger| !larger.includes(failure));
+            }
             group.is_pruned |= group.failures.len() < count;
         }
         self.groups.retain(|group| !group.failures.is_empty());
+        self.findings.push(finding);
+    }
+
+    /// Whether the lab has a property that guards acknowledged data.
+    pub(crate) fn checks_durability(&self) -> bool {
+        self.healthy[0].run.world.verdicts().iter().any(|verdict| verdict.property.is_durability)
     }
 
     /// Whether the settings give up a property that guards acknowledged data.
     pub(crate) fn is_durability_given_up(&self) -> bool {
-        let verdicts = self.healthy[0].world.verdicts();
+        let verdicts = self.healthy[0].run.world.verdicts();
         verdicts.iter().any(|verdict| verdict.property.is_durability && !verdict.given_up_by.is_empty())
     }
 
@@ -182,18 +186,4 @@ fn with_clients(lab: &Lab, setup: &Scenario) -> Scenario {
     let reduced = setup.settings.values().map(|(key, _)| without(key));
     let settings = std::iter::once(setup.settings.clone()).chain(reduced).find(has_clients);
     Scenario { settings: settings.unwrap_or_else(|| setup.settings.clone()), ..setup.clone() }
-}
-
-/// Lets a run become healthy, and stops it during a request: the later, the higher `turn` is.
-fn with_request_under_way(mut run: Run, turn: usize) -> Run {
-    let request_time = run.let_recover().longest_wait.unwrap_or(run.usual_wait());
-    let work = run.world.work().map(|work| work.input);
-    // A main button that changes a setting would change the question.
-    run.request(work.filter(|input| !matches!(input, Input::Set { .. })));
-    // Some writes are only at risk in a burst: a follower that is busy fetching one write misses the next.
-    if turn % 2 == 1 {
-        run.request_for_all();
-    }
-    run.wait(request_time * (turn as u64 + 1) / TRIALS as u64);
-    run
 }

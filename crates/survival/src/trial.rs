@@ -1,116 +1,59 @@
 //! Injects one failure into one run, and says how that ends.
 
+use crate::healthy::Healthy;
+use crate::outcome::{Evidence, Harm};
 use crate::run::{Reading, Run};
-use crate::{Cluster, Failure};
-use netsplit_engine::scenario::Scenario;
-use netsplit_sim::{GlyphShape, Micros, NodeId, NodeSet, PropertyDescription, PropertyKind, ServiceState};
-
-/// How a failure ends, in one run or at worst.
-#[derive(Clone, Debug)]
-pub struct Outcome {
-    /// The state of the service once things have settled, whatever was violated. A split counts as `Partial` if only
-    /// one of its sides serves a client.
-    pub state: ServiceState,
-    /// Whether the service is `Partial` only because the lab calls it impaired, as when it has lost capacity.
-    pub is_only_degraded: bool,
-    /// For a split, what the users on each side get, or `None` if a side has none.
-    pub sides: Vec<Option<ServiceState>>,
-    /// How long requests had to wait until the service was back, in µs. It is `None` if they weren't held up, or if
-    /// the service didn't come back.
-    pub interruption: Option<Micros>,
-    /// The safety properties that were violated during the failure, or after its repair.
-    pub violations: Vec<PropertyDescription>,
-    /// The status's sentence, which tells reads from writes in the lab's own words.
-    pub status: String,
-    /// The run, which shows the instant at which the outcome is plain.
-    pub scenario: Scenario,
-    /// How many events followed the failure. Nodes that are stuck keep asking, so of two runs that end alike, the
-    /// busier one has more to show.
-    events: u64,
-}
-
-impl Outcome {
-    pub fn is_data_lost(&self) -> bool {
-        self.violations.iter().any(|property| property.is_durability)
-    }
-
-    /// Whether the service keeps running for every user, even if degraded, and no data is lost.
-    pub fn is_survived(&self) -> bool {
-        self.harm() <= Harm::Degraded && !self.is_data_lost()
-    }
-
-    pub(crate) fn harm(&self) -> Harm {
-        if self.is_only_degraded { Harm::Degraded } else { Harm::of(self.state) }
-    }
-
-    /// Combines outcomes, of which there must be at least one. The run is the worst one's.
-    pub(crate) fn worst<'a>(outcomes: impl Iterator<Item = &'a Outcome> + Clone) -> Outcome {
-        let badness =
-            |it: &&Outcome| (it.is_data_lost(), it.harm(), it.violations.len(), it.interruption, it.events);
-        let mut worst = outcomes.clone().max_by_key(badness).expect("there is an outcome").clone();
-        for outcome in outcomes {
-            if outcome.harm() > worst.harm() {
-                worst.state = outcome.state;
-                worst.is_only_degraded = outcome.is_only_degraded;
-                worst.status.clone_from(&outcome.status);
-            }
-            for (side, other) in worst.sides.iter_mut().zip(&outcome.sides) {
-                *side = side.iter().chain(other).copied().max_by_key(|state| Harm::of(*state));
-            }
-            for property in &outcome.violations {
-                if worst.violations.iter().all(|known| known.label != property.label) {
-                    worst.violations.push(*property);
-                }
-            }
-        }
-        worst
-    }
-}
-
-/// What a failure does to the service, from the mildest to the worst.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Harm {
-    None,
-    Degraded,
-    SlowRecovery,
-    Unknown,
-    Partial,
-    Stopped,
-}
-
-impl Harm {
-    fn of(state: ServiceState) -> Self {
-        match state {
-            ServiceState::Working | ServiceState::Finished => Harm::None,
-            ServiceState::Recovering => Harm::SlowRecovery,
-            ServiceState::Unknown => Harm::Unknown,
-            ServiceState::Partial => Harm::Partial,
-            ServiceState::Blocked | ServiceState::Violated => Harm::Stopped,
-        }
-    }
-}
+use crate::{Cluster, Failure, Kind, Outcome};
+use netsplit_sim::ServiceState::{self, Blocked, Partial, Recovering, Working};
+use netsplit_sim::{GlyphShape, Input, NodeId, NodeSet, PropertyDescription, PropertyKind, System};
+use std::cell::OnceCell;
+use std::rc::Rc;
 
 /// One failure at one instant of one seed's run.
 #[derive(Clone, Debug)]
 pub(crate) struct Trial {
     pub outcome: Outcome,
-    /// If the failure hit only the leader or one of its links, the lab's word for that role.
-    pub leader: Option<&'static str>,
+    /// Set if the failure hit only the leader or one of its links.
+    pub roles: Option<Roles>,
     /// How many runs the trial took.
     pub runs: usize,
 }
 
-impl Trial {
-    /// Injects the failure into copies of `healthy`. See [`Failure::placements`] for `turn`.
-    pub fn new(failure: &Failure, healthy: &Run, cluster: &Cluster, turn: usize) -> Self {
+/// The lab's words for the roles that a failure hits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Roles {
+    pub leader: &'static str,
+    /// The role at the other end of the leader's link.
+    pub peer: Option<&'static str>,
+}
+
+/// What a failure is tried on.
+pub(crate) struct Bench<'a> {
+    pub cluster: &'a Cluster,
+    pub healthy: &'a Healthy,
+    /// The properties that are violated even without a failure.
+    pub flaws: &'a [PropertyDescription],
+}
+
+/// What a run has done to the lab's guarantees.
+struct Damage {
+    violations: Vec<PropertyDescription>,
+    is_data_lost: bool,
+    /// Describes the worst of it.
+    sentence: Option<String>,
+}
+
+impl Bench<'_> {
+    /// Injects the failure into copies of the healthy run. See [`Failure::placements`] for `turn`.
+    pub fn try_failure(&self, failure: &Failure, turn: usize) -> Trial {
         let mut outcomes: Vec<Outcome> = Vec::new();
         let mut runs = 0;
-        for clients in failure.placements(cluster, turn) {
-            let outcome = play(failure, &clients, healthy);
+        let placements = failure.placements(self.cluster, turn);
+        for clients in &placements {
+            let outcome = self.play(failure, clients);
             runs += 1;
             // Otherwise the clients might just be on the wrong sides.
-            let is_conclusive =
-                outcome.harm() != Harm::Stopped && clients.iter().all(|side| !side.is_empty());
+            let is_conclusive = outcome.harm != Harm::Stopped && clients.iter().all(|side| !side.is_empty());
             if is_conclusive {
                 outcomes.retain(Outcome::is_data_lost);
             }
@@ -119,71 +62,156 @@ impl Trial {
                 break;
             }
         }
-        let mut outcome = Outcome::worst(outcomes.iter());
-        // A lab's only client gets nothing on one side, but a second client would be served on the other.
-        if outcome.harm() == Harm::Stopped && outcomes.iter().any(|it| it.harm() != Harm::Stopped) {
-            outcome.state = ServiceState::Partial;
+        let mut outcome = across_placements(&outcomes);
+
+        // The status would describe the client that was moved to the small side, and not what all the others notice.
+        let are_both_sides_hit =
+            outcome.sides.get(1) == Some(&Some(Partial)) && outcome.sides[0] != Some(Working);
+        if failure.kind == Kind::Split && placements.len() > 1 && are_both_sides_hit && !outcome.is_data_lost
+        {
+            let of_others = self.play(failure, &[NodeSet::default(), self.cluster.clients.clone().into()]);
+            runs += 1;
+            if of_others.harm == outcome.harm {
+                outcome.scenario = of_others.scenario;
+                outcome.evidence = of_others.evidence;
+            }
+        }
+        Trial { outcome, roles: self.roles(failure), runs }
+    }
+
+    fn roles(&self, failure: &Failure) -> Option<Roles> {
+        let world = &self.healthy.run.world;
+        let mut crowned =
+            self.cluster.servers.iter().filter(|it| world.glyph(**it).shape == GlyphShape::Crown);
+        let leader = *crowned.next().filter(|_| crowned.next().is_none())?;
+        let role = |node: NodeId| world.glyph(node).role.text();
+        let peer = failure.single_nodes().find(|node| *node != leader).map(role);
+        failure.single_nodes().any(|node| node == leader).then(|| Roles { leader: role(leader), peer })
+    }
+
+    fn play(&self, failure: &Failure, clients: &[NodeSet]) -> Outcome {
+        let mut run = self.healthy.run.clone();
+        run.act(failure.inputs(clients));
+        run.act(self.losses_in_crash(failure));
+        let struck = run.clone();
+        run.request_for_all();
+        run.let_settle();
+        let reading = run.let_recover();
+        let settled = run.scenario();
+        let mut scenario = settled.clone();
+        let mut damage = self.damage(&run);
+
+        // What a cut-off leader has acknowledged is often only thrown away when it hears from the others again.
+        run.act(failure.repair());
+        run.let_settle();
+        let after_repair = self.damage(&run);
+        if after_repair.extent() > damage.extent() {
+            scenario = run.scenario();
+            damage = after_repair;
         }
 
-        let is_crowned = |node: &NodeId| healthy.world.glyph(*node).shape == GlyphShape::Crown;
-        let has_one_leader = cluster.servers.iter().copied().filter(is_crowned).count() == 1;
-        let leader = failure.single_nodes().find(|node| has_one_leader && is_crowned(node));
-        Trial { outcome, leader: leader.map(|node| healthy.world.glyph(node).role.text()), runs }
+        let sides = failure.sides.iter().zip(clients).filter(|_| failure.kind.is_split());
+        let sides: Vec<_> =
+            sides.map(|(servers, clients)| state_of_side(servers, clients, &reading)).collect();
+        let harm = match reading.status.state {
+            Partial if reading.shortfall.is_none() => Harm::Degraded,
+            // If nodes that serve themselves break a guarantee, as two leaders do, no side can be said to work.
+            Partial if self.cluster.clients.is_empty() && !damage.violations.is_empty() => Harm::Partial,
+            Partial => partial_harm(&sides),
+            state => Harm::of(state),
+        };
+        let first = (harm == Harm::None).then(|| struck.read());
+        let evidence = Evidence {
+            lab: run.lab,
+            events: settled.shown.events - struck.world.when().events,
+            settled,
+            harm,
+            shortfall: reading.shortfall,
+            brief_status: reading.status.text(),
+            status: OnceCell::new(),
+            damage: damage.sentence,
+        };
+        Outcome {
+            state: reading.status.state,
+            sides,
+            interruption: first.filter(|it| it.status.state == Recovering).and_then(|it| it.longest_wait),
+            violations: damage.violations,
+            scenario,
+            harm,
+            is_data_lost: damage.is_data_lost,
+            evidence: Rc::new(evidence),
+        }
+    }
+
+    /// A crash can come after an acknowledgement has left, but before the copies for the other servers have.
+    fn losses_in_crash(&self, failure: &Failure) -> Vec<Input> {
+        let [victims] = &failure.sides[..] else { return Vec::new() };
+        let unsent = self.healthy.unsent.iter().copied();
+        let lost = unsent.filter(|it| victims.contains(it.from) && !self.cluster.clients.contains(&it.to));
+        lost.map(Input::Drop).collect()
+    }
+
+    /// Returns what has gone wrong in `run` since it was copied from the healthy one.
+    fn damage(&self, run: &Run) -> Damage {
+        let since = self.healthy.run.world.when();
+        let mut verdicts = run.world.verdicts();
+        verdicts.retain(|it| it.property.kind == PropertyKind::Safety && !self.is_usual(&it.property));
+        verdicts.retain(|it| it.violation.as_ref().is_some_and(|violation| violation.when >= since));
+        verdicts.sort_by_key(|it| !it.property.is_durability);
+
+        let worst = verdicts.first();
+        let violation =
+            worst.and_then(|it| Some(it.violation.as_ref()?.line.plain_text(&run.world.node_titles())));
+        let is_durability_violated = worst.is_some_and(|it| it.property.is_durability);
+        let discarded = run.world.service().filter(|_| !is_durability_violated).and_then(System::discarded);
+        Damage {
+            violations: verdicts.iter().map(|it| it.property).collect(),
+            is_data_lost: is_durability_violated || discarded.is_some(),
+            sentence: discarded.or(violation),
+        }
+    }
+
+    /// Whether a violation needs no failure. Lost data is reported all the same.
+    fn is_usual(&self, property: &PropertyDescription) -> bool {
+        !property.is_durability && self.flaws.iter().any(|flaw| flaw.label == property.label)
     }
 }
 
-fn play(failure: &Failure, clients: &[NodeSet], healthy: &Run) -> Outcome {
-    let mut run = healthy.clone();
-    run.act(failure.inputs(clients));
-    let struck = run.clone();
-    run.request_for_all();
-    run.let_settle();
-    let settled = run.let_recover();
-    let mut scenario = run.scenario();
-    let events = run.world.when().events - struck.world.when().events;
-    let mut violations = new_violations(&run, healthy);
-
-    // What a cut-off leader has acknowledged is often only thrown away when it hears from the others again.
-    run.act(failure.repair());
-    run.let_settle();
-    let after_repair = new_violations(&run, healthy);
-    if after_repair.len() > violations.len() {
-        scenario = run.scenario();
-        violations = after_repair;
+impl Damage {
+    fn extent(&self) -> (bool, usize) {
+        (self.is_data_lost, self.violations.len())
     }
+}
 
-    let state = settled.status.state;
-    let first = (Harm::of(state) == Harm::None).then(|| struck.read());
-    let sides = failure.sides.iter().zip(clients).filter(|_| failure.kind.is_split());
+/// A lab's only client might get nothing on one side, where a second client would be served on the other.
+fn across_placements(outcomes: &[Outcome]) -> Outcome {
+    let worst = Outcome::worst(outcomes.iter());
+    let served = outcomes.iter().find(|it| it.harm != Harm::Stopped);
+    let Some(served) = served.filter(|_| worst.harm == Harm::Stopped) else { return worst };
+    let shown = if worst.is_data_lost { &worst } else { served };
     Outcome {
-        state,
-        is_only_degraded: state == ServiceState::Partial && settled.is_everyone_served,
-        sides: sides.map(|(servers, clients)| state_of_side(servers, clients, &settled)).collect(),
-        interruption: first
-            .filter(|it| it.status.state == ServiceState::Recovering)
-            .and_then(|it| it.longest_wait),
-        violations,
-        status: settled.status.text(),
-        scenario,
-        events,
+        state: Partial,
+        harm: partial_harm(&worst.sides),
+        scenario: shown.scenario.clone(),
+        evidence: shown.evidence.clone(),
+        ..worst
     }
 }
 
-/// Returns the safety properties that `run` has violated since it was copied from `earlier`.
-fn new_violations(run: &Run, earlier: &Run) -> Vec<PropertyDescription> {
-    let since = earlier.world.when();
-    let mut verdicts = run.world.verdicts();
-    verdicts.retain(|verdict| verdict.property.kind == PropertyKind::Safety);
-    verdicts.retain(|verdict| verdict.violation.as_ref().is_some_and(|violation| violation.when >= since));
-    verdicts.into_iter().map(|verdict| verdict.property).collect()
+fn partial_harm(sides: &[Option<ServiceState>]) -> Harm {
+    match sides {
+        [Some(Working), Some(Blocked)] => Harm::OneSide(Some(0)),
+        [Some(Blocked), Some(Working)] => Harm::OneSide(Some(1)),
+        _ => Harm::Partial,
+    }
 }
 
 fn state_of_side(servers: &NodeSet, clients: &NodeSet, reading: &Reading) -> Option<ServiceState> {
     let has_any = |users: &NodeSet| servers.iter().chain(clients.iter()).any(|node| users.contains(node));
-    match (has_any(&reading.served), has_any(&reading.status.unserved)) {
-        (true, false) => Some(ServiceState::Working),
-        (true, true) => Some(ServiceState::Partial),
-        (false, true) => Some(ServiceState::Blocked),
+    match (has_any(&reading.served), has_any(&reading.unserved)) {
+        (true, false) => Some(Working),
+        (true, true) => Some(Partial),
+        (false, true) => Some(Blocked),
         (false, false) => None,
     }
 }

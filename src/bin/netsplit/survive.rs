@@ -49,16 +49,16 @@ pub fn survive(args: &Args) -> Result<String, String> {
 
 fn to_text(found: &Table) -> String {
     let cells = |row: &Row| {
-        // Only the lab's own words tell which part of the service is missing.
-        let status = if row.outcome.state.is_outage() { row.outcome.status.as_str() } else { "" };
-        vec![format!("  {}", row.label), row.verdict.clone(), status.to_owned()]
+        vec![format!("  {}", row.label), row.verdict.clone(), row.reason.clone().unwrap_or_default()]
     };
     let mut paragraphs = vec![format!("{}\n", found.summary)];
     for section in &found.sections {
         let rows: Vec<_> = section.rows.iter().map(cells).collect();
         paragraphs.push(format!("{}\n{}", section.heading, table(&rows, 0..0)));
     }
-    paragraphs.push(format!("{}\n", found.footnote));
+    if !found.footnote.is_empty() {
+        paragraphs.push(format!("{}\n", found.footnote));
+    }
     paragraphs.join("\n")
 }
 
@@ -83,8 +83,8 @@ fn finding_to_json(Finding { failure, outcome, .. }: &Finding, survey: &Survey) 
         "kind": failure.kind.as_str(),
         "actions": failure.actions,
         "state": outcome.state,
-        "only_degraded": outcome.is_only_degraded,
-        "status": outcome.status,
+        "only_degraded": outcome.is_only_degraded(),
+        "status": outcome.status(),
         "sides": sides.collect::<Vec<_>>(),
         "interruption_ms": outcome.interruption.map(|time| time.div_ceil(MS)),
         "data_lost": outcome.is_data_lost(),

@@ -77,12 +77,15 @@ fn a_coordinators_crash_blocks_two_phase_commit() {
 }
 
 #[test]
-fn the_table_says_which_node_stands_for_a_replicated_service() {
-    assert_says(&stdout(&["survive", "chain"]), &["Master is a single point", "replicates it with Paxos"]);
+fn a_lab_without_a_service_says_in_one_sentence_why_it_has_no_table() {
+    let text = stdout(&["survive", "flp"]);
+    assert!(text.starts_with("This lab shows") && text.trim_end().ends_with("could stop."), "{text}");
+    assert_eq!(text.matches('.').count(), 1, "{text}");
+    assert!(failures(&["flp"]).is_empty());
 }
 
 #[test]
 fn a_flaw_that_needs_no_failure_is_not_blamed_on_the_nodes() {
-    let table = stdout(&["survive", "flp"]);
+    let table = stdout(&["survive", "rpc", "--set", "loss=100"]);
     assert!(table.starts_with("Even without a failure, it stops.\n"), "{table}");
 }

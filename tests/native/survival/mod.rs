@@ -1,8 +1,10 @@
 //! Tests for sites and for *What can it survive?*
 
 mod arithmetic;
+mod cases;
 mod command;
 mod products;
+mod rows;
 mod sites;
 mod sources;
 

@@ -1,18 +1,7 @@
 //! Writes a table as Markdown, for a design document or an issue.
 
-use super::{Row, Table};
-use netsplit_sim::ServiceState;
+use super::Table;
 use netsplit_text::t;
-
-impl Row {
-    /// Returns the lab's own status, if only that says which part of the service is left, such as the reads.
-    pub fn detail(&self) -> Option<&str> {
-        let is_partial = self.outcome.state == ServiceState::Partial;
-        let has_working_side = self.outcome.sides.contains(&Some(ServiceState::Working));
-        (self.outcome.is_only_degraded || is_partial && !has_working_side)
-            .then_some(self.outcome.status.as_str())
-    }
-}
 
 impl Table {
     /// Returns the summary, a table for each section, and the footnote.
@@ -20,8 +9,8 @@ impl Table {
         let mut blocks = vec![escape(&self.summary)];
         for section in &self.sections {
             let mut lines = vec![line(section.heading, t!("Outcome")), "|---|---|".to_owned()];
-            lines.extend(section.rows.iter().map(|row| match row.detail() {
-                Some(detail) => line(&row.label, &format!("{}. {detail}", row.verdict)),
+            lines.extend(section.rows.iter().map(|row| match &row.reason {
+                Some(reason) => line(&row.label, &format!("{}. {reason}", row.verdict)),
                 None => line(&row.label, &row.verdict),
             }));
             blocks.push(lines.join("\n"));

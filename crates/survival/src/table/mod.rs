@@ -1,17 +1,17 @@
 //! Merges the failures that end alike into rows, and sums them up.
 
+mod cases;
 mod markdown;
 mod summary;
 mod verdict;
 
-use crate::trial::{Harm, Trial};
+use crate::trial::Roles;
 use crate::{Failure, Finding, Group, Kind, Outcome, Survey};
+use cases::{Case, Cases, names_in};
 use netsplit_text::{t, tn};
 
 /// A row's label names at most this many nodes.
 const NAMES_MAX: usize = 8;
-/// And it gives an example only if that has at most this many.
-const EXAMPLE_NAMES_MAX: usize = 3;
 
 /// What a survey has found so far, in words. A group appears once all of its failures have been tried.
 #[derive(Clone, Debug)]
@@ -33,9 +33,15 @@ pub struct Section {
 pub struct Row {
     /// The failures that the row stands for, such as `Any 2 nodes`.
     pub label: String,
-    /// How they end, such as `back in about 300 ms`.
+    /// How each of them ends, such as `back in about 300 ms`.
     pub verdict: String,
-    /// The worst of them, with the run to watch.
+    /// What the run to watch shows of the verdict, in the lab's own words.
+    pub reason: Option<String>,
+    /// If the row is about the leader, these are the failures that hit it in some of their runs.
+    pub failures: Vec<Failure>,
+    /// The failure in the run to watch.
+    pub played: Failure,
+    /// The worst of the failures' outcomes, with the run to watch.
     pub outcome: Outcome,
 }
 
@@ -62,6 +68,7 @@ fn complete_groups(survey: &Survey) -> impl Iterator<Item = (&Group, Vec<&Findin
 fn heading(kind: Kind) -> &'static str {
     match kind {
         Kind::Crash => t!("Nodes crash"),
+        Kind::ServiceLoss => t!("A whole replicated service fails"),
         Kind::SiteLoss => t!("A site fails"),
         Kind::SiteSplit => t!("The network splits between sites"),
         Kind::Split => t!("Nodes are cut off from the others"),
@@ -69,98 +76,59 @@ fn heading(kind: Kind) -> &'static str {
     }
 }
 
-/// Failures with some or all of their trials, which make one row.
-struct Cases<'a> {
-    failures: Vec<&'a Failure>,
-    trials: Vec<&'a Trial>,
-}
-
-impl<'a> Cases<'a> {
-    fn of(finding: &'a Finding, is_wanted: impl Fn(&Trial) -> bool) -> Self {
-        let trials = finding.trials.iter().filter(|trial| is_wanted(trial)).collect();
-        Cases { failures: vec![&finding.failure], trials }
-    }
-
-    fn take_from(&mut self, other: &mut Self) {
-        self.failures.append(&mut other.failures);
-        self.trials.append(&mut other.trials);
-    }
-
-    fn worst(&self) -> Outcome {
-        Outcome::worst(self.trials.iter().map(|trial| &trial.outcome))
-    }
-
-    /// What has to be equal for two failures to share a row.
-    fn class(&self) -> (Harm, bool) {
-        let worst = self.worst();
-        (worst.harm(), worst.is_data_lost())
-    }
-
-    /// Joins the cases of each class, the mildest first.
-    fn merge(mut all: Vec<Cases<'a>>) -> Vec<Cases<'a>> {
-        all.retain(|cases| !cases.trials.is_empty());
-        all.sort_by_cached_key(Cases::class);
-        all.dedup_by(|later, kept| {
-            let is_alike = later.class() == kept.class();
-            if is_alike {
-                kept.take_from(later);
-            }
-            is_alike
-        });
-        all
-    }
-
-    fn row(&self, label: String) -> Row {
-        let outcome = self.worst();
-        Row { label, verdict: verdict::verdict(&outcome, &self.failures, &self.trials), outcome }
-    }
-}
-
 fn rows(group: &Group, findings: &[&Finding]) -> Vec<Row> {
-    let cases =
-        |is_wanted: fn(&Trial) -> bool| findings.iter().map(move |finding| Cases::of(finding, is_wanted));
-    if matches!(group.kind, Kind::SiteLoss | Kind::SiteSplit) {
-        return cases(|_| true).map(|cases| cases.row(cases.failures[0].label())).collect();
+    if matches!(group.kind, Kind::ServiceLoss | Kind::SiteLoss | Kind::SiteSplit) {
+        let separate = cases(findings, None).into_iter().map(|case| Cases(vec![case]));
+        return separate.map(|it| it.row(it.0[0].failure.label())).collect();
     }
-
-    // Which node leads depends on the seed, so the leader's row takes its trials from several failures.
-    let mut leaders = Cases { failures: Vec::new(), trials: Vec::new() };
-    for mut cases in cases(|trial| trial.leader.is_some()).filter(|cases| !cases.trials.is_empty()) {
-        leaders.take_from(&mut cases);
-    }
-    let mut rows = Vec::new();
-    if let Some(role) = leaders.trials.first().and_then(|trial| trial.leader) {
-        let is_link = group.kind == Kind::Link;
-        rows.push(leaders.row(if is_link {
-            t!("A link to the {role}", role)
-        } else {
-            t!("The {role}", role)
-        }));
-    }
-
-    let mut others = Cases::merge(cases(|trial| trial.leader.is_none()).collect());
+    let mut rows = rows_of_leader(findings);
+    let mut others = Cases::merge(cases(findings, None).into_iter().map(|case| Cases(vec![case])).collect());
     // If all other rows can name their failures, the largest one comes last and stands for the rest.
-    let largest = (0..others.len()).max_by_key(|index| others[*index].failures.len());
+    let largest = (0..others.len()).max_by_key(|index| others[*index].0.len());
     let rest = largest.filter(|largest| {
         let are_others_named = others.iter().enumerate().all(|(index, it)| index == *largest || is_short(it));
-        are_others_named && (others[*largest].failures.len() > 1 || !is_short(&others[*largest]))
+        are_others_named && (others[*largest].0.len() > 1 || !is_short(&others[*largest]))
     });
     let rest = rest.map(|index| others.remove(index));
-    rows.extend(others.iter().map(|cases| cases.row(label_of_some(cases, group))));
+    rows.extend(others.iter().map(|cases| row_of_some(cases, group)));
     let follows_others = !rows.is_empty() || group.is_pruned;
     rows.extend(rest.map(|cases| cases.row(label_of_rest(group, follows_others))));
     rows
 }
 
-/// Returns how many nodes a failure's label names.
-fn names_in(failure: &Failure) -> usize {
-    if failure.kind == Kind::Link { 2 } else { failure.sides[0].len() }
+/// Returns each failure with the trials in which it hit these roles, or in which it didn't single out the leader.
+fn cases<'a>(findings: &[&'a Finding], roles: Option<Roles>) -> Vec<Case<'a>> {
+    findings.iter().filter_map(|finding| Case::of(finding, |trial| trial.roles == roles)).collect()
+}
+
+/// Which node leads depends on the seed, so these rows take their trials from several failures.
+fn rows_of_leader(findings: &[&Finding]) -> Vec<Row> {
+    let mut all_roles = Vec::new();
+    for roles in findings.iter().flat_map(|finding| &finding.trials).filter_map(|trial| trial.roles) {
+        if !all_roles.contains(&roles) {
+            all_roles.push(roles);
+        }
+    }
+    let by_roles = || all_roles.iter().map(|roles| Cases(cases(findings, Some(*roles))));
+    if let [alike] = &Cases::merge(by_roles().collect())[..] {
+        let Roles { leader: role, peer } = all_roles[0];
+        let label = if peer.is_some() { t!("A link to the {role}", role) } else { t!("The {role}", role) };
+        return vec![alike.row(label)];
+    }
+    by_roles().zip(&all_roles).map(|(cases, roles)| cases.row(label_of_roles(*roles))).collect()
+}
+
+fn label_of_roles(Roles { leader, peer }: Roles) -> String {
+    match peer {
+        Some(peer) => t!("A link between {leader} and {peer}", leader, peer),
+        None => t!("The {role}", role = leader),
+    }
 }
 
 /// Whether a label has room for all the failures.
 fn is_short(cases: &Cases) -> bool {
-    let names = names_in(cases.failures[0]);
-    names * cases.failures.len() <= if names == 1 { NAMES_MAX } else { NAMES_MAX / 2 }
+    let names = names_in(cases.0[0].failure);
+    names * cases.0.len() <= if names == 1 { NAMES_MAX } else { NAMES_MAX / 2 }
 }
 
 fn label_of_rest(group: &Group, follows_others: bool) -> String {
@@ -178,24 +146,22 @@ fn label_of_rest(group: &Group, follows_others: bool) -> String {
     }
 }
 
-fn label_of_some(cases: &Cases, group: &Group) -> String {
-    let labels: Vec<String> = cases.failures.iter().map(|failure| failure.label()).collect();
-    let names = names_in(cases.failures[0]);
+fn row_of_some(cases: &Cases, group: &Group) -> Row {
     if is_short(cases) {
-        return labels.join(if names == 1 { ", " } else { "; " });
+        let labels: Vec<String> = cases.failures().map(Failure::label).collect();
+        return cases.row(labels.join(if names_in(cases.0[0].failure) == 1 { ", " } else { "; " }));
     }
     let failures = noun(group);
-    let count = labels.len();
+    let count = cases.0.len();
     let total = group.failures.len();
     let share = if group.is_sample {
         t!("{failures} ({count} in a sample of {total})", failures, count, total)
     } else {
         t!("{failures} ({count} of {total})", failures, count, total)
     };
-    if names <= EXAMPLE_NAMES_MAX {
-        t!("{share}, such as {example}", share, example = &labels[0])
-    } else {
-        share
+    match cases.example() {
+        Some(example) => cases.row_with_example(t!("{share}, such as {example}", share, example)),
+        None => cases.row(share),
     }
 }
 

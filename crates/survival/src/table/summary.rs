@@ -1,32 +1,50 @@
 //! The sentences above and below the table.
 
-use super::{complete_groups, verdict};
-use crate::trial::Harm;
-use crate::{Finding, Kind, Outcome, Survey};
+use super::{NAMES_MAX, complete_groups, verdict};
+use crate::outcome::Harm;
+use crate::{Failure, Finding, Kind, Outcome, Survey};
 use netsplit_kit::lab::Product;
 use netsplit_sim::{names_in_words, sentences};
 use netsplit_text::{t, tn, tr};
 
 /// Says how many crashes the cluster survives, and names the nodes and sites whose loss alone it doesn't.
 pub fn summary(survey: &Survey) -> String {
-    let Some(baseline) = &survey.baseline else { return String::new() };
-    let flaw = match baseline.harm() {
+    let Some(baseline) = &survey.baseline else { return tr(survey.lab.about.no_table).to_owned() };
+    let flaw = match baseline.harm {
         Harm::Unknown => {
             return t!("Even without a failure, Netsplit can't tell whether the service works.").to_owned();
         }
         Harm::None if !baseline.is_data_lost() => String::new(),
-        _ => t!("Even without a failure, it {verdict}.", verdict = verdict::verdict(baseline, &[], &[])),
+        _ => {
+            let verdict = verdict::verdict(baseline, &Failure::none(survey.cluster()), &[]);
+            t!("Even without a failure, it {verdict}.", verdict)
+        }
     };
-    if baseline.harm() == Harm::Stopped {
+    if baseline.harm == Harm::Stopped {
         return flaw;
     }
-    sentences(&[&flaw, &margin(survey, baseline), &weak_points(survey, baseline), risk(survey, baseline)])
+    let margin = margin(survey, baseline);
+    let weak_points = weak_points(survey, baseline);
+    sentences(&[&flaw, &margin, &weak_points, &services(survey), risk(survey, baseline)])
+}
+
+fn services(survey: &Survey) -> String {
+    let names = survey.cluster().titles(&survey.cluster().services.clone().into());
+    if names.is_empty() {
+        return String::new();
+    }
+    tn!(
+        names.len() as u64,
+        "{names} stands for a replicated service, which no single crash takes down.",
+        "{names} each stand for a replicated service, which no single crash takes down.",
+        names = names_in_words(&names)
+    )
 }
 
 /// The runs can miss a loss that needs bad timing or a series of failures, so the lab is asked too.
 fn risk(survey: &Survey, baseline: &Outcome) -> &'static str {
-    let was_seen = survey.findings().iter().any(|finding| effect(finding, baseline) == Effect::LosesData);
-    if was_seen || survey.is_durability_given_up() {
+    let was_seen = survey.findings().iter().any(|finding| finding.outcome.is_data_lost());
+    if was_seen && !baseline.is_data_lost() || survey.is_durability_given_up() {
         t!("With these settings, acknowledged data can be lost.")
     } else {
         ""
@@ -39,16 +57,23 @@ enum Effect {
     None,
     Degrades,
     LosesData,
-    Fatal,
+    /// The runs don't show that the service comes back.
+    Doubtful,
+    Impairs,
+    Stops,
 }
 
 fn effect(Finding { outcome, .. }: &Finding, baseline: &Outcome) -> Effect {
-    let harm = outcome.harm();
-    if harm > baseline.harm().max(Harm::Degraded) {
-        Effect::Fatal
+    let harm = outcome.harm;
+    if harm > baseline.harm.max(Harm::Degraded) {
+        match harm {
+            Harm::Stopped => Effect::Stops,
+            Harm::OneSide(_) | Harm::Partial => Effect::Impairs,
+            _ => Effect::Doubtful,
+        }
     } else if outcome.is_data_lost() && !baseline.is_data_lost() {
         Effect::LosesData
-    } else if harm > baseline.harm() {
+    } else if harm > baseline.harm {
         Effect::Degrades
     } else {
         Effect::None
@@ -62,7 +87,7 @@ fn margin(survey: &Survey, baseline: &Outcome) -> String {
     for (group, findings) in complete_groups(survey).filter(|(group, _)| group.kind == Kind::Crash) {
         let next = findings.iter().map(|finding| effect(finding, baseline)).fold(worst, Effect::max);
         // A margin with less harm says more than a larger one with more.
-        if next == Effect::Fatal || count > 0 && next > worst {
+        if next > Effect::LosesData || count > 0 && next > worst {
             break;
         }
         count = group.size as u64;
@@ -87,48 +112,115 @@ fn margin(survey: &Survey, baseline: &Outcome) -> String {
         (Effect::LosesData, false) => {
             tn!(count, "It keeps running after any one crash.", "It keeps running after any {n} crashes.")
         }
-        _ => String::new(),
+        _ => tn!(
+            count,
+            "It kept running after each single-node crash in the sample.",
+            "In a sample, it kept running after up to {n} crashes."
+        ),
     }
 }
 
 fn weak_points(survey: &Survey, baseline: &Outcome) -> String {
-    let losses = |kind: Kind, wanted: Effect| -> Vec<String> {
-        let is_single = |it: &&Finding| kind == Kind::SiteLoss || it.failure.sides[0].len() == 1;
-        let singles = survey.findings().iter().filter(|it| it.failure.kind == kind).filter(is_single);
-        singles.filter(|it| effect(it, baseline) == wanted).map(|it| it.failure.label()).collect()
+    let stopping = single_points(&culprits(survey, baseline, Effect::Stops));
+    let impairing = partial_failures(&culprits(survey, baseline, Effect::Impairs));
+    let both = sentences(&[&stopping, &impairing]);
+    if both.is_empty() { site_margin(survey, baseline).to_owned() } else { both }
+}
+
+/// The names of the nodes and sites that each have some effect when they fail alone.
+struct Culprits {
+    nodes: Vec<String>,
+    sites: Vec<String>,
+}
+
+impl Culprits {
+    /// Returns all names. If the nodes are too many, `count` gives one name for all of them.
+    fn names(&self, count: fn(usize) -> String) -> Vec<String> {
+        let nodes =
+            if self.nodes.len() > NAMES_MAX { vec![count(self.nodes.len())] } else { self.nodes.clone() };
+        [nodes, self.sites.clone()].concat()
+    }
+}
+
+fn culprits(survey: &Survey, baseline: &Outcome, wanted: Effect) -> Culprits {
+    let found = survey.findings().iter().filter(|it| effect(it, baseline) == wanted).map(|it| &it.failure);
+    let nodes = found.clone().filter(|it| it.kind == Kind::Crash && it.sides[0].len() == 1);
+    let nodes: Vec<String> = nodes.map(Failure::label).collect();
+    // A site can be named after its only server.
+    let sites = found.filter(|it| it.kind == Kind::SiteLoss).map(Failure::label);
+    Culprits { sites: sites.filter(|site| !nodes.contains(site)).collect(), nodes }
+}
+
+fn single_points(culprits: &Culprits) -> String {
+    let names = match &culprits.names(|count| t!("{count} of the nodes", count))[..] {
+        [] => return String::new(),
+        [only] => only.clone(),
+        [most @ .., last] => t!("{one} and {other}", one = most.join(", "), other = last),
     };
-    let fatal = [losses(Kind::Crash, Effect::Fatal), losses(Kind::SiteLoss, Effect::Fatal)].concat();
-    let has_tried_sites = complete_groups(survey).any(|(group, _)| group.kind == Kind::SiteLoss);
-    if !fatal.is_empty() {
-        tn!(
-            fatal.len() as u64,
-            "{names} is a single point of failure.",
-            "{names} are single points of failure.",
-            names = names_in_words(&fatal)
-        )
-    } else if !has_tried_sites {
-        String::new()
-    } else if !losses(Kind::SiteLoss, Effect::LosesData).is_empty() {
-        t!("The loss of a site doesn't stop it.").to_owned()
-    } else if losses(Kind::SiteLoss, Effect::Degrades).is_empty() {
-        t!("It also survives the loss of any one site.").to_owned()
-    } else {
-        t!("The loss of a site degrades it, but doesn't stop it.").to_owned()
+    tn!(
+        (culprits.nodes.len() + culprits.sites.len()) as u64,
+        "{names} is a single point of failure.",
+        "{names} are single points of failure.",
+        names
+    )
+}
+
+fn partial_failures(culprits: &Culprits) -> String {
+    let names = match &culprits.names(|count| t!("one of {count} nodes", count))[..] {
+        [] => return String::new(),
+        [only] => only.clone(),
+        [most @ .., last] => t!("{one} or {other}", one = most.join(", "), other = last),
+    };
+    t!("If {names} goes down, some requests fail.", names)
+}
+
+fn site_margin(survey: &Survey, baseline: &Outcome) -> &'static str {
+    let losses = complete_groups(survey).filter(|(group, _)| group.kind == Kind::SiteLoss);
+    match losses.flat_map(|(_, findings)| findings).map(|finding| effect(finding, baseline)).max() {
+        Some(Effect::None) => t!("It also survives the loss of any one site."),
+        Some(Effect::Degrades) => t!("The loss of a site degrades it, but doesn't stop it."),
+        Some(Effect::LosesData) => t!("The loss of a site doesn't stop it."),
+        _ => "",
     }
 }
 
 pub fn footnote(survey: &Survey) -> String {
-    let trials = survey.findings().iter().flat_map(|finding| &finding.trials);
+    if survey.findings().is_empty() {
+        return String::new();
+    }
     let runs = survey.run_count();
-    let losses = if trials.into_iter().any(|trial| trial.outcome.is_data_lost()) {
+    let losses = if survey.findings().iter().any(|finding| finding.outcome.is_data_lost()) {
         t!("Acknowledged data was lost in some of these {runs} runs.", runs)
-    } else {
+    } else if survey.checks_durability() {
         t!("No loss of acknowledged data was detected in these {runs} runs.", runs)
+    } else {
+        t!("The table is based on {runs} runs.", runs)
     };
     let model = |product: &Product| {
         let model =
             t!("They are modelled on {product}, but with shorter timeouts.", product = product.title());
         sentences(&[&model, tr(product.caveat)])
     };
-    sentences(&[&losses, &survey.product.map(model).unwrap_or_default(), tr(survey.caveat)])
+    sentences(&[
+        &losses,
+        &survey.product.map(model).unwrap_or_default(),
+        tr(survey.lab.about.caveat),
+        &services_in_splits(survey),
+    ])
+}
+
+/// Real replicas are somewhere, and a partition can go either way.
+fn services_in_splits(survey: &Survey) -> String {
+    let cluster = survey.cluster();
+    let names = cluster
+        .titles(&cluster.services.iter().copied().filter(|it| cluster.site_of(*it).is_none()).collect());
+    if names.is_empty() || !survey.groups().iter().any(|group| group.kind.is_split()) {
+        return String::new();
+    }
+    tn!(
+        names.len() as u64,
+        "In a partition, {names} stays with the larger side, or with the second of two equal sides.",
+        "In a partition, {names} stay with the larger side, or with the second of two equal sides.",
+        names = names_in_words(&names)
+    )
 }

@@ -1,17 +1,23 @@
 //! Says in a few words how the failures of a row end.
 
-use crate::trial::{Harm, Trial};
+use crate::outcome::Harm;
+use crate::trial::Trial;
 use crate::{Failure, Kind, Outcome};
 use netsplit_sim::{MS, Micros, ServiceState};
 use netsplit_text::t;
 
-pub fn verdict(worst: &Outcome, failures: &[&Failure], trials: &[&Trial]) -> String {
-    let service = match worst.harm() {
+/// Describes the `worst` outcome of a `failure`. The `trials` only say how long a recovery takes.
+pub fn verdict(worst: &Outcome, failure: &Failure, trials: &[&Trial]) -> String {
+    let service = match worst.harm {
         Harm::None => recovery(trials),
+        Harm::Degraded if worst.sides == [Some(ServiceState::Working); 2] => {
+            t!("works on both sides").to_owned()
+        }
         Harm::Degraded => t!("is degraded").to_owned(),
         Harm::SlowRecovery => t!("recovers very slowly").to_owned(),
         Harm::Unknown => t!("can't tell").to_owned(),
-        Harm::Partial => partial_service(worst, failures),
+        Harm::OneSide(side) => one_side(side, failure),
+        Harm::Partial => t!("works only in part").to_owned(),
         Harm::Stopped => t!("stops").to_owned(),
     };
     match worst.violations.first() {
@@ -42,20 +48,14 @@ fn rough_time(time: Micros) -> String {
     if rounded < 1_000 { format!("{rounded} ms") } else { format!("{} s", rounded / 1_000) }
 }
 
-fn partial_service(worst: &Outcome, failures: &[&Failure]) -> String {
-    let working_side = match worst.sides[..] {
-        [Some(ServiceState::Working), Some(ServiceState::Blocked)] => Some(0),
-        [Some(ServiceState::Blocked), Some(ServiceState::Working)] => Some(1),
-        _ => None,
-    };
-    match (working_side, failures) {
-        (Some(side), [failure]) if failure.kind == Kind::SiteSplit => {
+fn one_side(working: Option<usize>, failure: &Failure) -> String {
+    match working {
+        Some(side) if failure.kind == Kind::SiteSplit => {
             t!("works only in {site}", site = &failure.labels[side])
         }
-        (Some(side), [failure, ..]) if failure.sides[side].len() > failure.sides[1 - side].len() => {
+        Some(side) if failure.sides[side].len() > failure.sides[1 - side].len() => {
             t!("works only on the larger side").to_owned()
         }
-        (Some(_), _) => t!("works only on one side").to_owned(),
-        (None, _) => t!("works only in part").to_owned(),
+        _ => t!("works only on one side").to_owned(),
     }
 }

@@ -137,7 +137,8 @@ impl Component for SurvivalPanel {
         let report = &self.state.report;
         let product = player.get().lab().product(&self.state.setup.settings);
         // Only the lab's own page has other panels to remember the table for, and only it has *Set up*.
-        let offers_sites = memory.is_some() && player.get().world().sites().is_empty();
+        let has_table = player.get().lab().about.no_table.is_empty();
+        let offers_sites = has_table && memory.is_some() && player.get().world().sites().is_empty();
         let phase = match self.job {
             Some(_) => "running",
             None if report.is_complete => "complete",
@@ -149,7 +150,7 @@ impl Component for SurvivalPanel {
                 if let Some(product) = product { <p class="survival-product">{ t!("Modelled on {product}", product = product.title()) }</p> }
                 { self.summary_view() }
                 if offers_sites { <p class="survival-hint">{ t!("To add data centres, use “Set up”.") }</p> }
-                { self.buttons_view(ctx) }
+                if has_table { { self.buttons_view(ctx) } }
                 { for report.sections.iter().enumerate().map(|(index, section)| self.section_view(index, section, ctx)) }
                 if self.job.is_none() && !report.sections.is_empty() { <p class="survival-footnote">{ &report.footnote }</p> }
             </div>
@@ -284,7 +285,7 @@ impl SurvivalPanel {
                     <button type="button" {onclick} aria-current={is_watched.then_some("true")} data-grade={grade}>
                         <span class="survival-failure">{ &row.label }</span>{ " " }
                         <b><span aria-hidden="true">{ sign }</span>{ &row.verdict }</b>
-                        if let Some(detail) = &row.detail { { " " }<small>{ detail }</small> }
+                        if let Some(reason) = &row.reason { { " " }<small>{ reason }</small> }
                         if let Some((kind, words)) = mark { { " " }<small data-change={kind}>{ words }</small> }
                     </button>
                 </li>

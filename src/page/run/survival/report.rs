@@ -30,7 +30,7 @@ pub struct Section {
 pub struct Row {
     pub label: String,
     pub verdict: String,
-    pub detail: Option<String>,
+    pub reason: Option<String>,
     pub grade: Grade,
     /// The longest time for which requests were held up, in µs.
     interruption: Option<Micros>,
@@ -109,15 +109,15 @@ impl Row {
     fn of(row: &netsplit_survival::Row) -> Self {
         let outcome = &row.outcome;
         let grade = match outcome.state {
-            _ if !outcome.violations.is_empty() => Grade::Failed,
-            _ if outcome.is_survived() && !outcome.is_only_degraded => Grade::Survived,
+            _ if outcome.is_data_lost() || !outcome.violations.is_empty() => Grade::Failed,
+            _ if outcome.is_survived() && !outcome.is_only_degraded() => Grade::Survived,
             ServiceState::Blocked | ServiceState::Violated => Grade::Failed,
             _ => Grade::Impaired,
         };
         Row {
             label: row.label.clone(),
             verdict: row.verdict.clone(),
-            detail: row.detail().map(str::to_owned),
+            reason: row.reason.clone(),
             grade,
             interruption: outcome.interruption,
             run: link::encode(&outcome.scenario),

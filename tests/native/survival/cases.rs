@@ -1,0 +1,117 @@
+//! Tables that were once false, each with what it has to say.
+
+use super::rows::check_rows;
+use super::{setup, survey_until};
+use netsplit_survival::{Kind, Row, Table};
+use netsplit_test_support::runs::assert_says;
+
+/// Returns the table up to the first failure that `is_last` accepts, after checking its rows.
+fn table_until(lab: &str, settings: &[(&str, &str)], is_last: fn(Kind, usize) -> bool) -> Table {
+    let settings: Vec<_> = settings.iter().map(|(key, value)| (*key, (*value).to_owned())).collect();
+    let survey = survey_until(&setup(lab, &settings, &[]), is_last);
+    check_rows(&survey);
+    Table::of(&survey)
+}
+
+fn table(lab: &str, settings: &[(&str, &str)]) -> Table {
+    table_until(lab, settings, |_, _| false)
+}
+
+fn table_of_crashes(lab: &str, settings: &[(&str, &str)]) -> Table {
+    table_until(lab, settings, |kind, _| kind != Kind::Crash)
+}
+
+/// Returns the row that has the failure with these actions.
+fn row<'a>(table: &'a Table, actions: &[&str]) -> &'a Row {
+    let mut rows = table.sections.iter().flat_map(|section| &section.rows);
+    rows.find(|row| row.failures.iter().any(|it| it.actions == actions)).expect("the failure has a row")
+}
+
+fn labelled<'a>(table: &'a Table, label: &str) -> &'a Row {
+    let mut rows = table.sections.iter().flat_map(|section| &section.rows);
+    rows.find(|row| row.label == label)
+        .unwrap_or_else(|| panic!("no row is “{label}”: {}", table.to_markdown()))
+}
+
+fn reason(row: &Row) -> &str {
+    row.reason.as_deref().expect("the row has a reason")
+}
+
+#[test]
+fn the_crash_of_an_asynchronous_primary_loses_data() {
+    let table = table_of_crashes("primary-backup", &[("copies_first", "off")]);
+    assert_says(&labelled(&table, "The primary").verdict, &["loses data"]);
+    assert_says(&table.summary, &["acknowledged data can be lost"]);
+}
+
+#[test]
+fn kafkas_controller_is_not_one_of_the_nodes_that_crash() {
+    assert_says(
+        &table_of_crashes("isr", &[("like", "kafka")]).summary,
+        &["It survives any 2 crashes.", "Controller stands for a replicated service"],
+    );
+}
+
+#[test]
+fn a_replicated_service_is_no_single_point_of_failure() {
+    for (lab, node) in [("spanner", "Shard A"), ("coordination", "ZooKeeper"), ("chain", "Master")] {
+        let table = table_until(lab, &[], |kind, _| matches!(kind, Kind::Split | Kind::Link));
+        assert_says(&table.summary, &[node, "for a replicated service"]);
+        assert!(!table.summary.contains("of failure"), "{}", table.summary);
+        assert_eq!(labelled(&table, node).verdict, "stops");
+    }
+}
+
+#[test]
+fn a_primary_needs_its_link_to_the_secondary_but_not_that_to_the_arbiter() {
+    let table = table("replica-sets", &[("arbiters", "1"), ("w", "majority")]);
+    assert_eq!(labelled(&table, "A link between primary and secondary").verdict, "stops");
+    assert_eq!(labelled(&table, "A link between primary and arbiter").verdict, "works");
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
+fn a_row_gives_the_worst_share_of_keys() {
+    let table = table_of_crashes("placement", &[]);
+    assert_says(reason(row(&table, &["kill n1", "kill n2"])), &["At worst", "17 of 40 keys"]);
+}
+
+#[test]
+fn paxos_without_proposers_does_not_blame_its_acceptors() {
+    let settings = setup("paxos", &[], &[]);
+    let survey = survey_until(&settings, |kind, _| kind != Kind::Crash);
+    check_rows(&survey);
+    let both = survey.findings().iter().find(|it| it.failure.actions == ["kill p1", "kill p2"]);
+    assert_says(both.expect("it was tried").outcome.status(), &["No proposer is running."]);
+}
+
+#[test]
+fn a_split_serves_every_user_of_a_crdt() {
+    let table = table("crdt", &[]);
+    let split = table.sections.iter().find(|section| section.kind == Kind::Split).expect("there are splits");
+    assert_eq!(split.rows[0].verdict, "works on both sides");
+}
+
+#[test]
+fn last_write_wins_loses_data_in_a_split() {
+    let verdict_of_split = |conflicts| {
+        let table = table_until("multi-leader", &[("conflicts", conflicts)], |kind, _| kind == Kind::Split);
+        row(&table, &["cut Centre1 | Centre2 Centre3"]).verdict.clone()
+    };
+    assert_eq!(verdict_of_split("the latest wins"), "works on both sides, and loses data");
+    assert_eq!(verdict_of_split("both are kept"), "works on both sides");
+}
+
+#[test]
+fn the_summary_names_a_site_and_its_only_server_once() {
+    let summary = table("consistency", &[]).summary;
+    for name in ["London", "Paris", "Sydney"] {
+        assert_eq!(summary.matches(name).count(), 1, "{summary}");
+    }
+}
+
+#[test]
+fn clients_stay_with_the_gateway_when_another_node_is_cut_off() {
+    let table = table("messaging", &[]);
+    assert_says(&row(&table, &["cut pack1 | queue pack2"]).verdict, &["is degraded"]);
+}
