@@ -101,7 +101,7 @@ pub fn fill(phrase: &Phrase, player: &Player, aliases: &NamedNodes) -> Result<St
             Piece::Role(role) => {
                 let nodes = find(role, frame, aliases, &mentioned)?;
                 let nodes: Vec<&str> = nodes.iter().map(|node| &*names[node.index()]).collect();
-                text += &nodes.join(" ");
+                text += &nodes.join(",");
             }
         }
     }
