@@ -415,6 +415,12 @@ impl Player {
         Ok(())
     }
 
+    /// Adds a copy of the run that `other` shows, as a branch called `name`, and switches to it.
+    pub(crate) fn add_copy_of(&mut self, other: &Player, name: &str) {
+        self.timeline.add_copy_of(&other.timeline, name);
+        self.after_seek();
+    }
+
     /// Switches to a new run of `example`, which gets no ongoing work before the instant that it shows.
     ///
     /// # Errors

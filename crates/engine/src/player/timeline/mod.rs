@@ -98,15 +98,20 @@ impl Timeline {
 
     /// Creates a timeline with only the current branch, at the same instant.
     pub(super) fn clone_current_branch(&self) -> Self {
+        let mut timeline = Timeline::with_branch(self.playhead.fork(), self.copy_of_current_branch());
+        timeline.playhead.rebuild_frame();
+        timeline
+    }
+
+    /// The copy's recording ends at the playhead.
+    fn copy_of_current_branch(&self) -> Branch {
         let current = self.current_branch();
         let mut branch = current.fork_at(&self.playhead.shown, current.name.clone(), 0);
         branch.setup = current.setup.clone();
         branch.inputs.clone_from(&current.inputs);
         branch.parent = None;
         branch.work = current.work;
-        let mut timeline = Timeline::with_branch(self.playhead.fork(), branch);
-        timeline.playhead.rebuild_frame();
-        timeline
+        branch
     }
 }
 
@@ -408,6 +413,16 @@ impl Timeline {
             self.start_work();
         }
         Ok(())
+    }
+
+    /// Adds a copy of the run that `other` shows, as a branch called `name`, and switches to it.
+    pub(super) fn add_copy_of(&mut self, other: &Timeline, name: &str) {
+        let mut branch = other.copy_of_current_branch();
+        name.clone_into(&mut branch.name);
+        self.push_undo(t!("new run started"), None);
+        self.keeps_new_runs_busy |= branch.work.is_some();
+        let index = self.branches.push(branch);
+        self.switch_branch(index);
     }
 
     /// Switches to a new run of `example`, which gets no ongoing work before the instant that it shows.
