@@ -58,6 +58,26 @@ pageTest(
   },
 );
 
+pageTest("a run with other settings leads to its product's tour, and back", { route: "#/raft?like=etcd&servers=3", before: asNewcomer }, async ({ page }) => {
+  const start = page.locator(".start");
+  const own = (await nodes(page)).length;
+  await page.getByRole("tab", { name: "Start" }).click();
+  await button(page, "Start from the beginning").waitFor();
+  assert.doesNotMatch(await start.textContent(), /five/);
+
+  await button(page, "Start from the beginning").click();
+  await start.getByText("five servers").waitFor();
+  await button(page, "Kill the leader").click();
+  await start.getByText("The others elected a new leader.").waitFor();
+  await start.getByText("The run jumped to").waitFor();
+  await page.getByText("Modelled on etcd").waitFor();
+  assert.equal((await nodes(page)).length, own + 2);
+
+  await button(page, "Back to your own run").click();
+  await button(page, "Start from the beginning").waitFor();
+  assert.equal((await nodes(page)).length, own);
+});
+
 const CONTROLS_MAX = 32;
 const CONTROL = ":is(a[href], button, input, select, textarea, summary):visible";
 

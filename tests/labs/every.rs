@@ -78,8 +78,9 @@ macro_rules! common_tests {
         tests_from! { start, $id:
             quick the_texts_are_short if start,
             quick the_lab_opens_healthy if start,
-            quick each_invitation_plays_to_its_goal_within_seconds if start,
-            quick each_invitation_reaches_its_goal_whenever_it_is_taken if start,
+            quick each_invitation_plays_within_seconds_to_the_picture_in_its_golden_file if start,
+            quick each_invitation_ends_in_the_same_state_whenever_it_is_taken if start,
+            quick a_run_with_other_settings_only_leads_to_the_tour_and_back if start,
         }
         tests_from! { demonstrations, $id:
             shipping the_five_demonstrations_go_as_written,

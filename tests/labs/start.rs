@@ -1,19 +1,24 @@
 //! Takes the invitations in a lab's `start.md` as the page does. The file is read afresh, so trying a change needs
-//! no build. With `--nocapture`, this prints what the visitor would read.
+//! no build. A golden file has each sentence beside the picture at which the tour pauses.
 
-use crate::frames;
+use crate::{frames, stage};
 use netsplit_catalogue::languages::switch_to_bundled;
+use netsplit_catalogue::route::{self, Route};
+use netsplit_draw::stage::content::look::Highlights;
+use netsplit_draw::stage::primitives::shape::Shapes;
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Playback};
 use netsplit_engine::lab::Lab;
-use netsplit_engine::player::{Side, SpeedMode, StopReason};
-use netsplit_engine::scenario::preset;
+use netsplit_engine::player::{Player, Side, SpeedMode, StopReason};
+use netsplit_engine::scenario::Scenario;
+use netsplit_kit::lab::Product;
 use netsplit_lab_folders::folder_of;
 use netsplit_lab_text::LabText;
 use netsplit_lesson_format::Goal;
 use netsplit_lesson_format::start::{Instruction, Start};
 use netsplit_lessons::tour::{Position, Tour, first_sentence};
-use netsplit_sim::{Input, MS, Micros, NodeId, ServiceState, When};
+use netsplit_sim::{GivenLine, Input, MS, Micros, NodeId, ServiceState, When};
 use netsplit_test_kit::live::{a_while, at_opening, wait};
+use netsplit_test_support::golden_files;
 use netsplit_test_support::runs::lab;
 
 const LINE_CHARACTERS_MAX: usize = 48;
@@ -23,9 +28,10 @@ const OUTCOME_WORDS_MAX: usize = 30;
 const FRAME_SECONDS: f64 = 0.05;
 /// The page aims for six seconds, but can only estimate them.
 const WATCH_SECONDS_MAX: f64 = 10.0;
-/// How long visitors wait before each of their clicks, in hundredths of [`a_while`].
+/// How long visitors wait before each of their clicks. The first number is in hundredths of the opening scene, and the
+/// others are in hundredths of [`a_while`].
 const DELAYS: [[u64; 4]; 5] =
-    [[0, 0, 0, 0], [3, 41, 7, 19], [17, 2, 59, 5], [53, 11, 1, 97], [131, 73, 29, 2]];
+    [[0, 3, 0, 11], [9, 41, 7, 19], [47, 2, 59, 5], [88, 11, 1, 97], [431, 73, 29, 2]];
 
 fn read(lab: &Lab) -> Start {
     LabText::read(folder_of(lab.about.id))
@@ -40,12 +46,16 @@ struct Visit {
 }
 
 impl Visit {
-    fn new(lab: &'static Lab, start: &Start) -> Self {
-        let opening = preset::from_opening(lab).expect("the lab has its opening");
+    fn new(scenario: &Scenario) -> Self {
+        let lab = lab(&scenario.lab);
         Visit {
-            tour: Tour::new(lab, start.clone()).expect("the lab has its opening"),
-            playback: Playback::open(lab, &opening).expect("the opening is valid"),
+            tour: Tour::new(lab, read(lab)).expect("the lab has its opening"),
+            playback: Playback::open(lab, scenario).expect("the run is valid"),
         }
+    }
+
+    fn at(address: &str) -> Self {
+        Visit::new(&scenario_at(address))
     }
 
     fn position(&self) -> Position {
@@ -77,11 +87,9 @@ impl Visit {
         Ok(())
     }
 
-    /// Takes the invitation on offer, and returns how many seconds it plays for.
-    fn watch(&mut self) -> Result<f64, String> {
+    /// Takes the invitation on offer, and plays it frame by frame.
+    fn watch(&mut self) -> Result<(), String> {
         self.tour.take(&mut self.playback)?;
-        let haste = |playback: &Playback| playback.player().pace.haste();
-        println!("    sped up {:.1} times", haste(&self.playback));
         let mut seconds = 0.0;
         while matches!(self.position(), Position::During(_)) {
             if seconds > WATCH_SECONDS_MAX {
@@ -91,7 +99,7 @@ impl Visit {
             self.tour.follow(&mut self.playback, outcome);
             seconds += FRAME_SECONDS;
         }
-        Ok(seconds)
+        Ok(())
     }
 
     /// Checks that the invitation with this index has kept its promise on the visitor's run.
@@ -115,13 +123,74 @@ impl Visit {
         }
     }
 
-    fn print(&self, when: &str) {
-        let player = self.playback.player();
-        let status = player.clone_with_current_branch_only().status();
-        let time = player.current_instant().at / MS;
-        println!("    {when}, at {time} ms: [{}] {}", status.state.as_str(), status.text());
-        println!("      sentence: {}", frames::sentence(&player));
+    /// Takes all invitations without waiting, and returns the state at the end of each.
+    fn skip_all(&mut self) -> Vec<State> {
+        let mut states = Vec::new();
+        while self.tour.offer(&self.playback.player()).is_some() {
+            self.skip().expect("the invitation reaches its goal");
+            states.push(self.state());
+        }
+        states
     }
+
+    fn state(&self) -> State {
+        let player = self.playback.player();
+        (player.current_instant(), player.timeline.playhead.digest())
+    }
+
+    fn branch(&self) -> usize {
+        self.playback.player().timeline.branches.current_index()
+    }
+
+    /// Takes `count` invitations without waiting, and returns what is on the screen then.
+    fn words_after(&mut self, count: usize) -> String {
+        for _ in 0..count {
+            self.skip().expect("the invitation reaches its goal");
+        }
+        words_on_screen(&self.playback.player()).join("\n")
+    }
+}
+
+/// An instant and the digest of the world at that instant.
+type State = (When, u64);
+
+fn scenario_at(address: &str) -> Scenario {
+    match route::parse(address) {
+        Ok(Route::Lab(scenario)) => *scenario,
+        _ => panic!("{address} is no run"),
+    }
+}
+
+/// Returns the addresses at which the lab must offer a tour: its own, and that of its product.
+fn addresses(lab: &Lab) -> Vec<String> {
+    let own = format!("#/{}", lab.about.id);
+    let product = lab.about.product.filter(|_| lab.param(Product::KEY).is_ok());
+    let product = product.map(|product| format!("{own}?like={}", product.name.to_ascii_lowercase()));
+    [own].into_iter().chain(product).collect()
+}
+
+/// Returns the status, the story's sentence, a line for each card, and the rest of the stage's text.
+fn words_on_screen(player: &Player) -> Vec<String> {
+    let player = player.clone_with_current_branch_only();
+    let status = player.status();
+    let layout = stage::layout(&player, stage::SIZES[0]);
+    let (drawing, cuts) = stage::draw(&player, &layout, &Highlights::default());
+    let mut lines = vec![
+        format!("at {} ms, {}: {}", player.current_instant().at / MS, status.state.as_str(), status.text()),
+        format!("story: {}", frames::sentence(&player)),
+    ];
+    for card in drawing.cards.iter().flatten() {
+        lines.push(format!("card: {}", joined_texts(&[&card.ground, &card.contents])));
+    }
+    lines.push(format!("stage: {}", joined_texts(&[&drawing.backdrop, &cuts.shapes])));
+    lines.push(format!("messages: {}", joined_texts(&[&drawing.messages])));
+    lines.retain(|line| !line.ends_with(": "));
+    lines
+}
+
+fn joined_texts(groups: &[&Shapes]) -> String {
+    let texts = groups.iter().flat_map(|shapes| shapes.texts());
+    texts.map(|text| text.text.replace(char::is_whitespace, " ")).collect::<Vec<_>>().join(" | ")
 }
 
 pub fn the_texts_are_short(lab: &'static Lab) {
@@ -175,59 +244,164 @@ pub fn the_lab_opens_healthy(lab: &'static Lab) {
     assert!(settled.peek().is_some() && settled.all(is_healthy), "the states are {states:?}");
 }
 
-pub fn each_invitation_plays_to_its_goal_within_seconds(lab: &'static Lab) {
+pub fn each_invitation_plays_within_seconds_to_the_picture_in_its_golden_file(lab: &'static Lab) {
     let start = read(lab);
-    println!("\n{}\n{}", start.title, start.purpose);
-    let mut visit = Visit::new(lab, &start);
-    for (index, invitation) in start.invitations.iter().enumerate() {
-        let pause = a_while(&visit.playback.player()) / 4;
-        visit.wait(pause);
-        visit.print("before the click");
-        println!("  [{}] {}", invitation.label, invitation.watch.as_deref().unwrap_or_default());
-        let seconds = visit.watch().and_then(|seconds| visit.check(index).map(|()| seconds));
-        let seconds = seconds.unwrap_or_else(|why| panic!("{}: {why}", invitation.label));
-        visit.print(&format!("after {seconds:.1} s"));
-        println!("  {}", invitation.outcome);
-        frames::save(&visit.playback.player(), &format!("start-{}", index + 1));
+    let mut lines = Vec::new();
+    for (nth, address) in addresses(lab).iter().enumerate() {
+        let mut visit = Visit::at(address);
+        lines.push(format!("{address}: {}\n{}\n", start.title, start.purpose));
+        for (index, invitation) in start.invitations.iter().enumerate() {
+            let played = visit.watch().and_then(|()| visit.check(index));
+            played.unwrap_or_else(|why| panic!("{address}, {}: {why}", invitation.label));
+            let has_jumped = visit.tour.jump(visit.position()).is_some();
+            assert!(index == 0 || !has_jumped, "{address}, {}: it jumps needlessly", invitation.label);
+
+            let player = visit.playback.player();
+            lines.push(format!("[{}] {}", invitation.label, invitation.watch.as_deref().unwrap_or_default()));
+            lines.push(invitation.outcome.clone());
+            lines.extend(words_on_screen(&player).iter().map(|line| format!("    {line}")));
+            lines.push(String::new());
+            frames::save(&player, &format!("start-{}-{}", nth + 1, index + 1));
+        }
     }
+    let difference = golden_files::difference(folder_of(lab.about.id).transcript("start"), &lines.join("\n"));
+    golden_files::assert_unchanged(&Vec::from_iter(difference));
 }
 
-pub fn each_invitation_reaches_its_goal_whenever_it_is_taken(lab: &'static Lab) {
-    let start = read(lab);
-    let mut wrong = Vec::new();
-    for (nth, delays) in DELAYS.iter().enumerate() {
-        // A script must not rely on English labels.
-        if nth == DELAYS.len() - 1 {
-            switch_to_bundled("de");
-        }
-        let mut visit = Visit::new(lab, &start);
-        for (index, (invitation, delay)) in start.invitations.iter().zip(delays).enumerate() {
-            let pause = a_while(&visit.playback.player()) * delay / 100;
-            visit.wait(pause);
-            let at = visit.playback.player().current_instant().at / MS;
-            if let Err(why) = visit.skip().and_then(|()| visit.check(index)) {
-                wrong.push(format!(
-                    "{}, taken at {at} ms with the delays {delays:?}: {why}",
-                    invitation.label
-                ));
-                break;
+pub fn each_invitation_ends_in_the_same_state_whenever_it_is_taken(lab: &'static Lab) {
+    let scene = lab.about.opening.scene.and_then(|id| lab.scene(id));
+    let opening_length = scene.map_or(1_000 * MS, |scene| scene.until - scene.opens);
+    for address in addresses(lab) {
+        let expected = Visit::at(&address).skip_all();
+        for (nth, delays) in DELAYS.iter().enumerate() {
+            // A script must not rely on English labels.
+            switch_to_bundled(if nth == DELAYS.len() - 1 { "de" } else { "en" });
+            let mut visit = Visit::at(&address);
+            for (index, (expected, delay)) in expected.iter().zip(delays).enumerate() {
+                let whole = if index == 0 { opening_length } else { a_while(&visit.playback.player()) };
+                visit.wait(whole * delay / 100);
+                let place = format!("{address}, invitation {}, with the delays {delays:?}", index + 1);
+                visit.skip().and_then(|()| visit.check(index)).unwrap_or_else(|why| panic!("{place}: {why}"));
+                assert_eq!(visit.state(), *expected, "{place}");
             }
         }
     }
-    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+pub fn a_run_with_other_settings_only_leads_to_the_tour_and_back(lab: &'static Lab) {
+    for address in addresses(lab) {
+        let usual = scenario_at(&address);
+        let others = variations(lab, &usual);
+        for other in &others {
+            assert_eq!(Visit::new(other).position(), Position::Elsewhere, "{address}: {:?}", other.settings);
+        }
+
+        let mut visit = Visit::new(others.last().expect("a setting can change"));
+        let before = visit.state();
+        visit.tour.start_again(&mut visit.playback);
+        assert_eq!(visit.skip_all(), Visit::new(&usual).skip_all(), "{address}");
+        assert_eq!(visit.tour.own_branch(&visit.playback.player()), Some(0), "{address}");
+        visit.send(Msg::Branch(0));
+        assert_eq!(visit.state(), before, "{address}");
+    }
+}
+
+/// Returns runs that differ from `usual` in the seed, a given name, a site or one setting.
+fn variations(lab: &'static Lab, usual: &Scenario) -> Vec<Scenario> {
+    let mut runs = vec![Scenario { seed: usual.seed + 1, ..usual.clone() }];
+    let world = lab.build(&usual.settings, usual.seed).expect("the run is valid");
+    for field in ["name=Zoe", "site=Oslo"] {
+        let mut run = usual.clone();
+        run.settings.give([GivenLine::new(&format!("{} {field}", world.node_names()[0]))]);
+        runs.push(run);
+    }
+    for param in lab.params().filter(|param| param.key != Product::KEY) {
+        let value = lab.value_of(param, &usual.settings);
+        let mut run = usual.clone();
+        run.settings.set(param.key, if value < param.max { value + 1 } else { value - 1 });
+        runs.push(run);
+    }
+    runs.retain(|run| run.check(lab).is_ok());
+    runs
 }
 
 fn visit_to_raft() -> Visit {
-    let raft = lab("raft");
-    Visit::new(raft, &read(raft))
+    Visit::at("#/raft")
+}
+
+#[test]
+fn the_products_on_the_home_page_have_a_tour_that_keeps_the_product() {
+    let products: Vec<_> = netsplit_catalogue::labs::products().collect();
+    assert_eq!(products.len(), 5);
+    for product in products {
+        let mut visit = Visit::at(&product.address());
+        for index in 0..visit.tour.start.invitations.len() {
+            assert_eq!(visit.position(), Position::After(index), "{}", product.name);
+            visit.skip().expect("the invitation reaches its goal");
+            let player = visit.playback.player();
+            let followed = player.lab().product(&player.current_branch().setup.settings);
+            assert_eq!(followed.map(|followed| followed.name), Some(product.name));
+        }
+    }
+}
+
+#[test]
+fn links_with_other_settings_get_neither_the_introduction_nor_an_invitation() {
+    for address in ["#/raft?like=etcd&servers=3", "#/pbft?f=2", "#/isr?like=kafka&acks=1"] {
+        assert_eq!(Visit::at(address).position(), Position::Elsewhere, "{address}");
+    }
+}
+
+#[test]
+fn the_opening_scenes_second_write_stays_out_of_the_multi_leader_conflict() {
+    let words = Visit::at("#/multi-leader").words_after(2);
+    assert_eq!(words.matches("leader | x = 9 |").count(), 2, "{words}");
+    assert_eq!(words.matches("Conflict: x = 8 is lost").count(), 2, "{words}");
+}
+
+#[test]
+fn the_stream_has_published_its_sums_and_has_a_checkpoint_when_the_tour_says_so() {
+    let words = Visit::at("#/streams").words_after(1);
+    assert!(words.contains("| published") && !words.contains("unpublished"), "{words}");
+    assert!(words.contains("last snapshot: checkpoint 1"), "{words}");
+}
+
+#[test]
+fn the_file_systems_master_has_counted_every_replica_when_the_tour_pauses() {
+    for count in [1, 2] {
+        let words = Visit::at("#/dfs").words_after(count);
+        assert!(words.contains("Every chunk has 3 replicas"), "{words}");
+        assert_eq!(words.matches(" of 3").count(), words.matches("3 of 3").count(), "{words}");
+    }
+}
+
+#[test]
+fn the_visitors_own_request_is_kept_on_its_branch_and_changes_no_invitation() {
+    let expected = visit_to_raft().skip_all();
+    let mut visit = visit_to_raft();
+    for expected in expected {
+        let request = visit.playback.player().world().work().expect("Raft has a main button").input;
+        visit.send(Msg::Act(request));
+        visit.wait(70 * MS);
+        let (own_branch, own_state) = (visit.branch(), visit.state());
+        visit.skip().expect("the invitation reaches its goal");
+        assert_eq!(visit.state(), expected);
+        assert!(visit.tour.jump(visit.position()).is_some());
+        assert_eq!(visit.tour.own_branch(&visit.playback.player()), Some(own_branch));
+
+        let tours_branch = visit.branch();
+        visit.send(Msg::Branch(own_branch));
+        assert_eq!(visit.state(), own_state);
+        visit.send(Msg::Branch(tours_branch));
+    }
 }
 
 #[test]
 fn the_tour_follows_rewinding_and_undoing() {
     let mut visit = visit_to_raft();
     visit.wait(500 * MS);
-    let clicked = visit.playback.player().current_instant().at;
     visit.skip().expect("the leader can be killed");
+    let clicked = visit.tour.jump(visit.position()).expect("the run has gone back to the end of its scene");
     let end = visit.playback.player().current_instant();
     for (when, position) in [
         (When::after_all_events_at(clicked + MS), Position::During(0)),
@@ -274,11 +448,11 @@ fn the_visitors_own_action_ends_the_pause_after_an_invitation() {
 }
 
 #[test]
-fn an_invitation_that_would_miss_its_goal_is_withdrawn_and_leaves_the_run_alone() {
+fn an_invitation_that_would_miss_its_goal_leaves_the_run_alone() {
     let mut visit = visit_to_raft();
     let goal = Instruction::read("goal status blocked within 1 s").expect("it is valid");
     visit.tour.start.invitations[0].script.push(goal);
     assert!(visit.tour.take(&mut visit.playback).is_err());
-    assert!(visit.tour.offer(&visit.playback.player()).is_none());
+    assert_eq!(visit.branch(), 0);
     assert!(!visit.playback.player().current_branch().is_readers_own());
 }

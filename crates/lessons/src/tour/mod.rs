@@ -1,19 +1,23 @@
-//! The invitations of a lab's *Start* panel, which play on the visitor's own run.
+//! The invitations of a lab's *Start* panel.
+//!
+//! Their words are fixed, so their runs are too. Each invitation begins from a state that doesn't depend on when it is
+//! taken. If the visitor's run is in any other state, the invitation plays on a new branch.
 //!
 //! The visitor can also act, rewind, undo or pick another scene at any time. So the tour only remembers what each
 //! invitation did, and works out its [`Position`] by comparing that with the run.
 
 mod plan;
+mod runs;
 
-use crate::line::read_with_buttons;
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice, Playback, primary_protocol_command};
-use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, Setup, Side, SpeedMode, StopReason};
-use netsplit_engine::scenario::preset;
-use netsplit_lesson_format::start::{Instruction, Invitation, NewRun, Start};
-use netsplit_sim::{Input, Micros, SettingError};
+use netsplit_engine::scenario::ScenarioError;
+use netsplit_lesson_format::start::{Invitation, Start};
+use netsplit_sim::{Input, Micros};
 use netsplit_text::tr;
-use plan::{Action, Beat, Plan, actions, until};
+use plan::{Action, Beat, Plan, actions, copy, until};
+use runs::Runs;
 use std::collections::VecDeque;
 
 /// An invitation that would take longer to watch is sped up.
@@ -31,12 +35,20 @@ pub enum Position {
 
 /// What an invitation has done, or is going to do.
 struct Taken {
-    setup: Setup,
+    /// The run at the invitation's end, where the next one can begin.
+    result: Player,
     /// How many of `actions` came before the invitation.
     earlier: usize,
     actions: Vec<Action>,
     began: Micros,
-    end: Micros,
+    /// Whether the invitation carries on with the visitor's run, but from another moment than the one shown.
+    has_jumped: bool,
+}
+
+impl Taken {
+    fn setup(&self) -> &Setup {
+        &self.result.current_branch().setup
+    }
 }
 
 /// The rest of the latest invitation.
@@ -49,18 +61,17 @@ struct Performance {
 
 pub struct Tour {
     pub start: Start,
-    opening: Setup,
+    runs: Runs,
     taken: Vec<Taken>,
     performance: Option<Performance>,
-    /// The index of an invitation that has failed its rehearsal in this run.
-    refused: Option<usize>,
+    /// The latest branch that the tour has left although it had the visitor's own actions or settings.
+    own_branch: Option<usize>,
 }
 
 impl Tour {
     /// Returns `None` if the lab's opening is invalid.
     pub fn new(lab: &'static Lab, start: Start) -> Option<Self> {
-        let opening = Setup::from_scenario(lab, &preset::from_opening(lab).ok()?);
-        Some(Tour { start, opening, taken: Vec::new(), performance: None, refused: None })
+        Some(Tour { start, runs: Runs::new(lab)?, taken: Vec::new(), performance: None, own_branch: None })
     }
 
     pub fn position(&self, player: &Player) -> Position {
@@ -71,12 +82,13 @@ impl Tour {
         let past = actions(player, player.timeline.applied_inputs().len());
         let are_requests = |actions: &[Action]| actions.iter().all(|(_, input)| is_request(input, player));
         for (index, taken) in self.taken.iter().enumerate().rev() {
-            if !is_run_of(&taken.setup, player) {
+            if !is_run_of(taken.setup(), player) {
                 continue;
             }
+            let end = taken.result.current_instant().at;
             if let Some(later) = past.strip_prefix(&taken.actions[..])
-                && now >= taken.end
-                && later.iter().all(|(at, _)| *at >= taken.end)
+                && now >= end
+                && later.iter().all(|(at, _)| *at >= end)
                 && are_requests(later)
             {
                 return Position::After(index + 1);
@@ -90,7 +102,7 @@ impl Tour {
                 return Position::During(index);
             }
         }
-        if is_run_of(&self.opening, player) && are_requests(&past) {
+        if is_run_of(&self.runs.opening_setup(player), player) && are_requests(&past) {
             Position::After(0)
         } else {
             Position::Elsewhere
@@ -100,41 +112,56 @@ impl Tour {
     /// Returns the invitation that can be taken now.
     pub fn offer(&self, player: &Player) -> Option<&Invitation> {
         let Position::After(index) = self.position(player) else { return None };
-        let invitation = self.start.invitations.get(index).filter(|_| self.refused != Some(index))?;
-        let is_possible = match (&invitation.new_run, invitation.script.first()) {
-            (None, Some(Instruction::Do(line))) => read_with_buttons(line, player).is_ok(),
-            _ => true,
+        self.start.invitations.get(index)
+    }
+
+    /// Returns the time to which the run has jumped for the invitation that is playing, or has just played.
+    pub fn jump(&self, position: Position) -> Option<Micros> {
+        let index = match position {
+            Position::During(index) => index,
+            Position::After(count) => count.checked_sub(1)?,
+            Position::Elsewhere => return None,
         };
-        is_possible.then_some(invitation)
+        self.taken.get(index).filter(|taken| taken.has_jumped).map(|taken| taken.began)
+    }
+
+    /// Returns the branch with the visitor's own run, if the tour has taken them away from it.
+    pub fn own_branch(&self, player: &Player) -> Option<usize> {
+        self.own_branch.filter(|index| *index < player.timeline.branches.current_index())
     }
 
     /// Takes the next invitation, and plays the run until it reaches the goal.
     ///
     /// # Errors
-    /// Tells the invitation's author why it can't reach its goal in this run. It is then no longer on offer.
+    /// Tells the invitation's author why it can't reach its goal. The visitor's run is then left alone.
     pub fn take(&mut self, playback: &mut Playback) -> Result<(), String> {
         let position = self.position(&playback.player());
         let index = match position {
             Position::After(index) if index < self.start.invitations.len() => index,
             _ => return Err(format!("no invitation is on offer at {position:?}")),
         };
-        let plan = prepare(&self.start.invitations[index], playback);
-        self.refused = plan.is_err().then_some(index);
-        let plan = plan?;
+        let known = self.known_state(index, &playback.player()).map_err(|why| why.to_string())?;
+        let invitation = &self.start.invitations[index];
+        let plan = Plan::rehearse(&invitation.script, &known)?;
 
-        let player = playback.player();
-        let is_automatic = player.pace.mode() == SpeedMode::Automatic;
-        let seconds = if is_automatic { plan.seconds_to_watch(&player) } else { 0.0 };
-        let earlier = actions(&player, usize::MAX).len();
+        let is_new_run = invitation.new_run.is_some();
+        let has_jumped = !is_new_run && !is_in_state(&known, &playback.player());
+        if is_new_run || has_jumped {
+            let name = tr(&invitation.label).to_owned();
+            self.switch_to(&known, &name, playback);
+        }
+
+        let is_automatic = playback.player().pace.mode() == SpeedMode::Automatic;
+        let seconds = if is_automatic { plan.seconds_to_watch(&known) } else { 0.0 };
+        let earlier = actions(&known, usize::MAX).len();
         self.taken.truncate(index);
         self.taken.push(Taken {
-            setup: player.current_branch().setup.clone(),
+            result: plan.result,
             earlier,
-            began: player.current_instant().at,
-            end: plan.end(),
             actions: plan.actions,
+            began: known.current_instant().at,
+            has_jumped,
         });
-        drop(player);
         let haste = (seconds / WATCH_SECONDS_MAX).max(1.0);
         self.performance = Some(Performance { beats: plan.beats.into(), done: earlier, haste });
         playback.set_playing(true);
@@ -142,12 +169,36 @@ impl Tour {
         Ok(())
     }
 
-    /// Returns to the lab's opening and the first invitation.
+    /// Returns to the opening of the lab, or of the visitor's product, and to the first invitation.
     pub fn start_again(&mut self, playback: &mut Playback) {
+        let Ok(opening) = self.runs.opening(&playback.player()) else { return };
         self.end_performance(&mut playback.player_mut());
+        self.switch_to(&opening, &opening.current_branch().name, playback);
         self.taken.clear();
-        self.refused = None;
-        playback.handle_msg(Side::Left, Msg::Opening);
+        playback.set_playing(true);
+    }
+
+    /// Returns the state from which the invitation with this index always begins.
+    fn known_state(&self, index: usize, visitor: &Player) -> Result<Player, ScenarioError> {
+        match (&self.start.invitations[index].new_run, index.checked_sub(1)) {
+            (Some(new_run), _) => self.runs.new_run(new_run, visitor),
+            (None, Some(previous)) => Ok(copy(&self.taken[previous].result)),
+            (None, None) => self.runs.after_opening(visitor),
+        }
+    }
+
+    fn switch_to(&mut self, run: &Player, name: &str, playback: &mut Playback) {
+        if self.is_visitors_own(&playback.player()) {
+            self.own_branch = Some(playback.player().timeline.branches.current_index());
+        }
+        playback.switch_to_copy_of(run, name);
+    }
+
+    /// Whether the run has anything that the tour can't bring back.
+    fn is_visitors_own(&self, player: &Player) -> bool {
+        let done = actions(player, usize::MAX);
+        let is_ours = done.is_empty() || self.taken.iter().any(|taken| taken.actions.starts_with(&done));
+        !is_ours || self.position(player) == Position::Elsewhere
     }
 
     /// Does what the invitation has planned for this time. Call it after every frame, with that frame's outcome.
@@ -199,7 +250,7 @@ impl Tour {
     /// Whether the run is still the one that was rehearsed, and hasn't skipped a beat.
     fn is_undisturbed(&self, performance: &Performance, player: &Player) -> bool {
         let (Some(taken), Some(next)) = (self.taken.last(), performance.beats.front()) else { return false };
-        is_run_of(&taken.setup, player)
+        is_run_of(taken.setup(), player)
             && (taken.began..=next.at).contains(&player.current_instant().at)
             && taken.actions.get(..performance.done) == Some(&actions(player, usize::MAX)[..])
     }
@@ -216,34 +267,13 @@ pub fn first_sentence(text: &str) -> &str {
     text.find(". ").map_or(text, |stop| &text[..=stop])
 }
 
-/// Brings up the run that the invitation acts on, and rehearses its script there.
-fn prepare(invitation: &Invitation, playback: &mut Playback) -> Result<Plan, String> {
-    let lab = playback.player().lab();
-    match &invitation.new_run {
-        None => playback.player_mut().timeline.keep_future_as_branch(tr(&invitation.label)),
-        Some(NewRun::Scene(id)) => {
-            let scene = lab.scene(id).ok_or_else(|| preset::unknown_scene(lab, id).to_string())?;
-            playback.handle_msg(Side::Left, Msg::Scene(scene.id));
-        }
-        Some(NewRun::Settings { settings, seed }) => {
-            begin(playback, settings, *seed).map_err(|why| why.to_string())?;
-        }
-    }
-    Plan::rehearse(&invitation.script, &playback.player())
-}
-
-fn begin(playback: &mut Playback, written: &[(String, String)], seed: u64) -> Result<(), SettingError> {
-    let lab = playback.player().lab();
-    let mut settings = Settings::new();
-    for (key, value) in written {
-        settings.set(key, lab.param(key)?.parse(value)?);
-    }
-    playback.selection = None;
-    playback.notice = None;
-    let mut player = playback.player_mut();
-    player.add_run(Setup::new(lab, settings, seed), Vec::new())?;
-    player.timeline.start_work();
-    Ok(())
+/// Whether the player shows the same instant of the same run as `known`, with nothing recorded after it.
+fn is_in_state(known: &Player, player: &Player) -> bool {
+    is_run_of(&known.current_branch().setup, player)
+        && player.current_instant() == known.current_instant()
+        && player.timeline.applied_inputs() == known.timeline.applied_inputs()
+        && actions(player, usize::MAX) == actions(known, usize::MAX)
+        && !player.timeline.is_rewound()
 }
 
 fn is_run_of(setup: &Setup, player: &Player) -> bool {

@@ -33,6 +33,8 @@ pub(super) struct Plan {
     pub beats: Vec<Beat>,
     /// All actions of the run, from its start to the end of the plan.
     pub actions: Vec<Action>,
+    /// The run at the end of the plan.
+    pub result: Player,
 }
 
 impl Plan {
@@ -67,11 +69,11 @@ impl Plan {
             }
         }
         beats.push(Beat { at: trial.current_instant().at, inputs: Vec::new() });
-        Ok(Plan { beats, actions: actions(&trial, trial.timeline.applied_inputs().len()) })
+        Ok(Plan { beats, actions: actions(&trial, trial.timeline.applied_inputs().len()), result: trial })
     }
 
-    pub fn end(&self) -> Micros {
-        self.beats.last().map_or(0, |beat| beat.at)
+    fn end(&self) -> Micros {
+        self.result.current_instant().at
     }
 
     /// Returns how long the plan takes to watch at the automatic speed.
@@ -108,7 +110,7 @@ pub(super) fn until(at: Micros) -> WaitCondition {
 }
 
 /// Returns a copy of the run that reacts to actions as the page's does.
-fn copy(player: &Player) -> Player {
+pub(super) fn copy(player: &Player) -> Player {
     let mut trial = player.clone_with_current_branch_only();
     trial.pace.set_cues(Cues::Pace);
     trial.pace.set_follows_reader(true);

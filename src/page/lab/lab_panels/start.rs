@@ -9,7 +9,8 @@ use netsplit_engine::controls::{Msg, Playback, Tab};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
 use netsplit_lessons::tour::{Position, Tour, first_sentence};
-use netsplit_text::{t, tr};
+use netsplit_sim::Micros;
+use netsplit_text::{clock, t, tr};
 use yew::prelude::*;
 
 /// What the panel's main button does.
@@ -38,6 +39,8 @@ struct Content {
     text: String,
     label: String,
     action: Action,
+    jump: Option<Micros>,
+    own_branch: Option<usize>,
     happens: Callback<Event>,
     dispatch: Callback<Msg>,
 }
@@ -53,7 +56,7 @@ impl StartPanel {
         self.is_line_hidden = false;
         playback.close_question();
         match action {
-            // After a failure, the panel offers to start again.
+            // An invitation always plays the same run, so only its author can meet a failure.
             Action::Take => drop(self.tour.take(playback)),
             Action::Wait => {}
             Action::Resume => playback.set_playing(true),
@@ -89,7 +92,13 @@ impl StartPanel {
         let about = player.lab().about;
         let position = self.tour.position(player);
         let (heading, text) = match position {
-            Position::Elsewhere => (tr(about.title), tr(&start.purpose)),
+            // The introduction describes the tour's settings, which this run might not have.
+            Position::Elsewhere => (
+                tr(about.title),
+                t!(
+                    "A short tour shows the main idea. It starts a new run with its own settings, and keeps yours."
+                ),
+            ),
             Position::After(0) => (tr(&start.title), tr(&start.purpose)),
             Position::After(count) => {
                 let outcome = tr(&start.invitations[count - 1].outcome);
@@ -117,6 +126,8 @@ impl StartPanel {
             text: text.trim_start().to_owned(),
             label: label.to_owned(),
             action,
+            jump: self.tour.jump(position),
+            own_branch: self.tour.own_branch(player).filter(|_| position != Position::Elsewhere),
             happens: self.happens.clone(),
             dispatch: self.dispatch.clone(),
         }
@@ -152,10 +163,11 @@ fn line_view(content: &Content) -> Html {
 fn panel_view(content: &Content) -> Html {
     let hint = match (content.position, content.action) {
         (Position::After(0), Action::Take) => {
-            Some(t!("Or drag a line to split the network. Point at anything to see what it is."))
+            Some(t!("Or drag a line to split the network. Point at anything to see what it is.").to_owned())
         }
-        (Position::Elsewhere, _) => Some(t!("For a short tour of the main idea, start a new run.")),
-        _ => None,
+        _ => content.jump.map(|at| {
+            t!("The run jumped to {time}, because this step always starts there.", time = clock(at as f64))
+        }),
     };
     let is_outcome = matches!(content.position, Position::After(1..));
     let is_over = matches!(content.action, Action::OpenLesson | Action::StartAgain);
@@ -167,8 +179,22 @@ fn panel_view(content: &Content) -> Html {
             </div>
             { button_view(content) }
             if let Some(hint) = hint { <p class="start-hint">{ hint }</p> }
+            if let Some(branch) = content.own_branch { { way_back_view(branch, content) } }
             if is_over { { further_view(content) } }
         </section>
+    }
+}
+
+fn way_back_view(branch: usize, content: &Content) -> Html {
+    // The button disappears when it is pressed, so it passes the focus on.
+    let go_back = content.dispatch.reform(move |_: MouseEvent| {
+        platform::focus_first(&[".start > .btn"]);
+        Msg::Branch(branch)
+    });
+    html! {
+        <div class="start-further">
+            <button type="button" class="scene" onclick={go_back}>{ t!("Back to your own run") }</button>
+        </div>
     }
 }
 
