@@ -383,7 +383,8 @@ fn the_visitors_own_request_is_kept_on_its_branch_and_changes_no_invitation() {
         let request = visit.playback.player().world().work().expect("Raft has a main button").input;
         visit.send(Msg::Act(request));
         visit.wait(70 * MS);
-        let (own_branch, own_state) = (visit.branch(), visit.state());
+        let own_branch = visit.branch();
+        let own_state = visit.state();
         visit.skip().expect("the invitation reaches its goal");
         assert_eq!(visit.state(), expected);
         assert!(visit.tour.jump(visit.position()).is_some());

@@ -492,12 +492,6 @@ impl Playback {
         self.has_chosen_by_hand = false;
     }
 
-    /// Switches to a copy of `run` at its playhead, as a new branch called `name`. *Undo* returns to the old branch.
-    pub fn switch_to_copy_of(&mut self, run: &Player, name: &str) {
-        self.clear_selection();
-        self.player_mut().add_copy_of(run, name);
-    }
-
     /// Plays a recorded run as a new branch called `name`, starting shortly before its end but not before
     /// `earliest`.
     ///

@@ -416,7 +416,7 @@ impl Player {
     }
 
     /// Adds a copy of the run that `other` shows, as a branch called `name`, and switches to it.
-    pub(crate) fn add_copy_of(&mut self, other: &Player, name: &str) {
+    pub fn add_copy_of(&mut self, other: &Player, name: &str) {
         self.timeline.add_copy_of(&other.timeline, name);
         self.after_seek();
     }

@@ -191,7 +191,9 @@ impl Tour {
         if self.is_visitors_own(&playback.player()) {
             self.own_branch = Some(playback.player().timeline.branches.current_index());
         }
-        playback.switch_to_copy_of(run, name);
+        playback.selection = None;
+        playback.notice = None;
+        playback.player_mut().add_copy_of(run, name);
     }
 
     /// Whether the run has anything that the tour can't bring back.

@@ -166,7 +166,10 @@ fn panel_view(content: &Content) -> Html {
             Some(t!("Or drag a line to split the network. Point at anything to see what it is.").to_owned())
         }
         _ => content.jump.map(|at| {
-            t!("The run jumped to {time}, because this step always starts there.", time = clock(at as f64))
+            t!(
+                "The run jumped to {time}, so that the tour always plays the same way.",
+                time = clock(at as f64)
+            )
         }),
     };
     let is_outcome = matches!(content.position, Position::After(1..));
@@ -193,7 +196,7 @@ fn way_back_view(branch: usize, content: &Content) -> Html {
     });
     html! {
         <div class="start-further">
-            <button type="button" class="scene" onclick={go_back}>{ t!("Back to your own run") }</button>
+            <button type="button" class="btn small" onclick={go_back}>{ t!("Back to your own run") }</button>
         </div>
     }
 }
