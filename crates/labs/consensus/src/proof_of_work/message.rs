@@ -13,8 +13,10 @@ pub enum Message {
     Block(Rc<Block>),
     /// Requests a block by its hash. A node sends this when it receives a block with an unknown ancestor.
     Request(Hash),
-    /// The requested block and some of its ancestors, oldest first.
+    /// The requested block or tip, and some of its ancestors, oldest first.
     Blocks(Vec<Rc<Block>>),
     /// The goods that the shop delivers in return for a payment.
     Goods,
+    /// Requests the tip of the receiver's longest chain. A node that restarts sends this with its own head.
+    GetTip(Hash),
 }

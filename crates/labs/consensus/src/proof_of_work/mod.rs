@@ -126,6 +126,9 @@ impl Protocol for Node {
 
     fn start(kind: Kind, cx: &mut Context) -> Self {
         let peer = Peer::start(cx);
+        if cx.now > 0 {
+            peer::ask_for_tips(cx);
+        }
         match kind {
             Kind::Shop => Node::Shop(peer, cx.disk.shop.clone().unwrap_or_default()),
             Kind::Miner => {
@@ -143,6 +146,7 @@ impl Protocol for Node {
             Message::Block(block) => peer.on_blocks(from, vec![block], cx).then_some(News::LongerChain),
             Message::Blocks(blocks) => peer.on_blocks(from, blocks, cx).then_some(News::LongerChain),
             Message::Request(wanted) => return peer.send_missing_blocks(from, wanted, cx),
+            Message::GetTip(head) => return peer.send_tip(from, head, cx),
             Message::Goods => None,
         };
         let Some(news) = news else { return };

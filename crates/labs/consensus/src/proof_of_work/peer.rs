@@ -2,6 +2,7 @@
 //! missing.
 
 use super::chain::{allows, first};
+use super::miner::tell_everybody;
 use super::timestamps::{is_backdated, is_in_the_future};
 use super::work::next_target;
 use super::{Block, Chain, Config, Context, Message, Payment, Shop, story};
@@ -184,10 +185,24 @@ impl Peer {
         }
     }
 
+    /// Replies to a restarted node with the newest public blocks, unless its `head` is already the tip.
+    pub fn send_tip(&self, to: NodeId, head: Hash, cx: &mut Context) {
+        if head != self.public {
+            ran!(cx, "on-get-tip");
+            cx.send(to, Message::Blocks(cx.disk.chain.blocks_up_to(self.public, BLOCKS_MAX)));
+        }
+    }
+
     /// Discards the blocks that are waiting for their parent.
     pub fn forget(&mut self) {
         self.waiting = OrphanBlocks::default();
     }
+}
+
+/// A node that rejoins fetches the longest chain, as Bitcoin's nodes do. Otherwise it would mine a rival branch.
+pub fn ask_for_tips(cx: &mut Context) {
+    ran!(cx, "get-tip" => story::ASKS_FOR_TIPS, cx.disk.height());
+    tell_everybody(&Message::GetTip(cx.disk.head), cx);
 }
 
 /// Moves the node's head to `head`. The node thereby either extends its chain or abandons its current branch.

@@ -9,6 +9,7 @@ netsplit_sim::story! {
     FORKS "proof-of-work.forks" "{0} and {1} have both found a block at height {2}, so the chain forks." => "fork";
     GIVES_UP "proof-of-work.gives-up" "{0} switches to a longer chain, which ends at block {2}, and abandons its own branch from block {1} onwards. That's a reorganisation, or reorg." => "given up" => "abandoned";
     MISSES "proof-of-work.misses" "{0} is missing a block that comes before block {1}, so it asks {2} for it.";
+    ASKS_FOR_TIPS "proof-of-work.asks-for-tips" "{0} restarts at block {1} and asks the other nodes for any blocks that it has missed.";
     REFUSES_IDLE "proof-of-work.refuses-idle" "{2}'s block {1} has no valid proof of work, so {0} rejects it." => "refused";
     REFUSES_THEFT "proof-of-work.refuses-theft" "{2}'s block {1} spends a coin twice or without its owner's signature, so {0} rejects it." => "refused";
     PAYS "proof-of-work.pays" "{0} signs one of its coins over to {1}." => "paid";

@@ -19,6 +19,9 @@ messages! {
     Message::Request(hash) => request(label!("Request"), Tone::Follow),
         label: t!("missing block"),
         fields: [msg!("hash") => hash.to_string()];
+    Message::GetTip(head) => request(label!("GetTip"), Tone::Follow),
+        label: t!("newer blocks?"),
+        fields: [msg!("hash") => head.to_string()];
     Message::Blocks(blocks) => reply(label!("Blocks"), Tone::Lead),
         label: blockchain::describe_blocks(blocks),
         fields: [msg!("hashes") => blockchain::hashes(blocks)];

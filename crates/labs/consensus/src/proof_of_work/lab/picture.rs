@@ -256,7 +256,9 @@ pub fn payload(message: &Message, to: NodeId, world: &World) -> Option<Payload> 
         Message::Payment(payment) if to == payment.to => PayloadContent::Text(t!("Payment").to_owned()),
         Message::Block(block) if to == SHOP => block_cell(world, block),
         Message::Blocks(blocks) => block_cell(world, blocks.last()?),
-        Message::Payment(_) | Message::Block(_) | Message::Request(_) => PayloadContent::Hidden,
+        Message::Payment(_) | Message::Block(_) | Message::Request(_) | Message::GetTip(_) => {
+            PayloadContent::Hidden
+        }
         Message::Goods => return None,
     };
     Some(content.into())

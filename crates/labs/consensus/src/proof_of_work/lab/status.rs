@@ -180,7 +180,7 @@ fn catching_up(world: &World) -> Description {
         let reason = t!("Payments on the losing branch can be reversed.");
         Description::new(t!("The chain is still forked."), reason)
     } else {
-        let reason = t!("Nodes fetch the blocks they missed when the next one arrives.");
+        let reason = t!("Some nodes have yet to fetch the blocks that they missed.");
         Description::new(t!("Catching up."), reason)
     }
 }

@@ -3,7 +3,7 @@
 use super::LAB;
 use crate::consensus::{assumptions, each, liar, lost_at_ms, play};
 use netsplit_engine::scenario::preset;
-use netsplit_kit::script::{cut, kill, restart};
+use netsplit_kit::script::{cut, heal, kill, restart};
 use netsplit_sim::{Cause, Input, MS, NodeId};
 use netsplit_test_kit::inspect::verdict;
 use netsplit_test_kit::runs::{assert_says, played, scene_pairs, scripted, told_in_file};
@@ -17,7 +17,14 @@ fn a_reversed_payment_is_a_violation_even_if_the_shop_has_forgotten_the_sale() {
     for (fault, expected) in [kill, Input::Wipe].into_iter().zip(expected) {
         let mut inputs: Vec<_> =
             preset::inputs(&LAB, scene.script).into_iter().map(|(at, input)| (at / MS, input)).collect();
-        inputs.extend([(2_500, fault(NodeId(0))), (2_500, restart(NodeId(0)))]);
+        // Otherwise the shop would get its old branch back as it restarts.
+        let isolation = cut(&[&[NodeId(0)], &[1, 2, 3, 4, 5].map(NodeId)]);
+        inputs.extend([
+            (2_500, isolation),
+            (2_500, fault(NodeId(0))),
+            (2_500, restart(NodeId(0))),
+            (2_501, heal()),
+        ]);
         let played = scripted(&LAB, &scene_pairs(&LAB, scene), scene.seed, &inputs, 5_000);
         assert_eq!((played.violated(), played.milestones("payment gone")), expected);
     }
