@@ -6,7 +6,8 @@
 use super::update::Update;
 use super::{Config, Gossip, Phase, story};
 use netsplit_sim::{
-    Health, Micros, MonitorContext, NodeState, PropertyReport, SharedVec, Value, format_decimal, sentence,
+    Cut, Health, Micros, MonitorContext, NodeState, PropertyReport, SharedVec, Value, format_decimal,
+    sentence,
 };
 use netsplit_text::marked;
 
@@ -40,6 +41,10 @@ pub struct Epidemic {
     pub last: u32,
     /// When the update last reached a new node, in µs.
     pub last_arrival: Option<Micros>,
+    /// The partitions that were in force when the last infective node stopped.
+    pub final_cuts: Vec<Cut>,
+    /// Whether that node crashed while most of the others still lacked the update.
+    pub was_cut_short: bool,
 }
 
 /// The number of running nodes in each phase.
@@ -162,6 +167,10 @@ impl Epidemic {
         }
         if self.update.is_none() {
             return;
+        }
+        if old_counts.infective > 0 && self.counts.infective == 0 {
+            self.final_cuts = seen.cuts.to_vec();
+            self.was_cut_short = new_phase.is_none() && self.counts.susceptible > self.counts.removed;
         }
         let cycle = self.cycle(seen);
         if before.update != self.update && after.update == self.update {

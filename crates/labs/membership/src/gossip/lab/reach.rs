@@ -2,7 +2,7 @@
 
 use super::live::World;
 use crate::gossip::Phase;
-use netsplit_sim::{NodeId, NodeSet};
+use netsplit_sim::{Network, NodeId, NodeSet};
 
 /// The running nodes, divided by whether they have the newest update.
 pub struct Reach {
@@ -54,17 +54,41 @@ impl Reach {
 
     /// Returns the nodes that lack the update, on the sides of a partition that no message can bring it to.
     pub fn cut_off(&self, world: &World) -> NodeSet {
-        let sides = world.sides();
-        let one_of =
-            |side: &NodeSet, nodes: &[NodeId]| nodes.iter().copied().find(|node| side.contains(*node));
-        let is_sealed = |side: &&NodeSet| {
-            let mut senders =
-                sides.iter().filter(|other| other != side).filter_map(|other| other.iter().next());
-            one_of(side, &self.informed).is_none()
-                && one_of(side, &self.missing)
-                    .is_some_and(|node| senders.all(|from| world.network.blocks(from, node)))
-        };
-        let sealed: Vec<&NodeSet> = sides.iter().filter(is_sealed).collect();
-        self.missing.iter().copied().filter(|node| sealed.iter().any(|side| side.contains(*node))).collect()
+        self.cut_off_in(world.network, world)
     }
+
+    /// Returns the nodes that were cut off when the rumour died out, even if the partition has healed since.
+    pub fn left_behind(&self, world: &World) -> NodeSet {
+        let mut network = world.network.clone();
+        network.cuts.clone_from(&world.monitors.epidemic.final_cuts);
+        self.cut_off_in(&network, world)
+    }
+
+    fn cut_off_in(&self, network: &Network, world: &World) -> NodeSet {
+        // The nodes on one side have the same links, so one of them can stand for all.
+        let mut senders = Vec::new();
+        let mut sealed = Vec::new();
+        for side in network.sides(world.nodes.len()) {
+            let one_of = |nodes: &[NodeId]| nodes.iter().copied().find(|node| side.contains(*node));
+            if let Some(node) = one_of(&self.informed) {
+                senders.push(node);
+            } else if let Some(node) = one_of(&self.missing) {
+                sealed.push((node, side));
+            }
+        }
+        while let Some(from) = senders.pop() {
+            let reached = sealed.extract_if(.., |(to, _)| can_tell(from, *to, network, world));
+            senders.extend(reached.map(|(node, _)| node));
+        }
+        self.missing
+            .iter()
+            .copied()
+            .filter(|node| sealed.iter().any(|(_, side)| side.contains(*node)))
+            .collect()
+    }
+}
+
+/// A node that only pulls has to get its request through as well.
+fn can_tell(from: NodeId, to: NodeId, network: &Network, world: &World) -> bool {
+    !network.blocks(from, to) && (world.config.pushes() || !network.blocks(to, from))
 }

@@ -10,10 +10,14 @@ use netsplit_sim::{
     Attempt, Condition, Description, MS, Micros, Need, NodeId, NodeSet, Observation, Progress, Repair,
     Request, SWARM_THRESHOLD, Service, SideNote, Status, Timing, sentences,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 /// However slow the network is, an update counts as late if the delays add more than this, in µs.
 const DELAYS_MAX: Micros = 20_000 * MS;
+/// An update takes about this many message delays to spread.
+const HOPS: u64 = 6;
+/// From this share of lost messages on, in hundredths of a per cent, a residue is blamed on the loss.
+const HEAVY_LOSS: u64 = 5_000;
 
 pub const SERVICE: Service<Gossip> = Service {
     progress,
@@ -23,21 +27,23 @@ pub const SERVICE: Service<Gossip> = Service {
     ..Service::new(needs, |_, _| Request::default(), timing)
 };
 
-/// A rumour misses some nodes by chance, so they count as unserved only if something is in its way.
+/// A rumour misses some nodes by chance, so they count as unserved only if a fault keeps it from them.
 fn needs(world: &World) -> Vec<Need> {
-    let mut reach = Reach::of(world);
+    let reach = Reach::of(world);
+    let missing = if is_finished(world, &reach) && !reach.informed.is_empty() {
+        Vec::new()
+    } else if world.config.anti_entropy() || is_hindered(world) || reach.informed.is_empty() {
+        reach.missing
+    } else {
+        reach.cut_off(world).iter().collect()
+    };
+    reach.informed.into_iter().chain(missing).map(Need::of).collect()
+}
+
+/// Whether something other than chance or a partition can keep a rumour from a node.
+fn is_hindered(world: &World) -> bool {
     let network = &world.network.config;
-    let is_hindered = !world.network.cuts.is_empty()
-        || network.loss > 0
-        || network.delay_max > world.config.period
-        || !world.config.choose_all
-        || reach.informed.is_empty();
-    if !world.config.anti_entropy() && !is_hindered
-        || is_finished(world, &reach) && !reach.informed.is_empty()
-    {
-        reach.missing.clear();
-    }
-    reach.informed.into_iter().chain(reach.missing).map(Need::of).collect()
+    network.loss >= HEAVY_LOSS || HOPS * network.delay_max > DELAYS_MAX || !world.config.choose_all
 }
 
 fn progress(world: &World, attempt: &Attempt) -> Progress {
@@ -50,7 +56,7 @@ fn timing(world: &World) -> Timing {
     let config = world.config;
     let backup = if config.rumours() && config.anti_entropy() { 3 * config.compare_every } else { 0 };
     let cycles = 2 * u64::from(config.nodes.ilog2()) + 6 + backup;
-    let delays = 6 * world.slowest_delay();
+    let delays = HOPS * world.slowest_delay();
     Timing {
         hops: 0,
         work: cycles * config.period + delays.min(DELAYS_MAX),
@@ -58,11 +64,21 @@ fn timing(world: &World) -> Timing {
     }
 }
 
-/// A residue is the normal end of an undisturbed rumour, and no longer matters if a new update is about to follow.
+/// A residue that chance has left is the normal end of a rumour. Any other no longer matters if a new update is about
+/// to follow.
 fn is_finished(world: &World, reach: &Reach) -> bool {
     let has_ended = !world.config.anti_entropy() && !reach.informed.is_empty() && reach.is_rumour_over(world);
-    let is_residue_fine = || world.last_change_at.is_none() || needs_new_update(world, reach);
+    let is_residue_fine = || is_residue_by_chance(world, reach) || needs_new_update(world, reach);
     reach.running() > 0 && (has_expired(world) || reach.missing.is_empty() || has_ended && is_residue_fine())
+}
+
+fn is_residue_by_chance(world: &World, reach: &Reach) -> bool {
+    let epidemic = &world.monitors.epidemic;
+    let has_paused_spreader = epidemic.counts.infective > 0;
+    !has_paused_spreader
+        && !epidemic.was_cut_short
+        && !is_hindered(world)
+        && reach.left_behind(world).is_empty()
 }
 
 fn condition(world: &World) -> Condition {
@@ -258,11 +274,16 @@ fn stopped(world: &World, reach: &Reach) -> Description {
     if !reach.is_rumour_over(world) {
         return Description::default();
     }
-    let residue = t!(
-        "It missed {count} of the {all} running nodes.",
-        count = reach.missing.len(),
-        all = reach.running()
-    );
+    let left_behind = reach.left_behind(world).len() as u64;
+    let residue = if left_behind > 0 {
+        tn!(left_behind, "A partition kept it from {n} node.", "A partition kept it from {n} nodes.")
+    } else {
+        t!(
+            "It missed {count} of the {all} running nodes.",
+            count = reach.missing.len(),
+            all = reach.running()
+        )
+    };
     Description::new(t!("The rumour of update #{number} has died out.", number), residue)
 }
 

@@ -38,14 +38,26 @@ fn census(world: &dyn Sim) -> (NodeSet, NodeSet) {
     (with.into(), without.into())
 }
 
-/// Whether only chance can keep the update from a node. A rumour is allowed to leave such a residue.
+/// Whether only chance or a partition can keep the update from a node. A rumour is allowed to leave a residue.
 fn is_rumour_unhindered(world: &dyn Sim) -> bool {
     let network = world.network_config();
     param::spread.is(Spread::RumourMongering).holds_in(world)
         && param::choose_all.on().holds_in(world)
-        && world.frame().cuts.is_empty()
-        && network.loss == 0
-        && network.delay_max <= param::period.value_in(world)
+        && network.loss < 5_000
+        && network.delay_max <= 20_000 * MS / 6
+}
+
+/// Returns those of the `missing` nodes to which no path leads from an informed one.
+fn sealed_off(world: &dyn Sim, informed: &NodeSet, missing: &NodeSet) -> NodeSet {
+    let cuts = world.frame().cuts;
+    let is_open = |from, to| cuts.iter().all(|cut| !cut.blocks(from, to));
+    let only_pulls = param::mode.is(Mode::Pull).holds_in(world);
+    let mut senders: Vec<NodeId> = informed.iter().collect();
+    let mut sealed: Vec<NodeId> = missing.iter().collect();
+    while let Some(from) = senders.pop() {
+        senders.extend(sealed.extract_if(.., |to| is_open(from, *to) && (!only_pulls || is_open(*to, from))));
+    }
+    sealed.into()
 }
 
 fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
@@ -54,7 +66,7 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
     wait_until(world, time, |world| census(world).1.is_empty());
     let (served, mut unserved) = census(world);
     if !served.is_empty() && is_rumour_unhindered(world) {
-        unserved = NodeSet::default();
+        unserved = sealed_off(world, &served, &unserved);
     }
     Experience { was_finished: served == before, was_impaired, served, unserved, is_unpredictable: false }
 }
@@ -98,10 +110,10 @@ fn no_new_update_replaces_one_that_a_partition_holds_up() {
     let nodes: Vec<_> = (0..12).map(NodeId).collect();
     apply(world, &cut(&[&nodes[..9], &nodes[9..]]));
     work_for(world, 5_000 * MS);
-    assert_status(world, Partial, "update #2 has died out");
+    assert_status(world, Partial, "update #2 has died out. A partition kept it from 3 nodes.");
     apply(world, &heal());
     work_for(world, 5_000 * MS);
-    assert_status(world, Partial, "update #2 has died out");
+    assert_status(world, Partial, "update #2 has died out. A partition kept it from 3 nodes.");
 }
 
 #[test]
