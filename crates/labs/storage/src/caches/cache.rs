@@ -36,16 +36,23 @@ impl Cache {
             return;
         }
         let answer = match body {
-            Body::Get => self.get(from, cx),
+            Body::Peek if self.item.is_none() => {
+                self.misses += 1;
+                ran!(cx, "not-found" => story::MISS; from);
+                Body::NotFound
+            }
+            Body::Get | Body::Peek => self.get(from, cx),
             Body::Set { item, token } => self.set(from, item, token, cx),
             Body::Delete => self.delete(from, cx),
+            Body::Ping => Body::Pong,
             _ => return,
         };
         self.latest = Some((self.latest.map_or(1, |(count, ..)| count + 1), from, answer));
         cx.send(from, self.calls.answer(from, call, answer));
     }
 
-    /// §3.2.1: a miss comes with a lease token, but only once per interval. Other web servers have to wait.
+    /// §3.2.1: a miss comes with a lease token, but only once per interval. Other web servers have to wait. The
+    /// token's holder asks again only if it has given up on its query, and then it gets a new token.
     fn get(&mut self, from: NodeId, cx: &mut Context) -> Body {
         if let Some(item) = self.item {
             self.hits += 1;
@@ -58,6 +65,7 @@ impl Cache {
         if has_leases
             && cx.config.ration
             && let Some((filler, since)) = self.filler
+            && filler != from
             && cx.now < since + cx.config.token_interval
         {
             ran!(cx, "wait", filler => story::TOLD_TO_WAIT; from, filler);

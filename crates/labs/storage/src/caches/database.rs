@@ -47,6 +47,10 @@ pub(super) fn on_message(from: NodeId, Message { call, body }: Message, cx: &mut
         (Arrival::New, Body::Select) if cx.config.query_time > 0 => capacity::begin(from, call, cx),
         (Arrival::New, Body::Select) => select(from, call, cx),
         (Arrival::New, Body::Update(price)) => update(from, call, price, cx),
+        (Arrival::New, Body::Ping) => {
+            let answer = cx.disk.database.calls.answer(from, call, Body::Pong);
+            cx.send(from, answer);
+        }
         _ => {}
     }
 }

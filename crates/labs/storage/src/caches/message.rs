@@ -56,6 +56,13 @@ pub enum Body {
     },
     /// The database was too busy to run the query.
     Error,
+    /// A `Get` from a web server that can't fill the cache, and so must not be given the lease token.
+    Peek,
+    /// The answer to a `Peek` that misses.
+    NotFound,
+    /// Asks whether a silent server is back.
+    Ping,
+    Pong,
 }
 
 impl Default for Item {

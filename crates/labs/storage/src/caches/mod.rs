@@ -4,11 +4,13 @@
 //! |---|---|
 //! | Nishtala et al. 2013, *Scaling Memcache at Facebook*, §2: reading and writing with a look-aside cache | `web_server` |
 //! | the same, §3.2.1: lease tokens against stale sets and thundering herds | `cache` |
+//! | the same, §3.3 and §4.1: doing without a silent cache, and keeping its deletes for later | `breakers`, `web_server` |
 //! | Gray and Cheriton 1989, *Leases*, §2: a write waits for every lease holder | `database` |
 //! | Johnson 2010, *More Details on Today's Outage*: failed queries that cause more queries | `capacity`, `web_server` |
 //!
 //! A callback, as in the Andrew File System, is a lease that never expires.
 
+mod breakers;
 mod cache;
 mod calls;
 mod capacity;
@@ -22,6 +24,7 @@ mod steps;
 pub mod story;
 mod web_server;
 
+pub use breakers::Breakers;
 pub use cache::Cache;
 pub use database::Database;
 pub use message::{Body, Item, Message, Price};
@@ -69,6 +72,8 @@ pub enum Timer {
     Expiry,
     /// This web server's query has finished or timed out.
     QueryEnd(NodeId),
+    /// A web server repeats its background call to this server.
+    Probe(NodeId),
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -110,7 +115,7 @@ impl Protocol for Node {
 
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match self {
-            Node::WebServer(web) => web.on_message(message, cx),
+            Node::WebServer(web) => web.on_message(from, message, cx),
             Node::Cache(cache) => cache.on_call(from, message, cx),
             Node::Database => database::on_message(from, message, cx),
         }

@@ -31,6 +31,9 @@ netsplit_sim::config! {
         token_interval: u64 = 10_000_000, 1_000..=60_000_000, Unit::Ms, restart, "Time between lease tokens",
             "After a miss, how long the look-aside cache waits for the value before it lets another web \
              server query the database.";
+        timeout: u64 = 600_000, 200_000..=60_000_000, Unit::Ms, restart, "Timeout",
+            "How long a web server with a shared cache waits for a reply before it treats the cache or the \
+             database as down.";
         tokens: bool = true, rule, "Require a lease token to set",
             "On a miss, the cache gives the reader a token, which becomes invalid if the key is deleted. \
              With this rule off, a slow reader can put an old value in the cache, where it stays until the \

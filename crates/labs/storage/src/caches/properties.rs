@@ -11,7 +11,8 @@ const WITHIN: Micros = 3_000 * MS;
 netsplit_sim::properties! {
     FRESH "No Stale Read":
         "Once a write has been acknowledged, no read that begins later returns an older value. Caches that \
-         rely on expiry or callbacks don't guarantee this.";
+         rely on expiry or callbacks don't guarantee this. A look-aside cache does, unless a writer gives up \
+         waiting for its delete.";
     CONVERGES "Cache Convergence":
         "Once writes stop, every cached copy eventually agrees with the database. This property is violated \
          if a callback is lost, or if a writer crashes before deleting the key.", eventually WITHIN;
@@ -32,6 +33,8 @@ struct Request {
     number: u64,
     /// The newest write that had been acknowledged when the request began.
     required: Item,
+    /// The web server that acknowledged that write, if it didn't wait for its delete.
+    hasty_writer: Option<NodeId>,
     is_stale: bool,
     is_writing: bool,
 }
@@ -48,6 +51,10 @@ struct Staleness {
 pub struct Monitors {
     pub steps: Steps,
     acknowledged: Item,
+    /// The web server that made that write, if it didn't wait for its delete.
+    hasty_writer: Option<NodeId>,
+    /// The web servers whose late deletes have allowed a stale read.
+    late_deleters: NodeSet,
     requests: SortedMap<NodeId, Request>,
     stale: Option<Staleness>,
     /// The number of the cache's answers that have been checked.
@@ -135,10 +142,16 @@ impl Properties for Node {
         }
         match config.scheme {
             Scheme::Expiry => {}
-            Scheme::LookAside => run.only_for(&[CONVERGES], |run| {
-                let one = |writer: NodeId| sentence!(story::WRITER_CRASHED, writer);
-                run.add_broken_by(&monitors.harmful_writers, &one, sentence!(story::WRITERS_CRASHED));
-            }),
+            Scheme::LookAside => {
+                run.only_for(&[CONVERGES], |run| {
+                    let one = |writer: NodeId| sentence!(story::WRITER_CRASHED, writer);
+                    run.add_broken_by(&monitors.harmful_writers, &one, sentence!(story::WRITERS_CRASHED));
+                });
+                run.only_for(&[FRESH], |run| {
+                    let one = |writer: NodeId| sentence!(story::DELETE_LATE, writer);
+                    run.add_broken_by(&monitors.late_deleters, &one, sentence!(story::DELETES_LATE));
+                });
+            }
             Scheme::Callbacks => run.only_for(&[CONVERGES], |run| {
                 run.assume_no_partitions();
                 run.assume_no_message_loss();
@@ -162,12 +175,18 @@ impl Monitors {
         self.is_delete_on_its_way |= web.call.is_some_and(|call| call.message.body == Body::Delete);
         let request = self.requests.get_or_insert_default(me);
         if request.number != web.jobs {
-            *request = Request { number: web.jobs, required: self.acknowledged, ..Request::default() };
+            *request = Request {
+                number: web.jobs,
+                required: self.acknowledged,
+                hasty_writer: self.hasty_writer,
+                ..Request::default()
+            };
         }
-        request.is_writing = matches!(web.job, Job::Writing(_));
+        request.is_writing = matches!(web.job, Job::Writing(_)) || web.owes_delete();
         match web.job {
             Job::Written(item) if item.version > self.acknowledged.version => {
                 self.acknowledged = item;
+                self.hasty_writer = web.owes_delete().then_some(me);
                 self.is_delete_on_its_way = false;
             }
             // If the same price is written twice, the older version gives the right answer too.
@@ -177,6 +196,9 @@ impl Monitors {
                     && item.price != request.required.price =>
             {
                 request.is_stale = true;
+                if let Some(writer) = request.hasty_writer {
+                    self.late_deleters.insert(writer);
+                }
                 let facts = || [me.into(), item.price.into(), request.required.price.into()];
                 report.add_story_line(story::STALE_READ.fill_placeholders(facts()));
                 report.add_violation(FRESH, &[me], story::OUTDATED.fill_placeholders(facts()));
@@ -246,14 +268,12 @@ impl Monitors {
         let since = previous.map_or(seen.when.at, |stale| stale.since);
         self.stale = Some(Staleness { copy, version: truth.version, since });
 
-        let is_its_writer =
-            |node: &Node| matches!(node, Node::WebServer(web) if web.job == Job::Writing(truth.price));
+        let is_its_writer = |node: &Node| matches!(node, Node::WebServer(web) if web.job == Job::Writing(truth.price) || web.owes_delete());
         if !states().any(is_its_writer) {
             self.harmful_writers = self.dead_writers.clone();
         }
 
-        let is_writing =
-            |node: &Node| matches!(node, Node::WebServer(WebServer { job: Job::Writing(_), .. }));
+        let is_writing = |node: &Node| matches!(node, Node::WebServer(web) if matches!(web.job, Job::Writing(_)) || web.owes_delete());
         let is_delete_due = self.is_delete_on_its_way || states().any(is_writing);
         if seen.config.scheme == Scheme::LookAside && !is_delete_due && !self.is_stuck {
             self.is_stuck = true;

@@ -18,6 +18,7 @@ pub struct Outcomes {
     pub read: u64,
     pub written: u64,
     pub failed: u64,
+    pub not_written: u64,
 }
 
 /// The steps of each web server's latest request.
@@ -83,7 +84,7 @@ impl Steps {
             self.forget(me);
             *self.requests.get_or_insert_default(me) = Request { number: web.jobs, began: now, ended: None };
         }
-        if matches!(web.job, Job::Read { .. } | Job::Written(_) | Job::Failed) {
+        if matches!(web.job, Job::Read { .. } | Job::Written(_) | Job::Failed | Job::NotWritten) {
             self.requests.get_or_insert_default(me).ended.get_or_insert(now);
         }
         let outcomes = self.outcomes.get_or_insert_default(me);
@@ -93,6 +94,7 @@ impl Steps {
             Job::Read { .. } => outcomes.read = web.jobs,
             Job::Written(_) => outcomes.written = web.jobs,
             Job::Failed => outcomes.failed = web.jobs,
+            Job::NotWritten => outcomes.not_written = web.jobs,
             Job::Reading | Job::Writing(_) => {}
         }
     }

@@ -30,6 +30,16 @@ netsplit_sim::story! {
     GIVES_UP "caches.gives-up" "{0} hasn't answered the callback, so the database stops waiting for a reply." => "callback abandoned";
     CACHE_SILENT "caches.cache-silent" "{0} gets no reply from the cache, so it asks again." => "no reply";
     DATABASE_SILENT "caches.database-silent" "{0} gets no reply from the database, so it asks again." => "no reply";
+    CACHE_TIMES_OUT "caches.cache-times-out" "{0} still has no reply from the cache, so it treats the cache as down." => "cache timed out";
+    DATABASE_TIMES_OUT "caches.database-times-out" "{0} still has no reply from the database, so it treats the database as down." => "database timed out";
+    FALLS_BACK "caches.falls-back" "{0} bypasses the cache and reads from the database." => "cache bypassed";
+    POSTPONES_DELETE "caches.postpones-delete" "{0} doesn't wait for the cache, but keeps sending its delete in the background." => "delete postponed";
+    READ_FAILS "caches.read-fails" "{0}'s read fails, because it needs the database, which isn't replying." => "read failed";
+    WRITE_FAILS "caches.write-fails" "{0} refuses to write {1}, because the database isn't replying." => "write failed";
+    WRITE_IN_DOUBT "caches.write-in-doubt" "{0} reports an error to its user. It can't tell whether the database has stored {1}." => "write failed";
+    CACHE_IS_BACK "caches.cache-is-back" "{0} gets a reply from the cache, so it uses the cache again.";
+    DATABASE_IS_BACK "caches.database-is-back" "{0} gets a reply from the database, so it uses the database again.";
+    DELETES_IN_DOUBT "caches.deletes-in-doubt" "{0} asks the cache to delete the key, in case the database has stored the write that timed out.";
     FINDS_INVALID "caches.finds-invalid" "{0} finds an invalid value, {1}, in the cache, so it deletes the key and tries again." => "invalid price" => "invalid value";
     STILL_INVALID "caches.still-invalid" "{0}'s read fails, because the database has returned an invalid value, {1}." => "invalid price" => "invalid value";
     QUERY_FAILS "caches.query-fails" "{0}'s query times out, because the database had no free connection for it." => "query failed";
@@ -46,6 +56,8 @@ netsplit_sim::story! {
     HERD "caches.herd" "{0} and {1} both query the database for the same missing key.";
     STILL_STALE "caches.still-stale" "The stale value {0} is still cached.";
     LOST "caches.lost" "The database committed the value {0}, but has now lost it.";
+    DELETE_LATE "caches.delete-late" "{0} gave up on the cache and acknowledged a write, but reads are fresh only once its delete arrives.";
+    DELETES_LATE "caches.deletes-late" "More than one web server gave up on the cache and acknowledged a write before its delete had arrived.";
     WRITER_CRASHED "caches.writer-crashed" "{0} crashed in the middle of a write.";
     WRITERS_CRASHED "caches.writers-crashed" "More than one web server crashed in the middle of a write.";
 }

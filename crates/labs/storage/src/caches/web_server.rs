@@ -1,7 +1,7 @@
 //! A web server, which handles one read or write at a time (Nishtala et al., §2 and Figure 1).
 
 use super::calls::RESEND_AFTER;
-use super::{Body, Command, Context, Item, Message, Price, Scheme, Timer, story};
+use super::{Body, Breakers, Command, Context, Item, Message, Price, Scheme, Timer, story};
 use netsplit_sim::{MS, Micros, NodeId, narrate, ran};
 use serde::Serialize;
 
@@ -26,6 +26,8 @@ pub enum Job {
     Written(Item),
     /// A read has ended without a valid price.
     Failed,
+    /// A write has ended without an answer from the database.
+    NotWritten,
 }
 
 /// A call that hasn't been answered yet.
@@ -34,6 +36,9 @@ pub struct Call {
     pub to: NodeId,
     pub message: Message,
     first_sent: Micros,
+    /// How long the resend timer has run for this call, in µs. It follows from the time, so the digest leaves it out.
+    #[serde(skip)]
+    waited: Micros,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -52,6 +57,11 @@ pub struct WebServer {
     /// The write that follows the current request.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub queued: Option<Price>,
+    #[serde(skip_serializing_if = "Breakers::are_closed")]
+    pub breakers: Breakers,
+    /// Whether a look-aside write has timed out. The database might have committed it, so the key has to be deleted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    has_write_in_doubt: bool,
 }
 
 impl WebServer {
@@ -74,6 +84,12 @@ impl WebServer {
         self.from_database = None;
         match command {
             Command::Read => self.read(cx),
+            Command::Write(price) | Command::QueueWrite(price)
+                if self.breakers.is_open(cx.config.database()) =>
+            {
+                ran!(cx, "fail" => story::WRITE_FAILS, price);
+                self.finish(Job::NotWritten, cx);
+            }
             Command::Write(price) | Command::QueueWrite(price) => {
                 ran!(cx, "write", price);
                 self.job = Job::Writing(price);
@@ -91,17 +107,31 @@ impl WebServer {
             ran!(cx, "local-hit", item.price => story::LOCAL_HIT, item.price);
             self.finish(Job::Read { item, was_hit: true }, cx);
         } else if let Some(cache) = cx.config.cache() {
-            ran!(cx, "get" => story::READS);
-            self.ask(cache, Body::Get, cx);
+            if !self.breakers.is_open(cache) {
+                ran!(cx, "get" => story::READS);
+            }
+            self.look_up(cache, cx);
         } else {
             ran!(cx, "local-miss" => story::LOCAL_MISS);
             self.ask(cx.config.database(), Body::Select, cx);
         }
     }
 
-    pub(super) fn on_message(&mut self, Message { call, body }: Message, cx: &mut Context) {
+    fn look_up(&mut self, cache: NodeId, cx: &mut Context) {
+        if self.breakers.is_open(cx.config.database()) {
+            ran!(cx, "peek");
+            self.ask(cache, Body::Peek, cx);
+        } else {
+            self.ask(cache, Body::Get, cx);
+        }
+    }
+
+    pub(super) fn on_message(&mut self, from: NodeId, Message { call, body }: Message, cx: &mut Context) {
         if let Body::Invalidate { version } = body {
             return self.approve(version, cx);
+        }
+        if self.breakers.close(from, call, cx) {
+            return self.on_recovery(from, cx);
         }
         let Some(Call { to, first_sent, .. }) = self.call.take_if(|open| open.message.call == call) else {
             return;
@@ -115,7 +145,7 @@ impl WebServer {
             }
             (Body::Deleted, Some(cache)) if self.from_database.is_none() => {
                 ran!(cx, "get-again");
-                self.ask(cache, Body::Get, cx);
+                self.look_up(cache, cx);
             }
             (Body::Error, Some(cache)) if cx.config.delete_on_error => {
                 ran!(cx, "delete-on-error" => story::MISTAKES_ERROR);
@@ -125,7 +155,7 @@ impl WebServer {
                 ran!(cx, "on-hit", item.price);
                 self.finish(Job::Read { item, was_hit: true }, cx);
             }
-            (Body::Miss { .. }, _) => {
+            (Body::Miss { .. } | Body::NotFound, _) => {
                 ran!(cx, "on-miss");
                 self.ask(cx.config.database(), Body::Select, cx);
             }
@@ -184,6 +214,20 @@ impl WebServer {
         self.from_database == Some(Body::Error)
     }
 
+    /// Whether a request is over for its user, but the key has yet to be deleted.
+    pub fn owes_delete(&self) -> bool {
+        self.has_write_in_doubt || self.breakers.holds_delete()
+    }
+
+    /// Whether the latest request has ended without the answer that it needed from the database.
+    pub fn was_unanswered(&self) -> bool {
+        matches!(self.job, Job::Failed | Job::NotWritten) && self.from_database.is_none()
+    }
+
+    pub fn has_bypassed_cache(&self) -> bool {
+        self.from_cache.is_none()
+    }
+
     fn drop_copy(&mut self, cx: &mut Context) {
         self.copy = None;
         cx.cancel_timer(Timer::Expiry);
@@ -206,24 +250,91 @@ impl WebServer {
                 self.copy = None;
                 ran!(cx, "lease-ends" => story::LEASE_ENDS);
             }
+            Timer::Probe(server) => self.breakers.probe(server, cx),
             Timer::QueryEnd(_) => {}
         }
     }
 
     fn ask(&mut self, to: NodeId, body: Body, cx: &mut Context) {
+        if self.breakers.is_open(to) {
+            return self.do_without(to, body, cx);
+        }
         cx.disk.counter += 1;
-        self.call = Some(Call { to, message: Message { call: cx.disk.counter, body }, first_sent: cx.now });
+        let message = Message { call: cx.disk.counter, body };
+        self.call = Some(Call { to, message, first_sent: cx.now, waited: 0 });
         self.send_call(cx);
     }
 
-    fn resend_call(&self, cx: &mut Context) {
+    fn resend_call(&mut self, cx: &mut Context) {
+        let Some(call) = &mut self.call else { return };
+        call.waited += RESEND_AFTER;
+        let is_to_database = call.to == cx.config.database();
+        let timeout = cx.config.timeout + if is_to_database { cx.config.query_timeout() } else { 0 };
+        // Without a shared cache, a server that waits for the database has no copy to serve in the meantime.
+        if call.waited >= timeout && cx.config.cache().is_some() {
+            ran!(cx, "time-out");
+            if is_to_database {
+                narrate!(cx, story::DATABASE_TIMES_OUT);
+            } else {
+                narrate!(cx, story::CACHE_TIMES_OUT);
+            }
+            return self.abandon_call(cx);
+        }
         ran!(cx, "resend");
-        if self.call.is_some_and(|call| call.to == cx.config.database()) {
+        if is_to_database {
             narrate!(cx, story::DATABASE_SILENT);
         } else {
             narrate!(cx, story::CACHE_SILENT);
         }
         self.send_call(cx);
+    }
+
+    fn abandon_call(&mut self, cx: &mut Context) {
+        if let Some(Call { to, message, .. }) = self.call.take() {
+            cx.cancel_timer(Timer::Resend);
+            self.do_without(to, message.body, cx);
+        }
+    }
+
+    /// Carries on with the request without the answer to `body`. Only a delete is too important to drop (§4.1).
+    fn do_without(&mut self, server: NodeId, body: Body, cx: &mut Context) {
+        if body == Body::Delete {
+            ran!(cx, "postpone" => story::POSTPONES_DELETE);
+            self.breakers.open(server, body, cx);
+        } else if !self.breakers.is_open(server) {
+            self.breakers.open(server, Body::Ping, cx);
+        }
+
+        let database = cx.config.database();
+        if let Body::Update(price) = body {
+            self.has_write_in_doubt = cx.config.scheme == Scheme::LookAside;
+            ran!(cx, "fail" => story::WRITE_IN_DOUBT, price);
+            self.finish(Job::NotWritten, cx);
+        } else if self.from_database.is_some() {
+            self.finish_with_database(cx);
+        } else if self.breakers.is_open(database) {
+            ran!(cx, "fail" => story::READ_FAILS);
+            self.finish(Job::Failed, cx);
+        } else {
+            ran!(cx, "fall-back" => story::FALLS_BACK);
+            self.ask(database, Body::Select, cx);
+        }
+    }
+
+    /// Handles the answer to a background call.
+    fn on_recovery(&mut self, server: NodeId, cx: &mut Context) {
+        if server != cx.config.database() {
+            ran!(cx, "recover" => story::CACHE_IS_BACK);
+            return;
+        }
+        ran!(cx, "recover" => story::DATABASE_IS_BACK);
+        // An earlier delete could have overtaken the write, but by now the write can no longer be on its way.
+        if let Some(cache) = cx.config.cache().filter(|_| std::mem::take(&mut self.has_write_in_doubt)) {
+            ran!(cx, "settle-doubt" => story::DELETES_IN_DOUBT);
+            self.breakers.open(cache, Body::Delete, cx);
+            // The cache would ignore an open call that arrived after the delete.
+            self.abandon_call(cx);
+        }
     }
 
     fn send_call(&self, cx: &mut Context) {

@@ -26,10 +26,11 @@ const LOOK_ASIDE: Setting = param::scheme.is(Scheme::LookAside);
 const BUSY: Setting = param::pause.ms(100);
 const THREE: Setting = param::web_servers.is(3);
 
-/// A look-aside writer must live to send its delete, a callback must arrive, and a lease needs good clocks.
+/// A look-aside writer must get its delete through before it times out, a callback must arrive, and a lease needs good
+/// clocks.
 fn tolerated(world: &dyn Sim) -> Faults {
     if LOOK_ASIDE.holds_in(world) {
-        Faults { crash: false, restart: false, ..Faults::ALL }
+        Faults { crash: false, restart: false, pause: false, cut: false, network: false, ..Faults::ALL }
     } else if CALLBACKS.holds_in(world) {
         Faults { cut: false, network: false, ..Faults::ALL }
     } else if LEASES.holds_in(world) {

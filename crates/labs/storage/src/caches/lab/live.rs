@@ -19,8 +19,8 @@ pub const LIVE: Live<Node> = Live {
     service: Some(SERVICE),
     work: change_price,
     endings: &[
-        Ending::at_requester(&["caches.writes"], &["write finished"]),
-        Ending::at_requester(&["write queued"], &["caches.writes"]),
+        Ending::at_requester(&["caches.writes"], &["write finished", "write failed"]),
+        Ending::at_requester(&["write queued"], &["caches.writes", "caches.write-fails"]),
     ],
     // A miss takes six message delays.
     work_interval: |world| Some((8 * world.network.config.delay_max).max(100 * MS)),
@@ -39,8 +39,12 @@ pub fn reaches_cache(world: &World, web: NodeId) -> bool {
     can_talk(world, web, world.config.cache().unwrap_or(web))
 }
 
+fn reaches_database(world: &World, web: NodeId) -> bool {
+    can_talk(world, web, world.config.database())
+}
+
 pub fn is_connected(world: &World, web: NodeId) -> bool {
-    reaches_cache(world, web) && can_talk(world, web, world.config.database())
+    reaches_cache(world, web) && reaches_database(world, web)
 }
 
 fn next_server(world: &World) -> Option<NodeId> {
@@ -58,7 +62,7 @@ pub fn next_price(world: &World) -> u64 {
 /// Picks the web server that will get furthest with the write, even if it is busy.
 pub fn change_price(world: &World) -> Option<Work> {
     let prospects =
-        |web: &NodeId| (is_connected(world, *web), is_idle(world, *web), reaches_cache(world, *web));
+        |web: &NodeId| (reaches_database(world, *web), reaches_cache(world, *web), is_idle(world, *web));
     let web = world.running(Kind::WebServer).max_by_key(prospects)?;
     let price = next_price(world);
     let key = item_name();
@@ -71,7 +75,7 @@ pub fn change_price(world: &World) -> Option<Work> {
     Some(Work { label, input: queue_write(web, price) })
 }
 
-/// A write that can't finish would tie up its web server, and hide that the cache still serves reads.
+/// A server that has lost a connection only reads, so that the stage shows what still works.
 fn next_request(world: &World) -> Option<Input> {
     let web = next_server(world).filter(|_| world.config.pause == 0 && world.config.admitted > 0)?;
     let writes = world.commands_given % REQUESTS_PER_WRITE == FIRST_WRITE && is_connected(world, web);

@@ -12,9 +12,9 @@ pub fn item_name() -> String {
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
         match self.body {
-            Body::Get => MessageStyle::request("get", Tone::Follow),
+            Body::Get | Body::Peek => MessageStyle::request("get", Tone::Follow),
             Body::Hit(_) => MessageStyle::reply("hit", Tone::Good),
-            Body::Miss { .. } => MessageStyle::rejection("miss", Tone::Lead),
+            Body::Miss { .. } | Body::NotFound => MessageStyle::rejection("miss", Tone::Lead),
             Body::Wait => MessageStyle::rejection(label!("Try again soon"), Tone::Lead),
             Body::Set { .. } => MessageStyle::request("set", Tone::Follow),
             Body::Stored(_) => MessageStyle::reply("STORED", Tone::Good),
@@ -28,13 +28,15 @@ impl netsplit_sim::Message for Message {
             Body::Updated(_) => MessageStyle::reply("OK", Tone::Good),
             Body::Invalidate { .. } => MessageStyle::request(label!("Invalidate"), Tone::Candidate),
             Body::Approve { .. } => MessageStyle::reply(label!("Approve"), Tone::Good),
+            Body::Ping => MessageStyle::request("PING", Tone::Follow),
+            Body::Pong => MessageStyle::reply("PONG", Tone::Good),
         }
     }
 
     fn label(&self) -> String {
         let kind = self.style().kind.text();
         let text = match self.body {
-            Body::Get | Body::Delete | Body::Select => format!("{kind} {}", item_name()),
+            Body::Get | Body::Peek | Body::Delete | Body::Select => format!("{kind} {}", item_name()),
             Body::Hit(item) | Body::Set { item, .. } => format!("{kind} {}", item.price),
             Body::Row { item, .. } => format!("{} = {}", item_name(), item.price),
             Body::Update(price) => format!("{kind} {} = {price}", item_name()),

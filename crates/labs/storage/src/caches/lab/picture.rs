@@ -119,7 +119,7 @@ fn arrow(&Step { web_server, server, answer, .. }: &Step) -> LabelledArrow {
     let change = |text, tone| LabelledArrow::new(web_server, server, Note::toned(text, tone));
     match answer {
         Body::Hit(item) => lookup(format!("hit {}", item.price), Tone::Good),
-        Body::Miss { .. } => lookup("miss".to_owned(), Tone::Lead),
+        Body::Miss { .. } | Body::NotFound => lookup("miss".to_owned(), Tone::Lead),
         Body::Wait => lookup(t!("wait").to_owned(), Tone::Lead),
         Body::Row { item, .. } => lookup(format!("SELECT: {}", item.price), Tone::Follow),
         Body::Stored(item) => change(format!("set {}", item.price), Tone::Follow),
@@ -238,7 +238,10 @@ fn web_card(world: &World, me: NodeId) -> Card {
         _ if web.is_some_and(WebServer::has_query_failed) => {
             (t!("ERROR"), Some(Tone::Bad), t!("query failed").to_owned())
         }
-        Job::Failed => (
+        _ if web.is_some_and(WebServer::was_unanswered) => {
+            (t!("ERROR"), Some(Tone::Bad), t!("no database").to_owned())
+        }
+        Job::Failed | Job::NotWritten => (
             t!("ERROR"),
             Some(Tone::Bad),
             story_or_plain(t!("invalid price"), t!("invalid value")).to_owned(),
@@ -251,6 +254,11 @@ fn web_card(world: &World, me: NodeId) -> Card {
             (t!("STALE"), Some(Tone::Bad), outcome(item))
         }
         Job::Read { item, was_hit: true } => (t!("HIT"), Some(Tone::Good), outcome(item)),
+        Job::Read { item, .. }
+            if world.config.cache().is_some() && web.is_some_and(WebServer::has_bypassed_cache) =>
+        {
+            (t!("BYPASS"), Some(Tone::Lead), outcome(item))
+        }
         Job::Read { item, .. } => (t!("MISS"), Some(Tone::Lead), outcome(item)),
     };
     let detail = web.and_then(|web| web.queued).map_or(detail, |price| t!("{price} is queued", price));

@@ -4,13 +4,13 @@ use super::inputs::{queue_write, read};
 use super::live::{World, change_price, is_connected, next_price, reaches_cache};
 use super::picture::web_server;
 use crate::caches::calls::RESEND_AFTER;
-use crate::caches::{Config, Database, Job, Kind, Node, Scheme};
+use crate::caches::{Config, Database, Job, Kind, Node, Scheme, WebServer};
 use crate::coverage::{Coverage, has_faults, needs_of, parts_of};
 use netsplit_kit::reach::is_responsive;
-use netsplit_sim::ServiceState::{Recovering, Working};
+use netsplit_sim::ServiceState::{Partial, Recovering, Working};
 use netsplit_sim::{
-    Attempt, Condition, Description, MS, Need, Observation, Progress, Repair, Request, Service, Timing,
-    story_or_plain,
+    Attempt, Condition, Description, MS, Need, NodeId, Observation, Progress, Repair, Request, Service,
+    Timing, story_or_plain,
 };
 use netsplit_text::t;
 
@@ -32,11 +32,7 @@ pub const SERVICE: Service<Node> = Service {
 };
 
 fn reliance(kind: Kind, _: &Config) -> Option<&'static str> {
-    match kind {
-        Kind::Cache => Some(t!("Reads don't fall back to the database.")),
-        Kind::Database => Some(t!("Writes and cache misses need the database.")),
-        Kind::WebServer => None,
-    }
+    (kind == Kind::Database).then(|| t!("Writes and cache misses need the database."))
 }
 
 fn needs(world: &World) -> Vec<Need> {
@@ -45,13 +41,10 @@ fn needs(world: &World) -> Vec<Need> {
 
 /// The mark is the number of the first request that counts, which can be the one in progress.
 fn request(world: &World, Need { user, part }: Need) -> Request {
-    let write = queue_write(user, next_price(world));
     let inputs = match part {
         _ if world.config.admitted == 0 => Vec::new(),
         READ => vec![read(user)],
-        // Such a write bypasses the cache, but in a server with page views it can be stuck behind a read.
-        _ if world.config.scheme == Scheme::Expiry => vec![read(user), write],
-        _ => vec![write],
+        _ => vec![queue_write(user, next_price(world))],
     };
     let mark = web_server(world, user)
         .map_or(1, |web| web.jobs + u64::from(!matches!(web.job, Job::Reading | Job::Writing(_))));
@@ -64,7 +57,9 @@ fn progress(world: &World, attempt: &Attempt) -> Progress {
     match attempt.need.part {
         READ if latest.failed >= attempt.mark => Progress::Failed,
         READ => Progress::served_if(latest.read.max(latest.written) >= attempt.mark),
-        _ => Progress::served_if(latest.written >= attempt.mark),
+        _ if latest.written >= attempt.mark => Progress::Served,
+        _ if latest.not_written >= attempt.mark => Progress::Failed,
+        _ => Progress::Waiting,
     }
 }
 
@@ -78,11 +73,17 @@ fn timing(world: &World) -> Timing {
         Scheme::LookAside => config.token_interval / 8,
         Scheme::Callbacks => 0,
     };
-    Timing { hops: 12, work: 80 * MS + 2 * config.query_timeout(), timeout: lifetime.max(RESEND_AFTER) }
+    let silence = if config.cache().is_some() { config.timeout } else { RESEND_AFTER };
+    Timing { hops: 12, work: 80 * MS + 2 * config.query_timeout(), timeout: lifetime.max(silence) }
 }
 
 fn condition(world: &World) -> Condition {
-    if is_throttled(world) || staleness(world).is_some() { Condition::Impaired } else { Condition::Normal }
+    let has_open_breaker = world
+        .running(Kind::WebServer)
+        .filter(|web| is_responsive(world, *web))
+        .any(|web| web_server(world, web).is_some_and(|it| !it.breakers.are_closed()));
+    let is_impaired = has_open_breaker || is_throttled(world) || staleness(world).is_some();
+    if is_impaired { Condition::Impaired } else { Condition::Normal }
 }
 
 fn repairs(world: &World) -> Vec<Repair> {
@@ -110,7 +111,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let description = match observation.state {
         Working => Description::new("", availability(world)),
         _ if world.config.admitted == 0 => Description::new(t!("The site is switched off."), turned_away),
-        _ if world.running(Kind::WebServer).next().is_none() => Description::default(),
+        _ if world.running(Kind::WebServer).next().is_none() => {
+            Description::new(t!("No web server is running."), "")
+        }
         _ if is_price_invalid(world) => Description::new(
             t!("Reads fail."),
             story_or_plain(
@@ -121,20 +124,22 @@ fn describe(world: &World, observation: &Observation) -> Description {
         _ if let Some(why) = overload(world, observation) => {
             Description::new(t!("The database is overloaded."), why)
         }
-        _ if observation.met.is_empty() => {
-            Description { evidence: disconnection(world, observation).to_owned(), ..Description::default() }
+        _ if observation.met.is_empty() && is_cache_cold(world) => {
+            Description::new(t!("Unavailable, with an empty cache."), "")
         }
+        _ if observation.met.is_empty() => Description::default(),
         _ if observation.met.iter().all(|need| need.part == READ) => {
             Description::new(t!("Only cache hits work."), "")
         }
         _ if !observation.unmet.is_empty() => Description::default(),
         _ if let Some(why) = staleness(world) => Description::new(t!("Reads are stale."), why),
+        Partial if let Some(headline) = fallback(world, observation) => Description::new(headline, ""),
         _ if is_throttled(world) => Description::new("", turned_away),
         Recovering => Description::new("", holdup(world).unwrap_or_default()),
         _ => Description::default(),
     };
     let abilities = |web, _| match parts_of(&observation.met, web)[..] {
-        [] => t!("requests get stuck").to_owned(),
+        [] => t!("can't read or write").to_owned(),
         [READ] => t!("cache hits only").to_owned(),
         [_] => t!("writes only").to_owned(),
         _ => t!("can read and write").to_owned(),
@@ -144,21 +149,20 @@ fn describe(world: &World, observation: &Observation) -> Description {
     Description { sides, ..description }
 }
 
-/// Says why not even cache hits work.
-fn disconnection(world: &World, observation: &Observation) -> &'static str {
-    let is_writing = |web| web_server(world, web).is_some_and(|it| matches!(it.job, Job::Writing(_)));
-    let unserved = observation.unserved();
-    let at_cache: Vec<_> = unserved.iter().filter(|web| reaches_cache(world, *web)).collect();
-    if observation.is_network_to_blame() {
-        ""
-    } else if at_cache.iter().any(|web| is_writing(*web)) {
-        t!("A stuck write holds up its server's reads.")
-    } else if at_cache.len() == unserved.len() {
-        ""
-    } else if at_cache.is_empty() {
-        t!("With no fallback, reads wait for the cache.")
-    } else {
-        t!("A miss needs the cache and the database.")
+/// Whether a web server could have cache hits, if only the shared cache had a copy.
+fn is_cache_cold(world: &World) -> bool {
+    let cache = world.config.cache().and_then(|cache| world.node(cache).state);
+    cache.is_some_and(|it| it.copy().is_none())
+        && world.running(Kind::WebServer).any(|web| reaches_cache(world, web))
+}
+
+/// Says so if web servers are served without the cache.
+fn fallback(world: &World, observation: &Observation) -> Option<&'static str> {
+    let served = observation.served();
+    match served.iter().filter(|web| !reaches_cache(world, *web)).count() {
+        0 => None,
+        count if count == served.len() => Some(t!("Reads fall back on the database.")),
+        _ => Some(t!("Some reads fall back on the database.")),
     }
 }
 
@@ -175,13 +179,21 @@ fn overload(world: &World, observation: &Observation) -> Option<&'static str> {
     }
 }
 
+/// Whether a delete can't get to the cache, although some web server still reads from it.
+fn is_delete_held_up(world: &World) -> bool {
+    let (near, far): (Vec<_>, Vec<_>) =
+        world.config.all_web_servers().partition(|web| reaches_cache(world, *web));
+    let owes_delete = |web: &NodeId| web_server(world, *web).is_some_and(WebServer::owes_delete);
+    !near.is_empty() && far.iter().any(owes_delete)
+}
+
 /// Describes a stale copy that no node is going to remove.
 fn staleness(world: &World) -> Option<String> {
     let price = database(world).item.price;
     let mut copies = world.ids().filter_map(|node| Some((node, world.node(node).state?.copy()?.price)));
     let (holder, old) = copies.find(|(_, copy)| *copy != price)?;
     match world.config.scheme {
-        Scheme::LookAside if world.monitors.is_stuck => Some(story_or_plain(
+        Scheme::LookAside if world.monitors.is_stuck || is_delete_held_up(world) => Some(story_or_plain(
             t!("The cache holds {old}, but the price is {price}.", old, price),
             t!("The cache holds {old}, but the value is {price}.", old, price),
         )),

@@ -34,7 +34,7 @@ impl ProtocolView for Node {
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
             Timer::NextRequest => msg!("next page view"),
-            Timer::Resend => msg!("retransmission"),
+            Timer::Resend | Timer::Probe(_) => msg!("retransmission"),
             Timer::AskAgain => msg!("next attempt"),
             Timer::Expiry => msg!("expiry of a copy"),
             Timer::QueryEnd(_) => msg!("end of a query"),
@@ -64,6 +64,8 @@ impl ProtocolView for Node {
                 out.add_memory_field(msg!("waits for"), web.call.map(|call| call.to));
                 if node.config.cache().is_none() {
                     out.add_memory_field(msg!("cached copy"), copy);
+                } else {
+                    out.add_memory_field(msg!("treats as down"), Value::list(web.breakers.servers()));
                 }
             }
             _ if node.kind == Kind::Database => {

@@ -3,7 +3,7 @@
 use super::LAB;
 use netsplit_kit::script::{cut, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{MS, Micros, NodeId, NodeSet, Setting, Sim, Value};
+use netsplit_sim::{MS, Micros, NodeId, NodeSet, Part, Setting, Sim, Value};
 use netsplit_storage::caches::{Scheme, param};
 use netsplit_test_kit::inspect::{field_value, responsive};
 use netsplit_test_kit::status::{
@@ -43,18 +43,33 @@ fn has_stale_copy(world: &dyn Sim) -> bool {
         && copies.any(|copy| !matches!(copy, None | Some(Value::None)) && copy != price)
 }
 
-/// Each web server tries a read and a write once it is idle, and must be idle again afterwards.
+fn treats_a_server_as_down(world: &dyn Sim, server: NodeId) -> bool {
+    field_value(world, server, "treats as down")
+        .is_some_and(|down| down != Value::list(NodeSet::default().iter()))
+}
+
+fn shows_error(world: &dyn Sim, server: NodeId) -> bool {
+    let picture = world.picture().expect("the lab has a picture");
+    matches!(picture.cards[server.index()].parts.first(), Some(Part::Value(text, _)) if text == "ERROR")
+}
+
+/// Each web server tries a read and a write once it is idle, and must end up idle without an error.
 fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
     let servers = responsive(world, "web server");
-    let mut experience = Experience { was_impaired: has_stale_copy(world), ..Experience::default() };
+    let was_impaired =
+        has_stale_copy(world) || servers.iter().any(|server| treats_a_server_as_down(world, *server));
+    let mut experience = Experience { was_impaired, ..Experience::default() };
     for (command, arguments) in [("read", &[][..]), ("write", &[("price", "7")][..])] {
         let mut asked = NodeSet::default();
         let mut done = NodeSet::default();
         wait_until(&mut *world.fork(), time, |world| {
             for server in servers.iter().copied() {
-                if role(world, server) == "idle" && asked.contains(server) {
+                if role(world, server) != "idle" || done.contains(server) {
+                    continue;
+                }
+                if asked.contains(server) && !shows_error(world, server) {
                     done.insert(server);
-                } else if role(world, server) == "idle" {
+                } else {
                     asked.insert(server);
                     apply(world, &run_command(server, command, arguments));
                 }
@@ -72,9 +87,9 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
 fn hits_on_one_side_of_a_partition_are_mentioned() {
     let world = &mut *after_scene(&LAB, "warm-up");
     apply(world, &cut(&[&[NodeId(0), NodeId(3)], &[NodeId(1), NodeId(2)]]));
-    assert_status(world, Partial, "Only cache hits work.");
+    assert_status(world, Partial, "W1 can't reach Database.");
     let sides: Vec<String> = world.status().unwrap().sides.into_iter().map(|side| side.text).collect();
-    assert_eq!(sides, ["cache hits only", "requests get stuck"]);
+    assert_eq!(sides, ["cache hits only", "can read and write"]);
 }
 
 #[test]
@@ -84,14 +99,4 @@ fn a_queued_write_follows_the_current_request() {
     apply(world, &run_command(NodeId(0), "queue-write", &[("price", "77")]));
     run_for(world, 500 * MS);
     assert!(format!("{:?}", world.picture().unwrap().cards[2]).contains("€77"));
-}
-
-#[test]
-fn a_stuck_write_explains_why_hits_stop() {
-    let world = &mut *after_scene(&LAB, "warm-up");
-    apply(world, &cut(&[&[NodeId(0), NodeId(3)], &[NodeId(1), NodeId(2)]]));
-    apply(world, &run_command(NodeId(0), "write", &[("price", "12")]));
-    run_for(world, 100 * MS);
-    assert_status(world, Blocked, "partition");
-    assert_eq!(world.status().unwrap().evidence, "A stuck write holds up its server's reads.");
 }
