@@ -293,12 +293,12 @@ fn complement(subset: &[usize], count: usize) -> Vec<usize> {
     (0..count).filter(|member| subset.binary_search(member).is_err()).collect()
 }
 
-/// Returns the numbers of servers to try, up to `largest`. A large cluster gets the first few, and those at which
-/// the usual quorums of a third and a half begin to fail.
+/// Returns the numbers of servers to try, up to `largest`. A large cluster gets the first few, and those around a
+/// third and a half, where most protocols reach their limit.
 fn sizes(cluster: &Cluster, largest: usize) -> impl Iterator<Item = usize> {
     let tolerated = [3, 2].map(|share| cluster.servers.len().saturating_sub(1) / share);
     (1..=largest).filter(move |size| {
-        let is_at_quorum = tolerated.contains(size) || tolerated.contains(&(size - 1));
-        !cluster.is_large() || *size <= 3 || *size == largest || is_at_quorum
+        let is_at_limit = tolerated.contains(size) || tolerated.contains(&(size - 1));
+        !cluster.is_large() || *size <= 3 || *size == largest || is_at_limit
     })
 }

@@ -25,7 +25,7 @@ fn columns(survey: &Survey) -> [String; 4] {
         weak_points.flat_map(|it| survey.cluster().names(&it.failure.sides[0])).collect();
     let weak_points = match weak_points.len() {
         0 => "none".to_owned(),
-        count if count == servers => "all".to_owned(),
+        count if count == servers && survey.cluster().services.is_empty() => "all".to_owned(),
         _ => weak_points.join(" "),
     };
 

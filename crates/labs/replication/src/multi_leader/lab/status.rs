@@ -102,9 +102,16 @@ fn conflict_rule(config: &Config) -> &'static str {
     }
 }
 
+fn discarded(world: &World) -> Option<String> {
+    if has_stranded_updates(world) {
+        return Some(t!("Acknowledged writes are lost unless a crashed leader comes back.").to_owned());
+    }
+    lost_conflict(world)
+}
+
 /// Finds a write that has lost a conflict with one that was made much earlier or later. Without a fault, the later
 /// one's leader would have seen the earlier one.
-fn discarded(world: &World) -> Option<String> {
+fn lost_conflict(world: &World) -> Option<String> {
     if world.config.by_stamp && world.config.conflicts != Conflicts::LastWins {
         return None;
     }
