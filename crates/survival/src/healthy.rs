@@ -14,6 +14,8 @@ pub struct Healthy {
     /// The messages that a server has sent in the last event, along with its acknowledgement of a write. If it
     /// crashes now, those for other servers might not have left it.
     pub unsent: Vec<MessageId>,
+    /// Whether users wait for the lab's work. If not, only the main button starts any.
+    is_awaited: bool,
 }
 
 impl Healthy {
@@ -21,12 +23,11 @@ impl Healthy {
     pub fn new(mut run: Run, turn: usize) -> Self {
         let longest_wait = run.let_recover().longest_wait.filter(|wait| *wait > 0);
         let usual = run.world.spans().map_or(run.usual_wait(), |spans| spans.usual);
-        let work = run.world.work().map(|work| work.input);
-        // A main button that changes a setting would change the question.
-        run.request(work.filter(|input| !matches!(input, Input::Set { .. })));
+        let is_awaited = longest_wait.is_some();
+        press_main_button(&mut run);
         // No user waits for some work, such as the spreading of a rumour. It is in its stride in its middle third.
         let request_time = longest_wait.unwrap_or(usual / 3);
-        if longest_wait.is_none() {
+        if !is_awaited {
             run.wait(usual / 3);
         }
         // Some writes are only at risk in a burst: a follower that is busy fetching one write misses the next.
@@ -34,12 +35,26 @@ impl Healthy {
             run.request_for_all();
             if let Some((when, unsent)) = acknowledgement(&run, REQUESTS_PER_BURST * request_time, turn / 2) {
                 run.wait_until(when);
-                return Healthy { run, unsent };
+                return Healthy { run, unsent, is_awaited };
             }
         }
         run.wait(request_time * (turn as u64 + 1) / TRIALS as u64);
-        Healthy { run, unsent: Vec::new() }
+        Healthy { run, unsent: Vec::new(), is_awaited }
     }
+
+    /// Gives a copy of the run new work, which shows what a failure does to later requests.
+    pub fn give_work(&self, copy: &mut Run) {
+        copy.request_for_all();
+        if !self.is_awaited {
+            press_main_button(copy);
+        }
+    }
+}
+
+fn press_main_button(run: &mut Run) {
+    let work = run.world.work().map(|work| work.input);
+    // A button that changes a setting would change the question.
+    run.request(work.filter(|input| !matches!(input, Input::Set { .. })));
 }
 
 /// Looks ahead for `time` µs, and finds the event in which a server acknowledges a write. `nth` chooses among the

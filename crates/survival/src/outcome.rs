@@ -74,6 +74,8 @@ pub(crate) struct Evidence {
     pub settled: Scenario,
     pub harm: Harm,
     pub shortfall: Shortfall,
+    /// Whether the table has chosen the side of some client.
+    pub has_moved_clients: bool,
     /// The status at that instant, without a search for the faults to blame.
     pub brief_status: String,
     /// The status as the page shows it. That takes several more forecasts, so it is found only when it is needed.

@@ -94,7 +94,7 @@ impl Bench<'_> {
         run.act(failure.inputs(clients));
         run.act(self.losses_in_crash(failure));
         let struck = run.clone();
-        run.request_for_all();
+        self.healthy.give_work(&mut run);
         run.let_settle();
         let reading = run.let_recover();
         let settled = run.scenario();
@@ -127,6 +127,7 @@ impl Bench<'_> {
             settled,
             harm,
             shortfall: reading.shortfall,
+            has_moved_clients: failure.placements(self.cluster, 0).len() > 1,
             brief_status: reading.status.text(),
             status: OnceCell::new(),
             damage: damage.sentence,

@@ -2,7 +2,7 @@
 
 use netsplit_catalogue::link;
 use netsplit_engine::status::service_status;
-use netsplit_sim::{Input, NodeSet, ServiceState, Sim};
+use netsplit_sim::{Input, NodeId, NodeSet, ServiceState, Sim};
 use netsplit_survival::{Finding, Kind, Outcome, Row, Survey, Table};
 use netsplit_test_support::runs::lab;
 
@@ -31,7 +31,7 @@ const CONTRADICTIONS: [(&[&str], &[&str]); 3] = [
 pub fn check_rows(survey: &Survey) {
     for section in Table::of(survey).sections {
         for row in &section.rows {
-            check_run(row);
+            check_run(row, &survey.cluster().clients);
             check_words(row);
         }
         let complete = |finding: &&Finding| finding.group < survey.complete_group_count();
@@ -64,14 +64,19 @@ fn check_verdict(finding: &Finding, rows: &[Row]) {
     }
 }
 
-fn check_run(row: &Row) {
+fn check_run(row: &Row, clients: &[NodeId]) {
     let run = link::decode(&link::encode(&row.outcome.scenario)).expect("the link opens");
     let context = format!("{} in {}", row.label, link::encode(&run));
     let inputs = || run.inputs.iter().map(|timed| &timed.input);
     assert!(row.failures.contains(&row.played), "{context}");
     if let [victims] = &row.played.sides[..] {
         let crashed = inputs().filter_map(|it| if let Input::Crash(node) = it { Some(*node) } else { None });
-        assert_eq!(&crashed.collect::<NodeSet>(), victims, "{context}");
+        // Some labs restart a client to make it drop a request that is stuck.
+        assert_eq!(
+            &crashed.filter(|node| !clients.contains(node)).collect::<NodeSet>(),
+            victims,
+            "{context}"
+        );
     } else {
         let is_the_cut = |input: &Input| {
             let Input::Cut { sides, .. } = input else { return false };

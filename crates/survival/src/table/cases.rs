@@ -123,8 +123,9 @@ fn reason(outcome: &Outcome) -> Option<String> {
     let status = match outcome.harm {
         // The run that loses data can be a milder one in other respects.
         harm if harm != outcome.evidence.harm => "",
-        // The verdict says it all, and the status would only be about the client that the table has moved.
-        Harm::None | Harm::OneSide(_) => "",
+        Harm::None => "",
+        // The verdict says it all, and the status would only be about a client that the table has moved.
+        Harm::OneSide(_) if outcome.evidence.has_moved_clients => "",
         _ => outcome.status(),
     };
     let reason = sentences(&[status, outcome.evidence.damage.as_deref().unwrap_or_default()]);
