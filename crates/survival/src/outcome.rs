@@ -27,6 +27,8 @@ pub struct Outcome {
     pub scenario: Scenario,
     pub(crate) harm: Harm,
     pub(crate) is_data_lost: bool,
+    /// Whether requests failed before a service that stays degraded had settled.
+    pub(crate) has_failed_at_first: bool,
     /// What the run in `scenario` shows by itself.
     pub(crate) evidence: Rc<Evidence>,
 }
@@ -74,8 +76,7 @@ pub(crate) struct Evidence {
     pub settled: Scenario,
     pub harm: Harm,
     pub shortfall: Shortfall,
-    /// Whether the table has chosen the side of some client.
-    pub has_moved_clients: bool,
+    pub clients: Clients,
     /// The status at that instant, without a search for the faults to blame.
     pub brief_status: String,
     /// The status as the page shows it. That takes several more forecasts, so it is found only when it is needed.
@@ -85,6 +86,15 @@ pub(crate) struct Evidence {
     /// How many events followed the failure. Nodes that are stuck keep asking, so of two runs that end alike, the
     /// busier one has more to show.
     pub events: u64,
+}
+
+/// Where the table has put the clients of a run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Clients {
+    /// It had no choice, or there is no split.
+    AtHome,
+    Spread,
+    OnLargerSide,
 }
 
 impl fmt::Debug for Evidence {
@@ -124,6 +134,7 @@ impl Outcome {
                 worst.state = outcome.state;
             }
             worst.harm = worst.harm.or(outcome.harm);
+            worst.has_failed_at_first |= outcome.has_failed_at_first;
             for (side, other) in worst.sides.iter_mut().zip(&outcome.sides) {
                 *side = side.iter().chain(other).copied().max_by_key(|state| Harm::of(*state));
             }

@@ -156,12 +156,15 @@ impl Run {
         };
         let unmet = observation.unmet.iter().filter(|need| !system.is_background(**need));
         let met = observation.met.iter().filter(|need| !system.is_background(**need));
+        // Where no time is usual, as in mining, a long wait is no failure.
+        let has_usual_time = self.world.spans().is_some_and(|spans| spans.usual > 1);
+        let poorly_served = if has_usual_time { observation.poorly_served.len() } else { 0 };
         Reading {
             status,
             served: met.map(|need| need.user).collect(),
             shortfall: Shortfall {
                 by_lab: system.shortfall(observation),
-                observed: unmet.clone().count() + observation.poorly_served.len(),
+                observed: unmet.clone().count() + poorly_served,
             },
             unserved: unmet.map(|need| need.user).collect(),
             longest_wait: Some(observation.longest_wait),

@@ -1,7 +1,7 @@
 //! Injects one failure into one run, and says how that ends.
 
 use crate::healthy::Healthy;
-use crate::outcome::{Evidence, Harm};
+use crate::outcome::{Clients, Evidence, Harm};
 use crate::run::{Reading, Run};
 use crate::{Cluster, Failure, Kind, Outcome};
 use netsplit_sim::ServiceState::{self, Blocked, Partial, Recovering, Working};
@@ -49,8 +49,9 @@ impl Bench<'_> {
         let mut outcomes: Vec<Outcome> = Vec::new();
         let mut runs = 0;
         let placements = failure.placements(self.cluster, turn);
+        let placed = if placements.len() > 1 { Clients::Spread } else { Clients::AtHome };
         for clients in &placements {
-            let outcome = self.play(failure, clients);
+            let outcome = self.play(failure, clients, placed);
             runs += 1;
             // Otherwise the clients might just be on the wrong sides.
             let is_conclusive = outcome.harm != Harm::Stopped && clients.iter().all(|side| !side.is_empty());
@@ -67,9 +68,13 @@ impl Bench<'_> {
         // The status would describe the client that was moved to the small side, and not what all the others notice.
         let are_both_sides_hit =
             outcome.sides.get(1) == Some(&Some(Partial)) && outcome.sides[0] != Some(Working);
-        if failure.kind == Kind::Split && placements.len() > 1 && are_both_sides_hit && !outcome.is_data_lost
+        if failure.kind == Kind::Split
+            && placed == Clients::Spread
+            && are_both_sides_hit
+            && !outcome.is_data_lost
         {
-            let of_others = self.play(failure, &[NodeSet::default(), self.cluster.clients.clone().into()]);
+            let clients = [NodeSet::default(), self.cluster.clients.clone().into()];
+            let of_others = self.play(failure, &clients, Clients::OnLargerSide);
             runs += 1;
             if of_others.harm == outcome.harm {
                 outcome.scenario = of_others.scenario;
@@ -89,7 +94,7 @@ impl Bench<'_> {
         failure.single_nodes().any(|node| node == leader).then(|| Roles { leader: role(leader), peer })
     }
 
-    fn play(&self, failure: &Failure, clients: &[NodeSet]) -> Outcome {
+    fn play(&self, failure: &Failure, clients: &[NodeSet], placed: Clients) -> Outcome {
         let mut run = self.healthy.run.clone();
         run.act(failure.inputs(clients));
         run.act(self.losses_in_crash(failure));
@@ -127,7 +132,7 @@ impl Bench<'_> {
             settled,
             harm,
             shortfall: reading.shortfall,
-            has_moved_clients: failure.placements(self.cluster, 0).len() > 1,
+            clients: placed,
             brief_status: reading.status.text(),
             status: OnceCell::new(),
             damage: damage.sentence,
@@ -140,6 +145,7 @@ impl Bench<'_> {
             scenario,
             harm,
             is_data_lost: damage.is_data_lost,
+            has_failed_at_first: harm == Harm::Degraded && !struck.read().shortfall.is_none(),
             evidence: Rc::new(evidence),
         }
     }

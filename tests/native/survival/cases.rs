@@ -77,6 +77,14 @@ fn a_row_gives_the_worst_share_of_keys() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
+fn a_service_whose_requests_fail_is_not_merely_degraded() {
+    let table = table_of_crashes("deployment", &[]);
+    assert_eq!(labelled(&table, "Any other 2 nodes").verdict, "works only in part");
+    assert!(table.sections[0].rows.iter().any(|row| row.verdict.starts_with("fails some requests")));
+}
+
+#[test]
 fn paxos_without_proposers_does_not_blame_its_acceptors() {
     let settings = setup("paxos", &[], &[]);
     let survey = survey_until(&settings, |kind, _| kind != Kind::Crash);

@@ -1,7 +1,7 @@
 //! The failures that one row stands for.
 
 use super::{Row, verdict};
-use crate::outcome::Harm;
+use crate::outcome::{Clients, Harm};
 use crate::trial::Trial;
 use crate::{Failure, Finding, Kind, Outcome};
 use netsplit_sim::sentences;
@@ -86,7 +86,7 @@ impl<'a> Cases<'a> {
         Row {
             label,
             verdict: verdict::verdict(&outcome, self.played(), &trials),
-            reason: reason(&outcome),
+            reason: reason(&outcome, self.played()),
             failures: self.failures().cloned().collect(),
             played: self.played().clone(),
             outcome,
@@ -119,16 +119,23 @@ impl<'a> Cases<'a> {
 }
 
 /// Returns what the row's run shows of its verdict.
-fn reason(outcome: &Outcome) -> Option<String> {
+fn reason(outcome: &Outcome, failure: &Failure) -> Option<String> {
+    let evidence = &outcome.evidence;
     let status = match outcome.harm {
         // The run that loses data can be a milder one in other respects.
-        harm if harm != outcome.evidence.harm => "",
-        Harm::None => "",
+        harm if harm != evidence.harm => "",
+        // People expect harm from the loss of a whole service, and the status says what is missing now.
+        Harm::None if failure.kind != Kind::ServiceLoss => "",
         // The verdict says it all, and the status would only be about a client that the table has moved.
-        Harm::OneSide(_) if outcome.evidence.has_moved_clients => "",
+        Harm::OneSide(_) if evidence.clients == Clients::Spread => "",
         _ => outcome.status(),
     };
-    let reason = sentences(&[status, outcome.evidence.damage.as_deref().unwrap_or_default()]);
+    let clients = if evidence.clients == Clients::OnLargerSide && !status.is_empty() {
+        t!("No client is among the nodes that are cut off.")
+    } else {
+        ""
+    };
+    let reason = sentences(&[status, clients, evidence.damage.as_deref().unwrap_or_default()]);
     (!reason.is_empty()).then_some(reason)
 }
 

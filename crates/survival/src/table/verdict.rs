@@ -10,6 +10,9 @@ use netsplit_text::t;
 pub fn verdict(worst: &Outcome, failure: &Failure, trials: &[&Trial]) -> String {
     let service = match worst.harm {
         Harm::None => recovery(trials),
+        Harm::Degraded if worst.has_failed_at_first => {
+            t!("fails some requests, and then is degraded").to_owned()
+        }
         Harm::Degraded if worst.sides == [Some(ServiceState::Working); 2] => {
             t!("works on both sides").to_owned()
         }
