@@ -115,7 +115,7 @@ fn every_scene_and_challenge_has_a_short_address() {
             assert_eq!(route::start_address(&scenario).expect("it has a start"), address);
             // With a different seed, the nodes take different roles.
             let mut other = Scenario { seed: scenario.seed + 1, ..*scenario };
-            preset::rebind_roles(lab, &mut other);
+            preset::rebind_roles(lab, &mut other).unwrap();
             let start = route::start_address(&other).expect("it has a start");
             let route::Route::Lab(again) = route::parse(&start).expect("it is there") else {
                 panic!("{start} is of a lab")

@@ -91,7 +91,7 @@ fn in_lab(lesson: &Lesson) -> Result<Player, Why> {
         silence::fill_in_rate(lab, &mut run.settings, |_| 0);
         check_names(lab, &run)?;
     }
-    preset::rebind_roles(lab, &mut run);
+    preset::rebind_roles(lab, &mut run)?;
     run.inputs.splice(..0, delays(lesson, lab, &run)?);
     resolve::check(&run)?;
     let mut player =

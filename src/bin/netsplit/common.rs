@@ -1,15 +1,16 @@
 //! Arguments shared by several commands for choosing a run and a moment in that run.
 
+use crate::changes::{Changes, check_messages, misfit};
 use crate::extras::playground::read_protocol;
 use crate::extras::programs::load_module;
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{file, resolve};
 use netsplit_engine::lab::{Lab, MODULE_PREFIX};
-use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_engine::scenario::{Scenario, ScenarioError, preset};
 use netsplit_lesson_format::{Lesson, Staging};
 use netsplit_lessons::check::Finding;
-use netsplit_lessons::example::{link, read_lesson, run_of};
+use netsplit_lessons::example::{link, read_lesson, run_of_lesson};
 use netsplit_sim::{FormattedMs, MS, Micros, Sim, TimedInput, When};
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -55,6 +56,19 @@ pub struct Source {
     /// The WebAssembly module that the link or scenario file was made with.
     #[arg(long, value_name = "FILE")]
     bin: Option<PathBuf>,
+}
+
+/// A run before `--seed` and `--set` are applied.
+struct Start {
+    run: Scenario,
+    /// The example that the run comes from, and its name in error messages.
+    example: Option<(Lesson, String)>,
+}
+
+impl From<Scenario> for Start {
+    fn from(run: Scenario) -> Self {
+        Start { run, example: None }
+    }
 }
 
 /// What error messages call an example that came in a link.
@@ -129,24 +143,24 @@ impl Source {
         if self.has_module() {
             load_module(self.module_lab().as_deref(), self.bin.as_deref())?;
         }
-        let mut scenario = self.start()?;
-        let lab = find_lab(&scenario.lab).map_err(|why| why.to_string())?;
-        if let Some(seed) = seed {
-            scenario.seed = seed;
-            if scenario.is_opening || self.scenario.as_deref().is_some_and(|id| lab.scene(id).is_some()) {
-                preset::rebind_roles(lab, &mut scenario);
+        let start = self.start()?;
+        let lab = find_lab(&start.run.lab).map_err(|why| why.to_string())?;
+        let changes = Changes::new(lab, seed, &self.set)?;
+        let scenario = match start.example {
+            _ if changes.is_empty() => start.run,
+            Some((mut lesson, name)) => {
+                changes.apply_to_lesson(&mut lesson);
+                run_of_lesson(lesson).map_err(|why| misfit(&listed(&[why], &name)))?
             }
+            None => changes.apply_to_run(lab, &start.run)?,
+        };
+        resolve::check(&scenario).map_err(|why| match why {
+            ScenarioError::Input(..) if !changes.is_empty() => misfit(&why.to_string()),
+            _ => why.to_string(),
+        })?;
+        if !changes.is_empty() {
+            check_messages(lab, &scenario)?;
         }
-        for pair in &self.set {
-            let (key, value) = pair.split_once('=').ok_or(format!("--set {pair}: should be KEY=VALUE"))?;
-            let value =
-                lab.param(key).and_then(|param| param.parse(value)).map_err(|why| format!("--set: {why}"))?;
-            scenario.settings.set(key, value);
-        }
-        if seed.is_some() || !self.set.is_empty() {
-            scenario.digest = None;
-        }
-        resolve::check(&scenario).map_err(|why| why.to_string())?;
         Ok(scenario)
     }
 
@@ -172,15 +186,16 @@ impl Source {
         id.starts_with(MODULE_PREFIX).then_some(id)
     }
 
-    /// The scenario before `--seed` and `--set` are applied.
-    fn start(&self) -> Result<Scenario, String> {
+    fn start(&self) -> Result<Start, String> {
         let named = self.scenario.as_deref();
         if is_protocol(&self.what) {
             let lab = read_protocol(&self.what, self.exercise.as_deref())?;
             // Replaying a saved failure with new code shows whether the bug is fixed.
-            let run =
-                named.map_or(Ok(Scenario { seed: preset::DEFAULT_SEED, ..Scenario::default() }), read)?;
-            return Ok(run.replayed_in(lab));
+            let run = match named {
+                Some(name) => read(name)?.run,
+                None => Scenario { seed: preset::DEFAULT_SEED, ..Scenario::default() },
+            };
+            return Ok(run.replayed_in(lab).into());
         }
         if self.exercise.is_some() {
             return Err("--exercise needs a protocol in JavaScript, such as `solution.js`".to_owned());
@@ -193,7 +208,7 @@ impl Source {
         }
         if let Some((_, hash)) = self.what.split_once('#') {
             return match route::parse(hash).map_err(|why| why.to_string())? {
-                Route::Lab(scenario) if named.is_none() => Ok(*scenario),
+                Route::Lab(scenario) if named.is_none() => Ok((*scenario).into()),
                 Route::Lab(_) => Err("--scenario can't be used with a link".to_owned()),
                 _ => Err(format!("`{}` doesn't link to a lab or to a moment in a run", self.what)),
             };
@@ -204,12 +219,13 @@ impl Source {
         let lab = find_lab(&self.what).map_err(|why| why.to_string())?;
         match named {
             Some(name) if is_file(name) => of_lab(lab, read(name)?, name),
-            Some(id) if lab.challenge(id).is_some() => solved(lab, id),
-            Some(id) => {
-                preset::from_scene(lab, id).map_err(|why| format!("{why}, and there is no file of that name"))
-            }
+            Some(id) if lab.challenge(id).is_some() => solved(lab, id).map(Start::from),
+            Some(id) => preset::from_scene(lab, id)
+                .map(Start::from)
+                .map_err(|why| format!("{why}, and there is no file of that name")),
             None => {
-                Ok(Scenario { lab: self.what.clone(), seed: preset::DEFAULT_SEED, ..Scenario::default() })
+                Ok(Scenario { lab: self.what.clone(), seed: preset::DEFAULT_SEED, ..Scenario::default() }
+                    .into())
             }
         }
     }
@@ -249,17 +265,19 @@ fn is_file(name: &str) -> bool {
     path.exists() && !path.is_dir() || path.extension().is_some()
 }
 
-fn read(name: &str) -> Result<Scenario, String> {
+fn read(name: &str) -> Result<Start, String> {
     let text = std::fs::read_to_string(name).map_err(|why| format!("cannot read {name}: {why}"))?;
     if text.trim_start().starts_with('{') {
-        return file::read(&text).map_err(|why| format!("{name}: {why}"));
+        return file::read(&text).map(Start::from).map_err(|why| format!("{name}: {why}"));
     }
     example_run(&text, name)
 }
 
 /// Returns the run at the end of an example or a lesson. `name` says where the text comes from.
-fn example_run(text: &str, name: &str) -> Result<Scenario, String> {
-    run_of(text).map_err(|findings| listed(&findings, name))
+fn example_run(text: &str, name: &str) -> Result<Start, String> {
+    let lesson = read_lesson(text).map_err(|findings| listed(&findings, name))?;
+    let run = run_of_lesson(lesson.clone()).map_err(|why| listed(&[why], name))?;
+    Ok(Start { run, example: Some((lesson, name.to_owned())) })
 }
 
 /// Reads the lesson in a file or in an example's link.
@@ -277,11 +295,11 @@ fn listed(findings: &[Finding], name: &str) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-fn of_lab(lab: &Lab, scenario: Scenario, name: &str) -> Result<Scenario, String> {
-    if scenario.lab == lab.about.id {
-        return Ok(scenario);
+fn of_lab(lab: &Lab, start: Start, name: &str) -> Result<Start, String> {
+    if start.run.lab == lab.about.id {
+        return Ok(start);
     }
-    Err(format!("{name} is for the lab `{}`, not `{}`", short_id(&scenario), lab.about.id))
+    Err(format!("{name} is for the lab `{}`, not `{}`", short_id(&start.run), lab.about.id))
 }
 
 /// The ID of a scenario's lab, without the source code that a playground ID contains.

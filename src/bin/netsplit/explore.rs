@@ -1,5 +1,6 @@
 //! `netsplit explore`: a multi-threaded search for a violation.
 
+use crate::changes::Changes;
 use crate::common::Source;
 use crate::progress;
 use netsplit_catalogue::labs::find_lab;
@@ -180,7 +181,7 @@ fn run_of(args: &Args) -> Result<Scenario, String> {
                 rules.join(", ")
             ));
         }
-        scenario.settings.set(rule, 0);
+        scenario = Changes::new(lab, None, &[format!("{rule}=off")])?.apply_to_run(lab, &scenario)?;
         let concerns = |input: &Input| matches!(input, Input::Set { key, .. } if key == rule);
         scenario.inputs.retain(|stamped| !concerns(&stamped.input));
     }

@@ -1,5 +1,6 @@
 //! The `netsplit` command, which runs, searches and draws labs without a browser.
 
+mod changes;
 mod check;
 mod common;
 mod experiment;

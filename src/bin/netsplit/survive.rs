@@ -37,7 +37,9 @@ pub struct Args {
 
 /// Tries the failures and returns the text to print.
 pub fn survive(args: &Args) -> Result<String, String> {
-    let scenario = args.source.scenario(args.seed)?;
+    // The table ignores the run's own actions, so they needn't fit the seed.
+    let mut scenario = args.source.scenario(None)?;
+    scenario.seed = args.seed.unwrap_or(scenario.seed);
     let lab = find_lab(&scenario.lab).map_err(|why| why.to_string())?;
     progress::begin_counted("trying failures", "failures", None);
     let mut survey = Survey::new(lab, &scenario).map_err(|why| why.to_string())?;

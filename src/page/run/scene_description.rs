@@ -9,5 +9,7 @@ pub fn scene_description(scene: &Scene, setup: &Setup) -> String {
     if setup.seed == scene.seed {
         return tr(scene.about).to_owned();
     }
-    RoleBinding::new(setup.lab, scene, &setup.settings, setup.seed).describe(tr(scene.about))
+    RoleBinding::new(setup.lab, scene, &setup.settings, setup.seed)
+        .unwrap_or_default()
+        .describe(tr(scene.about))
 }

@@ -10,7 +10,7 @@ fn the_script_kills_the_actual_leader_for_every_seed() {
     let scene = lab.scene("leader-dies").expect("it is there");
     let mut others = 0;
     for seed in 1..=30 {
-        let cast = RoleBinding::new(lab, scene, &Settings::new(), seed);
+        let cast = RoleBinding::new(lab, scene, &Settings::new(), seed).unwrap();
         let kill = cast.inputs.iter().find(|stamped| matches!(stamped.input, Input::Crash(_)));
         let Some((Input::Crash(node), when)) = kill.map(|it| (it.input.clone(), it.when)) else {
             panic!("nobody is killed")

@@ -14,6 +14,7 @@ use crate::labs::{self, find_lab};
 use crate::lazy::{Lazy, LoadError, lazy};
 use crate::route::playground::UnknownSample;
 use crate::{link, resolve};
+use netsplit_engine::controls::carry_over_inputs;
 use netsplit_engine::extras::{Extra, LeftOut};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::payload::LinkError;
@@ -386,13 +387,14 @@ fn compare_route(query: &str) -> Result<[Scenario; 2], RouteError> {
             let mut left = scene.map_or_else(|| Ok(fresh(lab)), |id| from_scene(lab, id))?;
             if let Some(seed) = named("seed") {
                 left.seed = read_seed(seed)?;
-                rebind_roles(lab, &mut left);
+                rebind_roles(lab, &mut left)?;
             }
             let other = named("right").map_or(Ok(lab), find_lab)?;
             let right = pair::counterpart(lab, &left, other, &[])?.0;
             [left, right]
         }
     };
+    let unchanged = [left.clone(), right.clone()];
     let said = ["left", "right", "comparison", "scenario"];
     for (key, value) in pairs.into_iter().filter(|(key, _)| !said.contains(key)) {
         if let Some(key) = key.strip_prefix("left.") {
@@ -405,6 +407,9 @@ fn compare_route(query: &str) -> Result<[Scenario; 2], RouteError> {
                 done.into_iter().collect::<Result<(), _>>()?;
             }
         }
+    }
+    for (old, new) in unchanged.iter().zip([&mut left, &mut right]) {
+        new.inputs = carry_over_inputs(find_lab(&old.lab)?, old, &new.settings)?;
     }
     compared([left, right])
 }
@@ -487,7 +492,7 @@ fn lab_route(id: &str, mut pairs: Vec<(&str, &str)>) -> Result<Scenario, RouteEr
             adjust(&mut scenario, key, value)?;
         }
     }
-    rebind_roles(lab, &mut scenario);
+    rebind_roles(lab, &mut scenario)?;
     resolve::check(&scenario)?;
     Ok(scenario)
 }

@@ -1,7 +1,10 @@
 //! Takes inputs from one run into another with a different number of nodes. A node is known by its name.
 
+use crate::lab::{Lab, Settings};
 use crate::player::Player;
-use netsplit_sim::{DelayRule, Health, Input, MessageId, NodeId, NodeSet};
+use crate::scenario::text::InputFormat;
+use crate::scenario::{Scenario, ScenarioError};
+use netsplit_sim::{DelayRule, Health, Input, MessageId, NodeId, NodeSet, TimedInput, When};
 
 /// The nodes' names in the old run and in the new one, indexed by id.
 #[derive(Clone, Copy)]
@@ -71,6 +74,34 @@ impl Renumbering<'_> {
         }
         (sides.len() >= 2).then_some(sides)
     }
+}
+
+/// Returns the inputs of `run` for a run with other settings or another seed. They keep their times, but not their
+/// counts of events, which the new run would reach too soon or too late.
+///
+/// # Errors
+/// Fails if the settings are invalid, or lack a node that an input needs.
+pub fn carry_over_inputs(
+    lab: &Lab,
+    run: &Scenario,
+    settings: &Settings,
+) -> Result<Vec<TimedInput>, ScenarioError> {
+    let old = lab.build(&run.settings, run.seed)?;
+    let new = lab.build(settings, run.seed)?;
+    let renumbering = Renumbering { old: old.node_names(), new: new.node_names() };
+    let mut inputs = Vec::new();
+    for timed in &run.inputs {
+        let Some(input) = renumbering.input(&timed.input) else {
+            return Err(ScenarioError::MissingNode(
+                InputFormat { lab, nodes: renumbering.old }.print(&timed.input),
+            ));
+        };
+        // Every run has an instant before its first event.
+        let when =
+            if timed.when == When::default() { timed.when } else { When::after_all_events_at(timed.when.at) };
+        inputs.push(TimedInput { when, input });
+    }
+    Ok(inputs)
 }
 
 /// Returns the reader's faults that are in force at the playhead, oldest first.

@@ -38,19 +38,30 @@ pub fn from_opening(lab: &Lab) -> Result<Scenario, ScenarioError> {
     Ok(Scenario { is_opening: true, ..from_scene(lab, id)? })
 }
 
-/// Adapts a scene's inputs to the scenario's seed by matching the nodes' roles (see [`RoleBinding`]).
-pub fn rebind_roles(lab: &Lab, scenario: &mut Scenario) {
-    if let Some(scene) = scenario.scene.as_deref().and_then(|id| lab.scene(id)) {
-        scenario.inputs = RoleBinding::new(lab, scene, &scenario.settings, scenario.seed).inputs;
-    }
+/// Reads the script of the scenario's scene or challenge again, for the scenario's nodes and seed.
+///
+/// # Errors
+/// Fails if the script names a node that the scenario lacks.
+pub fn rebind_roles(lab: &Lab, scenario: &mut Scenario) -> Result<(), ScenarioError> {
+    scenario.inputs = read_script(lab, scenario.scene.as_deref(), &scenario.settings, scenario.seed)?;
+    Ok(())
 }
 
-/// Returns the scripted inputs of the scene or challenge `id` for the given settings and seed.
+/// Returns the scripted inputs of the scene or challenge `id` for the given settings and seed, if they fit.
 pub fn script(lab: &Lab, id: Option<&str>, settings: &Settings, seed: u64) -> Vec<TimedInput> {
+    read_script(lab, id, settings, seed).unwrap_or_default()
+}
+
+fn read_script(
+    lab: &Lab,
+    id: Option<&str>,
+    settings: &Settings,
+    seed: u64,
+) -> Result<Vec<TimedInput>, ScenarioError> {
     match id.map(|id| (lab.scene(id), lab.challenge(id))) {
-        Some((Some(scene), _)) => RoleBinding::new(lab, scene, settings, seed).inputs,
-        Some((None, Some(challenge))) => timed(lab, challenge.script),
-        _ => Vec::new(),
+        Some((Some(scene), _)) => Ok(RoleBinding::new(lab, scene, settings, seed)?.inputs),
+        Some((None, Some(challenge))) => parse_actions(lab, challenge.script, settings),
+        _ => Ok(Vec::new()),
     }
 }
 
@@ -69,19 +80,21 @@ pub fn settings(lab: &Lab, script: Script) -> Result<Settings, SettingError> {
 /// # Panics
 /// Panics if the script doesn't fit the lab, which `tests/labs/text.rs` reports with the file and the line.
 pub fn inputs(lab: &Lab, script: Script) -> Vec<(Micros, Input)> {
-    timed(lab, script).into_iter().map(|timed| (timed.when.at, timed.input)).collect()
+    let own = settings(lab, script).map_err(ScenarioError::from);
+    let inputs = own.and_then(|own| parse_actions(lab, script, &own)).unwrap_or_else(|why| panic!("{why}"));
+    inputs.into_iter().map(|timed| (timed.when.at, timed.input)).collect()
 }
 
-/// Like [`inputs`], but returns inputs that are scheduled by time alone.
-pub(super) fn timed(lab: &Lab, script: Script) -> Vec<TimedInput> {
-    parse_actions(lab, script).unwrap_or_else(|why| panic!("{why}"))
-}
-
-fn parse_actions(lab: &Lab, script: Script) -> Result<Vec<TimedInput>, ScenarioError> {
+/// Reads a script for a run with these settings, in which its nodes can have other ids.
+pub(super) fn parse_actions(
+    lab: &Lab,
+    script: Script,
+    settings: &Settings,
+) -> Result<Vec<TimedInput>, ScenarioError> {
     if script.lines.is_empty() {
         return Ok(Vec::new());
     }
-    let world = lab.build(&settings(lab, script)?, DEFAULT_SEED)?;
+    let world = lab.build(settings, DEFAULT_SEED)?;
     let format = InputFormat { lab, nodes: world.node_names() };
     let mut inputs = Vec::new();
     for (at, action) in script.actions() {
@@ -110,12 +123,13 @@ pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, ScenarioError> {
 
 /// Builds the scenario for the scene or challenge `id`.
 fn scripted(lab: &Lab, id: &str, seed: u64, script: Script) -> Result<Scenario, ScenarioError> {
+    let settings = settings(lab, script)?;
     Ok(Scenario {
         lab: lab.about.id.to_owned(),
-        settings: settings(lab, script)?,
+        inputs: parse_actions(lab, script, &settings)?,
+        settings,
         seed,
         scene: Some(id.to_owned()),
-        inputs: parse_actions(lab, script)?,
         ..Scenario::default()
     })
 }

@@ -2,8 +2,8 @@
 //! roles. With another seed, a different node may be the leader, so inputs aimed at the leader are redirected
 //! to that node.
 
-use super::preset;
 use super::text::InputFormat;
+use super::{ScenarioError, preset};
 use crate::lab::{Lab, Settings};
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Health, Input, MS, Micros, RunOutcome, Sim, TimedInput, When};
@@ -15,6 +15,7 @@ const POLL_INTERVAL: Micros = 10 * MS;
 type Role = (&'static str, Health);
 
 /// A scene's script, adapted to another run.
+#[derive(Default)]
 pub struct RoleBinding {
     /// The script's inputs, redirected to the nodes that hold the matching roles.
     pub inputs: Vec<TimedInput>,
@@ -24,9 +25,15 @@ pub struct RoleBinding {
 
 impl RoleBinding {
     /// Works out which node holds each role under the given seed. If the run's nodes differ from the scene's,
-    /// the script is used unchanged.
-    pub fn new(lab: &Lab, scene: &Scene, settings: &Settings, seed: u64) -> Self {
-        let as_written = || RoleBinding { inputs: preset::timed(lab, scene.script), names: Vec::new() };
+    /// the script's names are taken as they are.
+    ///
+    /// # Errors
+    /// Fails if the script names a node that the run lacks.
+    pub fn new(lab: &Lab, scene: &Scene, settings: &Settings, seed: u64) -> Result<Self, ScenarioError> {
+        let as_written = || {
+            let inputs = preset::parse_actions(lab, scene.script, settings)?;
+            Ok(RoleBinding { inputs, names: Vec::new() })
+        };
         if seed == scene.seed {
             return as_written();
         }
@@ -44,7 +51,7 @@ impl RoleBinding {
         let inputs = script.into_iter().map(|(at, input)| finder.play(at, &input)).collect();
         let pairs =
             finder.nodes.iter().zip(&finder.cast).map(|(name, i)| (name.clone(), finder.nodes[*i].clone()));
-        RoleBinding { inputs, names: pairs.filter(|(old, new)| old != new).collect() }
+        Ok(RoleBinding { inputs, names: pairs.filter(|(old, new)| old != new).collect() })
     }
 
     /// Rewrites a scene's description to use this run's node names.

@@ -60,6 +60,9 @@ pub enum ScenarioError {
     /// An action in one of the lab's own scripts can't be read.
     #[error("`{0}`: {1}")]
     Script(&'static str, Box<TextError>),
+    /// New settings have taken away a node that this action needs.
+    #[error("{}", t!("with these settings, a node is missing for the action `{action}`. Choose others", action = .0))]
+    MissingNode(String),
     /// The input with this one-based number is invalid.
     #[error("{}", t!("action {number} of this run can't be carried out: {why}", number = .0, why = .1))]
     Input(usize, RejectedInput),

@@ -11,7 +11,7 @@ pub mod staging;
 mod start;
 mod step;
 
-pub use playthrough::{Playthrough, run_of};
+pub use playthrough::{Playthrough, run_of, run_of_lesson};
 pub(crate) use start::explain;
 pub use start::{NodeForm, Start};
 pub use step::{Choice, Content, Step};

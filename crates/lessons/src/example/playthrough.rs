@@ -89,7 +89,15 @@ impl Playthrough {
 /// # Errors
 /// Returns the example's mistakes.
 pub fn run_of(text: &str) -> Result<Scenario, Vec<Finding>> {
-    let mut playthrough = Playthrough::new(read_lesson(text)?).map_err(|why| vec![why])?;
-    while !playthrough.advance().map_err(|why| vec![why])? {}
+    run_of_lesson(read_lesson(text)?).map_err(|why| vec![why])
+}
+
+/// Like [`run_of`], for an example that has been read.
+///
+/// # Errors
+/// Says where the example gets stuck.
+pub fn run_of_lesson(lesson: Lesson) -> Result<Scenario, Finding> {
+    let mut playthrough = Playthrough::new(lesson)?;
+    while !playthrough.advance()? {}
     Ok(playthrough.ends.pop().unwrap_or(playthrough.start))
 }
