@@ -389,6 +389,15 @@ pub fn focus_first(selectors: &[&str]) {
     let _ = element.unchecked_ref::<web_sys::HtmlElement>().focus();
 }
 
+/// Focuses an element without scrolling to it.
+pub fn focus_in_place(element: &web_sys::Element) {
+    let options = js_sys::Object::new();
+    let _ = js_sys::Reflect::set(&options, &"preventScroll".into(), &JsValue::TRUE);
+    if let Ok(focus) = js_sys::Reflect::get(element, &"focus".into()) {
+        let _ = focus.unchecked_ref::<js_sys::Function>().call1(element, &options);
+    }
+}
+
 /// Takes the focus from the element that matches `selector`, if there is one.
 pub fn blur(selector: &str) {
     if let Some(element) = window().document().and_then(|document| document.query_selector(selector).ok()?) {

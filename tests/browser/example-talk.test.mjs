@@ -1,7 +1,8 @@
 // Tests giving a talk with an example that travels in a link. tests/native/presenting.rs covers the clicker's logic.
+import { readFileSync } from "node:fs";
 import { DOWNLOADS, assert, open, pageTest } from "./support/lib.mjs";
 import { download } from "./support/homework.mjs";
-import { button } from "./support/lab.mjs";
+import { button, select, status } from "./support/lab.mjs";
 import { SAVE, onDisk, unzip } from "./support/saved-file.mjs";
 
 const EXAMPLE = [
@@ -61,3 +62,15 @@ pageTest(
     await page.waitForSelector('[data-poll="vote-again"]');
   },
 );
+
+pageTest("after a click on Kill, Space plays on from an example that was recorded by hand", { route: "#/paxos" }, async ({ page }) => {
+  await page.evaluate(drop, readFileSync(new URL("../cases/examples/paxos-by-hand.md", import.meta.url), "utf8"));
+  await button(page, "Add a step").waitFor();
+  await button(page, "Share this moment").click();
+  await page.goto(await page.getByLabel("Link to the example").inputValue());
+  await at(page, 1, "resting");
+  await button(await select(page, "a1"), "Kill").click();
+  await page.keyboard.press("Space");
+  await page.locator('[data-status-state="finished"]').waitFor({ state: "attached" });
+  await status(page, "a1", "crashed");
+});

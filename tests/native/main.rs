@@ -1,6 +1,7 @@
 //! The tests that don't need a browser. Each topic has its own file, and the labs' tests are in `tests/labs`.
 
 mod causes;
+mod changed_runs;
 mod check_command;
 mod command_line;
 mod consistency_board;
@@ -16,6 +17,7 @@ mod incidents;
 mod judge;
 mod judge_command;
 mod lab_template;
+mod leaving_a_script;
 mod lesson_guide;
 mod lesson_tasks;
 mod lesson_words;

@@ -108,7 +108,8 @@ impl Guide {
         if self.is_on_page && (self.lesson().is_example() || player.world().holds_messages()) {
             let moves = &self.lesson().steps[self.step()].moves;
             let actions = moves.iter().filter(|one| is_instant(&one.what)).count();
-            return Some((PAUSES_SECONDS / actions as f64).clamp(PAUSE_SECONDS_MIN, PAUSE_SECONDS_MAX));
+            let usual = (PAUSES_SECONDS / actions as f64).clamp(PAUSE_SECONDS_MIN, PAUSE_SECONDS_MAX);
+            return Some(usual * player.pace.mode().slowness());
         }
         // A stranger's text can have thousands of actions in a row.
         self.is_out_of_time().then_some(0.0)

@@ -1,6 +1,7 @@
 //! The labelled buttons that act on a run (*Kill*, *Split*, *Heal*, *Nodes* and the lab's main command), and the hint
 //! that explains an armed tool.
 
+use super::keys::refocus_after_click;
 use super::main_button::MainButton;
 use crate::page::widgets::icons::{self, icon};
 use crate::page::widgets::memo::memo_view;
@@ -79,7 +80,7 @@ pub fn actions_view(props: &ActionsProps) -> Html {
         msg
     });
     html! {
-        <div class="tools" role="group" aria-label={t!("Tools")}>
+        <div class="tools" role="group" aria-label={t!("Tools")} onclick={refocus_after_click()}>
             <button class="btn danger" aria-label={t!("Kill nodes")} aria-pressed={is_killing.to_string()} onclick={kill}
                 title={t!("Kill the selected node, or the next node that you click")}>
                 { icon(icons::KILL) }{ t!("Kill") }
@@ -87,7 +88,7 @@ pub fn actions_view(props: &ActionsProps) -> Html {
             if is_still_killing {
                 <span class="armed">{ t!("Kill is still on. Press it again to stop.") }</span>
             }
-            <button class="btn danger" aria-label={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
+            <button class="btn danger" aria-label={t!("Split the network")} aria-haspopup="dialog" onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
                 title={t!("You can also drag a line across the picture.")}>{ icon(icons::CUT) }{ t!("Split") }</button>
             <button class="btn" aria-label={t!("Heal the network")} aria-disabled={is_whole.to_string()} onclick={heal}>{ t!("Heal") }</button>
             if props.offers_resizing && resizing(&player).is_some() { { nodes_menu(props) } }

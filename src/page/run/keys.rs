@@ -26,6 +26,20 @@ pub fn should_handle_keys(root: &NodeRef) -> bool {
     are_shortcuts_enabled() && focus_is_in(root)
 }
 
+/// Hands the focus to the lab after a click on one of its actions. Space would otherwise repeat the action, or undo
+/// it, instead of playing the run. A click without a count comes from the keyboard, which keeps its place.
+pub fn refocus_after_click() -> Callback<MouseEvent> {
+    Callback::from(|event: MouseEvent| {
+        let closest = |selector| event.target_unchecked_into::<web_sys::Element>().closest(selector).ok()?;
+        if event.detail() > 0
+            && closest("button:not([aria-haspopup], [aria-expanded]), .tool-kill .node").is_some()
+            && let Some(lab) = closest(".lab")
+        {
+            platform::focus_in_place(&lab);
+        }
+    })
+}
+
 /// Forwards key presses to a component, and immediately prevents the default action of any key that the
 /// component uses. The component can't do this itself: after a slow frame, Yew delivers messages so late that
 /// the browser would already have scrolled.

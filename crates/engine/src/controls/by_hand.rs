@@ -52,6 +52,62 @@ pub(super) fn release_held_messages(player: &mut Player) {
     }
 }
 
+/// Whether nothing that is still to come would deliver the messages that a script holds.
+fn is_script_used_up(player: &Player) -> bool {
+    let timeline = &player.timeline;
+    let later = &player.current_branch().inputs[timeline.applied_inputs().len()..];
+    let is_lesson_waiting =
+        timeline.branches.is_current_read_only() && player.pace.pause_condition().is_some();
+    !is_lesson_waiting
+        && !timeline.is_rewound()
+        && !later.iter().any(|timed| is_step_by_hand(&timed.input) || is_own_setting(&timed.input))
+}
+
+fn is_step_by_hand(input: &Input) -> bool {
+    matches!(
+        input,
+        Input::Hold(_) | Input::Deliver(_) | Input::Drop(_) | Input::Duplicate(_) | Input::Timeout(_)
+    )
+}
+
+fn holds_by_own_setting(player: &Player) -> bool {
+    player.world().setting(OWN_SETTING) == Some(1)
+}
+
+/// Notes that the reader has pressed *Play*. A lab's own setting is the very point of its scene, so it gives way
+/// only in a lesson.
+pub(super) fn note_play(playback: &mut Playback) {
+    let player = playback.player();
+    let is_lesson = player.timeline.branches.read_only_index().is_some();
+    let wants_flow = player.world().holds_messages() && (is_lesson || !holds_by_own_setting(&player));
+    drop(player);
+    playback.wants_flow = wants_flow;
+}
+
+/// Notes whether the reader's action goes on by hand, or leaves the script that holds the messages.
+pub(super) fn note_action(playback: &mut Playback, input: &Input) {
+    let is_held = playback.player().world().holds_messages() && !holds_by_own_setting(&playback.player());
+    playback.wants_flow = !is_step_by_hand(input) && (playback.wants_flow || is_held);
+}
+
+/// Lets messages flow again once the reader has left a script that was recorded by hand. Otherwise the protocol
+/// would seem to be stuck. Returns whether it has done so.
+pub(super) fn release_if_script_is_left(playback: &mut Playback) -> bool {
+    let is_due = playback.wants_flow && {
+        let player = playback.player();
+        player.world().holds_messages()
+            && player.current_branch().setup.goal.is_none()
+            && is_script_used_up(&player)
+    };
+    if is_due {
+        let notice = playback.notice.take();
+        playback.set_by_hand(Side::Left, false);
+        playback.notice = notice;
+        playback.wants_flow = false;
+    }
+    is_due
+}
+
 impl Playback {
     pub(super) fn set_by_hand(&mut self, side: Side, is_on: bool) {
         let input = switch_input(&self.current_player(side).get(), is_on);
@@ -66,7 +122,8 @@ impl Playback {
             self.set_by_hand(side, false);
         }
         self.for_each_player(|player| {
-            player.pace.lock_mode(None);
+            // A lesson or a clicker would otherwise make up for the speed that the reader has chosen.
+            player.pace.lock_mode(matches!(pace, SpeedMode::Fixed(_)).then_some(pace));
             player.pace.set_mode(pace);
         });
     }

@@ -67,7 +67,8 @@ impl Clicker {
         let to = way.to;
         match &mut way.next_event {
             Some(left) if *left > 0.0 => {
-                *left -= seconds * haste;
+                let slowness = playback.player().pace.mode().slowness();
+                *left -= if slowness > 1.0 { seconds / slowness } else { seconds * haste };
                 return true;
             }
             Some(left) if here.events + 1 < to.events => {

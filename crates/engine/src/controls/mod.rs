@@ -36,6 +36,7 @@ pub mod text_editing;
 
 pub use announcements::DescribeOutcome;
 pub use by_hand::next_by_hand;
+pub use carry_over::carry_over_inputs;
 pub use clicker::Clicker;
 pub use comparison_target::ComparisonTarget;
 pub use disk_actions::disk_actions;
@@ -123,6 +124,8 @@ pub struct Playback {
     is_tool_unused: bool,
     /// Whether the reader has picked the speed *By hand* in this run, even if they have left it since.
     has_chosen_by_hand: bool,
+    /// Whether the reader has pressed *Play* or acted while a script was holding the messages.
+    wants_flow: bool,
     pub shows_vector_clocks: bool,
     /// Whether the stage draws nodes as plain discs instead of cards.
     pub is_outline: bool,
@@ -178,6 +181,7 @@ impl Playback {
             default_tool: Tool::Select,
             is_tool_unused: false,
             has_chosen_by_hand: false,
+            wants_flow: false,
             shows_vector_clocks: false,
             is_outline: false,
             notice: Notice::for_stuck_run(&first)
@@ -354,6 +358,9 @@ impl Playback {
             self.set_playing(false);
             return AdvanceOutcome::Jumped;
         }
+        if by_hand::release_if_script_is_left(self) {
+            return AdvanceOutcome::Jumped;
+        }
 
         let had_work = queries::work_limit(&self.player().timeline).is_none();
         let start_ms = clock();
@@ -490,6 +497,7 @@ impl Playback {
         self.notice = None;
         self.is_caption_hidden = false;
         self.has_chosen_by_hand = false;
+        self.wants_flow = false;
     }
 
     /// Plays a recorded run as a new branch called `name`, starting shortly before its end but not before

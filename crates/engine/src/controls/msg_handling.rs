@@ -14,8 +14,12 @@ impl Playback {
             Msg::SetRunning(true) | Msg::TogglePlay if self.is_time_stopped() => {
                 self.set_by_hand(side, false);
             }
-            Msg::SetRunning(running) => self.set_playing(running),
-            Msg::TogglePlay => self.set_playing(!self.is_playing()),
+            Msg::SetRunning(false) => self.set_playing(false),
+            Msg::TogglePlay if self.is_playing() => self.set_playing(false),
+            Msg::SetRunning(true) | Msg::TogglePlay => {
+                by_hand::note_play(self);
+                self.set_playing(true);
+            }
             Msg::Seek(when) => {
                 self.set_playing(false);
                 self.runs().seek(side, when);
@@ -148,6 +152,7 @@ impl Playback {
                     return;
                 }
             }
+            by_hand::note_action(self, input);
             if by_hand::is_own_setting(input) {
                 self.for_each_player(by_hand::release_held_messages);
             }

@@ -1,6 +1,7 @@
 //! The action bars that appear beside the selected node or message.
 
 use super::props::StageProps;
+use crate::page::run::keys::refocus_after_click;
 use crate::platform;
 use netsplit_draw::numbers::fixed;
 use netsplit_draw::stage::drawing::{Drawing, Stage};
@@ -207,7 +208,7 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     };
     let clock = Msg::Dialog(Some(Dialog::Skew(node)));
     html! {
-        <div class="bar" ref={bar} role="toolbar" aria-label={title.clone()}>
+        <div class="bar" ref={bar} onclick={refocus_after_click()} role="toolbar" aria-label={title.clone()}>
             <b>{ &title }</b>
             // These two keep their keys when their labels change, so that they keep the keyboard's focus.
             { kill_or_restart_button(node, down, &props.dispatch) }
@@ -315,7 +316,7 @@ pub fn MessageActionBar(props: &MessageActionBarProps) -> Html {
     let act = |label: &str, input: Input| button(label, tr(label), &props.dispatch, Msg::Act(input));
     let delay_hint = t!("Arrives {time} later", time = netsplit_sim::FormattedMs(props.delay));
     html! {
-        <div class="bar" ref={bar} role="toolbar" aria-label={props.label.clone()}>
+        <div class="bar" ref={bar} onclick={refocus_after_click()} role="toolbar" aria-label={props.label.clone()}>
             <b>{ props.label.clone() }</b>
             if props.flying {
                 if props.held { { act(msg!("Deliver"), Input::Deliver(props.name)) } }

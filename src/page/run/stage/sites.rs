@@ -2,6 +2,7 @@
 
 use super::action_bar::{anchor_at, button, close, use_anchored};
 use super::props::StageProps;
+use crate::page::run::keys::refocus_after_click;
 use crate::page::widgets::markup::shapes_view;
 use crate::page::widgets::memo::memo_view;
 use netsplit_catalogue::lazy::{Lazy, lazy};
@@ -143,7 +144,7 @@ fn SiteActionBar(props: &SiteActionBarProps) -> Html {
     use_anchored(bar.clone(), props.anchor.clone(), labels, props.placed.clone());
     let name = props.player.get().world().sites().get(props.site).map(|site| site.title.clone());
     html! {
-        <div class="bar" ref={bar} role="toolbar" aria-label={name.clone()}>
+        <div class="bar" ref={bar} onclick={refocus_after_click()} role="toolbar" aria-label={name.clone()}>
             <b>{ name }</b>
             <>{ for actions.into_iter().map(|(key, label, msg)| button(key, label, &props.dispatch, msg)) }</>
             { close(&props.dispatch) }

@@ -10,6 +10,7 @@ use super::props::StageProps;
 use super::sites::{SITES, Sites};
 use super::swarm::SwarmCanvasStage;
 use super::tooltip::Scene;
+use crate::page::run::keys::refocus_after_click;
 use crate::page::widgets::lazy_view::lazy_view;
 use crate::page::widgets::markup::{element_view, shapes_view};
 use crate::page::widgets::memo::memo_view;
@@ -248,7 +249,7 @@ fn cards_view(
                 selected={props.selection == Some(Selection::Node(node.id))} {emphasis} callbacks={callbacks.clone()} />
         })
     };
-    html! { <g class="nodes">{ for cards.into_iter().enumerate().filter_map(view) }</g> }
+    html! { <g class="nodes" onclick={refocus_after_click()}>{ for cards.into_iter().enumerate().filter_map(view) }</g> }
 }
 
 pub(super) fn selected_message(selection: Option<Selection>) -> Option<u64> {

@@ -142,7 +142,7 @@ impl Pace {
         (at == timeline.current_instant().at).then_some(why)
     }
 
-    pub(super) fn pause_condition(&self) -> Option<&WaitCondition> {
+    pub(crate) fn pause_condition(&self) -> Option<&WaitCondition> {
         self.wait.as_ref()
     }
 

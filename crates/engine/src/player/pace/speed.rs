@@ -11,6 +11,18 @@ pub enum SpeedMode {
     Fixed(f64),
 }
 
+impl SpeedMode {
+    /// Returns how many times as long as usual a step is shown that takes no simulated time.
+    pub fn slowness(self) -> f64 {
+        /// The automatic speed shows a message at about this power of ten.
+        const USUAL: f64 = -2.0;
+        match self {
+            SpeedMode::Automatic => 1.0,
+            SpeedMode::Fixed(exponent) => libm::pow(10.0, USUAL - exponent).max(1.0),
+        }
+    }
+}
+
 /// The speed that playback should have.
 #[derive(Clone, Copy)]
 pub struct Speed {
