@@ -187,6 +187,7 @@ impl Server {
             reads: LeaderReadState::default(),
             transfer: None,
             change: None,
+            owes_noop: false,
         });
         self.leader_id = Some(cx.me);
         cx.cancel_timer(Timer::Election);

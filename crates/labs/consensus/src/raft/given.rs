@@ -2,6 +2,7 @@
 
 use super::disk::{Entry, LogCommand};
 use super::parameters::InitialLogsPreset;
+use super::server::Role;
 use super::{Config, Context, NodeKind, PropertyMonitors, Raft, Server, Timer};
 use netsplit_kit::starting_values::{self, EntryId};
 use netsplit_sim::{
@@ -97,9 +98,21 @@ fn start(kind: NodeKind, given: &GivenState, cx: &mut Context) -> Raft {
     }
     if leads(given, cx.me) {
         server.take_leader_role(cx);
+        if let Role::Leader(leader) = &mut server.role {
+            leader.owes_noop = cx.config.noop && cx.disk.log.last_term() < cx.disk.current_term;
+        }
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat);
     }
     Raft::Server(server)
+}
+
+impl Server {
+    /// Returns whether a given leader should now append its no-op, without which it can't serve reads or change the
+    /// members. It waits for its first heartbeat, so that the run starts with the very logs that were given.
+    pub(super) fn take_owed_noop(&mut self, cx: &Context) -> bool {
+        let Role::Leader(leader) = &mut self.role else { return false };
+        std::mem::take(&mut leader.owes_noop) && cx.disk.log.last_term() < cx.disk.current_term
+    }
 }
 
 /// The logs of Figure 7: first that of the leader of term 8, then those of followers (a) to (f).

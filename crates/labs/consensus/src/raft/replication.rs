@@ -31,7 +31,11 @@ impl Server {
         if self.is_leader() {
             ran!(cx, "heartbeat");
         }
-        self.broadcast_append_entries(cx);
+        if self.take_owed_noop(cx) {
+            self.append_and_replicate(LogCommand::Noop, cx);
+        } else {
+            self.broadcast_append_entries(cx);
+        }
         // If the cluster has shrunk to this one server, no reply will come to confirm a round.
         if matches!(&self.role, Role::Leader(leader) if !leader.reads.waiting.is_empty()) {
             self.confirm_round_and_answer_reads(cx);

@@ -71,6 +71,9 @@ pub struct LeaderState {
     pub transfer: Option<LeadershipTransfer>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub change: Option<PendingMembershipChange>,
+    /// Whether an example has made this server the leader, and it has yet to append its no-op.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub owes_noop: bool,
 }
 
 /// The leader's record of one follower's replication progress.
