@@ -5,9 +5,12 @@ use netsplit_engine::controls::requests::{command_input, natural_target};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::text::InputFormat;
+use netsplit_engine::status::service_status_without_remedy;
 use netsplit_lessons::example::{Example, Start};
-use netsplit_sim::{ArgumentKind, MS, SortedMap};
+use netsplit_sim::{ArgumentKind, Input, MS, ServiceState, Settings, Sim, SortedMap};
 use netsplit_test_kit::live::wait;
+use netsplit_test_kit::status::{apply, run_for};
+use netsplit_test_support::runs::lab;
 use std::collections::BTreeSet;
 
 /// How the ids of the sentences begin that tell a protocol's own doings. All other labs must stay silent.
@@ -97,6 +100,91 @@ pub fn a_blank_example_has_none_of_our_story(lab: &'static Lab) {
     assert!(found.is_empty(), "{found:#?}");
 }
 
+pub fn a_blank_example_survives_the_crashes_that_the_lab_does(lab: &'static Lab) {
+    let usual = lab.build(&Settings::new(), 1).expect("the defaults are valid");
+    let blank = lab.build(&Start::blank(lab).scenario().settings, 1).expect("a start is valid");
+    for name in blank.node_names().iter().take(3) {
+        if let [Some(ServiceState::Working), Some(state)] =
+            [&usual, &blank].map(|it| state_without(&**it, name))
+        {
+            assert!(!state.is_outage(), "{name}");
+        }
+    }
+}
+
+/// Returns the state a while after the node's crash, unless there is no such node or no user is left.
+fn state_without(world: &dyn Sim, name: &str) -> Option<ServiceState> {
+    let node = world.node_names().iter().position(|other| other == name)?;
+    let mut world = world.fork();
+    run_for(&mut *world, 1_000 * MS);
+    apply(&mut *world, &Input::Crash(node.into()));
+    run_for(&mut *world, 3_000 * MS);
+    Some(service_status_without_remedy(&*world))
+        .filter(|status| !status.lacks_users)
+        .map(|status| status.state)
+}
+
+fn act(player: &mut Player, line: &str) {
+    let input = InputFormat { lab: player.lab(), nodes: player.node_names() }.parse(line).unwrap();
+    player.act(&input).unwrap();
+}
+
+#[test]
+fn a_blank_ring_routes_by_its_fingers_and_closes_around_a_crash() {
+    let mut start = Start::blank(lab("chord"));
+    start.set_setting("nodes", 6).unwrap();
+    for (node, id) in (1..).zip(["4", "9", "17", "30", "45", "58"]) {
+        start.set_field(&format!("n{node}"), "id", id).unwrap();
+    }
+    // N9 is in N45's successor list, but isn't one of its fingers.
+    start.set_field("n5", "lookup", "12").unwrap();
+    let mut player = opened(&start);
+    assert!(answers(&player).contains(&"N45 → N4 → N9 → N17".to_owned()), "{:?}", answers(&player));
+
+    act(&mut player, "kill n5");
+    wait(&mut player, 800 * MS);
+    let state = (examples::of(player.lab()).state)(player.world(), 3.into());
+    let (_, successors) = state.iter().find(|(key, _)| *key == "successors").unwrap();
+    assert_eq!(successors.items()[0].as_number(), Some(58));
+}
+
+#[test]
+fn a_blank_commit_asks_all_participants_together_and_its_status_tells_of_a_no() {
+    for id in ["two-phase-commit", "three-phase-commit"] {
+        let mut start = Start::blank(lab(id));
+        start.set_setting("participants", 3).unwrap();
+        let mut player = opened(&start);
+        act(&mut player, "p2 vote-no");
+        act(&mut player, "tm begin");
+        assert_eq!(player.timeline.messages_in_flight(0).len(), 3, "{id}");
+        wait(&mut player, 500 * MS);
+        assert_eq!(
+            player.status().text(),
+            "T1 is aborted, because Participant 2 voted No. New transactions can commit."
+        );
+    }
+}
+
+#[test]
+fn set_up_shows_how_a_blank_start_changes_the_protocol() {
+    for (id, key) in
+        [("crdt", "sends"), ("elections", "automatic"), ("streams", "every"), ("chord", "fingers_only")]
+    {
+        assert!(
+            Start::blank(lab(id)).structural_settings().iter().any(|(param, _)| param.key == key),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn a_blank_election_is_not_promised_while_no_process_starts_one() {
+    let mut player = opened(&Start::blank(lab("elections")));
+    act(&mut player, "kill P5");
+    wait(&mut player, 3_000 * MS);
+    assert_eq!(player.status().text(), "No leader. P4 will win once a process starts an election.");
+}
+
 fn has_our_story(player: &Player, text: &str) -> bool {
     let lab = player.lab();
     let is_ours = |word: &str| {
@@ -161,7 +249,7 @@ fn a_named_item_is_shown_and_accepted_in_commands() {
         ("optimistic", "shard", "c1 deposit account=stock amount=1"),
         ("caches", "database", "W1 read"),
     ] {
-        let lab = netsplit_test_support::runs::lab(id);
+        let lab = self::lab(id);
         let mut start = Start::blank(lab);
         let node = start.nodes().into_iter().find(|node| node.role == role).unwrap();
         start.set_field(&node.name, "items", "stock").unwrap();

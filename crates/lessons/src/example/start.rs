@@ -10,9 +10,13 @@ use netsplit_engine::search::outcomes;
 use netsplit_kit::starting_values;
 use netsplit_sim::{
     FieldSyntax, GivenLine, Health, Input, NodeId, Param, Setting, SettingError, Sim, StateField, TimedInput,
-    Unit, Value, When, quote_argument,
+    Value, When, quote_argument,
 };
 use netsplit_text::t;
+
+/// These settings only bring our own story, input or faults, which nobody expects in a blank example.
+const SAMPLE_SETTINGS: [&str; 9] =
+    ["accounts", "adversary", "asks", "by_itself", "euros", "liar", "pause", "rate", "slow"];
 
 /// The start of a run. It is always valid for its lab.
 #[derive(Clone, Debug, PartialEq)]
@@ -161,8 +165,8 @@ impl Start {
         world.frame().nodes.into_iter().zip(titles).map(form).collect()
     }
 
-    /// Returns the settings that decide which nodes and fields there are, and the counts that a blank start sets,
-    /// with their values.
+    /// Returns the settings that decide which nodes and fields there are, and those with which a blank start changes
+    /// the protocol, with their values.
     pub fn structural_settings(&self) -> Vec<(&'static Param, i64)> {
         let bare = |settings: &Settings| self.lab.build(settings, self.seed).ok();
         let Some(world) = bare(&self.settings) else { return Vec::new() };
@@ -171,7 +175,7 @@ impl Start {
         };
         let blank = examples::of(self.lab).blank;
         let matters = |(param, value): &(&Param, i64)| {
-            param.unit == Unit::Count && blank.iter().any(|setting| setting.key == param.key)
+            !SAMPLE_SETTINGS.contains(&param.key) && blank.iter().any(|setting| setting.key == param.key)
                 || [1, -1, 2, -2].into_iter().any(|step| {
                     let mut changed = self.settings.clone();
                     changed.set(param.key, value + step);

@@ -1,3 +1,4 @@
+use super::Config;
 use super::ring::{BITS, Peer, between};
 use netsplit_sim::NodeId;
 use serde::Serialize;
@@ -73,10 +74,11 @@ impl Disk {
 
     /// The paper's `closest_preceding_node`: returns the finger or successor that most closely precedes `id`,
     /// skipping `unresponsive` nodes.
-    pub fn closest_preceding(&self, id: u32, unresponsive: &[NodeId]) -> Option<Peer> {
+    pub fn closest_preceding(&self, id: u32, unresponsive: &[NodeId], config: &Config) -> Option<Peer> {
+        let shortcuts = if config.fingers_only { 1 } else { self.successors.len() };
         self.fingers
             .iter()
-            .chain(&self.successors)
+            .chain(self.successors.iter().take(shortcuts))
             .filter(|peer| between(peer.id, self.me.id, id) && !unresponsive.contains(&peer.node))
             .max_by_key(|peer| peer.id.wrapping_sub(self.me.id))
             .copied()

@@ -57,7 +57,7 @@ fn step(id: u32, unresponsive: &[NodeId], cx: &mut Context) -> Option<(Peer, boo
         return Some((successor, true));
     }
     ran!(cx, "preceding");
-    let next = cx.disk.closest_preceding(id, unresponsive).or(successor);
+    let next = cx.disk.closest_preceding(id, unresponsive, cx.config).or(successor);
     ran!(cx, "closer", next.map(|peer| peer.node));
     Some((next?, false))
 }

@@ -40,6 +40,9 @@ netsplit_sim::config! {
         bits: u64 = 0, 0..=16, Unit::Count, restart, "Identifier bits (m)",
             "At 0, the other settings decide. Otherwise identifiers have m bits, or more if the nodes wouldn't \
              fit, and a key that is a number is its own identifier.";
+        fingers_only: bool = false, restart, "Route by fingers alone",
+            "As in most textbooks, a lookup takes no shortcut through the successor list. Nodes still use \
+             that list to replace a successor that has failed.";
     }
     pub mod param;
 }

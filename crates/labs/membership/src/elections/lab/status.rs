@@ -132,6 +132,9 @@ fn outcome(world: &World, top: NodeId) -> Description {
             );
             Description::new(t!("{node} is the leader.", node), reason)
         }
+        [] if !world.config.automatic && !world.running(()).any(|it| is_electing(world, it)) => {
+            Description::new(t!("No leader."), t!("{node} will win once a process starts an election.", node))
+        }
         [] => Description::new(t!("No leader yet."), t!("{node} will win the election.", node)),
         [first, .., last] if last == top => Description::new(
             t!("Not every process follows {node} yet.", node),

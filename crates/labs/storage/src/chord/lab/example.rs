@@ -14,12 +14,12 @@ use netsplit_sim::{Health, Input, Micros, NodeId, Sim, Value, sentences};
 use netsplit_text::t;
 use repair::RepairedRing;
 
-/// Textbooks route by the finger table alone, so a blank ring has no longer successor lists.
+/// Textbooks route by the finger table alone.
 pub static CODE: ExampleCode = ExampleCode {
     state,
     objections,
     questions,
-    blank: &[param::bits.is(6), param::successors.is(1), param::rate.per_second(0)],
+    blank: &[param::bits.is(6), param::fingers_only.on(), param::rate.per_second(0)],
 };
 
 const LOOKUPS_MAX: usize = 4;
@@ -144,7 +144,9 @@ impl<'a> Asker<'a> {
     }
 
     fn route_after_repair(&self, key: u32) -> Option<Value> {
-        self.repaired.route(self.node, self.config().id_of(key)).map(|route| route_value(self.world, route))
+        self.repaired
+            .route(self.node, self.config().id_of(key), self.config())
+            .map(|route| route_value(self.world, route))
     }
 
     fn routing_rules(&self, key: u32) -> String {
@@ -161,7 +163,7 @@ impl<'a> Asker<'a> {
                 asker = self.title
             )
         };
-        let rule = if self.config().successors == 1 {
+        let rule = if self.config().fingers_only || self.config().successors == 1 {
             t!("Each hop goes to the finger that most closely precedes the key.")
         } else {
             t!(

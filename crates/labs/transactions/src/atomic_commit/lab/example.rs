@@ -8,8 +8,13 @@ use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Cut, Health, Input, Micros, NodeId, NodeState, Sim, Value, World};
 use netsplit_text::t;
 
-pub static CODE: ExampleCode =
-    ExampleCode { state, objections, questions, blank: &[param::accounts.off(), param::rate.per_second(0)] };
+/// A gap between messages would leave all but the first request unsent while the run is paused or played by hand.
+pub static CODE: ExampleCode = ExampleCode {
+    state,
+    objections,
+    questions,
+    blank: &[param::accounts.off(), param::send_gap.ms(0), param::rate.per_second(0)],
+};
 
 /// The transaction that an instant is about: one that is undecided, or else the newest.
 struct Transaction<'a> {

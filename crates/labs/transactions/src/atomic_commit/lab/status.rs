@@ -239,6 +239,11 @@ fn available(world: &World) -> Description {
     } else {
         (None, t!("A participant that doesn't hear the decision aborts on its own.").to_owned())
     };
+    let margin = crashes.map(|crashes| Margin { crashes, among });
+    if let Some(abort) = latest_abort(world).filter(|_| refusing(world).next().is_none()) {
+        let outlook = worded(world, t!("New transfers can commit."), t!("New transactions can commit."));
+        return Description::new(abort, outlook);
+    }
     let reason = match refusing(world).count() as u64 {
         0 => risk,
         count => tn!(
@@ -249,8 +254,20 @@ fn available(world: &World) -> Description {
         ),
     };
     Description {
-        margin: crashes.map(|crashes| Margin { crashes, among }),
+        margin,
         ..Description::new(worded(world, t!("Transfers can commit."), t!("Transactions can commit.")), reason)
+    }
+}
+
+/// Says that the newest transaction aborts, if it does. With random transactions, the status would flicker.
+fn latest_abort(world: &World) -> Option<String> {
+    let coordinator = world.operations().last().filter(|_| world.config.rate == 0)?.client;
+    let tx = Tx { coordinator, number: world.node(coordinator).disk.begun };
+    world.ids().find(|node| world.node(*node).disk.decision(tx) == Some(Decision::Abort))?;
+    match world.monitors.replies(coordinator, tx).and_then(|replies| replies.no.iter().next()) {
+        Some(bank) => Some(t!("{tx} is aborted, because {node} voted No.", tx, node = world.title(bank))),
+        // Among the banks, the next transfer soon takes its place.
+        None => (!world.config.accounts).then(|| t!("{tx} is aborted.", tx)),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The tables that stabilization leads to after crashes, joins and partitions. Homework usually asks about those.
 
-use crate::chord::{Chord, Disk, Peer, within};
+use crate::chord::{Chord, Config, Disk, Peer, within};
 use netsplit_kit::lab::Question;
 use netsplit_sim::{Health, Input, Micros, NodeId, Sim, When, sorted_indices};
 
@@ -42,11 +42,11 @@ impl RepairedRing {
     }
 
     /// Returns the nodes from `asker` to the successor of `id`.
-    pub fn route(&self, asker: NodeId, id: u32) -> Option<Vec<NodeId>> {
+    pub fn route(&self, asker: NodeId, id: u32, config: &Config) -> Option<Vec<NodeId>> {
         let mut disk = self.disk(asker)?;
         let mut route = vec![asker];
         while !within(id, disk.me.id, disk.successor().id) {
-            disk = self.disk(disk.closest_preceding(id, &[])?.node)?;
+            disk = self.disk(disk.closest_preceding(id, &[], config)?.node)?;
             route.push(disk.me.node);
         }
         route.push(disk.successor().node);
