@@ -254,3 +254,58 @@ fn a_new_run_keeps_the_sites_and_their_delays() {
         assert_eq!((player.world().sites().len(), delays_for_new_run(&player).len()), (2, 2), "{msg:?}");
     }
 }
+
+fn story(text: &str) -> Vec<String> {
+    let player = player_of(&run_of(text).unwrap());
+    player.trace().story.iter().map(|told| told.line.plain_text(player.node_names())).collect()
+}
+
+#[test]
+fn a_given_leader_changes_the_members() {
+    let player =
+        player_of(&run_of(include_str!("../cases/examples/etcd-given-leader-membership.md")).unwrap());
+    let latest =
+        player.trace().story.iter().rev().find(|told| told.line.id == "raft.members-changed").unwrap();
+    let text = latest.line.plain_text(player.node_names());
+    assert!(text.contains("n1, n2 and n4"), "{text}");
+}
+
+#[test]
+fn a_given_leader_starts_with_the_given_log_and_then_appends_a_missing_noop() {
+    for (settings, log, later) in [("", "1,2", "1,2,3"), ("", "1,3", "1,3"), ("noop=off", "1,2", "1,2")] {
+        let text = format!(
+            "---\nlab: raft\nsettings: {settings}\n---\n```netsplit\ngiven n1 role=leader term=3 log={log}\n```\n"
+        );
+        let mut player = player_of(&run_of(&text).unwrap());
+        for (time, log) in [(0, log), (1_000 * MS, later)] {
+            player.seek_time(time);
+            let given = Start::from_screen(&player).given_lines();
+            assert!(given[0].split(' ').any(|field| field == format!("log={log}")), "{given:?}");
+        }
+    }
+}
+
+#[test]
+fn a_given_leader_that_is_alone_in_the_isr_commits_its_records() {
+    let text = "---\nlab: isr\nsettings: min_insync_replicas=1\n---\n```netsplit\ngiven b1 log=1,1,1 hw=1\n\
+        given b2 log=1 health=crashed\ngiven b3 log=1 health=crashed\ngiven ctrl isr=b1\nwait 1 s\n```\n";
+    assert!(story(text).iter().any(|line| line.contains("high watermark")), "{:?}", story(text));
+}
+
+#[test]
+fn an_idle_cluster_stays_available_when_a_link_fails() {
+    let mut player = player_of(&run_of(include_str!("../cases/examples/etcd-one-link-idle.md")).unwrap());
+    for ms in (1_000..=8_000).step_by(25) {
+        player.seek_time(ms * MS);
+        assert_eq!(player.status().headline, "Available.", "at {ms} ms");
+    }
+}
+
+#[test]
+fn a_cluster_without_clients_is_unavailable_once_its_site_is_down() {
+    let sites: String =
+        (1..=5).map(|node| format!("given n{node} site=Frankfurt\n")).collect::<Vec<_>>().concat();
+    let text =
+        format!("---\nlab: raft\nsettings: clients=0\n---\n```netsplit\n{sites}do kill Frankfurt\n```\n");
+    assert_eq!(player_of(&run_of(&text).unwrap()).status().headline, "Unavailable.");
+}

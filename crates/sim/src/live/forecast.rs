@@ -1,7 +1,7 @@
 //! Gives requests to a copy of the world, and reports how each of them fares.
 
 use super::{Attempt, Condition, Faults, Need, Progress, System, Timing};
-use crate::{MS, Micros, RunOutcome, When};
+use crate::{MS, Micros, NodeSet, RunOutcome, When};
 
 /// Most requests are served early, so they are checked this often.
 const EVENTS_BETWEEN_CHECKS: u64 = 24;
@@ -133,6 +133,12 @@ impl Forecast {
             let interval = ((self.now() - start) / 2).max(CHECK_INTERVAL_MIN);
             self.step(check_in.min(self.now() + interval));
         }
+    }
+
+    /// Requests all `needs` once more, and returns the users who are late. The forecast ends with that.
+    pub fn late_users(&mut self, needs: &[Need]) -> NodeSet {
+        self.spans.horizon = self.spans.usual;
+        self.round(needs).iter().filter(|it| !it.is_prompt(self.spans)).map(|it| it.need.user).collect()
     }
 
     /// Runs until the time `at`, or until half of the remaining events are used up.

@@ -6,6 +6,7 @@
 mod context;
 mod faults;
 mod forecast;
+mod hidden_outage;
 mod observe;
 mod reliance;
 mod remedy;

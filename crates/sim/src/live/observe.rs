@@ -5,7 +5,7 @@
 
 use super::forecast::{Experience, Forecast, Spans};
 use super::{Condition, Fault, Faults, Need, ServiceState, System};
-use crate::{MS, Micros, NodeSet, Outcome};
+use crate::{Input, MS, Micros, NodeId, NodeSet, Operation, Outcome};
 
 /// A fault that hits only some requests needs more than one round to show.
 const LASTING_ROUNDS: usize = 3;
@@ -13,6 +13,8 @@ const LASTING_ROUNDS: usize = 3;
 const POOR_CYCLES: u64 = 4;
 /// So does one that a slow network holds up for a minute.
 const PATIENCE: Micros = 60_000 * MS;
+/// A request that is late with this many other seeds as well wasn't merely unlucky.
+const OTHER_SEEDS: u64 = 6;
 /// How many of the latest operations count as recent.
 const RECENT_OPERATIONS: usize = 100;
 
@@ -149,10 +151,14 @@ impl Observer<'_> {
         let is_quiet = self.faults.in_force.is_empty() && !self.has_changed_within(self.spans.horizon);
         let is_healthy = is_quiet && first.iter().all(|experience| experience.is_prompt(self.spans));
         let lasting = if is_healthy { Vec::new() } else { self.lasting_rounds(&mut forecast, &first) };
+        let mut late = Vec::new();
         for now in &first {
             let later: Vec<_> = lasting.iter().filter(|later| later.need == now.need).copied().collect();
-            self.record(now, &later);
+            if self.record(now, &later) && !now.is_prompt(self.spans) && self.can_delay_pass(&later) {
+                late.push(now.need.user);
+            }
         }
+        self.record_delays(late, needs, forecast.now());
         if is_first_copy && self.observation.unmet.is_empty() {
             let can_relapse = !self.faults.in_force.is_empty() && !self.faults.is_lossy();
             self.stays_impaired = !forecast.recovers() || can_relapse && forecast.relapses();
@@ -199,24 +205,62 @@ impl Observer<'_> {
         experience.wait.is_some() || experience.failures > 1 || is_overdue
     }
 
-    /// Sorts a need by how it fared in the first round and in the later ones.
-    fn record(&mut self, now: &Experience, later: &[Experience]) {
+    /// Sorts a need by how it fared in the first round and in the later ones. Returns whether it's met well in the end.
+    fn record(&mut self, now: &Experience, later: &[Experience]) -> bool {
         let need = now.need;
         // A service that misses a round and then comes back is poor, but it hasn't stopped.
         if later.last().unwrap_or(now).wait.is_none() {
             self.observation.unmet.push(need);
-            return;
+            return false;
         }
         self.observation.met.push(need);
 
         let longest_wait = later.iter().chain([now]).filter_map(|experience| experience.wait).max();
         self.observation.longest_wait = self.observation.longest_wait.max(longest_wait.unwrap_or(0));
         let is_too_slow = self.faults.is_slow() && now.wait >= Some(self.patience());
-        if is_too_slow || later.iter().any(|experience| self.is_poor(experience)) {
+        let is_poor = is_too_slow || later.iter().any(|experience| self.is_poor(experience));
+        if is_poor {
             self.observation.poorly_served.insert(need.user);
-        } else if !now.is_prompt(self.spans) && self.can_delay_pass(later) {
-            self.observation.delayed.insert(need.user);
         }
+        !is_poor
+    }
+
+    /// Records those of the `late` users whose delay is gone by the time `recovered_at`, without their doing.
+    fn record_delays(&mut self, mut late: Vec<NodeId>, needs: &[Need], recovered_at: Micros) {
+        // A client that picks a server at random can pick a dead one at any time.
+        for seed in 0..OTHER_SEEDS {
+            if late.is_empty() {
+                return;
+            }
+            let mut world = self.world.copy();
+            world.apply_input(&Input::Reseed(seed), None).expect("any seed is valid");
+            let late_again = self.late_users(&*world, needs, world.when().at);
+            late.retain(|user| late_again.contains(*user));
+        }
+        // An idle client learns of a new leader only from its next request, however long it waits for that.
+        if late.iter().any(|user| self.is_idle(*user)) {
+            let still_late = self.late_users(self.world, needs, recovered_at);
+            late.retain(|user| !self.is_idle(*user) || !still_late.contains(*user));
+        }
+        for user in late {
+            self.observation.delayed.insert(user);
+        }
+    }
+
+    /// Returns the users who are late if they ask for nothing until the time `at`.
+    fn late_users(&mut self, world: &dyn System, needs: &[Need], at: Micros) -> NodeSet {
+        let mut forecast = Forecast::new(world, self.spans);
+        forecast.skip_to(at);
+        let late = forecast.late_users(needs);
+        self.observation.events += forecast.events() - world.when().events;
+        late
+    }
+
+    /// Whether a user has no open request, and hasn't had one lately.
+    fn is_idle(&self, user: NodeId) -> bool {
+        let is_old = |(at, _): &(Micros, Outcome)| at + self.spans.settling < self.world.when().at;
+        let latest = Operation::latest_of(self.world.client_operations(), user);
+        latest.is_none_or(|latest| latest.ended.as_ref().is_some_and(is_old))
     }
 
     fn is_poor(&self, experience: &Experience) -> bool {

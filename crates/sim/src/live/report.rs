@@ -1,12 +1,13 @@
 //! Turns an observation into a status. The lab supplies the words that it has, and general ones fill the gaps.
 
 use super::faults::{Titles, describe_faults, describe_partition, sentence_about, sentences};
+use super::hidden_outage::HiddenOutage;
 use super::remedy::Advice;
 use super::{
     Description, Fault, Observation, Reach, ServiceState, Status, System, default_delay_max, observe,
     reliance, remedy,
 };
-use crate::{NodeId, NodeSet, Site};
+use crate::{Health, NodeId, NodeSet, Site};
 use netsplit_text::{t, tn};
 
 /// From this share of lost messages on, in hundredths of a per cent, no other reason matters.
@@ -19,6 +20,7 @@ const WORDS_WITH_SITE_MAX: usize = 22;
 pub struct Outlook {
     observation: Option<Observation>,
     advice: Option<Advice>,
+    hidden_outage: Option<HiddenOutage>,
 }
 
 impl Outlook {
@@ -35,7 +37,11 @@ impl Outlook {
 
 /// See `status_from` of [`Sim`](crate::Sim).
 pub(crate) fn status(world: &dyn System, outlook: &mut Outlook, wants_remedy: bool) -> Status {
-    let observation = outlook.observation.get_or_insert_with(|| observe(world));
+    let observation = outlook.observation.get_or_insert_with(|| {
+        let observation = observe(world);
+        outlook.hidden_outage = HiddenOutage::find(world, &observation);
+        observation
+    });
     if wants_remedy && outlook.advice.is_none() && observation.state.is_outage() {
         match outlook.advice.insert(remedy::find(world, observation)) {
             Advice::Remedy { remedy, culprits } => {
@@ -49,19 +55,34 @@ pub(crate) fn status(world: &dyn System, outlook: &mut Outlook, wants_remedy: bo
             Advice::Withheld => {}
         }
     }
-    put_into_words(world, observation, outlook.advice.as_ref())
+    if let Some(hidden) = &outlook.hidden_outage {
+        observation.culprits.clear();
+        if let Some(Advice::Remedy { remedy, .. }) = &outlook.advice {
+            observation.culprits.clone_from(&remedy.undone);
+            observation.culprits.retain(|fault| fault.node().is_none_or(|node| !hidden.users.contains(node)));
+        }
+    }
+    put_into_words(world, observation, outlook.advice.as_ref(), outlook.hidden_outage.as_ref())
 }
 
-fn put_into_words(world: &dyn System, observation: &Observation, advice: Option<&Advice>) -> Status {
+fn put_into_words(
+    world: &dyn System,
+    observation: &Observation,
+    advice: Option<&Advice>,
+    hidden_outage: Option<&HiddenOutage>,
+) -> Status {
     let all_titles = world.node_titles();
     let titles = Titles { of_node: &|node: NodeId| all_titles[node.index()].clone(), sites: world.sites() };
-    let mut words = own_words(world, observation, titles);
+    let mut words = match hidden_outage {
+        Some(hidden) => hidden.correct(world.describe(observation)),
+        None => own_words(world, observation, titles),
+    };
     // A lab's reason tells what lost or slow messages lead to, but not that they are lost or slow.
     let needs_cause = words.reason.is_empty() || observation.culprits.iter().any(|it| it.is_poor_network());
     let cause = general_cause(world, observation, advice, titles);
     let has_own_headline = !words.headline.is_empty();
     if !has_own_headline {
-        general_headline(observation).clone_into(&mut words.headline);
+        general_headline(world, observation).clone_into(&mut words.headline);
     }
     let is_bare = words.reason.is_empty() || words.reason == cause;
     let explained =
@@ -131,7 +152,7 @@ fn acknowledge_faults(world: &dyn System, observation: &Observation, words: &mut
     if usual.headline != words.headline || usual.reason != words.reason && !words.reason.is_empty() {
         return;
     }
-    let own = if words.headline.is_empty() { general_headline(observation) } else { &words.headline };
+    let own = if words.headline.is_empty() { general_headline(world, observation) } else { &words.headline };
     let verdict = own.trim_end_matches('.');
     let headline = match (crashes, is_partitioned) {
         (0, _) => t!("{verdict} despite the partition.", verdict),
@@ -209,12 +230,15 @@ fn is_slowed(world: &dyn System, observation: &Observation) -> bool {
     faults.is_slow() && timing.hops > 0 && is_wait_long
 }
 
-fn general_headline(observation: &Observation) -> &'static str {
+fn general_headline(world: &dyn System, observation: &Observation) -> &'static str {
     let has_stall = observation.causes.iter().any(|fault| matches!(fault, Fault::Stall(_)));
     match observation.state {
         ServiceState::Working => t!("Available."),
         ServiceState::Recovering => t!("Recovering."),
         ServiceState::Partial => t!("Partly available."),
+        ServiceState::Blocked if world.frame().nodes.iter().all(|node| node.health != Health::Up) => {
+            t!("Unavailable.")
+        }
         // A lab might not count a node with a stalled disk as a user, but it keeps running until it has to write.
         ServiceState::Blocked if !observation.has_users() && has_stall => {
             t!("No requests from healthy nodes.")

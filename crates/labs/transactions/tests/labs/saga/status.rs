@@ -92,14 +92,14 @@ fn a_cut_from_every_step_blocks_the_shop() {
 }
 
 #[test]
-fn crashed_customers_explain_the_lack_of_requests_and_not_why_sagas_cannot_finish() {
+fn crashed_customers_do_not_hide_why_sagas_cannot_finish() {
     let world = &mut *runs::world(&LAB, &[], 1);
     run_for(world, 300 * MS);
     apply(world, &kill(Step::Shipping.service()));
     for customer in responsive(world, "customer") {
         apply(world, &kill(customer));
     }
-    assert_status(world, Blocked, "No requests. Ann and Ben are down.");
+    assert_status(world, Blocked, "Unavailable. Shipping is down.");
 }
 
 #[test]
