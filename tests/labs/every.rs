@@ -74,6 +74,10 @@ macro_rules! common_tests {
         }
         tests_from! { status, $id:
             shipping under_random_faults_the_status_is_short_and_names_only_faults_that_matter,
+            slow the_status_falls_back_to_recovering_only_if_something_is_wrong,
+            quick a_one_way_cut_is_told_the_right_way_round,
+            quick after_a_crash_the_margin_counts_further_crashes,
+            quick dead_users_do_not_hide_dead_servers,
         }
         tests_from! { start, $id:
             quick the_texts_are_short if start,
@@ -101,6 +105,7 @@ macro_rules! common_tests {
         tests_from! { blank, $id:
             quick a_blank_example_does_nothing_unasked if all_files,
             quick a_blank_example_has_none_of_our_story if all_files,
+            quick a_blank_example_survives_the_crashes_that_the_lab_does if all_files,
         }
         tests_from! { starting_values, $id:
             quick starting_values_are_shown_read_back_and_accepted_by_the_checkers if all_files,

@@ -3,12 +3,16 @@
 
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::given_names::parse_input;
-use netsplit_engine::status::{service_status_without_remedy, status_of};
+use netsplit_engine::scenario::silence::workload_setting;
+use netsplit_engine::status::{service_status_from, service_status_without_remedy, status_of};
 use netsplit_kit::script::cut;
-use netsplit_sim::{Health, Input, MS, NodeFrame, NodeId, ServiceState, Sim, Status};
+use netsplit_sim::{
+    Condition, Health, Input, MS, Micros, NodeFrame, NodeId, NodeSet, Outlook, ServiceState, Sim, Status,
+};
+use netsplit_test_kit::inspect::has_succeeded;
 use netsplit_test_kit::live::{a_while, after_opening};
 use netsplit_test_kit::runs;
-use netsplit_test_kit::status::{Dice, apply, running, work_for};
+use netsplit_test_kit::status::{Dice, all_running, apply, run_for, running, work_for};
 use netsplit_test_support::effort::{effort, first_seed};
 use netsplit_test_support::runs::lab;
 use std::collections::{BTreeMap, BTreeSet};
@@ -55,6 +59,188 @@ pub fn under_random_faults_the_status_is_short_and_names_only_faults_that_matter
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert!(20 * long <= cases, "{long} of {cases} statuses have more than {} words", Status::WORDS_MAX);
+}
+
+/// Returns a running node for each role, such as a leader, a follower and a client.
+fn one_of_each_role(world: &dyn Sim) -> Vec<NodeId> {
+    let mut seen = BTreeSet::new();
+    let nodes = world.frame().nodes.into_iter().filter(|node| node.health == Health::Up);
+    nodes.filter(|node| seen.insert((node.kind, node.glyph.role.id()))).map(|node| node.id).take(4).collect()
+}
+
+fn all_but(world: &dyn Sim, node: NodeId) -> Vec<NodeId> {
+    (0..world.node_names().len()).map(NodeId::from).filter(|other| *other != node).collect()
+}
+
+/// Returns the crash and the isolation of a node in each role, and the failure of the link between the first two.
+fn single_faults(world: &dyn Sim) -> Vec<Input> {
+    let nodes = one_of_each_role(world);
+    let mut faults: Vec<Input> = nodes.iter().copied().map(Input::Crash).collect();
+    faults.extend(nodes.iter().map(|node| cut(&[&[*node], &all_but(world, *node)])));
+    faults.extend(nodes.get(..2).map(|ends| cut(&[&ends[..1], &ends[1..]])));
+    faults
+}
+
+/// What one look at a world has shown.
+struct Look {
+    status: Status,
+    /// Whether the nodes' state shows no trouble, and no client is waiting.
+    is_calm: bool,
+    roles: Vec<&'static str>,
+}
+
+/// Looks at a world until it has had ample time to recover, or has an outage.
+fn looks_at(world: &mut dyn Sim, wait: fn(&mut dyn Sim, Micros)) -> Vec<Look> {
+    const LOOKS: u64 = 40;
+    let mut looks = Vec::new();
+    for number in 0..LOOKS {
+        let mut outlook = Outlook::default();
+        let status = service_status_from(world, &mut outlook, false);
+        let Some(reach) = outlook.reach().filter(|_| !status.state.is_outage()) else { break };
+        let is_calm = world.premises().is_none_or(|(condition, _)| condition != Condition::Impaired)
+            && world.client_operations().iter().all(|operation| operation.ended.is_some());
+        let roles = world.frame().nodes.iter().map(|node| node.glyph.role.id()).collect();
+        looks.push(Look { status, is_calm, roles });
+        // Most happens soon after the fault.
+        wait(world, reach.longest / if number < LOOKS / 2 { 4 * LOOKS } else { LOOKS / 2 });
+    }
+    looks
+}
+
+pub fn the_status_falls_back_to_recovering_only_if_something_is_wrong(lab: &'static Lab) {
+    let silence = Vec::from_iter(workload_setting(lab).map(|param| (param.key, 0)));
+    let idle: fn(&mut dyn Sim, Micros) = run_for;
+    for (settings, wait) in [(&silence[..], idle), (&[], work_for)] {
+        let mut start = runs::world(lab, settings, 1);
+        wait(&mut *start, 1_500 * MS);
+        for fault in single_faults(&*start) {
+            let mut world = start.fork();
+            apply(&mut *world, &fault);
+            for [before, now, after] in looks_at(&mut *world, wait).array_windows() {
+                let falls_back = before.status.state == ServiceState::Working
+                    && now.status.state == ServiceState::Recovering;
+                // An election holds requests up just before it and just after it.
+                let keeps_roles = before.roles == now.roles && now.roles == after.roles;
+                assert!(
+                    !(falls_back && now.is_calm && keeps_roles),
+                    "{settings:?}, {fault:?}: {}",
+                    now.status.text()
+                );
+            }
+        }
+    }
+}
+
+pub fn a_one_way_cut_is_told_the_right_way_round(lab: &'static Lab) {
+    let opening = after_opening(lab);
+    for node in one_of_each_role(opening.world()) {
+        let title = &opening.node_titles()[node.index()];
+        let others: NodeSet = all_but(opening.world(), node).into();
+        for is_deaf in [false, true] {
+            let mut sides = vec![vec![node].into(), others.clone()];
+            sides.rotate_left(is_deaf.into());
+            let mut world = opening.world().fork();
+            apply(&mut *world, &Input::HealAll);
+            apply(&mut *world, &Input::Cut { sides, one_way: true });
+            // A connection needs both directions, so some labs cut both.
+            if world.frame().cuts.iter().any(|cut| !cut.one_way) {
+                return;
+            }
+            work_for(&mut *world, 1_000 * MS);
+            let text = status_of(lab, &*world).text();
+            let wrong = if is_deaf {
+                vec![format!("{title} can't reach"), format!("{title} can reach only")]
+            } else {
+                vec![format!("can't reach {title}"), format!("({title})")]
+            };
+            assert!(!wrong.iter().any(|words| text.contains(words)), "{title}, deaf: {is_deaf}: {text}");
+        }
+    }
+}
+
+pub fn after_a_crash_the_margin_counts_further_crashes(lab: &'static Lab) {
+    // With the default settings, one crash often leaves no margin.
+    let larger = [("servers", 5), ("acceptors", 5), ("replicas", 5), ("coordinators", 3), ("f", 2), ("n", 5)];
+    let fits =
+        |(key, value): &(&str, i64)| lab.param(key).is_ok_and(|param| param.check_range(*value).is_ok());
+    let settings = larger.into_iter().filter(fits).map(|(key, value)| (key.to_owned(), value)).collect();
+    let Ok(mut world) = lab.build(&settings, 1) else { return };
+    work_for(&mut *world, 1_500 * MS);
+    let Some(margin) = status_of(lab, &*world).margin else { return };
+    apply(&mut *world, &Input::Crash(margin.among.iter().last().expect("a margin is among some nodes")));
+    work_for(&mut *world, 3_000 * MS);
+    let status = status_of(lab, &*world);
+    let text = status.text();
+    assert!(status.margin.is_none_or(|left| left.crashes == 0) || text.contains(" more "), "{text}");
+}
+
+pub fn dead_users_do_not_hide_dead_servers(lab: &'static Lab) {
+    let mut world = after_opening(lab).world().fork();
+    for node in all_running(&*world) {
+        apply(&mut *world, &Input::Crash(node));
+    }
+    let text = status_of(lab, &*world).text();
+    let excuses = ["No requests", "No orders arrive", "No new orders", "No customer", "No client is running"];
+    assert!(!excuses.iter().any(|excuse| text.contains(excuse)), "{text}");
+}
+
+#[test]
+fn dead_clients_are_blamed_only_while_the_servers_could_serve() {
+    let clients = ["kill c1", "kill c2"];
+    assert!(status_after("raft", &clients).starts_with("No requests."));
+    let text = status_after("raft", &[&clients[..], &["kill n1", "kill n2", "kill n3"]].concat());
+    assert_eq!(text, "Unavailable. Only 2 of the 5 servers are working, and a majority needs 3.");
+}
+
+#[test]
+fn a_caller_whose_replies_are_lost_is_not_said_to_be_cut_off() {
+    assert_eq!(
+        status_after("tracing", &["cut-one-way shipping | orders"]),
+        "Every new order fails. Shipping's replies are lost on the way to Orders."
+    );
+    assert!(
+        status_after("tracing", &["cut-one-way orders | shipping"]).ends_with("Orders can't reach Shipping.")
+    );
+}
+
+#[test]
+fn of_two_workers_that_are_cut_off_the_leader_is_named() {
+    let split_brain = lab("split-brain");
+    let world = &mut *runs::world(split_brain, &[], 1);
+    for (line, time) in [("kill w1", 3_000), ("restart w1", 100), ("cut w1 w2 | r1 r2 r3", 0)] {
+        let fault = parse_input(split_brain, world, line).expect("the fault is valid");
+        apply(world, &fault);
+        work_for(world, time * MS);
+    }
+    let status = status_of(split_brain, world);
+    assert!(status.detail.starts_with("Worker 2 ") && status.evidence.starts_with("Worker 2 "), "{status:?}");
+}
+
+#[test]
+fn while_servers_return_the_balancers_status_says_whether_requests_succeed() {
+    let balancing = lab("load-balancing");
+    let world = &mut *runs::world(balancing, &[], 1);
+    let servers = running(world, "server");
+    for step in [Input::Crash, Input::Restart] {
+        work_for(world, 1_000 * MS);
+        for server in &servers[1..] {
+            apply(world, &step(*server));
+        }
+    }
+    let mut headlines = BTreeSet::new();
+    for _ in 0..40 {
+        let status = status_of(balancing, world);
+        if status.headline == "New requests succeed." {
+            let mut future = world.fork();
+            work_for(&mut *future, 1_000 * MS);
+            let mut new = future.client_operations().iter_from(world.client_operations().len());
+            assert!(new.all(|it| it.ended.is_none() || has_succeeded(it)), "at {:?}", world.when());
+        }
+        headlines.insert(status.headline);
+        work_for(world, 20 * MS);
+    }
+    assert!(headlines.remove("Available.") && !headlines.is_empty());
+    assert!(headlines.iter().all(|it| it.to_lowercase().contains("requests")), "{headlines:?}");
 }
 
 #[test]

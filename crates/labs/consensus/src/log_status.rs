@@ -112,6 +112,10 @@ fn describe<P: LogStatus>(world: &LiveContext<P>, observation: &Observation) -> 
                 ),
             ),
             (Partial, _) => Description::new("", stranded_clients(world, observation).unwrap_or_default()),
+            // In a run without clients, the servers are the users, and no request is missing.
+            (Blocked, _) if all_clients(world).next().is_none() => {
+                Description::new(t!("Unavailable."), shortage(world))
+            }
             (Blocked, _) => Description::new("", shortage(world)),
             _ => Description::default(),
         }
@@ -129,6 +133,9 @@ fn lead<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> String {
     let count = reached_by(world, leader, members).count();
     let all = members.count();
     let leader = world.title(leader);
+    if stuck.count() == 0 && world.network.cuts.iter().any(|cut| cut.one_way) {
+        return t!("{leader} leads and is in touch with {count} of {all} servers.", leader, count, all);
+    }
     if stuck.count() == 0 {
         return t!("{leader} leads and can reach {count} of {all} servers.", leader, count, all);
     }
@@ -165,8 +172,8 @@ fn available<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> Descriptio
         (crashes, true) => tn!(crashes, "It can survive {n} crash.", "It can survive {n} crashes."),
         (crashes, false) => tn!(
             crashes,
-            "With {count} of {all} servers, it can survive {n} crash.",
-            "With {count} of {all} servers, it can survive {n} crashes.",
+            "With {count} of {all} servers, it can survive {n} more crash.",
+            "With {count} of {all} servers, it can survive {n} more crashes.",
             count,
             all
         ),

@@ -7,7 +7,7 @@ use crate::local_clients::{Store, clients, home, key};
 use crate::observed::{is_in_reach, no_requests};
 use netsplit_kit::reach::{components, delivers, is_responsive};
 use netsplit_kit::script::run_command;
-use netsplit_kit::status_words::names;
+use netsplit_kit::status_words::{lost_replies, names};
 use netsplit_sim::{
     Attempt, Description, Input, LiveContext, Need, NodeId, NodeSet, Observation, Outcome, Progress, Request,
     ServiceState,
@@ -105,11 +105,13 @@ pub fn without_failover<P: Store>(
         |client| replicas(world).any(|server| is_in_reach(world, client, server) && can_serve(world, server));
     let client =
         refused.iter().find(|it| !is_in_reach(world, *it, home(world, *it)) && has_alternative(*it))?;
-    Some(t!(
-        "{client} can't reach {server}, and doesn't fail over.",
-        client = world.title(client),
-        server = world.title(home(world, client))
-    ))
+    lost_replies(world, [client], [home(world, client)]).or_else(|| {
+        Some(t!(
+            "{client} can't reach {server}, and doesn't fail over.",
+            client = world.title(client),
+            server = world.title(home(world, client))
+        ))
+    })
 }
 
 /// Describes replicas that stay apart. `consequence` says what a partition between them means.

@@ -148,7 +148,7 @@ fn weakness(world: &World) -> Option<String> {
     let config = world.config;
     let network = &world.network.config;
     let reason = if has_lost_contact(world) {
-        t!("Loyal generals can't reach each other.")
+        t!("The partition blocks messages between loyal generals.")
     } else if has_too_many_faults(world) {
         return Some(census(world));
     } else if world.slowest_delay() >= config.round {

@@ -6,7 +6,7 @@ use super::live::{
 };
 use crate::paxos::{Kind, Paxos};
 use netsplit_kit::quorum::majority;
-use netsplit_kit::status_words::names;
+use netsplit_kit::status_words::{lost_replies, names};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
 use netsplit_sim::{
     Condition, Description, Margin, Need, NodeId, NodeSet, Observation, Progress, Request, Service, SideNote,
@@ -83,7 +83,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Finished if let Some(test) = test_proposal(world) => (test, None),
         Working | Finished => {
             let margin = margin(world, observation);
-            (margin.as_ref().map(reserve).unwrap_or_default(), margin)
+            (margin.as_ref().map(|margin| reserve(world, margin)).unwrap_or_default(), margin)
         }
         Blocked | Partial => (obstacle(world, &observation.unserved()), None),
         _ => (String::new(), None),
@@ -155,8 +155,15 @@ fn margin(world: &World, observation: &Observation) -> Option<Margin> {
     holds.then_some(Margin { crashes, among })
 }
 
-fn reserve(margin: &Margin) -> String {
+fn reserve(world: &World, margin: &Margin) -> String {
+    let is_reduced = (margin.among.len() as u64) < world.config.acceptors;
     match margin.crashes {
+        0 if is_reduced => t!("Paxos can't survive another acceptor crash.").to_owned(),
+        crashes if is_reduced => tn!(
+            crashes,
+            "Paxos can survive {n} more acceptor crash.",
+            "Paxos can survive {n} more acceptor crashes."
+        ),
         0 => t!("Paxos can't survive an acceptor crash.").to_owned(),
         crashes => {
             tn!(crashes, "Paxos can survive {n} acceptor crash.", "Paxos can survive {n} acceptor crashes.")
@@ -180,6 +187,8 @@ fn obstacle(world: &World, unserved: &NodeSet) -> String {
         tn!(count, "Only {n} of {all} acceptors is working.", "Only {n} of {all} acceptors are working.", all)
     } else if world.running(Kind::Proposer).next().is_none() {
         t!("No proposer is running.").to_owned()
+    } else if let Some(loss) = lost_replies(world, cut_off.iter().copied(), world.config.acceptors()) {
+        loss
     } else if world.running(Kind::Proposer).all(|proposer| !has_quorum(world, proposer)) {
         t!("No proposer can reach a majority.").to_owned()
     } else if !cut_off.is_empty() {

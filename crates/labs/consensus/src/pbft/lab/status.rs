@@ -152,6 +152,11 @@ fn available(world: &World, group: Group) -> Description {
     let reserve = match crashes {
         None => t!("{count} honest replicas can reach each other; a quorum is {needed}.", count, needed),
         Some(0) => t!("A quorum needs all {count} remaining replicas, with none to spare.", count),
+        Some(crashes) if count < world.config.replicas() => tn!(
+            crashes,
+            "It can survive {n} more replica that crashes or lies.",
+            "It can survive {n} more replicas that crash or lie."
+        ),
         Some(crashes) => tn!(
             crashes,
             "It can survive {n} replica that crashes or lies.",

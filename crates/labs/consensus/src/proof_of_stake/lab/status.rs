@@ -242,6 +242,12 @@ fn finalizing(world: &World, group: &Electorate) -> Description {
     let share = group.percent();
     let reason = match margin.crashes {
         0 => t!("With {share}% of the stake voting, one more crash can stop finality.", share),
+        crashes if share < 100 => tn!(
+            crashes,
+            "With {share}% of the stake voting, finality survives {n} more crash.",
+            "With {share}% of the stake voting, finality survives {n} more crashes.",
+            share
+        ),
         crashes => tn!(
             crashes,
             "With {share}% of the stake voting, finality survives {n} crash.",

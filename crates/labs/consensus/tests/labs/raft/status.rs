@@ -47,7 +47,7 @@ fn a_request_to_a_crashed_server_is_explained_and_the_next_one_is_shown() {
     assert_status(&*world, Recovering, "Writes are resuming");
     assert!(matches!(last_part(&*world, CLIENT), Part::Note(note) if note.text == "next: x←2"));
     run_for(&mut *world, 2_000 * MS);
-    assert_status(&*world, Working, "can survive 1 crash");
+    assert_status(&*world, Working, "can survive 1 more crash");
 }
 
 #[test]

@@ -12,7 +12,7 @@ use crate::local_status::{
 };
 use crate::observed::{impaired_if, is_in_reach, needs_of, users};
 use netsplit_kit::reach::is_responsive;
-use netsplit_kit::status_words::names;
+use netsplit_kit::status_words::{lost_replies, names};
 use netsplit_sim::{Description, Need, NodeId, NodeSet, Observation, Request, Service, SideNote, Timing};
 use netsplit_text::t;
 
@@ -109,8 +109,12 @@ fn has_sequencer(world: &World, server: NodeId) -> bool {
 
 fn without_sequencer(world: &World, are_reads_stuck: bool) -> String {
     if is_responsive(world, SEQUENCER) {
-        let server = names(world, working_replicas(world).iter().filter(|it| lacks_sequencer(world, *it)));
-        t!("{server} can't reach the sequencer ({name}).", server, name = world.title(SEQUENCER))
+        let cut_off: NodeSet =
+            working_replicas(world).iter().filter(|it| lacks_sequencer(world, *it)).collect();
+        let server = names(world, cut_off.iter());
+        lost_replies(world, cut_off.iter(), [SEQUENCER]).unwrap_or_else(|| {
+            t!("{server} can't reach the sequencer ({name}).", server, name = world.title(SEQUENCER))
+        })
     } else if !can_reads_outlast_writes(world.config) {
         t!("Without the sequencer, even reads have to wait.").to_owned()
     } else if are_reads_stuck {

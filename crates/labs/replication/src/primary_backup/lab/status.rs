@@ -10,7 +10,7 @@ use crate::log_status::{available, side_notes};
 use crate::observed::{impaired_if, no_requests};
 use crate::primary_backup::{Config, Kind, PrimaryBackup};
 use netsplit_kit::reach::delivers;
-use netsplit_kit::status_words::names;
+use netsplit_kit::status_words::{lost_replies, names};
 use netsplit_sim::{
     Condition, Description, MS, Margin, Micros, Need, NodeId, NodeSet, Observation, Progress, Request,
     Service, ServiceState, Timing,
@@ -133,12 +133,14 @@ fn out_of_reach(world: &World) -> Option<String> {
     let needed = copies_needed(world);
     let all = world.config.servers;
     (!world.network.cuts.is_empty() && (1..needed).contains(&count)).then(|| {
-        t!(
-            "Clients can reach only {count} of the {all} servers, but a write needs {needed}.",
-            count,
-            all,
-            needed
-        )
+        lost_replies(world, world.running(Kind::Client), servers(world)).unwrap_or_else(|| {
+            t!(
+                "Clients can reach only {count} of the {all} servers, but a write needs {needed}.",
+                count,
+                all,
+                needed
+            )
+        })
     })
 }
 

@@ -10,6 +10,7 @@ use crate::quorum::versioning::reconciled;
 use crate::quorum::{Config, Quorum};
 use netsplit_kit::reach::components;
 use netsplit_kit::script::run_command;
+use netsplit_kit::status_words::lost_replies;
 use netsplit_sim::{
     Attempt, Description, Margin, Need, NodeId, NodeSet, Observation, Progress, Request, Service,
     ServiceState, SideNote, Timing,
@@ -186,8 +187,20 @@ fn margin(reach: &Reach, access: &Access, among: NodeSet) -> Option<Margin> {
 fn strength(reach: &Reach, margin: &Margin) -> String {
     let config = reach.world.config;
     let key = reach.key;
+    let is_reduced = margin.among.len() < reach.voters().count();
     match margin.crashes {
         0 => t!("The quorums for {key} have no replica to spare.", key),
+        crashes if is_reduced && !config.do_quorums_overlap() => tn!(
+            crashes,
+            "It can survive {n} more crash, but reads might be stale.",
+            "It can survive {n} more crashes, but reads might be stale."
+        ),
+        crashes if is_reduced => tn!(
+            crashes,
+            "The quorums for {key} can survive {n} more crash.",
+            "The quorums for {key} can survive {n} more crashes.",
+            key
+        ),
         crashes if !config.do_quorums_overlap() => tn!(
             crashes,
             "It can survive {n} crash, but reads might be stale.",
@@ -249,6 +262,9 @@ fn obstacle(reach: &Reach, unserved: &[&Access]) -> Option<String> {
     let worst = unserved.iter().min_by_key(|it| it.reached)?;
     let Access { read, write, .. } = **worst;
     let alike = unserved.iter().filter(|it| (it.read, it.write) == (read, write));
+    if let Some(loss) = lost_replies(world, alike.clone().map(|it| it.client), reach.voters()) {
+        return Some(loss);
+    }
     let clients = world.in_words(alike.map(|it| it.client));
     let r = read.needed;
     let w = write.needed;

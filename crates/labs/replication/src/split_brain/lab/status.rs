@@ -9,6 +9,7 @@ use super::picture::{acts_as_leader, running};
 use crate::observed::{are_links_even, impaired_if};
 use crate::split_brain::{Disk, Entry, SplitBrain, StorageOperation, Verdict};
 use netsplit_kit::reach::is_responsive;
+use netsplit_kit::status_words::lost_replies;
 use netsplit_sim::{
     Attempt, Condition, Description, Margin, Need, NodeId, NodeSet, Observation, Progress, Request, Service,
     ServiceState, SideNote, Timing,
@@ -108,8 +109,13 @@ fn is_depositing(world: &World, worker: NodeId) -> bool {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let served = observation.served();
-    let unserved = observation.unserved().iter().next();
-    let obstacle = observation.unserved().iter().find_map(|worker| obstacle(world, observation, worker));
+    // Of several workers with the same trouble, the reader is watching the leader.
+    let leader = world.monitors.leases.last().map(|held| held.right.holder);
+    let (mut stuck, others): (Vec<_>, Vec<_>) =
+        observation.unserved().iter().partition(|it| Some(*it) == leader);
+    stuck.extend(others);
+    let unserved = stuck.first().copied();
+    let obstacle = stuck.iter().find_map(|worker| obstacle(world, observation, *worker));
     let description = match observation.state {
         ServiceState::Working => late_write(world).or_else(|| Some(available(world, &served))),
         ServiceState::Blocked => Some(outage(world, obstacle)),
@@ -136,12 +142,18 @@ fn describe(world: &World, observation: &Observation) -> Description {
 fn available(world: &World, served: &NodeSet) -> Description {
     let is_fragile = is_fragile(world);
     let margin = margin(world, served).filter(|_| !is_fragile);
+    let is_reduced = margin.as_ref().is_some_and(|it| (it.among.len() as u64) < world.config.replicas);
     let reason = match margin.as_ref().map(|margin| margin.crashes) {
         None if is_fragile => {
             t!("Without the power switch, a leader that crashes can't be replaced.").to_owned()
         }
         None => String::new(),
         Some(0) => t!("The lock service has no replica to spare.").to_owned(),
+        Some(crashes) if is_reduced => tn!(
+            crashes,
+            "The lock service can survive {n} more crash.",
+            "The lock service can survive {n} more crashes."
+        ),
         Some(crashes) => {
             tn!(
                 crashes,
@@ -187,9 +199,11 @@ fn obstacle(world: &World, observation: &Observation, node: NodeId) -> Option<St
     if !is_responsive(world, world.config.storage()) {
         Some(t!("The storage is out of action.").to_owned())
     } else if !can_get_lease(world, node) {
-        Some(t!("{worker} can't reach a quorum of the replicas.", worker))
+        lost_replies(world, [node], world.config.replicas_ids())
+            .or_else(|| Some(t!("{worker} can't reach a quorum of the replicas.", worker)))
     } else if !reaches_bank(world, node) {
-        Some(t!("{worker} can't reach the storage.", worker))
+        lost_replies(world, [node], [world.config.storage()])
+            .or_else(|| Some(t!("{worker} can't reach the storage.", worker)))
     } else if lacks_stonith(world, node) && !observation.is_network_to_blame() {
         Some(t!("{worker} can't lead: STONITH needs the power switch, which is unavailable.", worker))
     } else {

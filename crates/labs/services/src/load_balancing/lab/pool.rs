@@ -32,6 +32,8 @@ pub struct Pool {
     pub spares: Vec<NodeId>,
     /// Whether a reachable server is still marked unhealthy.
     has_returning_server: bool,
+    /// Whether a reachable server is marked healthy.
+    pub has_healthy_server: bool,
     /// Whether an unreachable server is still marked healthy.
     pub has_undetected_failure: bool,
 }
@@ -53,6 +55,7 @@ impl Pool {
             pool.size += 1;
             pool.reachable.extend(reachable);
             pool.has_returning_server |= reachable.is_some() && backend.status == Status::Unhealthy;
+            pool.has_healthy_server |= reachable.is_some() && backend.status == Status::Healthy;
             pool.has_undetected_failure |= reachable.is_none() && backend.status == Status::Healthy;
         }
         pool
@@ -102,17 +105,20 @@ impl Pool {
         }
     }
 
-    /// Whether a recent fault has left a reachable server out of rotation, or an old connection still to be reset.
-    /// At other times, a busy server misses a health check now and then, which does no harm.
-    pub fn is_reconnecting(&self, world: &World) -> bool {
-        let aftermath = 4 * (world.config.check + world.slowest_delay());
-        if world.last_change_at.is_none_or(|at| world.now >= at + aftermath) {
+    /// Whether a recent fault has left a reachable server out of rotation. At other times, a busy server misses a
+    /// health check now and then, which does no harm.
+    pub fn awaits_health_check(&self, world: &World) -> bool {
+        self.has_returning_server && is_just_after_fault(world)
+    }
+
+    /// Whether a recent fault has left an old connection still to be reset.
+    pub fn has_broken_connection(&self, world: &World) -> bool {
+        if !is_just_after_fault(world) {
             return false;
         }
         let owes_reset = |node, peer| world.countdown(node, Timer::Broken(peer)).is_some();
         let mut peers = self.reachable.iter().copied().chain(world.running(Kind::Client));
-        self.has_returning_server
-            || peers.any(|peer| owes_reset(peer, BALANCER) || owes_reset(BALANCER, peer))
+        peers.any(|peer| owes_reset(peer, BALANCER) || owes_reset(BALANCER, peer))
             || has_just_lost_requests(world)
     }
 
@@ -125,6 +131,11 @@ impl Pool {
         };
         self.demand / (self.reachable.len() as u64).pow(draws)
     }
+}
+
+fn is_just_after_fault(world: &World) -> bool {
+    let aftermath = 4 * (world.config.check + world.slowest_delay());
+    world.last_change_at.is_some_and(|at| world.now < at + aftermath)
 }
 
 /// The reset that follows a broken connection can still be in flight, and costs further requests.

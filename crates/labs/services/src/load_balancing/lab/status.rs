@@ -111,7 +111,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         (Working, _) => (String::new(), load(world, &pool)),
         _ if !observation.unmet.is_empty() => Default::default(),
         (Partial, Some(trouble)) => lasting_trouble(world, &pool, trouble),
-        _ => (passing_trouble(world, &pool).unwrap_or_default().to_owned(), String::new()),
+        _ => passing_trouble(world, &pool).unwrap_or_default().map(str::to_owned).into(),
     };
     Description {
         evidence: evidence(world, &pool),
@@ -163,18 +163,25 @@ fn lasting_trouble(world: &World, pool: &Pool, trouble: Trouble) -> (String, Str
     (headline, why)
 }
 
-/// Returns the headline for trouble that the balancer usually gets over by itself.
-fn passing_trouble(world: &World, pool: &Pool) -> Option<&'static str> {
+/// Returns the headline and the reason for trouble that the balancer usually gets over by itself.
+fn passing_trouble(world: &World, pool: &Pool) -> Option<[&'static str; 2]> {
     let load = pool.load(world.config);
     let backlog = if load < HEAVY_LOAD { BACKLOG } else { 3 * BACKLOG };
+    let can_fail = t!("Requests can fail.");
+    let are_slow = t!("Requests are slow.");
     if pool.has_undetected_failure {
-        Some(t!("The balancer hasn't noticed the failure yet."))
+        Some([can_fail, t!("The balancer hasn't noticed the failure yet.")])
     } else if load >= 100 && !pool.spares.is_empty() {
-        Some(t!("Overloaded until standby servers have started."))
+        Some([are_slow, t!("Overloaded until standby servers have started.")])
     } else if longest_queue(world, pool) >= backlog {
-        Some(t!("The servers are clearing a backlog."))
+        Some([are_slow, t!("The servers are clearing a backlog.")])
+    } else if pool.has_broken_connection(world) {
+        Some([t!("A few requests can still fail."), t!("The fault has broken their connections.")])
+    } else if pool.awaits_health_check(world) {
+        let headline = if pool.has_healthy_server { t!("New requests succeed.") } else { can_fail };
+        Some([headline, t!("A server that is back has to pass a health check first.")])
     } else {
-        pool.is_reconnecting(world).then(|| t!("The balancer and its peers are reconnecting."))
+        None
     }
 }
 

@@ -5,6 +5,7 @@ use super::live::{World, order};
 use crate::disruption::needs_of;
 use crate::tracing::customer::GIVES_UP;
 use crate::tracing::{COLLECTOR, CUSTOMER, Config, Kind, SERVICES, Tracing, WEB};
+use netsplit_kit::status_words::lost_replies;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{
     Condition, Description, Fault, Need, NodeId, NodeSet, Observation, Request, Service, SideNote, Timing,
@@ -79,7 +80,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
 /// Names a call that the partition blocks, if the partition is to blame.
 fn obstacle(world: &World, observation: &Observation) -> Option<String> {
     let (caller, callee) = cut_call(world).filter(|_| observation.culprits == [Fault::Partition])?;
-    Some(t!("{caller} can't reach {callee}.", caller = world.title(caller), callee = world.title(callee)))
+    lost_replies(world, [caller], [callee]).or_else(|| {
+        Some(t!("{caller} can't reach {callee}.", caller = world.title(caller), callee = world.title(callee)))
+    })
 }
 
 /// Warns of an order that a fault might already have hit.

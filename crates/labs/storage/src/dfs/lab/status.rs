@@ -82,7 +82,8 @@ fn hidden_cut(world: &World) -> Option<(NodeId, NodeId)> {
     let is_in_use = |node: &NodeId| world.are_connected(*node, MASTER);
     world.ids().filter(is_in_use).find_map(|node| {
         let mut servers = world.running(Kind::ChunkServer).filter(is_in_use);
-        servers.find(|server| *server != node && !world.are_connected(node, *server)).map(|it| (node, it))
+        let server = servers.find(|server| *server != node && !world.are_connected(node, *server))?;
+        Some(if world.network.blocks(node, server) { (node, server) } else { (server, node) })
     })
 }
 

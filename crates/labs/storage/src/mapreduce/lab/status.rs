@@ -3,7 +3,7 @@
 use super::live::{World, count, needs_rerun};
 use super::picture::{is_trusted, job, redoing, worker, workers};
 use crate::mapreduce::{Job, MASTER, MapReduce, Task};
-use netsplit_kit::status_words::names;
+use netsplit_kit::status_words::{lost_replies, names};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, Need, NodeId, NodeSet, Observation, Progress, Repair, Request, Service,
@@ -164,13 +164,14 @@ fn is_output_lost(world: &World, job: &Job) -> bool {
 
 fn obstacle(world: &World, job: &Job) -> String {
     let broken_link = usable_workers(world)
-        .find_map(|a| Some([a, usable_workers(world).find(|b| !world.are_connected(a, *b))?]));
+        .find_map(|a| Some((a, usable_workers(world).find(|b| world.network.blocks(a, *b))?)));
     if usable_workers(world).next().is_none() {
-        t!("{master} can't reach any worker.", master = the_master())
+        lost_replies(world, [MASTER], world.ids())
+            .unwrap_or_else(|| t!("{master} can't reach any worker.", master = the_master()))
     } else if !world.config.again && is_output_lost(world, job) {
         t!("Some map output is missing, and re-execution is off.").to_owned()
-    } else if let Some(ends) = broken_link {
-        t!("{workers} can't reach each other for the shuffle.", workers = names(world, ends))
+    } else if let Some((one, other)) = broken_link {
+        t!("{one} can't reach {other} for the shuffle.", one = world.title(one), other = world.title(other))
     } else {
         String::new()
     }

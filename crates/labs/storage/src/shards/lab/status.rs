@@ -140,7 +140,7 @@ fn obstacle(world: &World, observation: &Observation) -> Option<Description> {
     let why =
         if has_stale_map { t!("The controller can't refresh stale maps.") } else { brief_cause(observation) };
     if parts.len() > NAMED_SHARDS_MAX || affected.iter().any(|it| parts_of(&observation.unmet, it) != parts) {
-        let loss = t!("{clients} can't reach some shards.", clients);
+        let loss = t!("{clients} can't use some shards.", clients);
         return (!observation.met.is_empty()).then(|| Description::new(loss, why));
     }
     let missing: Vec<Shard> = parts.into_iter().map(|part| shard(world, part)).collect();
