@@ -15,8 +15,8 @@ use netsplit_sim::{
 use netsplit_text::t;
 
 /// These settings only bring our own story, input or faults, which nobody expects in a blank example.
-const SAMPLE_SETTINGS: [&str; 9] =
-    ["accounts", "adversary", "asks", "by_itself", "euros", "liar", "pause", "rate", "slow"];
+const SAMPLE_SETTINGS: [&str; 10] =
+    ["accounts", "adversary", "asks", "by_itself", "euros", "liar", "order", "pause", "rate", "slow"];
 
 /// The start of a run. It is always valid for its lab.
 #[derive(Clone, Debug, PartialEq)]
