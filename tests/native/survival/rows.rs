@@ -2,7 +2,7 @@
 
 use netsplit_catalogue::link;
 use netsplit_engine::status::service_status;
-use netsplit_sim::{Input, NodeId, NodeSet, ServiceState, Sim};
+use netsplit_sim::{Input, NodeId, NodeSet, ServiceState, Sim, System};
 use netsplit_survival::{Finding, Kind, Outcome, Row, Survey, Table};
 use netsplit_test_support::runs::lab;
 
@@ -100,7 +100,7 @@ fn check_run(row: &Row, clients: &[NodeId]) {
 fn sentences_of(world: &dyn Sim) -> Vec<String> {
     let violations = world.verdicts().into_iter().filter_map(|verdict| verdict.violation);
     let mut all: Vec<String> = violations.map(|it| it.line.plain_text(&world.node_titles())).collect();
-    all.extend(world.service().and_then(|service| service.discarded()));
+    all.extend(world.service().and_then(System::discarded));
     all.push(service_status(world).text());
     all
 }

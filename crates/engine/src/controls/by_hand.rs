@@ -74,14 +74,15 @@ fn holds_by_own_setting(player: &Player) -> bool {
     player.world().setting(OWN_SETTING) == Some(1)
 }
 
-/// Notes that the reader has pressed *Play*. A lab's own setting is the very point of its scene, so it gives way
-/// only in a lesson.
-pub(super) fn note_play(playback: &mut Playback) {
+/// Plays the run, which ends a script by hand once it is used up. A lab's own setting is the very point of its
+/// scene, so it gives way only in a lesson.
+pub(super) fn play(playback: &mut Playback) {
     let player = playback.player();
     let is_lesson = player.timeline.branches.read_only_index().is_some();
     let wants_flow = player.world().holds_messages() && (is_lesson || !holds_by_own_setting(&player));
     drop(player);
     playback.wants_flow = wants_flow;
+    playback.set_playing(true);
 }
 
 /// Notes whether the reader's action goes on by hand, or leaves the script that holds the messages.

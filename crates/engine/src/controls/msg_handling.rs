@@ -16,10 +16,7 @@ impl Playback {
             }
             Msg::SetRunning(false) => self.set_playing(false),
             Msg::TogglePlay if self.is_playing() => self.set_playing(false),
-            Msg::SetRunning(true) | Msg::TogglePlay => {
-                by_hand::note_play(self);
-                self.set_playing(true);
-            }
+            Msg::SetRunning(true) | Msg::TogglePlay => by_hand::play(self),
             Msg::Seek(when) => {
                 self.set_playing(false);
                 self.runs().seek(side, when);
