@@ -2,7 +2,7 @@
 
 mod action_bar;
 mod cuts;
-mod extras;
+mod gesture;
 mod layout_animation;
 mod node;
 mod pointer;

@@ -39,7 +39,7 @@ pub struct Scene {
     pub layout: Rc<Layout>,
     pub cuts: Rc<Cuts>,
     pub attention: Attention,
-    pub figures: Option<DrawFigures>,
+    pub figures: DrawFigures,
     /// The places of the nodes, if they are a swarm.
     pub grid: Option<Rc<Grid>>,
 }
