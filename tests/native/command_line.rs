@@ -187,3 +187,45 @@ fn a_run_reports_its_status_and_explains_a_milestone() {
         );
     }
 }
+
+#[test]
+#[cfg(unix)]
+fn a_file_that_never_ends_is_refused() {
+    for command in ["run", "check", "lesson", "survive", "explore", "judge --model kv"] {
+        let arguments: Vec<&str> = command.split(' ').chain(["/dev/zero"]).collect();
+        let (code, _, complaint) = run_cli(&arguments);
+        assert_eq!(code, Some(2), "{command}");
+        assert!(
+            complaint.contains("/dev/zero: it is larger than the limit of 100 MB"),
+            "{command}: {complaint}"
+        );
+    }
+    let zeros = std::fs::File::open("/dev/zero").expect("every Unix has it");
+    let output = Command::new(NETSPLIT).args(["judge", "--model", "kv", "-"]).stdin(zeros).output();
+    let complaint = output.expect("the program was built").stderr;
+    assert!(String::from_utf8_lossy(&complaint).contains("larger than the limit"));
+}
+
+#[test]
+fn control_characters_from_outside_never_reach_the_terminal() {
+    const HOSTILE: &str = "x\u{1b}]0;title\u{7}\u{9b}2J\ry";
+    let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("control-characters.md");
+    std::fs::write(&file, format!("---\nlab: {HOSTILE}\n---\n# Title\n\nText.\n"))
+        .expect("the folder can be written");
+    let file = file.to_str().expect("the path is text");
+    let option = format!("--{HOSTILE}");
+    for arguments in [
+        &["run", file][..],
+        &["check", file],
+        &["check", "--json", file],
+        &["lesson", file],
+        &["list", HOSTILE],
+        &["run", "raft", "--seed", HOSTILE],
+        &["run", &option],
+    ] {
+        let (_, output, complaint) = run_cli(arguments);
+        let said = output + &complaint;
+        assert!(!said.contains(|it: char| it.is_control() && it != '\n'), "{arguments:?}: {said:?}");
+        assert!(said.contains("\\u00"), "{arguments:?} doesn't quote the text: {said:?}");
+    }
+}

@@ -1,5 +1,6 @@
 //! `netsplit check`.
 
+use crate::input;
 use crate::say::complain;
 use netsplit_catalogue::file::problems::{SourcePos, problems};
 use netsplit_catalogue::route::{self, Route};
@@ -100,7 +101,7 @@ fn check_argument(name: &str) -> Result<Vec<Entry>, String> {
         let short: String = name.chars().take(40).collect();
         return Ok(link(name, &short, 1));
     }
-    let text = std::fs::read_to_string(name).map_err(|why| format!("cannot read {name}: {why}"))?;
+    let text = input::text(name)?;
     if has_extension(name, "md") {
         return Ok(lesson(name, &text));
     }

@@ -3,6 +3,7 @@
 use crate::changes::{Changes, check_messages, misfit};
 use crate::extras::playground::read_protocol;
 use crate::extras::programs::load_module;
+use crate::input;
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{file, resolve};
@@ -12,7 +13,6 @@ use netsplit_lesson_format::{Lesson, Staging};
 use netsplit_lessons::check::Finding;
 use netsplit_lessons::example::{link, read_lesson, run_of_lesson};
 use netsplit_sim::{FormattedMs, MS, Micros, Sim, TimedInput, When};
-use std::io::Read;
 use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
@@ -180,7 +180,7 @@ impl Source {
         } else {
             // A pipe can be read only once.
             let path = Some(Path::new(&self.what)).filter(|path| path.is_file())?;
-            let file: serde_json::Value = serde_json::from_slice(&std::fs::read(path).ok()?).ok()?;
+            let file: serde_json::Value = serde_json::from_slice(&input::bytes(path).ok()?).ok()?;
             file["lab"].as_str()?.to_owned()
         };
         id.starts_with(MODULE_PREFIX).then_some(id)
@@ -239,11 +239,10 @@ fn is_protocol(path: &str) -> bool {
 /// Whether a file looks like a scenario. A trace also names its version and its lab, but has Lamport clocks.
 fn is_scenario(path: &Path) -> bool {
     // A log can be far larger than any scenario.
-    const HEAD_BYTES: u64 = 16 << 20;
-    let mut head = Vec::new();
-    let read = std::fs::File::open(path).and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
+    const HEAD_BYTES: usize = 16 << 20;
+    let head = std::fs::File::open(path).and_then(|file| input::head(file, HEAD_BYTES)).unwrap_or_default();
     let text = String::from_utf8_lossy(&head);
-    read.is_ok() && text.contains("\"version\"") && text.contains("\"lab\"") && !text.contains("\"lamport\"")
+    text.contains("\"version\"") && text.contains("\"lab\"") && !text.contains("\"lamport\"")
 }
 
 /// A scenario that plays a challenge and its solution.
@@ -266,7 +265,7 @@ fn is_file(name: &str) -> bool {
 }
 
 fn read(name: &str) -> Result<Start, String> {
-    let text = std::fs::read_to_string(name).map_err(|why| format!("cannot read {name}: {why}"))?;
+    let text = input::text(name)?;
     if text.trim_start().starts_with('{') {
         return file::read(&text).map(Start::from).map_err(|why| format!("{name}: {why}"));
     }
@@ -283,10 +282,9 @@ fn example_run(text: &str, name: &str) -> Result<Start, String> {
 /// Reads the lesson in a file or in an example's link.
 pub fn read_own_lesson(file_or_link: &str) -> Result<Lesson, String> {
     let (text, name) = match link::text_in(file_or_link) {
-        Some(text) => (text.map_err(|why| why.to_string()), LINK_NAME),
-        None => (std::fs::read_to_string(file_or_link).map_err(|why| why.to_string()), file_or_link),
+        Some(text) => (text.map_err(|why| format!("cannot read {LINK_NAME}: {why}"))?, LINK_NAME),
+        None => (input::text(file_or_link)?, file_or_link),
     };
-    let text = text.map_err(|why| format!("cannot read {name}: {why}"))?;
     read_lesson(&text).map_err(|findings| listed(&findings, name))
 }
 

@@ -1,6 +1,7 @@
 //! `netsplit judge`.
 
 use super::isolation;
+use crate::input;
 use crate::table::field;
 use clap::ValueEnum;
 use netsplit_checkers::events::{self, FailedCas, File};
@@ -14,7 +15,6 @@ use netsplit_sim::PropertyStatus;
 use netsplit_text::{counted, msg, noun, t, tr};
 use serde_json::{Value, json};
 use std::fmt::Write;
-use std::io::Read;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -131,7 +131,7 @@ struct Part {
 /// Checks a history and returns the text to print and the exit code.
 pub fn judge(args: &Args) -> Result<(String, ExitCode), String> {
     let shown = args.file.display();
-    let bytes = || bytes(args).map_err(|why| format!("cannot read {shown}: {why}"));
+    let bytes = || input::bytes_or_stdin(&args.file);
     match (args.model, args.consistency, args.level) {
         (DataModel::Transactions, Some(_), _) => {
             Err("--consistency doesn't apply to transactions. Use --level instead".to_owned())
@@ -194,15 +194,6 @@ fn operations(args: &Args, file: &File, consistency: Consistency) -> (String, Ex
         to_text(args, consistency, file, &parts, status)
     };
     (output, exit_code(status))
-}
-
-fn bytes(args: &Args) -> std::io::Result<Vec<u8>> {
-    if args.file.as_os_str() != "-" {
-        return std::fs::read(&args.file);
-    }
-    let mut bytes = Vec::new();
-    std::io::stdin().read_to_end(&mut bytes)?;
-    Ok(bytes)
 }
 
 fn by_key(file: &File, limit: u64) -> Vec<Part> {

@@ -6,6 +6,7 @@ mod common;
 mod experiment;
 mod explore;
 mod extras;
+mod input;
 mod isolation;
 mod judge;
 mod lesson;
@@ -173,8 +174,22 @@ fn arguments() -> Vec<OsString> {
     words
 }
 
+/// Prints the help, or says what is wrong with the arguments.
+fn explain_usage(why: &clap::Error) -> ExitCode {
+    // Clap would quote the argument as it is, and a pattern such as `*` can turn any file's name into one.
+    let has_controls = std::env::args_os().any(|word| word.to_string_lossy().contains(char::is_control));
+    if !(has_controls && why.use_stderr()) {
+        why.exit();
+    }
+    say::complain(why.render().to_string().trim_end());
+    ExitCode::from(2)
+}
+
 fn main() -> ExitCode {
-    let Cli { language, command } = Cli::parse_from(arguments());
+    let Cli { language, command } = match Cli::try_parse_from(arguments()) {
+        Ok(cli) => cli,
+        Err(why) => return explain_usage(&why),
+    };
     languages::switch_to_bundled(&language);
     extras::register();
     progress::start();

@@ -89,7 +89,7 @@ pub fn read_protocol(path: &str, exercise: Option<&str>) -> Result<&'static Lab,
             known.join(", ")
         ));
     }
-    let source = std::fs::read_to_string(path).map_err(|why| format!("cannot read {path}: {why}"))?;
+    let source = crate::input::text(path)?;
     let lab = labs::find(&program_id(&source, exercise)).expect("any text is a program");
     match Program::of(lab).and_then(|program| program.load_mistake.as_ref()) {
         Some(mistake) => Err(format!("{path}: {mistake}")),

@@ -1,14 +1,10 @@
 //! Loads WebAssembly modules, for tests and for the links that name them.
 
-use crate::progress;
+use crate::{input, progress};
 use netsplit_catalogue::labs;
 use netsplit_programs::lab::{LabId, Module, ModuleHash};
 use netsplit_programs::runtime::Program;
 use std::path::Path;
-
-pub fn read(path: &Path) -> Result<Vec<u8>, String> {
-    std::fs::read(path).map_err(|why| format!("cannot read {}: {why}", path.display()))
-}
 
 pub fn compile(path: &Path, bytes: &[u8], arguments: &[String]) -> Result<Program, String> {
     let name = path.display();
@@ -34,7 +30,7 @@ pub fn load_module(lab: Option<&str>, bin: Option<&Path>) -> Result<(), String> 
 fn register_lab(id: &str, path: &Path) -> Result<(), String> {
     let id = LabId::parse(id).ok_or("this run doesn't name a valid module and workload")?;
     let name = path.display().to_string();
-    let bytes = read(path)?;
+    let bytes = input::bytes(path)?;
     let hash = ModuleHash::of(&bytes);
     if hash != id.module {
         return Err(format!(

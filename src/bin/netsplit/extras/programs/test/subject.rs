@@ -23,7 +23,7 @@ impl Subject {
         if !is_module(&args.bin) {
             return Self::native(args);
         }
-        let bytes = module::read(&args.bin)?;
+        let bytes = crate::input::bytes(&args.bin)?;
         Ok(Subject::Module(module::compile(&args.bin, &bytes, &args.arguments)?, ModuleHash::of(&bytes)))
     }
 
