@@ -16,6 +16,7 @@ const TEXT_MAX: usize = 2_000;
 pub const TIME_MAX: Micros = 1 << 50;
 /// How many findings of one kind are kept. Later ones usually follow from the first.
 const FINDINGS_MAX: usize = 3;
+const MORE_FINDINGS: &str = "more-findings";
 /// The maximum number of rows of bars in a lane.
 const ROWS_MAX: usize = 6;
 /// The maximum number of faults that get a bar. Every frame of the viewer looks at all of them.
@@ -143,10 +144,16 @@ impl Builder {
         }
     }
 
-    /// Records a finding, unless the limit for its kind has been reached.
+    /// Records a finding. Once the limit for its kind has been reached, a remark says so instead.
     pub fn report(&mut self, finding: Finding) {
         if self.run.findings.iter().filter(|other| other.kind == finding.kind).count() < FINDINGS_MAX {
             self.run.findings.push(finding);
+        } else if self.run.remarks.iter().all(|remark| remark.kind != MORE_FINDINGS) {
+            let message = t!(
+                "There are more findings. Only the first {count} of each kind are listed.",
+                count = FINDINGS_MAX
+            );
+            self.remark(Finding::new(MORE_FINDINGS, Vec::new(), message, ""));
         }
     }
 

@@ -42,8 +42,8 @@ pub fn links_view(part: &PartProps) -> Html {
     let view = part.opened.view.borrow();
     let has_roles = log.format.is_text_log()
         && (log.format == Format::Course || run.states.iter().any(|changes| !changes.is_empty()));
-    let ours =
-        has_roles.then(|| counterpart(run, view.finding(run).map_or(view.selected, |finding| finding.at)));
+    let event = view.finding(run).map_or(view.selected, |finding| finding.at);
+    let ours = has_roles.then(|| counterpart(run, event)).flatten();
     let board = if run.findings.is_empty() {
         t!("Open on the consistency board")
     } else {

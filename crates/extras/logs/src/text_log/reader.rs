@@ -8,10 +8,10 @@ use super::time::SECOND;
 use super::{Line, course};
 use crate::builder::{Builder, printable};
 use crate::{Axis, Finding, Format, ImportError, Run};
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 use std::borrow::Cow;
 
-const FATAL_ERROR: &str = "fatal-error";
+pub const FATAL_ERROR: &str = "fatal-error";
 
 pub struct Reader<'a> {
     format: Format,
@@ -21,6 +21,24 @@ pub struct Reader<'a> {
     messages: Messages<'a>,
     monitor: Monitor,
     test: TestResult,
+    /// One entry for each of the run's findings of the kind [`FATAL_ERROR`].
+    stops: Vec<Stops>,
+}
+
+/// The times at which one server stopped for the same reason, as it does in a crash loop.
+struct Stops {
+    lane: u16,
+    /// The reason, as it was first given.
+    said: String,
+    count: u64,
+    /// The index of the finding.
+    finding: usize,
+}
+
+/// Returns whether two errors differ only in their numbers, such as times and indexes.
+fn is_same_error(one: &str, other: &str) -> bool {
+    let is_word = |character: &char| !character.is_ascii_digit();
+    one.chars().filter(is_word).eq(other.chars().filter(is_word))
 }
 
 impl<'a> Reader<'a> {
@@ -39,6 +57,7 @@ impl<'a> Reader<'a> {
             messages: Messages::default(),
             monitor: Monitor::default(),
             test: TestResult::default(),
+            stops: Vec::new(),
         })
     }
 
@@ -89,18 +108,44 @@ impl<'a> Reader<'a> {
         let lane = own.lane;
         // A logger reports a panic, and then Go's runtime reports it again.
         let same_panic = findings.iter_mut().rfind(|finding| {
-            let earlier = &events[finding.at as usize];
+            let earlier = &events[finding.events.last().map_or(finding.at, |last| *last) as usize];
             finding.kind == FATAL_ERROR && earlier.lane == lane && own.at - earlier.at <= SECOND
         });
         if let Some(finding) = same_panic.filter(|_| runner::is_panic(reason.trim_start())) {
             finding.events.push(event);
         } else {
-            let message =
-                t!("A server stopped with a fatal error: {said}", said = printable(reason.trim(), 200));
-            self.builder.report(Finding::new(FATAL_ERROR, vec![event], message, ""));
+            self.report_stop(event, lane, &printable(reason.trim(), 200));
         }
         if Some(lane) != self.builder.run.outside_lane {
             self.monitor.fault(&mut self.builder, event, lane, Fault::Crash);
+        }
+    }
+
+    fn report_stop(&mut self, event: u32, lane: u16, said: &str) {
+        let run = &mut self.builder.run;
+        // Lines that name no server might come from several.
+        let is_server = Some(lane) != run.outside_lane;
+        let earlier =
+            self.stops.iter_mut().find(|it| is_server && it.lane == lane && is_same_error(&it.said, said));
+        if let Some(stops) = earlier {
+            stops.count += 1;
+            let message = tn!(
+                stops.count,
+                "{node} stopped {n} time with a fatal error: {said}",
+                "{node} stopped {n} times with a fatal error: {said}",
+                node = run.lane(lane),
+                said = stops.said
+            );
+            let finding = &mut run.findings[stops.finding];
+            finding.message = message;
+            finding.events.push(event);
+            return;
+        }
+        let finding = run.findings.len();
+        let message = t!("A server stopped with a fatal error: {said}", said);
+        self.builder.report(Finding::new(FATAL_ERROR, vec![event], message, ""));
+        if finding < self.builder.run.findings.len() {
+            self.stops.push(Stops { lane, said: said.to_owned(), count: 1, finding });
         }
     }
 

@@ -166,7 +166,7 @@ fn a_log_event_links_to_a_matching_moment_in_the_raft_lab() {
         (&["LEAD S0 became leader T1"], "commits all entries"),
     ];
     for (lines, wanted) in cases {
-        let address = counterpart(&run(&log(lines)), lines.len() as u32 - 1).address;
+        let address = counterpart(&run(&log(lines)), lines.len() as u32 - 1).expect("the lab has it").address;
         let Ok(Route::Lab(scenario)) = route::parse(&address) else { panic!("{address}") };
         let player = player_of(&scenario);
         let now = player.current_instant();

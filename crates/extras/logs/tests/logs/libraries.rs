@@ -1,7 +1,7 @@
 //! Tests for the logs of etcd and of HashiCorp's Raft.
 
 use super::{authors, file, findings, lines_and_times, read, run, together};
-use netsplit_logs::{CheckStatus, Format, Run};
+use netsplit_logs::{CheckStatus, Format, Run, counterpart};
 use netsplit_sim::Health;
 
 const ONE: &str = "1a00000000000001";
@@ -95,6 +95,30 @@ fn a_panic_that_is_printed_twice_is_one_finding() {
     let run = run(&file("cases/etcd-panic.log"));
     assert_eq!(findings(&run), [("fatal-error", vec![3, 4])]);
     assert!(run.findings[0].message.ends_with("the commit index 57 lies beyond the log"));
+}
+
+#[test]
+fn a_followers_crash_loop_is_one_finding_and_no_crash_of_a_leader() {
+    let run = run(&file("cases/etcd-crash-loop.log"));
+    assert_eq!(findings(&run), [("fatal-error", vec![2, 4, 6, 8, 10])]);
+    assert_eq!(
+        run.findings[0].message,
+        "aaaa1111bbbb2222 stopped 5 times with a fatal error: cannot apply an entry"
+    );
+    assert!((0..10).all(|event| counterpart(&run, event).is_none()));
+}
+
+#[test]
+fn different_fatal_errors_are_findings_of_their_own_and_none_is_dropped_in_silence() {
+    let with_errors = |errors: [&str; 5]| {
+        let log = file("cases/etcd-crash-loop.log");
+        run(&errors.iter().fold(log, |log, error| log.replacen("cannot apply an entry", error, 1)))
+    };
+    let two = with_errors(["no disk", "index 9", "index 10", "no disk", "index 11"]);
+    assert_eq!(findings(&two), [("fatal-error", vec![2, 8]), ("fatal-error", vec![4, 6, 10])]);
+    assert!(two.remarks.is_empty());
+    let five = with_errors(["a", "b", "c", "d", "e"]);
+    assert_eq!((five.findings.len(), five.remarks.len()), (3, 1));
 }
 
 #[test]
