@@ -16,6 +16,7 @@ mod histories;
 mod incidents;
 mod judge;
 mod judge_command;
+mod keyboard_layouts;
 mod lab_template;
 mod leaving_a_script;
 mod lesson_guide;

@@ -3,6 +3,7 @@
 use super::editor::{Event, ExampleEditor, Shown};
 use super::{Editor, Purpose, Slots, list, value_of};
 use crate::page::widgets::icons::{self, icon};
+use crate::page::widgets::keyboard::key_press;
 use crate::platform;
 use netsplit_engine::controls::Playback;
 use netsplit_engine::player::Player;
@@ -148,7 +149,7 @@ impl ExampleEditor {
     pub(super) fn undo_key(&self) -> Callback<KeyboardEvent> {
         let send = self.send.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let is_undo = (event.ctrl_key() || event.meta_key()) && !event.shift_key() && event.key() == "z";
+            let is_undo = key_press(&event).is_undo();
             if is_undo && !event.target_unchecked_into::<Element>().has_attribute("data-own-undo") {
                 event.prevent_default();
                 send.emit(Event::Undo);

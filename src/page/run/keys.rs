@@ -1,7 +1,8 @@
 //! Keyboard shortcuts. Decides whether a key press is meant for the page and, if so, maps it to a message.
 
+use crate::page::widgets::keyboard::key_press;
 use crate::platform::{self, Listener};
-use netsplit_engine::controls::keys::{KeyPress, msg_for_key};
+use netsplit_engine::controls::keys::msg_for_key;
 use netsplit_engine::controls::{LessonAction, Msg, PlayerHandle, Selection};
 use yew::html::Scope;
 use yew::prelude::*;
@@ -78,18 +79,15 @@ pub fn msg_for_key_event(
     if held {
         return None;
     }
-    let control = event.ctrl_key() || event.meta_key();
     let alt = event.alt_key();
     let shift = event.shift_key();
-    msg_for_key(&KeyPress { key: &key, code: &event.code(), alt, shift, control }, player, selection).map(
-        |msg| match (&*key, lesson) {
-            // Presentation clickers step through a lesson. Some send arrow keys instead of Page Up and Page
-            // Down.
-            ("PageUp", true) => Msg::Lesson(LessonAction::BackByClicker),
-            ("PageDown", true) => Msg::Lesson(LessonAction::ContinueByClicker),
-            ("ArrowLeft", true) if room && !shift && !alt => Msg::Lesson(LessonAction::BackByClicker),
-            ("ArrowRight", true) if room && !shift && !alt => Msg::Lesson(LessonAction::ContinueByClicker),
-            _ => msg,
-        },
-    )
+    msg_for_key(&key_press(event), player, selection).map(|msg| match (&*key, lesson) {
+        // Presentation clickers step through a lesson. Some send arrow keys instead of Page Up and Page
+        // Down.
+        ("PageUp", true) => Msg::Lesson(LessonAction::BackByClicker),
+        ("PageDown", true) => Msg::Lesson(LessonAction::ContinueByClicker),
+        ("ArrowLeft", true) if room && !shift && !alt => Msg::Lesson(LessonAction::BackByClicker),
+        ("ArrowRight", true) if room && !shift && !alt => Msg::Lesson(LessonAction::ContinueByClicker),
+        _ => msg,
+    })
 }

@@ -2,6 +2,7 @@
 
 pub mod file_button;
 pub mod icons;
+pub mod keyboard;
 pub mod lazy_view;
 pub mod markup;
 pub mod memo;

@@ -6,38 +6,76 @@ use netsplit_sim::{CommandCall, Health, Input, NodeId};
 use netsplit_text::t;
 
 /// A key press, independent of the browser's event types.
-pub struct KeyPress<'a> {
+pub struct KeyPress {
     /// The key's value, such as `ArrowLeft` or `k`.
-    pub key: &'a str,
+    pub key: String,
     /// The physical key, such as `Digit1`.
-    pub code: &'a str,
+    pub code: String,
+    /// Alt, or `AltGr`.
     pub alt: bool,
     pub shift: bool,
     /// Ctrl, or Cmd on a Mac.
     pub control: bool,
 }
 
+impl KeyPress {
+    /// Returns the key by which shortcuts know this press, with letters in lower case.
+    ///
+    /// That is the character which the key types, wherever the layout puts it. Only keys that can't type their
+    /// shortcut go by their place: the letters of other alphabets, and a row of digits that needs Shift, as in
+    /// French.
+    pub fn shortcut(&self) -> String {
+        /// Greek is the first alphabet after Latin in Unicode.
+        const FIRST_NON_LATIN: char = '\u{370}';
+        let is_non_latin = !self.alt && self.key.starts_with(|first| first >= FIRST_NON_LATIN);
+        let is_shortcut = matches!(&*self.key, "/" | "?" | ".")
+            || self.key.starts_with(|first: char| first.is_ascii_alphanumeric());
+        let key = match (self.code.strip_prefix("Key"), self.code.strip_prefix("Digit"), &*self.code) {
+            (Some(letter), ..) if is_non_latin => letter,
+            (_, Some(digit), _) if !(is_shortcut || self.shift || self.alt) => digit,
+            (.., "Period") if is_non_latin && !self.shift => ".",
+            (.., "Slash") if is_non_latin && self.shift => "?",
+            (.., "Slash") if is_non_latin => "/",
+            _ => &self.key,
+        };
+        if key.len() == 1 { key.to_ascii_lowercase() } else { key.to_owned() }
+    }
+
+    /// Whether Ctrl or Cmd is held for a command. Windows also reports it for `AltGr`, together with Alt.
+    pub fn is_command(&self) -> bool {
+        self.control && !self.alt
+    }
+
+    pub fn is_undo(&self) -> bool {
+        self.is_command() && !self.shift && self.shortcut() == "z"
+    }
+}
+
 /// Maps a key press to a message, given the current selection.
 pub fn msg_for_key(press: &KeyPress, player: &PlayerHandle, selection: Option<Selection>) -> Option<Msg> {
-    if press.control {
-        return (press.key.eq_ignore_ascii_case("z") && !press.shift).then_some(Msg::Undo);
+    if press.is_command() {
+        return press.is_undo().then_some(Msg::Undo);
     }
     let step = match (press.alt, press.shift) {
         (true, _) => StepSize::Event,
         (_, true) => StepSize::Milestone,
         _ => StepSize::Story,
     };
-    match press.key {
+    let key = press.shortcut();
+    match &*key {
+        // Some layouts type this with AltGr.
+        "?" => return Some(Msg::Dialog(Some(Dialog::Help))),
+        _ if press.control => return None,
         "ArrowLeft" => return Some(Msg::Back(step)),
         "ArrowRight" => return Some(Msg::Forward(step)),
         _ if press.alt => return None,
         _ => {}
     }
-    if let Some(digit) = press.code.strip_prefix("Digit").and_then(|digit| digit.parse::<u16>().ok()) {
+    if let Ok(digit) = key.parse::<u16>() {
         let known = digit > 0 && usize::from(digit) <= player.get().node_names().len();
         return known.then(|| Msg::Select(Some(Selection::Node(NodeId(digit - 1)))));
     }
-    let msg = match press.key {
+    let msg = match &*key {
         " " => Msg::TogglePlay,
         "PageUp" => Msg::Back(StepSize::Mark),
         "PageDown" => Msg::Forward(StepSize::Mark),
@@ -48,8 +86,7 @@ pub fn msg_for_key(press: &KeyPress, player: &PlayerHandle, selection: Option<Se
         },
         "End" => Msg::SeekToEnd,
         "Escape" => Msg::Select(None),
-        "?" => Msg::Dialog(Some(Dialog::Help)),
-        key => return letter(&key.to_ascii_lowercase(), player, selection),
+        key => return letter(key, player, selection),
     };
     Some(msg)
 }

@@ -3,6 +3,7 @@
 
 use super::protocol_panels::epoch_colour_css_class;
 use crate::page::widgets::icons::{self, icon};
+use crate::page::widgets::keyboard::key_press;
 use gloo_events::EventListener;
 use netsplit_draw::class::class;
 use netsplit_draw::describe::name;
@@ -197,10 +198,11 @@ fn keys(act: &Callback<Vec<CommandCall>>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         // Suppress the page's keyboard shortcuts while the reader is typing.
         event.stop_propagation();
-        if !(event.ctrl_key() || event.meta_key()) {
+        let press = key_press(&event);
+        if !press.is_command() {
             return;
         }
-        let name = match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
+        let name = match (press.shortcut().as_str(), press.shift) {
             ("z", false) => "undo",
             ("z", true) | ("y", _) => "redo",
             _ => return,

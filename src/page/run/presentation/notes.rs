@@ -3,6 +3,7 @@
 
 use super::audience::broadcast_channel_name;
 use crate::page::widgets::icons::logo;
+use crate::page::widgets::keyboard::key_press;
 use crate::page::widgets::theme;
 use crate::platform::{self, Channel, Listener};
 use gloo_timers::callback::Interval;
@@ -220,7 +221,7 @@ impl SpeakerNotesWindow {
     /// Maps a key to a speaker action. Supports the keys of a presentation remote and some of the audience
     /// window's shortcuts.
     fn pressed(&self, event: &KeyboardEvent) -> Option<SpeakerAction> {
-        let key = event.key();
+        let key = key_press(event).shortcut();
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return None;
         }
@@ -233,8 +234,8 @@ impl SpeakerNotesWindow {
             ("ArrowRight", true) => SpeakerAction::NextMilestone,
             ("ArrowLeft", true) => SpeakerAction::PreviousMilestone,
             (" ", _) => SpeakerAction::Toggle,
-            ("b" | "B", _) => SpeakerAction::Black,
-            ("h" | "H", _) => SpeakerAction::Heal,
+            ("b", _) => SpeakerAction::Black,
+            ("h", _) => SpeakerAction::Heal,
             ("Escape", _) => SpeakerAction::Spotlight(spot?),
             _ => return None,
         })

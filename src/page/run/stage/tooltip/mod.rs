@@ -6,6 +6,7 @@
 mod tip;
 
 use super::props::StageProps;
+use crate::page::widgets::keyboard::key_press;
 use crate::platform;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
@@ -257,8 +258,8 @@ fn on_key(event: &KeyboardEvent) -> Option<Message> {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
-    match event.key().as_str() {
-        "i" | "I" => Some(Message::Ask(if event.shift_key() { Request::Previous } else { Request::Next })),
+    match key_press(event).shortcut().as_str() {
+        "i" => Some(Message::Ask(if event.shift_key() { Request::Previous } else { Request::Next })),
         "Enter" | " " => Some(Message::Close),
         // In a swarm, the arrow keys change the node without moving the focus.
         key => (key.starts_with("Arrow") && !event.shift_key()).then_some(Message::Ask(Request::Focus)),
