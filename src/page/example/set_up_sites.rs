@@ -146,8 +146,7 @@ impl Forms<'_> {
         let nodes = |site: Option<usize>| -> Html {
             let place = site.map_or(t!("No site"), |site| names[site].as_str());
             let chip = |node: &NodeForm| {
-                let title =
-                    self.player.world().short_titles().get(node.id.index()).unwrap_or(&node.name).clone();
+                let title = node.title.clone();
                 let name = node.name.clone();
                 let onchange = self.sender(move |_: web_sys::Event| Event::Move(name.clone(), site));
                 html! {

@@ -17,7 +17,7 @@ pub fn mover_view(player: &PlayerHandle, spare_sites: &[String], dispatch: &Call
     let menu = |server: NodeId| {
         let home = Site::of(world.given_sites(), server).map_or("", |site| site.name.as_str());
         let node = world.node_names()[server.index()].clone();
-        let title = world.short_titles()[server.index()].clone();
+        let title = run.node_titles()[server.index()].clone();
         let player = player.clone();
         let onchange = dispatch.reform(move |event: Event| {
             let site = event.target_unchecked_into::<HtmlSelectElement>().value();
