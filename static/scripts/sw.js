@@ -12,13 +12,12 @@ const NAME = PREFIX + VERSION;
 // the install fails and the browser retries later.
 addEventListener("install", (event) => event.waitUntil(fetchAll()));
 
-// Exercises, the playground, examples, the log viewer and the sandbox for modules are large, so only their users cache them. `word`
+// Exercises, the playground, the log viewer and the sandbox for modules are large, so only their users cache them. `word`
 // matches a feature's file names, `borrows` those that it needs from other features, `address` matches its routes, and `file` is in an older
 // cache if the feature was used before.
 const OPTIONAL = [
   { word: "practice", address: /#\/(practice|exam|homework|mark|course\b)/, file: "practice.css" },
   { word: "playground", address: /#\/playground/, file: "playground/playground.css" },
-  { word: "example", address: /#\/edit/, file: "example.css" },
   { word: "own_runs", address: /#\/(code|open)/, file: "own_runs.css" },
   { word: "programs", borrows: /(_common|_own_runs)\.wasm$/, file: "programs.css" },
 ];

@@ -48,10 +48,25 @@ const offline = (page) => page.locator('meta[name="netsplit"]').getAttribute("da
 const build = (page) => page.evaluate(() => document.querySelector('meta[name="netsplit"]').dataset.module);
 const caches = (page) => page.evaluate(() => globalThis.caches.keys());
 
+// Returns the files that aren't cached, although they belong to no extra or a part of the core needs them.
+const missingFromCore = (page) =>
+  page.evaluate(async () => {
+    const isExtra = (name) => /practice|playground|own_runs|programs/.test(name);
+    const { module } = document.querySelector('meta[name="netsplit"]').dataset;
+    const { parts } = await import(new URL(module.replace(/\.js$/, "-modules.js"), document.baseURI));
+    const modules = [...parts].flatMap(([part, files]) => (isExtra(part) ? [] : files.map((file) => module.replace(/\.js$/, `-${file}.wasm`))));
+    const { hashes } = await (await fetch("files.json")).json();
+    const others = Object.keys(hashes).filter((path) => !isExtra(path) && !/^index\.html$|-narrow-/.test(path));
+    const paths = [...new Set([...modules, ...others])];
+    const found = await Promise.all(paths.map((path) => globalThis.caches.match(path, { ignoreVary: true })));
+    return paths.filter((_, index) => !found[index]);
+  });
+
 // Serve from a sub-path, which is the harder case.
-offlineTest("after one visit, labs, a lesson and the export dialog work offline", { base: SUB_PATH }, async ({ context, page, server, base }) => {
+offlineTest("after one visit, labs, a lesson, Set up and the export dialog work offline", { base: SUB_PATH }, async ({ context, page, server, base }) => {
   await open(page, base);
   await kept(page);
+  assert.deepEqual(await missingFromCore(page), []);
   await server.close();
   await context.setOffline(true);
   // Lazily loaded modules are available even without a reload.
@@ -78,6 +93,10 @@ offlineTest("after one visit, labs, a lesson and the export dialog work offline"
   await page.reload();
   await page.getByRole("region", { name: "Lesson" }).waitFor();
   // A dialog that was never opened online works too.
+  await page.goto("about:blank");
+  await page.goto(`${base}#/raft?seed=7`);
+  await button(page, "Set up").first().click();
+  await button(page, "Add sites").waitFor();
   await page.goto("about:blank");
   await page.goto(`${base}#/raft?seed=7`);
   await button(page, "Share this moment").click();

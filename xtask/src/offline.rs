@@ -53,8 +53,8 @@ fn listed((path, hash): &Hashed) -> String {
 /// Returns the files to cache with their hashes, sorted by path.
 fn files(dist: &Path) -> Outcome<Vec<Hashed>> {
     let mut found = site_files::hashed(dist)?;
-    // Only host pages use the figures.
-    found.retain(|(path, _)| !path.starts_with("figures/"));
+    // Only host pages use the narrow figures. The others go into the zip that *Embed* offers.
+    found.retain(|(path, _)| !(path.starts_with("figures/") && path.contains("-narrow")));
     Ok(found)
 }
 
