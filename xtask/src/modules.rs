@@ -375,7 +375,16 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
             [first, ..] => drop(plan.common.insert(format!("{}_joined", first.name), pieces)),
         }
     }
+    plan.common = plan.common.into_iter().enumerate().map(named_for_offline_use).collect();
     plan
+}
+
+/// Renames a file that examples need, if it is named after an extra. static/scripts/sw.js would cache it only for
+/// that extra's users.
+fn named_for_offline_use((index, (name, chunks)): (usize, (String, Vec<Shared>))) -> (String, Vec<Shared>) {
+    let is_for_examples = chunks.iter().flat_map(|one| &one.users).any(|user| user.starts_with(EXAMPLE));
+    let names_extra = [OWN_RUNS, PLAYGROUND, PRACTICE, PROGRAMS].iter().any(|extra| name.contains(extra));
+    (if is_for_examples && names_extra { format!("common_{EXAMPLE}_{index}") } else { name }, chunks)
 }
 
 /// Names the file for code that the `programs…` parts share with `users`, if that is one part or only optional
@@ -517,6 +526,14 @@ mod tests {
         let files = ["board_common", "own_runs_common", "own_runs_playground_common", "programs_common"];
         assert_eq!(plan.common.keys().collect::<Vec<_>>(), files);
         assert_eq!(plan.with_few_labs, chunks[4..]);
+    }
+
+    #[test]
+    fn no_file_that_examples_need_is_named_after_an_extra() {
+        let users: [&[&str]; 2] =
+            [&["example_editor", "practice"], &["example_editor", "own_runs", "practice"]];
+        let plan = plan(users.map(|users| shared("chunk", users, 9)).to_vec(), &["a".to_owned()]);
+        assert_eq!(plan.common.keys().collect::<Vec<_>>(), ["common_example_0", "common_example_1"]);
     }
 
     #[test]
