@@ -13,7 +13,7 @@ mod page;
 #[cfg_attr(not(feature = "extras"), allow(unused_imports, reason = "only extras use some of its re-exports"))]
 mod platform;
 
-use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::lazy::{Lazy, lazy, note_outdated};
 use netsplit_catalogue::{labs, languages, resolve};
 use netsplit_engine::search::Job;
 use page::{App, plugins};
@@ -24,7 +24,8 @@ fn main() {
     page::extras::register();
     let is_worker = platform::serve(|job| Box::pin(begin(job)));
     if !is_worker {
-        platform::install_panic_card();
+        platform::report_panics();
+        std::mem::forget(platform::listen(platform::OUTDATED, |_| note_outdated()));
     }
 }
 

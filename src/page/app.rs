@@ -13,10 +13,11 @@ use crate::page::reference::glossary::GLOSSARY;
 use crate::page::reference::partition_comparison::SPLIT;
 use crate::page::reference::real_systems::SYSTEMS;
 use crate::page::run::presentation::NOTES;
+use crate::page::widgets::error_text::text_with_code_view;
 use crate::page::widgets::theme;
 use crate::platform;
 use netsplit_catalogue::labs;
-use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
+use netsplit_catalogue::lazy::{Lazy, LoadError, is_outdated, lazy};
 use netsplit_catalogue::route::{Route, playground};
 use netsplit_engine::extras::PLAYGROUND_PREFIX;
 use netsplit_text::{t, tr};
@@ -69,12 +70,16 @@ impl Component for App {
         let navigated = platform::listen("hashchange", move |_| link.send_message(Event::Navigated));
         let link = ctx.link().clone();
         let scheme = platform::listen_media(theme::DARK, move |_| link.send_message(Event::ThemeChanged));
+        let printing =
+            platform::listen("beforeprint", |_| platform::set_root_attribute("data-theme", "light"));
+        let link = ctx.link().clone();
+        let printed = platform::listen("afterprint", move |_| link.send_message(Event::ThemeChanged));
         let [drag, dropped] = dropped_file::listen_for_files();
         open(0, ctx.link());
         App {
             page: PageState::Loading,
             visit: 0,
-            _listeners: [Some(navigated), Some(drag), Some(dropped), scheme].into_iter().flatten().collect(),
+            _listeners: [navigated, drag, dropped, printing, printed].into_iter().chain(scheme).collect(),
         }
     }
 
@@ -212,7 +217,7 @@ fn invalid_link_view(why: &str, lab: Option<&'static str>) -> Html {
         <main class="refusal">
             <div class="card" role="alert">
                 <h1>{ t!("This link can't be opened") }</h1>
-                <p>{ why }</p>
+                <p>{ text_with_code_view(why) }</p>
                 <p class="buttons">
                     if let Some(query) = platform::hash().strip_prefix("#/lesson?text=") {
                         <a class="btn primary" href={format!("#/edit?text={query}")}>{ t!("Edit") }</a>
@@ -228,13 +233,14 @@ fn invalid_link_view(why: &str, lab: Option<&'static str>) -> Html {
 
 /// Reports that part of the program failed to load, and offers to try again.
 fn load_failure_view(why: &LoadError) -> Html {
+    let again = if is_outdated() { t!("Reload the page") } else { t!("Try again") };
     platform::set_title("Netsplit");
     html! {
         <main class="refusal">
             <div class="card" role="alert">
                 <h1>{ t!("This page didn't load") }</h1>
                 <p>{ why.to_string() }</p>
-                <p class="buttons"><a class="btn primary" href={platform::hash()} data-reload="">{ t!("Try again") }</a></p>
+                <p class="buttons"><a class="btn primary" href={platform::hash()} data-reload="">{ again }</a></p>
             </div>
         </main>
     }

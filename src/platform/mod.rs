@@ -26,11 +26,11 @@ pub use frames::{FrameLoop, FrameSchedule, next_paint};
 pub use observe::{
     AttributeObserver, Listener, SizeObserver, VisibilityObserver, listen, listen_keys, listen_media,
 };
-pub use panic::install as install_panic_card;
+pub use panic::report_panics;
 pub use parent::{listen_to_parent, tell_parent};
 pub use picture::{data_address, pixels, png};
 pub use resources::{
-    has_panel_styles, load_files_with, load_panel_styles, load_script, load_style_sheet, load_text,
+    OUTDATED, has_panel_styles, load_files_with, load_panel_styles, load_script, load_style_sheet, load_text,
 };
 pub use save::{save, save_bytes, save_text};
 pub use translators::mount;
@@ -148,6 +148,10 @@ pub fn full_address(hash: &str) -> String {
 pub fn file_address(path: &str) -> String {
     let home = HOME.with_borrow(Clone::clone).unwrap_or_default();
     home.trim_end_matches("index.html").to_owned() + path
+}
+
+pub fn reload() {
+    let _ = window().location().reload();
 }
 
 /// Reloads the page with a query parameter set to `value`, or removed if `value` is `None`.

@@ -1,5 +1,6 @@
 //! Style sheets, scripts and texts that only some pages need.
 
+use super::fetch::FetchError;
 use super::{fetch_long_text, saved_file, window};
 use js_sys::{Function, Promise, Reflect};
 use std::cell::{Cell, RefCell};
@@ -30,8 +31,19 @@ fn load_by_script(path: &str) -> Option<Promise> {
 pub async fn load_text(path: &str) -> Option<String> {
     match load_by_script(path) {
         Some(loaded) => JsFuture::from(loaded).await.ok()?.as_string(),
-        None => fetch_long_text(path).await.ok(),
+        None => fetch_own(path).await,
     }
+}
+
+/// The window's event for a file of ours that the server no longer has. The scripts that load files fire it too.
+pub const OUTDATED: &str = "netsplit-outdated";
+
+async fn fetch_own(path: &str) -> Option<String> {
+    let text = fetch_long_text(path).await;
+    if matches!(text, Err(FetchError::Status(404))) {
+        let _ = window().dispatch_event(&web_sys::Event::new(OUTDATED).ok()?);
+    }
+    text.ok()
 }
 
 /// Adds one of the site's style sheets to the page, unless it has already been added. It builds on the panels'
@@ -108,5 +120,10 @@ async fn wait_for(element: Option<Element>) -> Option<()> {
     let element = element?;
     let loaded = Promise::from(Reflect::get(&element, &LOADED.into()).ok()?);
     // Remove the element on failure, so that the next call retries.
-    JsFuture::from(loaded).await.inspect_err(|_| element.remove()).ok().map(drop)
+    if JsFuture::from(loaded).await.inspect_err(|_| element.remove()).is_ok() {
+        return Some(());
+    }
+    // An element doesn't say why it failed.
+    fetch_own(&element.get_attribute("href").or_else(|| element.get_attribute("src"))?).await;
+    None
 }

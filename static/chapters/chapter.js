@@ -101,8 +101,13 @@ async function keepOffline(figure) {
   document.documentElement.dataset.offline = "ready";
 }
 
-// Paper has no folds. The answers stay as the reader has left them.
 addEventListener("beforeprint", () => {
+  // Dark figures would keep their colours on the white paper.
+  const { dataset } = document.documentElement;
+  const onScreen = dataset.theme;
+  dataset.theme = "light";
+  addEventListener("afterprint", () => (dataset.theme = onScreen), { once: true });
+  // Paper has no folds. The answers stay as the reader has left them.
   for (const variant of document.querySelectorAll(".variant")) variant.setAttribute("open", "");
 });
 

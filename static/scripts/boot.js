@@ -42,10 +42,17 @@ const styled = (page !== "" || embedded) && enableStyles();
 addEventListener("hashchange", enableStyles);
 showFirstPage();
 const keeper = offlineKeeper();
+// The first frame has no room for the card that reports a crash. An embed has its own (frame.js).
+/** @returns {Promise<typeof import("./crash.js") | undefined>} */
+const loadCrashCard = () => import(new URL("crash.js", document.baseURI).href).catch(() => {});
+for (const type of embedded ? [] : ["netsplit-broke", "error", "unhandledrejection"]) {
+  addEventListener(type, async (event) => (await loadCrashCard())?.showCardIfCrash(event, language));
+}
 afterFirstFrame(() => {
   // This lets the home page load its thumbnails (map.css).
   document.documentElement.dataset.drawn = "";
   enableStyles();
+  loadCrashCard();
   // Without the font, the page uses the system's.
   import(new URL("font/load.js", document.baseURI).href).catch(() => {});
 });
@@ -192,7 +199,7 @@ function explain(error) {
     : say("Netsplit could not start: this browser has no WebAssembly. Any current Firefox, Chrome, Edge or Safari has.", language);
 }
 
-// Handle the reload link on the panic card (src/platform/panic.rs) here, because the module is unusable after a panic.
+// Handle the reload link on the card of crash.js here, because the module is unusable after a crash.
 document.addEventListener("click", (event) => {
   const link = event.target instanceof Element && event.target.closest("[data-reload]");
   if (!(link instanceof HTMLAnchorElement)) return;

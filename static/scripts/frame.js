@@ -1,6 +1,24 @@
 // Runs a single lab inside an <iframe src="…/?embed#/raft"> and exchanges messages with the host page, as described in docs/embedding.md.
 // boot.js loads this file when the address has `?embed`.
-import { autoplayOf, hasOwnLook, isOn, isSparing, labOf, load, mount, pictureOf, slides, text, titleOf, usualHeight } from "./netsplit.js";
+import {
+  autoplayOf,
+  explainCrash,
+  explainFailure,
+  hasOwnLook,
+  isOn,
+  isSparing,
+  labOf,
+  load,
+  makeRoomForTable,
+  mount,
+  onCrash,
+  onPrint,
+  pictureOf,
+  slides,
+  text,
+  titleOf,
+  usualHeight,
+} from "./netsplit.js";
 import { say, wanted } from "./words.js";
 
 /** @import { Engine } from "netsplit-web" */
@@ -26,6 +44,8 @@ let isOffSlide = false;
 let opening; // resolves once the address has been opened
 /** @type {number | undefined} */
 let askedHeight;
+// The height that shows the whole table, if that is below the stage.
+let tableHeight = 0;
 
 const isSlide = isOn(asked("slide"));
 const rest = () => engine?.rest(!seen || isOffSlide);
@@ -50,9 +70,13 @@ export async function run() {
     seen = entries[entries.length - 1].isIntersecting;
     rest();
   }).observe(document.documentElement);
-  addEventListener("netsplit-broke", ({ detail }) =>
-    refuse(`${say("Something in Netsplit broke. That is our mistake. Reload the page to go on.", language)}\n${detail}`),
-  );
+  onCrash((why) => {
+    // A panic ends in a trap, which has less to say.
+    const place = /** @type {HTMLElement | null} */ (document.querySelector(".app"));
+    if (place) refuse(...explainCrash(why, place, location.hash, language));
+  });
+  const onScreen = document.documentElement.dataset.theme ?? null;
+  onPrint((isPrinting) => theme(isPrinting ? "light" : onScreen));
   opening = open();
   // If the script is missing, the lab says so when it starts.
   if (isSlide) slides().then(joinDeck, () => {});
@@ -76,7 +100,7 @@ function joinDeck({ figureOf, joinFromFrame }) {
 
 const neededHeight = () =>
   Number.parseInt(asked("height") ?? "", 10) ||
-  usualHeight(asked, /^#?\/?lesson\b/.test(location.hash), innerWidth < PHONE_WIDTH, /lesson\?text=/.test(location.hash));
+  Math.max(tableHeight, usualHeight(asked, /^#?\/?lesson\b/.test(location.hash), innerWidth < PHONE_WIDTH, /lesson\?text=/.test(location.hash)));
 
 // One message serves both netsplit.js and Canvas, which looks only at `subject` and `height`. A slide has no room to give.
 function askForHeight() {
@@ -87,6 +111,7 @@ function askForHeight() {
 // Starts the lab. In data-saver mode, and on a touch device if the lab has a poster, waits for the reader instead.
 async function open() {
   const mine = ++turn;
+  tableHeight = 0;
   askForHeight();
   engine?.end();
   engine = wake = undefined;
@@ -114,11 +139,15 @@ async function begin(mine, place) {
     engine = opened;
     engine.speak(true);
     rest();
+    makeRoomForTable(place, asked, (height) => {
+      tableHeight = height;
+      if (neededHeight() !== askedHeight) askForHeight();
+    });
     // The host's script might have missed the first request.
     askForHeight();
     tell("ready", engine.state());
   } catch (error) {
-    if (mine === turn) refuse(error instanceof Error ? error.message : String(error));
+    if (mine === turn) refuse(...explainFailure(error, language));
   }
 }
 
@@ -189,10 +218,11 @@ function theme(wanted) {
 }
 
 /**
- * Replaces the lab with an error message and a link to the full site.
+ * Replaces the lab with an error message and a remedy, or else a link to the full site.
  * @param {string} why
+ * @param {Element} [remedy]
  */
-function refuse(why) {
+function refuse(why, remedy) {
   turn += 1;
   engine = wake = undefined;
   const words = document.createElement("p");
@@ -201,7 +231,7 @@ function refuse(why) {
   words.textContent = `${why}\n`;
   const link = document.createElement("a");
   Object.assign(link, { href: HOME, target: "_blank", rel: "noopener", textContent: say("Open Netsplit", language) });
-  words.append(link);
+  words.append(remedy ?? link);
   document.getElementById("app").replaceChildren(words);
   tell("error", { message: why });
 }

@@ -33,8 +33,12 @@ const mainScript = oncePerFile(() => import("./{module}.js"));
 /** @type {(file: string) => Promise<WebAssembly.Module>} */
 const compile = oncePerFile(async (file) => {
   const answer = await fetch(new URL(`./{module}-${file}.wasm`, import.meta.url));
+  const type = answer.headers.get("content-type");
+  // Every build names its files differently. For a file that is gone, some hosts answer 403, or send their home page.
+  const isGone = answer.ok ? type?.startsWith("text/html") : [403, 404, 410].includes(answer.status);
+  if (isGone) dispatchEvent(new Event("netsplit-outdated"));
   // Streaming needs the right MIME type, which some servers don't send.
-  const canStream = !answer.ok || answer.headers.get("content-type") === "application/wasm";
+  const canStream = !answer.ok || type === "application/wasm";
   return canStream ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer());
 });
 

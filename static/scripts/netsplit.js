@@ -8,6 +8,7 @@
 // It is suspended while out of view and frees its resources when removed.
 
 // The build puts these files' text here (xtask/src/modules.rs), so all of them share one set of top-level names.
+import { CRASH_EVENTS, crashIn } from "./crash.js";
 import { COSMETIC, FIGURE, OURS, autoplayOf, isOn, isParameter, loopOf } from "./element/attributes.js";
 import { usualHeight } from "./element/heights.js";
 import { colourNames, connectProse } from "./element/prose.js";
@@ -27,6 +28,59 @@ const here = (file) => new URL(file, import.meta.url).href;
 // Where links to Netsplit lead. Copies for other sites name index.html, because some servers, such as Vite's, have no page for a folder.
 const HOME = here(FILES.page);
 
+// Whether the site has been updated since this script was loaded.
+let isOutdated = false;
+addEventListener("netsplit-outdated", () => (isOutdated = true));
+
+/**
+ * Fetches one of Netsplit's own files.
+ * @param {string | URL} address
+ */
+async function fetchOwn(address) {
+  const answer = await fetch(address);
+  if (answer.status === 404) dispatchEvent(new Event("netsplit-outdated"));
+  return answer;
+}
+
+/**
+ * Returns why a lab didn't start, and a button if there is a remedy.
+ * @param {unknown} error
+ * @param {string} language
+ * @returns {[string, Element?]}
+ */
+export function explainFailure(error, language) {
+  if (!isOutdated) return [error instanceof Error ? error.message : String(error)];
+  // A reload alone might take this script from the browser's cache again.
+  const onclick = () => fetch(import.meta.url, { cache: "reload" }).finally(() => location.reload());
+  const button = Object.assign(document.createElement("button"), { className: "btn", textContent: say("Reload the page", language), onclick });
+  return [say("A part of Netsplit could not be loaded, probably because the site has been updated. Reload the page.", language), button];
+}
+
+/**
+ * Returns what the lab in `place` says after a crash, and a link to its run. `address` stands in for a run that never began.
+ * @param {string} why
+ * @param {HTMLElement | null | undefined} place
+ * @param {string} address
+ * @param {string} language
+ * @returns {[string, Element]}
+ */
+export function explainCrash(why, place, address, language) {
+  const href = place?.dataset.link ?? HOME + address;
+  const link = Object.assign(document.createElement("a"), { href, target: "_blank", rel: "noopener", textContent: say("Open this run", language) });
+  return [`${say("Something in Netsplit broke. That is our mistake. Reload the page to go on.", language)}\n${why}`, link];
+}
+
+/**
+ * Calls `act` before and after printing.
+ * @param {(isPrinting: boolean) => void} act
+ */
+export function onPrint(act) {
+  addEventListener("beforeprint", () => act(true));
+  addEventListener("afterprint", () => act(false));
+  // Some programs that make PDFs only switch the medium.
+  matchMedia("print").addEventListener("change", ({ matches }) => act(matches));
+}
+
 /** @type {Promise<typeof Program & { styles: CSSStyleSheet, embedStyles: CSSStyleSheet }> | undefined} */
 let loading;
 /** @type {Promise<void> | undefined} */
@@ -38,7 +92,7 @@ let partsRequested;
  */
 export function load(lab, language = "en") {
   /** @param {string} names */
-  const joined = async (names) => sheet(isolated((await Promise.all(names.split(" ").map((name) => text(here(name))))).join("")));
+  const joined = async (names) => sheet(isolated((await Promise.all(names.split(" ").map((name) => text(here(name), fetchOwn)))).join("")));
   loading ??= Promise.all([start(), joined(FILES.styles), joined("embed.css")]).then(([engine, styles, embedStyles]) => ({ ...engine, styles, embedStyles }));
   if (FILES.loader) partsRequested = import(here(FILES.loader)).then(({ preload }) => preload(lab ? [lab] : [], language)).catch(() => {});
   loading.catch(() => (loading = undefined));
@@ -58,7 +112,7 @@ async function loadFile(path) {
   const isSheet = path.endsWith(".css");
   // The sheets cascade in the order in which they were asked for, whichever arrives first.
   if (isSheet && !lateRules.has(path)) lateRules.set(path, "");
-  const content = lateRules.get(path) || (await text(here(path)));
+  const content = lateRules.get(path) || (await text(here(path), fetchOwn));
   if (isSheet && !lateRules.get(path)) {
     lateRules.set(path, content);
     LATE_STYLES.replaceSync(isolated([...lateRules.values()].join("")));
@@ -68,6 +122,19 @@ async function loadFile(path) {
 
 /** @returns {Promise<typeof import("./slide.js")>} */
 export const slides = () => import(here("slide.js"));
+
+/**
+ * Lets an embed grow with its table, if it has one. Without the script, the table scrolls.
+ * @param {HTMLElement} place
+ * @param {Asked} asked
+ * @param {(height: number) => void} fit
+ */
+export async function makeRoomForTable(place, asked, fit) {
+  if (!isOn(asked("survival")) || isOn(asked("slide"))) return;
+  /** @type {typeof import("./table.js") | undefined} */
+  const script = await import(here("table.js")).catch(() => undefined);
+  script?.followTable(place, fit);
+}
 
 /**
  * Starts the lab at `address` in `place`, and returns its engine.
@@ -88,14 +155,31 @@ export async function mount(place, address, language, asked, tell, example) {
   if (isOn(asked("survival"))) lines.push("survival=on");
   const figure = lines.length > 0 || example ? lines.join("\n") : undefined;
   const options = new EmbedAttributes(asked("controls") ?? "", autoplayOf(asked), loopOf(asked), isOn(asked("pseudocode")), figure, example);
-  return embed(place, HOME, address, language, options, tell, loadFile);
+  const engine = await embed(place, HOME, address, language, options, tell, loadFile);
+  keepLink(place, engine);
+  return engine;
+}
+
+/**
+ * Notes the link to the run after each of the reader's actions, because after a crash it is too late to ask for it.
+ * @param {HTMLElement} place
+ * @param {Program.Engine} engine
+ */
+function keepLink(place, engine) {
+  const note = () => setTimeout(() => place.isConnected && (place.dataset.link = engine.link()));
+  for (const kind of ["click", "pointerup", "keyup"]) place.addEventListener(kind, note);
+  note();
 }
 
 async function start() {
   // Start all downloads in parallel rather than waiting for each file to request the next.
-  const wasm = WebAssembly.compileStreaming(fetch(here(FILES.wasm))).catch(() => here(FILES.wasm));
+  const wasm = WebAssembly.compileStreaming(fetchOwn(here(FILES.wasm))).catch(() => here(FILES.wasm));
   /** @type {typeof Program} */
-  const engine = await import(here(FILES.module));
+  const engine = await import(here(FILES.module)).catch(async (error) => {
+    // An import doesn't say why it failed.
+    await fetchOwn(here(FILES.module));
+    throw error;
+  });
   await engine.default({ module_or_path: await wasm });
   return engine;
 }
@@ -115,9 +199,12 @@ function watchForFirstFrame(app) {
   observer.observe(app, { childList: true, subtree: true });
 }
 
-/** @param {string | URL} address */
-export async function text(address) {
-  const answer = await fetch(address);
+/**
+ * @param {string | URL} address
+ * @param {typeof fetchOwn} get
+ */
+export async function text(address, get = fetch) {
+  const answer = await get(address);
   if (!answer.ok) throw new Error(`${address} could not be loaded: the server answered ${answer.status}`);
   return answer.text();
 }
@@ -184,7 +271,18 @@ const FRAME = sheet(`
   .still > .title { position: absolute; inset: auto 16px calc(50% + 40px); margin: 0; font-size: 20px; font-weight: 600; text-align: center; }
   .still:has([role="alert"]) img { opacity: .3; }
   .still:has([role="alert"]) .begin { inset: 24px 0 auto; }
-  @media print { .begin { display: none; } }
+  .words :is(a, button) { display: block; width: max-content; margin-top: 6px; font: inherit; }
+  .words a { color: inherit; }
+  .fallback { display: none; }
+  @media print {
+    :host { break-inside: avoid; }
+    .frame { --netsplit-paper: initial; --netsplit-ink: initial; --netsplit-accent: initial; }
+    .begin, .words, .app:not(.drawn), .frame:has(.drawn) .still, .still:has(slot[data-filled]) > :not(slot) { display: none; }
+    .still:not(:has(img[src])) .fallback, .fallback[data-filled] { display: block; padding: 16px; }
+    ::slotted(img) { max-width: 100%; }
+    /* The light picture wouldn't arrive in time. */
+    .still img.ours[src$="-dark.svg"] { filter: invert(1) hue-rotate(180deg) brightness(1.1); }
+  }
 `);
 
 /**
@@ -285,6 +383,7 @@ async function pauseInScrolling() {
   while (scrolling && performance.now() < end) await new Promise((resolve) => setTimeout(resolve, SCROLL_PAUSE / 2));
 }
 const DARK = matchMedia("(prefers-color-scheme: dark)");
+let isPrinting = false;
 
 /** @implements {PublishedLab} */
 class NetsplitLab extends HTMLElement {
@@ -298,7 +397,9 @@ class NetsplitLab extends HTMLElement {
   #title = document.createElement("p");
   #button = document.createElement("button");
   #words = document.createElement("p");
+  #fallback = document.createElement("slot"); // what is printed if the lab hasn't started
   #size = sheet("");
+  #tableHeight = 0; // the height that shows the whole table, if that is below the stage
   /** @type {string | undefined} */
   #sizeRules; // the text of that sheet
   /** @type {string | undefined} */
@@ -336,8 +437,9 @@ class NetsplitLab extends HTMLElement {
     this.#words.className = "words";
     this.#button.className = "begin";
     this.#button.type = "button";
-    this.#still.append(this.#picture, this.#title, this.#button, this.#words);
-    this.#still.addEventListener("click", () => this.#press());
+    this.#fallback.className = "fallback";
+    this.#still.append(this.#picture, this.#title, this.#button, this.#words, this.#fallback);
+    this.#still.addEventListener("click", (event) => event.composedPath()[1] !== this.#words && this.#press());
     this.#frame.append(this.#still);
     // Open links to other Netsplit pages in a new tab instead of navigating the host page.
     this.#frame.addEventListener("click", (event) => {
@@ -457,7 +559,7 @@ class NetsplitLab extends HTMLElement {
     const wanted = this.getAttribute("theme") ?? "auto";
     const scheme = (this.#scheme = getComputedStyle(this).colorScheme);
     const dark = wanted === "auto" ? (scheme === "dark" || scheme === "light" ? scheme === "dark" : DARK.matches) : wanted === "dark";
-    this.#frame.dataset.theme = dark ? "dark" : "light";
+    this.#frame.dataset.theme = dark && !isPrinting ? "dark" : "light";
     // Screen readers and page translators would otherwise take our words for the host page's language.
     if (!this.#engine) this.#frame.lang = this.#language();
     // A translated example would no longer parse.
@@ -467,7 +569,7 @@ class NetsplitLab extends HTMLElement {
     this.#frame.classList.toggle("figure", example !== undefined || FIGURE.some(this.#asked));
     const isLesson = this.hasAttribute("lesson") || hasCaptions(example);
     const isExample = hasCaptions(example) || this.#address().startsWith("#/lesson?text=");
-    const [usual, narrow] = [false, true].map((isPhone) => usualHeight(this.#asked, isLesson, isPhone, isExample));
+    const [usual, narrow] = [false, true].map((isPhone) => Math.max(usualHeight(this.#asked, isLesson, isPhone, isExample), this.#tableHeight));
     const height = this.getAttribute("height") ?? String(usual);
     const length = /^\d+(\.\d+)?$/.test(height) ? `${height}px` : height;
     const fits = CSS.supports("height", length);
@@ -478,7 +580,7 @@ class NetsplitLab extends HTMLElement {
     this.#sizeRules = rules;
     if (!fits) this.#fail(`\`height\` is \`${height}\`, but should be a length, like 420 or 60vh`);
     if (!["auto", "light", "dark"].includes(wanted)) this.#fail(`\`theme\` is \`${wanted}\`, but should be auto, light or dark`);
-    this.#draw();
+    if (!isPrinting) this.#draw();
     this.#button.hidden = this.#isEager();
     this.#button.textContent = say("Play", this.#language());
   }
@@ -555,6 +657,25 @@ class NetsplitLab extends HTMLElement {
       restAll();
     }, SCROLL_PAUSE);
     if (hasBegun) restAll();
+  }
+
+  /** @param {boolean} begins */
+  static hearPrint(begins) {
+    isPrinting = begins;
+    for (const lab of labs) {
+      lab.#dress();
+      if (begins) lab.#prepareForPaper();
+    }
+  }
+
+  // The browser doesn't wait for downloads, so a lab that has never been in view starts in time only if its files are already here.
+  #prepareForPaper() {
+    const hasFallback = [...this.childNodes].some((child) => (child instanceof Element ? !child.matches("script") : child.textContent?.trim()));
+    this.#fallback.toggleAttribute("data-filled", hasFallback);
+    // A slot shows its own text only if nothing is assigned to it, not even white space.
+    this.#fallback.name = hasFallback ? "" : "none";
+    this.#fallback.textContent = say("This figure hadn't loaded yet. Print the page again to include it.", this.#language());
+    this.#open().catch(() => {});
   }
 
   /** @param {string[]} names */
@@ -648,6 +769,10 @@ class NetsplitLab extends HTMLElement {
       }
       this.#engine = engine;
       this.#rest();
+      makeRoomForTable(app, this.#asked, (height) => {
+        this.#tableHeight = height;
+        this.#dress();
+      });
       const focused = this.#shadow.activeElement === this.#button;
       this.#still.hidden = true;
       // Move the keyboard focus from the hidden button into the lab.
@@ -658,7 +783,7 @@ class NetsplitLab extends HTMLElement {
     } catch (error) {
       if (turn === this.#turn) {
         this.#app?.remove();
-        this.#fail(message(error));
+        this.#fail(...explainFailure(error, this.#language()));
         // Let the next call retry.
         this.#opening = undefined;
       }
@@ -678,6 +803,7 @@ class NetsplitLab extends HTMLElement {
     this.#engine = this.#opening = undefined;
     this.#app?.remove();
     this.#app = undefined;
+    this.#tableHeight = 0;
     // Yew never frees its mount element, which would keep this whole lab alive through the observer.
     this.#roles.disconnect();
     this.#still.hidden = false;
@@ -709,30 +835,45 @@ class NetsplitLab extends HTMLElement {
   /**
    * Shows an error in place of the lab and dispatches an `error` event.
    * @param {string} why
+   * @param {Element} [remedy]
    */
-  #fail(why) {
+  #fail(why, remedy) {
     this.#still.hidden = this.#engine !== undefined;
     this.#say(why, "alert");
+    if (remedy) this.#words.append(remedy);
     this.#tell("error", { message: why });
   }
 
   /** @param {string} why */
   static broke(why) {
     for (const lab of labs) {
-      if (!lab.#opening) continue;
+      // A panic ends in a trap, which has less to say.
+      if (!lab.#app?.isConnected) continue;
       lab.#turn += 1;
-      lab.#app?.remove();
+      lab.#app.remove();
       lab.#engine = undefined;
-      lab.#fail(`${say("Something in Netsplit broke. That is our mistake. Reload the page to go on.", lab.#language())}\n${why}`);
+      lab.#fail(...explainCrash(why, lab.#app, lab.#address(), lab.#language()));
     }
   }
 }
 
-/** @param {unknown} error */
-const message = (error) => (error instanceof Error ? error.message : String(error));
-
-// After a panic, the module is unusable (src/platform/panic.rs).
-addEventListener("netsplit-broke", ({ detail }) => NetsplitLab.broke(String(detail)));
+/**
+ * Calls `act` when the module has crashed, after which it is unusable.
+ * @param {(why: string) => void} act
+ */
+export function onCrash(act) {
+  /**
+   * The host page might have WebAssembly of its own. A trace that names no file was cut off before it reached a script.
+   * @param {string} stack
+   */
+  const isOurs = (stack) => stack.includes("netsplit-web") || !/https?:/.test(stack);
+  /** @param {Event} event */
+  function hear(event) {
+    const why = crashIn(event, isOurs);
+    if (why) act(why);
+  }
+  for (const type of CRASH_EVENTS) addEventListener(type, hear);
+}
 
 /**
  * Gives one of our frames the height or the clicker that it asks for (frame.js). A height in the page's own CSS still wins.
@@ -751,6 +892,8 @@ function install() {
   connectProse();
   addEventListener("message", hearFrame);
   addEventListener("scroll", NetsplitLab.hearScroll, { passive: true });
+  onPrint(NetsplitLab.hearPrint);
+  onCrash(NetsplitLab.broke);
 }
 
 // Including this script twice is harmless.

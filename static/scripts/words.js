@@ -15,7 +15,15 @@ const WORDS = {
     "Reload": "Neu laden",
     "Later": "Später",
     "Open Netsplit": "Netsplit öffnen",
+    "Open this run": "Diesen Lauf öffnen",
     "Play": "Abspielen",
+    "Reload the page": "Seite neu laden",
+    "All labs": "Alle Labore",
+    "Sorry, Netsplit itself has crashed. Reload the page to carry on where you left off.":
+      "Leider ist Netsplit selbst abgestürzt. Lade die Seite neu, dann machst du dort weiter, wo du warst.",
+    "A part of Netsplit could not be loaded, probably because the site has been updated. Reload the page.":
+      "Ein Teil von Netsplit konnte nicht geladen werden, wohl weil die Website aktualisiert wurde. Lade die Seite neu.",
+    "This figure hadn't loaded yet. Print the page again to include it.": "Diese Abbildung war noch nicht geladen. Drucke die Seite noch einmal.",
     "Something in Netsplit broke. That is our mistake. Reload the page to go on.":
       "In Netsplit ist etwas kaputtgegangen. Das ist unser Fehler. Lade die Seite neu, um weiterzumachen.",
   },

@@ -16,6 +16,8 @@ interface Navigator {
 interface WindowEventMap {
   /** The program has panicked (src/platform/panic.rs). */
   "netsplit-broke": CustomEvent<string>;
+  /** The server no longer has one of this version's files. */
+  "netsplit-outdated": Event;
 }
 
 interface Window {

@@ -7,18 +7,18 @@ const NEWER = "Y2Zyb20gdGhlIGZ1dHVyZWSh";
 const REFUSED = [
   ["#/m/", /the link contains no run/],
   ["#/m/nothing", /the link is damaged or incomplete/],
-  ["#/m/AQ$x", /`\$` doesn't belong in a link \(character 3 /],
+  ["#/m/AQ$x", /\$ doesn't belong in a link \(character 3 /],
   [`#/m/${NEWER}`, /newer Netsplit \(format 99;/],
   [`#/m/${"A".repeat(200_001)}`, /the link is too long \(200001 characters\)/],
-  ["#/frobnicate", /there is no lab called `frobnicate`\. Available labs: .*raft/],
-  ["#/raft?scenario=nope", /this lab has no scenario `nope`\. Available scenarios: .*leader-dies/],
-  ["#/raft?servers=99", /`servers` is 99, but should be 1 to 31/],
-  ["#/raft?servers=many", /`servers` is `many`/],
-  ["#/raft?seed=-1", /`-1` isn't a valid seed/],
-  ["#/raft?colour=red", /`colour`/],
-  ["#/raft?servers", /can't read `servers` in the link\. Expected: `name=value`/],
+  ["#/frobnicate", /there is no lab called frobnicate\. Available labs: .*raft/],
+  ["#/raft?scenario=nope", /this lab has no scenario nope\. Available scenarios: .*leader-dies/],
+  ["#/raft?servers=99", /servers is 99, but should be 1 to 31/],
+  ["#/raft?servers=many", /servers is many/],
+  ["#/raft?seed=-1", /-1 isn't a valid seed/],
+  ["#/raft?colour=red", /colour/],
+  ["#/raft?servers", /can't read servers in the link\. Expected: name=value/],
   ["#/raft?timeout_min=500&timeout_max=100", /the minimum timeout must not be greater than the maximum/],
-  ["#/raft?servers=<b>bold</b>", /`servers` is `<b>bold<\/b>`|%3Cb%3E/],
+  ["#/raft?servers=<b>bold</b>", /servers is <b>bold<\/b>|%3Cb%3E/],
 ];
 
 pageTest("an invalid address shows the reason and links to the labs", { route: null }, async ({ page, url }) => {
@@ -60,17 +60,18 @@ if (THOROUGH)
   pageTest("an invalid setting is rejected with a reason and leaves the run unchanged", { route: "#/raft?seed=42" }, async ({ page }) => {
     const before = await seek(page, 700);
     for (const [label, value, why] of [
-      [/^Servers/, "99", "`servers` is 99, but should be 1 to 31"],
-      [/^Servers/, "some", "`servers` is `some`"],
-      [/^Servers/, "", "`servers` is"],
-      [/^Heartbeat/, "-5", "`heartbeat` is"],
+      [/^Servers/, "99", "servers is 99, but should be 1 to 31"],
+      [/^Servers/, "some", "servers is some"],
+      [/^Servers/, "", "servers is"],
+      [/^Heartbeat/, "-5", "heartbeat is"],
       [/^Maximum election timeout/, "20", "the minimum timeout must not be greater than the maximum"],
-      [/^Seed/, "-1", "`-1` isn't a valid seed"],
+      [/^Seed/, "-1", "-1 isn't a valid seed"],
     ]) {
       const field = (await tab(page, "Settings")).getByRole("textbox", { name: label });
       const was = await field.inputValue();
       await enter(field, value);
       await alert(page).getByText(why).waitFor();
+      assert.doesNotMatch(await alert(page).innerText(), /`/);
       await button(page, "Dismiss").click();
       assert.deepEqual(await state(page), before);
       await eventually(`the field shows ${was} again`, async () => (await field.inputValue()) === was);

@@ -132,7 +132,7 @@ pageTest(
   async ({ page }) => {
     await seekBoth(page, 400);
     await killIn(page, "left", "n4");
-    await page.getByRole("status").filter({ hasText: "Right: not possible (there is no node called `n4`" }).waitFor();
+    await page.getByRole("status").filter({ hasText: "Right: not possible (there is no node called n4" }).waitFor();
     assert.equal(await statusOf(page, "left", "n4"), "crashed");
     const now = await both(page);
     assert.equal(now[0].time, now[1].time);

@@ -85,7 +85,7 @@ pageTest("cancelling an experiment stops it and keeps the results so far", { rou
 
 pageTest("invalid experiment settings are rejected with a reason, and no trial runs", { route: "#/raft?seed=1" }, async ({ page }) => {
   const open = await experiment(page, "How often the vote is split", { Latency: "10, 120" });
-  await open.getByRole("alert").getByText("`latency` is 120%, but should be 0 to 100%.").waitFor();
+  await open.getByRole("alert").getByText("latency is 120%, but should be 0 to 100%.").waitFor();
   assert.equal(await open.getByRole("textbox", { name: "Latency" }).inputValue(), "2.5, 5, 10, 15, 20, 30, 40, 50");
   await enter(open.getByRole("textbox", { name: "Servers up" }), "2");
   await open.getByRole("button", { name: "Run", exact: true }).click();

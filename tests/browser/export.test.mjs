@@ -111,7 +111,7 @@ if (THOROUGH)
       const { bytes } = await saved(page, form, "Save picture");
       assert.ok(bytes.toString().includes(">100 ms</text>") && bytes.toString().includes('fill="#191d26"'));
       await form.getByRole("textbox", { name: "Scale" }).fill("80");
-      await form.getByRole("alert").getByText("`80` isn't a valid scale. Enter a number from 0.5 to 8.").waitFor();
+      await form.getByRole("alert").getByText("80 isn't a valid scale. Enter a number from 0.5 to 8.").waitFor();
       assert.deepEqual(await axe(page), []);
     },
   );
@@ -214,7 +214,7 @@ if (THOROUGH)
       await form.getByRole("textbox", { name: "GIF until (ms)" }).fill("1100");
       await form.getByRole("textbox", { name: "GIF length (s)" }).fill("60");
       await form.getByRole("button", { name: "Save GIF" }).click();
-      await form.getByText("`60` isn't a valid GIF length. Enter a number of seconds from 1 to 24.").waitFor();
+      await form.getByText("60 isn't a valid GIF length. Enter a number of seconds from 1 to 24.").waitFor();
       await form.getByRole("textbox", { name: "GIF length (s)" }).fill("24");
       const release = await holdImages(page);
       await form.getByRole("button", { name: "Save GIF" }).click();

@@ -130,7 +130,7 @@ pageTest("the clock dialog sets an offset and rejects a value that is not a numb
   await form.getByRole("button", { name: "Set the clock" }).click();
   await form
     .getByRole("alert")
-    .getByText(/`soon`.*offset.*number/)
+    .getByText(/soon.*offset.*number/)
     .waitFor();
   await form.getByLabel("Offset (ms)").fill("12.5");
   await form.getByRole("button", { name: "Set the clock" }).click();

@@ -1,5 +1,5 @@
 // Tests that modules load only when needed, and that a failed load is reported and can be retried.
-import { THOROUGH, assert, pageTest, sample } from "./support/lib.mjs";
+import { THOROUGH, assert, hostTest, pageTest, sample } from "./support/lib.mjs";
 import { breakIt, button, dialog, eventually, go, lab, node, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
@@ -107,6 +107,41 @@ pageTest("a lab that fails to load shows an error, and Try again loads it", { pr
   await page.unroute(/-quorum\.wasm$/);
   await page.getByRole("link", { name: "Try again" }).click();
   await lab(page).waitFor();
+});
+
+const GONE = { fresh: true, problems: /wasm|WebAssembly|404/i };
+const removeModules = (page) => page.route(/netsplit-web-.*\.wasm$/, (route) => route.fulfill({ status: 404 }));
+
+async function assertAsksForReload(place) {
+  const alert = place.getByRole("alert").filter({ hasText: "the site has been updated" });
+  await button(alert, "Reload the page").waitFor();
+  assert.doesNotMatch(await alert.innerText(), /connection|try again/i);
+}
+
+pageTest("after an update of the site, a banner and a dialog ask for a reload", { ...GONE, route: "#/raft" }, async ({ page }) => {
+  await breakIt(page);
+  await removeModules(page);
+  await button(page, "Set up").first().click();
+  await assertAsksForReload(page);
+  await button(page, "Dismiss").click();
+  await button(page, "Share this moment").click();
+  await assertAsksForReload(page);
+  await page.unrouteAll();
+  await Promise.all([page.waitForEvent("load"), button(page, "Reload the page").click()]);
+  await lab(page).waitFor();
+});
+
+const NOTES = `<!doctype html><html lang="en"><title>Lecture notes</title><link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script>
+<netsplit-lab lab="raft" servers="3" autoplay="off" at="600"></netsplit-lab><p>${"<br>".repeat(100)}</p><netsplit-lab id="two" lab="paxos"></netsplit-lab>`;
+
+hostTest("after an update of the site, a figure that comes into view asks for a reload", NOTES, GONE, async ({ page }) => {
+  await page.locator(".transport").waitFor();
+  await removeModules(page);
+  const figure = page.locator("#two");
+  await figure.scrollIntoViewIfNeeded();
+  await assertAsksForReload(figure);
+  await page.unrouteAll();
+  await Promise.all([page.waitForEvent("load"), button(figure, "Reload the page").click()]);
 });
 
 if (THOROUGH)

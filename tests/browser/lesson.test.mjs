@@ -197,7 +197,7 @@ if (THOROUGH)
 pageTest("an unknown lesson shows an error that lists the available lessons", { route: "#/lesson/flying" }, async ({ page }) => {
   await page
     .getByRole("alert")
-    .getByText(/no lesson called `flying`.*leader-election/)
+    .getByText(/no lesson called flying.*leader-election/)
     .waitFor();
 });
 

@@ -196,7 +196,7 @@ if (THOROUGH)
 
 if (THOROUGH)
   pageTest("the handout of an unknown lesson shows an error", { route: "#/print/flying" }, async ({ page }) => {
-    await page.getByRole("alert").getByText("no lesson called `flying`", { exact: false }).waitFor();
+    await page.getByRole("alert").getByText("no lesson called flying", { exact: false }).waitFor();
   });
 
 if (THOROUGH)

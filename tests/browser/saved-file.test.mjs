@@ -5,6 +5,7 @@ import { download } from "./support/homework.mjs";
 import { breakIt, button, cuts, dialog, eventually, fromMenu, lab, noDialog, seek, select, split, state, status, tab } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 import { SAVE, announcedSize, onDisk } from "./support/saved-file.mjs";
+import { trap } from "./support/trap.mjs";
 
 const SAVING = { chromium: DOWNLOADS, fresh: true };
 const HOSTILE = `</script></title><!--"'><img src=x onerror=hacked=1><script>hacked=1</script>$& ü`;
@@ -70,6 +71,12 @@ pageTest("a saved moment runs from a disk as on the site, and its caption stays 
   for (const link of await links(page)) assert.match(link, /^(#lab|#\/raft|#\/m\/|#\/compare|https:)/);
   await page.locator("a[href^='#/compare']").last().click();
   await eventually("two runs", async () => (await lab(page).count()) === 2);
+
+  assert.deepEqual(opened.problems, []);
+  await trap(page);
+  await page.getByRole("alert").getByRole("link", { name: "Reload the page" }).waitFor();
+  await page.goto("about:blank");
+  opened.problems.length = 0;
 });
 
 if (THOROUGH)

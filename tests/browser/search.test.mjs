@@ -317,7 +317,7 @@ pageTest("the search works with the keyboard, and an invalid number is rejected"
   await page.keyboard.press("Tab");
   await page
     .getByRole("alert")
-    .getByText(/^Schedules: `many`.*whole number/)
+    .getByText(/^Schedules: many.*whole number/)
     .waitFor();
   assert.equal(await field(page, "Schedules").inputValue(), "100000");
 });

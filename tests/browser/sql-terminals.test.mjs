@@ -40,7 +40,7 @@ pageTest("a terminal rejects an unknown command and runs a suggested one", { rou
   await seek(page, 20);
   await page.getByRole("tab", { name: "Inspect" }).click();
   await type(page, "Client 2", "dance");
-  await page.getByText("`dance` isn't a command here").waitFor();
+  await page.getByText("dance isn't a command here").waitFor();
   assert.deepEqual(await lines(page, "Client 2"), []);
   await terminal(page, "Client 2").getByRole("button", { name: "sum", exact: true }).click();
   await eventually("it is typed", async () => (await lines(page, "Client 2")).length === 1);

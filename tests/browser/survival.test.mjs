@@ -1,7 +1,7 @@
 // Tests What can it survive?, the sites in Set up, and both in an embed. tests/native/survival checks the answers themselves.
 import { assert, axe, hostTest, pageTest } from "./support/lib.mjs";
 import { field } from "./support/example.mjs";
-import { boxOf, button, eventually, go, state, tab } from "./support/lab.mjs";
+import { boxOf, button, eventually, go, stage, state, tab } from "./support/lab.mjs";
 
 const SURVIVE = "What can it survive?";
 const table = (page, phase) => page.locator(`[data-survival=${phase}]`);
@@ -59,8 +59,8 @@ pageTest("a third site in Set up changes the rows, and a row plays its run", { r
 
   await button(page.getByRole("tabpanel"), "Set up").click();
   await button(page, "Add a site").click();
-  await page.getByRole("radio", { name: "c1: No site" }).press("ArrowUp");
-  assert.ok(await page.getByRole("radio", { name: "c1: Dublin" }).isChecked());
+  await page.getByRole("radio", { name: "Ann: No site" }).press("ArrowUp");
+  assert.ok(await page.getByRole("radio", { name: "Ann: Dublin" }).isChecked());
   assert.deepEqual(await axe(page, { within: [".set-up"] }), []);
   const address = await page.evaluate(() => location.hash);
   await button(page, SURVIVE).click();
@@ -90,4 +90,13 @@ hostTest("an embed has sites and their table, and its reader can move a server",
 
   await figure.evaluate((lab) => lab.setAttribute("sites", "Frankfurt:3 Dublin:2"));
   await figure.getByRole("alert").getByText("Lower the numbers").waitFor();
+});
+
+hostTest("on a phone, an embed grows to show its whole table, and a row leads back to the stage", ARTICLE, { size: "phone" }, async ({ page }) => {
+  const rows = table(page, "complete").getByRole("listitem");
+  const bottomOf = (part) => part.evaluate((element) => element.getBoundingClientRect().bottom);
+  await rows.first().waitFor();
+  await eventually("the last row is inside the figure", async () => (await bottomOf(rows.last())) < (await bottomOf(page.locator("netsplit-lab"))));
+  await rows.last().getByRole("button").click();
+  await eventually("the stage is in view", async () => (await stage(page).boundingBox()).y >= 0);
 });

@@ -192,7 +192,7 @@ fn every_script_message_has_an_entry_in_every_language() {
         |name: &str| std::fs::read_to_string(root().join("static/scripts").join(name)).expect("it is there");
     let words = read("words.js");
     let mut complaints = Vec::new();
-    for script in ["boot.js", "frame.js", "netsplit.js"] {
+    for script in ["boot.js", "crash.js", "frame.js", "netsplit.js"] {
         // Skip `#say(`, which shows its argument without translating it.
         for call in read(script).replace("#say(", "").split("say(\"").skip(1) {
             let text = call.split('"').next().unwrap_or_default();

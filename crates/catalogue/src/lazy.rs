@@ -4,14 +4,39 @@
 
 use netsplit_text::t;
 use std::pin::Pin;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 pub use imp::{Lazy, lazy};
 
 /// A part of the page failed to load, either because there is no connection or because the page has been
 /// replaced by a newer version.
 #[derive(Clone, Debug, thiserror::Error)]
-#[error("{}", t!("A part of Netsplit could not be loaded. Check the connection and try again."))]
+#[error("{}", LoadError::text())]
 pub struct LoadError;
+
+impl LoadError {
+    pub fn text() -> &'static str {
+        if is_outdated() {
+            t!(
+                "A part of Netsplit could not be loaded, probably because the site has been updated. Reload the page."
+            )
+        } else {
+            t!("A part of Netsplit could not be loaded. Check the connection and try again.")
+        }
+    }
+}
+
+static IS_OUTDATED: AtomicBool = AtomicBool::new(false);
+
+/// Records that the server no longer has one of this version's files.
+pub fn note_outdated() {
+    IS_OUTDATED.store(true, Ordering::Relaxed);
+}
+
+/// Returns whether the page has outlived its version, in which case only reloading it helps.
+pub fn is_outdated() -> bool {
+    IS_OUTDATED.load(Ordering::Relaxed)
+}
 
 pub type LoadFuture<T> = Pin<Box<dyn Future<Output = Result<T, LoadError>>>>;
 

@@ -1,5 +1,6 @@
 //! Banners that notify the reader of an error, a violation, a new branch and so on.
 
+use crate::page::widgets::error_text::error_text_view;
 use netsplit_draw::class::class;
 use netsplit_engine::controls::{ComparisonTarget, Dialog, Msg, Notice, Question};
 use netsplit_text::t;
@@ -52,7 +53,7 @@ pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, clo
                 <button class="btn small" onclick={ask(Msg::StartOver)}>{ t!("Watch again") }</button>
             </>
         },
-        Some(notice) => html! { <p>{ notice.text() }</p> },
+        Some(notice) => html! { <p>{ error_text_view(notice.text()) }</p> },
     };
     let bad = notice.is_some_and(Notice::is_error);
     let is_brief = matches!(notice, Some(Notice::Explanation(_)));

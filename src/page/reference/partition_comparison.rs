@@ -2,6 +2,7 @@
 //! links to the corresponding run.
 
 use crate::page::header::page_header;
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use netsplit_catalogue::labs;
 use netsplit_catalogue::lazy::{Lazy, lazy};
@@ -88,7 +89,7 @@ impl Component for PartitionComparisonPage {
                         <thead><tr>{ for heads().iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
                         <tbody>{ for rows.map(|(strategy, result)| row(strategy, result.as_ref())) }</tbody>
                     </table>
-                    if let Some(why) = &self.load_error { <p role="alert">{ why }</p> }
+                    if let Some(why) = &self.load_error { <p role="alert">{ error_text_view(why) }</p> }
                     <p class="hint">
                         { t!("Linearizability must hold in every run, so the last column also tries other \
                             partitions. For Kafka, a read returns the last record in the log.") }

@@ -1,6 +1,7 @@
 //! Views whose code is loaded when they are first rendered.
 
-use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture};
+use super::error_text::reload_button;
+use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture, is_outdated};
 use netsplit_text::t;
 use std::any::Any;
 use std::rc::Rc;
@@ -97,7 +98,11 @@ pub fn load_error_view(why: &LoadError, again: Callback<MouseEvent>) -> Html {
     html! {
         <div class="card missing" role="alert">
             <p>{ why.to_string() }</p>
-            <button type="button" class="btn" onclick={again}>{ t!("Try again") }</button>
+            if is_outdated() {
+                { reload_button() }
+            } else {
+                <button type="button" class="btn" onclick={again}>{ t!("Try again") }</button>
+            }
         </div>
     }
 }

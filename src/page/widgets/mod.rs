@@ -1,5 +1,6 @@
 //! Small building blocks that many pages share.
 
+pub mod error_text;
 pub mod file_button;
 pub mod icons;
 pub mod keyboard;

@@ -1,5 +1,6 @@
 //! Says what becomes of a dropped file. The toast floats above whichever page is open, and leaves that page alone.
 
+use super::error_text::error_text_view;
 use crate::platform::{self, Listener};
 use gloo_timers::callback::Timeout;
 use netsplit_text::t;
@@ -100,7 +101,7 @@ impl Component for Toast {
         let role = if *kind == Kind::Alert { "alert" } else { "status" };
         html! {
             <div class="toast" key={role} {role} aria-label={t!("Your file")}>
-                <p>{ text }</p>
+                <p>{ error_text_view(text) }</p>
                 if *kind == Kind::Progress {
                     <progress aria-label={t!("Loading…")} />
                 } else {

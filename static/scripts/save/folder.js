@@ -86,7 +86,7 @@ async function pack(files) {
 async function scripts(site, labs, collect) {
   const found = new Map();
   // The loop also visits the paths that it adds.
-  const paths = new Set(["netsplit.js", "frame.js"]);
+  const paths = new Set(["netsplit.js", "frame.js", "crash.js"]);
   for (const path of paths) {
     const [[, bytes]] = await collect([path]);
     const text = asText(bytes).replace(/(from ?["']\.\/)words\.js/g, `$1${READER}`);

@@ -104,6 +104,7 @@ async function begin() {
   const { about, files } = await unpack();
   const load = serve(files);
   standInForSite(about, load);
+  /** @type {typeof import("../crash.js")} */ (await load("crash.js")).showCardOnCrash(about.language);
   globalThis.netsplitLesson = async () => files.get("lesson");
   // The browser compiles on other threads while this one parses the script and the style sheets.
   const compiled = WebAssembly.compile(/** @type {Bytes} */ (files.get(about.wasm)));

@@ -57,6 +57,8 @@ function openPack({ name, files }) {
   const size = files.reduce((sum, [, length]) => sum + length, 0);
   const next = inPieces(size, async (bytes, release) => {
     const answer = await globalThis.fetch(FOLDER + name);
+    // A new download has packs with other names.
+    if (answer.status === 404) dispatchEvent(new Event("netsplit-outdated"));
     if (!answer.ok || !answer.body) throw new Error(`${FOLDER + name} could not be loaded: the server answered ${answer.status}`);
     const reader = answer.body.pipeThrough(new DecompressionStream("gzip")).getReader();
     for (let done = 0; done < size; release(done)) {
@@ -160,6 +162,7 @@ async function startPage() {
   const lessons = ["?text", "?from", ...ABOUT.lessons.map((id) => `/${id}`)].flatMap((which) => [`lesson${which}`, `print${which}`]);
   const pages = [...ABOUT.labs, "m", "compare", ...lessons].map((page) => `#/${page}`);
   standInForSite({ start: pages[0], site: location.href, pages }, load);
+  (await load("crash.js")).showCardOnCrash(language);
   await init({ module_or_path: fetch(FOLDER + ABOUT.wasm) });
   await start(document.getElementById("app"), language);
   await load("font/load.js");

@@ -102,7 +102,7 @@ async function singleFile(json, lesson) {
   const { module, wasm, styles, hashes } = site;
   const extras = Object.keys(hashes).filter((path) => path.endsWith("-modules.js") || /^font\/(?!source)/.test(path));
   const selected = contents(site, parts, { ...order, translations: [order.language], hasLessons: lesson.length > 0 });
-  const paths = ["save/loader.js", ...styles, module, wasm, ...extras, ...selected];
+  const paths = ["save/loader.js", "crash.js", "words.js", ...styles, module, wasm, ...extras, ...selected];
   const [[loaderPath, loader], ...files] = await collect(site, paths);
   files.unshift(["lesson", lesson]);
 

@@ -126,7 +126,7 @@ pageTest("a file with a mistake is refused with its line, and the course in the 
   await page.getByLabel("A course file…").setInputFiles({ name: "c.md", mimeType: "text/plain", buffer: Buffer.from(`${FILE}- lesson nothing`) });
   await page
     .getByRole("alert")
-    .getByText(/line 10 .*`nothing` can't follow `lesson`/)
+    .getByText(/line 10 .*nothing can't follow lesson/)
     .waitFor();
   assert.equal(await page.locator("[data-week]").count(), 12);
 });

@@ -50,7 +50,7 @@ if (THOROUGH)
     await button(page, "Continue").click();
     await page.locator("[data-homework=mark]").getByRole("link", { name: "Week 3" }).waitFor();
     await go(page, url("#/homework?challenges=raft/nope"));
-    await page.getByRole("alert").getByText("this lab has no challenge `nope`").waitFor();
+    await page.getByRole("alert").getByText("this lab has no challenge nope").waitFor();
   });
 
 const SHARED = "kinds=elections:2&challenges=raft/same-term&seed=7&variants=1";

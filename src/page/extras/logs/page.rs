@@ -8,6 +8,7 @@ use super::state::Opened;
 use super::viewer::Viewer;
 use crate::page::header::page_header;
 use crate::page::plugins::Draw;
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use gloo_timers::future::TimeoutFuture;
 use netsplit_catalogue::languages;
@@ -209,7 +210,7 @@ impl Component for OwnRunsPage {
         let form = html! { <div><PatternForm key={self.version} pattern={self.pattern.clone()} {text} apply={link.callback(Event::Pattern)} /></div> };
         let status = html! {
             <div class="own-status">
-                if let Some(why) = error { <p class="own-error" role="alert">{ why }</p> }
+                if let Some(why) = error { <p class="own-error" role="alert">{ error_text_view(why) }</p> }
                 <p role="status">{ if self.is_loading { t!("Reading the file…") } else { "" } }</p>
                 if let Some(percent) = self.percent {
                     <p class="own-progress">

@@ -2,6 +2,7 @@
 //! file.
 
 use super::page::address;
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use netsplit_logs::{Fields, Pattern, shortened};
 use netsplit_text::{t, tn};
@@ -68,7 +69,7 @@ pub fn PatternForm(props: &Props) -> Html {
                 </button>
             </div>
             { match (&pattern, &props.text) {
-                (Err(why), _) => html! { <p class="own-error" role="status">{ why.to_string() }</p> },
+                (Err(why), _) => html! { <p class="own-error" role="status">{ error_text_view(&why.to_string()) }</p> },
                 (Ok(pattern), Some(text)) => preview(pattern.as_ref(), text),
                 (Ok(Some(_)), None) if *typed == props.pattern => html! { <p role="status">{ t!("This regular expression will be \
                     applied to the next file you open.") }</p> },

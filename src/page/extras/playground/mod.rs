@@ -76,15 +76,3 @@ async fn load_editor() -> Result<(), LoadError> {
     styles.await.and(script.await).ok_or(LoadError)?;
     WORKBENCH.load().await.map(drop)
 }
-
-/// Renders `text`, formatting the spans between backticks as code.
-fn text_with_code_view(text: &str) -> Html {
-    let piece = |(index, piece): (usize, &str)| {
-        if index % 2 == 1 {
-            html! { <code>{ piece }</code> }
-        } else {
-            html! { { piece } }
-        }
-    };
-    html! { <>{ for text.split('`').enumerate().map(piece) }</> }
-}

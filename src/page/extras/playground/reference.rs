@@ -1,6 +1,6 @@
 //! A short API reference for the playground, used by the help menu and the editor's completions.
 
-use super::text_with_code_view;
+use crate::page::widgets::error_text::text_with_code_view;
 use netsplit_text::{msg, t, tr};
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use super::drafts::{self, Draft};
 use super::editor::{Editor, Marks};
 use super::event::{event_view, shown_event};
-use super::text_with_code_view;
 use super::toolbar::{Action, Menu, search_button_view, toolbar_view};
 use crate::page::plugins::WorkbenchProps;
+use crate::page::widgets::error_text::text_with_code_view;
 use crate::page::widgets::memo::memo_view_by_version;
 use crate::platform::{self, Listener};
 use gloo_timers::callback::Timeout;

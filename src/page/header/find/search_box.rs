@@ -2,6 +2,8 @@
 
 use super::search_index::SearchResult;
 use super::sources::{Finder, Found, LOAD_FINDER};
+use crate::page::widgets::error_text::error_text_view;
+use crate::page::widgets::keyboard::key_press;
 use crate::platform;
 use netsplit_catalogue::languages;
 use netsplit_catalogue::lazy::LoadError;
@@ -30,7 +32,7 @@ pub fn SearchBox() -> Html {
             }
             let keys = platform::listen_keys(None, move |event| {
                 let typing = platform::wants_keys(&event, "/");
-                if event.key() == "/"
+                if key_press(&event).shortcut() == "/"
                     && !typing
                     && let Some(field) = field.cast::<HtmlInputElement>()
                 {
@@ -106,7 +108,7 @@ pub fn SearchBox() -> Html {
             <div class="found" hidden={!has_query}>
                 <ul id="found" role="listbox" aria-label={t!("Result")}>{ for shown.iter().enumerate().map(option) }</ul>
                 <p role="status">
-                    { for (has_query && shown.is_empty()).then(|| no_results_text(finder.as_ref())) }
+                    { for (has_query && shown.is_empty()).then(|| error_text_view(&no_results_text(finder.as_ref()))) }
                     if count > shown.len() { { tn!((count - shown.len()) as u64, "and {n} more", "and {n} more") } }
                 </p>
             </div>

@@ -8,6 +8,7 @@ use crate::page::run::playback_bar::playback_controls_view;
 use crate::page::run::run_header::{RunHeader, RunPage, run_header_view};
 use crate::page::run::spoken_faults::spoken_faults_view;
 use crate::page::run::why::answer_view;
+use crate::page::widgets::error_text::error_text_view;
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::{Dialog, Msg, Notice, caption_of_run};
@@ -131,7 +132,7 @@ impl ComparePage {
         html! {
             <div class="said-place">
                 <div key={notice.text()} class={class!("banner", bad.then_some("bad"), notice.is_transient().then_some("passing"))} role={if bad { "alert" } else { "status" }}>
-                    <p>{ notice.text() }</p>
+                    <p>{ error_text_view(notice.text()) }</p>
                     <span>if let Notice::ActionEffect(_) = notice { <button class="btn small" onclick={undo}>{ t!("Undo") }</button> }</span>
                     <button class="btn ghost small" aria-label={t!("Dismiss")} onclick={close}>{ "✕" }</button>
                 </div>

@@ -8,6 +8,7 @@ mod pointer;
 mod verdict;
 
 use crate::page::header::{back_to_exercise, page_header};
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform::{self, SizeObserver};
 use gloo_timers::callback::Timeout;
 use netsplit_catalogue::lazy::{Lazy, lazy};
@@ -206,7 +207,7 @@ impl Component for BoardPage {
                                 operations that contradict each other.") }
                         </p>
                     </div>
-                    if let Some(why) = &self.error { <p class="card board-error" role="alert">{ why }</p> }
+                    if let Some(why) = &self.error { <p class="card board-error" role="alert">{ error_text_view(why) }</p> }
                     <div class="board-place">
                         { self.toolbar_view(link) }
                         { self.client_lanes_view(link) }

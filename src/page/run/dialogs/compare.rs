@@ -1,9 +1,11 @@
 //! The dialog for choosing what to compare a run with: a related lab, another branch, or the same lab with
 //! different settings.
 
+use crate::page::widgets::error_text::error_text_view;
 use crate::page::widgets::setting_controls::{Remarks, setting_control_view};
 use crate::platform::saved_file;
 use netsplit_catalogue::labs::{self, Card};
+use netsplit_catalogue::lazy::LoadError;
 use netsplit_engine::controls::{ComparisonTarget, Msg, PlayerHandle};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
@@ -116,7 +118,7 @@ pub fn ComparisonForm(props: &Props) -> Html {
                 (Other::Branch(_), _) => html! { <p class="hint">{ t!("Both runs start where the two \
                     branches diverge.") }</p> },
                 (_, Some(lab)) => settings(&player, lab, &changes, &props.dispatch),
-                (_, None) => html! { <p class="hint loading" role="status">{ unloaded.as_ref().map_or(t!("Loading…").to_owned(), ToString::to_string) }</p> },
+                (_, None) => html! { <p class="hint loading" role="status">{ error_text_view(if unloaded.is_some() { LoadError::text() } else { t!("Loading…") }) }</p> },
             } }
             <p class="buttons"><button class="btn primary" type="submit" disabled={!ready}>{ t!("Compare") }</button>
                 <span class="hint" role="status">{ hint }</span></p>

@@ -15,6 +15,7 @@ mod skew;
 
 use super::experiments::ExperimentsDialog;
 use super::incident::{Place, incident_view};
+use crate::page::widgets::error_text::error_text_view;
 use crate::page::widgets::lazy_view::lazy_view;
 use crate::platform::site_files;
 use compare::ComparisonForm;
@@ -129,7 +130,7 @@ fn Frame(props: &FrameProps) -> Html {
         <dialog ref={node} class={class!(props.wide.then_some("wide"))} aria-labelledby="dialog-title" {onclose}>
             <div class="dialog-head"><h2 id="dialog-title">{ props.title }</h2><button class="btn ghost" onclick={click} aria-label={t!("Close")}>{ "✕" }</button></div>
             { props.children.clone() }
-            <div role="alert">{ for props.problem.iter().map(|problem| html! { <p class="problem">{ problem }</p> }) }</div>
+            <div role="alert">{ for props.problem.iter().map(|problem| html! { <p class="problem">{ error_text_view(problem) }</p> }) }</div>
         </dialog>
     }
 }

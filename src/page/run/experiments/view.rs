@@ -3,6 +3,7 @@
 use super::form::{ExperimentFormProps, experiment_form_view};
 use super::matrix::outcome_table_view;
 use super::run::ExperimentRun;
+use crate::page::widgets::error_text::error_text_view;
 use crate::page::widgets::markup::element_view;
 use crate::page::widgets::memo::memo_view;
 use crate::platform::{self, FrameLoop, SizeObserver};
@@ -182,7 +183,7 @@ impl ExperimentsDialog {
                     <button class="btn primary" onclick={ask(|| Event::Run)} disabled={running}>{ t!("Run") }</button>
                     <button class="btn" onclick={ask(|| Event::Cancel)} disabled={!running}>{ t!("Cancel") }</button>
                 </p>
-                <div role="alert">{ for self.problem.iter().map(|problem| html! { <p class="problem">{ problem }</p> }) }</div>
+                <div role="alert">{ for self.problem.iter().map(|problem| html! { <p class="problem">{ error_text_view(problem) }</p> }) }</div>
             </div>
         }
     }

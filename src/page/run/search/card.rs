@@ -1,6 +1,7 @@
 //! The search card, which shows a search's parameters, progress and result.
 
 use super::panel::{self, Card, Panel};
+use crate::page::widgets::error_text::error_text_view;
 use crate::page::widgets::memo::memo_view;
 use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
@@ -77,7 +78,7 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
             }
         }
         SearchPhase::Stopped => html! { <p>{ describe::describe_stopped(search) }</p> },
-        SearchPhase::Refused(why) => html! { <p class="problem">{ why }</p> },
+        SearchPhase::Refused(why) => html! { <p class="problem">{ error_text_view(why) }</p> },
     };
     let assumed = describe::describe_setting_overrides(lab, search.setting_overrides());
     html! {

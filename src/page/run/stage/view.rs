@@ -183,7 +183,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
     // replaces the SVG, which loses its listeners and the drag in progress.
     html! {
         <div class={class!("stage-view", tool_css_class(props.tool), props.big.then_some("big"))} aria-busy={is_loading.then_some("true")}>
-            <svg ref={svg} class="drawing" role="group" aria-label={t!("Stage")} width={px(width)} height={px(height)}
+            <svg ref={svg} class="drawing" role="group" aria-label={t!("Stage")} width={px(width)} height={px(height)} viewBox={format!("0 0 {} {}", px(width), px(height))}
                 onpointerdown={&hands.down} onpointermove={&hands.moved} onpointerup={&hands.up}
                 onpointercancel={&hands.cancel} onpointerleave={&hands.leave} onclick={&hands.click}>
                 <g class="picture" transform={layout.transform()}>

@@ -206,9 +206,13 @@ impl SurvivalPanel {
         props.dispatch.emit(Msg::Watch { run: Box::new(run), name, from });
     }
 
-    /// Scrolls only the panel, so that the page and the stage stay where they are.
+    /// Scrolls only the panel, so that the page and the stage stay where they are. A narrow embed has its stage
+    /// above the table, and so goes back to the stage instead.
     fn keep_watched_row_in_view(&self) -> Option<()> {
         let root = self.root.cast::<Element>()?;
+        if let Ok(Some(embed)) = root.closest("[data-stacked] .embed") {
+            embed.first_element_child()?.scroll_into_view();
+        }
         let panel = root.closest(".panel").ok()??;
         let row = root.query_selector("[aria-current]").ok()??;
         let hidden = row.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();

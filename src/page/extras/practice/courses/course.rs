@@ -5,6 +5,7 @@ use super::progress::{course_progress_view, is_done, set_ticked, tick_view, use_
 use super::recent;
 use super::week_editor::activity_name;
 use crate::page::header::page_header;
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use netsplit_practice::course::{
     Activity, Assignment, Contents, Course, CourseAddress, FILE_BYTES_MAX, Source, Week,
@@ -37,7 +38,7 @@ pub fn CourseLoader(props: &LoaderProps) -> Html {
             <main class="refusal">
                 <div class="card" role="alert">
                     <h1>{ t!("This course can't be opened") }</h1>
-                    <p>{ why }</p>
+                    <p>{ error_text_view(&why) }</p>
                     <p class="buttons"><a class="btn primary" href="#/courses">{ t!("All courses") }</a></p>
                 </div>
             </main>

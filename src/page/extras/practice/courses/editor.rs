@@ -4,6 +4,7 @@
 use super::recent;
 use super::week_editor::WeekEditor;
 use crate::page::header::page_header;
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform::{self, records};
 use netsplit_practice::course::{Contents, Course, FILE_BYTES_MAX, SHIPPED, WEEKS_MAX, Week};
 use netsplit_practice::plan::{INSTRUCTIONS_MAX, TITLE_MAX};
@@ -112,7 +113,7 @@ impl Component for Editor {
                             every change makes a new link.") }
                     </p>
                     <p class="buttons templates"><span>{ t!("Start from:") }</span>{ for templates }{ open_file_view(ctx) }</p>
-                    if let Some(Err(why)) = &self.notice { <p class="course-error" role="alert">{ why }</p> }
+                    if let Some(Err(why)) = &self.notice { <p class="course-error" role="alert">{ error_text_view(why) }</p> }
                     if records::problem().is_some() {
                         <p class="course-error" role="alert">{ t!("Your browser isn't saving this course. Before you leave, copy its link.") }</p>
                     }

@@ -2,6 +2,7 @@
 
 use super::field::Field;
 use crate::page::extras::practice::exercises::lab_choice_view;
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use netsplit_practice::plan::{self, INSTRUCTIONS_MAX, Item, POINTS, Plan, PlanError, TITLE_MAX, VARIANTS};
 use netsplit_practice::{DEFAULT_LEVEL, Exam, Kind, Level, Points, kinds};
@@ -68,7 +69,7 @@ pub fn view(plan: &Plan, error: Option<&str>, change: &Callback<Change>) -> Html
                 <Field label={t!("Seed")} value={plan.seed.to_string()} on_commit={change.reform(Change::Seed)} />
                 <button type="button" class="btn" onclick={new_seed}>{ t!("New numbers") }</button>
             </div>
-            <p class="exam-error" role="alert">{ for error.map(netsplit_text::capital) }</p>
+            <p class="exam-error" role="alert">{ for error.map(|why| error_text_view(&netsplit_text::capital(why))) }</p>
             { exercises_view(plan, change) }
             if !plan.items.is_empty() {
                 <p class="exam-total">{ t!("Total: {points}", points = Points { halves: 2 * plan.items.iter().map(Item::worth).sum::<u32>() }) }</p>

@@ -1,5 +1,6 @@
 //! The button that opens a part of an exercise in the editor for examples.
 
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use netsplit_catalogue::examples;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
@@ -38,7 +39,7 @@ pub fn OpenAsExample(props: &Props) -> Html {
             <button type="button" class="btn ghost" {onclick} title={t!("Change this question and present it. The example includes the answer.")}>
                 { t!("Open as an example") }
             </button>
-            if let Some(why) = &*error { <span role="alert">{ why.to_string() }</span> }
+            if let Some(why) = &*error { <span role="alert">{ error_text_view(&why.to_string()) }</span> }
         </>
     }
 }

@@ -1,5 +1,6 @@
 //! Lets a teacher choose a lab and tick its challenges. A lab is downloaded only once it is chosen.
 
+use crate::page::widgets::error_text::error_text_view;
 use netsplit_catalogue::labs;
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_kit::lab::Challenge;
@@ -53,7 +54,7 @@ pub fn ChallengePicker(props: &Props) -> Html {
                 { for labs::cards().map(|card| html! { <option value={card.id} selected={card.id == *wanted}>{ tr(card.title) }</option> }) }
             </select>
             if let Some(why) = failure.as_ref() {
-                <p class="exam-error" role="alert">{ why.to_string() }</p>
+                <p class="exam-error" role="alert">{ error_text_view(&why.to_string()) }</p>
             } else if lab.is_none() && !wanted.is_empty() {
                 <p class="hint" role="status">{ t!("Loading…") }</p>
             }

@@ -4,6 +4,7 @@ use super::challenge_picker::ChallengePicker;
 use crate::page::extras::practice::exam::{Change, Field, exercises_view};
 use crate::page::extras::practice::exercises::{CopyLink, answers_warning};
 use crate::page::header::page_header;
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use netsplit_practice::homework::{ChallengeItem, Homework, HomeworkError, scorm};
 use netsplit_practice::plan::{self, POINTS, TITLE_MAX};
@@ -61,7 +62,7 @@ impl Component for Editor {
                             <Field label={t!("Title")} value={homework.title.clone()} placeholder={t!("Homework")} limit={TITLE_MAX}
                                 on_commit={link.callback(Event::Title)} />
                         </div>
-                        <p class="exam-error" role="alert">{ for self.error.as_ref().map(|why| capital(&why.to_string())) }</p>
+                        <p class="exam-error" role="alert">{ for self.error.as_ref().map(|why| error_text_view(&capital(&why.to_string()))) }</p>
                         { exercises_view(&homework.plan(), &link.callback(Event::Exercises)) }
                         <h2 class="homework-section">{ t!("Challenges") }</h2>
                         <ChallengePicker chosen={homework.challenges.clone()} toggle={link.callback(Event::ToggleChallenge)} />

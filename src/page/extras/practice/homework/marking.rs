@@ -3,6 +3,7 @@
 use super::report;
 use crate::page::extras::practice::exercises::answers_warning;
 use crate::page::header::page_header;
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use gloo_timers::callback::Timeout;
 use js_sys::Uint8Array;
@@ -223,7 +224,7 @@ pub fn AskForLink() -> Html {
                         <label><span>{ t!("The link to the homework or worksheet") }</span><input ref={field} class="field" autocomplete="off" /></label>
                         <button type="submit" class="btn primary">{ t!("Continue") }</button>
                     </p>
-                    <p class="exam-error" role="alert">{ &*error }</p>
+                    <p class="exam-error" role="alert">{ error_text_view(&error) }</p>
                 </form>
                 { limits_view("#/exam".to_owned()) }
             </main>

@@ -4,6 +4,7 @@
 use super::challenge_task::ChallengeTask;
 use super::exercise_task::ExerciseTask;
 use crate::page::extras::practice::exercises::hand_in_view;
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use netsplit_draw::class::class;
 use netsplit_practice::homework::{HandIn, Homework, Marks, Refusal, StudentId, Variant};
@@ -103,7 +104,7 @@ impl Component for Work {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let state = match &self.0 {
             Ok(state) => state,
-            Err(why) => return html! { <p role="alert">{ why.to_string() }</p> },
+            Err(why) => return html! { <p role="alert">{ error_text_view(&why.to_string()) }</p> },
         };
         let Props { homework, student, notice, on_other_id, is_finished, .. } = ctx.props();
         let lost_answers_notice = state.has_lost_answers.then(|| {

@@ -5,6 +5,7 @@ use super::form::{Form, describe_faults, form_view};
 use super::job::Outcome;
 use super::outcome::outcome_view;
 use crate::page::run::search::panel::{self, Panel};
+use crate::page::widgets::error_text::error_text_view;
 use crate::page::widgets::memo::memo_view;
 use netsplit_programs::lab::LabId;
 use netsplit_programs::{Phase, Plans, Progress, Session, Verdict};
@@ -124,7 +125,7 @@ fn state_view(card: &Card, send: &Callback<Event>) -> Html {
         State::Stopped { passed } => html! {
             <p role="status">{ tn!(*passed, "You stopped the test after {n} run, which passed.", "You stopped the test after {n} runs, which all passed.") }</p>
         },
-        State::Refused(why) => html! { <p class="problem" role="alert">{ why }</p> },
+        State::Refused(why) => html! { <p class="problem" role="alert">{ error_text_view(why) }</p> },
         State::Idle => Html::default(),
     };
     html! {

@@ -3,6 +3,7 @@
 mod animated_gif;
 mod logs;
 
+use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use logs::log_export_view;
 use netsplit_catalogue::lazy::{Lazy, lazy};
@@ -76,7 +77,7 @@ fn Export(props: &Props) -> Html {
             { log_export_view(&props.player, &say) }
             <div class="export-said">
                 <p class="hint" role="status">{ for status.as_ref().and_then(ExportStatus::done) }</p>
-                <div role="alert">{ for problem.map(|why| html! { <p class="problem">{ why }</p> }) }</div>
+                <div role="alert">{ for problem.map(|why| html! { <p class="problem">{ error_text_view(&why) }</p> }) }</div>
             </div>
         </div>
     }

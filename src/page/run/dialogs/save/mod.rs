@@ -3,8 +3,9 @@
 mod pack;
 mod pictures;
 
+use crate::page::widgets::error_text::reload_button;
 use crate::platform::site_files::CollectError;
-use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::lazy::{Lazy, is_outdated, lazy};
 use netsplit_lesson_format::Lesson;
 use netsplit_text::t;
 use std::pin::Pin;
@@ -108,7 +109,9 @@ pub fn SaveButton(props: &Props) -> Html {
                     { " " }<code translate="no">{ RELEASE_COMMAND }</code>
                 </p>
             }
-            if let Status::Failed(why) = *status { <p class="problem" role="alert">{ why.to_string() }</p> }
+            if let Status::Failed(why) = *status {
+                <p class="problem" role="alert">{ why.to_string() }if why == CollectError::Outdated { { " " }{ reload_button() } }</p>
+            }
         </div>
     }
 }
@@ -126,6 +129,10 @@ async fn run(download: Download, status: UseStateSetter<Status>, onsaved: Callba
     let result = match SAVE.load().await {
         Ok(save) => save(download, report).await,
         Err(_) => Err(CollectError::Unreachable),
+    };
+    let result = match result {
+        Err(CollectError::Unreachable) if is_outdated() => Err(CollectError::Outdated),
+        other => other,
     };
     if result.is_ok() {
         onsaved.emit(());
