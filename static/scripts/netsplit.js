@@ -156,19 +156,21 @@ export async function mount(place, address, language, asked, tell, example) {
   const figure = lines.length > 0 || example ? lines.join("\n") : undefined;
   const options = new EmbedAttributes(asked("controls") ?? "", autoplayOf(asked), loopOf(asked), isOn(asked("pseudocode")), figure, example);
   const engine = await embed(place, HOME, address, language, options, tell, loadFile);
-  keepLink(place, engine);
+  engines.set(place, engine);
+  noteLink(place);
   return engine;
 }
 
+/** @type {WeakMap<EventTarget, Program.Engine>} */
+const engines = new WeakMap();
+
 /**
- * Notes the link to the run after each of the reader's actions, because after a crash it is too late to ask for it.
- * @param {HTMLElement} place
- * @param {Program.Engine} engine
+ * Notes the link to the run if `place` holds a lab, because after a crash it is too late to ask for it.
+ * @param {EventTarget} place
  */
-function keepLink(place, engine) {
-  const note = () => setTimeout(() => place.isConnected && (place.dataset.link = engine.link()));
-  for (const kind of ["click", "pointerup", "keyup"]) place.addEventListener(kind, note);
-  note();
+function noteLink(place) {
+  const engine = engines.get(place);
+  if (engine && place instanceof HTMLElement) setTimeout(() => place.isConnected && (place.dataset.link = engine.link()));
 }
 
 async function start() {
@@ -272,7 +274,7 @@ const FRAME = sheet(`
   .still:has([role="alert"]) img { opacity: .3; }
   .still:has([role="alert"]) .begin { inset: 24px 0 auto; }
   .words :is(a, button) { display: block; width: max-content; margin-top: 6px; font: inherit; }
-  .words a { color: inherit; }
+  .words a { color: inherit; text-decoration: underline; }
   .fallback { display: none; }
   @media print {
     :host { break-inside: avoid; }
@@ -894,6 +896,7 @@ function install() {
   addEventListener("scroll", NetsplitLab.hearScroll, { passive: true });
   onPrint(NetsplitLab.hearPrint);
   onCrash(NetsplitLab.broke);
+  for (const kind of ["click", "pointerup", "keyup"]) addEventListener(kind, (event) => event.composedPath().forEach(noteLink), { capture: true });
 }
 
 // Including this script twice is harmless.
