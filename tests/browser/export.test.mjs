@@ -105,7 +105,7 @@ if (THOROUGH)
       await choose(form, "Format", "SVG");
       await choose(form, "Theme", "Dark");
       await form.getByRole("textbox", { name: "From (ms)", exact: true }).fill("100");
-      await form.getByText("Until: `` isn't a valid time").waitFor();
+      await form.getByText("Until: “” isn't a valid time").waitFor();
       assert.ok(await form.getByRole("button", { name: "Save picture" }).isDisabled());
       await form.getByRole("textbox", { name: "Until (ms)", exact: true }).fill("500");
       const { bytes } = await saved(page, form, "Save picture");

@@ -172,14 +172,14 @@ pageTest("a custom lesson loads from the same site and reloads when its file cha
   text = own.replace("{follower}", "{follower");
   await page
     .getByRole("alert")
-    .getByText(/line 8, column 1: .*`\{follower waits\.`.*`\{leader\}`/)
+    .getByText(/line 8, column 1: .*\{follower waits\..*\{leader\}/)
     .waitFor();
   text = own;
   await card(page).getByText("n1 waits.").waitFor();
   await page.goto(url("#/lesson?from=https://example.org/x.md"));
   await page
     .getByRole("alert")
-    .getByText(/`https:\/\/example\.org\/x\.md`.*a file on this site/)
+    .getByText(/https:\/\/example\.org\/x\.md.*a file on this site/)
     .waitFor();
 });
 

@@ -9,10 +9,11 @@ use yew::prelude::*;
 pub fn text_with_code_view(text: &str) -> Html {
     let mut pieces = Vec::new();
     for (index, piece) in text.split('`').enumerate() {
-        pieces.push(if index % 2 == 1 {
-            html! { <code>{ piece }</code> }
-        } else {
-            Html::from(piece)
+        pieces.push(match (index % 2 == 1, piece) {
+            (false, _) => Html::from(piece),
+            // An error can quote a field that was left empty.
+            (true, "") => Html::from("“”"),
+            (true, _) => html! { <code>{ piece }</code> },
         });
     }
     pieces.into_iter().collect()
