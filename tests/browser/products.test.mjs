@@ -1,6 +1,6 @@
 // Tests how people find a real product, and what the page says about it. tests/native/survival checks the models.
 import { assert, pageTest } from "./support/lib.mjs";
-import { node, tab, tool } from "./support/lab.mjs";
+import { tab } from "./support/lab.mjs";
 
 const shelf = (page) => page.getByRole("region", { name: "What can your cluster survive?" });
 
@@ -26,12 +26,4 @@ pageTest("Find offers the products first, and says which ones aren't modelled", 
   await first.filter({ hasText: "What can it survive?" }).waitFor();
   await find.fill("patroni");
   await first.filter({ hasText: "Netsplit doesn't model it" }).waitFor();
-});
-
-pageTest("a run that meets a known difference gets a warning", { route: "#/kafka?like=kafka", quick: true }, async ({ page }) => {
-  const warning = page.getByText("A real Kafka cluster can behave differently").first();
-  await tool(page, "Kill");
-  assert.equal(await warning.count(), 0);
-  await node(page, "b2").click();
-  await warning.waitFor();
 });

@@ -74,12 +74,9 @@ fn about(lab: &LabText) -> String {
 }
 
 fn product(product: &Product) -> String {
-    let difference = |(action, difference): &(Text, Text)| {
-        format!("kit::Difference {{ action: {}, text: {} }}", text(action), text(difference))
-    };
     format!(
         "Some(&kit::Product {{ name: {}, version: {}, is_recorded: {}, defaults: {}, names: {}, omissions: {}, \
-         caveat: {}, differences: {} }})",
+         caveat: {} }})",
         text(&product.name),
         text(&product.version),
         product.is_recorded,
@@ -87,7 +84,6 @@ fn product(product: &Product) -> String {
         settings(&product.names),
         text(&product.omissions),
         text(&product.caveat),
-        list(product.differences.iter().map(difference)),
     )
 }
 

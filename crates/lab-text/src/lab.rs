@@ -188,7 +188,7 @@ fn safe_variants(document: &Document, lab: &LabFolder) -> Result<Vec<SafeVariant
     Ok(variants)
 }
 
-pub(crate) fn definition(item: &Text) -> Result<(Text, Text), Problem> {
+fn definition(item: &Text) -> Result<(Text, Text), Problem> {
     item.split_at_colon().ok_or_else(|| item.problem("write a name, a colon and then the explanation"))
 }
 

@@ -1,6 +1,6 @@
 //! Reads a lab's `product.md`.
 
-use crate::lab::{definition, one_of};
+use crate::lab::one_of;
 use crate::{Document, Problem, Setting, Text};
 
 #[derive(Debug)]
@@ -12,8 +12,6 @@ pub struct Product {
     pub names: Vec<Setting>,
     pub omissions: Text,
     pub caveat: Text,
-    /// Each action, with the difference that a run can meet after it.
-    pub differences: Vec<(Text, Text)>,
 }
 
 /// Returns `None` if the file is missing.
@@ -28,6 +26,5 @@ pub(crate) fn product(document: &Document) -> Result<Option<Product>, Problem> {
         names: Setting::list(top.field("names"))?,
         omissions: top.prose()?,
         caveat: top.field_or_empty("caveat"),
-        differences: document.items().map(definition).collect::<Result<_, _>>()?,
     }))
 }

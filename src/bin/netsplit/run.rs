@@ -233,7 +233,7 @@ fn to_text(ran: &Ran) -> String {
             let _ = writeln!(out, "  {name:<width$}  {}", value.display_text(names));
         }
     }
-    for warning in warnings(ran) {
+    for warning in ran.world.setting_warnings() {
         let _ = writeln!(out, "\n{}", t!("note: {warning}", warning));
     }
     out
@@ -262,12 +262,6 @@ fn measurement_json(value: &Value) -> serde_json::Value {
 
 fn ms(time: Micros) -> f64 {
     time as f64 / 1_000.0
-}
-
-fn warnings(ran: &Ran) -> Vec<String> {
-    let inputs =
-        ran.scenario.inputs.iter().filter(|timed| timed.when <= ran.world.when()).map(|timed| &timed.input);
-    [ran.world.setting_warnings(), ran.lab.product_warnings(&ran.scenario.settings, inputs)].concat()
 }
 
 fn broken_assumptions(world: &dyn Sim) -> Vec<String> {
@@ -323,7 +317,7 @@ fn to_json(ran: &Ran, why: Option<&Explanation>) -> String {
         "digest": format!("{:016x}", world.digest()), "faithful": ran.faithful,
         "milestones": ran.outline.story.iter().map(milestone).collect::<Vec<_>>(),
         "verdicts": verdicts.collect::<Vec<_>>(), "broken_assumptions": broken_assumptions(&**world),
-        "warnings": warnings(ran), "link": route::address(&ran.scenario),
+        "warnings": ran.world.setting_warnings(), "link": route::address(&ran.scenario),
     });
     let status = status_of(ran.lab, &**world);
     out["status"] = status_json(&status, ran);

@@ -1,5 +1,4 @@
-//! Warnings about the settings, and about differences from a real product. They appear below the stage so that they
-//! don't cover any nodes.
+//! Warnings about the settings. They appear below the stage so that they don't cover any nodes.
 
 use crate::page::widgets::memo::memo_view_by_version;
 use netsplit_engine::controls::Playback;
@@ -19,10 +18,6 @@ fn lines(player: &Player) -> Html {
         }
         None => html! { <p class="warning">{ why }</p> },
     };
-    let branch = player.current_branch();
-    let now = player.current_instant();
-    let past = branch.inputs.iter().take_while(|timed| timed.when <= now).map(|timed| &timed.input);
-    let mut all = player.world().setting_warnings();
-    all.extend(player.lab().product_warnings(&branch.setup.settings, past));
+    let all = player.world().setting_warnings();
     html! { <div class="warnings">{ for all.into_iter().map(warning) }</div> }
 }

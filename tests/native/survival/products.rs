@@ -5,7 +5,7 @@ use super::{placed_in, setup};
 use netsplit_catalogue::labs::{self, NOT_MODELLED};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::scenario::Scenario;
-use netsplit_sim::{Health, Input, NodeId, Outcome};
+use netsplit_sim::{Health, Outcome};
 use netsplit_test_kit::inspect::violated;
 use netsplit_test_kit::replay::typed;
 use netsplit_test_support::runs::{Played, assert_says, lab};
@@ -33,18 +33,10 @@ fn every_product_opens_from_its_card_and_refers_only_to_what_its_lab_has() {
         let run = opened(&card.address());
         let lab = lab(&run.lab);
         let product = lab.product(&run.settings).expect("the address chooses the product");
-        let world = lab.build(&run.settings, run.seed).expect("the defaults are valid");
+        lab.build(&run.settings, run.seed).expect("the defaults are valid");
         assert_eq!(product.name, card.name);
         for (key, _) in product.names {
             assert!(lab.param(key).is_ok(), "{} names `{key}`", product.name);
-        }
-        let commands = netsplit_engine::lab::command_usages(&*world);
-        for action in product.differences.iter().map(|difference| difference.action) {
-            let is_command = commands.iter().any(|usage| usage.spec.name == action);
-            assert!(
-                is_command || ["kill", "restart", "pause", "wipe", "cut"].contains(&action),
-                "what is `{action}`?"
-            );
         }
     }
     assert!(NOT_MODELLED.iter().all(|(_, nearest)| labs::find(nearest).is_some()));
@@ -63,19 +55,6 @@ fn a_setting_overrides_the_products_default_in_either_order_and_stays_in_the_add
 fn an_unknown_product_gets_a_list_of_the_known_ones() {
     let error = route::parse("#/raft?like=consul").expect_err("there is no such product");
     assert_says(&error.to_string(), &["`consul`", "etcd"]);
-}
-
-#[test]
-fn a_run_is_warned_of_a_difference_only_after_the_action_and_only_as_the_product() {
-    let warnings = |address: &str, input: Input| {
-        lab("zab").product_warnings(&opened(address).settings, [input].iter()).concat()
-    };
-    assert_says(
-        &warnings("#/zab?like=zookeeper", Input::Pause(NodeId(1))),
-        &["ZooKeeper", "paused follower"],
-    );
-    assert_eq!(warnings("#/zab?like=zookeeper", Input::Crash(NodeId(1))), "");
-    assert_eq!(warnings("#/zab?seed=1", Input::Pause(NodeId(1))), "");
 }
 
 #[test]

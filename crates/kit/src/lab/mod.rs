@@ -16,7 +16,7 @@ pub use comparison::Comparison;
 pub use example::{Candidate, ExampleCode, Question, Schedule};
 pub use fault_model::{FaultModel, Faults, Participants, Prologue, SLIGHT_DRIFT};
 pub use incident::{Incident, IncidentKind, RemedySource};
-pub use product::{Difference, Product};
+pub use product::Product;
 pub use scene::{Scene, Script};
 pub use variants::{RuleOff, SafeVariant, Variants};
 

@@ -18,15 +18,6 @@ pub struct Product {
     pub omissions: &'static str,
     /// What a reader of the table of failures must know, if anything.
     pub caveat: &'static str,
-    pub differences: &'static [Difference],
-}
-
-/// A way in which the product is known to differ from the lab after some kind of action.
-#[derive(Debug, PartialEq)]
-pub struct Difference {
-    /// `kill`, `restart`, `pause`, `wipe`, `cut`, or the name of one of the lab's commands.
-    pub action: &'static str,
-    pub text: &'static str,
 }
 
 impl Product {
