@@ -75,12 +75,13 @@ fn about(lab: &LabText) -> String {
 
 fn product(product: &Product) -> String {
     format!(
-        "Some(&kit::Product {{ name: {}, version: {}, is_recorded: {}, defaults: {}, names: {}, omissions: {}, \
-         caveat: {} }})",
+        "Some(&kit::Product {{ name: {}, version: {}, is_recorded: {}, defaults: {}, timeouts: {}, names: {}, \
+         omissions: {}, caveat: {} }})",
         text(&product.name),
         text(&product.version),
         product.is_recorded,
         settings(&product.defaults),
+        settings(&product.timeouts),
         settings(&product.names),
         text(&product.omissions),
         text(&product.caveat),

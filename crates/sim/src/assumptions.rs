@@ -72,9 +72,9 @@ pub(crate) struct Risk {
 }
 
 impl Risk {
-    /// Whether this risk comes from settings that give up the property at this index.
+    /// Whether this risk comes from settings or a rule that give up the property at this index.
     pub fn gives_up(&self, property: usize) -> bool {
-        matches!(self.cause, Cause::Settings(_))
+        matches!(self.cause, Cause::Settings(_) | Cause::RuleOff(_))
             && self.properties.is_some_and(|those| those.contains(&property))
     }
 }
@@ -120,7 +120,11 @@ impl Assumptions<'_> {
     /// Reports that the current values of the settings `keys` give up these properties.
     pub fn give_up(&mut self, properties: &'static [usize], keys: &[&'static str]) {
         let setting = |key: &&str| (self.setting)(key).expect("a protocol names only its own settings");
-        let cause = Cause::Settings(keys.iter().map(setting).collect());
+        let settings: Vec<_> = keys.iter().map(setting).collect();
+        let cause = match settings[..] {
+            [(rule, _)] if rule.rule => Cause::RuleOff(rule),
+            _ => Cause::Settings(settings),
+        };
         self.risks.push(Risk { id: keys[0], properties: Some(properties), cause, is_lasting: true });
     }
 

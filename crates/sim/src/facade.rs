@@ -116,6 +116,12 @@ impl dyn Sim {
         self.service().map(|system| Spans::new(system.timing(), &system.faults()))
     }
 
+    /// Returns the longest of the [timeouts](Sim::timeouts) in µs, or 0 if the protocol names none.
+    pub fn longest_timeout(&self) -> Micros {
+        let last = self.timeouts().iter().filter_map(|times| times.last());
+        last.map(|timeout| timeout.value_in(self)).max().unwrap_or(0)
+    }
+
     /// Returns what the running users want from the system.
     pub fn needs_of_users(&self) -> Vec<crate::Need> {
         let Some(system) = self.service() else { return Vec::new() };
@@ -251,6 +257,11 @@ pub trait Sim: Any {
     fn holds_messages(&self) -> bool;
     /// Returns the value of a protocol or network parameter.
     fn setting(&self, key: &str) -> Option<i64>;
+    /// See [`Protocol::TIMEOUTS`](crate::Protocol::TIMEOUTS).
+    fn timeouts(&self) -> crate::Timeouts;
+    /// Returns new values for those of the [timeouts](Sim::timeouts) that nobody has set. Each is as `wanted`, unless
+    /// that is out of proportion to one that was set.
+    fn longer_timeouts(&self, wanted: &dyn Fn(&crate::Param) -> i64) -> Vec<(String, i64)>;
     fn network(&self) -> &Network;
     fn network_config(&self) -> &NetworkConfig;
     fn setting_warnings(&self) -> Vec<String>;

@@ -82,13 +82,13 @@ pub use live::{
     sentences,
 };
 pub use netsplit_text::{Label, label};
-pub use network::{Cut, CutId, DelayRule, LinkKind, Network, NetworkConfig, network_param};
+pub use network::{Cut, CutId, DelayRule, LinkKind, Network, NetworkConfig, network_param, timeout_factor};
 pub use param::{Config, Param, SettingError, SwitchOrChoice, Unit, choice_name_to_id, parse_fixed_point};
 pub use properties::{
     MonitorContext, Properties, PropertyDescription, PropertyKind, PropertyReport, PropertyStatus, Verdict,
     Violation,
 };
-pub use protocol::{Context, NodeSpec, NodeState, Protocol};
+pub use protocol::{Context, NodeSpec, NodeState, Protocol, Timeouts};
 pub use renaming::Renaming;
 pub use rng::{DELAY_MAX, DelayDistribution, MessageRandomDraws, Probability, RandomStream, scramble_bits};
 pub use setting::Setting;

@@ -2,6 +2,7 @@
 //! random draws that depend only on the message's id and the seed.
 
 use super::ids::{Micros, NodeId, NodeSet};
+use super::live::{SLOW_DELAY, default_delay_max};
 use super::param::Unit;
 use super::rng::{DelayDistribution, Probability};
 use netsplit_text::t;
@@ -30,6 +31,12 @@ impl NetworkConfig {
     pub fn has_setting(key: &str) -> bool {
         <Self as super::Config>::params().iter().any(|param| param.key == key)
     }
+}
+
+/// Returns by how much a lab's timeouts must grow to keep their proportion to `delay`. They don't grow for ever,
+/// because a delay that people notice is a fault.
+pub fn timeout_factor(delay: Micros) -> u64 {
+    delay.min(SLOW_DELAY).div_ceil(default_delay_max()).max(1)
 }
 
 /// The kind of channel that connects a protocol's nodes.
@@ -65,6 +72,12 @@ impl DelayRule {
     /// Returns the typical delay, in µs.
     pub fn median(&self) -> Micros {
         self.delay.sample(u64::MAX / 2)
+    }
+
+    /// Returns a delay that about one message in a thousand exceeds. A long tail can lie at either end of the draws.
+    pub fn longest_likely(&self) -> Micros {
+        let rare_draw = u64::MAX / 1_000;
+        self.delay.sample(rare_draw).max(self.delay.sample(u64::MAX - rare_draw))
     }
 
     fn matches(&self, from: NodeId, to: NodeId, kind: &str) -> bool {

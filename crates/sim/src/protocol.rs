@@ -19,6 +19,9 @@ use super::param::Config;
 use super::rng::{Probability, RandomStream};
 use serde::Serialize;
 
+/// See [`Protocol::TIMEOUTS`].
+pub type Timeouts = &'static [&'static [crate::setting::Ms]];
+
 #[derive(Clone, Debug)]
 pub struct NodeSpec<P: Protocol> {
     /// The display name, e.g. `n1`.
@@ -98,6 +101,9 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
 
     const LINK_KIND: LinkKind = LinkKind::Datagram;
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = &[];
+    /// The settings that are short only so that people can watch a run, and that have to grow with the delays. Each
+    /// list ends with a timeout. Before it come the times that must stay in proportion to it, such as its heartbeat.
+    const TIMEOUTS: Timeouts = &[];
 
     /// Returns the participating nodes, in id order.
     fn roster(config: &Self::Config) -> Vec<NodeSpec<Self>>;

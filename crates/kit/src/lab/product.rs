@@ -12,6 +12,8 @@ pub struct Product {
     pub is_recorded: bool,
     /// The product's defaults, which take the place of the lab's.
     pub defaults: WrittenSettings,
+    /// The product's timeouts, which the table of failures uses. The stage keeps the lab's short ones.
+    pub timeouts: WrittenSettings,
     /// The product's own names for the lab's parameters.
     pub names: WrittenSettings,
     /// What the lab leaves out or simplifies in every run.

@@ -103,6 +103,10 @@ pub(super) struct Engine<T: ?Sized = dyn ErasedProtocol> {
     pub sites: Rc<[crate::Site]>,
     /// See [`Settings::with_defaults`](crate::Settings::with_defaults).
     pub defaults: Rc<[(String, i64)]>,
+    /// The keys of the settings that were given a value, at the start or later.
+    pub chosen: Rc<Vec<String>>,
+    /// By how much the distances between sites have lengthened the timeouts.
+    pub timeout_factor: u64,
     pub is_state_given: bool,
     pub given_writes: Rc<[crate::GivenWrite]>,
     pub violations: Vec<(Violation, Vec<Cause>)>,
@@ -170,6 +174,8 @@ impl<T> Engine<T> {
             given_names: GivenNames::default(),
             sites: Rc::default(),
             defaults: Rc::default(),
+            chosen: Rc::default(),
+            timeout_factor: 1,
             is_state_given: false,
             given_writes: Rc::default(),
             violations: Vec::new(),

@@ -177,6 +177,7 @@ pub trait ErasedProtocol {
     fn describe_wait(&self, property: usize) -> Option<crate::StoryLine>;
 
     fn params(&self) -> &'static [Param];
+    fn timeouts(&self) -> crate::Timeouts;
     /// Returns the value of a protocol parameter.
     fn setting(&self, key: &str) -> Option<i64>;
     /// Sets a protocol parameter. Returns `false` if there is no such key.

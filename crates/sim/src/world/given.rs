@@ -100,6 +100,7 @@ impl<P: ProtocolView> World<P> {
     /// Applies `given` lines to a world whose nodes haven't booted. If they name no site, the lab's own sites apply.
     pub(crate) fn give(&mut self, settings: &Settings) -> Result<(), SettingError> {
         self.0.defaults = settings.defaults().into();
+        self.0.chosen = Rc::new(settings.values().map(|(key, _)| key.clone()).collect());
         self.apply_given_lines(settings)?;
         if self.0.sites.is_empty() {
             self.0.sites = P::sites(&self.picture_context()).into();

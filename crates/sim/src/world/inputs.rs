@@ -176,7 +176,7 @@ impl Engine {
     }
 
     fn check_setting(&self, key: &str, value: i64) -> Result<(), SettingError> {
-        let Some(param) = self.params().find(|param| param.key == key) else {
+        let Some(param) = self.param(key) else {
             return Err(SettingError::unknown(key, self.params().filter(|param| param.live)));
         };
         if !param.live {
@@ -221,7 +221,7 @@ impl Engine {
             }
             Input::Set { key, value } => self.set(key, *value, trace),
             Input::Rule(rule) if Site::is_distance(&self.sites, rule) => {
-                self.network.distances.insert(0, rule.clone());
+                self.add_distance(rule);
                 let args = vec![self.group(&rule.from), self.group(&rule.to), Value::Time(rule.median())];
                 self.narrate_if_changed(true, &DISTANCE, args, trace)
             }
@@ -524,6 +524,7 @@ impl Engine {
 
     fn set(&mut self, key: &str, value: i64, trace: &mut OptionalTrace) -> bool {
         self.remember_risks();
+        self.note_choice(key);
         let before = self.setting(key);
         let held = self.protocol.holds_messages();
         if self.protocol.set_setting(key, value) {
@@ -534,7 +535,7 @@ impl Engine {
         if self.protocol.holds_messages() != held {
             self.network.held = !held;
         }
-        let Some(param) = self.params().find(|param| param.key == key) else { return false };
+        let Some(param) = self.param(key) else { return false };
         let args = vec![tr(param.label).into(), Value::Text(param.format_with_unit(value))];
         self.narrate_if_changed(before != Some(value), &SET, args, trace)
     }

@@ -41,7 +41,7 @@ impl Engine {
     fn slowest_delay(&self) -> Micros {
         let rules =
             self.network.effective_rules().iter().chain(&self.network.distances).chain(&self.network.usual);
-        rules.map(longest_likely_delay).fold(self.network.config.delay_max, Micros::max)
+        rules.map(DelayRule::longest_likely).fold(self.network.config.delay_max, Micros::max)
     }
 
     fn current_faults(&self, system: &dyn System, first: &[NodeId]) -> Faults {
@@ -70,7 +70,9 @@ impl Engine {
         let mut faults = Vec::new();
         faults.extend((!network.cuts.is_empty()).then_some(Fault::Partition));
         faults.extend(is_lossy.then_some(Fault::Loss(loss as i64)));
-        faults.extend(network.effective_rules().iter().map(longest_likely_delay).max().map(Fault::SlowLinks));
+        faults.extend(
+            network.effective_rules().iter().map(DelayRule::longest_likely).max().map(Fault::SlowLinks),
+        );
         let others = (0..self.nodes.len()).map(NodeId::from).filter(|node| !first.contains(node));
         for node in first.iter().copied().chain(others) {
             faults.extend(self.faults_of(node, system.initial_skew(node)).into_iter().flatten());
@@ -80,7 +82,7 @@ impl Engine {
         );
         faults.extend((is_unreliable && network.config.duplicate > 0).then_some(Fault::Duplication));
         for param in self.protocol.params().iter().filter(|param| param.live) {
-            let replaced = self.defaults.iter().find(|(key, _)| key == param.key);
+            let replaced = self.defaults.iter().rfind(|(key, _)| key == param.key);
             let default = replaced.map_or(param.default, |(_, default)| *default);
             let value = self.protocol.setting(param.key).filter(|value| *value != default);
             faults.extend(value.map(|value| Fault::Setting { param, value, default }));
@@ -103,12 +105,6 @@ impl Engine {
             ((runtime.skew.offset, runtime.skew.drift) != initial_skew).then_some(Fault::Skew(node)),
         ]
     }
-}
-
-/// Returns a delay that about one message in a thousand exceeds. A long tail can lie at either end of the draws.
-fn longest_likely_delay(rule: &DelayRule) -> Micros {
-    let rare_draw = u64::MAX / 1_000;
-    rule.delay.sample(rare_draw).max(rule.delay.sample(u64::MAX - rare_draw))
 }
 
 fn service<P: ProtocolView>() -> Service<P> {

@@ -2,6 +2,7 @@
 
 mod digest;
 mod disks;
+mod distance;
 mod effects;
 mod engine;
 mod erased;

@@ -425,6 +425,10 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         self.config.own_params()
     }
 
+    fn timeouts(&self) -> crate::Timeouts {
+        P::TIMEOUTS
+    }
+
     fn setting(&self, key: &str) -> Option<i64> {
         self.config.get(key)
     }

@@ -37,6 +37,13 @@ impl Engine {
                 t!("This protocol uses reliable connections, so loss and duplication have no effect.");
             warnings.push(warning.to_owned());
         }
+        if self.timeout_factor > 1 {
+            let warning = t!(
+                "Timeouts are longer than usual: with the lab's usual ones, sites this far apart would give up on \
+                 each other. Timeouts that you have set stay as they are."
+            );
+            warnings.push(warning.to_owned());
+        }
         warnings
     }
 
@@ -363,6 +370,14 @@ impl<P: ProtocolView> Sim for World<P> {
 
     fn network_config(&self) -> &NetworkConfig {
         &self.0.network.config
+    }
+
+    fn timeouts(&self) -> crate::Timeouts {
+        P::TIMEOUTS
+    }
+
+    fn longer_timeouts(&self, wanted: &dyn Fn(&crate::Param) -> i64) -> Vec<(String, i64)> {
+        self.engine().longer_timeouts(wanted)
     }
 
     fn setting_warnings(&self) -> Vec<String> {

@@ -35,7 +35,7 @@ pub use server::Server;
 
 use netsplit_kit::kv::Op;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -91,6 +91,9 @@ impl Protocol for MultiPaxos {
     type Command = UserCommand;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts =
+        &[&[param::heartbeat, param::timeout_min, param::timeout_max], &[param::client_timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.total_servers());

@@ -27,7 +27,7 @@ pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use proposer::{Proposer, Step};
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 use std::rc::Rc;
@@ -84,6 +84,8 @@ impl Protocol for Paxos {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::backoff, param::timeout], &[param::learner_timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let proposers = NodeSpec::side("p", Kind::Proposer, noun!("proposer")).numbered(config.proposers);

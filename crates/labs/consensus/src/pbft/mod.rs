@@ -48,7 +48,7 @@ pub use signature::{Digest, Signed};
 pub use timers::TimerReason;
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol};
+use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -106,6 +106,7 @@ impl Protocol for Pbft {
     type Config = Config;
     type Disk = Disk;
 
+    const TIMEOUTS: Timeouts = &[&[param::resend, param::view_timeout], &[param::client_timeout]];
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = byzantine::BYZANTINE_FAULTS;
 
     /// Numbers the replicas from 0, so that the primary follows directly from the view number (§4).

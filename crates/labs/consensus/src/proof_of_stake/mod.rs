@@ -35,7 +35,7 @@ pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use validator::Validator;
 
-use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol};
+use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -56,6 +56,7 @@ impl Protocol for Validator {
     type Config = Config;
     type Disk = Disk;
 
+    const TIMEOUTS: Timeouts = &[&[param::slot]];
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = byzantine::BYZANTINE_FAULTS;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {

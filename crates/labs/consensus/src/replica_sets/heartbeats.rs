@@ -82,8 +82,9 @@ impl Member {
         ran!(cx, "heartbeat");
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat);
         Self::send_heartbeats(cx);
+        let elapsed = std::mem::replace(&mut self.heartbeat_interval, cx.config.heartbeat);
         for peer in self.peers.values_mut() {
-            peer.age(cx.config.heartbeat);
+            peer.age(elapsed);
         }
         if self.is_primary() {
             return self.check_majority(cx);

@@ -6,7 +6,7 @@ use super::requests::WaitingReply;
 use super::{Context, Message, OplogEntry, Timer, story};
 use netsplit_kit::kv::Store;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{NodeId, SortedMap, narrate, ran};
+use netsplit_sim::{Micros, NodeId, SortedMap, narrate, ran};
 use serde::Serialize;
 
 /// The primary of the first term.
@@ -27,6 +27,9 @@ pub struct Member {
     pub is_batching: bool,
     /// The data after every write in the oplog, whether or not it is committed.
     pub store: Store,
+    /// The heartbeat setting when the timer was last set, in µs. Distances between sites can lengthen it meanwhile.
+    #[serde(skip)]
+    pub heartbeat_interval: Micros,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -56,6 +59,7 @@ impl Member {
             pulls: SortedMap::default(),
             is_batching: false,
             store: cx.disk.replay(),
+            heartbeat_interval: cx.config.heartbeat,
         };
         for other in Self::others(cx) {
             member.peers.insert(other, Peer::default());

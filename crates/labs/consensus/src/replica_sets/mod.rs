@@ -30,7 +30,7 @@ pub use parameters::{Config, param};
 pub use properties::Monitors;
 
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -89,6 +89,9 @@ impl Protocol for ReplicaSet {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts =
+        &[&[param::catch_up_timeout, param::heartbeat, param::timeout], &[param::client_timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.servers);

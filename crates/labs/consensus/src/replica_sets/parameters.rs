@@ -1,8 +1,10 @@
 //! The settings, and the rules that can be switched off.
 
 use netsplit_kit::quorum::majority;
-use netsplit_sim::{Micros, NodeId, Unit};
+use netsplit_sim::{MS, Micros, NodeId, Unit};
 use netsplit_text::t;
+
+const ELECTION_JITTER_MAX: Micros = 1_500 * MS;
 
 netsplit_sim::choices! {
     /// How many members must have a write before the primary acknowledges it.
@@ -147,8 +149,9 @@ impl Config {
         self.read_preference == ReadPreference::Nearest && self.read_concern != ReadConcern::Linearizable
     }
 
-    /// MongoDB adds up to 15%. Our messages are far slower in relation, so that would split too many votes.
+    /// MongoDB adds up to 15%. With our short timeouts, that would split too many votes, so we add up to half, but no
+    /// more than MongoDB does by default.
     pub fn election_timeout_max(&self) -> Micros {
-        self.timeout + self.timeout / 2
+        self.timeout + (self.timeout / 2).min(ELECTION_JITTER_MAX)
     }
 }

@@ -36,7 +36,7 @@ pub use properties::Monitors;
 pub use server::{FollowerState, LeaderState, Phase, Server, Step};
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol};
+use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -91,6 +91,10 @@ impl Protocol for Zab {
     type Config = Config;
     type Disk = Disk;
 
+    const TIMEOUTS: Timeouts = &[
+        &[param::settle, param::heartbeat, param::timeout_min, param::timeout_max],
+        &[param::client_timeout],
+    ];
     const LINK_KIND: LinkKind = LinkKind::Stream;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {

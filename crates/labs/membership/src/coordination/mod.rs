@@ -29,7 +29,7 @@ pub use parameters::{Config, Recipe, param};
 pub use properties::Monitors;
 pub use service::{Service, Tree, Znode};
 
-use netsplit_sim::{LinkKind, Micros, NodeId, NodeSpec, Protocol};
+use netsplit_sim::{LinkKind, Micros, NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -89,6 +89,7 @@ impl Protocol for Node {
     type Config = Config;
     type Disk = Disk;
 
+    const TIMEOUTS: Timeouts = &[&[param::timeout]];
     const LINK_KIND: LinkKind = LinkKind::Fifo;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {

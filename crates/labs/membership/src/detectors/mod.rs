@@ -32,7 +32,7 @@ pub use parameters::{Config, Method, param};
 pub use properties::Monitors;
 pub use swim::{Probe, Prober};
 
-use netsplit_sim::{Micros, NodeId, NodeSpec, Protocol, SortedMap, SortedSet, narrate};
+use netsplit_sim::{Micros, NodeId, NodeSpec, Protocol, SortedMap, SortedSet, Timeouts, narrate};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -128,6 +128,8 @@ impl Protocol for Member {
     type Command = ();
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::patience, param::every, param::timeout], &[param::suspicion]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         NodeSpec::peer("n", (), noun!("member")).numbered(config.members).collect()

@@ -18,7 +18,7 @@ pub use message::Message;
 pub use parameters::{Algorithm, Config, RingOrder, param};
 pub use properties::Monitors;
 
-use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, narrate, ran, sorted_indices};
+use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, Timeouts, narrate, ran, sorted_indices};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -100,6 +100,8 @@ impl Protocol for Process {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::timeout]];
 
     /// The ring has no timeouts with which to recover a lost message, so it assumes reliable channels.
     fn link_kind(config: &Config) -> LinkKind {

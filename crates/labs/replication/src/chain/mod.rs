@@ -35,7 +35,7 @@ pub use properties::Monitors;
 pub use server::{Server, Successor};
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -96,6 +96,9 @@ impl Protocol for ChainReplication {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts =
+        &[&[param::heartbeat, param::lease, param::patience], &[param::client_timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.servers);

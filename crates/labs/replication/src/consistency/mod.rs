@@ -33,7 +33,7 @@ pub use tokens::Deferred;
 pub use update::Update;
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -72,6 +72,8 @@ impl Protocol for SharedMemory {
     type Command = (Option<NodeId>, Op);
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::client_timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.servers);

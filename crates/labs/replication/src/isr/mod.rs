@@ -52,7 +52,7 @@ pub use partition::Partition;
 pub use producer::{Acknowledged, Producer};
 pub use properties::Monitors;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 use std::rc::Rc;
@@ -119,6 +119,12 @@ impl Protocol for Isr {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[
+        &[param::heartbeat, param::session_timeout],
+        &[param::fetch_wait_max, param::lag_time_max],
+        &[param::retry_backoff, param::request_timeout],
+    ];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let brokers = NodeSpec::peer("b", Kind::Broker, noun!("broker")).numbered(config.brokers);

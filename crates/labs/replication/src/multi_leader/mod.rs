@@ -29,7 +29,7 @@ pub use properties::Monitors;
 pub use write::Write;
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{NodeId, NodeSpec, Protocol, narrate};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts, narrate};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -77,6 +77,8 @@ impl Protocol for MultiLeader {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::client_timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let leaders = NodeSpec::peer("n", Kind::Leader, noun!("server")).numbered(config.servers);

@@ -31,7 +31,7 @@ pub use properties::Monitors;
 pub use server::Server;
 
 use netsplit_kit::client::PendingRequest;
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -72,6 +72,8 @@ impl Protocol for Register {
     type Command = PendingRequest<Level>;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::patience], &[param::client_timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.servers);

@@ -34,7 +34,7 @@ pub use server::{Role, Server};
 pub use take_over::Candidate;
 
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -91,6 +91,8 @@ impl Protocol for PrimaryBackup {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::heartbeat, param::patience], &[param::client_timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let servers = NodeSpec::peer("n", Kind::Server, noun!("server")).numbered(config.servers);

@@ -41,7 +41,7 @@ pub use stonith::PowerSwitch;
 pub use storage::{Account, Entry, Verdict};
 pub use worker::Worker;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -109,6 +109,8 @@ impl Protocol for SplitBrain {
     type Command = ();
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::patience], &[param::retry, param::lease]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let spec = |name, kind, role, disk| NodeSpec { role, ..NodeSpec::server(name, kind, disk) };

@@ -34,7 +34,7 @@ pub use properties::Monitors;
 pub use rotation::{Backend, Rotation, Status};
 pub use server::{Phase, Server};
 
-use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, ran};
+use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, Timeouts, ran};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -87,6 +87,7 @@ impl Protocol for Balancing {
     /// The serial number of a client's last request.
     type Disk = u32;
 
+    const TIMEOUTS: Timeouts = &[&[param::check, param::patience]];
     const LINK_KIND: LinkKind = LinkKind::Stream;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {

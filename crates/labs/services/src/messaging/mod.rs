@@ -36,7 +36,7 @@ pub use queue::Queue;
 pub use shop::Shop;
 pub use window::ReorderBuffer;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, ran};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts, ran};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -92,6 +92,8 @@ impl Protocol for Messaging {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::resend, param::patience]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let shop = NodeSpec::side("shop", Kind::Shop, noun!("shop"));

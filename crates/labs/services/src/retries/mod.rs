@@ -43,7 +43,7 @@ pub use properties::Monitors;
 pub use service::{Service, Waiting};
 pub use traffic::Sample;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -106,6 +106,8 @@ impl Protocol for Retries {
     type Config = Config;
     /// The number of a caller's latest call, or of a contender's latest attempt.
     type Disk = u32;
+
+    const TIMEOUTS: Timeouts = &[&[param::patience]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         if config.contend {

@@ -35,7 +35,7 @@ pub use properties::{Monitors, OrderStatus};
 pub use stubs::{Call, CallId, Packet, Procedure, Reply};
 
 use netsplit_kit::shop::CUSTOMERS;
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -78,6 +78,8 @@ impl Protocol for Rpc {
     type Command = Procedure;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::patience]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let server = NodeSpec::side("payment", Kind::Callee, noun!("server"));

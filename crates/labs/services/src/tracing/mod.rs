@@ -35,7 +35,7 @@ pub use service::{FAR_LONGER, OpenSpan, Service, SpanEvent};
 pub use span::{Context as SpanContext, Span};
 
 use netsplit_kit::wal::Wal;
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -144,6 +144,8 @@ impl Protocol for Tracing {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::patience]];
 
     fn roster(_: &Config) -> Vec<NodeSpec<Self>> {
         let customer = NodeSpec::side("ann", Kind::Customer, noun!("customer"));

@@ -43,7 +43,7 @@ pub use trail::{Progress, Trail};
 
 use crate::recent_interval::RecentInterval;
 use netsplit_kit::client::{is_due, set_wake_timer};
-use netsplit_sim::{MS, Micros, NodeId, NodeSpec, Protocol, SortedMap, StagePosition};
+use netsplit_sim::{MS, Micros, NodeId, NodeSpec, Protocol, SortedMap, StagePosition, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -102,6 +102,8 @@ impl Protocol for Chord {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::patience, param::period]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let all = Peer::all(config);

@@ -40,7 +40,7 @@ pub use nfs::{Cache, NfsServer};
 pub use parameters::{Config, param};
 pub use properties::Monitors;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -104,6 +104,8 @@ impl Protocol for Files {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::every, param::lease], &[param::patience]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let first = if config.is_nfs() { noun!("server") } else { noun!("master") };

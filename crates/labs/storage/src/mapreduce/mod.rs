@@ -34,7 +34,7 @@ pub use properties::Monitors;
 pub use word_count::{Counts, partition, words};
 pub use worker::{Activity, Worker};
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -105,6 +105,8 @@ impl Protocol for MapReduce {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::ping]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let master = NodeSpec::side("master", Kind::Master, noun!("master"));

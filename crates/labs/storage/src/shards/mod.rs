@@ -29,7 +29,7 @@ use client::Client;
 use controller::Controller;
 use group::Group;
 use map::{Configuration, Key};
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition, ran};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition, Timeouts, ran};
 use netsplit_text::noun;
 use serde::Serialize;
 use std::rc::Rc;
@@ -90,6 +90,8 @@ impl Protocol for Node {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let first = Rc::new(Configuration::first(config));

@@ -58,7 +58,7 @@ pub use properties::Monitors;
 pub use three_phase_termination::NewCoordinator;
 pub use transaction::{Decision, Transfer, Tx};
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -110,6 +110,9 @@ impl Protocol for Commit {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts =
+        &[&[param::ack_timeout], &[param::lock_timeout, param::vote_timeout], &[param::decision_timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let name = |number| if number == 1 { "tm".to_owned() } else { format!("tm{number}") };

@@ -49,7 +49,7 @@ pub use service::Service;
 pub use work::{Purpose, Saga, Step};
 
 use netsplit_kit::shop::CUSTOMERS;
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -105,6 +105,8 @@ impl Protocol for Shop {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::retry]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let spec = |name: &str, kind, role, accounts: &[(Account, i64)]| NodeSpec {
