@@ -111,12 +111,6 @@ impl Simulation {
 
     /// Sends a request to one server, and returns how it ended, or `None` if there was no reply.
     fn ask(&mut self, server: NodeId, request: &str) -> Option<Outcome> {
-        // A real follower forwards the request to its leader, whereas Raft's redirects the client.
-        let leader = field_value(&*self.world, server, "leaderId").and_then(|value| value.as_node());
-        let network = self.world.network();
-        if leader.is_some_and(|leader| network.blocks(server, leader) || network.blocks(leader, server)) {
-            return None;
-        }
         let name = self.world.node_names()[server.index()].clone();
         // A restart makes the client drop its previous request and forget what it has seen.
         for action in ["kill c1", "restart c1", &format!("c1 {request} to={name}")] {

@@ -1,5 +1,6 @@
 //! The state that survives a crash (Figure 2).
 
+use super::Config;
 use super::configuration::{Configuration, ConfigurationHistory};
 use super::snapshot::Snapshot;
 use netsplit_kit::kv::{Op, RequestId};
@@ -88,12 +89,14 @@ impl Disk {
     }
 }
 
-/// Returns the initial disk of the server with index `place`, in a cluster of `servers` members. A spare
+/// Returns the initial disk of the server with index `place`. The members come first, and then the learners. A spare
 /// server starts with an empty configuration.
-pub fn initial_disk(place: usize, servers: u64) -> Disk {
-    if place as u64 >= servers {
+pub fn initial_disk(place: u64, config: &Config) -> Disk {
+    let replicas = Tally::first(config.servers + config.learners);
+    if place >= replicas.count() {
         return Disk::default();
     }
-    let members = Configuration::from_members(Tally::first(servers));
-    Disk { configurations: ConfigurationHistory::new(members), ..Disk::default() }
+    let members = Tally::first(config.servers);
+    let first = Configuration { members, next: None, learners: replicas.except(members) };
+    Disk { configurations: ConfigurationHistory::new(first), ..Disk::default() }
 }

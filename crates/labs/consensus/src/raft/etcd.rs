@@ -10,7 +10,8 @@ use super::parameters::Product;
 use super::reads::ReadMode;
 use super::server::{LeaderState, Server};
 use super::{Config, Context, story};
-use netsplit_kit::kv::Op;
+use netsplit_kit::client::Answer;
+use netsplit_kit::kv::{Op, RequestId};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, narrate};
 
@@ -52,7 +53,7 @@ pub(super) fn exit_if_data_is_missed(from: NodeId, message: &Message, cx: &mut C
         return false;
     }
     let is_new_member = match message {
-        Message::ClientRequest { .. } => return false,
+        Message::ClientRequest { .. } | Message::ClientReply { .. } => return false,
         Message::AppendEntries(append) => append.prev_log_index == 0,
         Message::InstallSnapshot(_) => true,
         _ => false,
@@ -66,7 +67,26 @@ pub(super) fn exit_if_data_is_missed(from: NodeId, message: &Message, cx: &mut C
     !is_new_member
 }
 
+/// Hands the leader's reply to the client whose request this server has forwarded.
+pub(super) fn pass_reply_on(origin: RequestId, answer: Answer, cx: &mut Context) {
+    cx.send(origin.client, Message::ClientReply { origin, answer });
+}
+
 impl Server {
+    /// Returns the leader to which this follower forwards a request. It does so only for a request that comes straight
+    /// from its client, so that none goes round in circles.
+    pub(super) fn forwards_to(&self, from: NodeId, client: NodeId, cx: &Context) -> Option<NodeId> {
+        self.leader_id.filter(|_| applies(cx.config) && from == client)
+    }
+
+    pub(super) fn note_forwarder(&mut self, from: NodeId, client: NodeId) {
+        if from == client {
+            self.forwarders.remove(&client);
+        } else {
+            self.forwarders.insert(client, from);
+        }
+    }
+
     pub(super) fn store_applied_entries(&self, cx: &mut Context) {
         if applies(cx.config) {
             cx.disk.applied = self.last_applied;

@@ -44,7 +44,7 @@ pub use snapshot::Snapshot;
 pub use transfer::LeadershipTransfer;
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{NodeId, NodeSpec, Protocol};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -105,11 +105,14 @@ impl Protocol for Raft {
     type Config = Config;
     type Disk = Disk;
 
+    const TIMEOUTS: Timeouts =
+        &[&[param::heartbeat, param::timeout_min, param::timeout_max], &[param::client_timeout]];
+
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let servers = NodeSpec::peer("n", NodeKind::Server, noun!("server")).numbered(config.total_servers());
         let servers = servers
             .zip(0..)
-            .map(|(server, index)| NodeSpec { disk: disk::initial_disk(index, config.servers), ..server });
+            .map(|(server, index)| NodeSpec { disk: disk::initial_disk(index, config), ..server });
         let clients = NodeSpec::side("c", NodeKind::Client, noun!("client")).numbered(config.clients);
         servers.chain(clients).collect()
     }

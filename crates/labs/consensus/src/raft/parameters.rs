@@ -39,6 +39,8 @@ netsplit_sim::config! {
             "Makes the lab follow a real product and use its defaults. You can still change any setting.";
         servers: u64 = 5, 1..=31, Unit::Count, restart, "Servers",
             "Number of members at the start. Without a majority, nothing is committed.";
+        learners: u64 = 0, 0..=8, Unit::Count, restart, "Learners",
+            "Number of further servers that get the log from the start, but don't vote or count towards a majority.";
         spares: u64 = 0, 0..=8, Unit::Count, restart, "Spare servers",
             "Number of servers that aren't members at the start. You can add them during the run.";
         clients: u64 = 2, 0..=8, Unit::Count, restart, "Clients",
@@ -128,8 +130,8 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// Returns the number of servers, including the spares.
+    /// Returns the number of servers, including the learners and the spares.
     pub fn total_servers(&self) -> u64 {
-        self.servers + self.spares
+        self.servers + self.learners + self.spares
     }
 }

@@ -6,7 +6,6 @@
 //! the round started.
 
 use super::leases::uses_leases;
-use super::message::Message;
 use super::server::{LeaderState, Role, Server};
 use super::{Context, story};
 use netsplit_kit::client::Answer;
@@ -168,6 +167,6 @@ impl Server {
 
     pub(super) fn answer_read_from_state_machine(&self, origin: RequestId, op: &Op, cx: &mut Context) {
         let answer = Answer::Done(self.store.read(&op.key));
-        cx.send(origin.client, Message::ClientReply { origin, answer });
+        self.reply_to_client(origin, answer, cx);
     }
 }

@@ -11,7 +11,7 @@ use super::{Context, Timer, etcd, story};
 use netsplit_kit::client::{self, Answer};
 use netsplit_kit::kv::{Op, RequestId, Store};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{Micros, NodeId, narrate, ran};
+use netsplit_sim::{Micros, NodeId, SortedMap, narrate, ran};
 use serde::Serialize;
 
 /// The volatile state of a server.
@@ -33,6 +33,9 @@ pub struct Server {
     pub timeout: Micros,
     /// The state machine.
     pub store: Store,
+    /// For each client whose latest request was forwarded to this server, the follower that passes the reply back.
+    #[serde(skip_serializing_if = "SortedMap::is_empty")]
+    pub forwarders: SortedMap<NodeId, NodeId>,
 }
 
 /// The three roles of §5.1, plus the role that pre-vote adds.
@@ -132,6 +135,7 @@ impl Server {
             heard: may_have_granted_lease_before_restart(cx).then_some(cx.now),
             timeout: 0,
             store: Store::default(),
+            forwarders: SortedMap::default(),
         };
         server.restore_from_snapshot(cx);
         server.restore_applied_entries(cx);
@@ -175,13 +179,13 @@ impl Server {
             }
             Message::AppendEntries(append) => self.on_append_entries(&append, cx),
             Message::AppendEntriesReply(reply) => self.on_append_reply(from, reply, cx),
-            Message::ClientRequest { origin, op } => self.on_client_request(origin, op, cx),
+            Message::ClientRequest { origin, op } => self.on_client_request(from, origin, op, cx),
             Message::InstallSnapshot(install) => self.on_install_snapshot(install, cx),
             Message::InstallSnapshotReply { term, last_included_index, round } => {
                 self.on_install_snapshot_reply(from, term, last_included_index, round, cx);
             }
             Message::TimeoutNow { term, leader_id } => self.on_timeout_now(term, leader_id, cx),
-            Message::ClientReply { .. } => {}
+            Message::ClientReply { origin, answer } => etcd::pass_reply_on(origin, answer, cx),
         }
     }
 
@@ -236,38 +240,49 @@ impl Server {
     }
 
     /// Handles a client request (§5.3, §8).
-    fn on_client_request(&mut self, origin: RequestId, op: Op, cx: &mut Context) {
+    fn on_client_request(&mut self, from: NodeId, origin: RequestId, op: Op, cx: &mut Context) {
         // Run these checks here too, because a busy leader's heartbeat timer never fires.
         self.check_quorum(cx);
         self.abort_change_if_new_server_silent(cx);
         let client = origin.client;
+        self.note_forwarder(from, client);
         if !self.is_leader() && etcd::is_serializable_read(&op, cx) {
             ran!(cx, "read-locally" => story::READS_SERIALIZABLY, op.to_string());
             return self.answer_read_from_state_machine(origin, &op, cx);
         }
         if etcd::refuses_requests(cx) {
             narrate!(cx, story::LEARNER_REFUSES, client);
-            return cx.send(client, Message::ClientReply { origin, answer: Answer::NotLeader(None) });
+            return self.reply_to_client(origin, Answer::NotLeader(None), cx);
         }
         let Role::Leader(leader) = &self.role else {
+            if let Some(leader) = self.forwards_to(from, client, cx) {
+                narrate!(cx, story::FORWARDS, op.to_string(), leader);
+                return cx.send(leader, Message::ClientRequest { origin, op });
+            }
             // Redirect the client to the leader, if one is known.
             ran!(cx, "redirect", self.leader_id);
             let answer = client::not_leader(client, self.leader_id, cx);
-            return cx.send(client, Message::ClientReply { origin, answer });
+            return self.reply_to_client(origin, answer, cx);
         };
         if let Some(response) = self.store.answered(origin) {
             // A duplicate request: resend the stored response instead of executing the command twice (§8).
             ran!(cx, "repeat" => client::TWICE, client);
-            cx.send(client, Message::ClientReply { origin, answer: Answer::Done(response) });
+            self.reply_to_client(origin, Answer::Done(response), cx);
         } else if let Some(transfer) = leader.transfer {
             ran!(cx, "turn-away" => story::HANDS_OVER, transfer.target, client);
-            cx.send(client, Message::ClientReply { origin, answer: Answer::NotLeader(None) });
+            self.reply_to_client(origin, Answer::NotLeader(None), cx);
         } else if op.value.is_none() && cx.config.reads != ReadMode::Log {
             self.on_read(origin, op, cx);
         } else {
             ran!(cx, "append", cx.disk.log.last_index() + 1);
             self.append_and_replicate(LogCommand::Op { origin: Some(origin), op }, cx);
         }
+    }
+
+    /// Sends a reply back the way that its request came.
+    pub(super) fn reply_to_client(&self, origin: RequestId, answer: Answer, cx: &mut Context) {
+        let next = self.forwarders.get(&origin.client).copied().unwrap_or(origin.client);
+        cx.send(next, Message::ClientReply { origin, answer });
     }
 
     /// Handles an operation submitted directly to this server rather than through a client.
@@ -294,7 +309,7 @@ impl Server {
             if let Some(origin) = origin.filter(|_| asked_here) {
                 ran!(cx, "answer", origin.client);
                 let answer = Answer::Done(response);
-                cx.send(origin.client, Message::ClientReply { origin, answer });
+                self.reply_to_client(origin, answer, cx);
             }
         }
         self.store_applied_entries(cx);

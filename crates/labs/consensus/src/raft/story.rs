@@ -45,6 +45,7 @@ netsplit_sim::story! {
     LEAVES "raft.leaves" "The configuration without {0} is committed, so {0} steps down as leader of term {1}." => "leader leaves";
     TOO_RISKY "raft.too-risky" "{0} refuses the membership change: it can reach only {1} of the {2} members, so the change would put the quorum at risk.";
     LEARNER_BEHIND "raft.learner-behind" "{0} refuses to promote {1}, because that learner hasn't caught up yet.";
+    FORWARDS "raft.forwards" "{0} forwards {1} to {2}, the leader.";
     LEARNER_REFUSES "raft.learner-refuses" "{0} is a learner, so it refuses {1}'s request.";
     EXITS "raft.exits" "{0} has lost its data, but {1} still counts it as a member, so {0} exits. To bring it back, remove it and add it again.";
     SNAPSHOT "raft.snapshot" "{0} takes a snapshot, which replaces its log up to index {1}." => "snapshot taken";

@@ -7,6 +7,7 @@ use crate::raft::configuration::Configuration;
 use crate::raft::disk::{Disk, Entry};
 use crate::raft::leases::uses_leases;
 use crate::raft::message::Message;
+use crate::raft::parameters::Product;
 use crate::raft::reads::LeaderReadState;
 use crate::raft::server::{FollowerProgress, LeaderState, Role, Server};
 use crate::raft::{Config, NodeKind, PropertyMonitors, Raft, Timer};
@@ -63,6 +64,8 @@ impl ProtocolView for Raft {
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         let disk = node.disk;
         match node.state {
+            // etcd's client stays with whichever member has replied, and never learns which one leads.
+            Some(Raft::Client(client)) if node.config.like == Product::Etcd => client.view_with(&[], out),
             Some(Raft::Client(client)) => client.view(out),
             Some(Raft::Server(server)) => {
                 view_disk(disk, out);
