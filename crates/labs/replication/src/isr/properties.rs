@@ -109,6 +109,12 @@ impl Properties for Isr {
         if config.acks == Acks::One {
             run.give_up(&[NO_ACKNOWLEDGED_RECORD_LOST], &[param::acks.key]);
         }
+        if !config.clean_election {
+            run.give_up(
+                &[NO_COMMITTED_RECORD_LOST, NO_ACKNOWLEDGED_RECORD_LOST],
+                &[param::clean_election.key],
+            );
+        }
         if config.flush_interval > 0 {
             run.give_up(
                 &[NO_COMMITTED_RECORD_LOST, CONSISTENT_READ, NO_ACKNOWLEDGED_RECORD_LOST],

@@ -3,7 +3,7 @@
 
 use super::disk::Disk;
 use super::message::{Entry, Message, TreeHash};
-use super::partitioning::home;
+use super::partitioning::{Range, range_of};
 use super::replica::Replica;
 use super::replication::is_replica;
 use super::story::{self, named};
@@ -12,9 +12,21 @@ use netsplit_kit::merkle::{ROOT, Tree, TreeIndex, children, is_leaf, leaf};
 use netsplit_sim::{NodeId, SortedMap, narrate, ran};
 
 impl Disk {
+    /// Returns the ranges around the ring, and those between virtual nodes for which this node has a key.
+    fn ranges(&self, config: &Config) -> Vec<Range> {
+        let mut ranges: Vec<Range> = Range::around_the_ring(config).collect();
+        for (key, _) in &self.store {
+            let range = range_of(key, config);
+            if !ranges.contains(&range) {
+                ranges.push(range);
+            }
+        }
+        ranges
+    }
+
     /// Builds the Merkle tree for a key range. A node has one tree for each range that it replicates.
-    pub fn tree(&self, range: NodeId, config: &Config) -> Tree {
-        let entries = self.store.iter().filter(|(key, _)| home(key, config) == range);
+    pub fn tree(&self, range: Range, config: &Config) -> Tree {
+        let entries = self.store.iter().filter(|(key, _)| range_of(key, config) == range);
         Tree::of(entries.map(|(key, kept)| (&**key, kept.fingerprint())))
     }
 }
@@ -30,12 +42,12 @@ impl Replica {
         for _ in 1..nodes {
             self.peer = (self.peer + 1) % nodes;
             let peer = NodeId(self.peer);
-            let root = |range: NodeId| TreeHash {
+            let root = |range: Range| TreeHash {
                 range,
                 index: ROOT,
                 hash: cx.disk.tree(range, cx.config).hash(ROOT),
             };
-            let hashes: Vec<_> = in_common([cx.me, peer], cx.config).map(root).collect();
+            let hashes: Vec<_> = in_common(peer, cx).map(root).collect();
             if peer != cx.me && !hashes.is_empty() {
                 ran!(cx, "send-roots", peer);
                 return cx.send(peer, Message::Hashes { hashes });
@@ -44,17 +56,18 @@ impl Replica {
     }
 }
 
-/// Returns the key ranges that both nodes replicate. Each range is identified by its home node.
-fn in_common(nodes: [NodeId; 2], config: &Config) -> impl Iterator<Item = NodeId> {
-    let ranges = (0..config.nodes as u16).map(NodeId);
-    ranges.filter(move |range| nodes.iter().all(|node| is_replica(*node, *range, config)))
+/// Returns the key ranges that both this node and `peer` replicate.
+fn in_common(peer: NodeId, cx: &Context) -> impl Iterator<Item = Range> + use<> {
+    let mut ranges = cx.disk.ranges(cx.config);
+    ranges.retain(|range| is_replica(cx.me, *range, cx.config) && is_replica(peer, *range, cx.config));
+    ranges.into_iter()
 }
 
 /// Compares a peer's hashes with the local ones. Equal hashes mean equal data. For each hash that differs,
 /// replies with the hashes of its children or, at a leaf, with the leaf's entries.
 pub(super) fn on_hashes(from: NodeId, hashes: &[TreeHash], cx: &mut Context) {
     ran!(cx, "on-hashes");
-    let mut trees: SortedMap<NodeId, Tree> = SortedMap::default();
+    let mut trees: SortedMap<Range, Tree> = SortedMap::default();
     let mut below = Vec::new();
     let mut leaves = Vec::new();
     for TreeHash { range, index, hash: theirs } in hashes {
@@ -87,7 +100,7 @@ pub(super) fn on_hashes(from: NodeId, hashes: &[TreeHash], cx: &mut Context) {
 /// entries for the same leaves.
 pub(super) fn on_leaves(
     from: NodeId,
-    leaves: Vec<(NodeId, TreeIndex)>,
+    leaves: Vec<(Range, TreeIndex)>,
     entries: &[Entry],
     mutual: bool,
     cx: &mut Context,
@@ -106,7 +119,7 @@ pub(super) fn on_leaves(
 }
 
 /// Returns this node's entries whose keys fall under `leaves`.
-fn under(leaves: &[(NodeId, TreeIndex)], cx: &Context) -> Vec<Entry> {
+fn under(leaves: &[(Range, TreeIndex)], cx: &Context) -> Vec<Entry> {
     let entries = cx.disk.store.iter();
-    entries.filter(|(key, _)| leaves.contains(&(home(key, cx.config), leaf(key)))).cloned().collect()
+    entries.filter(|(key, _)| leaves.contains(&(range_of(key, cx.config), leaf(key)))).cloned().collect()
 }

@@ -6,6 +6,7 @@
 use super::coordinator::{ActiveRequest, RequestKind};
 use super::hinted_handoff::keep_hint;
 use super::parameters::Product;
+use super::partitioning::Range;
 use super::replication::{replica_set, ring_from};
 use super::{Config, Context};
 use netsplit_kit::dotted_versions::Siblings;
@@ -65,6 +66,10 @@ impl Requirement {
 impl Config {
     /// Returns the ring's nodes that are in the same site as `node`. Those without a site form one more.
     fn site_of(&self, node: NodeId) -> Tally {
+        // Every message comes this way many times.
+        if self.sites.is_empty() {
+            return Tally::first(self.nodes);
+        }
         let site = |node| Site::of(&self.sites, node).map(|site| &site.name);
         ring_from(node, self).filter(|other| site(*other) == site(node)).fold(Tally::default(), Tally::with)
     }
@@ -74,6 +79,14 @@ impl Config {
         if self.placement == Placement::PerSite { self.site_of(node) } else { Tally::first(self.nodes) }
     }
 
+    /// Returns the nodes that `client` sends requests to. Cassandra's drivers stay in their own data centre. A client
+    /// outside the data centres stands for an application that can run in any of them.
+    pub fn coordinators_of(&self, client: NodeId) -> Tally {
+        let has_centre = self.like == Product::Cassandra && Site::of(&self.sites, client).is_some();
+        let local = has_centre.then(|| self.data_centre_of(client)).filter(|nodes| !nodes.is_empty());
+        local.unwrap_or(Tally::first(self.nodes))
+    }
+
     /// Returns the number of replicas that `region` is meant to have. Consistency levels are based on this number
     /// even if a data centre has too few nodes for it.
     pub fn replication_factor(&self, region: Tally) -> u64 {
@@ -81,15 +94,15 @@ impl Config {
         self.n * region.iter().filter(is_first_of_its_centre).count() as u64
     }
 
-    /// Returns what `coordinator` waits for, for a key in the range of `home`.
-    pub fn requirement(&self, kind: OpKind, home: NodeId, coordinator: NodeId) -> Requirement {
+    /// Returns what `coordinator` waits for, for a key in `range`.
+    pub fn requirement(&self, kind: OpKind, range: Range, coordinator: NodeId) -> Requirement {
         let (level, count) = match kind {
             OpKind::Read => (self.read_level, self.r),
             OpKind::Write => (self.write_level, self.w),
         };
         let is_local = level == ConsistencyLevel::LocalQuorum;
         let region = if is_local { self.data_centre_of(coordinator) } else { Tally::first(self.nodes) };
-        let replicas = replica_set(home, self).among(region);
+        let replicas = replica_set(range, self).among(region);
         let size = match level {
             ConsistencyLevel::Count => count,
             ConsistencyLevel::One => 1,
@@ -103,12 +116,13 @@ impl Config {
 
     /// Returns the number of replicas of each key.
     pub fn replica_count(&self) -> u64 {
-        replica_set(NodeId(0), self).count()
+        replica_set(Range::at(NodeId(0)), self).count()
     }
 
     /// Returns the size of the smallest quorum that any coordinator waits for. It is the same for every key.
     pub fn smallest_quorum(&self, kind: OpKind) -> u64 {
-        let sizes = ring_from(NodeId(0), self).map(|it| self.requirement(kind, NodeId(0), it).size);
+        let sizes =
+            ring_from(NodeId(0), self).map(|it| self.requirement(kind, Range::at(NodeId(0)), it).size);
         sizes.min().unwrap_or(1)
     }
 
@@ -129,10 +143,10 @@ impl Config {
     }
 }
 
-/// Walks the ring from `home`, and takes the first N nodes of each site.
-pub(super) fn replicas_per_site(home: NodeId, config: &Config) -> Tally {
+/// Walks the ring from `range`, and takes the first N nodes of each site.
+pub(super) fn replicas_per_site(range: Range, config: &Config) -> Tally {
     let mut replicas = Tally::default();
-    for node in ring_from(home, config) {
+    for node in range.successors(config) {
         if replicas.among(config.site_of(node)).count() < config.n {
             replicas.add(node);
         }
@@ -140,11 +154,11 @@ pub(super) fn replicas_per_site(home: NodeId, config: &Config) -> Tally {
     replicas
 }
 
-/// Walks the ring from `home` and takes N nodes, each from one of the sites that have the fewest replicas so far.
-pub(super) fn replicas_across_sites(home: NodeId, config: &Config) -> Tally {
+/// Walks the ring from `range` and takes N nodes, each from one of the sites that have the fewest replicas so far.
+pub(super) fn replicas_across_sites(range: Range, config: &Config) -> Tally {
     let mut replicas = Tally::default();
     for _ in 0..config.n {
-        let free = ring_from(home, config).filter(|node| !replicas.contains(*node));
+        let free = range.successors(config).filter(|node| !replicas.contains(*node));
         let best = free.min_by_key(|node| replicas.among(config.site_of(*node)).count());
         replicas = best.map_or(replicas, |node| replicas.with(node));
     }

@@ -1,7 +1,10 @@
 //! The client (§4.1). With each write, it passes a context: the versions of the key that it has seen. It also
 //! reconciles the conflicting versions that the nodes can't reconcile themselves (§4.4).
 
+use super::driver::Driver;
 use super::message::{AcknowledgedVersion, Answer, Message};
+use super::parameters::Product;
+use super::replication::ring_from;
 use super::session::OwnWrites;
 use super::tombstones::{TOMBSTONE, is_deleted, live};
 use super::{Context, Quorum, Timer, story};
@@ -31,6 +34,9 @@ pub struct Memory {
     /// The first coordinator that has left the current request unanswered.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub first_silent: Option<NodeId>,
+    /// Only Cassandra's clients have one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    driver: Option<Driver>,
     /// The outcome of the last request. Only the monitors use this.
     #[serde(skip)]
     pub told: Option<ClientOutcome>,
@@ -70,6 +76,13 @@ impl ClientBehaviour for Quorum {
         let writes = request.what.op.value.is_some() && request.what.with.is_none();
         client.memory.reads_first = cx.config.read_first && writes;
         client.memory.first_silent = None;
+        if cx.config.like == Product::Cassandra {
+            client.memory.driver.get_or_insert_default().choose_coordinator(cx);
+        }
+    }
+
+    fn prefers(client: &Client) -> Option<NodeId> {
+        client.memory.driver.as_ref()?.coordinator
     }
 
     fn tell(client: &Client, to: NodeId, cx: &mut Context) {
@@ -109,7 +122,10 @@ impl ClientBehaviour for Quorum {
     }
 
     fn on_silence(client: &mut Client, cx: &mut Context) {
-        let Some(next) = next_coordinator(client, cx.config.nodes) else { return give_up(client, cx) };
+        if let (Some(driver), Some(silent)) = (&mut client.memory.driver, client.asked) {
+            driver.on_silence(silent, cx);
+        }
+        let Some(next) = next_coordinator(client, cx) else { return give_up(client, cx) };
         ran!(cx, "retry", next);
         client.why = RequestReason::Silence;
         client.ask(next, cx);
@@ -123,11 +139,12 @@ impl ClientBehaviour for Quorum {
 }
 
 /// Any node can coordinate (§4.5), so a client goes once round the ring, unless it was told which node to use.
-fn next_coordinator(client: &mut Client, nodes: u64) -> Option<NodeId> {
+fn next_coordinator(client: &mut Client, cx: &Context) -> Option<NodeId> {
     client.requests.outstanding().filter(|request| request.what.to.is_none())?;
     let silent = client.asked?;
     let first = *client.memory.first_silent.get_or_insert(silent);
-    let next = NodeId::from((silent.index() + 1) % nodes as usize);
+    let coordinators = cx.config.coordinators_of(cx.me);
+    let next = ring_from(silent, cx.config).skip(1).find(|node| coordinators.contains(*node))?;
     (next != first).then_some(next)
 }
 
@@ -149,7 +166,7 @@ fn send_next(client: &mut Client, cx: &mut Context) {
     });
     if begun {
         Quorum::on_begin(client, cx);
-        let to = target.unwrap_or_else(|| cx.random_node(cx.config.nodes, None));
+        let to = target.or(Quorum::prefers(client)).unwrap_or_else(|| cx.random_node(cx.config.nodes, None));
         client.ask(to, cx);
     }
 }

@@ -3,7 +3,7 @@
 
 use super::cassandra::{OpKind, Requirement};
 use super::message::{Answer, Message, RequestId};
-use super::partitioning::home;
+use super::partitioning::range_of;
 use super::replica::Replica;
 use super::replication::replicas;
 use super::session::OwnWrites;
@@ -70,7 +70,7 @@ impl ActiveRequest {
 
     /// Returns the key's replicas: the first N nodes of its preference list.
     pub(super) fn replicas(&self, config: &Config) -> impl Iterator<Item = NodeId> + use<> {
-        replicas(home(&self.key, config), config)
+        replicas(range_of(&self.key, config), config)
     }
 
     /// Returns the quorum that `coordinator` waits for: R replies for a read, W for a write.
@@ -79,7 +79,7 @@ impl ActiveRequest {
             RequestKind::Write(_) => OpKind::Write,
             RequestKind::Read { .. } => OpKind::Read,
         };
-        config.requirement(kind, home(&self.key, config), coordinator)
+        config.requirement(kind, range_of(&self.key, config), coordinator)
     }
 
     /// Returns the replicas that haven't replied yet.

@@ -6,7 +6,7 @@
 use super::cassandra::OpKind;
 use super::message::{Answer, Message, RequestId};
 use super::parameters::Product;
-use super::partitioning::home;
+use super::partitioning::range_of;
 use super::replica::Replica;
 use super::replication::ring_from;
 use super::{Config, Context, Timer, story};
@@ -46,7 +46,7 @@ impl Replica {
         }
         let is_up = |node: &NodeId| self.missed_heartbeats.get(node).is_none_or(|count| *count <= MISSED_MAX);
         let up = ring_from(cx.me, cx.config).filter(is_up).fold(Tally::default(), Tally::with);
-        if cx.config.requirement(kind, home(key, cx.config), cx.me).is_met_by(up) {
+        if cx.config.requirement(kind, range_of(key, cx.config), cx.me).is_met_by(up) {
             return false;
         }
         narrate!(cx, story::UNAVAILABLE, key, origin.client);

@@ -3,7 +3,7 @@
 //! A higher number replaces a lower one. Different values with the same number are concurrent.
 
 use super::cassandra::OpKind;
-use super::partitioning::home;
+use super::partitioning::range_of;
 use super::replication::replicas;
 use super::{Config, Monitors, Quorum};
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
@@ -50,10 +50,11 @@ fn writes(given: &GivenState, config: &Config) -> Vec<GivenWrite> {
 
 fn prepare(given: &GivenState, nodes: &mut [NodeState<Quorum>], monitors: &mut Monitors, config: &Config) {
     let key: Rc<str> = KEY.into();
-    let home = home(KEY, config);
+    let range = range_of(KEY, config);
+    let home = range.home;
     let holders = holders(given, config);
     let is_crashed = |node: &NodeId| given.get(*node, StateField::HEALTH.key).as_text() == Some("crashed");
-    let absent = replicas(home, config).find(is_crashed).unwrap_or(home);
+    let absent = replicas(range, config).find(is_crashed).unwrap_or(home);
     let mut versions: Vec<Rc<Version>> = Vec::new();
     for (((stamp, value), holders), count) in holders.iter().zip(1..) {
         let mut past = VersionSet::default();
@@ -63,7 +64,7 @@ fn prepare(given: &GivenState, nodes: &mut [NodeState<Quorum>], monitors: &mut M
         let copy = Siblings::one(version.clone());
         for node in holders {
             let disk = &mut nodes[node.index()].disk;
-            if replicas(home, config).any(|replica| replica == *node) {
+            if replicas(range, config).any(|replica| replica == *node) {
                 disk.store_versions(&key, &copy, config);
             } else {
                 disk.keep_for(absent, &key, &copy, config);
@@ -77,7 +78,7 @@ fn prepare(given: &GivenState, nodes: &mut [NodeState<Quorum>], monitors: &mut M
     for version in &versions {
         let has =
             |node: &NodeId| nodes[node.index()].disk.store.get(KEY).is_some_and(|it| it.cover(version.dot));
-        if replicas(home, config).filter(has).count() as u64 >= config.smallest_quorum(OpKind::Write) {
+        if replicas(range, config).filter(has).count() as u64 >= config.smallest_quorum(OpKind::Write) {
             monitors.on_given(key.clone(), version);
         }
     }

@@ -3,7 +3,7 @@
 use super::coordinator::ActiveRequest;
 use super::disk::Disk;
 use super::message::{Entry, Message, Purpose};
-use super::partitioning::home;
+use super::partitioning::range_of;
 use super::replication::{is_replica, preference_list, replicas};
 use super::story::{self, named};
 use super::versioning::reconcile;
@@ -28,7 +28,7 @@ impl ActiveRequest {
         let replied = self.stand_ins.iter().filter(|(_, other)| self.answered.contains(*other));
         let covered = replied.map(|(target, _)| *target).fold(Tally::default(), Tally::with);
         let uncovered = self.missing(cx.config).filter(|target| !covered.contains(*target));
-        let others = preference_list(home(&self.key, cx.config), cx.config);
+        let others = preference_list(range_of(&self.key, cx.config), cx.config);
         let others = others.filter(move |node| !asked.contains(*node));
         for (target, other) in uncovered.zip(others) {
             report_stand_in(self, target, other, cx);
@@ -110,13 +110,13 @@ impl Disk {
     /// Turns the keys that this node no longer replicates after a change to N into hints for their current
     /// replicas.
     fn move_out(&mut self, me: NodeId, config: &Config) {
-        let stays = |key: &str| is_replica(me, home(key, config), config);
+        let stays = |key: &str| is_replica(me, range_of(key, config), config);
         let leave: Vec<Rc<str>> =
             self.store.iter().filter(|(key, _)| !stays(key)).map(|(key, _)| key.clone()).collect();
         for key in leave {
             let kept = self.store.remove(&key).unwrap_or_default();
             self.deleted.remove(&key);
-            for target in replicas(home(&key, config), config) {
+            for target in replicas(range_of(&key, config), config) {
                 self.keep_for(target, &key, &kept, config);
             }
         }

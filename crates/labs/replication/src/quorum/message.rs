@@ -1,6 +1,7 @@
 //! The protocol's messages. `Write`, `Ack`, `Read` and `Response` correspond to W, A, R and S in Bailis et
 //! al. 2012 (§4).
 
+use super::partitioning::Range;
 use super::session::OwnWrites;
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 pub use netsplit_kit::kv::RequestId;
@@ -15,8 +16,7 @@ pub type Entry = (Rc<str>, Siblings);
 /// A hash in the Merkle tree of a key range.
 #[derive(Clone, Debug, Serialize)]
 pub struct TreeHash {
-    /// The range's home node.
-    pub range: NodeId,
+    pub range: Range,
     pub index: TreeIndex,
     pub hash: u64,
 }
@@ -79,8 +79,8 @@ pub enum Message {
     Hashes { hashes: Vec<TreeHash> },
     /// The entries under Merkle tree leaves whose hashes differ (§4.7).
     Leaves {
-        /// The differing leaves, each given as its range's home node and its index in the tree.
-        leaves: Vec<(NodeId, TreeIndex)>,
+        /// The differing leaves, each given as its range and its index in the tree.
+        leaves: Vec<(Range, TreeIndex)>,
         /// All of the sender's entries under those leaves.
         entries: Vec<Entry>,
         /// Whether the receiver should reply with its own entries.

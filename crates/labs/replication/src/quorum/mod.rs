@@ -10,7 +10,8 @@
 //! - §4.6, sloppy quorums and hinted handoff: `hinted_handoff`
 //! - §4.7, anti-entropy with Merkle trees: `anti_entropy`
 //! - §5, the coordinator's state machine and timeout: `coordinator`; read repair: `read_repair`
-//! - deletes, as in Cassandra: `tombstones`; its consistency levels, data centres and hints: `cassandra`
+//! - deletes, as in Cassandra: `tombstones`; its consistency levels, data centres and hints: `cassandra`; its
+//!   clients: `driver`
 //!
 //! The condition R + W > N is from David Gifford, *Weighted Voting for Replicated Data*, 1979. The analysis
 //! of staleness under smaller quorums is from Peter Bailis et al., *Probabilistically Bounded Staleness for
@@ -23,6 +24,7 @@ mod cassandra;
 mod client;
 mod coordinator;
 mod disk;
+mod driver;
 mod failure_detector;
 mod get_and_put;
 mod given;
@@ -46,11 +48,12 @@ pub use coordinator::{ActiveRequest, RequestKind};
 pub use disk::Disk;
 pub use message::{AcknowledgedVersion, Answer, Message, Purpose, RequestId};
 pub use parameters::{Config, param};
+pub use partitioning::Range;
 pub use properties::Monitors;
 pub use replica::Replica;
 
 use netsplit_kit::kv::Op;
-use netsplit_sim::{DelayRule, NodeId, NodeSpec, Protocol};
+use netsplit_sim::{DelayRule, NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -102,6 +105,8 @@ impl Protocol for Quorum {
     type Command = Command;
     type Config = Config;
     type Disk = Disk;
+
+    const TIMEOUTS: Timeouts = &[&[param::handoff_every, param::patience], &[param::client_timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let nodes = NodeSpec::peer("n", Kind::Replica, noun!("node")).numbered(config.nodes);

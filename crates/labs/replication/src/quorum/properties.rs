@@ -6,10 +6,10 @@ use super::cassandra::ConsistencyLevel;
 use super::client::{Client, ClientOutcome};
 use super::disk::Disk;
 use super::message::{AcknowledgedVersion, Message};
-use super::partitioning::home;
+use super::partitioning::range_of;
 use super::replication::replicas;
 use super::tombstones::{TOMBSTONE, is_tombstone, live};
-use super::{Config, Quorum, story};
+use super::{Config, Quorum, param, story};
 use crate::losses::on_no_server;
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
@@ -219,8 +219,11 @@ impl Properties for Quorum {
     }
 
     /// Anti-entropy refills a new disk, but until then, a read quorum can miss an acknowledged write.
-    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], _: &Config) {
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["node"]);
+        if !config.siblings {
+            run.give_up(&[NO_LOST_WRITE], &[param::siblings.key]);
+        }
         if monitors.has_missed_across_regimes {
             run.only_for(&[FRESH_READS], |run| run.add_broken(sentence!(story::QUORUMS_CHANGED)));
         }
@@ -502,7 +505,7 @@ fn is_busy(key: &str, ring: &[NodeState<Quorum>]) -> bool {
 /// Returns whether all replicas of a key store the same versions.
 fn agree(key: &str, ring: &[NodeState<Quorum>], config: &Config) -> bool {
     let none = Siblings::default();
-    let mut stored = replicas(home(key, config), config)
+    let mut stored = replicas(range_of(key, config), config)
         .map(|node| ring.get(node.index()).and_then(|slot| slot.disk.store.get(key)).unwrap_or(&none));
     let Some(first) = stored.next() else { return true };
     // Replicas purge a tombstone at slightly different times.

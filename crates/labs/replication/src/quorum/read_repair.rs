@@ -4,7 +4,7 @@ use super::Context;
 use super::coordinator::{ActiveRequest, RequestKind};
 use super::get_and_put::reconciled_answers;
 use super::message::{Message, Purpose};
-use super::partitioning::home;
+use super::partitioning::range_of;
 use super::replication::is_replica;
 use super::story::{self, named};
 use netsplit_kit::dotted_versions::Siblings;
@@ -19,9 +19,9 @@ impl ActiveRequest {
             return;
         }
         let latest = reconciled_answers(got, cx.config);
-        let home = home(&self.key, cx.config);
+        let range = range_of(&self.key, cx.config);
         for (node, versions) in got {
-            if *versions == latest || !is_replica(*node, home, cx.config) {
+            if *versions == latest || !is_replica(*node, range, cx.config) {
                 continue;
             }
             report_repair(*node, &self.key, &latest, cx);

@@ -3,7 +3,7 @@
 use crate::quorum::cassandra::OpKind;
 use crate::quorum::coordinator::ActiveRequest;
 use crate::quorum::message::Answer;
-use crate::quorum::partitioning::home;
+use crate::quorum::partitioning::range_of;
 use crate::quorum::replication::replicas;
 use crate::quorum::story::{self, named};
 use crate::quorum::{Config, Context};
@@ -53,7 +53,7 @@ pub fn stored(key: &str, versions: &Siblings, is_new: bool, cx: &mut Context) {
 }
 
 fn needed(kind: OpKind, key: &str, cx: &Context) -> u64 {
-    cx.config.requirement(kind, home(key, cx.config), cx.me).size
+    cx.config.requirement(kind, range_of(key, cx.config), cx.me).size
 }
 
 /// Formats a version for the story, such as `x = 2`.
@@ -63,5 +63,5 @@ fn written(key: &str, version: &Version) -> String {
 
 /// Lists the replicas of a key for the story.
 fn listed(key: &str, config: &Config) -> Value {
-    Value::List(replicas(home(key, config), config).map(Value::Node).collect())
+    Value::List(replicas(range_of(key, config), config).map(Value::Node).collect())
 }

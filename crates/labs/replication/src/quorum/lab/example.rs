@@ -2,7 +2,7 @@
 
 use crate::quorum::cassandra::{OpKind, Requirement};
 use crate::quorum::given::{KEY, VERSION_MAX};
-use crate::quorum::partitioning::home;
+use crate::quorum::partitioning::range_of;
 use crate::quorum::replication::{preference_list, replicas};
 use crate::quorum::tombstones::{is_tombstone, live};
 use crate::quorum::versioning::reconciled;
@@ -105,7 +105,7 @@ impl Request<'_> {
     }
 
     fn servers(&self) -> impl Iterator<Item = NodeId> {
-        preference_list(home(self.key, self.config), self.config)
+        preference_list(range_of(self.key, self.config), self.config)
     }
 
     fn coordinators(&self) -> impl Iterator<Item = NodeId> {
@@ -113,11 +113,11 @@ impl Request<'_> {
     }
 
     fn running_replicas(&self) -> impl Iterator<Item = NodeId> {
-        replicas(home(self.key, self.config), self.config).filter(|node| self.is_up(*node))
+        replicas(range_of(self.key, self.config), self.config).filter(|node| self.is_up(*node))
     }
 
     fn requirement(&self, kind: OpKind, coordinator: NodeId) -> Requirement {
-        self.config.requirement(kind, home(self.key, self.config), coordinator)
+        self.config.requirement(kind, range_of(self.key, self.config), coordinator)
     }
 
     fn versions(&self, node: NodeId) -> Siblings {

@@ -109,7 +109,7 @@ fn version_fields(stored: &Siblings) -> Vec<InspectorField> {
 
 /// Prefixes a hash with its range and its index in the tree, as in `n1/4 5e2a91c0`.
 fn describe_hash(TreeHash { range, index, hash }: &TreeHash) -> String {
-    format!("{}/{index} {}", range.given_name_or(format!("n{}", range.0 + 1)), short(*hash))
+    format!("{}/{index} {}", range.home.given_name_or(format!("n{}", range.home.0 + 1)), short(*hash))
 }
 
 /// Returns the first eight hex digits of a hash, or a dash for 0, the hash of an empty subtree.

@@ -4,6 +4,7 @@ mod commands;
 pub mod example;
 pub mod experiments;
 mod fault_model;
+mod keys;
 mod live;
 mod messages;
 mod picture;

@@ -3,7 +3,7 @@
 use crate::quorum::activity::Progress;
 use crate::quorum::client::AND;
 use crate::quorum::message::{Answer, Message, Purpose};
-use crate::quorum::partitioning::home;
+use crate::quorum::partitioning::range_of;
 use crate::quorum::replication::{is_replica, replicas};
 use crate::quorum::tombstones::{TOMBSTONE, is_deleted};
 use crate::quorum::versioning::reconciled;
@@ -69,8 +69,8 @@ fn arrange(picture: &mut Picture, world: &World) {
 
     if has_band(config) {
         let key = &*world.monitors.activity.keys[0];
-        let band =
-            picture.add_figure(Figure::Band { highlighted: replicas(home(key, config), config).collect() });
+        let band = picture
+            .add_figure(Figure::Band { highlighted: replicas(range_of(key, config), config).collect() });
         // Messages cross the middle of the ring, so the caption goes above it.
         let w = config.write_level.text_or(config.w);
         let r = config.read_level.text_or(config.r);
@@ -102,7 +102,7 @@ fn holding(world: &World, node: NodeId, key: &str) -> Option<Holding> {
     let disk = world.node(node).disk;
     let none = Siblings::default();
     let text = |versions: &Siblings| format!("{key} = {}", versions.text().unwrap_or_else(|| "–".to_owned()));
-    if !is_replica(node, home(key, world.config), world.config) {
+    if !is_replica(node, range_of(key, world.config), world.config) {
         let ((target, _), kept) = disk.hints.iter().find(|((_, other), _)| **other == *key)?;
         let remark = Some(Note::toned(t!("for {node}", node = world.title(*target)), Tone::Lead));
         return Some(Holding { text: t!("hint {what}", what = text(kept)), remark });
@@ -197,7 +197,7 @@ fn is_outdated(world: &World, client: NodeId) -> bool {
         || world.latest_operation(client).is_some_and(|latest| {
             has_succeeded(latest)
                 && !world.config.sloppy
-                && replicas(home(&latest.key, world.config), world.config).all(is_lost)
+                && replicas(range_of(&latest.key, world.config), world.config).all(is_lost)
         })
 }
 

@@ -3,7 +3,7 @@
 use super::live::World;
 use crate::observed::is_in_reach;
 use crate::quorum::cassandra::OpKind;
-use crate::quorum::partitioning::home;
+use crate::quorum::partitioning::range_of;
 use crate::quorum::replication::preference_list;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{Micros, NodeId};
@@ -44,7 +44,7 @@ pub struct Reach<'a> {
 
 impl Reach<'_> {
     pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
-        preference_list(home(self.key, self.world.config), self.world.config)
+        preference_list(range_of(self.key, self.world.config), self.world.config)
     }
 
     /// Returns the servers whose replies count towards a quorum.
@@ -71,6 +71,8 @@ impl Reach<'_> {
         if (u64::from(client.0) - config.nodes) % 2 == 1 {
             servers[..config.replica_count() as usize].reverse();
         }
+        let coordinators = config.coordinators_of(client);
+        servers.retain(|server| coordinators.contains(*server));
         let options = servers.into_iter().rev().map(|server| self.access_through(client, server));
         let best = options.max_by_key(|it| {
             let quorums = (it.write.are_enough(), it.read.are_enough());
@@ -86,8 +88,8 @@ impl Reach<'_> {
         let reached = self.voters().filter(is_reached).fold(Tally::default(), Tally::with);
         let fast = reached.iter().filter(|voter| self.is_fast(coordinator, *voter));
         let fast = fast.fold(Tally::default(), Tally::with);
-        let home = home(self.key, config);
-        let quorums = [OpKind::Read, OpKind::Write].map(|kind| config.requirement(kind, home, coordinator));
+        let range = range_of(self.key, config);
+        let quorums = [OpKind::Read, OpKind::Write].map(|kind| config.requirement(kind, range, coordinator));
         let has_fast_quorum =
             self.is_fast(client, coordinator) && quorums.iter().all(|it| it.is_met_by(fast));
         let [read, write] =

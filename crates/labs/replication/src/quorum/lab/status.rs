@@ -1,14 +1,13 @@
 //! The store's status: which clients can read and write its keys, and whether reads can be stale.
 
+use super::keys::{self, judged_keys};
 use super::live::{World, clients, main_key};
 use super::reach::{Access, Reach};
 use crate::observed::{are_links_even, impaired_if, needs_of, no_requests, users};
+use crate::quorum::Quorum;
 use crate::quorum::parameters::Product;
-use crate::quorum::partitioning::home;
-use crate::quorum::replication::replica_set;
 use crate::quorum::versioning::reconciled;
-use crate::quorum::{Config, Quorum};
-use netsplit_kit::reach::components;
+use netsplit_kit::reach::{components, is_responsive};
 use netsplit_kit::script::run_command;
 use netsplit_kit::status_words::lost_replies;
 use netsplit_sim::{
@@ -25,37 +24,13 @@ pub const SERVICE: Service<Quorum> = Service {
     ..Service::new(needs, request, timing)
 };
 
-/// Neighbouring letters have neighbouring homes, so these keys fall into every range of the largest ring. The random
-/// workload uses the first two.
-const KEYS: [&str; 12] = ["x", "y", "z", "w", "v", "u", "t", "s", "r", "q", "p", "o"];
-
 /// The parts are reads and writes of the first key, followed by those of the second, and so on.
 const READ: u32 = 0;
 const WRITE: u32 = 1;
 const PARTS_PER_KEY: u32 = 2;
 
-/// Returns the indices of the keys to try. A real cluster has keys everywhere on the ring, so for a product, the
-/// keys in use aren't enough.
-fn judged_keys(world: &World) -> Vec<u32> {
-    match world.config.like {
-        Product::Cassandra => keys_around_the_ring(world.config),
-        Product::None if world.config.rate > 0 => vec![0, 1],
-        Product::None => vec![0],
-    }
-}
-
-/// Returns one index for each set of replicas.
-fn keys_around_the_ring(config: &Config) -> Vec<u32> {
-    let sets = KEYS.map(|key| replica_set(home(key, config), config));
-    let firsts = (0..sets.len()).filter(|index| !sets[..*index].contains(&sets[*index]));
-    firsts.map(|index| index as u32).collect()
-}
-
-fn key_of<'a>(world: &'a World, part: u32) -> Reach<'a> {
-    match part / PARTS_PER_KEY {
-        0 if world.config.like == Product::None => main_key(world),
-        index => Reach { world, key: KEYS[index as usize] },
-    }
+fn key_of(world: &World, part: u32) -> String {
+    keys::name(world, part / PARTS_PER_KEY)
 }
 
 fn is_read(need: Need) -> bool {
@@ -68,18 +43,31 @@ fn needs(world: &World) -> Vec<Need> {
 }
 
 fn request(world: &World, need: Need) -> Request {
-    let reach = key_of(world, need.part);
-    let coordinator = world.name(reach.access(need.user).coordinator);
-    if is_read(need) {
-        run_command(need.user, "read", &[("to", coordinator), ("key", reach.key)]).into()
-    } else {
-        run_command(need.user, "write", &[("to", coordinator), ("key", reach.key), ("value", "0")]).into()
+    let reach = Reach { world, key: &key_of(world, need.part) };
+    let mut arguments = vec![("key", reach.key)];
+    if !can_driver_choose(world) {
+        arguments.insert(0, ("to", world.name(reach.access(need.user).coordinator)));
     }
+    if is_read(need) {
+        return run_command(need.user, "read", &arguments).into();
+    }
+    arguments.push(("value", "0"));
+    run_command(need.user, "write", &arguments).into()
+}
+
+/// While every node is as good as any other, Cassandra's requests name no coordinator. If they did and that one
+/// crashed, each of them would wait for a timeout of its own.
+fn can_driver_choose(world: &World) -> bool {
+    let network = world.network;
+    world.config.like == Product::Cassandra
+        && network.cuts.is_empty()
+        && network.rules.is_empty()
+        && world.ids().all(|node| is_responsive(world, node))
 }
 
 fn progress(world: &World, attempt: &Attempt) -> Progress {
     let need = attempt.need;
-    let key = key_of(world, need.part).key;
+    let key = key_of(world, need.part);
     let operations = world.operations().iter_from(attempt.first_operation);
     let own =
         operations.filter(|it| it.client == need.user && (it.f == "read") == is_read(need) && it.key == key);
@@ -131,14 +119,17 @@ fn silent_coordinators(world: &World) -> u64 {
         return 0;
     }
     let reach = main_key(world);
-    let silent = |client| reach.servers().filter(|server| !reach.answers(client, *server)).count() as u64;
+    let silent = |client| {
+        world.config.coordinators_of(client).iter().filter(|server| !reach.answers(client, *server)).count()
+            as u64
+    };
     clients(world).map(silent).max().unwrap_or(0)
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
     // A key that fails is described in preference to one that doesn't.
     let first_part = observation.unmet.first().map_or(0, |need| need.part / PARTS_PER_KEY * PARTS_PER_KEY);
-    let reach = key_of(world, first_part);
+    let reach = Reach { world, key: &key_of(world, first_part) };
     let readers = users(&observation.met, first_part + READ);
     let writers = users(&observation.met, first_part + WRITE);
     let all = accesses(&reach);
@@ -172,13 +163,16 @@ fn available(reach: &Reach, worst: &Access) -> Description {
     Description { margin, ..Description::new(t!("Available."), reason) }
 }
 
-/// With stand-ins, local quorums, a second key or a partial partition, it matters which servers crash.
+/// With stand-ins, data centres, a second key or a partial partition, it matters which servers crash.
 fn margin(reach: &Reach, access: &Access, among: NodeSet) -> Option<Margin> {
     let world = reach.world;
     let config = world.config;
     let is_even = |node| reach.voters().all(|voter| reach.answers(node, voter) == among.contains(voter));
     let has_one_key = config.rate == 0 && judged_keys(world).len() == 1;
-    let is_plain = !config.sloppy && !config.session && has_one_key && are_links_even(world);
+    let can_use_any_node =
+        clients(world).all(|client| config.coordinators_of(client).count() == config.nodes);
+    let is_plain =
+        can_use_any_node && !config.sloppy && !config.session && has_one_key && are_links_even(world);
     let is_clear = is_plain && !config.has_local_quorums() && among.iter().chain(clients(world)).all(is_even);
     let crashes = (among.len() as u64).checked_sub(access.read.needed.max(access.write.needed))?;
     is_clear.then_some(Margin { crashes, among })

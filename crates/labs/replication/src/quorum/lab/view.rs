@@ -5,7 +5,7 @@ use crate::quorum::cassandra::OpKind;
 use crate::quorum::client::Client;
 use crate::quorum::coordinator::{ActiveRequest, RequestKind};
 use crate::quorum::disk::Disk;
-use crate::quorum::partitioning::home;
+use crate::quorum::partitioning::{Range, range_of};
 use crate::quorum::replication::replicas;
 use crate::quorum::story::named;
 use crate::quorum::tombstones::is_deleted;
@@ -111,9 +111,9 @@ fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
         disk.hints.iter().map(|((target, key), kept)| ((*target).into(), Value::Text(named(key, kept))));
     out.add_disk_field(msg!("hints"), Value::Map(hints.collect()));
 
-    let roots = (0..config.nodes as u16).map(NodeId).filter_map(|home| {
-        let hash = disk.tree(home, config).hash(ROOT);
-        (hash != 0).then(|| (home.into(), Value::Text(messages::short(hash))))
+    let roots = Range::around_the_ring(config).filter_map(|range| {
+        let hash = disk.tree(range, config).hash(ROOT);
+        (hash != 0).then(|| (range.home.into(), Value::Text(messages::short(hash))))
     });
     out.add_disk_field(msg!("Merkle roots"), Value::Map(roots.collect()));
 }
@@ -161,7 +161,7 @@ fn keys(slots: &[NodeState<Quorum>], config: &Config) -> Panel {
             let value = kept.text().as_deref().into();
             rows.push(vec![(&**key).into(), node.into(), value, kept.history().vector(), state]);
         };
-        for node in replicas(home(key, config), config) {
+        for node in replicas(range_of(key, config), config) {
             let kept = ring[node.index()].disk.store.get(key).unwrap_or(&none);
             add_row(node, kept, freshness(kept, &newest).into());
         }
@@ -196,7 +196,7 @@ fn freshness(kept: &Siblings, newest: &Siblings) -> &'static str {
 /// differ.
 fn trees(slots: &[NodeState<Quorum>], config: &Config) -> Panel {
     let mut rows = Vec::new();
-    for range in (0..config.nodes as u16).map(NodeId) {
+    for range in Range::around_the_ring(config) {
         let replicas: Vec<NodeId> = replicas(range, config).collect();
         let trees: Vec<_> =
             replicas.iter().map(|node| slots[node.index()].disk.tree(range, config)).collect();
@@ -214,7 +214,7 @@ fn trees(slots: &[NodeState<Quorum>], config: &Config) -> Panel {
             let hashes = hashes
                 .map(|(node, tree)| ((*node).into(), messages::short(tree.hash(place)).as_str().into()));
             rows.push(vec![
-                range.into(),
+                range.home.into(),
                 u64::from(level(place)).into(),
                 u64::from(place).into(),
                 if differ { t!("differ") } else { t!("match") }.into(),
