@@ -2,10 +2,13 @@
 
 use super::{FRAME, opened, player, says, setup, swarm, watch, with_role};
 use netsplit_catalogue::route::{self, Route};
-use netsplit_engine::player::{Player, Setup, SpeedMode, WaitCondition, queries};
+use netsplit_engine::controls::Msg;
+use netsplit_engine::player::{Player, Setup, Side, SpeedMode, WaitCondition, queries};
+use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::Aim;
 use netsplit_kit::script::cut;
-use netsplit_sim::{Input, MS, NodeId, ServiceState, Settings};
+use netsplit_sim::{Input, MS, NodeId, ServiceState, Settings, When};
+use netsplit_survival::Survey;
 use netsplit_test_support::runs::player_of;
 
 #[test]
@@ -235,6 +238,21 @@ fn playing_and_skipping_end_a_wait_at_the_same_event() {
     assert_eq!(played.current_instant(), skipped.current_instant());
     assert!(wait.is_met(&skipped.timeline));
     assert_eq!(with_role(&skipped, "leader").len(), 1);
+}
+
+#[test]
+fn a_row_of_the_table_reaches_its_failover_within_seconds_despite_real_timeouts() {
+    let mut playback = opened("replica-sets");
+    let lab = playback.player().lab();
+    let mut survey = Survey::new(lab, &preset::fresh(lab)).expect("the defaults are valid");
+    let run = survey.advance().expect("the primary's crash comes first").outcome.scenario.clone();
+    let crash = run.first_fault_at().expect("the run has a crash");
+    let from = When::after_all_events_at(crash.saturating_sub(20 * MS));
+    playback.handle_msg(Side::Left, Msg::Watch { run: Box::new(run), name: "row".to_owned(), from });
+    let mut player = playback.player_mut();
+    let has_failed_over = |player: &Player| with_role(player, "primary").iter().any(|node| node.0 > 0);
+    assert!(watch(&mut player, 15.0, has_failed_over), "it got to {} µs", player.current_instant().at);
+    assert!(player.current_instant().at > crash + 7_000 * MS);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use super::text::TextError;
 use crate::extras::LeftOut;
 use crate::lab::{Lab, RejectedInput, Settings};
 use crate::scenario::DryRun;
-use netsplit_sim::{Input, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
+use netsplit_sim::{Input, Micros, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tn};
 
 /// The maximum number of inputs in a scenario. A longer scenario can't have been made by hand, and opening it
@@ -142,6 +142,12 @@ impl Scenario {
             }
         }
         settings
+    }
+
+    /// Returns the time of the first crash or partition, in µs.
+    pub fn first_fault_at(&self) -> Option<Micros> {
+        let fault = self.inputs.iter().find(|it| matches!(it.input, Input::Crash(_) | Input::Cut { .. }));
+        fault.map(|it| it.when.at)
     }
 
     /// Plays a validated scenario up to the instant shown, starting from a fresh `world`. Returns the number

@@ -3,11 +3,13 @@
 use super::speed::mean_delay;
 use crate::player::queries::{USUAL_DELAYS, recorded_operations, was_under_way};
 use crate::player::timeline::Timeline;
-use netsplit_sim::{EventKind, Label, Micros, Operation, ServiceState, Status, StoryRecord, When};
+use netsplit_sim::{EventKind, Label, Micros, Operation, ServiceState, Sim, Status, StoryRecord, When};
 
 /// How far ahead to look for a consequence, in mean delays and in events.
 const HORIZON_MEAN_DELAYS: f64 = 400.0;
 const HORIZON_EVENTS: u64 = 4_000;
+/// With long timeouts, the horizon is this many of them instead.
+const HORIZON_TIMEOUTS: u64 = 3;
 /// In a system that still works, a milestone later than this probably has nothing to do with the action.
 const WORKING_HORIZON_MEAN_DELAYS: f64 = 20.0;
 /// An unusual milestone that follows a timeout within this many mean delays is part of the same consequence.
@@ -21,10 +23,15 @@ const ROUTINE_LINES: usize = 200;
 /// How many of the latest requests are checked for being overdue.
 const REQUESTS_SEARCHED: usize = 200;
 
-/// Records this many mean delays ahead, and returns the instant up to which it has recorded.
-fn look_ahead(timeline: &mut Timeline, mean_delays: f64) -> When {
+/// Returns how far ahead a consequence can be, in µs.
+fn horizon_us(world: &dyn Sim) -> Micros {
+    ((HORIZON_MEAN_DELAYS * mean_delay(world)) as Micros).max(HORIZON_TIMEOUTS * world.longest_timeout())
+}
+
+/// Records `time` µs ahead, and returns the instant up to which it has recorded.
+fn look_ahead(timeline: &mut Timeline, time: Micros) -> When {
     let here = timeline.current_instant();
-    let at = here.at + (mean_delays * mean_delay(timeline.world())) as Micros;
+    let at = here.at + time;
     let horizon = When { at, events: here.events + HORIZON_EVENTS };
     timeline.record_until(horizon);
     horizon
@@ -34,11 +41,12 @@ fn look_ahead(timeline: &mut Timeline, mean_delays: f64) -> When {
 /// repair, the times of the first steps of the recovery come before it. `status` is the lab's own.
 pub fn find_stops(timeline: &mut Timeline, status: Option<&Status>, is_repair: bool) -> Option<Vec<Micros>> {
     let state = status.map(|status| status.state);
-    let horizon = match state {
+    let time = match state {
         Some(ServiceState::Finished) => return None,
-        Some(ServiceState::Working) => look_ahead(timeline, WORKING_HORIZON_MEAN_DELAYS),
-        _ => look_ahead(timeline, HORIZON_MEAN_DELAYS),
+        Some(ServiceState::Working) => (WORKING_HORIZON_MEAN_DELAYS * mean_delay(timeline.world())) as Micros,
+        _ => horizon_us(timeline.world()),
     };
+    let horizon = look_ahead(timeline, time);
     let trace = timeline.trace();
     let is_leftover = |told: &StoryRecord| {
         state == Some(ServiceState::Blocked) && was_under_way(trace, told, timeline.current_instant())
@@ -138,7 +146,7 @@ pub fn end_of_overdue_requests(timeline: &mut Timeline, status: &Status) -> Opti
     if overdue.is_empty() || !serves {
         return None;
     }
-    look_ahead(timeline, HORIZON_MEAN_DELAYS);
+    look_ahead(timeline, horizon_us(timeline.world()));
     let is_awaited =
         |it: &&Operation| overdue.contains(&(it.client, it.invoked)) && !status.unserved.contains(it.client);
     recorded_operations(timeline).iter().filter(is_awaited).filter_map(|it| Some(it.ended.as_ref()?.0)).max()

@@ -40,9 +40,15 @@ pub(super) struct Hurry {
     change: Option<(When, ServiceState)>,
     /// The speed at which clients sit out their timeouts.
     overdue: Option<Speed>,
+    /// See [`Pace::expect_fault_at`](super::Pace::expect_fault_at).
+    coming_fault: Option<Micros>,
 }
 
 impl Hurry {
+    pub fn expect_fault_at(&mut self, at: Micros) {
+        self.coming_fault = Some(at);
+    }
+
     /// Notes that the reader's `input` has changed the future.
     pub fn expect_consequence(&mut self, timeline: &Timeline, input: &Input) {
         if matches!(
@@ -115,6 +121,9 @@ impl Hurry {
 
     /// Looks for the consequence of the reader's last action, unless it is known.
     pub fn plan(&mut self, timeline: &mut Timeline, follows_reader: bool) {
+        if self.coming_fault.is_some_and(|at| timeline.current_instant().at > at) {
+            *self = Hurry { is_stale: true, ..Hurry::default() };
+        }
         if !std::mem::take(&mut self.is_stale) {
             return;
         }

@@ -176,6 +176,11 @@ impl Pace {
         self.hurry.expect_consequence(timeline, input);
     }
 
+    /// Treats the run's own fault at the time `at` (µs) like one of the reader's, and hurries on to its consequence.
+    pub fn expect_fault_at(&mut self, at: Micros) {
+        self.hurry.expect_fault_at(at);
+    }
+
     /// Drops all plans, because the playhead has jumped.
     pub(super) fn after_jump(&mut self) {
         self.speed = 0.0;

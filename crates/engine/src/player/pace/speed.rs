@@ -80,7 +80,8 @@ pub(super) fn mean_delay(world: &dyn Sim) -> f64 {
 
 /// Returns how far ahead of the playhead the recording must extend, in µs.
 pub(super) fn lookahead_us(world: &dyn Sim) -> Micros {
-    (mean_delay(world) * LOOKAHEAD_MEAN_DELAYS) as Micros
+    // Playback speeds through a wait only if it can see the end.
+    ((mean_delay(world) * LOOKAHEAD_MEAN_DELAYS) as Micros).max(world.longest_timeout())
 }
 
 /// Returns the speed while no notable message is in flight or in sight.
