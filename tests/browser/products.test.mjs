@@ -1,6 +1,6 @@
 // Tests how people find a real product, and what the page says about it. tests/native/survival checks the models.
 import { assert, pageTest } from "./support/lib.mjs";
-import { tab } from "./support/lab.mjs";
+import { button, tab } from "./support/lab.mjs";
 
 const shelf = (page) => page.getByRole("region", { name: "What can your cluster survive?" });
 
@@ -26,4 +26,12 @@ pageTest("Find offers the products first, and says which ones aren't modelled", 
   await first.filter({ hasText: "What can it survive?" }).waitFor();
   await find.fill("patroni");
   await first.filter({ hasText: "Netsplit doesn't model it" }).waitFor();
+});
+
+pageTest("a row's run has the product's timeouts, and watching it keeps the table", { route: "#/replica-sets?panel=survive" }, async ({ page }) => {
+  const row = page.locator("[data-survival=complete]").getByRole("list", { name: "Nodes crash", exact: true }).getByRole("button").first();
+  await row.click();
+  await button(page, "Back to your run").waitFor();
+  assert.equal(await row.getAttribute("aria-current"), "true");
+  assert.equal(await (await tab(page, "Settings")).getByLabel(/^Election timeout/).inputValue(), "10000");
 });

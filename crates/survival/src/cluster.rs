@@ -16,6 +16,8 @@ pub struct Cluster {
     pub gateway: Option<NodeId>,
     /// The sites that have a server or a service.
     pub sites: Vec<Site>,
+    /// The kind of each node, such as `producer`, indexed by id.
+    kinds: Vec<&'static str>,
     /// The names in actions, indexed by id.
     names: Vec<String>,
     /// The names in sentences, indexed by id.
@@ -38,6 +40,7 @@ impl Cluster {
             services,
             clients,
             gateway: system.and_then(System::gateway),
+            kinds: frame.nodes.iter().map(|node| node.kind).collect(),
             names: world.node_names().to_vec(),
             titles: world.node_titles(),
         }
@@ -55,6 +58,15 @@ impl Cluster {
 
     pub(crate) fn hosts_in(&self, site: &Site) -> NodeSet {
         self.hosts().iter().filter(|host| site.nodes.contains(*host)).collect()
+    }
+
+    /// Returns the clients that are lost with a site that somebody has put them in. They are spared if no other
+    /// client of their kind would be left to show what the cluster can still do.
+    pub(crate) fn clients_lost_with(&self, site: &Site) -> NodeSet {
+        let (inside, outside): (Vec<NodeId>, Vec<NodeId>) =
+            self.clients.iter().partition(|client| !site.is_built_in && site.nodes.contains(**client));
+        let left: Vec<&str> = outside.iter().map(|client| self.kinds[client.index()]).collect();
+        inside.into_iter().filter(|client| left.contains(&self.kinds[client.index()])).collect()
     }
 
     pub(crate) fn site_of(&self, node: NodeId) -> Option<&Site> {

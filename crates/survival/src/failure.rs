@@ -94,6 +94,10 @@ impl Failure {
     /// there is a set of clients for each side. `turn` decides which side gets the first client.
     pub(crate) fn placements(&self, cluster: &Cluster, turn: usize) -> Vec<Vec<NodeSet>> {
         let mut settled = vec![NodeSet::default(); self.sides.len()];
+        if self.kind == Kind::SiteLoss {
+            let site = self.sides[0].iter().find_map(|host| cluster.site_of(host));
+            return vec![vec![site.map(|site| cluster.clients_lost_with(site)).unwrap_or_default()]];
+        }
         if !self.kind.is_split() {
             return vec![settled];
         }
@@ -123,10 +127,10 @@ impl Failure {
         with_site.or_else(|| side_with(vec![cluster.gateway?].into()))
     }
 
-    /// Returns the inputs that cause the failure, with these `clients` on each side.
+    /// Returns the inputs that cause the failure, with these `clients` on each side, or in the site that is lost.
     pub(crate) fn inputs(&self, clients: &[NodeSet]) -> Vec<Input> {
         if let [victims] = &self.sides[..] {
-            return victims.iter().map(Input::Crash).collect();
+            return victims.iter().chain(clients[0].iter()).map(Input::Crash).collect();
         }
         let sides =
             self.sides.iter().zip(clients).map(|(servers, clients)| servers.iter().chain(clients.iter()));

@@ -1,5 +1,6 @@
 //! A world that gets its lab's ongoing work and remembers its inputs, so that a link can play it again.
 
+use crate::setup::slowdown;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::status::service_status_from;
@@ -107,11 +108,13 @@ impl Run {
 
     /// Runs until the time or the number of events is reached.
     pub fn wait_until(&mut self, end: When) {
+        let slowdown = slowdown(self.lab, &*self.world);
         loop {
             let now = self.world.when().at;
             let due = self
                 .world
                 .work_interval()
+                .map(|every| every * slowdown)
                 .map(|every| (now / every + 1) * every)
                 .filter(|due| *due <= end.at);
             let until = When { at: due.unwrap_or(end.at), ..end };

@@ -3,12 +3,13 @@
 use crate::healthy::{Healthy, TRIALS};
 use crate::outcome::Harm;
 use crate::run::Run;
+use crate::setup::has_longer_timeouts;
 use crate::trial::{Bench, Trial};
 use crate::{Cluster, Failure, Group, Kind, Outcome};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_kit::lab::Product;
-use netsplit_sim::{NodeFrame, SettingError, Settings};
+use netsplit_sim::SettingError;
 
 /// A large cluster has many failures that are alike, so each needs fewer trials.
 const LARGE_CLUSTER_TRIALS: usize = 2;
@@ -43,6 +44,8 @@ pub struct Survey {
     pub(crate) baseline: Option<Outcome>,
     pub(crate) lab: &'static Lab,
     pub(crate) product: Option<&'static Product>,
+    /// Whether the runs have longer timeouts than the setup that was asked about.
+    pub(crate) has_longer_timeouts: bool,
     groups: Vec<Group>,
     findings: Vec<Finding>,
 }
@@ -52,13 +55,14 @@ impl Survey {
     ///
     /// # Errors
     /// Fails if the settings are invalid.
-    pub fn new(lab: &'static Lab, setup: &Scenario) -> Result<Self, SettingError> {
-        let setup = with_clients(lab, setup);
+    pub fn new(lab: &'static Lab, asked: &Scenario) -> Result<Self, SettingError> {
+        let setup = crate::prepared(lab, asked)?;
         let start = |turn: usize| Run::start(lab, &setup, setup.seed.wrapping_add(turn as u64));
         let first = Healthy::new(start(0)?, 0);
         let cluster = Cluster::of(&*first.run.world);
         Ok(Survey {
             groups: if lab.about.no_table.is_empty() { Group::all(&cluster) } else { Vec::new() },
+            has_longer_timeouts: has_longer_timeouts(&setup, asked, &*first.run.world),
             cluster,
             healthy: vec![first],
             booted: (1..TRIALS).map(start).collect::<Result<Vec<_>, _>>()?.into_iter(),
@@ -170,20 +174,4 @@ impl Survey {
             groups.flat_map(|(index, group)| group.failures.iter().map(move |failure| (index, failure)));
         all.nth(self.findings.len())
     }
-}
-
-/// A split is judged by what a client on each side gets, so a setting that leaves no client is dropped.
-fn with_clients(lab: &Lab, setup: &Scenario) -> Scenario {
-    let without = |key: &str| {
-        let mut settings = setup.settings.clone();
-        settings.retain_values(|(other, _)| other != key);
-        settings
-    };
-    let has_clients = |settings: &Settings| {
-        lab.build(settings, setup.seed)
-            .is_ok_and(|world| world.frame().nodes.iter().any(NodeFrame::is_client))
-    };
-    let reduced = setup.settings.values().map(|(key, _)| without(key));
-    let settings = std::iter::once(setup.settings.clone()).chain(reduced).find(has_clients);
-    Scenario { settings: settings.unwrap_or_else(|| setup.settings.clone()), ..setup.clone() }
 }

@@ -41,7 +41,7 @@ impl System {
     }
 }
 
-fn between(dice: &mut Dice, least: usize, most: usize) -> usize {
+pub fn between(dice: &mut Dice, least: usize, most: usize) -> usize {
     least + dice.below((most - least + 1) as u64) as usize
 }
 

@@ -3,10 +3,12 @@
 mod arithmetic;
 mod cases;
 mod command;
+mod placements;
 mod products;
 mod rows;
 mod sites;
 mod sources;
+mod timeouts;
 
 use netsplit_catalogue::file;
 use netsplit_engine::scenario::Scenario;

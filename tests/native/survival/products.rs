@@ -1,11 +1,13 @@
 //! Tests `like`, and what the products add to their labs. `real_servers` compares them with recordings.
 
 use super::command::{failure, failures};
-use super::{placed_in, setup};
+use super::{placed_in, setup, survey_until};
+use crate::command_line::stdout;
 use netsplit_catalogue::labs::{self, NOT_MODELLED};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::scenario::Scenario;
-use netsplit_sim::{Health, Outcome};
+use netsplit_sim::{Health, Outcome, ServiceState};
+use netsplit_survival::Kind;
 use netsplit_test_kit::inspect::violated;
 use netsplit_test_kit::replay::typed;
 use netsplit_test_support::runs::{Played, assert_says, lab};
@@ -154,4 +156,113 @@ fn in_cassandra_a_later_write_replaces_an_earlier_one_but_a_slow_clock_loses_it(
         |inputs: &str| violated(&*typed(lab("quorum"), "like=cassandra nodes=3 rate=0", inputs, 1_000).world);
     assert_eq!(broken(writes), [""; 0]);
     assert_eq!(broken(&format!("0 skew n1 offset=5000 drift=0; {writes}")), ["No Lost Write"]);
+}
+
+const DATA_AT_RISK: &str = "acknowledged data can be lost";
+
+fn case(name: &str) -> String {
+    format!("{}/tests/cases/survive/{name}.md", env!("CARGO_MANIFEST_DIR"))
+}
+
+fn summary(source: &str) -> String {
+    stdout(&["survive", source]).lines().next().expect("a table has a summary").to_owned()
+}
+
+/// Returns the finding for a crash of several nodes.
+fn crash_of<'a>(failures: &'a [serde_json::Value], nodes: &[&str]) -> &'a serde_json::Value {
+    let actions: Vec<String> = nodes.iter().map(|node| format!("kill {node}")).collect();
+    failures.iter().find(|it| it["actions"] == serde_json::json!(actions)).expect("the crash was tried")
+}
+
+#[test]
+fn cassandra_in_three_regions_survives_any_one_crash_and_any_one_site() {
+    let summary = summary(&case("cassandra-three-regions"));
+    assert_says(&summary, &["any one crash", "loss of any one site"]);
+    assert!(!summary.contains("single point"), "{summary}");
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
+fn cassandras_driver_stays_in_its_data_centre_so_two_crashes_there_stop_its_client() {
+    let failures = failures(&[&case("cassandra-local-quorum")]);
+    assert_eq!(crash_of(&failures, &["n1", "n2"])["state"], "partial");
+    assert_eq!(crash_of(&failures, &["n1", "n4"])["state"], "working");
+    assert_eq!(failure(&failures, "kill East")["state"], "working", "East's client is lost with it");
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
+fn with_virtual_nodes_any_two_crashes_in_different_racks_cost_some_keys_their_quorum() {
+    let failures = failures(&[&case("cassandra-racks")]);
+    for one in 1..=6_u32 {
+        for other in one + 1..=6 {
+            let state = if one.div_ceil(2) == other.div_ceil(2) { "working" } else { "partial" };
+            assert_eq!(crash_of(&failures, &[&format!("n{one}"), &format!("n{other}")])["state"], state);
+        }
+    }
+}
+
+#[test]
+fn anti_entropy_repairs_a_key_between_virtual_nodes_on_its_own_replicas() {
+    // The key's replicas are n2, n3 and n5.
+    let inputs = "0 kill n5; 100 c1 write to=n2 key=k22 value=1; 1000 restart n5; 9000 kill n2; 9000 kill n3; \
+        9100 c1 read to=n1 key=k22";
+    let read = |repairs: &str| {
+        let settings = format!("like=cassandra rate=0 handoff=off anti_entropy={repairs}");
+        last_outcome(&typed(lab("quorum"), &settings, inputs, 10_000))
+    };
+    assert_eq!(read("on"), Some(Outcome::Ok(Some("1".to_owned()))));
+    assert_eq!(read("off"), Some(Outcome::Ok(None)));
+}
+
+#[test]
+fn load_does_not_change_what_cassandra_survives() {
+    assert_says(&summary("#/quorum?like=cassandra&nodes=3&rate=5"), &["any 2 crashes"]);
+    let run = typed(lab("quorum"), "like=cassandra nodes=3 rate=5", "500 kill n1; 500 kill n2", 20_000);
+    let status = netsplit_engine::status::service_status_without_remedy(&*run.world);
+    assert_eq!(status.state, ServiceState::Working, "on the stage: {}", status.text());
+}
+
+#[test]
+fn the_summary_warns_of_unclean_elections_and_of_last_write_wins() {
+    assert_says(&summary("#/isr?like=kafka&brokers=2&clean_election=off"), &[DATA_AT_RISK]);
+    assert_says(&summary("#/quorum?like=cassandra&nodes=3"), &[DATA_AT_RISK]);
+    assert_says(&summary("#/quorum?nodes=3&siblings=off"), &[DATA_AT_RISK]);
+    assert!(!summary("#/quorum?nodes=3").contains(DATA_AT_RISK));
+}
+
+#[test]
+fn the_crash_of_any_two_brokers_is_explained_by_min_insync_replicas() {
+    let failures = failures(&[&case("kafka-two-brokers-reason")]);
+    for brokers in [["b1", "b2"], ["b1", "b3"], ["b2", "b3"]] {
+        let status = crash_of(&failures, &brokers)["status"].as_str().expect("it has a status");
+        assert_says(status, &["min.insync.replicas"]);
+    }
+}
+
+#[test]
+fn with_an_arbiter_majority_writes_need_the_link_to_the_secondary_but_not_that_to_the_arbiter() {
+    let failures = failures(&["#/replica-sets?arbiters=1&w=majority"]);
+    assert_eq!(failure(&failures, "cut n1 | n2")["state"], "blocked");
+    assert_eq!(failure(&failures, "cut n1 | n3")["state"], "working");
+    assert_eq!(failure(&failures, "cut n2 | n3")["state"], "working");
+}
+
+#[test]
+fn an_etcd_follower_forwards_requests_and_replies_for_a_client_that_cannot_reach_the_leader() {
+    let inputs =
+        "0 n1 timeout-now; 300 cut c1 | n1; 400 c1 write to=n2 key=x value=1; 600 c1 read to=n3 key=x";
+    let read = |settings| last_outcome(&typed(lab("raft"), settings, inputs, 900));
+    assert_eq!(read("like=etcd servers=3"), Some(Outcome::Ok(Some("1".to_owned()))));
+    assert_eq!(read("servers=3"), None);
+}
+
+#[test]
+fn a_learner_does_not_count_towards_a_quorum_and_a_spare_is_not_among_the_nodes_that_crash() {
+    let survey = survey_until(&opened("#/raft?like=etcd&servers=2&learners=1&spares=2"), |_, size| size > 1);
+    let crashes = survey.findings().iter().filter(|it| it.failure.kind == Kind::Crash);
+    let singles = crashes.filter(|it| it.failure.actions.len() == 1);
+    let survived: Vec<_> =
+        singles.map(|it| (it.failure.actions[0].as_str(), it.outcome.is_survived())).collect();
+    assert_eq!(survived, [("kill n1", false), ("kill n2", false), ("kill n3", true)]);
 }

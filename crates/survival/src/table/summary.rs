@@ -3,7 +3,6 @@
 use super::{NAMES_MAX, complete_groups, verdict};
 use crate::outcome::Harm;
 use crate::{Failure, Finding, Kind, Outcome, Survey};
-use netsplit_kit::lab::Product;
 use netsplit_sim::{names_in_words, sentences};
 use netsplit_text::{t, tn, tr};
 
@@ -196,17 +195,21 @@ pub fn footnote(survey: &Survey) -> String {
     } else {
         t!("The table is based on {runs} runs.", runs)
     };
-    let model = |product: &Product| {
-        let model =
-            t!("They are modelled on {product}, but with shorter timeouts.", product = product.title());
-        sentences(&[&model, tr(product.caveat)])
+    sentences(&[&losses, &timing(survey), tr(survey.lab.about.caveat), &services_in_splits(survey)])
+}
+
+/// Says which timeouts the runs had, and which product they follow.
+fn timing(survey: &Survey) -> String {
+    let Some(product) = survey.product else {
+        let note = t!("Their timeouts are longer than the lab's usual ones, to suit the delays.");
+        return if survey.has_longer_timeouts { note.to_owned() } else { String::new() };
     };
-    sentences(&[
-        &losses,
-        &survey.product.map(model).unwrap_or_default(),
-        tr(survey.lab.about.caveat),
-        &services_in_splits(survey),
-    ])
+    let model = t!(
+        "They are modelled on {product}. Unless you have set other timeouts, servers use that product's defaults, \
+         and clients retry after 2 s.",
+        product = product.title()
+    );
+    sentences(&[&model, tr(product.caveat)])
 }
 
 /// Real replicas are somewhere, and a partition can go either way.

@@ -9,7 +9,7 @@ use netsplit_catalogue::{languages, link, route};
 use netsplit_engine::controls::Msg;
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::Scenario;
-use netsplit_sim::{Input, When};
+use netsplit_sim::When;
 use netsplit_text::{t, tr};
 use web_sys::Element;
 use yew::prelude::*;
@@ -44,6 +44,8 @@ pub struct SurvivalPanel {
 struct State {
     is_loaded: bool,
     setup: Scenario,
+    /// The setup of the rows' runs, which can have longer timeouts.
+    setup_of_rows: Option<Scenario>,
     report: Report,
     /// The latest complete table of another setup.
     earlier: Option<Report>,
@@ -164,12 +166,14 @@ impl SurvivalPanel {
         let player = ctx.props().player.get();
         let name = &player.current_branch().name;
         let setup = setup::of(&player);
-        let is_new = setup != self.state.setup;
+        let is_of_row = self.state.setup_of_rows.as_ref().is_some_and(|rows| setup::are_alike(rows, &setup));
+        let is_new = setup != self.state.setup && !(is_of_row && self.state.row_runs.contains(name));
         if is_new {
             let old = std::mem::take(&mut self.state.report);
             if old.is_complete {
                 self.state.earlier = Some(old);
             }
+            self.state.setup_of_rows = netsplit_survival::prepared(player.lab(), &setup).ok();
             self.state.setup = setup;
             self.state.row_runs.clear();
             self.start(ctx);
@@ -192,10 +196,9 @@ impl SurvivalPanel {
         let Some(row) = section.rows.get(row) else { return };
         let Ok(run) = link::decode(&row.run) else { return };
         let player = props.player.get();
-        let failure = run.inputs.iter().find(|it| matches!(it.input, Input::Crash(_) | Input::Cut { .. }));
         // Playback is slow enough to follow a message, so one message's delay takes a few seconds.
         let lead_in = player.world().network_config().delay_max;
-        let from = When::after_all_events_at(failure.map_or(0, |it| it.when.at.saturating_sub(lead_in)));
+        let from = When::after_all_events_at(run.first_fault_at().unwrap_or(0).saturating_sub(lead_in));
         if self.watched.is_none() {
             self.state.own_branch = player.timeline.branches.current_index();
         }

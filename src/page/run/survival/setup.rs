@@ -18,6 +18,11 @@ pub fn of(player: &Player) -> Scenario {
     Scenario { settings, inputs, ..preset::fresh(player.lab()) }
 }
 
+/// Whether two setups have the same values and delays. A player can't change the nodes' sites within a branch.
+pub fn are_alike(one: &Scenario, other: &Scenario) -> bool {
+    one.settings.values().eq(other.settings.values()) && one.inputs == other.inputs
+}
+
 fn stateless(line: &GivenLine) -> Option<GivenLine> {
     let keys = [StateField::NAME.key, StateField::SITE.key];
     let kept = line.fields().iter().filter(|(key, _)| keys.contains(&key.as_str()));
