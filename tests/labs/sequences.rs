@@ -79,14 +79,16 @@ fn step() -> impl Strategy<Value = Step> {
 /// An instant that was shown, and the world's digest at that instant.
 type Seen = (When, u64);
 
+/// The index of the current branch, the number of branches, the instant and the settings.
+type State = (usize, usize, Seen, Settings);
+
 /// A simulated user's playback, with the states that it must be able to reproduce.
 struct Viewer {
     playback: Playback,
     /// The instants shown so far on each branch.
     seen: Vec<Vec<Seen>>,
-    /// The expected state after each undo: the branch index, the number of branches, the instant and the
-    /// settings.
-    before: Vec<(usize, usize, Seen, Settings)>,
+    /// The expected state after each undo.
+    before: Vec<State>,
 }
 
 impl Viewer {
@@ -122,24 +124,46 @@ impl Viewer {
 
     /// Performs an undoable action. Returns false if it was refused.
     fn change(&mut self, msg: Msg) -> bool {
-        let player = self.playback.player();
-        let branch = player.timeline.branches.current_index();
-        let branches = player.timeline.branches.all().len();
-        drop(player);
-        let before = (branch, branches, self.here(), self.settings());
+        let before = self.state();
         self.ask(msg);
         if self.refused() {
             return false;
         }
+        self.expect_undo_to(before);
+        true
+    }
+
+    fn state(&self) -> State {
+        let player = self.playback.player();
+        let branches = &player.timeline.branches;
+        (branches.current_index(), branches.all().len(), self.here(), self.settings())
+    }
+
+    fn expect_undo_to(&mut self, before: State) {
         let now = self.playback.player().timeline.branches.current_index();
-        let (when, _) = before.2;
+        let (branch, _, (when, _), _) = before;
         if now == branch {
             self.seen[now].retain(|(seen, _)| *seen < when);
         } else {
             self.seen.push(Vec::new());
         }
         self.before.push(before);
-        true
+    }
+
+    /// Plays one frame. If that lets held messages flow again, it is an action that can be undone.
+    fn play_frame(&mut self) {
+        let before = self.playback.player().world().holds_messages().then(|| self.state());
+        let releases = self.releases();
+        self.playback.set_playing(true);
+        self.playback.advance_by_real_seconds(0.01, || 0.0);
+        if let Some(before) = before.filter(|_| self.releases() > releases) {
+            self.expect_undo_to(before);
+        }
+    }
+
+    fn releases(&self) -> usize {
+        let player = self.playback.player();
+        player.current_branch().inputs.iter().filter(|timed| timed.input == Input::Hold(false)).count()
     }
 
     #[expect(clippy::too_many_lines, reason = "an arm for each kind of step")]
@@ -148,8 +172,7 @@ impl Viewer {
             Step::Play(time, slow) => {
                 for _ in 0..time {
                     self.playback.player_mut().pace.adapt_event_budget(if slow { 1e9 } else { 0.0 }, 0.01);
-                    self.playback.set_playing(true);
-                    self.playback.advance_by_real_seconds(0.01, || 0.0);
+                    self.play_frame();
                 }
                 self.playback.set_playing(false);
                 self.playback.refresh_after_change();
