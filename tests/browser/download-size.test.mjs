@@ -1,10 +1,10 @@
-// Tests how much a visitor downloads before the first frame with a live node. That frame can already move.
+// Tests how much a visitor downloads before the first frame with a live node.
 import { assert, hostTest, pageTest } from "./support/lib.mjs";
 import { eventually } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // In KiB, compressed with gzip. A limit can go down but never up: load the new part on demand, or take something else away.
-const LIMITS = { firstPage: 620, raft: 620, otherLabs: 690, embed: 620 };
+const LIMITS = { firstPage: 495, raft: 495, otherLabs: 560, embed: 495 };
 
 // Runs in the page, and notes when the first node appears, even inside an embed's shadow tree.
 function watchForFirstNode() {

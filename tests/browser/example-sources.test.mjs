@@ -11,6 +11,7 @@ pageTest("a lecturer draws two messages that cross, and plays them as an example
   await eventually("the address holds the run", () => page.url().includes("&run="));
   await page.reload();
   await page.getByText("Next: Message from A to B").waitFor();
+  // A drag needs code that loads after the first frame.
   await ready(page);
   await node(page, "B").dragTo(node(page, "A"));
   await button(page, "Deliver it").click();

@@ -144,6 +144,17 @@ hostTest("after an update of the site, a figure that comes into view asks for a 
   await Promise.all([page.waitForEvent("load"), button(figure, "Reload the page").click()]);
 });
 
+const WITHOUT_PLAYBACK = { route: null, fresh: true, problems: /wasm|fetch|ERR_FAILED/i };
+pageTest("if the code for playing fails to load, Try again loads it and no click is lost", WITHOUT_PLAYBACK, async ({ page, url }) => {
+  await page.route(/-playback\.wasm$/, (route) => route.abort());
+  await page.goto(url("#/raft"));
+  await page.getByRole("alert").getByText("could not be loaded").waitFor();
+  await node(page, "n1").click();
+  await page.unroute(/-playback\.wasm$/);
+  await button(page, "Try again").click();
+  await page.getByRole("toolbar", { name: "n1", exact: true }).waitFor();
+});
+
 if (THOROUGH)
   pageTest("the stage runs if the panels fail to load, and Try again loads them", { problems: /wasm|fetch|ERR_FAILED/i }, async ({ page }) => {
     await page.route(/-desk\.wasm$/, (route) => route.abort());

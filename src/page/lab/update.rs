@@ -6,19 +6,58 @@ use super::{Event, LabPage, frames};
 use crate::page::lab::lab_panels::{self, LAB_PANELS};
 use crate::page::run::{keys, solved_challenges};
 use crate::platform;
-use netsplit_catalogue::lazy::LoadError;
+use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
 use netsplit_catalogue::{labs, languages};
 use netsplit_engine::controls::{AdvanceOutcome, ComparisonTarget, Dialog, LessonAction, Msg, Notice};
 use netsplit_engine::player::{Side, queries};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+/// The code that plays a run and reacts to the reader. It loads right after the first frame, before the controls.
+#[derive(Clone, Copy)]
+pub struct Handlers {
+    handle_event: fn(&mut LabPage, &Context<LabPage>, Event) -> bool,
+    pub msg_for_key: fn(&LabPage, &KeyboardEvent) -> Option<Msg>,
+}
+
+pub static HANDLERS: Lazy<Handlers> = lazy!(
+    playback: Handlers = Handlers { handle_event: LabPage::handle_event, msg_for_key: LabPage::msg_for_key }
+);
+
 impl LabPage {
-    /// Returns whether the page needs to re-render.
-    pub(super) fn handle_event(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+    /// Handles an event, or keeps it until the handlers have loaded. Returns whether the page needs to re-render.
+    pub(super) fn receive(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        match event {
+            Event::Size { width, height } => self.size = Some((width, height)),
+            Event::Mounted | Event::Again if HANDLERS.get().is_none() => {
+                self.unloaded = None;
+                ctx.link().send_future(async {
+                    // Even requesting the rest of the page would delay the first frame on a slow phone.
+                    platform::next_paint().await;
+                    HANDLERS.load().await.map_or_else(Event::HandlersFailed, |_| Event::Mounted)
+                });
+            }
+            Event::HandlersFailed(why) => {
+                self.unloaded = Some(why);
+                self.report_mounted();
+            }
+            event => {
+                self.unhandled.push(event);
+                let Some(handlers) = HANDLERS.get() else { return false };
+                let mut has_changed = false;
+                for event in std::mem::take(&mut self.unhandled) {
+                    has_changed |= (handlers.handle_event)(self, ctx, event);
+                }
+                return has_changed;
+            }
+        }
+        true
+    }
+
+    fn handle_event(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         match event {
             Event::Frame { seconds } => return self.frame(seconds),
-            Event::Size { width, height } => self.size = Some((width, height)),
+            Event::Size { .. } | Event::HandlersFailed(_) => {}
             Event::Mounted | Event::Again => self.start(ctx),
             Event::CloseNotice => self.playback.notice = None,
             Event::CloseCaption => self.playback.is_caption_hidden = true,
@@ -44,18 +83,22 @@ impl LabPage {
         true
     }
 
-    /// Starts the animation, and loads the controls and the panels.
+    /// Starts the animation and everything else that the first frame can do without.
     fn start(&mut self, ctx: &Context<Self>) {
         self.unloaded = None;
         self.frames = Some(frames(ctx));
-        if let HostMode::Embedded(embedding) = &self.place {
-            (embedding.on_mounted)();
-        }
+        self.report_mounted();
         let link = ctx.link().clone();
         if self.place.is_embedded() {
             spawn_local(async move { link.send_message(Event::ControlsLoaded(controls().await)) });
         } else if self.panels.is_none() {
             spawn_local(async move { link.send_message(Event::Loaded(panels().await)) });
+        }
+    }
+
+    fn report_mounted(&self) {
+        if let HostMode::Embedded(embedding) = &self.place {
+            (embedding.on_mounted)();
         }
     }
 
@@ -153,7 +196,7 @@ impl LabPage {
         platform::set_address(&address);
     }
 
-    pub(super) fn msg_for_key(&self, event: &KeyboardEvent) -> Option<Msg> {
+    fn msg_for_key(&self, event: &KeyboardEvent) -> Option<Msg> {
         if self.place == HostMode::Measured || self.dialog.is_some() || !keys::should_handle_keys(&self.root)
         {
             return None;

@@ -2,7 +2,7 @@
 
 mod action_bar;
 mod cuts;
-mod gesture;
+mod extras;
 mod layout_animation;
 mod node;
 mod pointer;

@@ -43,6 +43,8 @@ pub struct PointerContext {
     pub records_moves: bool,
     pub player: PlayerHandle,
     pub dispatch: Callback<Msg>,
+    /// Until these have loaded, the stage takes only clicks on its nodes.
+    pub reactions: Option<Reactions>,
 }
 
 /// The stage's pointer event handlers, and the state of the current gesture.
@@ -145,7 +147,13 @@ const FINGER_REACH_PX: f64 = 18.0;
 const LANE_REACH_PX: f64 = 20.0;
 
 impl PointerContext {
-    pub fn new(props: &StageProps, svg: &NodeRef, layout: &Rc<Layout>, flights: &ClickableFlights) -> Self {
+    pub fn new(
+        props: &StageProps,
+        svg: &NodeRef,
+        layout: &Rc<Layout>,
+        flights: &ClickableFlights,
+        reactions: Option<Reactions>,
+    ) -> Self {
         PointerContext {
             svg: svg.clone(),
             layout: layout.clone(),
@@ -156,6 +164,7 @@ impl PointerContext {
             permissions: props.permissions,
             player: props.player.clone(),
             dispatch: props.dispatch.clone(),
+            reactions,
         }
     }
 
@@ -387,52 +396,46 @@ impl PointerContext {
 /// Handles an event, and returns whether the stage needs to be redrawn.
 type React = fn(&PointerContext, &mut Gesture, &mut NodeDragOffsets, &PointerEvent) -> bool;
 
-fn on_down(
-    hit_test: &PointerContext,
-    gesture: &mut Gesture,
-    _: &mut NodeDragOffsets,
-    event: &PointerEvent,
-) -> bool {
-    hit_test.down(gesture, event);
-    false
+/// What the stage does about each event of a pointer. This is a table so that it can load with the extras.
+#[derive(Clone, Copy)]
+pub struct Reactions {
+    down: React,
+    moved: React,
+    up: React,
+    cancel: React,
+    leave: React,
+    click: fn(&PointerContext, &mut Gesture, &MouseEvent),
+    divide: fn(&PointerContext, &Stroke) -> Option<DrawnCut>,
 }
 
-fn on_up(
-    hit_test: &PointerContext,
-    gesture: &mut Gesture,
-    offsets: &mut NodeDragOffsets,
-    event: &PointerEvent,
-) -> bool {
-    hit_test.drop_card(gesture, offsets);
-    hit_test.up(gesture, event);
-    gesture.action = PointerAction::Nothing;
-    true
-}
-
-fn on_cancel(
-    hit_test: &PointerContext,
-    gesture: &mut Gesture,
-    offsets: &mut NodeDragOffsets,
-    _: &PointerEvent,
-) -> bool {
-    hit_test.drop_card(gesture, offsets);
-    *gesture = Gesture::default();
-    true
-}
-
-/// A captured pointer never leaves, so a gesture that is still going on has lost its pointer.
-fn on_leave(
-    hit_test: &PointerContext,
-    gesture: &mut Gesture,
-    offsets: &mut NodeDragOffsets,
-    _: &PointerEvent,
-) -> bool {
-    hit_test.drop_card(gesture, offsets);
-    gesture.action = PointerAction::Nothing;
-    gesture.hovered = None;
-    gesture.aimed = None;
-    true
-}
+pub const REACTIONS: Reactions = Reactions {
+    down: |hit_test, gesture, _, event| {
+        hit_test.down(gesture, event);
+        false
+    },
+    moved: PointerContext::moved,
+    up: |hit_test, gesture, offsets, event| {
+        hit_test.drop_card(gesture, offsets);
+        hit_test.up(gesture, event);
+        gesture.action = PointerAction::Nothing;
+        true
+    },
+    cancel: |hit_test, gesture, offsets, _| {
+        hit_test.drop_card(gesture, offsets);
+        *gesture = Gesture::default();
+        true
+    },
+    // A captured pointer never leaves, so a gesture that is still going on has lost its pointer.
+    leave: |hit_test, gesture, offsets, _| {
+        hit_test.drop_card(gesture, offsets);
+        gesture.action = PointerAction::Nothing;
+        gesture.hovered = None;
+        gesture.aimed = None;
+        true
+    },
+    click: PointerContext::click,
+    divide: PointerContext::divide,
+};
 
 /// Returns the closest element that matches `selector`, starting from the event's target.
 fn closest(event: &MouseEvent, selector: &str) -> Option<Element> {
@@ -481,8 +484,11 @@ pub fn use_pointer_handlers(
     use_hold(&hit_test.svg, &gesture, hit_test.permissions);
     let update = use_force_update();
     let hit_test = Rc::new(hit_test);
+    let reactions = hit_test.reactions;
     let (division, sending, busy) = match &gesture.borrow().action {
-        PointerAction::Drawing(stroke) => (hit_test.divide(stroke), None, true),
+        PointerAction::Drawing(stroke) => {
+            (reactions.and_then(|it| (it.divide)(&hit_test, stroke)), None, true)
+        }
         PointerAction::Sending(sending) => (None, Some(*sending), true),
         PointerAction::Dragging { .. } => (None, None, true),
         _ => (None, None, false),
@@ -490,13 +496,15 @@ pub fn use_pointer_handlers(
     let hovered = gesture.borrow().hovered;
     let aimed = gesture.borrow().aimed;
 
-    let pointer = |react: React| {
+    let pointer = |react: Option<React>| {
         let hit_test = hit_test.clone();
         let gesture = gesture.clone();
         let offsets = offsets.clone();
         let update = update.clone();
         Callback::from(move |event: PointerEvent| {
-            if react(&hit_test, &mut gesture.borrow_mut(), &mut offsets.borrow_mut(), &event) {
+            if let Some(react) = react
+                && react(&hit_test, &mut gesture.borrow_mut(), &mut offsets.borrow_mut(), &event)
+            {
                 update.force_update();
             }
         })
@@ -505,16 +513,18 @@ pub fn use_pointer_handlers(
         let hit_test = hit_test.clone();
         let gesture = gesture.clone();
         Callback::from(move |event: MouseEvent| {
-            hit_test.click(&mut gesture.borrow_mut(), &event);
+            if let Some(reactions) = reactions {
+                (reactions.click)(&hit_test, &mut gesture.borrow_mut(), &event);
+            }
         })
     };
 
     PointerHandlers {
-        down: pointer(on_down),
-        moved: pointer(PointerContext::moved),
-        up: pointer(on_up),
-        cancel: pointer(on_cancel),
-        leave: pointer(on_leave),
+        down: pointer(reactions.map(|it| it.down)),
+        moved: pointer(reactions.map(|it| it.moved)),
+        up: pointer(reactions.map(|it| it.up)),
+        cancel: pointer(reactions.map(|it| it.cancel)),
+        leave: pointer(reactions.map(|it| it.leave)),
         click,
         hovered,
         aimed,

@@ -3,11 +3,9 @@
 use super::action_bar::{anchor_at, button, close, use_anchored};
 use super::props::StageProps;
 use crate::page::run::keys::refocus_after_click;
-use crate::page::widgets::lazy_view::load_error_view;
 use crate::page::widgets::markup::shapes_view;
 use crate::page::widgets::memo::memo_view;
-use crate::platform;
-use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
+use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::stage::arrange::with_sites;
 use netsplit_draw::stage::drawing::{DrawFigures, Drawing, Stage, draw_sites_and_figures};
 use netsplit_draw::stage::layout::action_bar::Anchor;
@@ -21,7 +19,6 @@ use netsplit_engine::moment::Moment;
 use netsplit_sim::{Health, Input, NodeId, Picture, names_or_count};
 use netsplit_text::t;
 use std::rc::Rc;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 #[derive(Clone, Copy)]
@@ -32,7 +29,7 @@ pub struct Sites {
     pub action_bar: fn(&StageProps, &Drawing, &Stage, &Callback<Rect>) -> Option<Html>,
 }
 
-static SITES: Lazy<Sites> = lazy!(
+pub static SITES: Lazy<Sites> = lazy!(
     stage_sites: Sites = Sites {
         arrange: with_sites,
         figures: draw_sites_and_figures,
@@ -42,26 +39,6 @@ static SITES: Lazy<Sites> = lazy!(
         },
     }
 );
-
-/// Returns the code for sites once it has loaded, if it `is_wanted`. The error is what to show if it can't be loaded.
-#[hook]
-pub fn use_sites(is_wanted: bool) -> Result<Option<Sites>, Html> {
-    let failure = use_state(|| None::<LoadError>);
-    let attempt = use_state(|| 0_u32);
-    let report = failure.setter();
-    use_effect_with((is_wanted, *attempt), move |_| {
-        if is_wanted && SITES.get().is_none() {
-            spawn_local(async move {
-                platform::next_paint().await;
-                report.set(SITES.load().await.err());
-            });
-        }
-    });
-    match failure.as_ref().filter(|_| is_wanted) {
-        Some(why) => Err(load_error_view(why, Callback::from(move |_| attempt.set(*attempt + 1)))),
-        None => Ok(SITES.get().filter(|_| is_wanted)),
-    }
-}
 
 #[derive(Clone, PartialEq)]
 struct SiteButton {

@@ -1,17 +1,15 @@
 //! The stage component, which draws nodes, links, cuts and messages, and handles interaction with them.
 
-use super::action_bar::action_bar_view;
-use super::cuts::{heal_buttons_view, shading_view, stroke_view};
-use super::gesture::gesture_shapes;
+use super::extras::{Extras, use_extras};
 use super::layout_animation::use_animated_layout;
 use super::node::{NodeCallbacks, NodeCard, NodeFacts};
 use super::pointer::{
     NodeDragOffsets, PointerContext, use_node_click_handler, use_node_key_handler, use_pointer_handlers,
 };
 use super::props::StageProps;
-use super::sites::{Sites, use_sites};
+use super::sites::{SITES, Sites};
 use super::swarm::SwarmCanvasStage;
-use super::tooltip::{Scene, tooltip_view};
+use super::tooltip::Scene;
 use crate::page::run::keys::refocus_after_click;
 use crate::page::widgets::lazy_view::lazy_view;
 use crate::page::widgets::markup::{element_view, shapes_view};
@@ -21,10 +19,10 @@ use netsplit_draw::class::class;
 use netsplit_draw::numbers::px;
 use netsplit_draw::stage::arrange::LayoutRequest;
 use netsplit_draw::stage::card::CardDrawing;
-use netsplit_draw::stage::content::picture::{staged, with_clocks};
+use netsplit_draw::stage::content::picture::staged;
+use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::cuts::hand_drawn::DrawnCut;
-use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
-use netsplit_draw::stage::drawing::{Attention, DrawFigures, Stage, draw_figures};
+use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::primitives::geometry::Rect;
 use netsplit_draw::stage::primitives::shape::side_class;
@@ -56,14 +54,17 @@ pub fn unmeasured_stage_view() -> Html {
 static SWARM: Lazy<fn(&StageProps) -> Html> =
     lazy!(crowd: fn(&StageProps) -> Html = |props| html! { <SwarmCanvasStage ..props.clone() /> });
 
-/// Returns the picture to draw, which has room for sites once the code for those has loaded.
+/// Returns the picture to draw, which has room for vector clocks and sites once the code for those has loaded.
 #[hook]
-fn use_picture(props: &StageProps, sites: Option<Sites>) -> Rc<Picture> {
-    let wanted = (props.player.clone(), props.light.clone(), sites.is_some());
+fn use_picture(props: &StageProps, extras: Option<Extras>, sites: Option<Sites>) -> Rc<Picture> {
+    let wanted = (props.player.clone(), props.light.clone(), [extras.is_some(), sites.is_some()]);
     let picture = use_memo(wanted, |(player, light, _)| {
         let player = player.get();
         let moment = player.moment_without_status();
-        let picture = with_clocks(staged(&moment), &moment, light);
+        let mut picture = staged(&moment);
+        if let Some(extras) = extras {
+            picture = (extras.with_clocks)(picture, &moment, light);
+        }
         if let Some(sites) = sites { (sites.arrange)(picture, &moment) } else { picture }
     });
     Rc::clone(&*picture)
@@ -108,10 +109,15 @@ fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDr
     use_memo((animated, offsets.borrow().clone()), |(layout, offsets)| layout.moved(offsets))
 }
 
+/// Lays out the cuts, once the code for that has loaded.
 #[hook]
-fn use_cuts(props: &StageProps, picture: &Picture, layout: &Layout) -> Rc<Cuts> {
-    let request = CutsRequest::new(&props.player.get().moment(), picture, layout, &props.light.hidden);
-    use_memo((request, selected_cut(props.selection)), |(request, selected)| Cuts::new(request, *selected))
+fn use_cuts(props: &StageProps, picture: &Picture, layout: &Layout, extras: Option<Extras>) -> Rc<Cuts> {
+    let player = props.player.get();
+    let request = extras.map(|it| (it.cuts_request)(&player, picture, layout, &props.light.hidden));
+    use_memo((request, selected_cut(props.selection)), |(request, selected)| match (extras, request) {
+        (Some(extras), Some(request)) => (extras.cuts)(request, *selected),
+        _ => Cuts::default(),
+    })
 }
 
 /// Returns the node that was focused last, and the callbacks of all nodes.
@@ -139,16 +145,15 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let frame = player.frame();
     let names = player.node_titles();
     let has_sites = !player.world().sites().is_empty();
-    let (sites, failure) = match use_sites(has_sites) {
-        Ok(sites) => (sites, None),
-        Err(failure) => (None, Some(failure)),
-    };
-    let moment = &player.moment();
-    let picture = use_picture(props, sites);
+    let (extras, failure) = use_extras(width > 0.0, has_sites);
+    let sites = SITES.get().filter(|_| has_sites);
+    let moment = &extras.map_or_else(|| player.moment_without_status(), |it| (it.moment)(player));
+    let picture = use_picture(props, extras, sites);
     let layout = use_layout(&picture, props, &offsets);
-    let is_loading = has_sites && sites.is_none() && failure.is_none();
-    let cuts = use_cuts(props, &picture, &layout);
-    let hands = use_pointer_handlers(PointerContext::new(props, &svg, &layout, &flights), offsets);
+    let is_loading = width > 0.0 && extras.is_none() && failure.is_none();
+    let cuts = use_cuts(props, &picture, &layout, extras);
+    let reactions = extras.map(|it| it.reactions);
+    let hands = use_pointer_handlers(PointerContext::new(props, &svg, &layout, &flights, reactions), offsets);
     let attention = Attention {
         node: if let Some(Selection::Node(node)) = props.selection { Some(node) } else { None },
         message: selected_message(props.selection),
@@ -159,21 +164,23 @@ pub fn SvgStage(props: &StageProps) -> Html {
         steps: props.reduced,
     };
     let stage = Stage { moment, picture: &picture, layout: &layout, cuts: &cuts, light, attention };
-    let figures = sites.map_or(draw_figures as DrawFigures, |sites| sites.figures);
+    let figures = extras.map(|extras| sites.map_or(extras.figures, |sites| sites.figures));
     let drawing = stage.draw_with(figures);
-    let bar = (!hands.busy).then(|| {
+    let bar = extras.filter(|_| !hands.busy).map(|extras| {
         let of_site = sites.and_then(|sites| (sites.action_bar)(props, &drawing, &stage, &placed));
-        of_site.unwrap_or_else(|| action_bar_view(props, &drawing, &stage, placed))
+        of_site.unwrap_or_else(|| (extras.action_bar)(props, &drawing, &stage, placed))
     });
-    let tooltip = tooltip_view(Scene {
-        stage: props.clone(),
-        svg: svg.clone(),
-        picture: picture.clone(),
-        layout: layout.clone(),
-        cuts: cuts.clone(),
-        attention,
-        figures,
-        grid: None,
+    let tooltip = extras.map(|extras| {
+        (extras.tooltip)(Scene {
+            stage: props.clone(),
+            svg: svg.clone(),
+            picture: picture.clone(),
+            layout: layout.clone(),
+            cuts: cuts.clone(),
+            attention,
+            figures,
+            grid: None,
+        })
     });
     *flights.borrow_mut() = drawing.flights;
     let enlarged = drawing.close_up.as_ref().and(attention.node);
@@ -188,7 +195,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
                 onpointercancel={&hands.cancel} onpointerleave={&hands.leave} onclick={&hands.click}>
                 <g class="picture" transform={layout.transform()}>
                     <g class="sides">{ memo_view(cuts.clone(), |cuts| shapes_view(&cuts.shapes)) }</g>
-                    <g>{ shading_view(division, layout.bounds()) }</g>
+                    <g>{ for extras.map(|it| (it.shading)(division, layout.bounds())) }</g>
                     { memo_view(drawing.backdrop, shapes_view) }
                     { memo_view(drawing.links, shapes_view) }
                     <g class="motes">{ shapes_view(&drawing.dots) }</g>
@@ -198,12 +205,12 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     <g class="timeouts">{ shapes_view(&drawing.timeouts) }</g>
                     <g class="close-up" aria-hidden="true">{ for close_up.map(|(drawn, node)| element_view(card(&drawn, frame.nodes[node.index()].health))) }</g>
                     <g class="motes">{ shapes_view(&drawing.messages) }</g>
-                    <g class="sending">{ shapes_view(&gesture_shapes(&hands, &layout)) }</g>
-                    <g>{ heal_buttons_view(&cuts, names, &props.dispatch) }</g>
-                    <g>{ stroke_view(division, names, layout.bounds(), &layout.spots) }</g>
+                    <g class="sending">{ for extras.map(|it| shapes_view(&(it.gesture)(&hands, &layout))) }</g>
+                    <g>{ for extras.map(|it| (it.heal_buttons)(&cuts, names, &props.dispatch)) }</g>
+                    <g>{ for extras.map(|it| (it.stroke)(division, names, layout.bounds(), &layout.spots)) }</g>
                 </g>
             </svg>
-            { tooltip }
+            { tooltip.unwrap_or_default() }
             { bar.unwrap_or_default() }
             { failure.unwrap_or_default() }
         </div>

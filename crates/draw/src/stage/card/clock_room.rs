@@ -1,4 +1,5 @@
-//! The room that a card keeps for the vector clock that the reader can switch on. `clock_rows` fills it.
+//! The room that a card keeps for the vector clock that the reader can switch on. `clock_rows` fills it, and loads
+//! after the page's first frame.
 
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::{Point, Rect};

@@ -16,7 +16,7 @@ use super::figures::causal_order::{self, Plan};
 use super::figures::groups;
 use super::figures::{self, FigureContext, sequence};
 use super::layout::{Detail, Layout};
-use super::messages::in_flight::Flight;
+use super::messages::in_flight::{Flight, LinkTraffic};
 use super::primitives::geometry::{Point, Rect, cheapest};
 use super::primitives::shape::{Shapes, Text};
 use super::sites::{SiteDrawing, SiteHeading};
@@ -154,7 +154,7 @@ fn context<'a>(
     }
 }
 
-/// The type of [`draw_figures`] and [`draw_sites_and_figures`].
+/// The type of [`draw_figures`], which the page loads after its first frame.
 pub type DrawFigures = fn(&Stage, &mut Drawing);
 
 /// Like [`draw_figures`], but also draws the sites. The page loads this only for a run that has any.
@@ -261,16 +261,16 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
 
 impl Stage<'_> {
     pub fn draw(&self) -> Drawing {
-        self.draw_with(draw_sites_and_figures)
+        self.draw_with(Some(draw_sites_and_figures))
     }
 
-    /// Like [`Stage::draw`], but lets the page do without the code for sites.
-    pub fn draw_with(&self, figures: DrawFigures) -> Drawing {
+    /// Like [`Stage::draw`], but leaves out the figures and the messages if `figures` is `None`.
+    pub fn draw_with(&self, figures: Option<DrawFigures>) -> Drawing {
         let layout = fitted_layout(self.layout, self.picture);
         Stage { layout: &layout, ..*self }.draw_fitted(figures)
     }
 
-    fn draw_fitted(&self, figures: DrawFigures) -> Drawing {
+    fn draw_fitted(&self, figures: Option<DrawFigures>) -> Drawing {
         let Stage { moment, picture, layout, light, .. } = *self;
         let frame = moment.frame;
         let time = moment.time_us;
@@ -296,7 +296,11 @@ impl Stage<'_> {
         let buttons =
             self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| line.form != CutForm::Links);
         out.solids.extend(buttons.map(|(_, button)| *button));
-        figures(self, &mut out);
+        if let Some(figures) = figures {
+            figures(self, &mut out);
+        } else {
+            out.links = links::draw(picture, layout, frame, self.cuts, &[], &LinkTraffic::default(), light);
+        }
         out
     }
 

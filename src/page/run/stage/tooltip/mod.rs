@@ -40,7 +40,7 @@ pub struct Scene {
     pub layout: Rc<Layout>,
     pub cuts: Rc<Cuts>,
     pub attention: Attention,
-    pub figures: DrawFigures,
+    pub figures: Option<DrawFigures>,
     /// The places of the nodes, if they are a swarm.
     pub grid: Option<Rc<Grid>>,
 }
