@@ -16,7 +16,7 @@ use super::figures::causal_order::{self, Plan};
 use super::figures::groups;
 use super::figures::{self, FigureContext, sequence};
 use super::layout::{Detail, Layout};
-use super::messages::in_flight::{Flight, LinkTraffic};
+use super::messages::in_flight::Flight;
 use super::primitives::geometry::{Point, Rect, cheapest};
 use super::primitives::shape::{Shapes, Text};
 use super::sites::{SiteDrawing, SiteHeading};
@@ -264,7 +264,7 @@ impl Stage<'_> {
         self.draw_with(Some(draw_sites_and_figures))
     }
 
-    /// Like [`Stage::draw`], but leaves out the figures and the messages if `figures` is `None`.
+    /// Like [`Stage::draw`], but leaves out the figures, the links and the messages if `figures` is `None`.
     pub fn draw_with(&self, figures: Option<DrawFigures>) -> Drawing {
         let layout = fitted_layout(self.layout, self.picture);
         Stage { layout: &layout, ..*self }.draw_fitted(figures)
@@ -298,8 +298,6 @@ impl Stage<'_> {
         out.solids.extend(buttons.map(|(_, button)| *button));
         if let Some(figures) = figures {
             figures(self, &mut out);
-        } else {
-            out.links = links::draw(picture, layout, frame, self.cuts, &[], &LinkTraffic::default(), light);
         }
         out
     }
