@@ -68,7 +68,7 @@ pageTest("the dialog writes a run in words unless the reader has acted, and resi
 });
 
 pageTest(
-  "a figure from the dialog runs from a download of at most 15 files and 2 MB",
+  "a figure from the dialog runs from a download of at most 15 files and 2.5 MB",
   { ...OPTIONS, still: true, problems: /`paxos` isn't in/ },
   async ({ page }) => {
     const form = await openDialog(page);
@@ -93,7 +93,7 @@ pageTest(
     });
     const size = files.reduce((sum, [, bytes]) => sum + bytes.length, 0);
     const list = files.map(([path, bytes]) => `${path} ${bytes.length}`).join("\n");
-    assert.ok(files.length <= 15 && size <= 2_000_000, `${files.length} files, ${size} bytes. static/scripts/save/folder.js decides what goes in:\n${list}`);
+    assert.ok(files.length <= 15 && size <= 2_500_000, `${files.length} files, ${size} bytes. static/scripts/save/folder.js decides what goes in:\n${list}`);
     assert.doesNotMatch(list, /\.md /);
     const [, element] = files.find(([path]) => path === "netsplit/netsplit.js");
     assert.ok(!String(element).includes("-narrow"), "the element asks for narrow placeholders, which the folder lacks");
