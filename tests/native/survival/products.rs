@@ -258,6 +258,12 @@ fn an_etcd_follower_forwards_requests_and_replies_for_a_client_that_cannot_reach
 }
 
 #[test]
+fn running_learners_are_not_overlooked_when_every_voter_is_down() {
+    let survey = survey_until(&opened("#/raft?like=etcd&servers=1&learners=1"), |_, _| true);
+    assert_says(survey.findings()[0].outcome.status(), &["No voting member is working."]);
+}
+
+#[test]
 fn a_learner_does_not_count_towards_a_quorum_and_a_spare_is_not_among_the_nodes_that_crash() {
     let survey = survey_until(&opened("#/raft?like=etcd&servers=2&learners=1&spares=2"), |_, size| size > 1);
     let crashes = survey.findings().iter().filter(|it| it.failure.kind == Kind::Crash);

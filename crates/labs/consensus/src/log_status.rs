@@ -220,7 +220,9 @@ fn shortage<P: LogStatus>(world: &LiveContext<P>) -> String {
     let all = members.count();
     let needed = majority(all);
     let count = members.iter().filter(|member| is_responsive(world, *member)).count() as u64;
-    if count == 0 {
+    if count == 0 && servers(world).iter().any(|server| is_responsive(world, server)) {
+        t!("No voting member is working.").to_owned()
+    } else if count == 0 {
         t!("No server is working.").to_owned()
     } else if count < needed {
         tn!(

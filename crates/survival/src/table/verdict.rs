@@ -30,12 +30,13 @@ pub fn verdict(worst: &Outcome, failure: &Failure, trials: &[&Trial]) -> String 
     }
 }
 
+/// Gives the upper quartile of the waits. The median would hide the failures that hit the leader among the others.
 fn recovery(trials: &[&Trial]) -> String {
     let mut interruptions: Vec<Micros> =
         trials.iter().filter_map(|trial| trial.outcome.interruption).collect();
     interruptions.sort_unstable();
-    let Some(median) = interruptions.get(interruptions.len() / 2) else { return t!("works").to_owned() };
-    let time = rough_time(*median);
+    let Some(wait) = interruptions.get(3 * interruptions.len() / 4) else { return t!("works").to_owned() };
+    let time = rough_time(*wait);
     if interruptions.len() == trials.len() {
         t!("back in about {time}", time)
     } else {
