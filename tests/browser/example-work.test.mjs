@@ -14,7 +14,8 @@ const textIn = (address) => address.match(/text=([\w-]+)/)?.[1];
 async function begin(page, caption) {
   await fromMenu(page, "Add a step");
   await addStep(page, caption);
-  await page.waitForURL(/draft=/);
+  // The address is written only now and then, so it might still hold the caption that is being typed.
+  await page.waitForURL(({ hash }) => hash.includes("draft=") && !hash.includes("caption="));
 }
 
 async function startFromBlank(page) {
