@@ -41,7 +41,7 @@ struct Taken {
     earlier: usize,
     actions: Vec<Action>,
     began: Micros,
-    /// Whether the invitation carries on with the visitor's run, but from another moment than the one shown.
+    /// Whether the invitation carries on with the visitor's run, but not from the moment that was shown.
     has_jumped: bool,
 }
 
