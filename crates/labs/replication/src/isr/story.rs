@@ -57,7 +57,7 @@ netsplit_sim::story! {
     COMMITTED_LOST "isr.committed-lost"
         "{0} is the leader in epoch {1}, but it's missing the record at offset {2}, which was committed.";
     LOGS_DIFFER "isr.logs-differ" "{0}'s log differs from that of {1}, its leader: at offset {2}, {0} has {3} and {1} has {4}.";
-    LACKS_ACKNOWLEDGED "isr.lacks-acknowledged" "{1} was acknowledged to {2}, but it isn't in the log of the latest leader, {0}.";
+    LACKS_ACKNOWLEDGED "isr.lacks-acknowledged" "Record {1} was acknowledged to {2}, but it isn't in the log of the latest leader, {0}.";
     TOO_FEW_COPIES "isr.too-few-copies" "{0} commits the record at offset {1}, but it's on only {2} of the required {3} replicas.";
     READ_DIFFERS "isr.read-differs" "{0} reads {2} at offset {1}, where a different record was read before.";
     COMMITTED_GONE "isr.committed-gone" "The record at offset {0} was committed, but no broker has it there any more.";
